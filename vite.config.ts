@@ -1,16 +1,16 @@
 import { defineConfig } from 'vite';
-import { browserCheck, browserFallbacks } from './build/browsers/browsers-plugin.ts';
+import { browserCheckPlugin, browserFallbacksPlugin } from './build/browsers/browsers-plugin.ts';
 import { buildTargets } from './build/browsers/oldest-browsers.ts';
-import { buildId } from './build/build-id.ts';
-import { content } from './build/content-plugin.ts';
+import { computeBuildId } from './build/build-id.ts';
+import { contentPlugin } from './build/content-plugin.ts';
 import { licencePlugins } from './build/licences/licences-plugin.ts';
-import { preview } from './build/preview-plugin.ts';
-import { cssNames } from './build/css-names.ts';
-import { chunkGroups, chunks, compileHint } from './build/chunk-groups.ts';
-import { rendererStyles } from './build/renderer-styles.ts';
-import { sharedWorkers } from './build/shared-workers.ts';
-import { sqliteAlone } from './build/strip-sqlite-workers.ts';
-import { site } from './build/site-plugin.ts';
+import { previewPlugin } from './build/preview-plugin.ts';
+import { createClassNameGenerator } from './build/css-names.ts';
+import { buildChunkGroups, chunkRules, getCompileHint } from './build/chunk-groups.ts';
+import { rendererStylesPlugin } from './build/renderer-styles.ts';
+import { sharedWorkersPlugin } from './build/shared-workers.ts';
+import { stripSqliteWorkersPlugin } from './build/strip-sqlite-workers.ts';
+import { sitePlugin } from './build/site-plugin.ts';
 import manifest from './package.json' with { type: 'json' };
 
 const root = import.meta.dirname;
@@ -20,7 +20,7 @@ const base = process.env['BASE_PATH'] || '/';
 if (!/^\/([\w.~-]+\/)*$/.test(base)) throw new Error(`BASE_PATH must begin and end with a slash, unlike ${base}`);
 
 export default defineConfig(({ command }) => {
-  const id = command === 'build' ? buildId(root) : 'development';
+  const id = command === 'build' ? computeBuildId(root) : 'development';
   const licences = licencePlugins(root);
   return {
     root,
@@ -30,13 +30,13 @@ export default defineConfig(({ command }) => {
     plugins: [
       // The preset loads Babel for hot reloading and the developer tools. A build needs only the JSX of tsconfig.json.
       command === 'serve' && import('@preact/preset-vite').then(({ preact }) => preact({ reactAliasesEnabled: false })),
-      content(),
-      preview(),
-      sharedWorkers(),
-      browserCheck(root),
-      browserFallbacks(root, [licences.collect]),
-      rendererStyles(),
-      site(id),
+      contentPlugin(),
+      previewPlugin(),
+      sharedWorkersPlugin(),
+      browserCheckPlugin(root),
+      browserFallbacksPlugin(root, [licences.collect]),
+      rendererStylesPlugin(),
+      sitePlugin(id),
       licences.collect,
       licences.write,
     ],
@@ -44,7 +44,7 @@ export default defineConfig(({ command }) => {
       'import.meta.env.BUILD_ID': JSON.stringify(id),
       'import.meta.env.VERSION': JSON.stringify(manifest.version),
     },
-    css: { modules: { generateScopedName: cssNames(root, command !== 'build') } },
+    css: { modules: { generateScopedName: createClassNameGenerator(root, command !== 'build') } },
     build: {
       target: buildTargets,
       // One stylesheet, which every page carries itself.
@@ -58,8 +58,8 @@ export default defineConfig(({ command }) => {
         // The catalog imports each protocol on demand, although they share a chunk and some import each other.
         checks: { ineffectiveDynamicImport: false, bundlerTimings: false },
         output: {
-          postBanner: compileHint,
-          codeSplitting: { groups: command === 'build' ? chunkGroups(root, chunks) : [] },
+          postBanner: getCompileHint,
+          codeSplitting: { groups: command === 'build' ? buildChunkGroups(root, chunkRules) : [] },
         },
       },
       assetsInlineLimit: 0,
@@ -68,7 +68,7 @@ export default defineConfig(({ command }) => {
     // A worker needs nearly all of its code at once, so it gets a single file.
     worker: {
       format: 'es',
-      plugins: () => [sqliteAlone(), browserCheck(root), licences.collect],
+      plugins: () => [stripSqliteWorkersPlugin(), browserCheckPlugin(root), licences.collect],
       rolldownOptions: { checks: { bundlerTimings: false }, output: { codeSplitting: false } },
     },
   };

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { optionalParts, pureLayers } from './tools/import-rules/import-rules.ts';
+import { optionalFeatureRules, pureLayers } from './tools/import-rules/import-rules.ts';
 
 // The name of a test file says what kind it is, as docs/testing.md explains.
 const isolated = ['tests/**/*.isolated.test.{ts,tsx}'];
@@ -44,7 +44,7 @@ const withSampledProofs = filesWith(/^import .*\bsampleUntilRelease\b.*'#tests\/
 
 /** How the paths of the optional features' tests begin. Most of them mirror the features' paths in `src`. */
 const optionalFeatures = [
-  ...Object.values(optionalParts).flatMap(({ paths }) =>
+  ...Object.values(optionalFeatureRules).flatMap(({ paths }) =>
     paths.map((path) => path.replace(/^src/, 'tests').replace(/\.ts$/, '.')),
   ),
   'tests/device/services/cards/import',

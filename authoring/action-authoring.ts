@@ -1,10 +1,10 @@
 /** What the build, the preview and the tests have to know about the action of a step. No page of the app loads this. */
 import type { Result } from '#base/result.ts';
-import type { Ask } from '#content/lessons/step.ts';
+import type { StepAction } from '#content/lessons/step.ts';
 import type { ContentIssue, Located } from './issue.ts';
 import type { RunSimulation } from './parse/expand-runs.ts';
 
-export interface ActionForAuthors<Asked extends Ask, Answer> {
+export interface ActionAuthoring<Asked extends StepAction, Answer> {
   /** Whether the step needs a `picture`, should or may have one, or must have none because the widget draws its own. */
   readonly picture: 'needed' | 'wanted' | 'optional' | 'own';
   /** False for a plain question. A section needs at least one action that is more than that. */
@@ -34,15 +34,15 @@ export interface ActionForAuthors<Asked extends Ask, Answer> {
   /** One wrong answer for each reason that the step can give, for the check, the preview and the tests. `null` if nothing is marked. */
   readonly wrongAnswers: ((ask: Asked) => readonly Answer[]) | null;
   /** Gives an answer through the widget, in the shared tests and in the browser. It gets none if nothing is marked. */
-  readonly enter: (reader: Reader, ask: Asked, answer: Answer) => Promise<void>;
+  readonly enter: (reader: StepDriver, ask: Asked, answer: Answer) => Promise<void>;
   /** What a reader does after a miss, before entering another answer. */
-  readonly retry?: (reader: Reader, ask: Asked) => Promise<void>;
+  readonly retry?: (reader: StepDriver, ask: Asked) => Promise<void>;
   /** Playwright's selector for a part that may come late, and that has to be in view before the reader answers. */
   readonly awaited?: string;
 }
 
 /** What a test can do in a step. A name is the whole name that a screen reader says, without markup. */
-export interface Reader {
+export interface StepDriver {
   readonly press: (button: string) => Promise<void>;
   /** Presses a button of the element with the role `group` and this name. The first button has the index 0. */
   readonly pressInGroup: (group: string, index: number) => Promise<void>;

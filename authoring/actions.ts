@@ -1,21 +1,24 @@
 /** The checks, times and samples of each action. docs/how-to/add-a-step-action.md says how to add one. */
-import type { AnswerTo } from '#content/actions/actions.ts';
-import type { ActionKind, Ask, AskOf } from '#content/lessons/step.ts';
-import type { ActionForAuthors } from './action-authoring.ts';
-import { chooseForAuthors } from './actions/choose.ts';
-import { dialForAuthors } from './actions/dial.ts';
-import { moveForAuthors } from './actions/move.ts';
-import { ownWordsForAuthors } from './actions/own-words.ts';
-import { pointForAuthors } from './actions/point.ts';
-import { predictForAuthors } from './actions/predict.ts';
+import type { ActionAnswer } from '#content/actions/actions.ts';
+import type { ActionKind, StepAction, StepActionOf } from '#content/lessons/step.ts';
+import type { ActionAuthoring } from './action-authoring.ts';
+import { chooseAuthoring } from './actions/choose.ts';
+import { dialAuthoring } from './actions/dial.ts';
+import { moveAuthoring } from './actions/move.ts';
+import { ownWordsAuthoring } from './actions/own-words.ts';
+import { pointAuthoring } from './actions/point.ts';
+import { predictAuthoring } from './actions/predict.ts';
 
-export const actionsForAuthors: { readonly [Kind in ActionKind]: ActionForAuthors<AskOf<Kind>, AnswerTo<Kind>> } = {
-  choose: chooseForAuthors,
-  point: pointForAuthors,
-  dial: dialForAuthors,
-  predict: predictForAuthors,
-  move: moveForAuthors,
-  'own-words': ownWordsForAuthors,
+export const authoringByActionKind: {
+  readonly [Kind in ActionKind]: ActionAuthoring<StepActionOf<Kind>, ActionAnswer<Kind>>;
+} = {
+  choose: chooseAuthoring,
+  point: pointAuthoring,
+  dial: dialAuthoring,
+  predict: predictAuthoring,
+  move: moveAuthoring,
+  'own-words': ownWordsAuthoring,
 };
 
-export const actionOf = ({ kind }: Ask) => actionsForAuthors[kind] as ActionForAuthors<Ask, unknown>;
+export const getActionAuthoring = ({ kind }: StepAction) =>
+  authoringByActionKind[kind] as ActionAuthoring<StepAction, unknown>;

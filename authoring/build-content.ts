@@ -4,23 +4,23 @@
  * course is ready to publish.
  */
 import { createHash } from 'node:crypto';
-import { blocksOf } from '#content/lessons/blocks.ts';
-import { actionOf } from './actions.ts';
-import { families } from '#study/drills/catalog.ts';
+import { getSectionBlocks } from '#content/lessons/blocks.ts';
+import { getActionAuthoring } from './actions.ts';
+import { drillFamilies } from '#study/drills/catalog.ts';
 import { contentPath } from '#device/services/content/http-content.ts';
-import { compile } from './compile/compile.ts';
-import { allSections, issuesThatApply, type Course } from './course.ts';
-import { certainIssues, despiteGaps } from './parse-gaps.ts';
-import { hueRules } from './hues.ts';
+import { compileFiles } from './compile/compile.ts';
+import { allSections, filterApplicableIssues, type Course } from './course.ts';
+import { findReliableIssues, tryDespiteParseGaps } from './parse-gaps.ts';
+import { generateHueCss } from './hues.ts';
 import { withSeverity, type ContentIssue } from './issue.ts';
 import { lintCourse } from './lint/lint-course.ts';
-import { typoWarnings } from './lint/warnings.ts';
-import { parse, type Draft, type Parsed } from './parse/parse.ts';
+import { findTypoWarnings } from './lint/warnings.ts';
+import { parseCourse, type PartialCourse, type CourseParseResult } from './parse/parse.ts';
 import type { ContentFile } from './parse/parse-json.ts';
 import { readContent } from './parse/read-content.ts';
 import { runSimulation } from './parse/run-simulation.ts';
-import { puzzleIssues } from './prove/puzzle-issues.ts';
-import { verdictOn, type Findings } from './verdict.ts';
+import { checkAllPuzzleGames } from './prove/puzzle-issues.ts';
+import { decideBuildVerdict, type ContentFindings } from './verdict.ts';
 
 export interface CompiledCourse {
   readonly files: readonly CompiledFile[];
@@ -28,7 +28,7 @@ export interface CompiledCourse {
   readonly styles: string;
 }
 
-export interface BuiltContent extends CompiledCourse, Findings {
+export interface BuiltContent extends CompiledCourse, ContentFindings {
   /** Absent if the files cannot even be parsed. */
   readonly course?: Course;
   /** Whether the course needs any of the code about distributed systems: protocols, puzzles, drills or recorded runs. */
@@ -45,45 +45,49 @@ export interface CompiledFile {
   readonly json: string;
 }
 
-export const NOT_COMPILED: CompiledCourse = { files: [], styles: '' };
+export const EMPTY_COMPILED_COURSE: CompiledCourse = { files: [], styles: '' };
 
 /** Compiles even a course with issues, as far as that is possible, so that an author can look at a draft. */
 export function buildContent(root: string, written: readonly ContentFile[] = readContent(root)): BuiltContent {
-  const parsed = parsedContent(written);
-  const findings = findingsOf(parsed);
-  if (!parsed.ok) return { ...findings, ...NOT_COMPILED, usesLab: true };
+  const parsed = parseContent(written);
+  const findings = collectFindings(parsed);
+  if (!parsed.ok) return { ...findings, ...EMPTY_COMPILED_COURSE, usesLab: true };
   const course = parsed.value;
   // The compiler may throw on broken content, and then the issues explain the problem better than its stack trace.
-  const isBroken = verdictOn(findings, 'serve').mustStop;
-  const compiled = isBroken ? despiteGaps(() => compiledCourse(course)) : compiledCourse(course);
-  return { course, ...findings, ...(compiled ?? NOT_COMPILED), usesLab: usesLab(course) };
+  const isBroken = decideBuildVerdict(findings, 'serve').mustStop;
+  const compiled = isBroken ? tryDespiteParseGaps(() => compileCourse(course)) : compileCourse(course);
+  return { course, ...findings, ...(compiled ?? EMPTY_COMPILED_COURSE), usesLab: usesLab(course) };
 }
 
-export const parsedContent = (written: readonly ContentFile[]): Parsed => parse(written, runSimulation, families);
+export const parseContent = (written: readonly ContentFile[]): CourseParseResult =>
+  parseCourse(written, runSimulation, drillFamilies);
 
 /** If some files do not fit their schemas, the rules still look at all that could be read of them. */
-export function issuesOf(parsed: Parsed): readonly ContentIssue[] {
+export function findContentIssues(parsed: CourseParseResult): readonly ContentIssue[] {
   if (parsed.ok) return issuesIn({ course: parsed.value, gaps: [] });
   const { error, draft } = parsed;
-  return [...error, ...((draft && despiteGaps(() => issuesIn(draft))) ?? [])];
+  return [...error, ...((draft && tryDespiteParseGaps(() => issuesIn(draft))) ?? [])];
 }
 
-export function findingsOf(parsed: Parsed): Findings {
+export function collectFindings(parsed: CourseParseResult): ContentFindings {
   const course = parsed.ok ? parsed.value : parsed.draft?.course;
-  return { issues: issuesOf(parsed), warnings: (course && despiteGaps(() => typoWarnings(course))) ?? [] };
+  return {
+    issues: findContentIssues(parsed),
+    warnings: (course && tryDespiteParseGaps(() => findTypoWarnings(course))) ?? [],
+  };
 }
 
-const issuesIn = ({ course, gaps }: Draft): readonly ContentIssue[] => [
-  ...issuesThatApply(course, lintCourse(course, gaps)),
+const issuesIn = ({ course, gaps }: PartialCourse): readonly ContentIssue[] => [
+  ...filterApplicableIssues(course, lintCourse(course, gaps)),
   ...withSeverity(
     'broken',
-    certainIssues(() => puzzleIssues(course), 'entry', gaps),
+    findReliableIssues(() => checkAllPuzzleGames(course), 'entry', gaps),
   ),
 ];
 
-export const compiledCourse = (course: Course): CompiledCourse => ({
-  files: [...compile(course)].map(([name, value]) => compiledFile(name, value)),
-  styles: hueRules(course.track.value.hues ?? []),
+export const compileCourse = (course: Course): CompiledCourse => ({
+  files: [...compileFiles(course)].map(([name, value]) => compiledFile(name, value)),
+  styles: generateHueCss(course.track.value.hues ?? []),
 });
 
 function usesLab(course: Course): boolean {
@@ -92,10 +96,10 @@ function usesLab(course: Course): boolean {
     return true;
   }
   const hasMapOrRing = allSections(course).some(({ value }) =>
-    blocksOf(value).some(({ kind }) => kind === 'models' || kind === 'hash-ring'),
+    getSectionBlocks(value).some(({ kind }) => kind === 'models' || kind === 'hash-ring'),
   );
   const steps = allSections(course).flatMap(({ value }) => value.steps ?? []);
-  if (steps.some(({ ask }) => ask && actionOf(ask).usesSimulator)) return true;
+  if (steps.some(({ ask }) => ask && getActionAuthoring(ask).usesSimulator)) return true;
   // A simulated run can stand in a figure, a question, a card or the first question of the track.
   return hasMapOrRing || JSON.stringify(course).includes('"simulation":{');
 }

@@ -9,7 +9,7 @@ const DEFAULT_COURSE = 'distributed-systems';
  * The folder of the course to check and build. `COURSE` is a path from the root, or the name of a folder in `content/`.
  * Throws if it is not clear which course is meant.
  */
-export function courseFolder(root: string): string {
+export function findCourseFolder(root: string): string {
   const chosen = process.env['COURSE'];
   const content = join(root, 'content');
   if (chosen) {

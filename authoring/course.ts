@@ -1,5 +1,5 @@
 import type { Card } from '#content/questions/card.ts';
-import type { FamilySummary } from '#content/compiled.ts';
+import type { DrillFamilySummary } from '#content/compiled.ts';
 import type { DesignText } from '#content/simulations/design.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { Ledger, Tombstone } from '#content/ledger.ts';
@@ -9,7 +9,7 @@ import type { ReferencePage } from '#content/reference/reference-page.ts';
 import type { Section } from '#content/lessons/section.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import type { Source } from '#content/reference/source.ts';
-import type { Module, WrittenQuestion, Track } from '#content/track.ts';
+import type { Module, SourceQuestion, Track } from '#content/track.ts';
 import type { WhatIf } from '#content/simulations/what-if.ts';
 import type { WorkedExample } from '#content/reference/worked-example.ts';
 import type { OutageFile } from './legacy-formats/outage-file.ts';
@@ -36,11 +36,11 @@ export interface Course {
   /** In the order of the learning path. */
   readonly modules: readonly CourseModule[];
   readonly concepts: readonly Located<Concept>[];
-  readonly questions: readonly Located<WrittenQuestion>[];
+  readonly questions: readonly Located<SourceQuestion>[];
   readonly workedExamples: readonly Located<WorkedExample>[];
   readonly whatIfs: readonly Located<WhatIf>[];
   /** The families of drills, in the order of `drills.json`, each with the title that its code gives it. */
-  readonly drills: readonly Located<FamilySummary>[];
+  readonly drills: readonly Located<DrillFamilySummary>[];
   /** Sorted by number. */
   readonly puzzles: readonly Located<Puzzle>[];
   /** Runs on real servers, sorted by system and title. */
@@ -60,24 +60,27 @@ export interface Course {
 }
 
 /** The core sections of a module, and then the deeper ones. */
-export const sectionsOf = ({ sections, deeper }: CourseModule): readonly Located<Section>[] => [...sections, ...deeper];
-export const itemsOf = ({ items, extraItems, deeperItems }: CourseModule): readonly Located<Item>[] => [
+export const listModuleSections = ({ sections, deeper }: CourseModule): readonly Located<Section>[] => [
+  ...sections,
+  ...deeper,
+];
+export const listModuleItems = ({ items, extraItems, deeperItems }: CourseModule): readonly Located<Item>[] => [
   ...items,
   ...extraItems,
   ...deeperItems,
 ];
 
 /** Where to report an issue with a module's questions as a whole. */
-export const checkFolderOf = ({ module }: CourseModule): Located<null> => ({
+export const getCheckFolderLocation = ({ module }: CourseModule): Located<null> => ({
   value: null,
   file: module.file.replace(/module\.json$/, 'check/'),
   path: '',
 });
 
-export const allSections = (course: Course): readonly Located<Section>[] => course.modules.flatMap(sectionsOf);
+export const allSections = (course: Course): readonly Located<Section>[] => course.modules.flatMap(listModuleSections);
 export const allCards = (course: Course): readonly Located<Card>[] => course.modules.flatMap((each) => each.cards);
-export const allItems = (course: Course): readonly Located<Item>[] => course.modules.flatMap(itemsOf);
+export const allItems = (course: Course): readonly Located<Item>[] => course.modules.flatMap(listModuleItems);
 
 /** Leaves out the house style, unless the course has opted in to it. */
-export const issuesThatApply = ({ track }: Course, issues: readonly ContentIssue[]): readonly ContentIssue[] =>
+export const filterApplicableIssues = ({ track }: Course, issues: readonly ContentIssue[]): readonly ContentIssue[] =>
   track.value.isStrict ? issues : issues.filter(({ severity }) => severity !== 'style');

@@ -3,7 +3,7 @@ import { cardsFile } from '#content/questions/card.ts';
 import { checkFile } from '#content/questions/check-file.ts';
 import { designText } from '#content/simulations/design.ts';
 import { drillsFile } from '#content/questions/drills.ts';
-import { framedOutage } from '#content/outages/legacy-outage.ts';
+import { legacyOutage } from '#content/outages/legacy-outage.ts';
 import { tombstonesFile } from '#content/ledger.ts';
 import { outage } from '#content/outages/outage.ts';
 import { puzzle } from '#content/puzzles/puzzle.ts';
@@ -15,10 +15,10 @@ import { sourcesFile } from '#content/reference/source.ts';
 import { moduleFile, questionsFile, track } from '#content/track.ts';
 import { whatIfsFile } from '#content/simulations/what-if.ts';
 import { workedExamplesFile } from '#content/reference/worked-example.ts';
-import { firstPuzzle } from './legacy-formats/legacy-puzzles.ts';
-import { writtenRun } from './parse/authored-runs.ts';
+import { legacyPuzzleSchema } from './legacy-formats/legacy-puzzles.ts';
+import { authoredRunSchema } from './parse/authored-runs.ts';
 import { queuesFile } from './queue/queues-file.ts';
-import { ONLY_A_QUOTATION } from './queue/quotations.ts';
+import { WHOLE_QUEUE_QUOTE_PATTERN } from './queue/quotations.ts';
 
 type JsonSchema = z.core.JSONSchema.BaseSchema;
 
@@ -33,8 +33,8 @@ const written = {
   questions: questionsFile,
   design: designText,
   drills: drillsFile,
-  outage: z.union([outage, framedOutage]),
-  puzzle: z.union([puzzle, firstPuzzle]),
+  outage: z.union([outage, legacyOutage]),
+  puzzle: z.union([puzzle, legacyPuzzleSchema]),
   queues: queuesFile,
   record: recordFile,
   'reference-page': referencePage,
@@ -45,7 +45,7 @@ const written = {
 };
 
 /** The JSON Schemas that editors use to complete and check the files, as a map from file name to text. */
-export function schemaFiles(): ReadonlyMap<string, string> {
+export function generateEditorSchemas(): ReadonlyMap<string, string> {
   const texts = Object.entries(written).map(([name, schema]) => {
     const json = z.toJSONSchema(schema, {
       io: 'input',
@@ -64,7 +64,7 @@ export function schemaFiles(): ReadonlyMap<string, string> {
 function withWrittenRun(json: JsonSchema): void {
   if (json.properties?.['simulation'] === undefined) return;
   const { nodes: _nodes, ...others } = json.properties;
-  json.properties = { ...others, ...z.toJSONSchema(writtenRun, { io: 'input' }).properties };
+  json.properties = { ...others, ...z.toJSONSchema(authoredRunSchema, { io: 'input' }).properties };
   json.required = (json.required ?? []).filter((key) => key !== 'nodes' && key !== 'events');
 }
 
@@ -74,7 +74,7 @@ function withQuotedNumbers({ properties = {} }: JsonSchema): void {
     const own = properties[key];
     if (typeof own !== 'object' || own.description === undefined) continue;
     const { description, ...numbers } = own;
-    properties[key] = { description, anyOf: [numbers, { type: 'string', pattern: ONLY_A_QUOTATION.source }] };
+    properties[key] = { description, anyOf: [numbers, { type: 'string', pattern: WHOLE_QUEUE_QUOTE_PATTERN.source }] };
   }
 }
 

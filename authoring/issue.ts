@@ -1,4 +1,4 @@
-import { joinedPath } from './json-path.ts';
+import { joinJsonPaths } from './json-path.ts';
 
 /** A value together with the place where it was written, so that authors can find what is wrong with it. */
 export interface Located<Value> {
@@ -32,15 +32,15 @@ export interface ContentIssue {
 type FileLocation = Omit<Located<unknown>, 'value'>;
 
 /** A part of a located value. `path` says where it is in that value. */
-export const partAt = <Value>(whole: FileLocation, path: string, value: Value): Located<Value> => ({
+export const locateChild = <Value>(whole: FileLocation, path: string, value: Value): Located<Value> => ({
   value,
   file: whole.file,
-  path: joinedPath(whole.path, path),
+  path: joinJsonPaths(whole.path, path),
 });
 
 export const issueAt = (location: FileLocation, path: string, reason: string): ContentIssue => ({
   file: location.file,
-  path: joinedPath(location.path, path),
+  path: joinJsonPaths(location.path, path),
   reason,
 });
 
@@ -56,13 +56,13 @@ export const issueIf = (
 export const withSeverity = (severity: Severity, issues: readonly ContentIssue[]): readonly ContentIssue[] =>
   issues.map((issue) => ({ severity, ...issue }));
 
-export const asFlaw = (issues: readonly ContentIssue[]): readonly ContentIssue[] => withSeverity('flaw', issues);
-export const asStyle = (issues: readonly ContentIssue[]): readonly ContentIssue[] => withSeverity('style', issues);
+export const markAsFlaw = (issues: readonly ContentIssue[]): readonly ContentIssue[] => withSeverity('flaw', issues);
+export const markAsStyle = (issues: readonly ContentIssue[]): readonly ContentIssue[] => withSeverity('style', issues);
 
 export const withRemedy = (remedy: string | undefined, issues: readonly ContentIssue[]): readonly ContentIssue[] =>
   issues.map((issue) => ({ ...issue, remedy }));
 
-export function issueLine({ file, path, reason, remedy }: ContentIssue): string {
+export function formatIssue({ file, path, reason, remedy }: ContentIssue): string {
   const line = [file, path, reason].filter((part) => part !== '').join(': ');
   return remedy === undefined ? line : `${line}. ${remedy}`;
 }

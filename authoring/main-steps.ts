@@ -2,16 +2,16 @@
 import type { Section } from '#content/lessons/section.ts';
 import type { Step } from '#content/lessons/step.ts';
 
-export function mainStepsOf({ steps = [], extra }: Section): readonly Step[] {
+export function listMainSteps({ steps = [], extra }: Section): readonly Step[] {
   const first = steps.findIndex(({ id }) => id === extra?.from);
   return first < 0 ? steps : steps.slice(0, first);
 }
 
-export const extraStepsOf = (section: Section): readonly Step[] =>
-  (section.steps ?? []).slice(mainStepsOf(section).length);
+export const listExtraSteps = (section: Section): readonly Step[] =>
+  (section.steps ?? []).slice(listMainSteps(section).length);
 
 /** Whether a reference such as `section#block` leads to an extra step of this section. */
-export const isExtraIn = (section: Section, ref: string): boolean =>
-  extraStepsOf(section).some(({ id, replaces = [] }) =>
+export const refersToExtraStep = (section: Section, ref: string): boolean =>
+  listExtraSteps(section).some(({ id, replaces = [] }) =>
     [id, ...replaces].some((name) => ref === `${section.id}#${name}`),
   );

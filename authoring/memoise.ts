@@ -2,7 +2,7 @@
  * Computes the result only once for each object, for as long as that object lives. Nothing in a course is ever changed in
  * place, so the result cannot go stale, provided that it depends on nothing but the object.
  */
-export function remembered<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+export function memoiseByObject<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
   const results = new WeakMap<Key, Value>();
   return (key) => {
     if (!results.has(key)) results.set(key, compute(key));
@@ -11,7 +11,7 @@ export function remembered<Key extends object, Value>(compute: (key: Key) => Val
 }
 
 /** The same for texts. They are never forgotten, which is fine for the few megabytes of a course. */
-export function rememberedByText<Value>(compute: (text: string) => Value): (text: string) => Value {
+export function memoiseByText<Value>(compute: (text: string) => Value): (text: string) => Value {
   const results = new Map<string, Value>();
   return (text) => {
     if (!results.has(text)) results.set(text, compute(text));

@@ -3,23 +3,28 @@
  * "At work" is optional, so it counts nowhere, and neither do extra steps or second tries.
  */
 import { countWords } from '#content/text/markup.ts';
-import { isExperiment, predictionOf, proseWords, type Experiment } from '#content/lessons/blocks.ts';
-import { blocksOfCase } from '#content/lessons/opening-case.ts';
-import { repeatedSteps } from '#content/figures/second-run.ts';
+import {
+  isInteractiveBlock,
+  getBlockPrediction,
+  countProseWords,
+  type InteractiveBlock,
+} from '#content/lessons/blocks.ts';
+import { openingCaseToBlocks } from '#content/lessons/opening-case.ts';
+import { countRepeatedSteps } from '#content/figures/second-run.ts';
 import type { Block, Guess, Section } from '#content/lessons/section.ts';
 import type { Step } from '#content/lessons/step.ts';
 import type { Module } from '#content/track.ts';
-import { actionOf } from './actions.ts';
-import { mainStepsOf } from './main-steps.ts';
-import { textsOfBlock } from './paragraphs.ts';
-import { rememberedByText } from './memoise.ts';
+import { getActionAuthoring } from './actions.ts';
+import { listMainSteps } from './main-steps.ts';
+import { listBlockTexts } from './paragraphs.ts';
+import { memoiseByText } from './memoise.ts';
 
 /** Brysbaert (2019) measured 238 for silent reading of non-fiction, and technical text is slower. */
 const WORDS_PER_MINUTE = 200;
 const SECONDS_PER_TASK = 30;
 const SECONDS_PER_CARD = 20;
 
-export interface Workload {
+export interface ReadingWorkload {
   readonly runningWords: number;
   readonly figureWords: number;
   readonly questionWords: number;
@@ -32,65 +37,70 @@ export interface Workload {
 }
 
 /** If the first section of a module is a text, it also shows the opening case. */
-export function workloadOf(sections: readonly Section[], module: Module): Workload {
+export function measureWorkload(sections: readonly Section[], module: Module): ReadingWorkload {
   const blocks = sections.flatMap(({ screens }) => screens.flatMap((screen) => screen.blocks));
-  const steps = sections.flatMap(mainStepsOf);
+  const steps = sections.flatMap(listMainSteps);
   const asks = steps.flatMap(({ ask }) => ask ?? []);
   const isFirst = sections.some((section) => section.id === module.sections[0] && !section.steps);
-  const opening = isFirst && module.openingCase ? blocksOfCase(module.openingCase) : [];
+  const opening = isFirst && module.openingCase ? openingCaseToBlocks(module.openingCase) : [];
   const guesses = sections.flatMap(({ guess, ask }) =>
     guess ? [...textsOfQuestion(guess, guess.options.find(({ isRight }) => isRight)?.id), ask?.text ?? ''] : [],
   );
   const summaries = sections.flatMap(({ summary, takeaway = '' }) => (summary ? [takeaway, ...summary.points] : []));
   const ownWords = blocks.filter(({ kind }) => kind === 'own-words');
-  const watched = blocks.filter((block) => isExperiment(block) || predictionOf(block) || block.kind === 'code');
+  const watched = blocks.filter(
+    (block) => isInteractiveBlock(block) || getBlockPrediction(block) || block.kind === 'code',
+  );
   return {
     runningWords:
-      proseWords([...opening, ...blocks]) + totalWords([...steps.flatMap(({ text }) => text ?? []), ...summaries]),
-    figureWords: totalWords(blocks.filter(isExperiment).flatMap(textsPlayedIn)),
+      countProseWords([...opening, ...blocks]) + totalWords([...steps.flatMap(({ text }) => text ?? []), ...summaries]),
+    figureWords: totalWords(blocks.filter(isInteractiveBlock).flatMap(textsPlayedIn)),
     questionWords: totalWords([...guesses, ...blocks.flatMap(questionIn), ...steps.flatMap(questionOfStep)]),
     tasks: watched.length,
     actions: asks.length,
-    actionSeconds: asks.reduce((sum, ask) => sum + actionOf(ask).seconds, 0),
+    actionSeconds: asks.reduce((sum, ask) => sum + getActionAuthoring(ask).seconds, 0),
     cards: sections.flatMap(({ recall }) => recall).length + ownWords.length,
   };
 }
 
 const questionOfStep = ({ ask, why = '' }: Step): readonly string[] =>
-  ask ? [ask.prompt, ...actionOf(ask).textsRead(ask), why] : [];
+  ask ? [ask.prompt, ...getActionAuthoring(ask).textsRead(ask), why] : [];
 
 /** Not rounded. */
-export const minutesOfReading = ({ runningWords, figureWords }: Workload): number =>
+export const estimateReadingMinutes = ({ runningWords, figureWords }: ReadingWorkload): number =>
   (runningWords + figureWords) / WORDS_PER_MINUTE;
 
 /** Not rounded. */
-export const minutesWithExercises = (workload: Workload): number =>
-  minutesOfReading(workload) +
+export const estimateMinutesWithExercises = (workload: ReadingWorkload): number =>
+  estimateReadingMinutes(workload) +
   workload.questionWords / WORDS_PER_MINUTE +
   (workload.tasks * SECONDS_PER_TASK + workload.actionSeconds + workload.cards * SECONDS_PER_CARD) / 60;
 
 /** Both times in whole minutes. An outline has no text yet, so it gets the middle of its planned range. */
-export function timesOf(sections: readonly Section[], module: Module): { minutes: number; readingMinutes: number } {
+export function estimateStudyTimes(
+  sections: readonly Section[],
+  module: Module,
+): { minutes: number; readingMinutes: number } {
   const planned = Math.round((module.minutes.least + module.minutes.most) / 2);
   if (module.status === 'outline') return { minutes: planned, readingMinutes: planned };
-  const workload = workloadOf(sections, module);
+  const workload = measureWorkload(sections, module);
   return {
-    minutes: Math.max(1, Math.round(minutesWithExercises(workload))),
-    readingMinutes: Math.max(1, Math.round(minutesOfReading(workload))),
+    minutes: Math.max(1, Math.round(estimateMinutesWithExercises(workload))),
+    readingMinutes: Math.max(1, Math.round(estimateReadingMinutes(workload))),
   };
 }
 
 /** The second run of a figure begins where it departs from the first, so nobody reads the steps before that twice. */
-function textsPlayedIn(block: Experiment): readonly string[] {
-  if (block.kind !== 'figure' || !block.again) return [block.title, ...textsOfBlock(block)];
-  const events = block.again.events.slice(repeatedSteps(block, block.again));
-  return [block.title, ...textsOfBlock({ ...block, again: { ...block.again, events } })];
+function textsPlayedIn(block: InteractiveBlock): readonly string[] {
+  if (block.kind !== 'figure' || !block.again) return [block.title, ...listBlockTexts(block)];
+  const events = block.again.events.slice(countRepeatedSteps(block, block.again));
+  return [block.title, ...listBlockTexts({ ...block, again: { ...block.again, events } })];
 }
 
 function questionIn(block: Block): readonly string[] {
-  const prediction = predictionOf(block);
+  const prediction = getBlockPrediction(block);
   if (prediction) return textsOfQuestion(prediction, prediction.answer);
-  return block.kind === 'own-words' ? textsOfBlock(block) : [];
+  return block.kind === 'own-words' ? listBlockTexts(block) : [];
 }
 
 /** A reader sees at most two explanations: that of the right option, and that of the wrong one that they chose. */
@@ -101,5 +111,5 @@ function textsOfQuestion({ prompt, options }: Omit<Guess, 'answeredBy'>, answer 
   return [prompt, ...options.map(({ text }) => text), ...right, ...longestWrong];
 }
 
-const wordsIn = rememberedByText(countWords);
+const wordsIn = memoiseByText(countWords);
 const totalWords = (texts: readonly string[]): number => texts.reduce((sum, text) => sum + wordsIn(text), 0);

@@ -1,5 +1,5 @@
-import { printCheck } from '#authoring/commands/print-check.ts';
-import { compiledContent } from './compiled-content.ts';
+import { printCheckResult } from '#authoring/commands/print-check.ts';
+import { loadCompiledContent } from './compiled-content.ts';
 
 /** Checks the course as `npm run content:check` does, but keeps the compiled result for the build and the tests. */
-export const main = (root: string): number => printCheck(compiledContent(root));
+export const main = (root: string): number => printCheckResult(loadCompiledContent(root));

@@ -5,11 +5,11 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizePath, type Rolldown } from 'vite';
-import { importsIn } from './import-graph.ts';
-import { WORKER_COPY } from './shared-workers.ts';
+import { readFolderImports } from './import-graph.ts';
+import { WORKER_COPY_SUFFIX } from './shared-workers.ts';
 
 /** A chunk takes whole folders, only the small modules of folders, or some files with all that they import statically. */
-export type Chunk =
+export type ChunkRule =
   | { readonly folders: readonly string[] }
   | { readonly smallIn: readonly string[] }
   | { readonly files: readonly string[] };
@@ -18,7 +18,7 @@ export type Chunk =
  * A module goes into the first chunk that asks for it, and brings along what it imports unless an earlier chunk has
  * that. So the list runs from the bottom of the architecture to its top. A new module needs no entry.
  */
-export const chunks: Readonly<Record<string, Chunk>> = {
+export const chunkRules: Readonly<Record<string, ChunkRule>> = {
   // The worker that searches loads these too, so they come before every chunk that needs a page.
   base: { folders: ['src/base'] },
   simulator: { folders: ['src/simulation/simulator'] },
@@ -88,7 +88,7 @@ export const chunks: Readonly<Record<string, Chunk>> = {
  * Nearly every function of the daily path runs at every start. This comment makes Chromium compile them all while the
  * file loads, off the main thread. It does so at every start, because these modules get no code cache (docs/decisions/0007).
  */
-export const compileHint = ({ name }: { readonly name: string }): string =>
+export const getCompileHint = ({ name }: { readonly name: string }): string =>
   ['shell', 'review', 'today'].includes(name) ? '//# allFunctionsCalledOnLoad' : '';
 
 /** The bundler's own helpers for dynamic imports and for older browsers, which the worker needs as well. */
@@ -110,10 +110,10 @@ const LOADED_PACKAGES = /^(preact|@preact\/signals|idb$)/;
 const IMPORT_WORKER_PARTS = Object.entries({
   'import-log': '/storage/log-reader.ts',
   'import-rows': '/card-files/json/json-table.ts',
-}).map(([name, file]) => ({ name, test: (id: string) => id.endsWith(file + WORKER_COPY) }));
+}).map(([name, file]) => ({ name, test: (id: string) => id.endsWith(file + WORKER_COPY_SUFFIX) }));
 
 /** Throws if a path of a chunk does not exist, because the modules meant by it would go astray. */
-export function chunkGroups(root: string, wanted: typeof chunks): Rolldown.CodeSplittingGroup[] {
+export function buildChunkGroups(root: string, wanted: typeof chunkRules): Rolldown.CodeSplittingGroup[] {
   const prefix = `${normalizePath(root)}/`;
   const staticImports = staticImportsIn(root);
   const taken = new Set<string>();
@@ -141,7 +141,7 @@ export function chunkGroups(root: string, wanted: typeof chunks): Rolldown.CodeS
       test: (id: string) =>
         BUNDLER_HELPERS.test(id)
           ? name === 'base'
-          : !id.endsWith(WORKER_COPY) && files.has(normalizePath(id).replace(prefix, '').replace(/\?.*$/, '')),
+          : !id.endsWith(WORKER_COPY_SUFFIX) && files.has(normalizePath(id).replace(prefix, '').replace(/\?.*$/, '')),
     };
   });
   return [...groups, ...IMPORT_WORKER_PARTS];
@@ -173,7 +173,7 @@ function reachable(
 
 function staticImportsIn(root: string): (module: string) => readonly string[] {
   const imports = new Map<string, string[]>();
-  for (const { from, to, isType, isDynamic } of importsIn(root, 'src')) {
+  for (const { from, to, isType, isDynamic } of readFolderImports(root, 'src')) {
     if (!isType && !isDynamic) imports.set(from, [...(imports.get(from) ?? []), to]);
   }
   return (module) => imports.get(module) ?? [];

@@ -9,12 +9,12 @@ import { dirname, join, relative } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { buildContent, type BuiltContent } from '#authoring/build-content.ts';
 import type { Course } from '#authoring/course.ts';
-import { courseFolder } from '#authoring/course-folder.ts';
+import { findCourseFolder } from '#authoring/course-folder.ts';
 import { assertDrillRunsAreFresh, drillRunsPath } from '#authoring/prove/drill-runs.ts';
-import { issueReport } from '#authoring/verdict.ts';
+import { formatIssueReport } from '#authoring/verdict.ts';
 import { hashWithCourse } from './build-id.ts';
 import { hashFiles } from './commands/file-hash.mjs';
-import { filesLoadedWith } from './import-graph.ts';
+import { listTransitiveImports } from './import-graph.ts';
 
 export type CompiledContent = Omit<BuiltContent, 'course'>;
 
@@ -22,7 +22,7 @@ const compiler = 'authoring/build-content.ts';
 const drillSearch = 'authoring/prove/drill-runs.ts';
 const cacheFolder = 'node_modules/.cache/quorum-content';
 
-export function compiledContent(root: string): CompiledContent {
+export function loadCompiledContent(root: string): CompiledContent {
   // A folder that holds nothing but content, as in some tests, has no code from which to tell that the result is old.
   if (!existsSync(join(root, compiler))) return buildContent(root);
   const files = cacheFilesOf(root);
@@ -32,11 +32,11 @@ export function compiledContent(root: string): CompiledContent {
 }
 
 /** The course as its authors wrote it, before it is compiled. Throws if its files cannot be parsed. */
-export function parsedCourse(root: string): Course {
+export function loadParsedCourse(root: string): Course {
   const files = cacheFilesOf(root);
   if (existsSync(files.parsed)) return deserialize(readFileSync(files.parsed)) as Course;
   const { course, issues } = buildAndCache(root, files);
-  if (course === undefined) throw new Error(issueReport(issues));
+  if (course === undefined) throw new Error(formatIssueReport(issues));
   return course;
 }
 
@@ -46,9 +46,9 @@ interface CacheFiles {
 }
 
 function cacheFilesOf(root: string): CacheFiles {
-  const code = new Set([compiler, drillSearch].flatMap((entry) => filesLoadedWith(root, entry)));
+  const code = new Set([compiler, drillSearch].flatMap((entry) => listTransitiveImports(root, entry)));
   // Issues name their files by path, so a copy of the course in another folder needs its own entry.
-  const inputs = [hashWithCourse(root, ['package-lock.json', ...code]), relative(root, courseFolder(root))];
+  const inputs = [hashWithCourse(root, ['package-lock.json', ...code]), relative(root, findCourseFolder(root))];
   const name = join(root, cacheFolder, createHash('sha256').update(inputs.join()).digest('hex'));
   // A newer Node may write a format that an older one cannot read.
   return { compiled: `${name}.json`, parsed: `${name}.${process.versions.v8}` };
@@ -66,7 +66,7 @@ function buildAndCache(root: string, files: CacheFiles): BuiltContent {
 
 /** The search doesn't depend on the course, so it isn't repeated for an edit or for another course. */
 function checkDrillRunsOnce(root: string): void {
-  const inputs = hashFiles(root, ['package-lock.json', drillRunsPath, ...filesLoadedWith(root, drillSearch)]);
+  const inputs = hashFiles(root, ['package-lock.json', drillRunsPath, ...listTransitiveImports(root, drillSearch)]);
   const mark = join(root, cacheFolder, `${inputs}.drills`);
   if (existsSync(mark)) return;
   assertDrillRunsAreFresh(root);

@@ -1,6 +1,6 @@
-import { issueReport, verdictOn, type Purpose } from '#authoring/verdict.ts';
+import { formatIssueReport, decideBuildVerdict, type BuildPurpose } from '#authoring/verdict.ts';
 import { AuthorError } from '#authoring/author-error.ts';
-import { compiledContent, type CompiledContent } from './compiled-content.ts';
+import { loadCompiledContent, type CompiledContent } from './compiled-content.ts';
 
 export interface ContentForBuild extends CompiledContent {
   /** The warnings to print, or `null` if there are none. */
@@ -8,14 +8,14 @@ export interface ContentForBuild extends CompiledContent {
 }
 
 /** `npm start` builds in the mode `start`. A build in any mode that isn't listed here could be published. */
-const PURPOSES: Readonly<Record<string, Purpose>> = { draft: 'draft', start: 'serve' };
+const PURPOSES: Readonly<Record<string, BuildPurpose>> = { draft: 'draft', start: 'serve' };
 
 /** Throws an `AuthorError` if the course has issues that stop a build in this Vite mode. */
-export function contentForBuild(root: string, mode: string): ContentForBuild {
-  const content = compiledContent(root);
-  const { mustStop, report } = verdictOn(content, PURPOSES[mode] ?? 'publish');
+export function loadContentForBuild(root: string, mode: string): ContentForBuild {
+  const content = loadCompiledContent(root);
+  const { mustStop, report } = decideBuildVerdict(content, PURPOSES[mode] ?? 'publish');
   if (mustStop || content.files.length === 0) {
-    throw new AuthorError(mustStop && report ? report : issueReport(content.issues));
+    throw new AuthorError(mustStop && report ? report : formatIssueReport(content.issues));
   }
   return { ...content, report };
 }

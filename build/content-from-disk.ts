@@ -1,7 +1,7 @@
-import { namedContent, type ContentService } from '#device/services/content/content-service.ts';
+import { createContentService, type ContentService } from '#device/services/content/content-service.ts';
 import type { CompiledFile } from '#authoring/build-content.ts';
-import { issueReport } from '#authoring/verdict.ts';
-import { compiledContent } from './compiled-content.ts';
+import { formatIssueReport } from '#authoring/verdict.ts';
+import { loadCompiledContent } from './compiled-content.ts';
 
 /** The compiled course for code that renders pages in Node, where nothing can be fetched. */
 export interface DiskContent {
@@ -18,9 +18,9 @@ export interface ContentVisit {
 }
 
 /** Reads the compiled content. Throws if its sources cannot be parsed. */
-export function contentFromDisk(root: string): DiskContent {
-  const { files, issues } = compiledContent(root);
-  if (files.length === 0) throw new Error(issueReport(issues));
+export function loadContentFromDisk(root: string): DiskContent {
+  const { files, issues } = loadCompiledContent(root);
+  if (files.length === 0) throw new Error(formatIssueReport(issues));
   // As in the app, all pages share one parsed copy of each file.
   const byName = new Map(files.map(({ name, url, json }) => [name, { url, value: JSON.parse(json) as unknown }]));
   const visit = (): ContentVisit => {
@@ -31,7 +31,7 @@ export function contentFromDisk(root: string): DiskContent {
       urls.add(file.url);
       return file.value;
     };
-    return { content: namedContent(new Set(byName.keys()), read), urls: () => [...urls] };
+    return { content: createContentService(new Set(byName.keys()), read), urls: () => [...urls] };
   };
   return { files, visit };
 }

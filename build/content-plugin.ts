@@ -1,10 +1,10 @@
 import { resolve, sep } from 'node:path';
 import type { Plugin, ViteDevServer } from 'vite';
-import { courseFolder } from '#authoring/course-folder.ts';
+import { findCourseFolder } from '#authoring/course-folder.ts';
 import type { CompiledCourse } from '#authoring/build-content.ts';
-import { contentForBuild, type ContentForBuild } from './content-for-build.ts';
-import { CONTENT_CHANGED, listenerCode } from './dev/content-changed.ts';
-import { liveContent, type Listeners, type LiveContent } from './dev/live-content.ts';
+import { loadContentForBuild, type ContentForBuild } from './content-for-build.ts';
+import { CONTENT_CHANGED, hotUpdateListenerCode } from './dev/content-changed.ts';
+import { startLiveContent, type LiveContentListeners, type LiveContent } from './dev/live-content.ts';
 
 const virtualId = 'virtual:content';
 const resolvedId = `\0${virtualId}`;
@@ -16,13 +16,13 @@ const tokensFile = /\/src\/view\/ui\/styles\/tokens\.css$/;
  * their names, and the development server answers the same paths. The module `virtual:content` tells the app which name
  * has which hash. The build's mode decides which issues stop it, while the development server only reports them.
  */
-export function content(): Plugin {
+export function contentPlugin(): Plugin {
   let root = process.cwd();
   let base = '/';
   let mode = 'production';
   let live: LiveContent | undefined;
   let built: ContentForBuild | undefined;
-  const forBuild = () => (built ??= contentForBuild(root, mode));
+  const forBuild = () => (built ??= loadContentForBuild(root, mode));
   const current = async (): Promise<CompiledCourse> => live?.current() ?? forBuild();
   return {
     name: 'quorum-content',
@@ -49,7 +49,7 @@ export function content(): Plugin {
 
     async load(id) {
       if (id !== resolvedId) return undefined;
-      return `export const contentFiles = ${JSON.stringify(hashesOf(await current()))};${live ? listenerCode : ''}`;
+      return `export const contentFiles = ${JSON.stringify(hashesOf(await current()))};${live ? hotUpdateListenerCode : ''}`;
     },
 
     transform: {
@@ -65,8 +65,8 @@ export function content(): Plugin {
     },
 
     configureServer(server) {
-      const folder = courseFolder(root);
-      live = liveContent(root, listenersOf(server));
+      const folder = findCourseFolder(root);
+      live = startLiveContent(root, listenersOf(server));
       server.watcher.add(folder);
       server.watcher.on('all', (_, path) => {
         if (path.startsWith(folder + sep) && path.endsWith('.json')) live?.refresh();
@@ -92,7 +92,7 @@ export function content(): Plugin {
 const hashesOf = ({ files }: CompiledCourse): Record<string, string> =>
   Object.fromEntries(files.map((file) => [file.name, file.hash]));
 
-const listenersOf = ({ config: { logger }, environments }: ViteDevServer): Listeners => ({
+const listenersOf = ({ config: { logger }, environments }: ViteDevServer): LiveContentListeners => ({
   onCompiled(now, before) {
     if (before === undefined) return;
     const hasNewStyles = now.styles !== before.styles;

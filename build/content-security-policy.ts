@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
  * text of the course can never run as code. A worker that is loaded from a file does not inherit this policy, which is
  * how the worker for sync reaches the learner's storage.
  */
-export function contentSecurityPolicy(inlineStyle: string): string {
+export function buildContentSecurityPolicy(inlineStyle: string): string {
   const hash = createHash('sha256').update(inlineStyle).digest('base64');
   return [
     "default-src 'none'",

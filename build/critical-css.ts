@@ -14,7 +14,7 @@ export interface Stylesheet {
 type Part = (classes: ReadonlySet<string>) => string;
 
 /** Reads the stylesheet only once, because hundreds of pages ask for their parts of it. */
-export function stylesheetOf(whole: string): Stylesheet {
+export function parseSiteStylesheet(whole: string): Stylesheet {
   const needed = joined(postcss.parse(whole).nodes);
   return { whole, criticalOf: (html, added = []) => needed(new Set([...classesIn(html), ...added])) };
 }

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { basename, relative, sep } from 'node:path';
 
 /** Names the classes of CSS modules. They must be the same in the app, in prerendered pages and on every machine. */
-export function cssNames(root: string, isReadable: boolean): (name: string, file: string) => string {
+export function createClassNameGenerator(root: string, isReadable: boolean): (name: string, file: string) => string {
   return (name, file) => {
     const path = relative(root, file.replace(/\?.*$/, '')).split(sep).join('/');
     if (isReadable) return `${basename(path, '.module.css')}__${name}`;

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Resvg } from '@resvg/resvg-js';
 
-export interface Icon {
+export interface AppIcon {
   /** Its path in the built site. */
   readonly file: string;
   /** Width and height in pixels. */
@@ -10,7 +10,7 @@ export interface Icon {
   readonly purpose: 'any' | 'maskable' | 'apple';
 }
 
-export const icons: readonly Icon[] = [
+export const appIcons: readonly AppIcon[] = [
   { file: 'icons/icon-192.png', size: 192, purpose: 'any' },
   { file: 'icons/icon-512.png', size: 512, purpose: 'any' },
   { file: 'icons/maskable-192.png', size: 192, purpose: 'maskable' },
@@ -20,7 +20,7 @@ export const icons: readonly Icon[] = [
 ];
 
 /** Renders the SVG of an icon as a PNG. */
-export function drawIcon(publicDir: string, { size, purpose }: Icon): Buffer {
+export function renderIconPng(publicDir: string, { size, purpose }: AppIcon): Buffer {
   const svg = readFileSync(join(publicDir, `icons/${purpose === 'any' ? 'icon' : 'maskable'}.svg`), 'utf8');
   return new Resvg(svg, { fitTo: { mode: 'width', value: size }, font: { loadSystemFonts: false } }).render().asPng();
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parseSync } from 'vite';
 import packageJson from '../package.json' with { type: 'json' };
 
-export interface Import {
+export interface ImportEdge {
   /** The file that imports, as a path from the root, for example `src/view/app/app.tsx`. */
   readonly from: string;
   /** What it imports: another file, as a path from the root, or the name of a package. */
@@ -15,19 +15,19 @@ export interface Import {
 }
 
 /** Reads every import of the TypeScript files in a folder of `root`: static and dynamic ones, types and workers. */
-export function importsIn(root: string, folder: string): readonly Import[] {
+export function readFolderImports(root: string, folder: string): readonly ImportEdge[] {
   return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
     .filter((file) => /\.tsx?$/.test(file))
     .toSorted()
-    .flatMap((file) => importsOf(root, `${folder}/${file.replaceAll('\\', '/')}`));
+    .flatMap((file) => readFileImports(root, `${folder}/${file.replaceAll('\\', '/')}`));
 }
 
 /** A TypeScript file and all files of the project whose code it can load, directly or through others. */
-export function filesLoadedWith(root: string, entry: string): readonly string[] {
+export function listTransitiveImports(root: string, entry: string): readonly string[] {
   const files = new Set([entry]);
   for (const file of files) {
     if (!/\.tsx?$/.test(file)) continue;
-    for (const { to, isType } of importsOf(root, file)) {
+    for (const { to, isType } of readFileImports(root, file)) {
       if (!isType && /^(src|authoring|build)\//.test(to)) files.add(to);
     }
   }
@@ -35,21 +35,21 @@ export function filesLoadedWith(root: string, entry: string): readonly string[] 
 }
 
 /** A build asks about the same files several times, and parsing a file takes far longer than reading it. */
-const parsedFiles = new Map<string, { readonly text: string; readonly imports: readonly Import[] }>();
+const parsedFiles = new Map<string, { readonly text: string; readonly imports: readonly ImportEdge[] }>();
 
 /** The imports of one file. */
-export function importsOf(root: string, from: string): readonly Import[] {
+export function readFileImports(root: string, from: string): readonly ImportEdge[] {
   const text = readFileSync(join(root, from), 'utf8');
   const known = parsedFiles.get(from);
   if (known?.text === text) return known.imports;
-  const imports = importsInText(from, text);
+  const imports = parseImports(from, text);
   parsedFiles.set(from, { text, imports });
   return imports;
 }
 
 const WORKER_ADDRESS = /new URL\(\s*'(\.[^']*\.tsx?)',\s*import\.meta\.url/g;
 
-export function importsInText(from: string, text: string): readonly Import[] {
+export function parseImports(from: string, text: string): readonly ImportEdge[] {
   const { module, errors } = parseSync(from, text);
   if (errors.length > 0) throw new Error(`${from} cannot be parsed: ${errors[0]?.message}`);
   const found = (specifier: string, isType: boolean, isDynamic = false) => ({
@@ -83,7 +83,7 @@ function target(from: string, specifier: string): string {
 }
 
 /** Finds the import circles. Each is a shortest chain that leads from a file back to itself: `a.ts → b.ts → a.ts`. */
-export function importCircles(imports: readonly Import[]): readonly string[] {
+export function findImportCycles(imports: readonly ImportEdge[]): readonly string[] {
   const importsFrom = new Map<string, string[]>();
   for (const { from, to } of imports) importsFrom.set(from, [...(importsFrom.get(from) ?? []), to]);
 

@@ -1,14 +1,14 @@
-import { contentSecurityPolicy } from './content-security-policy.ts';
+import { buildContentSecurityPolicy } from './content-security-policy.ts';
 import type { Stylesheet } from './critical-css.ts';
 
-export interface PageParts {
+export interface PageHtmlOptions {
   readonly title: string;
   readonly description: string;
   /** URLs of the scripts and the content that the page needs, so that the browser can fetch them all at once. */
   readonly modules: readonly string[];
   readonly data: readonly string[];
   /** What is requested together with them if the learner has studied on this device before. */
-  readonly returning?: Pick<PageParts, 'modules' | 'data'> & { readonly stylesheet?: string };
+  readonly returning?: Pick<PageHtmlOptions, 'modules' | 'data'> & { readonly stylesheet?: string };
   /** The page's path and its HTML. `null` for the shell, an empty page that can stand in for any address. */
   readonly body: { readonly path: string; readonly html: string; readonly addedClasses?: readonly string[] } | null;
 }
@@ -24,7 +24,7 @@ function replaceOnce(html: string, pattern: RegExp, replacement: string): string
 }
 
 /** What all pages have in common. */
-export interface Frame {
+export interface PageTemplate {
   readonly template: string;
   readonly stylesheet: Stylesheet;
   /** The URL of the whole stylesheet. */
@@ -32,12 +32,12 @@ export interface Frame {
 }
 
 /** Turns the `index.html` that Vite wrote into the frame of every page. */
-export function frame(
+export function createPageTemplate(
   template: string,
   stylesheet: Stylesheet,
   stylesheetUrl: string,
   headLinks: readonly string[],
-): Frame {
+): PageTemplate {
   if (/<\/style/i.test(stylesheet.whole)) throw new Error('the stylesheet holds </style');
   if (/url\((?!["']?(data:|#))/i.test(stylesheet.whole)) {
     throw new Error('the stylesheet names a file by url(): it would be looked for beside each page');
@@ -78,7 +78,10 @@ const BOOT_SCRIPT = /<script src="[^"]*boot\.js"><\/script>/;
  * One page of the site. The content security policy comes first, so that it covers everything after it. The page
  * contains the part of the stylesheet that it needs, and loads the whole stylesheet after the first paint.
  */
-export function pageHtml(framed: Frame, { title, description, modules, data, returning, body }: PageParts): string {
+export function buildPageHtml(
+  framed: PageTemplate,
+  { title, description, modules, data, returning, body }: PageHtmlOptions,
+): string {
   const { template, stylesheet, stylesheetUrl } = framed;
   const style = stylesheet.criticalOf(body?.html ?? '', body?.addedClasses);
   const named = [
@@ -99,7 +102,7 @@ export function pageHtml(framed: Frame, { title, description, modules, data, ret
     (BOOT_SCRIPT.exec(template)?.[0] ?? '').replace('<script', body === null ? '<script' : '<script async'),
     '</head>',
   ];
-  const policy = `<meta http-equiv="Content-Security-Policy" content="${contentSecurityPolicy(style)}">`;
+  const policy = `<meta http-equiv="Content-Security-Policy" content="${buildContentSecurityPolicy(style)}">`;
   const titled = replaceOnce(replaceOnce(template, BOOT_SCRIPT, ''), /<title>.*?<\/title>/, named.join('\n'));
   const html = replaceOnce(replaceOnce(titled, /<head>/, `<head>\n${policy}`), /<\/head>/, head.join('\n'));
   if (body === null) return html;

@@ -5,11 +5,11 @@ import { pathToFileURL } from 'node:url';
 import type * as Renderer from '#view/app/render.tsx';
 import type { ClientBundle } from './client-bundle.ts';
 import type { DiskContent } from './content-from-disk.ts';
-import { stylesheetOf } from './critical-css.ts';
-import { frame, pageHtml } from './page-html.ts';
-import { courseDescription } from './web-manifest.ts';
+import { parseSiteStylesheet } from './critical-css.ts';
+import { createPageTemplate, buildPageHtml } from './page-html.ts';
+import { describeCourse } from './web-manifest.ts';
 
-export interface Site {
+export interface PrerenderOptions {
   readonly client: ClientBundle;
   /** The path of the built renderer. */
   readonly renderer: string;
@@ -25,12 +25,23 @@ const headLinks = (base: string) => [
 ];
 
 /** Writes a page for every route, and the shell for all other addresses. Returns the paths of the pages. */
-export async function prerender({ client, renderer, content, base, outDir }: Site): Promise<readonly string[]> {
+export async function prerender({
+  client,
+  renderer,
+  content,
+  base,
+  outDir,
+}: PrerenderOptions): Promise<readonly string[]> {
   // A page is the same for everybody, so it reads no storage. A newer Node has one, and would warn when it is touched.
   Reflect.deleteProperty(globalThis, 'localStorage');
   const { pagePaths, render } = (await import(pathToFileURL(renderer).href)) as typeof Renderer;
   const { template, stylesheet } = client;
-  const framed = frame(template, stylesheetOf(stylesheet.text), base + stylesheet.file, headLinks(base));
+  const framed = createPageTemplate(
+    template,
+    parseSiteStylesheet(stylesheet.text),
+    base + stylesheet.file,
+    headLinks(base),
+  );
   const write = (file: string, html: string) => {
     mkdirSync(dirname(join(outDir, file)), { recursive: true });
     writeFileSync(join(outDir, file), html);
@@ -44,7 +55,7 @@ export async function prerender({ client, renderer, content, base, outDir }: Sit
     return base + file;
   };
 
-  const description = courseDescription(await content.visit().content.track());
+  const description = describeCourse(await content.visit().content.track());
   const paths = await pagePaths(content.visit().content);
   // Render one page at a time, because the renderer keeps the current address in a global variable.
   for (const path of paths) {
@@ -55,7 +66,7 @@ export async function prerender({ client, renderer, content, base, outDir }: Sit
     await returning.read(visit.content);
     const urls = (files: Iterable<string>, known: readonly string[] = []) =>
       [...new Set(files)].filter((file) => !known.includes(file)).map((file) => base + file);
-    const page = pageHtml(framed, {
+    const page = buildPageHtml(framed, {
       title,
       description: own.description ?? description,
       modules: urls(modules),
@@ -70,7 +81,7 @@ export async function prerender({ client, renderer, content, base, outDir }: Sit
     write(`${path.slice(1)}index.html`, page);
   }
 
-  const shell = pageHtml(framed, { title: 'Quorum', description, modules: [], data: [], body: null });
+  const shell = buildPageHtml(framed, { title: 'Quorum', description, modules: [], data: [], body: null });
   write('shell.html', shell);
   write('404.html', shell);
   return paths;

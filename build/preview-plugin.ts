@@ -6,7 +6,7 @@ import type { Plugin } from 'vite';
  * Serves `/dev/`, where authors look at a single question, card, step, figure or puzzle. The plugin only applies to the
  * development server, so nothing of that page can get into the built site.
  */
-export function preview(): Plugin {
+export function previewPlugin(): Plugin {
   return {
     name: 'quorum-preview',
     apply: 'serve',

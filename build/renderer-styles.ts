@@ -7,7 +7,7 @@ const SUFFIX = '.class-names.js';
  * The renderer needs only the class names of each CSS module. The app's build has just worked them out, so this hands
  * them on instead of having every stylesheet compiled a second time.
  */
-export function rendererStyles(): Plugin {
+export function rendererStylesPlugin(): Plugin {
   const classNames = new Map<string, Readonly<Record<string, string>>>();
   return {
     name: 'quorum:renderer-styles',

@@ -11,11 +11,11 @@ const programs = /^(design-search|search-worker)\.ts$/;
  */
 const COPYING_PROGRAM = 'import-worker.ts';
 const sharedImports = /^(#base\/|markdown-it$|htmlparser2$|jsonc-parser$|@noble\/hashes\/)/;
-export const WORKER_COPY = '?worker-copy';
+export const WORKER_COPY_SUFFIX = '?worker-copy';
 
 const workerUrl = /new URL\('(\.\.?\/[\w./-]*workers\/([\w-]+\.ts))', import\.meta\.url\)/g;
 
-export function sharedWorkers(): Plugin {
+export function sharedWorkersPlugin(): Plugin {
   return {
     name: 'quorum:shared-workers',
     apply: 'build',
@@ -23,9 +23,9 @@ export function sharedWorkers(): Plugin {
     applyToEnvironment: ({ name }) => name === 'client',
 
     async resolveId(source, importer, options) {
-      if (!importer?.endsWith(WORKER_COPY)) return null;
-      const found = await this.resolve(source, importer.slice(0, -WORKER_COPY.length), options);
-      return found && !sharedImports.test(source) ? { ...found, id: found.id + WORKER_COPY } : found;
+      if (!importer?.endsWith(WORKER_COPY_SUFFIX)) return null;
+      const found = await this.resolve(source, importer.slice(0, -WORKER_COPY_SUFFIX.length), options);
+      return found && !sharedImports.test(source) ? { ...found, id: found.id + WORKER_COPY_SUFFIX } : found;
     },
 
     transform: {
@@ -33,7 +33,7 @@ export function sharedWorkers(): Plugin {
       handler(code, id) {
         return code.replaceAll(workerUrl, (written, path: string, file: string) => {
           if (!programs.test(file) && file !== COPYING_PROGRAM) return written;
-          const program = resolve(dirname(id), path) + (file === COPYING_PROGRAM ? WORKER_COPY : '');
+          const program = resolve(dirname(id), path) + (file === COPYING_PROGRAM ? WORKER_COPY_SUFFIX : '');
           const name = basename(file, '.ts');
           return `import.meta.ROLLUP_FILE_URL_${this.emitFile({ type: 'chunk', id: program, name })}`;
         });

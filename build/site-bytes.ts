@@ -2,9 +2,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { isOptional, onDemandName } from '../src/device/service-worker/file-groups.ts';
+import { isOptionalFile, getOnDemandFileName } from '../src/device/service-worker/file-groups.ts';
 
-export interface Weight {
+export interface FileSize {
   /** The path of the file in the site. */
   readonly file: string;
   readonly gzipBytes: number;
@@ -14,29 +14,29 @@ export interface SiteBytes {
   readonly base: string;
   readonly files: readonly string[];
   readonly pages: readonly string[];
-  readonly chunks: readonly Weight[];
-  readonly bootScript: Weight;
-  readonly serviceWorker: Weight;
+  readonly chunks: readonly FileSize[];
+  readonly bootScript: FileSize;
+  readonly serviceWorker: FileSize;
   /** The app and the core course, which the service worker downloads first. */
-  readonly precache: readonly Weight[];
+  readonly precache: readonly FileSize[];
   /** What it downloads later, when the device is idle. */
-  readonly optional: readonly Weight[];
+  readonly optional: readonly FileSize[];
   /** What it keeps once a learner has needed it. No limit applies to these. */
-  readonly onDemand: readonly Weight[];
+  readonly onDemand: readonly FileSize[];
   /** The JavaScript that a page starts with: its scripts, its preloads, and all static imports of these. */
-  readonly startOf: (page: string) => readonly Weight[];
+  readonly startOf: (page: string) => readonly FileSize[];
   /** The chunks that a chunk imports. */
   readonly importsOf: (chunk: string) => { readonly static: readonly string[]; readonly dynamic: readonly string[] };
   readonly read: (file: string) => string;
 }
 
-export const totalOf = (weights: readonly Weight[]): number =>
+export const sumGzipBytes = (weights: readonly FileSize[]): number =>
   weights.reduce((sum, { gzipBytes }) => sum + gzipBytes, 0);
 
-export function siteBytes(dist: string): SiteBytes {
+export function measureSiteBytes(dist: string): SiteBytes {
   if (!existsSync(join(dist, 'version.json'))) throw new Error('there is no build: run `npm run build` first');
   const read = oncePerFile((file) => readFileSync(join(dist, file), 'utf8'));
-  const weigh = oncePerFile((file): Weight => ({
+  const weigh = oncePerFile((file): FileSize => ({
     file,
     gzipBytes: gzipSync(readFileSync(join(dist, file)), { level: 9 }).length,
   }));
@@ -81,9 +81,9 @@ export function siteBytes(dist: string): SiteBytes {
     chunks: files.filter((file) => /^assets\/.*\.js$/.test(file)).map(weigh),
     bootScript: weigh('boot.js'),
     serviceWorker: weigh('sw.js'),
-    precache: kept.filter(({ file }) => !isOptional(file) && !onDemandName(file)),
-    optional: kept.filter(({ file }) => isOptional(file)),
-    onDemand: kept.filter(({ file }) => onDemandName(file)),
+    precache: kept.filter(({ file }) => !isOptionalFile(file) && !getOnDemandFileName(file)),
+    optional: kept.filter(({ file }) => isOptionalFile(file)),
+    onDemand: kept.filter(({ file }) => getOnDemandFileName(file)),
     startOf,
     importsOf,
     read,

@@ -1,7 +1,7 @@
 /** SQLite's package starts two more workers for storage that we do not use, and the bundler would ship both. */
 import type { Plugin } from 'vite';
 
-export function sqliteAlone(): Plugin {
+export function stripSqliteWorkersPlugin(): Plugin {
   return {
     name: 'quorum:sqlite-alone',
     enforce: 'pre',

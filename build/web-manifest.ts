@@ -1,21 +1,21 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TrackIndex } from '#content/compiled.ts';
-import { icons } from './icons.ts';
+import { appIcons } from './icons.ts';
 
 type Named = Pick<TrackIndex, 'subject' | 'appName'>;
 
-export const courseDescription = ({ subject }: Named): string =>
+export const describeCourse = ({ subject }: Named): string =>
   `A self-paced course on ${subject} that fits in a phone and works with the network off.`;
 
 /** The web app manifest of the course in `folder`. Every URL in it begins with the base path. */
-export function webManifest(base: string, folder: string, track: Named) {
+export function buildWebManifest(base: string, folder: string, track: Named) {
   const { appName = 'Quorum' } = track;
   return {
     id: base,
     name: appName,
     short_name: appName,
-    description: courseDescription(track),
+    description: describeCourse(track),
     lang: 'en',
     dir: 'ltr',
     start_url: base,
@@ -26,7 +26,7 @@ export function webManifest(base: string, folder: string, track: Named) {
     categories: ['education'],
     icons: [
       { src: `${base}icons/icon.svg`, sizes: 'any', type: 'image/svg+xml', purpose: 'any' },
-      ...icons.flatMap(({ file, size, purpose }) =>
+      ...appIcons.flatMap(({ file, size, purpose }) =>
         purpose === 'apple' ? [] : [{ src: base + file, sizes: `${size}x${size}`, type: 'image/png', purpose }],
       ),
     ],
@@ -43,7 +43,7 @@ export function webManifest(base: string, folder: string, track: Named) {
       enctype: 'multipart/form-data',
       params: { files: [{ name: 'file', accept: ['text/plain', '.txt'] }] },
     },
-    screenshots: screenshotsOf(folder).map(({ file, png, form_factor, label }) => ({
+    screenshots: readManifestScreenshots(folder).map(({ file, png, form_factor, label }) => ({
       src: base + file,
       sizes: pngSize(png),
       type: 'image/png',
@@ -61,7 +61,7 @@ const screenshotsTaken = [
 ] as const;
 
 /** The screenshots that the course has in its folder. `npm run screens -- --publish` takes them anew. */
-export const screenshotsOf = (folder: string) =>
+export const readManifestScreenshots = (folder: string) =>
   screenshotsTaken
     .filter(({ file }) => existsSync(join(folder, file)))
     .map((taken) => ({ ...taken, png: readFileSync(join(folder, taken.file)) }));

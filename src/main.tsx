@@ -1,3 +1,3 @@
-import { start } from '#view/app/start.tsx';
+import { startApp } from '#view/app/start.tsx';
 
-void start();
+void startApp();

@@ -1,18 +1,18 @@
 import { ok } from '#base/result.ts';
-import type { Picked } from '#content/actions/options.ts';
-import type { AskOf } from '#content/lessons/step.ts';
-import type { ActionForAuthors } from '../action-authoring.ts';
-import { decidedOptions } from '#authoring/parse/resolve-options.ts';
-import { listOfOptions } from './options.ts';
+import type { PickedIds } from '#content/actions/options.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import type { ActionAuthoring } from '../action-authoring.ts';
+import { resolveCorrectOptions } from '#authoring/parse/resolve-options.ts';
+import { optionListAuthoring } from './options.ts';
 
-export const chooseForAuthors: ActionForAuthors<AskOf<'choose'>, Picked> = {
-  ...listOfOptions,
+export const chooseAuthoring: ActionAuthoring<StepActionOf<'choose'>, PickedIds> = {
+  ...optionListAuthoring,
   picture: 'wanted',
   isHandsOn: false,
   usesSimulator: false,
   seconds: 10,
   decided: (ask, runSimulation) => {
-    const options = decidedOptions(ask.options, ask.decidedBy, runSimulation);
+    const options = resolveCorrectOptions(ask.options, ask.decidedBy, runSimulation);
     return options.ok ? ok({ ...ask, options: options.value, decidedBy: undefined }) : options;
   },
   sample: {

@@ -1,11 +1,11 @@
-import { positionsAsOptions } from '#content/actions/dial.ts';
-import type { Picked } from '#content/actions/options.ts';
-import type { AskOf } from '#content/lessons/step.ts';
-import type { ActionForAuthors } from '../action-authoring.ts';
-import { asFlaw, issueAt, issueIf } from '../issue.ts';
-import { optionIssues, wrongPicks } from './options.ts';
+import { dialPositionsToOptions } from '#content/actions/dial.ts';
+import type { PickedIds } from '#content/actions/options.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import type { ActionAuthoring } from '../action-authoring.ts';
+import { markAsFlaw, issueAt, issueIf } from '../issue.ts';
+import { checkStepOptions, listWrongPicks } from './options.ts';
 
-export const dialForAuthors: ActionForAuthors<AskOf<'dial'>, Picked> = {
+export const dialAuthoring: ActionAuthoring<StepActionOf<'dial'>, PickedIds> = {
   picture: 'needed',
   isHandsOn: true,
   usesSimulator: false,
@@ -14,8 +14,8 @@ export const dialForAuthors: ActionForAuthors<AskOf<'dial'>, Picked> = {
   issues: (ask) => {
     const { positions, readings = [], varies } = ask.value;
     return [
-      ...optionIssues(ask, positionsAsOptions(ask.value), 'several'),
-      ...asFlaw(issueIf(positions[0]?.isRight === true, ask, '', 'the dial must not start at the answer')),
+      ...checkStepOptions(ask, dialPositionsToOptions(ask.value), 'several'),
+      ...markAsFlaw(issueIf(positions[0]?.isRight === true, ask, '', 'the dial must not start at the answer')),
       ...positions
         .filter(({ values = [] }) => values.length !== readings.length)
         .map(({ id }) => issueAt(ask, '', `the position ${id} needs a value for each reading`)),
@@ -49,7 +49,7 @@ export const dialForAuthors: ActionForAuthors<AskOf<'dial'>, Picked> = {
       isRight: metres > 3,
     })),
   },
-  wrongAnswers: (ask) => wrongPicks(positionsAsOptions(ask), false),
+  wrongAnswers: (ask) => listWrongPicks(dialPositionsToOptions(ask), false),
   enter: async (reader, { positions }, [picked]) => {
     await reader.turn(positions.findIndex(({ id }) => id === picked));
     await reader.press('Submit');

@@ -1,23 +1,23 @@
-import type { MadeMoves } from '#content/actions/move.ts';
-import type { AskOf } from '#content/lessons/step.ts';
-import type { ActionForAuthors } from '../action-authoring.ts';
-import { presentMoveAsk } from '#authoring/legacy-wordings/games.ts';
+import type { MoveAnswer } from '#content/actions/move.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import type { ActionAuthoring } from '../action-authoring.ts';
+import { migrateMoveAskWording } from '#authoring/legacy-wordings/games.ts';
 import { issueAt } from '../issue.ts';
-import { missOf, solutionOf } from '../prove/step-moves.ts';
+import { findLosingMoves, solveMoveStep } from '../prove/step-moves.ts';
 
-export const moveForAuthors: ActionForAuthors<AskOf<'move'>, MadeMoves> = {
+export const moveAuthoring: ActionAuthoring<StepActionOf<'move'>, MoveAnswer> = {
   picture: 'own',
   isHandsOn: true,
   usesSimulator: true,
   seconds: 10,
   textsRead: () => [],
   issues: (ask) => {
-    const solution = solutionOf(ask.value);
+    const solution = solveMoveStep(ask.value);
     return solution.ok ? [] : [issueAt(ask, '', solution.error)];
   },
-  inPresentWords: presentMoveAsk,
+  inPresentWords: migrateMoveAskWording,
   solved: (ask) => {
-    const solution = solutionOf(ask);
+    const solution = solveMoveStep(ask);
     return solution.ok ? { ...ask, solution: solution.value } : ask;
   },
   sample: {
@@ -34,14 +34,15 @@ export const moveForAuthors: ActionForAuthors<AskOf<'move'>, MadeMoves> = {
     missed: 'The request has to arrive.',
   },
   wrongAnswers: (ask) => {
-    const { moves, reply } = missOf(ask);
+    const { moves, reply } = findLosingMoves(ask);
     return [{ moves: moves.map(({ index }) => index), hasReachedGoal: false, reply }];
   },
   enter: async (reader, ask, { hasReachedGoal }) => {
-    for (const { sentence } of hasReachedGoal ? (ask.solution ?? []) : missOf(ask).moves) await reader.move(sentence);
+    for (const { sentence } of hasReachedGoal ? (ask.solution ?? []) : findLosingMoves(ask).moves)
+      await reader.move(sentence);
   },
   retry: async (reader, ask) => {
-    for (let left = missOf(ask).moves.length; left > 0; left--) await reader.press('Undo');
+    for (let left = findLosingMoves(ask).moves.length; left > 0; left--) await reader.press('Undo');
   },
   awaited: '[data-board]',
 };

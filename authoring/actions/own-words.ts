@@ -1,7 +1,7 @@
-import type { AskOf } from '#content/lessons/step.ts';
-import type { ActionForAuthors } from '../action-authoring.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import type { ActionAuthoring } from '../action-authoring.ts';
 
-export const ownWordsForAuthors: ActionForAuthors<AskOf<'own-words'>, never> = {
+export const ownWordsAuthoring: ActionAuthoring<StepActionOf<'own-words'>, never> = {
   picture: 'optional',
   isHandsOn: false,
   usesSimulator: false,

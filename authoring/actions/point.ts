@@ -1,24 +1,24 @@
 import { ok } from '#base/result.ts';
-import type { Picked } from '#content/actions/options.ts';
-import { targetsAsOptions } from '#content/actions/point.ts';
-import type { AskOf } from '#content/lessons/step.ts';
-import type { ActionForAuthors } from '../action-authoring.ts';
-import { decidedOptions } from '#authoring/parse/resolve-options.ts';
-import { optionIssues, reasonWanted, unseenPictures, wrongPicks } from './options.ts';
+import type { PickedIds } from '#content/actions/options.ts';
+import { targetsToOptions } from '#content/actions/point.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import type { ActionAuthoring } from '../action-authoring.ts';
+import { resolveCorrectOptions } from '#authoring/parse/resolve-options.ts';
+import { checkStepOptions, describeMissingReason, checkUnseenOptionPictures, listWrongPicks } from './options.ts';
 
-export const pointForAuthors: ActionForAuthors<AskOf<'point'>, Picked> = {
+export const pointAuthoring: ActionAuthoring<StepActionOf<'point'>, PickedIds> = {
   picture: 'needed',
   isHandsOn: true,
   usesSimulator: false,
   seconds: 10,
   textsRead: () => [],
   issues: (ask) => [
-    ...optionIssues(ask, targetsAsOptions(ask.value), ask.value.isSeveral ? 'several' : 'one'),
-    ...unseenPictures(ask, targetsAsOptions(ask.value), ask.value.isSeveral === true),
+    ...checkStepOptions(ask, targetsToOptions(ask.value), ask.value.isSeveral ? 'several' : 'one'),
+    ...checkUnseenOptionPictures(ask, targetsToOptions(ask.value), ask.value.isSeveral === true),
   ],
-  askForReason: (ask, picked) => reasonWanted(targetsAsOptions(ask), picked, ask.isSeveral === true),
+  askForReason: (ask, picked) => describeMissingReason(targetsToOptions(ask), picked, ask.isSeveral === true),
   decided: (ask, runSimulation) => {
-    const targets = decidedOptions(ask.targets, ask.decidedBy, runSimulation);
+    const targets = resolveCorrectOptions(ask.targets, ask.decidedBy, runSimulation);
     return targets.ok ? ok({ ...ask, decidedBy: undefined, targets: targets.value }) : targets;
   },
   sample: {
@@ -31,7 +31,7 @@ export const pointForAuthors: ActionForAuthors<AskOf<'point'>, Picked> = {
       { id: 'buoy', name: 'The buoy', at: [160, 20], why: 'A buoy floats.' },
     ],
   },
-  wrongAnswers: (ask) => wrongPicks(targetsAsOptions(ask), ask.isSeveral === true),
+  wrongAnswers: (ask) => listWrongPicks(targetsToOptions(ask), ask.isSeveral === true),
   enter: async (reader, { targets, isSeveral }, picked) => {
     if (!isSeveral) return reader.press(targets.find(({ id }) => picked.includes(id))?.name ?? '');
     for (const { id, name } of targets) await reader.mark(name, picked.includes(id));

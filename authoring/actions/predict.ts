@@ -1,15 +1,15 @@
 import { sampleRun } from '#study/assessment/kinds/samples.ts';
 import { ok } from '#base/result.ts';
-import type { Picked } from '#content/actions/options.ts';
-import type { AskOf } from '#content/lessons/step.ts';
-import type { ActionForAuthors } from '../action-authoring.ts';
-import { asFlaw, issueAt, issueIf, partAt } from '../issue.ts';
-import { runErrors } from '../lint/runs.ts';
-import { decidedOptions } from '#authoring/parse/resolve-options.ts';
-import { listOfOptions } from './options.ts';
+import type { PickedIds } from '#content/actions/options.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import type { ActionAuthoring } from '../action-authoring.ts';
+import { markAsFlaw, issueAt, issueIf, locateChild } from '../issue.ts';
+import { findRunErrors } from '../lint/runs.ts';
+import { resolveCorrectOptions } from '#authoring/parse/resolve-options.ts';
+import { optionListAuthoring } from './options.ts';
 
-export const predictForAuthors: ActionForAuthors<AskOf<'predict'>, Picked> = {
-  ...listOfOptions,
+export const predictAuthoring: ActionAuthoring<StepActionOf<'predict'>, PickedIds> = {
+  ...optionListAuthoring,
   picture: 'own',
   isHandsOn: true,
   usesSimulator: false,
@@ -18,9 +18,9 @@ export const predictForAuthors: ActionForAuthors<AskOf<'predict'>, Picked> = {
   issues: (ask) => {
     const { run, shownBefore, options } = ask.value;
     return [
-      ...listOfOptions.issues(ask),
-      ...runErrors(run).map(([path, reason]) => issueAt(partAt(ask, 'run', run), path, reason)),
-      ...asFlaw(
+      ...optionListAuthoring.issues(ask),
+      ...findRunErrors(run).map(([path, reason]) => issueAt(locateChild(ask, 'run', run), path, reason)),
+      ...markAsFlaw(
         issueIf(
           options.some(({ picture }) => picture),
           ask,
@@ -32,7 +32,7 @@ export const predictForAuthors: ActionForAuthors<AskOf<'predict'>, Picked> = {
     ];
   },
   decided: (ask, runSimulation) => {
-    const options = decidedOptions(ask.options, ask.run.simulation, runSimulation);
+    const options = resolveCorrectOptions(ask.options, ask.run.simulation, runSimulation);
     return options.ok ? ok({ ...ask, options: options.value }) : options;
   },
   sample: {

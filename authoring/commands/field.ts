@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DesignText } from '#content/simulations/design.ts';
 import { installNewerServers } from '../field/newer-servers.ts';
-import { missingPackages } from '../field/systems.ts';
+import { findMissingPackages } from '../field/systems.ts';
 
 /**
  * Records runs on real servers again, and says where the facts differ from those that are kept. Name runs to record only
@@ -11,10 +11,10 @@ import { missingPackages } from '../field/systems.ts';
  * Last, or alone with `--blocks`, it runs the code blocks of the sections.
  */
 export function main(root: string): number {
-  const notices = removedRunNotices(root, process.argv.slice(3));
+  const notices = describeRemovedRuns(root, process.argv.slice(3));
   for (const notice of notices) console.error(notice);
   if (notices.length > 0) return 1;
-  const missing = missingPackages(process.argv.includes('--zsh'));
+  const missing = findMissingPackages(process.argv.includes('--zsh'));
   if (missing.length > 0) {
     console.error(
       `Some servers or tools are missing. To install them, run:\n\n  apt-get install -y ${missing.join(' ')}\n`,
@@ -36,7 +36,7 @@ export function main(root: string): number {
 }
 
 /** Says what has become of each of these ids that names a removed record. Released pages printed their commands. */
-export function removedRunNotices(root: string, ids: readonly string[]): readonly string[] {
+export function describeRemovedRuns(root: string, ids: readonly string[]): readonly string[] {
   const folder = join(root, 'content/distributed-systems/designs');
   return readdirSync(folder).flatMap((file) => {
     const { id: model, removedRecords = [] } = JSON.parse(readFileSync(join(folder, file), 'utf8')) as DesignText;

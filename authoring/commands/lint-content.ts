@@ -1,13 +1,13 @@
 import { parseArgs } from 'node:util';
-import { findingsOf, parsedContent } from '../build-content.ts';
-import { countsOf } from '../course-counts.ts';
-import { issuesThatApply } from '../course.ts';
-import { issueLine } from '../issue.ts';
-import { amountIssues } from '../lint/amount-rules.ts';
-import { completeModules } from '#authoring/lint/lint-index.ts';
-import { warningsOf } from '../lint/warnings.ts';
+import { collectFindings, parseContent } from '../build-content.ts';
+import { formatModuleCounts } from '../course-counts.ts';
+import { filterApplicableIssues } from '../course.ts';
+import { formatIssue } from '../issue.ts';
+import { checkModuleAmounts } from '../lint/amount-rules.ts';
+import { listCompleteModules } from '#authoring/lint/lint-index.ts';
+import { findAdvisoryWarnings } from '../lint/warnings.ts';
 import { readContent } from '../parse/read-content.ts';
-import { printCheck } from './print-check.ts';
+import { printCheckResult } from './print-check.ts';
 
 /**
  * Prints everything that is wrong with the content. `--amounts` also lists what each module still lacks, even if
@@ -18,17 +18,18 @@ export function main(root: string): number {
     args: process.argv.slice(3),
     options: { amounts: { type: 'boolean' }, counts: { type: 'boolean' } },
   });
-  const parsed = parsedContent(readContent(root));
-  const { issues, warnings } = findingsOf(parsed);
+  const parsed = parseContent(readContent(root));
+  const { issues, warnings } = collectFindings(parsed);
   const course = parsed.ok ? parsed.value : undefined;
-  if (values.counts && course) for (const module of completeModules(course)) console.log(countsOf(module));
+  if (values.counts && course)
+    for (const module of listCompleteModules(course)) console.log(formatModuleCounts(module));
   if (values.amounts && course) {
-    for (const module of completeModules(course)) {
-      const missing = amountIssues(module);
+    for (const module of listCompleteModules(course)) {
+      const missing = checkModuleAmounts(module);
       console.log(`${module.module.value.id}: ${missing.length} amounts are not right`);
-      for (const issue of missing) console.log(`  ${issueLine(issue)}`);
+      for (const issue of missing) console.log(`  ${formatIssue(issue)}`);
     }
   }
-  const advice = course ? issuesThatApply(course, warningsOf(course)) : [];
-  return printCheck({ issues, warnings: [...advice, ...warnings] });
+  const advice = course ? filterApplicableIssues(course, findAdvisoryWarnings(course)) : [];
+  return printCheckResult({ issues, warnings: [...advice, ...warnings] });
 }

@@ -1,9 +1,9 @@
-import { issueLine } from '../issue.ts';
-import { issueReport, type Findings } from '../verdict.ts';
+import { formatIssue } from '../issue.ts';
+import { formatIssueReport, type ContentFindings } from '../verdict.ts';
 
 /** Prints the result of the content check, which fails on an issue of any severity, and returns the exit code. */
-export function printCheck({ issues, warnings }: Findings): number {
-  for (const warning of warnings) console.log(`Warning: ${issueLine(warning)}`);
-  console.log(issues.length === 0 ? 'The content follows every rule.' : issueReport(issues));
+export function printCheckResult({ issues, warnings }: ContentFindings): number {
+  for (const warning of warnings) console.log(`Warning: ${formatIssue(warning)}`);
+  console.log(issues.length === 0 ? 'The content follows every rule.' : formatIssueReport(issues));
   return issues.length === 0 ? 0 : 1;
 }

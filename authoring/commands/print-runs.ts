@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import type { Simulation } from '#content/simulations/simulation.ts';
-import { issueLine } from '../issue.ts';
-import { decodedFile } from '#authoring/parse/decode-file.ts';
+import { formatIssue } from '../issue.ts';
+import { decodeContentFile } from '#authoring/parse/decode-file.ts';
 import { parseJson } from '../parse/parse-json.ts';
-import { withSimulatedRuns, type RunSimulation } from '#authoring/parse/expand-runs.ts';
+import { expandRuns, type RunSimulation } from '#authoring/parse/expand-runs.ts';
 import { runSimulation } from '../parse/run-simulation.ts';
 
 /** Prints the simulations of a content file step by step, or says why they cannot be run. */
@@ -22,12 +22,12 @@ export function main(): number {
     }
     return run;
   };
-  const json = parseJson(decodedFile(file, readFileSync(file)));
+  const json = parseJson(decodeContentFile(file, readFileSync(file)));
   if (!json.ok) {
-    console.error(issueLine(json.error));
+    console.error(formatIssue(json.error));
     return 1;
   }
-  const result = withSimulatedRuns(json.value, printAndRun);
+  const result = expandRuns(json.value, printAndRun);
   if (result.ok) return 0;
   for (const { path, reason } of result.error) {
     console.error(`${path}: ${reason.replaceAll(/; (what can: )?|\| /g, '\n    ')}`);

@@ -1,27 +1,27 @@
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { convertedPuzzle, schemaOfPuzzle, type PuzzleFile } from '#authoring/legacy-formats/legacy-puzzles.ts';
-import { presentPuzzle, presentRound } from '#authoring/legacy-wordings/games.ts';
-import { issueLine } from '../issue.ts';
+import { convertLegacyPuzzle, selectPuzzleSchema, type PuzzleFile } from '#authoring/legacy-formats/legacy-puzzles.ts';
+import { migratePuzzleWording, migrateRoundWording } from '#authoring/legacy-wordings/games.ts';
+import { formatIssue } from '../issue.ts';
 import { checkSchema } from '../parse/check-schema.ts';
 import { parseJson, type ContentFile } from '../parse/parse-json.ts';
 import type { GuideProof } from '#content/puzzles/puzzle-guide.ts';
 import type { Puzzle, Repair, Round, Truth } from '#content/puzzles/puzzle.ts';
-import { repairedSystem, repairsOf, verdictOfRepair } from '#content/puzzles/repair.ts';
+import { applyRepairChoice, listRepairChoices, getRepairVerdict } from '#content/puzzles/repair.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { moveSentences, type ProofResult } from '#simulation/puzzles/prove.ts';
+import { describeMovePath, type ProofResult } from '#simulation/puzzles/prove.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
 import { readContent } from '../parse/read-content.ts';
-import { writeContent } from '../write-content.ts';
-import { gameFor } from '../loaded-protocols.ts';
-import { moveNameIssues } from '../prove/move-names.ts';
-import { tryLines } from '#authoring/prove/print-near-miss.ts';
-import { proveChoice, repairIssues, type RepairTruths } from '../prove/prove-repair.ts';
+import { writeContentFile } from '../write-content.ts';
+import { createGameSync } from '../loaded-protocols.ts';
+import { checkMoveNames } from '../prove/move-names.ts';
+import { formatNearMissReport } from '#authoring/prove/print-near-miss.ts';
+import { proveRepairChoice, checkRepairProofs, type RepairTruths } from '../prove/prove-repair.ts';
 import { proveRound } from '../prove/prove-round.ts';
-import { issuesOfPuzzle, roundIssues } from '../prove/puzzle-issues.ts';
-import { settleFigures } from '#authoring/prove/prove-figures.ts';
-import { settleGuides } from '#authoring/prove/prove-puzzle-guides.ts';
-import { settleQueues } from '#authoring/prove/update-queues.ts';
+import { checkPuzzleGames, checkRoundGame } from '../prove/puzzle-issues.ts';
+import { proveFigures } from '#authoring/prove/prove-figures.ts';
+import { provePuzzleGuides } from '#authoring/prove/prove-puzzle-guides.ts';
+import { updateQueueResults } from '#authoring/prove/update-queues.ts';
 
 const DEFAULT_LIMIT = 2_000_000;
 
@@ -59,8 +59,8 @@ export function main(root: string): number {
     },
     allowPositionals: true,
   });
-  if (values.figures) return settleFigures(root) ? 0 : 1;
-  const areQueuesSettled = positionals.length > 0 || settleQueues(root, readContent(root));
+  if (values.figures) return proveFigures(root) ? 0 : 1;
+  const areQueuesSettled = positionals.length > 0 || updateQueueResults(root, readContent(root));
   if (values.queues) return areQueuesSettled ? 0 : 1;
   const options = {
     path: values.path,
@@ -83,55 +83,55 @@ function provePuzzle(root: string, written: ContentFile, options: Options): bool
   const file = written.path;
   const json = parseJson(written);
   if (!json.ok) {
-    console.error(issueLine(json.error));
+    console.error(formatIssue(json.error));
     return false;
   }
-  const checked = checkSchema<PuzzleFile>(schemaOfPuzzle(json.value), json.value);
+  const checked = checkSchema<PuzzleFile>(selectPuzzleSchema(json.value), json.value);
   if (!checked.ok) {
-    for (const error of checked.error) console.error(issueLine({ file, ...error }));
+    for (const error of checked.error) console.error(formatIssue({ file, ...error }));
     return false;
   }
-  const puzzle = presentPuzzle(convertedPuzzle(checked.value));
+  const puzzle = migratePuzzleWording(convertLegacyPuzzle(checked.value));
   if (options.round !== undefined && puzzle.rounds.every(({ id }) => id !== options.round)) {
     console.error(`${puzzle.id} has no round ${options.round}.`);
     return false;
   }
   if (options.tries) return puzzle.rounds.map((round) => printTry(puzzle, round)).every(Boolean);
-  const misspelt = moveNameIssues({ file, path: '', value: puzzle });
+  const misspelt = checkMoveNames({ file, path: '', value: puzzle });
   if (misspelt.length > 0) {
-    for (const issue of misspelt) console.error(issueLine(issue));
+    for (const issue of misspelt) console.error(formatIssue(issue));
     return false;
   }
   const truths = puzzle.rounds.map((round) => (options.guide ? round.truth : proveAndPrint(puzzle, round, options)));
   const { repair } = puzzle;
   const repairs = repair && !options.guide ? proveRepairs(puzzle, repair, options) : [];
-  const rounds = puzzle.rounds.map((round, index) => presentRound({ ...round, truth: truths[index] }));
+  const rounds = puzzle.rounds.map((round, index) => migrateRoundWording({ ...round, truth: truths[index] }));
   const only = options.guide ? options.round : undefined;
-  const { proofs, isSound } = settleGuides(
+  const { proofs, isSound } = provePuzzleGuides(
     { ...puzzle, rounds },
     { limit: options.limit, isVerbose: options.guide, only },
   );
   writeTruths(root, written, { truths, proofs, repairs });
   const proven = rounds.map((round, index) => ({ ...round, guideProof: proofs[index] ?? round.guideProof }));
-  const issues = issuesOfPuzzle({ file, path: '', value: { ...puzzle, rounds: proven, repair: undefined } });
-  for (const issue of issues) console.error(issueLine(issue));
+  const issues = checkPuzzleGames({ file, path: '', value: { ...puzzle, rounds: proven, repair: undefined } });
+  for (const issue of issues) console.error(formatIssue(issue));
   return truths.every((truth) => truth !== undefined) && repairs.every(isSettled) && isSound && issues.length === 0;
 }
 
 /** Returns whether the round has a game. */
 function printTry({ id, hides }: Puzzle, round: Round): boolean {
   console.log(`\n${id} / ${round.id}: ${round.truth?.kind ?? 'not proven yet'}`);
-  const game = gameFor(round.system);
-  console.log(game.ok ? tryLines(game.value, round, hides).join('\n') : `  ${game.error.reason}`);
+  const game = createGameSync(round.system);
+  console.log(game.ok ? formatNearMissReport(game.value, round, hides).join('\n') : `  ${game.error.reason}`);
   return game.ok;
 }
 
 function proveAndPrint({ id }: Puzzle, round: Round, { limit, path }: Options): Truth | undefined {
   console.log(`\n${id} / ${round.id}`);
-  const issues = roundIssues({ file: '', path: '', value: { ...round, claim: undefined, truth: undefined } });
-  const game = gameFor(round.system);
+  const issues = checkRoundGame({ file: '', path: '', value: { ...round, claim: undefined, truth: undefined } });
+  const game = createGameSync(round.system);
   if (issues.length > 0 || !game.ok) {
-    for (const issue of issues) console.error(`  ${issueLine(issue)}`);
+    for (const issue of issues) console.error(`  ${formatIssue(issue)}`);
     return undefined;
   }
   const startedMs = performance.now();
@@ -156,17 +156,17 @@ const isSettled = ({ truth, goodTruth }: RepairTruths): boolean =>
 function proveRepairs({ id }: Puzzle, repair: Repair, { limit, path }: Options): readonly RepairTruths[] {
   // A switch that changes nothing in the model leads to a system that has been searched already.
   const known = new Map<string, RepairTruths>();
-  return repairsOf(repair).map(({ truth: _truth, goodTruth: _goodTruth, ...choice }) => {
+  return listRepairChoices(repair).map(({ truth: _truth, goodTruth: _goodTruth, ...choice }) => {
     console.log(`\n${id} / repair ${choice.id}`);
-    const issues = repairIssues({ file: '', path: '', value: { ...repair, kit: undefined, choices: [choice] } });
-    const system = repairedSystem(repair, choice);
-    const game = gameFor(system);
+    const issues = checkRepairProofs({ file: '', path: '', value: { ...repair, kit: undefined, choices: [choice] } });
+    const system = applyRepairChoice(repair, choice);
+    const game = createGameSync(system);
     for (const { reason } of issues) console.error(`  ${reason}`);
     if (issues.length > 0 || !game.ok) return {};
-    const truths = known.get(canonicalJson(system)) ?? proveChoice(game.value, repair, { limit });
+    const truths = known.get(canonicalJson(system)) ?? proveRepairChoice(game.value, repair, { limit });
     known.set(canonicalJson(system), truths);
     const { truth } = truths;
-    if (truth && isSettled(truths)) console.log(`  ${verdictOfRepair({ ...choice, ...truths })}: ${countOf(truth)}`);
+    if (truth && isSettled(truths)) console.log(`  ${getRepairVerdict({ ...choice, ...truths })}: ${countOf(truth)}`);
     else console.error('  NO PROOF: the search gave up');
     if (truth?.kind === 'possible' && path) printMoves(game.value, truth.path);
     return truths;
@@ -182,7 +182,7 @@ function proofLine(proof: ProofResult): string {
 const countOf = ({ states }: Pick<ProofResult, 'states'>): string => `${states.toLocaleString('en')} states`;
 
 function printMoves(game: Game, path: readonly number[]): void {
-  moveSentences(game, path).forEach((sentence, index) =>
+  describeMovePath(game, path).forEach((sentence, index) =>
     console.log(`  ${String(index + 1).padStart(4)}. ${sentence}`),
   );
 }
@@ -205,12 +205,12 @@ function writeTruths(root: string, { path: file, text }: ContentFile, { truths, 
   }));
   const after = { ...before, rounds, ...(before.repair && { repair: withTruths(before.repair, repairs) }) };
   if (canonicalJson(after) === canonicalJson(before)) return;
-  writeContent(path, JSON.stringify(after));
+  writeContentFile(path, JSON.stringify(after));
   console.log(`  written into ${file}`);
 }
 
 function withTruths(repair: Repair, found: readonly RepairTruths[]): Repair {
-  const choices = repairsOf(repair).map((old, index) => {
+  const choices = listRepairChoices(repair).map((old, index) => {
     const { truth: _truth, goodTruth: _goodTruth, ...choice } = old;
     return found[index]?.truth ? { ...choice, ...found[index] } : old;
   });

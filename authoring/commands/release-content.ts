@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
 import { buildContent } from '../build-content.ts';
 import { readContent } from '../parse/read-content.ts';
-import { nextMinor, withRaisedRevision } from '#authoring/release/bump-revision.ts';
-import { nextLedger, unmarkedEdits } from '../release/releases.ts';
-import { verdictOn } from '../verdict.ts';
-import { writeContent } from '../write-content.ts';
+import { getNextMinorRevision, bumpMinorRevision } from '#authoring/release/bump-revision.ts';
+import { buildNextLedger, findUnversionedEdits } from '../release/releases.ts';
+import { decideBuildVerdict } from '../verdict.ts';
+import { writeContentFile } from '../write-content.ts';
 
 /**
  * Raises the minor revision of whatever was edited without a new one, and records what is released now. Writes nothing
@@ -14,25 +14,26 @@ export function main(root: string): number {
   const files = readContent(root);
   const texts = new Map(files.map(({ path, text }) => [path, text]));
   const written = buildContent(root, files);
-  const edits = written.course ? unmarkedEdits(written.course) : [];
-  for (const edit of edits) texts.set(edit.file, withRaisedRevision(texts.get(edit.file) ?? '', edit));
+  const edits = written.course ? findUnversionedEdits(written.course) : [];
+  for (const edit of edits) texts.set(edit.file, bumpMinorRevision(texts.get(edit.file) ?? '', edit));
   const raised = files.map((file) => ({ ...file, text: texts.get(file.path) ?? file.text }));
 
   const { course, ...findings } = edits.length === 0 ? written : buildContent(root, raised);
-  const { mustStop, report } = verdictOn(findings, 'publish');
+  const { mustStop, report } = decideBuildVerdict(findings, 'publish');
   if (report !== null) console.error(report);
   if (course === undefined || mustStop) return 1;
   for (const { path, text } of raised) {
-    if (edits.some(({ file }) => file === path)) writeContent(resolve(root, path), text);
+    if (edits.some(({ file }) => file === path)) writeContentFile(resolve(root, path), text);
   }
-  for (const { file, value } of edits) console.log(`${file}: ${value.id} is now at revision ${nextMinor(value)}`);
+  for (const { file, value } of edits)
+    console.log(`${file}: ${value.id} is now at revision ${getNextMinorRevision(value)}`);
   if (edits.length > 0) {
     console.log(
       "That's right for a wording change. A check question with a new answer needs a new id, and a card with a new fact needs a major revision.",
     );
   }
-  const ledger = nextLedger(course);
-  writeContent(resolve(root, course.ledger.file), JSON.stringify(ledger));
+  const ledger = buildNextLedger(course);
+  writeContentFile(resolve(root, course.ledger.file), JSON.stringify(ledger));
   console.log(`Released ${Object.keys(ledger).length} ids.`);
   return 0;
 }

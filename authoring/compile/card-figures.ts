@@ -3,8 +3,8 @@ import type { Card } from '#content/questions/card.ts';
 import type { CardFigures, CompiledCard } from '#content/compiled.ts';
 import { allCards, type Course } from '../course.ts';
 
-export const cardFigures = (course: Course): CardFigures =>
+export const collectCardFigures = (course: Course): CardFigures =>
   Object.fromEntries(allCards(course).flatMap(({ value: { id, figure } }) => (figure ? [[id, figure]] : [])));
 
-export const withoutFigure = ({ figure, ...card }: Card): CompiledCard =>
+export const toCompiledCard = ({ figure, ...card }: Card): CompiledCard =>
   figure ? { ...card, figureId: card.id } : card;

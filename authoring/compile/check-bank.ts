@@ -1,23 +1,23 @@
 /** The file from which a check, or the end of a deeper section, draws its questions. */
-import type { CheckBank, Deck, FamilySummary } from '#content/compiled.ts';
+import type { CheckBank, Deck, DrillFamilySummary } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
-import { majorOf } from '#content/revision.ts';
-import { laidOut } from '#content/questions/question-layout.ts';
-import { allCards, type Course, type CourseModule, itemsOf } from '../course.ts';
+import { getMajorRevision } from '#content/revision.ts';
+import { normaliseItemLayout } from '#content/questions/question-layout.ts';
+import { allCards, type Course, type CourseModule, listModuleItems } from '../course.ts';
 import type { Located } from '../issue.ts';
-import { keyConceptOf, keyConceptsInOrder } from '../key-concepts.ts';
-import { cardSections, type Paragraph } from '../paragraphs.ts';
-import { BEFORE_QUESTION } from './question-boundary.ts';
-import { pick, written } from './extract.ts';
+import { resolveKeyConceptId, listKeyConceptsInOrder } from '../key-concepts.ts';
+import { mapCardsToSections, type TeachingParagraph } from '../paragraphs.ts';
+import { QUESTION_BOUNDARY_PATTERN } from './question-boundary.ts';
+import { pick, stripSchemaKey } from './extract.ts';
 
-export function bankOf(
+export function buildCheckBank(
   module: CourseModule,
   asked: readonly Located<Item>[],
-  drills: readonly FamilySummary[],
+  drills: readonly DrillFamilySummary[],
   course: Course,
-  paragraphs: ReadonlyMap<string, Paragraph>,
+  paragraphs: ReadonlyMap<string, TeachingParagraph>,
 ): CheckBank {
-  const items = asked.map((item) => laidOut(written(item), BEFORE_QUESTION));
+  const items = asked.map((item) => normaliseItemLayout(stripSchemaKey(item), QUESTION_BOUNDARY_PATTERN));
   const all = [...items, ...drills.map((family) => ({ ...family, card: family.cards[0] }))];
   const cards = allCards(course).filter((card) => all.some((item) => item.card === card.value.id));
   const concepts = course.concepts.filter(({ value }) => all.some((item) => item.concept === value.id));
@@ -29,19 +29,19 @@ export function bankOf(
     const step = paragraphs.get(teaches)?.extraStep;
     return step === undefined ? [] : [[teaches, step] as const];
   });
-  const sectionOf = cardSections(course, paragraphs);
+  const sectionOf = mapCardsToSections(course, paragraphs);
   const keyConceptNames = cards.map(({ value: card }) => {
-    const key = keyConceptOf(course, card.concept, sectionOf.get(card.id));
-    const id = keyConceptsOf(module, course).includes(key) ? key : card.concept;
+    const key = resolveKeyConceptId(course, card.concept, sectionOf.get(card.id));
+    const id = listKeyConceptIds(module, course).includes(key) ? key : card.concept;
     return [card.id, course.concepts.find(({ value }) => value.id === id)?.value.name ?? id] as const;
   });
   return {
     module: pick(module.module.value, 'id', 'title', 'hue'),
     objectives: module.module.value.objectives,
-    conceptTiles: keyConceptsInOrder(course)
+    conceptTiles: listKeyConceptsInOrder(course)
       .filter((concept) => concept.module === module.module.value.id)
       .map((concept) => pick(concept, 'id', 'name', 'meaning', 'drawing')),
-    keyConcepts: keyConceptsOf(module, course).map((id) => ({
+    keyConcepts: listKeyConceptIds(module, course).map((id) => ({
       id,
       drilled: concepts
         .filter(({ value }) => value.below === id && drills.some(({ concept }) => concept === value.id))
@@ -50,20 +50,20 @@ export function bankOf(
     items,
     extraSteps: Object.fromEntries(extraSteps),
     drills,
-    cardMajors: Object.fromEntries(cards.map((card) => [card.value.id, majorOf(card.value)])),
+    cardMajors: Object.fromEntries(cards.map((card) => [card.value.id, getMajorRevision(card.value)])),
     keyConceptNames: Object.fromEntries(keyConceptNames),
     places: Object.fromEntries(places),
     concepts: Object.fromEntries(concepts.map(({ value }) => [value.id, value.name])),
   };
 }
 
-export const keyConceptsOf = ({ module }: CourseModule, { concepts }: Course): readonly string[] =>
+export const listKeyConceptIds = ({ module }: CourseModule, { concepts }: Course): readonly string[] =>
   concepts.filter(({ value }) => value.isKey && value.module === module.value.id).map(({ value }) => value.id);
 
-export const familySummaries = (
+export const buildDrillSummaries = (
   { drills }: Course,
-  paragraphs: ReadonlyMap<string, Paragraph>,
-): readonly FamilySummary[] =>
+  paragraphs: ReadonlyMap<string, TeachingParagraph>,
+): readonly DrillFamilySummary[] =>
   drills.map(({ value }) => {
     const extraStep = paragraphs.get(value.teaches)?.extraStep;
     return {
@@ -76,7 +76,9 @@ export const familySummaries = (
 
 export function buildQuestionLinks({ modules }: Course): Deck['questionLinks'] {
   const links = modules.flatMap((module) =>
-    itemsOf(module).map(({ value }) => [value.id, { module: module.module.value.id, card: value.card }] as const),
+    listModuleItems(module).map(
+      ({ value }) => [value.id, { module: module.module.value.id, card: value.card }] as const,
+    ),
   );
   return Object.fromEntries(links);
 }

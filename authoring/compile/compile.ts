@@ -13,36 +13,36 @@ import type {
   RecordPages,
   RecordSummary,
   SectionSummary,
-  TrackFront,
+  TrackFrontPage,
   TrackIndex,
   UpdateNotes,
   WhatIfs,
 } from '#content/compiled.ts';
-import { cardFigures, withoutFigure } from './card-figures.ts';
-import { bankOf, buildQuestionLinks, familySummaries, keyConceptsOf } from './check-bank.ts';
+import { collectCardFigures, toCompiledCard } from './card-figures.ts';
+import { buildCheckBank, buildQuestionLinks, buildDrillSummaries, listKeyConceptIds } from './check-bank.ts';
 import { allCards, allItems, allSections, type Course, type CourseModule } from '../course.ts';
-import { designLinks, designPages } from './design-pages.ts';
-import { drawingsOf } from './drawings.ts';
-import { introducingSections } from './introducing-sections.ts';
+import { buildDesignLinks, buildDesignPages } from './design-pages.ts';
+import { collectDrawings } from './drawings.ts';
+import { findIntroducingSections } from './introducing-sections.ts';
 import type { Located } from '../issue.ts';
-import { blocksOf } from '#content/lessons/blocks.ts';
-import { extraStepsOf, isExtraIn } from '../main-steps.ts';
-import { timesOf } from '../reading-time.ts';
-import { remembered } from '../memoise.ts';
-import { lessonOf, withSolvedSteps } from './lessons.ts';
-import { withOptionsShuffled } from './option-order.ts';
-import { outagePages, outageSummaries } from './outage-pages.ts';
-import { cardSections, isOfOutage, paragraphsOf, type Paragraph } from '../paragraphs.ts';
-import { conceptCards, practiceLinks } from './practice-links.ts';
-import { provenPuzzles, puzzleIndex, puzzlePages } from './puzzle-pages.ts';
-import { questionPages, questionSummaries } from './question-pages.ts';
-import { keyConceptOf, keyConceptsInOrder } from '../key-concepts.ts';
-import { referencePages } from './reference-pages.ts';
-import { removedRecords } from './removed-records.ts';
-import { searchFile } from './search-entries.ts';
-import { storedName } from '#content/lessons/section-log-key.ts';
+import { getSectionBlocks } from '#content/lessons/blocks.ts';
+import { listExtraSteps, refersToExtraStep } from '../main-steps.ts';
+import { estimateStudyTimes } from '../reading-time.ts';
+import { memoiseByObject } from '../memoise.ts';
+import { compileLesson, addStepSolutions } from './lessons.ts';
+import { shuffleCourseOptions } from './option-order.ts';
+import { buildOutagePages, buildOutageSummaries } from './outage-pages.ts';
+import { mapCardsToSections, isOutageRef, indexParagraphs, type TeachingParagraph } from '../paragraphs.ts';
+import { buildConceptCards, buildPracticeLinks } from './practice-links.ts';
+import { listProvenPuzzles, buildPuzzleIndex, buildPuzzlePages } from './puzzle-pages.ts';
+import { buildQuestionPages, buildQuestionSummaries } from './question-pages.ts';
+import { resolveKeyConceptId, listKeyConceptsInOrder } from '../key-concepts.ts';
+import { buildReferencePages } from './reference-pages.ts';
+import { listRemovedRecords } from './removed-records.ts';
+import { buildSearchFile } from './search-entries.ts';
+import { toSectionLogKey } from '#content/lessons/section-log-key.ts';
 import { canMakeRevisionSheet } from '#content/lessons/summary.ts';
-import { citedBy, meaningsIn, pick, written } from './extract.ts';
+import { collectCitedSources, collectConceptMeanings, pick, stripSchemaKey } from './extract.ts';
 import type { Block, Section } from '#content/lessons/section.ts';
 
 /**
@@ -53,57 +53,57 @@ import type { Block, Section } from '#content/lessons/section.ts';
  */
 export type CompiledFiles = ReadonlyMap<string, object>;
 
-type Paragraphs = ReadonlyMap<string, Paragraph>;
-type SectionOf = ReturnType<typeof cardSections>;
+type Paragraphs = ReadonlyMap<string, TeachingParagraph>;
+type SectionOf = ReturnType<typeof mapCardsToSections>;
 
-export function compile(authored: Course): CompiledFiles {
-  const removed = removedRecords(authored, (id) => placesOf(id, authored).length > 0);
+export function compileFiles(authored: Course): CompiledFiles {
+  const removed = listRemovedRecords(authored, (id) => placesOf(id, authored).length > 0);
   const records = authored.records.filter(({ value }) => !removed.some(({ id }) => id === value.id));
-  const course = withOptionsShuffled({ ...authored, records });
-  const paragraphs = paragraphsOf(course);
-  const sectionOf = cardSections(course, paragraphs);
+  const course = shuffleCourseOptions({ ...authored, records });
+  const paragraphs = indexParagraphs(course);
+  const sectionOf = mapCardsToSections(course, paragraphs);
   const summaries = course.modules.map((module) => summaryOf(module, course, sectionOf));
   const deck = deckOf(course, paragraphs, sectionOf);
   const files = new Map<string, object>();
   files.set('track', trackIndex(course, summaries));
-  const { updateNotes = [], ...track } = written(course.track);
+  const { updateNotes = [], ...track } = stripSchemaKey(course.track);
   if (updateNotes.length > 0) files.set('update-notes', { notes: updateNotes } satisfies UpdateNotes);
   files.set('front', {
     track,
     records: course.records.length,
-    sources: course.sources.map(written),
-  } satisfies TrackFront);
+    sources: course.sources.map(stripSchemaKey),
+  } satisfies TrackFrontPage);
   course.modules.forEach((module, index) => {
     const summary = summaries[index];
     if (summary !== undefined) files.set(`module-${summary.id}`, moduleContent(module, summary, course, deck));
   });
   files.set('cards', deck);
-  files.set('card-figures', cardFigures(course));
+  files.set('card-figures', collectCardFigures(course));
   for (const module of course.modules.filter((each) => each.items.length > 0)) {
-    const drills = familySummaries(course, paragraphs).filter((family) => family.module === module.module.value.id);
+    const drills = buildDrillSummaries(course, paragraphs).filter((family) => family.module === module.module.value.id);
     files.set(
       `check-${module.module.value.id}`,
-      bankOf(module, [...module.items, ...module.extraItems], drills, course, paragraphs),
+      buildCheckBank(module, [...module.items, ...module.extraItems], drills, course, paragraphs),
     );
   }
   for (const module of course.modules.filter((each) => each.deeper.length > 0)) {
     files.set(`optional/deeper-${module.module.value.id}`, deeperContent(module, course, paragraphs));
   }
   files.set('concepts', conceptPages(course));
-  files.set('questions', questionPages(course));
-  files.set('what-ifs', { whatIfs: course.whatIfs.map(written) } satisfies WhatIfs);
-  files.set('reference', referencePages(course));
-  const puzzles = provenPuzzles(course);
-  if (puzzles.length > 0) files.set('puzzles', puzzleIndex(puzzles));
+  files.set('questions', buildQuestionPages(course));
+  files.set('what-ifs', { whatIfs: course.whatIfs.map(stripSchemaKey) } satisfies WhatIfs);
+  files.set('reference', buildReferencePages(course));
+  const puzzles = listProvenPuzzles(course);
+  if (puzzles.length > 0) files.set('puzzles', buildPuzzleIndex(puzzles));
   for (const module of new Set(puzzles.map((puzzle) => puzzle.module))) {
-    files.set(`puzzles-${module}`, puzzlePages(puzzles, module, course));
+    files.set(`puzzles-${module}`, buildPuzzlePages(puzzles, module, course));
   }
-  files.set('drawings', drawingsOf(course));
-  files.set('search', searchFile(course));
+  files.set('drawings', collectDrawings(course));
+  files.set('search', buildSearchFile(course));
   files.set('stored-ids', { ids: storedIds(course) });
   files.set('optional/records', recordPages(course, removed));
-  if (course.designs.length > 0) files.set('optional/designs', designPages(course));
-  if (outageSummaries(course).length > 0) files.set('optional/outages', outagePages(course));
+  if (course.designs.length > 0) files.set('optional/designs', buildDesignPages(course));
+  if (buildOutageSummaries(course).length > 0) files.set('optional/outages', buildOutagePages(course));
   return files;
 }
 
@@ -120,34 +120,36 @@ const withoutSays = <Value extends object>(value: Value): Value =>
     JSON.stringify(value, (key, each: unknown) => (key === 'says' && Array.isArray(each) ? undefined : each)),
   ) as Value;
 
-const shownSection = remembered((value: Section): Section => withoutSays(withSolvedSteps(written({ value }))));
+const shownSection = memoiseByObject((value: Section): Section =>
+  withoutSays(addStepSolutions(stripSchemaKey({ value }))),
+);
 
 function summaryOf(module: CourseModule, course: Course, sectionOf: SectionOf): ModuleSummary {
   const { startsAt, goesDeeperIn } = course.track.value.hook ?? {};
   const summarized = ({ value: section }: Located<Section>): SectionSummary => ({
     id: section.id,
     title: section.title,
-    minutes: timesOf([section], module.module.value).minutes,
-    steps: lessonOf(section, module.module.value).mainSteps,
+    minutes: estimateStudyTimes([section], module.module.value).minutes,
+    steps: compileLesson(section, module.module.value).mainSteps,
     ...(!section.steps && { isText: true }),
     ...pick(section, 'splitFrom'),
     ...(section.added !== undefined && { addedAt: Date.parse(section.added) }),
     ...([startsAt, goesDeeperIn].includes(section.id) && { isFamiliar: true }),
     ...(section.id === course.track.value.closingSection && { isClosing: true }),
     cards: module.cards.filter(
-      ({ value }) => sectionOf.get(value.id) === section.id && !isExtraIn(section, value.paragraph),
+      ({ value }) => sectionOf.get(value.id) === section.id && !refersToExtraStep(section, value.paragraph),
     ).length,
     endCards: section.recall.length,
   });
   return {
     ...pick(module.module.value, 'id', 'title', 'hue', 'status', 'topics', 'cover'),
-    minutes: timesOf(
+    minutes: estimateStudyTimes(
       module.sections.map((section) => section.value),
       module.module.value,
     ).minutes,
     sections: module.sections.map(summarized),
     deeper: module.deeper.map(summarized),
-    keyConcepts: keyConceptsOf(module, course),
+    keyConcepts: listKeyConceptIds(module, course),
     ...(canMakeRevisionSheet(module.sections.map(({ value }) => value)) && { hasRevisionSheet: true }),
     items: module.items.length,
   };
@@ -160,47 +162,53 @@ function trackIndex(course: Course, modules: readonly ModuleSummary[]): TrackInd
     minutes: modules.reduce((sum, module) => sum + module.minutes, 0),
     modules,
     questions: course.questions.length,
-    keyConcepts: keyConceptsInOrder(course).map((concept) => pick(concept, 'id', 'name', 'module')),
+    keyConcepts: listKeyConceptsInOrder(course).map((concept) => pick(concept, 'id', 'name', 'module')),
   };
 }
 
 function moduleContent(module: CourseModule, summary: ModuleSummary, course: Course, deck: Deck): ModuleContent {
-  const { amounts: _forAuthors, ...shown } = written(module.module);
+  const { amounts: _forAuthors, ...shown } = stripSchemaKey(module.module);
   const content = {
     module: shown,
     summary,
-    questions: questionSummaries(course),
-    conceptCards: conceptCards(course, summary, deck),
+    questions: buildQuestionSummaries(course),
+    conceptCards: buildConceptCards(course, summary, deck),
     ...readings(module.sections, module, course),
   };
-  const designs = designLinks(course).filter((link) => link.module === summary.id);
-  const practice = practiceLinks(course, summary.id);
-  return { ...content, designs, practice, meanings: meaningsIn(content, course), sources: citedBy(content, course) };
+  const designs = buildDesignLinks(course).filter((link) => link.module === summary.id);
+  const practice = buildPracticeLinks(course, summary.id);
+  return {
+    ...content,
+    designs,
+    practice,
+    meanings: collectConceptMeanings(content, course),
+    sources: collectCitedSources(content, course),
+  };
 }
 
 function deeperContent(module: CourseModule, course: Course, paragraphs: Paragraphs): DeeperContent {
   const content = readings(module.deeper, module, course);
   return {
     ...content,
-    meanings: meaningsIn(content, course),
-    sources: citedBy(content, course),
-    bank: bankOf(module, module.deeperItems, [], course, paragraphs),
+    meanings: collectConceptMeanings(content, course),
+    sources: collectCitedSources(content, course),
+    bank: buildCheckBank(module, module.deeperItems, [], course, paragraphs),
   };
 }
 
 /** The text of sections, with the cards that they ask for and the recorded runs that they show or name. */
 function readings(sections: readonly Located<Section>[], { module }: CourseModule, course: Course) {
-  const blocks = sections.flatMap(({ value }) => blocksOf(value));
+  const blocks = sections.flatMap(({ value }) => getSectionBlocks(value));
   const asked = new Set([
     ...sections.flatMap(({ value }) => value.recall),
     ...blocks.flatMap((block) => (block.kind === 'own-words' ? block.card : [])),
   ]);
   return {
-    sections: sections.map(({ value }) => lessonOf(shownSection(value), module.value)),
+    sections: sections.map(({ value }) => compileLesson(shownSection(value), module.value)),
     recallCards: allCards(course)
-      .map(written)
+      .map(stripSchemaKey)
       .filter((card) => asked.has(card.id))
-      .map(withoutFigure),
+      .map(toCompiledCard),
     records: recordSummaries(blocks.flatMap(recordsIn), course),
   };
 }
@@ -211,8 +219,8 @@ function recordsIn(block: Block): readonly string[] {
   return block.kind === 'paragraph' || block.kind === 'step' ? (block.records ?? []) : [];
 }
 
-const blocksWithRecords = remembered((section: Section): readonly Block[] =>
-  blocksOf(section).filter((block) => recordsIn(block).length > 0),
+const blocksWithRecords = memoiseByObject((section: Section): readonly Block[] =>
+  getSectionBlocks(section).filter((block) => recordsIn(block).length > 0),
 );
 
 function recordSummaries(ids: readonly string[], course: Course): readonly RecordSummary[] {
@@ -223,10 +231,15 @@ function recordSummaries(ids: readonly string[], course: Course): readonly Recor
 
 function recordPages(course: Course, removed: RecordPages['removed']): RecordPages {
   const records = course.records.map((record) => {
-    const { logsBefore: _, ...shown } = written(record);
+    const { logsBefore: _, ...shown } = stripSchemaKey(record);
     return { ...shown, places: placesOf(shown.id, course) };
   });
-  return { records, removed, meanings: meaningsIn(records, course), sources: citedBy(records, course) };
+  return {
+    records,
+    removed,
+    meanings: collectConceptMeanings(records, course),
+    sources: collectCitedSources(records, course),
+  };
 }
 
 /** The sections that show or name a recorded run, and then the concepts that name it. */
@@ -251,12 +264,12 @@ function deckOf(course: Course, paragraphs: Paragraphs, sectionOf: SectionOf): D
       const extraStep = paragraphs.get(card.paragraph)?.extraStep;
       const isDeeper =
         extraStep !== undefined ||
-        isOfOutage(card.paragraph) ||
+        isOutageRef(card.paragraph) ||
         module.deeper.some(({ value }) => value.id === section);
       return {
-        ...withoutFigure(card),
+        ...toCompiledCard(card),
         module: module.module.value.id,
-        keyConcept: keyConceptOf(course, card.concept, section),
+        keyConcept: resolveKeyConceptId(course, card.concept, section),
         ...(section !== undefined && { section }),
         ...(isDeeper && { isDeeper }),
         ...(extraStep !== undefined && { extraStep }),
@@ -267,19 +280,19 @@ function deckOf(course: Course, paragraphs: Paragraphs, sectionOf: SectionOf): D
     cards: cards.toSorted((one, other) => index(one) - index(other)),
     concepts: course.concepts.map(({ value }) => pick(value, 'id', 'name', 'module', 'below')),
     lookAlikes: lookAlikePairs(course),
-    sources: citedBy(cards, course),
+    sources: collectCitedSources(cards, course),
     tombstones: course.tombstones.filter((each) => each.value.kind === 'card').map((each) => each.value),
     questionLinks: buildQuestionLinks(course),
-    drills: familySummaries(course, paragraphs),
-    designs: designLinks(course),
-    incidents: outageSummaries(course),
+    drills: buildDrillSummaries(course, paragraphs),
+    designs: buildDesignLinks(course),
+    incidents: buildOutageSummaries(course),
     extraSteps: allSections(course).flatMap(({ value }) => extraStepsIn(value)),
   };
 }
 
 function extraStepsIn(section: Section): readonly ExtraSteps[] {
   if (!section.extra) return [];
-  const steps = extraStepsOf(section).map(({ id }) => storedName(section, id));
+  const steps = listExtraSteps(section).map(({ id }) => toSectionLogKey(section, id));
   return [{ section: section.id, module: section.module, title: section.extra.title, steps }];
 }
 
@@ -294,13 +307,16 @@ function lookAlikePairs(course: Course): Deck['lookAlikes'] {
 }
 
 function conceptPages(course: Course): ConceptPages {
-  const concepts = [...keyConceptsInOrder(course), ...course.concepts.map(written).filter(({ isKey }) => !isKey)];
+  const concepts = [
+    ...listKeyConceptsInOrder(course),
+    ...course.concepts.map(stripSchemaKey).filter(({ isKey }) => !isKey),
+  ];
   const named = concepts.flatMap(({ records = [] }) => records);
   return {
     concepts,
-    questions: questionSummaries(course),
-    introducedIn: introducingSections(course),
-    sources: citedBy(concepts, course),
+    questions: buildQuestionSummaries(course),
+    introducedIn: findIntroducingSections(course),
+    sources: collectCitedSources(concepts, course),
     records: recordSummaries(named, course),
   };
 }

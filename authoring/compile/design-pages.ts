@@ -1,11 +1,11 @@
 import type { DesignLink, DesignPage, DesignPages, QuestionPages } from '#content/compiled.ts';
-import type { Change } from '#content/simulations/design.ts';
+import type { DesignAdvice } from '#content/simulations/design.ts';
 import { designModels } from '#simulation/design/catalog.ts';
 import { allSections, type Course } from '../course.ts';
-import { citedBy, meaningsIn, written } from './extract.ts';
-import { toldOutages } from './normalise-outages.ts';
+import { collectCitedSources, collectConceptMeanings, stripSchemaKey } from './extract.ts';
+import { normaliseOutages } from './normalise-outages.ts';
 
-export function designPages(course: Course): DesignPages {
+export function buildDesignPages(course: Course): DesignPages {
   const sections = new Map(allSections(course).map(({ value }) => [value.id, value]));
   const designs = offeredDesigns(course).map((design) => {
     const {
@@ -14,7 +14,7 @@ export function designPages(course: Course): DesignPages {
       incidents: _told,
       lessons,
       ...shown
-    } = written(design);
+    } = stripSchemaKey(design);
     const places = Object.entries(lessons).flatMap(([question, id]) => {
       const section = sections.get(id);
       return section ? [[question, { path: `/learn/${section.module}/${id}/`, title: section.title }] as const] : [];
@@ -25,12 +25,12 @@ export function designPages(course: Course): DesignPages {
       hue: course.modules.find(({ module }) => module.value.id === moduleOf(lessons, course))?.module.value.hue,
       lessons: Object.fromEntries(places),
       records: recordsOf(shown.id, course),
-      outages: toldOutages(course)
+      outages: normaliseOutages(course)
         .filter(({ model }) => model?.id === shown.id)
         .map(({ id, title, summary }) => ({ id, title, summary })),
     };
   });
-  return { designs, meanings: meaningsIn(designs, course), sources: citedBy(designs, course) };
+  return { designs, meanings: collectConceptMeanings(designs, course), sources: collectCitedSources(designs, course) };
 }
 
 /** In the order of their catalog. */
@@ -41,7 +41,7 @@ const offeredDesigns = ({ designs }: Course): Course['designs'] =>
 const moduleOf = (lessons: Readonly<Record<string, string>>, course: Course): string =>
   allSections(course).find(({ value }) => value.id === Object.values(lessons)[0])?.value.module ?? '';
 
-export const modelSummaries = (course: Course): QuestionPages['models'] =>
+export const buildModelSummaries = (course: Course): QuestionPages['models'] =>
   offeredDesigns(course).map(({ value: { id, title, lessons } }) => ({ id, title, module: moduleOf(lessons, course) }));
 
 const recordsOf = (model: string, { records }: Course): DesignPage['records'] =>
@@ -52,12 +52,12 @@ const recordsOf = (model: string, { records }: Course): DesignPage['records'] =>
   });
 
 /** The app prints no procedures, not even those of a course that was written for an earlier release. */
-function withoutSteps({ steps: _steps, untriedWhen: _untriedWhen, ...shown }: Change): Change {
+function withoutSteps({ steps: _steps, untriedWhen: _untriedWhen, ...shown }: DesignAdvice): DesignAdvice {
   return shown;
 }
 
 /** One link for each model and each section that explains one of its answers. */
-export const designLinks = (course: Course): readonly DesignLink[] =>
+export const buildDesignLinks = (course: Course): readonly DesignLink[] =>
   course.designs.flatMap(({ value: { id, title, summary, lessons } }) =>
     allSections(course)
       .filter(({ value }) => Object.values(lessons).includes(value.id))

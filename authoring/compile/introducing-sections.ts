@@ -2,7 +2,7 @@ import type { ConceptPages } from '#content/compiled.ts';
 import { allSections, type Course } from '../course.ts';
 
 /** A section in the term's own module is preferred to an earlier one that only touches on it. */
-export function introducingSections(course: Course): ConceptPages['introducedIn'] {
+export function findIntroducingSections(course: Course): ConceptPages['introducedIn'] {
   return Object.fromEntries(
     course.concepts.flatMap(({ value: { id, isKey, module } }) => {
       const sections = allSections(course).filter(({ value }) => value.concepts.includes(id));

@@ -1,14 +1,14 @@
 /** Turns both forms in which a section can be written into the one that the app knows. */
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts';
-import { blocksOfCase, CASE_ID } from '#content/lessons/opening-case.ts';
+import { openingCaseToBlocks, OPENING_CASE_ID } from '#content/lessons/opening-case.ts';
 import type { Guess, Section, SectionScreen } from '#content/lessons/section.ts';
 import { splitPrompt } from '#content/questions/split-prompt.ts';
 import type { Step } from '#content/lessons/step.ts';
 import type { Module } from '#content/track.ts';
-import { actionOf } from '../actions.ts';
-import { mainStepsOf } from '../main-steps.ts';
+import { getActionAuthoring } from '../actions.ts';
+import { listMainSteps } from '../main-steps.ts';
 
-export function lessonOf(section: Section, module: Pick<Module, 'openingCase' | 'sections'>): Lesson {
+export function compileLesson(section: Section, module: Pick<Module, 'openingCase' | 'sections'>): Lesson {
   const { steps: written, extra, guess, screens, savedScreens, ...rest } = section;
   const steps = written
     ? numbered(written)
@@ -19,7 +19,7 @@ export function lessonOf(section: Section, module: Pick<Module, 'openingCase' | 
   return {
     ...rest,
     steps,
-    mainSteps: written ? mainStepsOf(section).length : steps.length,
+    mainSteps: written ? listMainSteps(section).length : steps.length,
     ...(extra && { extraTitle: extra.title }),
     cardsScreen: (savedScreens ?? Math.max(...steps.map(({ screen }) => screen))) + 1,
   };
@@ -69,14 +69,16 @@ function caseScreens(
   { openingCase, sections }: Pick<Module, 'openingCase' | 'sections'>,
 ): readonly SectionScreen[] {
   if (!openingCase?.frames || id !== sections[0]) return [];
-  return [{ id: CASE_ID, title: openingCase.title, isInserted: true, blocks: blocksOfCase(openingCase) }];
+  return [
+    { id: OPENING_CASE_ID, title: openingCase.title, isInserted: true, blocks: openingCaseToBlocks(openingCase) },
+  ];
 }
 
 /** Adds to each step what its action works out ahead, such as the moves that pages show without searching. */
-export const withSolvedSteps = (section: Section): Section =>
+export const addStepSolutions = (section: Section): Section =>
   section.steps ? { ...section, steps: section.steps.map(solved) } : section;
 
 function solved(step: Step): Step {
-  const ask = step.ask && actionOf(step.ask).solved?.(step.ask);
+  const ask = step.ask && getActionAuthoring(step.ask).solved?.(step.ask);
   return ask ? { ...step, ask } : step;
 }

@@ -1,38 +1,38 @@
 /** The outages of a course in one form, whichever form they were written in. */
-import type { OutagePage, PlayedMoment } from '#content/compiled.ts';
+import type { OutagePage, CompiledOutageMoment } from '#content/compiled.ts';
 import type { Outage, OutageMoment } from '#content/outages/outage.ts';
-import { sectionsOf, type Course } from '../course.ts';
-import { momentsOfFrames, momentsOfIncident } from '#authoring/legacy-formats/convert-outages.ts';
+import { listModuleSections, type Course } from '../course.ts';
+import { convertFramesToMoments, convertIncidentToMoments } from '#authoring/legacy-formats/convert-outages.ts';
 import type { OutageFile } from '#authoring/legacy-formats/outage-file.ts';
-import { loadedModels } from '../lint/loaded-models.ts';
+import { loadedDesignModels } from '../lint/loaded-models.ts';
 
-export interface ToldOutage
+export interface NormalisedOutage
   extends
     Pick<OutagePage, 'id' | 'title' | 'summary' | 'diagram' | 'graph' | 'moments' | 'lesson'>,
     Pick<Outage, 'words' | 'section' | 'card' | 'model'> {}
 
 /** Converting an incident searches its model, so it is done once for each course. */
-const remembered = new WeakMap<Course, readonly ToldOutage[]>();
+const remembered = new WeakMap<Course, readonly NormalisedOutage[]>();
 
 /** In the order of the sections that explain them. */
-export function toldOutages(course: Course): readonly ToldOutage[] {
+export function normaliseOutages(course: Course): readonly NormalisedOutage[] {
   const known = remembered.get(course);
   if (known) return known;
   const all = [...course.outages.map(({ value }) => fromFile(value)), ...fromIncidents(course)];
-  const sections = course.modules.flatMap(sectionsOf);
+  const sections = course.modules.flatMap(listModuleSections);
   const ordered = sections.flatMap(({ value }) => all.filter(({ section }) => section === value.id));
   remembered.set(course, ordered);
   return ordered;
 }
 
-function fromFile(file: OutageFile): ToldOutage {
+function fromFile(file: OutageFile): NormalisedOutage {
   const { id, title, summary, words, section, lesson, card } = file;
   const common = { id, title, summary, words, section, lesson, card };
-  if ('frames' in file) return { ...common, moments: momentsOfFrames(file) };
+  if ('frames' in file) return { ...common, moments: convertFramesToMoments(file) };
   return { ...common, diagram: file.diagram, graph: file.graph, moments: momentsOf(file), model: file.model };
 }
 
-function momentsOf({ alert, diagnosis, remedy, story }: Outage): readonly PlayedMoment[] {
+function momentsOf({ alert, diagnosis, remedy, story }: Outage): readonly CompiledOutageMoment[] {
   const { id, prompt, options, ...choosing } = remedy;
   return [
     played('alert', alert),
@@ -42,13 +42,13 @@ function momentsOf({ alert, diagnosis, remedy, story }: Outage): readonly Played
   ];
 }
 
-function played(stage: PlayedMoment['stage'], { text, ...shown }: OutageMoment): PlayedMoment {
+function played(stage: CompiledOutageMoment['stage'], { text, ...shown }: OutageMoment): CompiledOutageMoment {
   return { stage, texts: [text], ...shown };
 }
 
-function fromIncidents({ designs }: Course): readonly ToldOutage[] {
+function fromIncidents({ designs }: Course): readonly NormalisedOutage[] {
   return designs.flatMap(({ value: design }) => {
-    const model = loadedModels.find(({ id }) => id === design.id);
+    const model = loadedDesignModels.find(({ id }) => id === design.id);
     if (!model) return [];
     return (design.incidents ?? []).map((incident) => {
       const { id, title, summary, words, question, assumed, reported, standIn, leavesOut } = incident;
@@ -58,7 +58,7 @@ function fromIncidents({ designs }: Course): readonly ToldOutage[] {
         summary,
         words,
         section: design.lessons[question] ?? Object.values(design.lessons)[0] ?? '',
-        moments: momentsOfIncident(incident, model),
+        moments: convertIncidentToMoments(incident, model),
         model: { id: design.id, settings: { ...assumed, ...reported }, note: [standIn, ...leavesOut].join(' ') },
       };
     });
@@ -66,7 +66,7 @@ function fromIncidents({ designs }: Course): readonly ToldOutage[] {
 }
 
 /** Everything that a reader can find in an outage, with the answers. */
-export function textsOfOutage({ summary, moments, lesson }: ToldOutage): readonly string[] {
+export function listOutageTexts({ summary, moments, lesson }: NormalisedOutage): readonly string[] {
   const told = moments.flatMap(({ texts, question }) => {
     if (!question) return texts;
     const { evidence = [], prompt, options } = question;

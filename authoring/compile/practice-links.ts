@@ -1,14 +1,14 @@
 import type { Deck, ModuleContent, ModuleSummary, PracticeLink } from '#content/compiled.ts';
 import type { Course } from '../course.ts';
-import { outageSummaries } from './outage-pages.ts';
-import { provenPuzzles, puzzleIndex } from './puzzle-pages.ts';
+import { buildOutageSummaries } from './outage-pages.ts';
+import { listProvenPuzzles, buildPuzzleIndex } from './puzzle-pages.ts';
 
 /** What the endings of a module's sections offer to play. */
-export function practiceLinks(course: Course, module: string): readonly PracticeLink[] {
-  const puzzles = provenPuzzles(course).filter((puzzle) => puzzle.module === module);
-  const outages = outageSummaries(course).filter((outage) => outage.module === module);
+export function buildPracticeLinks(course: Course, module: string): readonly PracticeLink[] {
+  const puzzles = listProvenPuzzles(course).filter((puzzle) => puzzle.module === module);
+  const outages = buildOutageSummaries(course).filter((outage) => outage.module === module);
   return [
-    ...puzzleIndex(puzzles).puzzles.flatMap(({ id, title, section, isExtra, rounds }, index) => {
+    ...buildPuzzleIndex(puzzles).puzzles.flatMap(({ id, title, section, isExtra, rounds }, index) => {
       const tile = { goal: rounds.find(({ isOptional }) => !isOptional)?.ask, drawing: puzzles[index]?.drawing };
       return section ? ({ kind: 'puzzle', id, title, section, ...(!isExtra && { tile }) } as const) : [];
     }),
@@ -17,7 +17,7 @@ export function practiceLinks(course: Course, module: string): readonly Practice
 }
 
 /** Unless a key concept names its section, its card ends the first one of its module that teaches several of its main cards. */
-export function conceptCards(
+export function buildConceptCards(
   course: Course,
   { id: module, sections }: ModuleSummary,
   deck: Deck,

@@ -1,26 +1,26 @@
 import type { ProvenPuzzle, PuzzleIndex, PuzzlePages } from '#content/compiled.ts';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { allSections, type Course } from '../course.ts';
-import { withSharedGuide } from '../shared-guide.ts';
-import { citedBy, meaningsIn, pick, written } from './extract.ts';
+import { mergeSharedGuide } from '../shared-guide.ts';
+import { collectCitedSources, collectConceptMeanings, pick, stripSchemaKey } from './extract.ts';
 
 /**
  * The puzzles in the order of the sections that teach them. Leaves out rounds without a proof, because they cannot be
  * judged, and then puzzles without any rounds.
  */
-export function provenPuzzles(course: Course): readonly ProvenPuzzle[] {
+export function listProvenPuzzles(course: Course): readonly ProvenPuzzle[] {
   const sections = allSections(course).map(({ value }) => value.id);
   return course.puzzles
     .toSorted((one, other) => sections.indexOf(one.value.section) - sections.indexOf(other.value.section))
     .map((located) => {
-      const { guide: _shared, ...puzzle } = written(located);
-      const rounds = located.value.rounds.map((round) => withSharedGuide(round, located.value));
+      const { guide: _shared, ...puzzle } = stripSchemaKey(located);
+      const rounds = located.value.rounds.map((round) => mergeSharedGuide(round, located.value));
       return { ...puzzle, rounds: rounds.flatMap((round) => (round.truth ? [{ ...round, truth: round.truth }] : [])) };
     })
     .filter(({ rounds }) => rounds.length > 0);
 }
 
-export function puzzleIndex(puzzles: readonly ProvenPuzzle[]): PuzzleIndex {
+export function buildPuzzleIndex(puzzles: readonly ProvenPuzzle[]): PuzzleIndex {
   return {
     puzzles: puzzles.map((puzzle) => ({
       ...pick(puzzle, 'id', 'number', 'title', 'isEasy', 'isExtra', 'difficulty', 'module', 'concept', 'section'),
@@ -28,12 +28,12 @@ export function puzzleIndex(puzzles: readonly ProvenPuzzle[]): PuzzleIndex {
       ...(puzzle.repair?.isOptional && { isRepairOptional: true }),
       rounds: puzzle.rounds
         .filter(({ isExtra }) => !isExtra)
-        .map((round) => ({ ...pick(round, 'id', 'isOptional', 'replaces'), ask: plainText(round.ask) })),
+        .map((round) => ({ ...pick(round, 'id', 'isOptional', 'replaces'), ask: markupToPlainText(round.ask) })),
     })),
   };
 }
 
-export function puzzlePages(all: readonly ProvenPuzzle[], module: string, course: Course): PuzzlePages {
+export function buildPuzzlePages(all: readonly ProvenPuzzle[], module: string, course: Course): PuzzlePages {
   const puzzles = all.filter((puzzle) => puzzle.module === module);
-  return { puzzles, meanings: meaningsIn(puzzles, course), sources: citedBy(puzzles, course) };
+  return { puzzles, meanings: collectConceptMeanings(puzzles, course), sources: collectCitedSources(puzzles, course) };
 }

@@ -1,15 +1,15 @@
 import type { ReferencePages } from '#content/compiled.ts';
 import { allSections, type Course } from '../course.ts';
-import { citedBy, meaningsIn, written } from './extract.ts';
+import { collectCitedSources, collectConceptMeanings, stripSchemaKey } from './extract.ts';
 
-export function referencePages(course: Course): ReferencePages {
+export function buildReferencePages(course: Course): ReferencePages {
   const sections = new Map(allSections(course).map(({ value }) => [value.id, value]));
   const pages = course.referencePages.map((page) => ({
-    ...written(page),
+    ...stripSchemaKey(page),
     places: page.value.sections.flatMap((id) => {
       const section = sections.get(id);
       return section ? [{ path: `/learn/${section.module}/${id}/`, title: section.title }] : [];
     }),
   }));
-  return { pages, meanings: meaningsIn(pages, course), sources: citedBy(pages, course) };
+  return { pages, meanings: collectConceptMeanings(pages, course), sources: collectCitedSources(pages, course) };
 }

@@ -1,11 +1,11 @@
 import type { SearchEntry, SearchFile } from '#content/compiled.ts';
-import { sectionsOf, type Course, type CourseModule } from '../course.ts';
-import { plainText } from '#content/text/markup.ts';
+import { listModuleSections, type Course, type CourseModule } from '../course.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { canMakeRevisionSheet } from '#content/lessons/summary.ts';
-import { linkText } from '#simulation/lab/settings-params.ts';
-import { meaningfulWords } from '../meaningful-words.ts';
-import { offersReviews } from './question-pages.ts';
-import { textsOfOutage, toldOutages } from './normalise-outages.ts';
+import { serialiseLabSettings } from '#simulation/lab/settings-params.ts';
+import { extractMeaningfulWords } from '../meaningful-words.ts';
+import { offersDesignReviews } from './question-pages.ts';
+import { listOutageTexts, normaliseOutages } from './normalise-outages.ts';
 
 /** `words` are further words that lead to the page. */
 const page = (path: string, title: string, about: string, words: string): SearchEntry => ({
@@ -70,7 +70,7 @@ const pages: readonly SearchEntry[] = [
   page('/you/sync/', 'Sync', 'Keep your progress in sync between devices.', 'phone laptop github s3 bucket'),
 ];
 
-export function searchFile(course: Course): SearchFile {
+export function buildSearchFile(course: Course): SearchFile {
   const entries = [
     ...course.modules.flatMap((module) => moduleEntries(module, course)),
     ...conceptEntries(course),
@@ -87,7 +87,7 @@ export function searchFile(course: Course): SearchFile {
 }
 
 function isOffered(path: string, course: Course): boolean {
-  if (path === '/questions/review/') return offersReviews(course);
+  if (path === '/questions/review/') return offersDesignReviews(course);
   return path !== '/questions/' || course.questions.length > 0;
 }
 
@@ -101,7 +101,7 @@ function moduleEntries(each: CourseModule, course: Course): readonly SearchEntry
     path,
     words: wordsOf(topics),
     about: '',
-    texts: [plainText(summary)],
+    texts: [markupToPlainText(summary)],
   };
   const about = `The check at the end of module ${id}.`;
   const check = page(`/check/${id}/`, `Check: ${title}`, about, `${id} check test quiz exam`);
@@ -113,7 +113,7 @@ function moduleEntries(each: CourseModule, course: Course): readonly SearchEntry
   );
   return [
     own,
-    ...sectionsOf(each).map((section): SearchEntry => ({
+    ...listModuleSections(each).map((section): SearchEntry => ({
       kind: 'section',
       title: section.value.title,
       path: `${path}${section.value.id}/`,
@@ -171,7 +171,7 @@ function puzzleEntries({ puzzles }: Course): readonly SearchEntry[] {
     path: `/puzzles/${puzzle.id}/`,
     words: wordsOf(['puzzle', ...puzzle.story, puzzle.rounds[0]?.rules ?? '', ...puzzle.rounds.map(({ ask }) => ask)]),
     about: '',
-    texts: [plainText(puzzle.rounds[0]?.ask ?? '')],
+    texts: [markupToPlainText(puzzle.rounds[0]?.ask ?? '')],
   }));
   return own.length > 0 ? [list, ...own] : [];
 }
@@ -191,7 +191,7 @@ function recordEntries({ records }: Course): readonly SearchEntry[] {
     keywords: words,
     words: wordsOf([system, ...steps.flatMap(({ output = [] }) => output)]),
     about: `${system} ${version}`,
-    texts: [plainText(summary)],
+    texts: [markupToPlainText(summary)],
   }));
   return own.length > 0 ? [list, ...own] : [];
 }
@@ -203,7 +203,7 @@ function questionEntries(course: Course): readonly SearchEntry[] {
     path: `/questions/#${question.id}`,
     words: wordsOf(question.examples),
     about: '',
-    texts: [plainText(question.why)],
+    texts: [markupToPlainText(question.why)],
   }));
 }
 
@@ -211,10 +211,10 @@ function whatIfEntries({ whatIfs }: Course): readonly SearchEntry[] {
   return whatIfs.map(({ value: { id, name, ask, why, protocol, seed } }) => ({
     kind: 'whatIf',
     title: name,
-    path: `/lab/#${linkText({ protocol, seed, ask: id })}`,
+    path: `/lab/#${serialiseLabSettings({ protocol, seed, ask: id })}`,
     words: protocol,
     about: '',
-    texts: [`${plainText(ask)} ${plainText(why)}`],
+    texts: [`${markupToPlainText(ask)} ${markupToPlainText(why)}`],
   }));
 }
 
@@ -228,7 +228,7 @@ function designEntries({ designs }: Course): readonly SearchEntry[] {
     keywords: words,
     words: '',
     about: '',
-    texts: [summary, ...rules].map(plainText),
+    texts: [summary, ...rules].map(markupToPlainText),
   }));
   return own.length > 0 ? [list, ...own] : [];
 }
@@ -240,16 +240,16 @@ function outageEntries(course: Course): readonly SearchEntry[] {
     'Published outages in which you are on call.',
     'incidents postmortems',
   );
-  const own = toldOutages(course).map((outage): SearchEntry => ({
+  const own = normaliseOutages(course).map((outage): SearchEntry => ({
     kind: 'outage',
     title: outage.title,
     path: `/outages/${outage.id}/`,
     keywords: outage.words,
     words: 'incident outage postmortem',
     about: '',
-    texts: textsOfOutage(outage).map(plainText),
+    texts: listOutageTexts(outage).map(markupToPlainText),
   }));
   return own.length > 0 ? [list, ...own] : [];
 }
 
-const wordsOf = (texts: readonly string[]): string => [...meaningfulWords(texts)].join(' ');
+const wordsOf = (texts: readonly string[]): string => [...extractMeaningfulWords(texts)].join(' ');

@@ -1,8 +1,8 @@
-import { withReferringLast } from '#study/assessment/last-options.ts';
-import { hashText, randomFrom, shuffled } from '#base/random.ts';
+import { moveReferringOptionsLast } from '#study/assessment/last-options.ts';
+import { hashText, createRandom, shuffle } from '#base/random.ts';
 
 /** The same seed always gives the same order. An option that refers to the others stays last. */
-export const withShuffledOptions = <Asked extends { readonly options: readonly { readonly text: string }[] }>(
+export const shuffleQuestionOptions = <Asked extends { readonly options: readonly { readonly text: string }[] }>(
   asked: Asked,
   seed: string,
-): Asked => ({ ...asked, options: withReferringLast(shuffled(asked.options, randomFrom(hashText(seed)))) });
+): Asked => ({ ...asked, options: moveReferringOptionsLast(shuffle(asked.options, createRandom(hashText(seed)))) });

@@ -3,10 +3,10 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RecordedMessage, RecordedRun } from '#content/figures/record.ts';
-import { PeerLinks, type Peer } from './peer-links.ts';
-import { notStarted, waitFor, type Recorder, type Server } from './recorder.ts';
+import { PeerLinks, type EtcdPeer } from './peer-links.ts';
+import { unstartedProcess, waitFor, type Recorder, type FieldServer } from './recorder.ts';
 
-interface Member extends Server, Peer {
+interface Member extends FieldServer, EtcdPeer {
   readonly port: number;
 }
 
@@ -45,7 +45,7 @@ function newMember(index: number): Member {
     peerPort: port + 1,
     linkPort,
     environment: clientEnvironment([port]),
-    process: notStarted,
+    process: unstartedProcess,
   };
 }
 
@@ -90,9 +90,9 @@ export class EtcdCluster {
   }
 
   /** With it, a client talks to whichever member answers. */
-  get anyMember(): Server {
+  get anyMember(): FieldServer {
     const environment = clientEnvironment(this.members.map(({ port }) => port));
-    return { name: 'any member', environment, process: notStarted };
+    return { name: 'any member', environment, process: unstartedProcess };
   }
 
   async startAll(): Promise<void> {

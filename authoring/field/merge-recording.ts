@@ -2,7 +2,7 @@
 import type { RecordedRun, RecordedStep } from '#content/figures/record.ts';
 import type { Recording } from './recorder.ts';
 
-export interface Recorded extends Recording {
+export interface NewRecording extends Recording {
   readonly id: string;
   readonly system: RecordedRun['system'];
   readonly version: string;
@@ -10,7 +10,7 @@ export interface Recorded extends Recording {
 }
 
 /** One line for each fact that has changed. */
-export function differencesInFacts(kept: Pick<RecordedRun, 'facts'>, recorded: Pick<RecordedRun, 'facts'>): string[] {
+export function describeFactChanges(kept: Pick<RecordedRun, 'facts'>, recorded: Pick<RecordedRun, 'facts'>): string[] {
   const textIn = ({ facts }: Pick<RecordedRun, 'facts'>, id: string) => facts.find((fact) => fact.id === id)?.text;
   const ids = new Set([...kept.facts, ...recorded.facts].map(({ id }) => id));
   return [...ids].flatMap((id) => {
@@ -24,9 +24,9 @@ export function differencesInFacts(kept: Pick<RecordedRun, 'facts'>, recorded: P
  * The record with its new facts, steps and messages. Times become the range over all passes, as long as the system has the
  * same version. What people have written stays. If a step that they wrote about is gone, its text is in `homeless`.
  */
-export function renewRecord(
+export function mergeRecording(
   kept: RecordedRun | null,
-  recorded: Recorded,
+  recorded: NewRecording,
 ): { readonly record: RecordedRun; readonly homeless: readonly string[] } {
   const { id, system, version, recorded: date, facts, steps, messages, logsBefore, design } = recorded;
   const written = new Map(kept?.steps.map((step, index, all) => [stepKey(step, index, all), step]));

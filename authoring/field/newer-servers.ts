@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Recorder, Runs } from './recorder.ts';
+import type { Recorder, RunScripts } from './recorder.ts';
 
 /** A program of each package, which shows that it is installed. */
 const programs = { 'redis-server': 'redis-server', postgresql: 'postgres' } as const;
@@ -15,7 +15,7 @@ type CondaPackage = keyof typeof programs;
 export class MissingServerError extends Error {}
 
 /** These runs find the package's programs first on the PATH, and in `recorder.programFolder`. */
-export function onNewer(name: CondaPackage, runs: Runs): Runs {
+export function withNewerServers(name: CondaPackage, runs: RunScripts): RunScripts {
   return Object.fromEntries(
     Object.entries(runs).map(([id, play]) => [
       id,

@@ -5,7 +5,7 @@ import type { RecordedStep } from '#content/figures/record.ts';
 const identifier = /\b(0x)?[0-9a-f]{14,16}\b|\b\d{17,20}\b/g;
 
 /** The first identifier of a run becomes `id-1`, the next new one `id-2`, and so on. Paths lose the folder of the run. */
-export function withPlainNames(steps: readonly RecordedStep[], folder: string): RecordedStep[] {
+export function normaliseTranscript(steps: readonly RecordedStep[], folder: string): RecordedStep[] {
   const names = new Map<string, string>();
   const plain = (text: string): string =>
     text.replaceAll(`${folder}/`, '').replaceAll(identifier, (found) => {

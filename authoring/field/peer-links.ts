@@ -1,11 +1,11 @@
 /** The links between the members of an etcd cluster. They can be cut, and we can read the Raft messages on them. */
 import { connect, createServer, type Socket } from 'node:net';
 import type { RecordedMessage } from '#content/figures/record.ts';
-import { readStream, toRaftMessage } from './raft-traffic.ts';
+import { createRaftStreamReader, toRaftMessage } from './raft-traffic.ts';
 import type { Recorder } from './recorder.ts';
 
 /** A member listens at `peerPort`. The others dial `linkPort` instead, where we stand between them. */
-export interface Peer {
+export interface EtcdPeer {
   /** The number that etcd gives to the member, in hexadecimal. */
   readonly id: string;
   readonly peerPort: number;
@@ -31,7 +31,7 @@ export class PeerLinks {
     recorder.atTheEnd(() => this.#closeConnections(() => true));
   }
 
-  cut(one: Peer, other: Peer): void {
+  cut(one: EtcdPeer, other: EtcdPeer): void {
     this.#cuts.add(linkName(one.id, other.id));
     this.#closeConnections((connection) => this.#isCut(connection));
   }
@@ -40,13 +40,13 @@ export class PeerLinks {
     this.#cuts.clear();
   }
 
-  async listenFor(peer: Peer): Promise<void> {
+  async listenFor(peer: EtcdPeer): Promise<void> {
     const server = createServer((caller) => this.#connect(caller.setNoDelay(true), peer));
     await new Promise<void>((resolve) => server.listen(peer.linkPort, '127.0.0.1', resolve));
     this.#recorder.atTheEnd(() => void server.close());
   }
 
-  #connect(caller: Socket, { id: to, peerPort }: Peer): void {
+  #connect(caller: Socket, { id: to, peerPort }: EtcdPeer): void {
     const target = connect(peerPort, '127.0.0.1').setNoDelay(true);
     const connection: Connection = {
       from: undefined,
@@ -60,12 +60,12 @@ export class PeerLinks {
     this.#connections.add(connection);
     for (const socket of [caller, target]) socket.on('error', connection.close).on('close', connection.close);
 
-    let stream: ReturnType<typeof readStream> = null;
+    let stream: ReturnType<typeof createRaftStreamReader> = null;
     caller.on('data', (data) => {
       const request = data.toString('latin1');
       connection.from ??= /^x-server-from: *([0-9a-f]+)/im.exec(request)?.[1];
       if (this.#isCut(connection)) return connection.close();
-      stream ??= readStream(request);
+      stream ??= createRaftStreamReader(request);
       target.write(data);
     });
     // The receiver of the messages opens the stream, so they come back in the response.

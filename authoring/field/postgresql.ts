@@ -1,26 +1,26 @@
 /** Starts a PostgreSQL primary and its standby, as small as they can be. */
 import { appendFileSync, existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { openLink, type Link } from './proxy-link.ts';
-import { notStarted, waitFor, type Answer, type Recorder, type Server } from './recorder.ts';
+import { openProxyLink, type ProxyLink } from './proxy-link.ts';
+import { unstartedProcess, waitFor, type CommandResult, type Recorder, type FieldServer } from './recorder.ts';
 
-export interface Database extends Server {
+export interface PostgresServer extends FieldServer {
   readonly port: number;
   readonly folder: string;
 }
 
-export class PostgreSql {
+export class PostgresCluster {
   readonly #recorder: Recorder;
-  readonly primary: Database;
-  readonly standby: Database;
+  readonly primary: PostgresServer;
+  readonly standby: PostgresServer;
 
   constructor(recorder: Recorder) {
     this.#recorder = recorder;
-    this.primary = newDatabase(recorder, 'primary', 5432);
-    this.standby = newDatabase(recorder, 'standby', 5433);
+    this.primary = createPostgresServer(recorder, 'primary', 5432);
+    this.standby = createPostgresServer(recorder, 'standby', 5433);
   }
 
-  async startPrimary(settings: Settings = {}, primary = this.primary): Promise<Database> {
+  async startPrimary(settings: Settings = {}, primary = this.primary): Promise<PostgresServer> {
     await this.#tool(`initdb -D ${primary.folder} -U postgres -A trust -N --no-instructions --locale=C -E UTF8`);
     configure(primary, { ...small, ...settings });
     await this.start(primary);
@@ -28,10 +28,10 @@ export class PostgreSql {
   }
 
   /** The standby copies the primary through the link that is returned. */
-  async startStandby(): Promise<Link> {
+  async startStandby(): Promise<ProxyLink> {
     const { primary, standby } = this;
     const linkPort = 6000;
-    const link = await openLink(this.#recorder, linkPort, primary.port);
+    const link = await openProxyLink(this.#recorder, linkPort, primary.port);
     const source = `host=127.0.0.1 port=${linkPort} user=postgres application_name=standby`;
     await this.startCopy(standby, source, { synchronous_standby_names: '' });
     await this.until(primary, 'select state from pg_stat_replication', 'streaming');
@@ -39,23 +39,23 @@ export class PostgreSql {
   }
 
   /** Copies the server that the connection string leads to, with its settings, and starts the copy as its standby. */
-  async startCopy(standby: Database, source: string, settings: Settings = {}): Promise<void> {
+  async startCopy(standby: PostgresServer, source: string, settings: Settings = {}): Promise<void> {
     await this.#tool(`pg_basebackup -D ${standby.folder} -R -c fast -X stream --no-sync -d '${source}'`);
     configure(standby, { wal_receiver_status_interval: '1', ...settings });
     await this.start(standby);
   }
 
   /** A way to the primary on which answers can be lost. `shop` is the primary as a client at the far end sees it. */
-  async openLinkForClients(): Promise<{ readonly link: Link; readonly shop: Database }> {
+  async openLinkForClients(): Promise<{ readonly link: ProxyLink; readonly shop: PostgresServer }> {
     const port = 6001;
-    const link = await openLink(this.#recorder, port, this.primary.port);
+    const link = await openProxyLink(this.#recorder, port, this.primary.port);
     return { link, shop: { ...this.primary, environment: { ...this.primary.environment, PGPORT: `${port}` } } };
   }
 
   /** Starts a server, or starts it again after a crash. */
-  async start(database: Database, options: readonly string[] = []): Promise<void> {
+  async start(database: PostgresServer, options: readonly string[] = []): Promise<void> {
     const command = [
-      ...asPostgres,
+      ...postgresUserPrefix,
       `${this.#recorder.programFolder ?? findPostgresFolder()}/postgres`,
       '-D',
       database.folder,
@@ -69,26 +69,26 @@ export class PostgreSql {
   }
 
   /** Repeats the query until it returns this. */
-  async until(at: Database, query: string, result: string): Promise<void> {
+  async until(at: PostgresServer, query: string, result: string): Promise<void> {
     await waitFor(`“${result}” at the ${at.name}`, async () => (await this.query(at, query)) === result);
   }
 
-  async query(at: Database, query: string): Promise<string> {
+  async query(at: PostgresServer, query: string): Promise<string> {
     return (await this.#recorder.run(`psql -Atqc "${query}"`, { at })).output;
   }
 
   /** Runs SQL that becomes part of the transcript. */
-  async type(who: string, at: Database, sql: string, timeoutMs?: number): Promise<Answer> {
+  async type(who: string, at: PostgresServer, sql: string, timeoutMs?: number): Promise<CommandResult> {
     return this.#recorder.type(who, `psql -Atc "${sql}"`, { at, ...(timeoutMs !== undefined && { timeoutMs }) });
   }
 
-  async crash(database: Database): Promise<void> {
+  async crash(database: PostgresServer): Promise<void> {
     this.#recorder.event(database.name, 'kill -9');
     await this.kill(database);
   }
 
   /** Each connection has a process of its own, and they all have to go at the same moment, and then whatever started them. */
-  async kill({ folder, process }: Database): Promise<void> {
+  async kill({ folder, process }: PostgresServer): Promise<void> {
     const file = `${folder}/postmaster.pid`;
     await this.#recorder.run(`main=$(head -1 ${file}) && kill -9 $main $(pgrep -P $main); rm ${file}`);
     process.signal('SIGKILL');
@@ -102,7 +102,7 @@ export class PostgreSql {
 
   async #tool(command: string): Promise<void> {
     const { ok, output } = await this.#recorder.run(
-      `${asPostgres.join(' ')} ${this.#recorder.programFolder ?? findPostgresFolder()}/${command}`,
+      `${postgresUserPrefix.join(' ')} ${this.#recorder.programFolder ?? findPostgresFolder()}/${command}`,
     );
     if (!ok) throw new Error(output);
   }
@@ -121,7 +121,7 @@ const small: Settings = {
 };
 
 /** PostgreSQL refuses to run as root. */
-export const asPostgres =
+export const postgresUserPrefix =
   process.getuid?.() === 0 ? ['setpriv', '--reuid=postgres', '--regid=postgres', '--clear-groups'] : [];
 
 /** Debian does not put the server's programs where a shell looks for them. */
@@ -131,7 +131,7 @@ export function findPostgresFolder(): string | undefined {
   return newest === undefined ? undefined : `${versions}/${newest}/bin`;
 }
 
-export function newDatabase(recorder: Recorder, name: string, port: number): Database {
+export function createPostgresServer(recorder: Recorder, name: string, port: number): PostgresServer {
   const environment = {
     PGHOST: '127.0.0.1',
     PGPORT: `${port}`,
@@ -139,10 +139,10 @@ export function newDatabase(recorder: Recorder, name: string, port: number): Dat
     PGDATABASE: 'postgres',
     HOME: recorder.folder,
   };
-  return { name, port, folder: join(recorder.folder, name), environment, process: notStarted };
+  return { name, port, folder: join(recorder.folder, name), environment, process: unstartedProcess };
 }
 
-function configure({ folder }: Database, settings: Settings): void {
+function configure({ folder }: PostgresServer, settings: Settings): void {
   const lines = Object.entries(settings).map(([name, value]) => `${name} = '${value}'\n`);
   appendFileSync(join(folder, 'postgresql.auto.conf'), lines.join(''));
 }

@@ -2,7 +2,7 @@
 import { connect, createServer, type Socket } from 'node:net';
 import type { Recorder } from './recorder.ts';
 
-export interface Link {
+export interface ProxyLink {
   /** Ends all connections, and refuses new ones. */
   readonly cut: () => void;
   readonly heal: () => void;
@@ -14,7 +14,7 @@ export interface Link {
   readonly loseAnswerTo: (text: string) => void;
 }
 
-export async function openLink(recorder: Recorder, port: number, targetPort: number): Promise<Link> {
+export async function openProxyLink(recorder: Recorder, port: number, targetPort: number): Promise<ProxyLink> {
   const sockets = new Set<Socket>();
   let isCut = false;
   let isHeld = false;

@@ -1,12 +1,12 @@
 /** A connection to PostgreSQL that stays open, so that a transaction can go on from one command to the next. */
-import { waitFor, type Recorder, type Running, type Server } from './recorder.ts';
+import { waitFor, type Recorder, type RunningProcess, type FieldServer } from './recorder.ts';
 
 export class PsqlSession {
   readonly #recorder: Recorder;
   readonly #who: string;
-  readonly #psql: Running;
+  readonly #psql: RunningProcess;
 
-  constructor(recorder: Recorder, who: string, at: Server) {
+  constructor(recorder: Recorder, who: string, at: FieldServer) {
     this.#recorder = recorder;
     this.#who = who;
     this.#psql = recorder.start(['psql', '-At'], at.environment);

@@ -61,12 +61,12 @@ export function toRaftMessage(message: EtcdMessage, { atMs, from, to }: Envelope
 }
 
 /** One direction of a stream between two members. `take` returns the messages that are complete after this piece. */
-export interface StreamReader {
+export interface RaftStreamReader {
   readonly take: (piece: Buffer) => EtcdMessage[];
 }
 
 /** `requestLine` is the HTTP request that opened the stream. Other requests carry no messages that we read. */
-export function readStream(requestLine: string): StreamReader | null {
+export function createRaftStreamReader(requestLine: string): RaftStreamReader | null {
   if (!requestLine.startsWith('GET /raft/stream/')) return null;
   const readMessages = requestLine.includes('/msgapp') ? appendEntriesReader() : readPlainMessages;
   const readBody = httpBodyReader();

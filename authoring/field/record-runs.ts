@@ -1,17 +1,17 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { RecordedRun } from '#content/figures/record.ts';
-import { allRuns } from './all-runs.ts';
-import { runBlocks } from './blocks/run-blocks.ts';
-import { writeContent } from '../write-content.ts';
-import { differencesInFacts, renewRecord } from './merge-recording.ts';
-import { runnableLists, tryLists } from './lists/run-command-lists.ts';
+import { allFieldRuns } from './all-runs.ts';
+import { runCodeBlocks } from './blocks/run-blocks.ts';
+import { writeContentFile } from '../write-content.ts';
+import { describeFactChanges, mergeRecording } from './merge-recording.ts';
+import { readRunnableCommandLists, runCommandLists } from './lists/run-command-lists.ts';
 import { MissingServerError } from './newer-servers.ts';
-import { withPlainNames } from './normalise-transcript.ts';
+import { normaliseTranscript } from './normalise-transcript.ts';
 import { Recorder, type Recording } from './recorder.ts';
-import { versionOf } from './systems.ts';
+import { readProgramVersion } from './systems.ts';
 
 /** The part of `npm run field` that runs inside the namespaces. */
 export async function main(root: string): Promise<number> {
@@ -25,13 +25,13 @@ export async function main(root: string): Promise<number> {
     },
     allowPositionals: true,
   });
-  if (values.blocks) return (await runBlocks(root, positionals, values.write)) === 0 ? 0 : 1;
-  const lists = runnableLists(root);
-  const unknown = positionals.filter((id) => ![...allRuns, ...lists].some((each) => each.id === id));
+  if (values.blocks) return (await runCodeBlocks(root, positionals, values.write)) === 0 ? 0 : 1;
+  const lists = readRunnableCommandLists(root);
+  const unknown = positionals.filter((id) => ![...allFieldRuns, ...lists].some((each) => each.id === id));
   for (const id of unknown) console.error(`There is no run ${id}.`);
   if (unknown.length > 0) return 1;
   const isChosen = ({ id }: { readonly id: string }) => positionals.length === 0 || positionals.includes(id);
-  const chosen = values.lists ? [] : allRuns.filter(isChosen);
+  const chosen = values.lists ? [] : allFieldRuns.filter(isChosen);
   const folder = join(root, 'content/distributed-systems/records');
   mkdirSync(folder, { recursive: true });
   let unequal = 0;
@@ -42,18 +42,18 @@ export async function main(root: string): Promise<number> {
     });
     if (!isEqual) unequal += 1;
   }
-  const all = counted(chosen.length, 'run');
+  const all = formatCount(chosen.length, 'run');
   if (chosen.length > 0) {
     console.log(`\n${all} in ${Math.round(performance.now() / 1000)} s, ${unequal || 'none'} with other facts`);
   }
-  const failed = await tryLists(root, lists.filter(isChosen), values.zsh ? 'zsh' : 'bash');
-  const failedBlocks = positionals.length > 0 || values.lists ? 0 : await runBlocks(root, [], values.write);
+  const failed = await runCommandLists(root, lists.filter(isChosen), values.zsh ? 'zsh' : 'bash');
+  const failedBlocks = positionals.length > 0 || values.lists ? 0 : await runCodeBlocks(root, [], values.write);
   return unequal + failed + failedBlocks === 0 ? 0 : 1;
 }
 
 /** Returns whether the run could be played, and its facts are those of the record that is kept. */
 async function recordRun(
-  { id, system, play }: (typeof allRuns)[number],
+  { id, system, play }: (typeof allFieldRuns)[number],
   file: string,
   { isWritten, isPrinted }: { readonly isWritten: boolean; readonly isPrinted: boolean },
 ): Promise<boolean> {
@@ -65,7 +65,7 @@ async function recordRun(
   );
   const seconds = `${(recorder.atMs / 1000).toFixed(1)} s`;
   const recording = await recorder.finish();
-  const steps = withPlainNames(recording.steps, recorder.folder);
+  const steps = normaliseTranscript(recording.steps, recorder.folder);
   if (isPrinted) printTranscript({ ...recording, steps });
   if (problem instanceof MissingServerError) {
     console.log(`${id.padEnd(28)} skipped, because ${problem.message}`);
@@ -80,20 +80,20 @@ async function recordRun(
     steps,
     id,
     system,
-    version: versionOf(system, recorder.programFolder),
+    version: readProgramVersion(system, recorder.programFolder),
     recorded: today(),
   };
-  const differences = kept ? differencesInFacts(kept, recorded) : [];
+  const differences = kept ? describeFactChanges(kept, recorded) : [];
   console.log(`${id.padEnd(28)} ${kept ? (differences.length > 0 ? 'OTHER FACTS' : 'same facts') : 'new'}, ${seconds}`);
   for (const difference of differences) console.log(`    ${difference}`);
   if (!isWritten) return differences.length === 0;
 
-  const { record, homeless } = renewRecord(kept, recorded);
+  const { record, homeless } = mergeRecording(kept, recorded);
   for (const text of homeless) {
     console.log(`    This explains a step that no longer exists, so nothing is written: ${text}`);
   }
   if (homeless.length > 0) return false;
-  writeContent(file, JSON.stringify(record));
+  writeContentFile(file, JSON.stringify(record));
   return differences.length === 0;
 }
 

@@ -9,18 +9,18 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RecordedMessage, RecordedRun, RecordedStep } from '#content/figures/record.ts';
 
-export type Environment = Readonly<Record<string, string>>;
+export type EnvironmentVariables = Readonly<Record<string, string>>;
 
 /** A server of the cluster. `environment` tells the command-line clients how to reach it. */
-export interface Server {
+export interface FieldServer {
   /** The name in the transcript. It can change when the server gets another role. */
   name: string;
-  readonly environment: Environment;
-  process: Running;
+  readonly environment: EnvironmentVariables;
+  process: RunningProcess;
 }
 
 /** A process that keeps running, such as a server or a client that can be paused. */
-export interface Running {
+export interface RunningProcess {
   readonly pid: number;
   /** Everything that it has printed so far. Stays empty if the output goes to a log file. */
   readonly printed: () => string;
@@ -30,7 +30,7 @@ export interface Running {
   readonly exited: Promise<void>;
 }
 
-export const notStarted: Running = {
+export const unstartedProcess: RunningProcess = {
   pid: 0,
   printed: () => '',
   signal: () => {},
@@ -38,14 +38,14 @@ export const notStarted: Running = {
   exited: Promise.resolve(),
 };
 
-export interface Answer {
+export interface CommandResult {
   readonly output: string;
   /** Whether the command ended in time and without an error. */
   readonly ok: boolean;
 }
 
 interface CommandOptions {
-  readonly at?: Server;
+  readonly at?: FieldServer;
   readonly timeoutMs?: number;
   /** Shortens the output in the transcript, for example to the lines that matter. */
   readonly shorten?: (output: string) => string;
@@ -54,10 +54,10 @@ interface CommandOptions {
 export type Recording = Pick<RecordedRun, 'facts' | 'times' | 'steps' | 'messages' | 'logsBefore' | 'design'>;
 
 /** Plays a run on real servers. No step waits for luck: it waits until the step before has had its effect. */
-export type Play = (recorder: Recorder) => Promise<void>;
+export type RunScript = (recorder: Recorder) => Promise<void>;
 
 /** The runs of one theme, by their ids. */
-export type Runs = Readonly<Record<string, Play>>;
+export type RunScripts = Readonly<Record<string, RunScript>>;
 
 export class Recorder {
   /** A folder in memory for the data of the servers. It is deleted at the end. */
@@ -116,7 +116,7 @@ export class Recorder {
   }
 
   /** Runs a command and writes it down together with its output. */
-  async type(who: string, command: string, options: CommandOptions = {}): Promise<Answer> {
+  async type(who: string, command: string, options: CommandOptions = {}): Promise<CommandResult> {
     const { at, shorten = (output) => output } = options;
     const step = this.step({ who, ...(at && { at: at.name }), command });
     const answer = await this.run(command, options);
@@ -126,7 +126,7 @@ export class Recorder {
   }
 
   /** Types a command that keeps running. What it prints later becomes a step of its own. */
-  typeAndFollow(who: string, command: string, at: Server): Running {
+  typeAndFollow(who: string, command: string, at: FieldServer): RunningProcess {
     this.step({ who, at: at.name, command });
     return this.start(['bash', '-c', command], at.environment, {
       onLine: (line) => {
@@ -139,7 +139,7 @@ export class Recorder {
   }
 
   /** Runs a command without writing it down. */
-  async run(command: string, { at, timeoutMs = 20_000 }: CommandOptions = {}): Promise<Answer> {
+  async run(command: string, { at, timeoutMs = 20_000 }: CommandOptions = {}): Promise<CommandResult> {
     const child = spawn('bash', ['-c', `exec 2>&1; ${command}`], {
       cwd: this.folder,
       env: { ...this.environment, ...at?.environment },
@@ -159,9 +159,9 @@ export class Recorder {
   /** Starts a process that runs until the end of the recording, unless it ends by itself or is killed. */
   start(
     command: readonly string[],
-    environment: Environment = {},
+    environment: EnvironmentVariables = {},
     { logFile, onLine }: { readonly logFile?: string; readonly onLine?: (line: string) => void } = {},
-  ): Running {
+  ): RunningProcess {
     const log = logFile === undefined ? 'pipe' : openSync(join(this.folder, logFile), 'a');
     // Errors go the same way as other output, so that the lines keep their order.
     const child = spawn('bash', ['-c', 'exec "$@" 2>&1', 'bash', ...command], {
@@ -190,18 +190,18 @@ export class Recorder {
     };
   }
 
-  async kill(server: Server): Promise<void> {
+  async kill(server: FieldServer): Promise<void> {
     this.event(server.name, 'kill -9');
     server.process.signal('SIGKILL');
     await server.process.exited;
   }
 
-  pause(who: string, { signal }: Running): void {
+  pause(who: string, { signal }: RunningProcess): void {
     this.event(who, 'kill -STOP');
     signal('SIGSTOP');
   }
 
-  resume(who: string, { signal }: Running): void {
+  resume(who: string, { signal }: RunningProcess): void {
     this.event(who, 'kill -CONT');
     signal('SIGCONT');
   }

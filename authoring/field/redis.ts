@@ -1,9 +1,9 @@
 /** Starts small Redis servers, whose clocks can be wrong. */
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { notStarted, waitFor, type Recorder, type Server } from './recorder.ts';
+import { unstartedProcess, waitFor, type Recorder, type FieldServer } from './recorder.ts';
 
-export interface RedisServer extends Server {
+export interface RedisServer extends FieldServer {
   readonly port: number;
   /** Holds the number of seconds by which the server's wall clock is wrong. */
   readonly clockFile: string;
@@ -30,11 +30,11 @@ export async function startRedis(
     // The transcript shows redis-cli without a port, as one types it where there is only one server. Its answers look as
     // they do in a terminal.
     environment: { 'BASH_FUNC_redis-cli%%': `() { command redis-cli --no-raw -p ${port} "$@"; }` },
-    process: notStarted,
+    process: unstartedProcess,
   };
   // Redis comes with an allocator that asks for the time before the time library is ready, so it gets that of libc.
   const clock = {
-    LD_PRELOAD: `${timeLibrary()}:libc.so.6`,
+    LD_PRELOAD: `${findFaketimeLibrary()}:libc.so.6`,
     FAKETIME_TIMESTAMP_FILE: clockFile,
     FAKETIME_NO_CACHE: '1',
   };
@@ -44,24 +44,24 @@ export async function startRedis(
     { logFile: `${name}.log` },
   );
   await waitFor(`redis ${name}`, async () => (await recorder.run('redis-cli ping', { at: server })).output === 'PONG');
-  if (follows !== undefined) await hasCopied(recorder, server);
+  if (follows !== undefined) await waitForReplicaSync(recorder, server);
   return server;
 }
 
 /** Waits until a follower has a complete copy and receives every change. */
-export async function hasCopied(recorder: Recorder, follower: RedisServer): Promise<void> {
+export async function waitForReplicaSync(recorder: Recorder, follower: RedisServer): Promise<void> {
   await waitFor(`the copy on ${follower.name}`, async () =>
     (await recorder.run('redis-cli INFO replication', { at: follower })).output.includes('master_link_status:up'),
   );
 }
 
-export function moveClock(recorder: Recorder, { name, clockFile }: RedisServer, seconds: number): void {
+export function advanceRedisClock(recorder: Recorder, { name, clockFile }: RedisServer, seconds: number): void {
   writeFileSync(clockFile, `+${seconds}`);
   recorder.event(name, `sees its wall clock jump ${seconds} s ahead`);
 }
 
 /** Lets a program see another time. It comes from the package faketime. */
-export const timeLibrary = (): string | undefined =>
+export const findFaketimeLibrary = (): string | undefined =>
   readdirSync('/usr/lib')
     .map((folder) => `/usr/lib/${folder}/faketime/libfaketime.so.1`)
     .find((file) => existsSync(file));

@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { findPostgresFolder } from './postgresql.ts';
-import { timeLibrary } from './redis.ts';
-import { zookeeperLibrary } from './zookeeper.ts';
+import { findFaketimeLibrary } from './redis.ts';
+import { ZOOKEEPER_JAR_PATH } from './zookeeper.ts';
 
 export type FieldProgram = keyof typeof versionCommands;
 
@@ -15,9 +15,9 @@ const packages: readonly { readonly name: string; readonly isInstalled: () => bo
   { name: 'postgresql', isInstalled: () => findPostgresFolder() !== undefined },
   { name: 'patroni', isInstalled: () => hasProgram('patroni') },
   { name: 'redis-server', isInstalled: () => hasProgram('redis-server') },
-  { name: 'zookeeper', isInstalled: () => existsSync(zookeeperLibrary) },
+  { name: 'zookeeper', isInstalled: () => existsSync(ZOOKEEPER_JAR_PATH) },
   { name: 'default-jre-headless', isInstalled: () => hasProgram('java') },
-  { name: 'faketime', isInstalled: () => timeLibrary() !== undefined },
+  { name: 'faketime', isInstalled: () => findFaketimeLibrary() !== undefined },
   { name: 'strace', isInstalled: () => hasProgram('strace') },
   { name: 'curl', isInstalled: () => hasProgram('curl') },
   { name: 'python3', isInstalled: () => hasProgram('python3') },
@@ -35,7 +35,7 @@ const packages: readonly { readonly name: string; readonly isInstalled: () => bo
   { name: 'iproute2', isInstalled: () => hasProgram('ip') },
 ];
 
-export const missingPackages = (needsZsh: boolean): readonly string[] => [
+export const findMissingPackages = (needsZsh: boolean): readonly string[] => [
   ...packages.filter(({ isInstalled }) => !isInstalled()).map(({ name }) => name),
   ...(needsZsh && !hasProgram('zsh') ? ['zsh'] : []),
 ];
@@ -44,7 +44,7 @@ const hasProgram = (name: string): boolean =>
   (process.env['PATH'] ?? '').split(':').some((folder) => existsSync(`${folder}/${name}`));
 
 /** `programFolder` holds the server that a run has used instead of the installed one. */
-export function versionOf(system: FieldProgram, programFolder?: string): string {
+export function readProgramVersion(system: FieldProgram, programFolder?: string): string {
   const command = versionCommands[system];
   const used = programFolder === undefined ? command : `${programFolder}/${basename(command)}`;
   const printed = execFileSync('bash', ['-c', used], { encoding: 'utf8' });
@@ -65,5 +65,5 @@ const versionCommands = {
   Prometheus: 'prometheus --version 2>&1',
   Python: 'python3 --version',
   Redis: 'redis-server --version',
-  ZooKeeper: `java -cp ${zookeeperLibrary} org.apache.zookeeper.version.VersionInfoMain`,
+  ZooKeeper: `java -cp ${ZOOKEEPER_JAR_PATH} org.apache.zookeeper.version.VersionInfoMain`,
 };

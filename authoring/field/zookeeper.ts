@@ -2,17 +2,17 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
-import { openLink, type Link } from './proxy-link.ts';
-import { waitFor, type Answer, type Recorder, type Running, type Server } from './recorder.ts';
+import { openProxyLink, type ProxyLink } from './proxy-link.ts';
+import { waitFor, type CommandResult, type Recorder, type RunningProcess, type FieldServer } from './recorder.ts';
 
 /** Debian's package puts the library here. The library itself names what else it needs. */
-export const zookeeperLibrary = '/usr/share/java/zookeeper.jar';
+export const ZOOKEEPER_JAR_PATH = '/usr/share/java/zookeeper.jar';
 
-interface ZooKeeperServer extends Server {
+interface ZooKeeperServer extends FieldServer {
   readonly number: number;
   readonly port: number;
   /** For each other server, what that one sends to this one if it leads. */
-  readonly linkFrom: ReadonlyMap<number, Link>;
+  readonly linkFrom: ReadonlyMap<number, ProxyLink>;
 }
 
 /** The first server that is returned leads. It is called A, and the others B and C. */
@@ -34,7 +34,7 @@ export async function startZooKeeper(
 async function startServer(recorder: Recorder, number: number, all: readonly number[]): Promise<ZooKeeperServer> {
   const folder = join(recorder.folder, `server-${number}`);
   const port = 2180 + number;
-  const linkFrom = new Map<number, Link>();
+  const linkFrom = new Map<number, ProxyLink>();
   const settings = [
     'tickTime=500',
     'initLimit=20',
@@ -49,7 +49,7 @@ async function startServer(recorder: Recorder, number: number, all: readonly num
   for (const peer of all.length > 1 ? all : []) {
     const peerPort = 2880 + peer;
     const linkPort = 20_000 + 10 * number + peer;
-    if (peer !== number) linkFrom.set(peer, await openLink(recorder, linkPort, peerPort));
+    if (peer !== number) linkFrom.set(peer, await openProxyLink(recorder, linkPort, peerPort));
     settings.push(`server.${peer}=127.0.0.1:${peer === number ? peerPort : linkPort}:${3880 + peer}`);
   }
   mkdirSync(folder);
@@ -60,10 +60,10 @@ async function startServer(recorder: Recorder, number: number, all: readonly num
   return { name: `${number}`, number, port, linkFrom, environment: {}, process };
 }
 
-function startJava(recorder: Recorder, command: readonly string[], logFile?: string): Running {
+function startJava(recorder: Recorder, command: readonly string[], logFile?: string): RunningProcess {
   const small = ['-Xmx96m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dzookeeper.forceSync=no'];
   return recorder.start(
-    ['java', ...small, '-cp', `${recorder.folder}:${zookeeperLibrary}`, ...command],
+    ['java', ...small, '-cp', `${recorder.folder}:${ZOOKEEPER_JAR_PATH}`, ...command],
     {},
     logFile === undefined ? {} : { logFile },
   );
@@ -86,7 +86,7 @@ export class ZooKeeperClient {
   readonly #recorder: Recorder;
   readonly #server: ZooKeeperServer;
   readonly who: string;
-  readonly process: Running;
+  readonly process: RunningProcess;
   #read = 0;
   #noticesSeen = 0;
 
@@ -104,7 +104,7 @@ export class ZooKeeperClient {
   }
 
   /** Types a command that becomes part of the transcript. */
-  async type(command: string): Promise<Answer> {
+  async type(command: string): Promise<CommandResult> {
     const { name } = this.#server;
     const step = this.#recorder.step({ who: this.who, at: name, command });
     const answer = await this.run(command);
@@ -112,7 +112,7 @@ export class ZooKeeperClient {
     return answer;
   }
 
-  async run(command: string): Promise<Answer> {
+  async run(command: string): Promise<CommandResult> {
     this.process.type(command);
     // The client prints no prompt. This command has an answer that we recognize, so everything before it is complete.
     this.process.type('printwatches');

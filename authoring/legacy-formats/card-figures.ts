@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { card, cardFigure, cardsFile, type AnswerFigure, type Card } from '#content/questions/card.ts';
 import { grid, type Grid } from '#content/questions/item.ts';
 import type { PictureOf } from '#content/figures/picture.ts';
-import { rowsOfGrid } from '#content/questions/question-layout.ts';
+import { gridToTableRows } from '#content/questions/question-layout.ts';
 
 const placed = { isBeside: z.literal(true).optional() };
 const onLane = { ...placed, lane: z.string() };
@@ -41,13 +41,13 @@ const earlierFile = cardsFile.extend({ cards: z.array(earlierCard) });
 export type CardsFile = z.infer<typeof earlierFile>;
 
 /** Only the earlier figures have these keys, in a file or in a card. */
-export const hasEarlierFigure = (json: unknown): boolean => /"(steps|grid)":/.test(JSON.stringify(json));
+export const hasLegacyFigure = (json: unknown): boolean => /"(steps|grid)":/.test(JSON.stringify(json));
 
 /** An author who uses no earlier figure is never told about them. */
-export const schemaOfCards = (json: unknown): z.ZodType<CardsFile> =>
-  hasEarlierFigure(json) ? earlierFile : cardsFile;
+export const selectCardsSchema = (json: unknown): z.ZodType<CardsFile> =>
+  hasLegacyFigure(json) ? earlierFile : cardsFile;
 
-export function convertedCard(written: z.infer<typeof earlierCard>): Card {
+export function convertLegacyCard(written: z.infer<typeof earlierCard>): Card {
   if (written.figure?.kind === 'timeline') return { ...written, figure: sequenceOf(written.figure) };
   if (written.figure?.kind === 'grid') return { ...written, figure: logsOf(written.figure.grid) };
   return written as Card;
@@ -96,5 +96,5 @@ const logsOf = ({ caption, columns, rows }: Grid): AnswerFigure => ({
   caption,
   servers: 'none',
   columns: columns?.map((label, index) => ({ id: `column-${index}`, label })),
-  rows: rowsOfGrid({ caption, rows }),
+  rows: gridToTableRows({ caption, rows }),
 });

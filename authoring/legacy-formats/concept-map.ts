@@ -3,7 +3,7 @@ import * as z from 'zod';
 const withMap = z.looseObject({ conceptMap: z.object({ places: z.array(z.object({ concept: z.string() })) }) });
 
 /** Earlier releases drew the key concepts from `conceptMap` in track.json. Only the order of its places still matters. */
-export function withConceptOrder(json: unknown): unknown {
+export function convertLegacyConceptMap(json: unknown): unknown {
   const parsed = withMap.safeParse(json);
   if (!parsed.success) return json;
   const { conceptMap, ...rest } = parsed.data;

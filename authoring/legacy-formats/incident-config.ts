@@ -1,9 +1,9 @@
 /** Turns what the report of an incident says into a set-up, and judges changes against the faults that struck. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { faultsNeeded, type DesignAnswer } from '#simulation/design/answers.ts';
-import { MOST_FAULTS } from '#simulation/design/faults.ts';
-import type { DesignModel, SettingValues, SetUp } from '#simulation/design/model.ts';
-import { checkedSettings } from '#simulation/design/model-settings.ts';
+import { countFaultsNeeded, type DesignAnswer } from '#simulation/design/answers.ts';
+import { MAX_SEARCH_FAULTS } from '#simulation/design/faults.ts';
+import type { DesignModel, SettingValues, DesignConfig } from '#simulation/design/model.ts';
+import { validateDesignSettings } from '#simulation/design/model-settings.ts';
 
 export interface IncidentFacts {
   readonly question: string;
@@ -14,17 +14,17 @@ export interface IncidentFacts {
 }
 
 /** The set-up, with a change if there is one, in which only the incident's kinds of fault strike. Or why there is none. */
-export function incidentSetUp(
+export function buildIncidentConfig(
   model: DesignModel,
   { question, faults, reported, assumed }: IncidentFacts,
   change: SettingValues = {},
-): Result<SetUp, string> {
+): Result<DesignConfig, string> {
   const unknown = faults.find((fault) => !model.faults.some((kind) => kind === fault));
   if (unknown !== undefined) return failed(`This model has no fault “${unknown}”.`);
-  if (faults.includes('lostZone') || faults.length > MOST_FAULTS) {
-    return failed(`An incident can have up to ${MOST_FAULTS} faults, none of which is a lost zone.`);
+  if (faults.includes('lostZone') || faults.length > MAX_SEARCH_FAULTS) {
+    return failed(`An incident can have up to ${MAX_SEARCH_FAULTS} faults, none of which is a lost zone.`);
   }
-  const settings = checkedSettings(model, { ...assumed, ...reported, ...change });
+  const settings = validateDesignSettings(model, { ...assumed, ...reported, ...change });
   if (!settings.ok) return settings;
   if (!Object.hasOwn(model.searches(settings.value), question)) {
     return failed(`This set-up has no question “${question}”.`);
@@ -34,5 +34,5 @@ export function incidentSetUp(
 }
 
 /** Whether the harm takes more faults than struck in the incident. */
-export const withstands = (answer: DesignAnswer, { faults }: IncidentFacts): boolean =>
-  faultsNeeded(answer, 'servers') > faults.length;
+export const withstandsIncident = (answer: DesignAnswer, { faults }: IncidentFacts): boolean =>
+  countFaultsNeeded(answer, 'servers') > faults.length;

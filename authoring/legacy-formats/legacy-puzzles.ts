@@ -20,23 +20,23 @@ const firstRound = round.omit({ parts: true, reasons: true, claim: true }).exten
     .describe('The result of the search. npm run prove writes it, so never edit it by hand.'),
 });
 
-export const firstPuzzle = puzzle.extend({
+export const legacyPuzzleSchema = puzzle.extend({
   rounds: z.array(firstRound).min(1).max(4).describe('The rounds, in the format of the first release.'),
 });
 
 /** What a file in `puzzles/` may hold. */
-export type PuzzleFile = Puzzle | z.infer<typeof firstPuzzle>;
+export type PuzzleFile = Puzzle | z.infer<typeof legacyPuzzleSchema>;
 
 const withRounds = z.object({ rounds: z.array(z.looseObject({})) });
 
 /** Each file is checked against one schema only, so that its author is not told what the other form lacks. */
-export function schemaOfPuzzle(json: unknown): typeof puzzle | typeof firstPuzzle {
+export function selectPuzzleSchema(json: unknown): typeof puzzle | typeof legacyPuzzleSchema {
   const rounds = withRounds.safeParse(json).data?.rounds ?? [];
   const isFirst = rounds.some((each) => 'live' in each) && !rounds.some((each) => 'reasons' in each || 'claim' in each);
-  return isFirst ? firstPuzzle : puzzle;
+  return isFirst ? legacyPuzzleSchema : puzzle;
 }
 
-export const convertedPuzzle = (file: PuzzleFile): Puzzle => ({
+export const convertLegacyPuzzle = (file: PuzzleFile): Puzzle => ({
   ...file,
   rounds: file.rounds.map((each) => ('live' in each ? convertedRound(each) : withOneList(each))),
 });
@@ -54,4 +54,4 @@ function convertedRound({ live, hintMoves: _hintMoves, ...rest }: z.infer<typeof
 }
 
 /** Later rules do not hold for such a round. No other round can have an empty list of reasons. */
-export const isConverted = ({ reasons }: Round): boolean => reasons?.length === 0;
+export const isLegacyRound = ({ reasons }: Round): boolean => reasons?.length === 0;

@@ -1,9 +1,9 @@
-import { framedOutage, type FramedOutage } from '#content/outages/legacy-outage.ts';
+import { legacyOutage, type LegacyOutage } from '#content/outages/legacy-outage.ts';
 import { outage, type Outage } from '#content/outages/outage.ts';
 
 /** What a file in `outages/` may hold. */
-export type OutageFile = Outage | FramedOutage;
+export type OutageFile = Outage | LegacyOutage;
 
 /** Each file is checked against one schema only, so that its author is not told what the other form lacks. */
-export const schemaOfOutage = (json: unknown): typeof outage | typeof framedOutage =>
-  typeof json === 'object' && json !== null && ('frames' in json || 'symptoms' in json) ? framedOutage : outage;
+export const selectOutageSchema = (json: unknown): typeof outage | typeof legacyOutage =>
+  typeof json === 'object' && json !== null && ('frames' in json || 'symptoms' in json) ? legacyOutage : outage;

@@ -1,20 +1,20 @@
 /** Puts what puzzles and steps quote from a game into the present words. A quote that means nothing stays for the check. */
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { Puzzle, Repair, RepairChoice, Round } from '#content/puzzles/puzzle.ts';
-import { repairedSystem, repairsOf } from '#content/puzzles/repair.ts';
-import type { AskOf } from '#content/lessons/step.ts';
-import { quotableEvidence } from '#view/figures/play/final-board.ts';
-import { phrasesOn } from '#view/figures/play/marks.ts';
+import { applyRepairChoice, listRepairChoices } from '#content/puzzles/repair.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import { listQuotableEvidence } from '#view/figures/play/final-board.ts';
+import { listMarkablePhrases } from '#view/figures/play/marks.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
+import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
-import { scriptLine } from '#simulation/simulator/script-line.ts';
+import { formatScriptLine } from '#simulation/simulator/script-line.ts';
 import type { World } from '#simulation/simulator/world.ts';
-import { gameFor } from '../loaded-protocols.ts';
-import { presentCondition, presentGaps, presentMoveNames, presentSystem } from './conditions.ts';
-import { phrasesMeant, presentName, presentPieces, type Quoted } from './quotes.ts';
+import { createGameSync } from '../loaded-protocols.ts';
+import { migrateCondition, migratePlaceholders, migrateMoveNames, migrateSystem } from './conditions.ts';
+import { findCurrentPhrases, migrateName, migratePartialQuote, type QuotedSystem } from './quotes.ts';
 
 /** A move, and the state in which it is made. */
 interface Turn {
@@ -22,54 +22,57 @@ interface Turn {
   readonly move: unknown;
 }
 
-export function presentPuzzle(puzzle: Puzzle): Puzzle {
+export function migratePuzzleWording(puzzle: Puzzle): Puzzle {
   const { rounds, repair, hides } = puzzle;
   const systems = [...rounds, ...(repair ? [repair] : [])].map(({ system }) => system);
   return {
     ...puzzle,
     ...(hides && { hides: presentFacts(systems, hides) }),
-    rounds: rounds.map(presentRound),
+    rounds: rounds.map(migrateRoundWording),
     ...(repair && { repair: withPresentMarks(repairWithPresentNames(repair)) }),
   };
 }
 
-export const presentRound = (round: Round): Round => withPresentPositions(withPresentNames(round));
+export const migrateRoundWording = (round: Round): Round => withPresentPositions(withPresentNames(round));
 
-export function presentMoveAsk(ask: AskOf<'move'>): AskOf<'move'> {
+export function migrateMoveAskWording(ask: StepActionOf<'move'>): StepActionOf<'move'> {
   const { start, goal, shows, hides } = ask;
-  const system = presentSystem(ask.system, ask.system);
-  const game = gameFor(system);
+  const system = migrateSystem(ask.system, ask.system);
+  const game = createGameSync(system);
   return {
     ...ask,
     system,
-    goal: presentCondition(system, goal),
+    goal: migrateCondition(system, goal),
     ...(start && game.ok && { start: presentSentences(system, game.value, start) }),
     ...(shows && { shows: presentFacts([system], shows) }),
     ...(hides && { hides: presentFacts([system], hides) }),
   };
 }
 
-const presentFacts = (systems: readonly Quoted[], names: readonly string[]): string[] => [
-  ...new Set(names.flatMap((name) => systems.map((system) => presentName(system, 'fact', name)))),
+const presentFacts = (systems: readonly QuotedSystem[], names: readonly string[]): string[] => [
+  ...new Set(names.flatMap((name) => systems.map((system) => migrateName(system, 'fact', name)))),
 ];
 
 function withPresentNames(round: Round): Round {
   const { system, goal, parts, traps, refusals } = round;
   return {
     ...round,
-    system: presentSystem(system, system),
-    goal: presentCondition(system, goal),
-    parts: parts.map(({ text, when }) => ({ text: presentGaps(system, text), when: presentCondition(system, when) })),
+    system: migrateSystem(system, system),
+    goal: migrateCondition(system, goal),
+    parts: parts.map(({ text, when }) => ({
+      text: migratePlaceholders(system, text),
+      when: migrateCondition(system, when),
+    })),
     traps: traps.map((trap) => ({
       ...trap,
-      ...(trap.moves && { moves: presentMoveNames(system, trap.moves) }),
-      ...(trap.without && { without: presentCondition(system, trap.without) }),
+      ...(trap.moves && { moves: migrateMoveNames(system, trap.moves) }),
+      ...(trap.without && { without: migrateCondition(system, trap.without) }),
     })),
     ...(refusals && {
       refusals: refusals.map((refusal) => ({
         ...refusal,
-        ...(refusal.moves && { moves: presentMoveNames(system, refusal.moves) }),
-        ...(refusal.when && { when: presentCondition(system, refusal.when) }),
+        ...(refusal.moves && { moves: migrateMoveNames(system, refusal.moves) }),
+        ...(refusal.when && { when: migrateCondition(system, refusal.when) }),
       })),
     }),
   };
@@ -78,7 +81,7 @@ function withPresentNames(round: Round): Round {
 /** The quotes of the moves that a round makes, and of the board on which they end. */
 function withPresentPositions(written: Round): Round {
   const { system, start, nearMiss, why, marks, causes, evidence, truth } = written;
-  const loaded = gameFor(system);
+  const loaded = createGameSync(system);
   if (!loaded.ok) return written;
   const game = loaded.value;
   const sentences = presentSentences(system, game, [...(start ?? []), ...(nearMiss ?? [])]);
@@ -87,7 +90,7 @@ function withPresentPositions(written: Round): Round {
     ...(start && { start: sentences.slice(0, start.length) }),
     ...(nearMiss && { nearMiss: sentences.slice(-nearMiss.length) }),
   };
-  const { replay } = replayAll(game.system, truth?.kind === 'possible' ? truth.path : nearMissOf(game, round));
+  const { replay } = replayAll(game.system, truth?.kind === 'possible' ? truth.path : resolveNearMissPath(game, round));
   const turns = replay.moves.map((move, index) => ({ state: replay.states[index], move }));
   const marked = (quotes: readonly string[]) => presentMarks(system, game, lastState(replay), quotes);
   return {
@@ -105,17 +108,20 @@ function withPresentPositions(written: Round): Round {
     // Each piece draws one message, the latest that says it.
     ...(evidence && {
       evidence: evidence.map(
-        (quote) => presentPieces(system, 'evidence', quote, quotableEvidence(game, replay).toReversed())[0] ?? quote,
+        (quote) =>
+          migratePartialQuote(system, 'evidence', quote, listQuotableEvidence(game, replay).toReversed())[0] ?? quote,
       ),
     }),
   };
 }
 
-const presentMarks = (system: Quoted, game: Game, state: unknown, quotes: readonly string[]): string[] =>
-  quotes.flatMap((quote) => presentPieces(system, 'mark', quote, game.board(state).nodes.flatMap(phrasesOn)));
+const presentMarks = (system: QuotedSystem, game: Game, state: unknown, quotes: readonly string[]): string[] =>
+  quotes.flatMap((quote) =>
+    migratePartialQuote(system, 'mark', quote, game.board(state).nodes.flatMap(listMarkablePhrases)),
+  );
 
 /** For moves that are made one after the other, from the very first on. */
-function presentSentences(system: Quoted, game: Game, quotes: readonly string[]): string[] {
+function presentSentences(system: QuotedSystem, game: Game, quotes: readonly string[]): string[] {
   const sentences: string[] = [];
   let state = game.system.init();
   for (const quote of quotes) {
@@ -130,16 +136,16 @@ function presentSentences(system: Quoted, game: Game, quotes: readonly string[])
 }
 
 /** In the first release, the sentence of a move in a cluster was its line in a script. */
-function turnsMeant(system: Quoted, game: Game, quote: string, turns: readonly Turn[]): readonly Turn[] {
+function turnsMeant(system: QuotedSystem, game: Game, quote: string, turns: readonly Turn[]): readonly Turn[] {
   const among = (kind: 'sentence' | 'line', wordsOf: (turn: Turn) => string): readonly Turn[] => {
-    const meant = phrasesMeant(system, kind, quote, turns.map(wordsOf));
+    const meant = findCurrentPhrases(system, kind, quote, turns.map(wordsOf));
     return turns.filter((turn) => meant.includes(wordsOf(turn)));
   };
   const said = among('sentence', ({ state, move }) => game.say(state, move));
   const { picture } = game;
   if (said.length > 0 || picture.kind !== 'worlds') return said;
   return among('line', ({ state, move }) =>
-    scriptLine(picture.config, state as World<AnyProtocol>, move as Move<AnyProtocol>),
+    formatScriptLine(picture.config, state as World<AnyProtocol>, move as Move<AnyProtocol>),
   );
 }
 
@@ -147,13 +153,13 @@ function repairWithPresentNames(repair: Repair): Repair {
   const { system, harm, good, choices, kit } = repair;
   const withPresentChange = <Change extends Pick<RepairChoice, 'system'>>(change: Change): Change => {
     const { protocol = system.protocol, names = system.names } = change.system;
-    return { ...change, system: presentSystem({ protocol, names }, change.system) };
+    return { ...change, system: migrateSystem({ protocol, names }, change.system) };
   };
   return {
     ...repair,
-    system: presentSystem<PuzzleSystem>(system, system),
-    harm: { ...harm, when: presentCondition(system, harm.when) },
-    good: { ...good, when: presentCondition(system, good.when) },
+    system: migrateSystem<PuzzleSystem>(system, system),
+    harm: { ...harm, when: migrateCondition(system, harm.when) },
+    good: { ...good, when: migrateCondition(system, good.when) },
     ...(choices && { choices: choices.map(withPresentChange) }),
     ...(kit && { kit: { ...kit, switches: kit.switches.map(withPresentChange) } }),
   };
@@ -163,9 +169,9 @@ function repairWithPresentNames(repair: Repair): Repair {
 function withPresentMarks(repair: Repair): Repair {
   const { marks } = repair;
   if (!marks) return repair;
-  const present = repairsOf(repair).flatMap((choice) => {
-    const system = repairedSystem(repair, choice);
-    const game = gameFor(system);
+  const present = listRepairChoices(repair).flatMap((choice) => {
+    const system = applyRepairChoice(repair, choice);
+    const game = createGameSync(system);
     if (!game.ok || choice.truth?.kind !== 'possible') return [];
     return presentMarks(system, game.value, lastState(replayAll(game.value.system, choice.truth.path).replay), marks);
   });

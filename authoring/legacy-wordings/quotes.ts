@@ -1,28 +1,30 @@
 /** Finds what a quote means today. Where the simulator still says the quoted words, they mean what they say. */
 import { rewordings, type PhraseKind, type Rewording } from './rewordings.ts';
-import { fits, isComplete, reworded } from './templates.ts';
+import { matchesWording, hasNoWildcards, applyRewording } from './templates.ts';
 
 /** The system whose phrases are quoted. */
-export interface Quoted {
+export interface QuotedSystem {
   readonly protocol: string;
   /** What the course calls the nodes, if not what the protocol does. */
   readonly names?: readonly string[] | undefined;
 }
 
 /** Those of the present `phrases` that a whole quote stands for. */
-export function phrasesMeant(
-  system: Quoted,
+export function findCurrentPhrases(
+  system: QuotedSystem,
   kind: PhraseKind,
   quote: string,
   phrases: readonly string[],
 ): readonly string[] {
   if (phrases.includes(quote)) return [quote];
-  return phrases.filter((phrase) => formerWordings(system, kind, phrase).some((former) => fits(quote, former)));
+  return phrases.filter((phrase) =>
+    formerWordings(system, kind, phrase).some((former) => matchesWording(quote, former)),
+  );
 }
 
 /** For a quote of a piece of a phrase: the pieces of the present `phrases` that stand in its place, or else itself. */
-export function presentPieces(
-  system: Quoted,
+export function migratePartialQuote(
+  system: QuotedSystem,
   kind: PhraseKind,
   quote: string,
   phrases: readonly string[],
@@ -31,28 +33,28 @@ export function presentPieces(
   const pieces = phrases.flatMap((phrase) =>
     formerWordings(system, kind, phrase).flatMap((former) => {
       if (former.includes(quote)) return [pieceInPlaceOf(quote, former, phrase)];
-      return fits(quote, former) ? [phrase] : [];
+      return matchesWording(quote, former) ? [phrase] : [];
     }),
   );
   return pieces.length === 0 ? [quote] : [...new Set(pieces)];
 }
 
 /** The present wording of a quote that refers to no single position, such as the name of a move or of an invariant. */
-export function presentName(system: Quoted, kind: PhraseKind, quote: string): string {
-  const present = rewordingsOf(system, kind).reduce((name, { was, now }) => reworded(name, was, now), quote);
-  return isComplete(present) ? present : quote;
+export function migrateName(system: QuotedSystem, kind: PhraseKind, quote: string): string {
+  const present = rewordingsOf(system, kind).reduce((name, { was, now }) => applyRewording(name, was, now), quote);
+  return hasNoWildcards(present) ? present : quote;
 }
 
-function formerWordings(system: Quoted, kind: PhraseKind, phrase: string): readonly string[] {
+function formerWordings(system: QuotedSystem, kind: PhraseKind, phrase: string): readonly string[] {
   const wordings = new Set([phrase]);
   for (const { was, now } of rewordingsOf(system, kind).toReversed()) {
-    for (const later of Array.from(wordings)) wordings.add(reworded(later, now, was));
+    for (const later of Array.from(wordings)) wordings.add(applyRewording(later, now, was));
   }
   return [...wordings].slice(1);
 }
 
 /** A course may have given a node its former name back. */
-const rewordingsOf = ({ protocol, names = [] }: Quoted, kind: PhraseKind): readonly Rewording[] =>
+const rewordingsOf = ({ protocol, names = [] }: QuotedSystem, kind: PhraseKind): readonly Rewording[] =>
   rewordings.filter(
     (each) =>
       (each.protocol ?? protocol) === protocol && (each.kinds?.includes(kind) ?? true) && !names.includes(each.was),

@@ -9,7 +9,7 @@ const UNKNOWN_WORD = '\uE000';
 const UNKNOWN_TEXT = '\uE001';
 
 /** The phrase with the words of the template `to` wherever it has those of `from`. */
-export function reworded(phrase: string, from: string, to: string): string {
+export function applyRewording(phrase: string, from: string, to: string): string {
   return phrase.replaceAll(patternOf(from), (...found: unknown[]) => {
     const last = found.at(-1);
     const gaps = (typeof last === 'object' ? last : {}) as Readonly<Record<string, string>>;
@@ -18,12 +18,12 @@ export function reworded(phrase: string, from: string, to: string): string {
 }
 
 /** Whether a result of `reworded` has no unknown parts. */
-export const isComplete = (wording: string): boolean =>
+export const hasNoWildcards = (wording: string): boolean =>
   !wording.includes(UNKNOWN_WORD) && !wording.includes(UNKNOWN_TEXT);
 
 /** Whether a quote is this result of `reworded`, whatever it says in the unknown parts. */
-export function fits(quote: string, wording: string): boolean {
-  if (isComplete(wording)) return quote === wording;
+export function matchesWording(quote: string, wording: string): boolean {
+  if (hasNoWildcards(wording)) return quote === wording;
   const source = escaped(wording).replaceAll(UNKNOWN_WORD, WORD).replaceAll(UNKNOWN_TEXT, '.*');
   return new RegExp(`^${source}$`, 'u').test(quote);
 }

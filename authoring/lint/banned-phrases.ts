@@ -1,11 +1,11 @@
 /** A phrase that the course avoids. The pattern is matched against plain text, without code and citations. */
-export interface Phrase {
+export interface BannedPhrase {
   readonly pattern: RegExp;
   readonly reason: string;
 }
 
 /** Phrases to avoid in all texts. */
-export const everywhere: readonly Phrase[] = [
+export const bannedPhrases: readonly BannedPhrase[] = [
   { pattern: /!/, reason: 'no exclamation marks' },
   { pattern: /\boops\b/i, reason: 'no “Oops”' },
   { pattern: /\bsimply\b/i, reason: 'no “simply”' },
@@ -19,7 +19,7 @@ export const everywhere: readonly Phrase[] = [
  * Phrases to avoid in the options of a question, because they give the answer away, or test careful reading instead of
  * knowledge.
  */
-export const inOptions: readonly Phrase[] = [
+export const bannedOptionPhrases: readonly BannedPhrase[] = [
   {
     pattern: /\b(all|none|both|any|neither) of (the above|these|them|the (other )?options)\b/i,
     reason: 'no “all of the above” or similar options',
@@ -33,7 +33,7 @@ const undone =
   'unlikely|unsafe|unable|unavailable|unreachable|unrelated|uncommon|unreliable|unaware|unknown|unusual|impossible|improbable|incorrect|invalid|inconsistent|without|nothing|never|none|no';
 
 /** Phrases to avoid in both the prompt and the options of a question. */
-export const doubleNegatives: readonly Phrase[] = [
+export const doubleNegatives: readonly BannedPhrase[] = [
   { pattern: new RegExp(`\\b(not|cannot|n[’']t) (${undone})\\b`, 'i'), reason: 'no double negative' },
   { pattern: /\b(can ?not|n[’']t) not\b/i, reason: 'no double negative' },
   { pattern: /\b(never|not) fails? to\b/i, reason: 'no double negative' },
@@ -43,5 +43,5 @@ export const doubleNegatives: readonly Phrase[] = [
  * Matches a question that asks which statement is not true. Its options may then contain no negation. "Which is this,
  * but not that?" is fine, because it asks for something that is true.
  */
-export const negativeStem = /\bwhich\b[^.?]*(?<!\b(but|and) )(\bnot\b|\bexcept\b|n[’']t\b)[^.?]*\?/i;
-export const negation = /\b(not|no|cannot|nothing|nobody|without)\b|n[’']t\b/i;
+export const NEGATIVE_QUESTION_PATTERN = /\bwhich\b[^.?]*(?<!\b(but|and) )(\bnot\b|\bexcept\b|n[’']t\b)[^.?]*\?/i;
+export const NEGATION_PATTERN = /\b(not|no|cannot|nothing|nobody|without)\b|n[’']t\b/i;

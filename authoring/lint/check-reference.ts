@@ -1,7 +1,7 @@
 /** Reports an id that refers to nothing, with the id that was probably meant or the place to define it. */
 import { issueAt, withRemedy, type ContentIssue, type Located } from '../issue.ts';
-import { nearestWord } from '../parse/nearest-word.ts';
-import { anyOf, quoted } from '#authoring/parse/describe-schema.ts';
+import { findNearestWord } from '../parse/nearest-word.ts';
+import { joinWithOr, quoteValue } from '#authoring/parse/describe-schema.ts';
 
 type Lookup = ReadonlySet<string> | ReadonlyMap<string, unknown>;
 
@@ -21,7 +21,7 @@ const howToDefine: Readonly<Record<string, string>> = {
   'topic in the module’s covers named': 'A new topic goes in "covers" in module.json.',
 };
 
-export function unresolved(
+export function checkReference(
   located: Located<unknown>,
   path: string,
   id: string | undefined,
@@ -34,14 +34,14 @@ export function unresolved(
 }
 
 /** In `path`, `[]` stands for the index of each id, as in `books[].source`. */
-export function unresolvedIn(
+export function checkReferenceList(
   located: Located<unknown>,
   path: string,
   ids: readonly string[],
   among: Lookup,
   noun: string,
 ): readonly ContentIssue[] {
-  return ids.flatMap((id, index) => unresolved(located, path.replace('[]', `[${index}]`), id, among, noun));
+  return ids.flatMap((id, index) => checkReference(located, path.replace('[]', `[${index}]`), id, among, noun));
 }
 
 function suggestion(id: string, ids: readonly string[]): string | undefined {
@@ -49,7 +49,9 @@ function suggestion(id: string, ids: readonly string[]): string | undefined {
   const section = `${id.split('#')[0]}#`;
   const prefix = ids.some((each) => each.startsWith(section)) ? section : '';
   const names = ids.filter((each) => each.startsWith(prefix)).map((each) => each.slice(prefix.length));
-  const nearest = nearestWord(id.slice(prefix.length), names);
-  if (nearest !== undefined) return `Did you mean ${quoted(prefix + nearest)}?`;
-  return names.length > 0 && names.length <= MOST_LISTED ? `You can use ${anyOf(names.map(quoted))}.` : undefined;
+  const nearest = findNearestWord(id.slice(prefix.length), names);
+  if (nearest !== undefined) return `Did you mean ${quoteValue(prefix + nearest)}?`;
+  return names.length > 0 && names.length <= MOST_LISTED
+    ? `You can use ${joinWithOr(names.map(quoteValue))}.`
+    : undefined;
 }

@@ -1,8 +1,8 @@
 /** The rules for claims that need no simulator. `prove/claim-board-issues.ts` has those about their boards. */
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import type { Claim, Round } from '#content/puzzles/puzzle.ts';
-import { asFlaw, type ContentIssue, type Located, issueIf } from '../issue.ts';
-import { lengthIssues } from './options.ts';
+import { markAsFlaw, type ContentIssue, type Located, issueIf } from '../issue.ts';
+import { checkOptionLengths } from './options.ts';
 
 /** A phone has room for so many letters between the board and the rules. */
 const LONGEST_CAPTION = 100;
@@ -10,12 +10,12 @@ const LONGEST_WHY = 150;
 
 const isRight = ({ why }: { readonly why?: string | undefined }): boolean => why === undefined;
 
-export function claimIssues(round: Located<Round>, claim: Claim): readonly ContentIssue[] {
+export function checkRoundClaim(round: Located<Round>, claim: Claim): readonly ContentIssue[] {
   const { nearMiss, rule, change, truth } = round.value;
   const { caption, rules, facts = [], otherFacts } = claim;
   const answers = [...rules, ...facts];
   const texts = rules.map(({ text }) => text);
-  const whys = [...answers.flatMap(({ why }) => why ?? []), otherFacts ?? ''].map((why) => plainText(why));
+  const whys = [...answers.flatMap(({ why }) => why ?? []), otherFacts ?? ''].map((why) => markupToPlainText(why));
   const mostChanged = change === undefined ? 0 : 1;
   const faults: readonly (readonly [isWrong: boolean, path: string, reason: string])[] = [
     [nearMiss === undefined, 'nearMiss', 'a claim needs a good try, also in a round that can be solved'],
@@ -45,17 +45,17 @@ export function claimIssues(round: Located<Round>, claim: Claim): readonly Conte
   ];
   return [
     ...faults.flatMap(([isWrong, path, reason]) => issueIf(isWrong, round, path, reason)),
-    ...asFlaw(
+    ...markAsFlaw(
       issueIf(
-        plainText(caption).length > LONGEST_CAPTION,
+        markupToPlainText(caption).length > LONGEST_CAPTION,
         round,
         'claim.caption',
         `it has more than ${LONGEST_CAPTION} letters`,
       ),
     ),
     ...whys.flatMap((why) =>
-      asFlaw(issueIf(why.length > LONGEST_WHY, round, 'claim', `“${why}” has more than ${LONGEST_WHY} letters`)),
+      markAsFlaw(issueIf(why.length > LONGEST_WHY, round, 'claim', `“${why}” has more than ${LONGEST_WHY} letters`)),
     ),
-    ...lengthIssues(round, 'claim.rules', texts),
+    ...checkOptionLengths(round, 'claim.rules', texts),
   ];
 }

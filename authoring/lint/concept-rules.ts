@@ -1,20 +1,20 @@
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import { allCards } from '../course.ts';
-import { issueIf, asStyle } from '../issue.ts';
-import { keyConceptOf } from '../key-concepts.ts';
-import { cardsPerKeyConcept, cardsPerKeyConceptOfOutline } from './amounts.ts';
-import type { Rule } from './lint-index.ts';
+import { issueIf, markAsStyle } from '../issue.ts';
+import { resolveKeyConceptId } from '../key-concepts.ts';
+import { MIN_CARDS_PER_KEY_CONCEPT, MIN_CARDS_PER_OUTLINE_CONCEPT } from './amounts.ts';
+import type { LintRule } from './lint-index.ts';
 
 /**
  * Each concept is one of the key concepts or belongs to one of them, and each key concept has enough cards to be
  * learnt without an extra step.
  */
-export const conceptsCanBeLearnt: Rule = (course, { paragraphs }) =>
+export const checkConcepts: LintRule = (course, { paragraphs }) =>
   course.concepts.flatMap((concept) => {
     const { id, isKey, below, lookAlikes, sections = [] } = concept.value;
-    const taken = sections.find((section) => keyConceptOf(course, id, section) !== id);
+    const taken = sections.find((section) => resolveKeyConceptId(course, id, section) !== id);
     const module = course.modules.find((each) => each.module.value.id === concept.value.module)?.module.value;
-    const needed = module?.status === 'outline' ? cardsPerKeyConceptOfOutline : cardsPerKeyConcept;
+    const needed = module?.status === 'outline' ? MIN_CARDS_PER_OUTLINE_CONCEPT : MIN_CARDS_PER_KEY_CONCEPT;
     const found = allCards(course).filter(
       ({ value }) => value.concept === id && paragraphs.get(value.paragraph)?.extraStep === undefined,
     ).length;
@@ -36,20 +36,20 @@ export const conceptsCanBeLearnt: Rule = (course, { paragraphs }) =>
         isKey && found === 0,
         concept,
         '',
-        `a key concept is measured by its cards, so add ${course.track.value.isStrict ? counted(needed, 'card') : 'a card'} with "concept": "${id}" in ${folder}`,
+        `a key concept is measured by its cards, so add ${course.track.value.isStrict ? formatCount(needed, 'card') : 'a card'} with "concept": "${id}" in ${folder}`,
       ),
-      ...asStyle(
+      ...markAsStyle(
         issueIf(
           isKey && found > 0 && found < needed,
           concept,
           '',
-          `${counted(found, 'card')} on the key concept ${id}; it needs at least ${needed}, so add ${needed - found} with "concept": "${id}" in ${folder}`,
+          `${formatCount(found, 'card')} on the key concept ${id}; it needs at least ${needed}, so add ${needed - found} with "concept": "${id}" in ${folder}`,
         ),
       ),
     ];
   });
 
-export const orderNamesKeyConcepts: Rule = ({ track }, { concepts }) =>
+export const checkConceptOrder: LintRule = ({ track }, { concepts }) =>
   (track.value.conceptOrder ?? []).flatMap((id, index) =>
     issueIf(!concepts.get(id)?.isKey, track, `conceptOrder[${index}]`, `${id} is not a key concept`),
   );

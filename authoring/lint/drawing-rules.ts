@@ -1,17 +1,19 @@
 import { drawing, type Drawing, type Point } from '#content/figures/drawing.ts';
-import { asFlaw, issueIf, type ContentIssue, type Located } from '../issue.ts';
-import type { Rule } from './lint-index.ts';
-import { allParts } from './texts.ts';
+import { markAsFlaw, issueIf, type ContentIssue, type Located } from '../issue.ts';
+import type { LintRule } from './lint-index.ts';
+import { findValuesBySchema } from './texts.ts';
 
 /** Every wire of a drawing ends at a node that exists, and everything stands on the canvas. */
-export const drawingsAreWhole: Rule = (course) =>
-  allParts(course, drawing).flatMap((located) => drawingIssues(located));
+export const checkDrawings: LintRule = (course) =>
+  findValuesBySchema(course, drawing).flatMap((located) => drawingIssues(located));
 
 function drawingIssues(located: Located<Drawing>): readonly ContentIssue[] {
   const { nodes, wires = [], notes = [], isWide } = located.value;
   const ids = nodes.map(({ id }) => id);
   const outside = (path: string, [across]: Point) =>
-    asFlaw(issueIf(!isWide && across > 160, located, path, 'the canvas is 160 wide, unless the drawing has isWide'));
+    markAsFlaw(
+      issueIf(!isWide && across > 160, located, path, 'the canvas is 160 wide, unless the drawing has isWide'),
+    );
   return [
     ...nodes.flatMap(({ id, at }, index) => [
       ...issueIf(ids.indexOf(id) < index, located, `nodes[${index}].id`, `the drawing already has a node ${id}`),

@@ -1,9 +1,9 @@
 import { allCards, allItems, allSections, type Course } from '../course.ts';
-import { type ContentIssue, type Located, issueAt, partAt, asStyle } from '../issue.ts';
-import { blocksOf } from '#content/lessons/blocks.ts';
+import { type ContentIssue, type Located, issueAt, locateChild, markAsStyle } from '../issue.ts';
+import { getSectionBlocks } from '#content/lessons/blocks.ts';
 import { allBlocks } from '../paragraphs.ts';
-import { partLists } from './item-parts.ts';
-import type { Rule } from './lint-index.ts';
+import { findItemPartLists } from './item-parts.ts';
+import type { LintRule } from './lint-index.ts';
 
 const positional = /^(a|p|q|b|card|item|question|section|screen|block|paragraph|figure|concept)?-?\d+$/;
 
@@ -11,32 +11,32 @@ const positional = /^(a|p|q|b|card|item|question|section|screen|block|paragraph|
  * No id may appear twice within its owner. Ids that are also used outside must describe what they name, and never a
  * position.
  */
-export const namesAreSound: Rule = (course) => [
-  ...repeatedIds(course.track, 'updateNotes', course.track.value.updateNotes ?? []),
+export const checkIds: LintRule = (course) => [
+  ...checkDuplicateIds(course.track, 'updateNotes', course.track.value.updateNotes ?? []),
   ...course.modules.flatMap(({ module }) => {
     const sections = [...module.value.sections, ...(module.value.deeper ?? [])].map((id) => ({ id }));
     return [
-      ...repeatedIds(module, 'objectives', module.value.objectives),
-      ...repeatedIds(module, 'covers', module.value.covers),
-      ...repeatedIds(module, 'sections', sections),
+      ...checkDuplicateIds(module, 'objectives', module.value.objectives),
+      ...checkDuplicateIds(module, 'covers', module.value.covers),
+      ...checkDuplicateIds(module, 'sections', sections),
     ];
   }),
   ...allSections(course).flatMap((section) => [
-    ...repeatedIds(section, 'screens', section.value.screens),
-    ...repeatedIds(section, section.value.steps ? 'steps' : 'screens[].blocks', [
-      ...blocksOf(section.value),
+    ...checkDuplicateIds(section, 'screens', section.value.screens),
+    ...checkDuplicateIds(section, section.value.steps ? 'steps' : 'screens[].blocks', [
+      ...getSectionBlocks(section.value),
       ...(section.value.steps ?? section.value.screens).flatMap(({ replaces = [] }) => replaces.map((id) => ({ id }))),
     ]),
-    ...repeatedIds(section, 'guess.options', section.value.guess?.options ?? []),
+    ...checkDuplicateIds(section, 'guess.options', section.value.guess?.options ?? []),
   ]),
-  ...course.concepts.flatMap((concept) => repeatedIds(concept, 'explanation', concept.value.explanation)),
+  ...course.concepts.flatMap((concept) => checkDuplicateIds(concept, 'explanation', concept.value.explanation)),
   ...allItems(course).flatMap((item) =>
-    partLists(item.value).flatMap(({ path, parts }) => repeatedIds(item, path, parts)),
+    findItemPartLists(item.value).flatMap(({ path, parts }) => checkDuplicateIds(item, path, parts)),
   ),
-  ...asStyle(positionalNames(course)),
+  ...markAsStyle(positionalNames(course)),
 ];
 
-export function repeatedIds(
+export function checkDuplicateIds(
   located: Located<unknown>,
   path: string,
   parts: readonly { readonly id?: string }[],
@@ -57,7 +57,7 @@ function positionalNames(course: Course): readonly ContentIssue[] {
     ...course.workedExamples,
   ];
   const paragraphs = course.concepts.flatMap((concept) =>
-    concept.value.explanation.map((value, index) => partAt(concept, `explanation[${index}]`, value)),
+    concept.value.explanation.map((value, index) => locateChild(concept, `explanation[${index}]`, value)),
   );
   return [...named, ...allBlocks(course), ...paragraphs]
     .filter((each) => positional.test(each.value.id))

@@ -1,13 +1,13 @@
 import type { Card } from '#content/questions/card.ts';
 import { allCards, allSections, type Course } from '../course.ts';
 import type { ContentIssue, Located } from '../issue.ts';
-import { paragraphsOf, type Paragraph } from '../paragraphs.ts';
+import { indexParagraphs, type TeachingParagraph } from '../paragraphs.ts';
 import type { RecordedRun } from '#content/figures/record.ts';
 import type { Section } from '#content/lessons/section.ts';
 import type { Concept } from '#content/reference/concept.ts';
 
 /** Everything in a course by id. It is computed once and used by all rules. */
-export interface Known {
+export interface LintIndex {
   readonly cards: ReadonlyMap<string, Card>;
   readonly sections: ReadonlyMap<string, Section>;
   readonly concepts: ReadonlyMap<string, Concept>;
@@ -15,16 +15,16 @@ export interface Known {
   readonly records: ReadonlyMap<string, RecordedRun>;
   readonly sources: ReadonlySet<string>;
   readonly modules: ReadonlySet<string>;
-  readonly paragraphs: ReadonlyMap<string, Paragraph>;
+  readonly paragraphs: ReadonlyMap<string, TeachingParagraph>;
 }
 
 /**
  * A rule that a course must satisfy. Rules are pure functions: the same course gives the same issues, in the same
  * order.
  */
-export type Rule = (course: Course, known: Known) => readonly ContentIssue[];
+export type LintRule = (course: Course, known: LintIndex) => readonly ContentIssue[];
 
-export function knownOf(course: Course): Known {
+export function buildLintIndex(course: Course): LintIndex {
   return {
     cards: byId(allCards(course)),
     sections: byId(allSections(course)),
@@ -33,7 +33,7 @@ export function knownOf(course: Course): Known {
     records: byId(course.records),
     sources: new Set(byId(course.sources).keys()),
     modules: new Set(byId(course.modules.map((each) => each.module)).keys()),
-    paragraphs: paragraphsOf(course),
+    paragraphs: indexParagraphs(course),
   };
 }
 
@@ -42,5 +42,5 @@ function byId<Value extends { readonly id: string }>(things: readonly Located<Va
 }
 
 /** The modules that can be read. The rules about sections, minutes and banks only apply to these. */
-export const completeModules = (course: Course): Course['modules'] =>
+export const listCompleteModules = (course: Course): Course['modules'] =>
   course.modules.filter((each) => each.module.value.status === 'complete');

@@ -1,5 +1,5 @@
 /** Tells a number that somebody has measured or documented, which needs a source, from the number of an example. */
-import { markupNodes } from '#content/text/markup.ts';
+import { listMarkupNodes } from '#content/text/markup.ts';
 
 const companies = '\\b(Amazon|AWS|Cloudflare|Figma|GitHub|Google|Jepsen|Meta|Microsoft|Netflix|Roblox|Stripe)\\b';
 
@@ -27,8 +27,8 @@ const example = /^(say|suppose|imagine)\b|\bsay,? (\w+ )?\d|\bfor example\b|\bou
 const names = /\b(module|version|chapter) \d[\d.]*/giu;
 
 /** The first part of a text that looks like a measured number, or `undefined`. */
-export function measuredIn(text: string): string | undefined {
-  const words = markupNodes(text).map((node) => (node.kind === 'text' || node.kind === 'blank' ? node.text : ' '));
+export function findMeasuredNumber(text: string): string | undefined {
+  const words = listMarkupNodes(text).map((node) => (node.kind === 'text' || node.kind === 'blank' ? node.text : ' '));
   return words
     .join('')
     .replaceAll(names, ' ')
@@ -38,5 +38,5 @@ export function measuredIn(text: string): string | undefined {
 }
 
 /** Says what to do about a measured number without a source. */
-export const unsourced = (number: string): string =>
+export const describeUnsourcedNumber = (number: string): string =>
   `“${number}” looks measured, so name its source; if it is the number of an example, begin the sentence with “say” or “suppose”`;

@@ -1,45 +1,45 @@
-import { asFlaw, type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
-import { allImplied, strongerThan } from '#content/reference/model-order.ts';
-import type { Model } from '#content/reference/models.ts';
+import { markAsFlaw, type ContentIssue, type Located, issueAt, issueIf, locateChild } from '../issue.ts';
+import { findImpliedModels, findStrongerModels } from '#content/reference/model-order.ts';
+import type { ConsistencyModel } from '#content/reference/models.ts';
 import { allBlocks } from '../paragraphs.ts';
-import type { Known, Rule } from './lint-index.ts';
-import { unresolvedIn } from './check-reference.ts';
+import type { LintIndex, LintRule } from './lint-index.ts';
+import { checkReferenceList } from './check-reference.ts';
 
 /**
  * The models of a map must form a partial order, and what the map says about their histories must not contradict that
  * order.
  */
-export const modelsAreOrdered: Rule = (course, known) =>
+export const checkConsistencyModels: LintRule = (course, known) =>
   allBlocks(course).flatMap((block) => {
     if (block.value.kind !== 'models') return [];
     const { models } = block.value;
     return models.flatMap((model, index) =>
-      modelIssues(partAt(block, `models[${index}]`, model), index, models, known.sources),
+      modelIssues(locateChild(block, `models[${index}]`, model), index, models, known.sources),
     );
   });
 
 function modelIssues(
-  located: Located<Model>,
+  located: Located<ConsistencyModel>,
   index: number,
-  models: readonly Model[],
-  sources: Known['sources'],
+  models: readonly ConsistencyModel[],
+  sources: LintIndex['sources'],
 ): readonly ContentIssue[] {
   const model = located.value;
   const ids = new Set(models.map(({ id }) => id));
   const isRepeated = models.findIndex(({ id }) => id === model.id) < index;
-  const goesRound = allImplied(models, model.id).has(model.id);
+  const goesRound = findImpliedModels(models, model.id).has(model.id);
   return [
-    ...unresolvedIn(located, 'sources[]', model.sources, sources, 'source'),
+    ...checkReferenceList(located, 'sources[]', model.sources, sources, 'source'),
     ...issueIf(isRepeated, located, 'id', `the id ${model.id} is used more than once`),
-    ...unresolvedIn(located, 'implies[]', model.implies, ids, 'model'),
+    ...checkReferenceList(located, 'implies[]', model.implies, ids, 'model'),
     ...issueIf(goesRound, located, 'implies', `${model.id} implies itself through other models`),
-    ...unresolvedIn(located, 'history.forbiddenBy[]', model.history.forbiddenBy, ids, 'model'),
+    ...checkReferenceList(located, 'history.forbiddenBy[]', model.history.forbiddenBy, ids, 'model'),
     ...operationIssues(located),
-    ...asFlaw(verdictIssues(located, models)),
+    ...markAsFlaw(verdictIssues(located, models)),
   ];
 }
 
-function operationIssues(located: Located<Model>): readonly ContentIssue[] {
+function operationIssues(located: Located<ConsistencyModel>): readonly ContentIssue[] {
   const { operations } = located.value.history;
   return operations.flatMap(({ client, from, until }, index) => {
     const at = `history.operations[${index}]`;
@@ -49,7 +49,7 @@ function operationIssues(located: Located<Model>): readonly ContentIssue[] {
     return [
       ...issueIf(until <= from, located, `${at}.until`, 'it ends before it begins'),
       ...issueIf(isTooLate, located, `${at}.from`, 'operations must be in the order of their calls'),
-      ...asFlaw(issueIf(isBusy, located, `${at}.from`, `${client} asks again before it has its answer`)),
+      ...markAsFlaw(issueIf(isBusy, located, `${at}.from`, `${client} asks again before it has its answer`)),
     ];
   });
 }
@@ -58,13 +58,16 @@ function operationIssues(located: Located<Model>): readonly ContentIssue[] {
  * A model allows its own history, and so do all models that it implies. The next stronger models forbid the history. If
  * a model forbids it, every stronger model must forbid it too.
  */
-function verdictIssues(located: Located<Model>, models: readonly Model[]): readonly ContentIssue[] {
+function verdictIssues(
+  located: Located<ConsistencyModel>,
+  models: readonly ConsistencyModel[],
+): readonly ContentIssue[] {
   const { id, history } = located.value;
   const { forbiddenBy } = history;
   const path = 'history.forbiddenBy';
-  const allows = new Set([id, ...allImplied(models, id)]);
+  const allows = new Set([id, ...findImpliedModels(models, id)]);
   const missing = [id, ...forbiddenBy]
-    .flatMap((each) => strongerThan(models, each).map((stronger) => stronger.id))
+    .flatMap((each) => findStrongerModels(models, each).map((stronger) => stronger.id))
     .filter((stronger) => !allows.has(stronger) && !forbiddenBy.includes(stronger));
   return [
     ...Array.from(new Set(missing), (each) => issueAt(located, path, `the stronger model ${each} must forbid it too`)),

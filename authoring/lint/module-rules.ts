@@ -1,22 +1,22 @@
-import { situationsOf } from '#study/assessment/twins.ts';
-import { sectionsOf, type CourseModule } from '../course.ts';
-import { asFlaw, asStyle, type ContentIssue, type Located, issueAt, issueIf } from '../issue.ts';
-import { blocksOf, isExperiment, proseWords } from '#content/lessons/blocks.ts';
+import { dedupeTwins } from '#study/assessment/twins.ts';
+import { listModuleSections, type CourseModule } from '../course.ts';
+import { markAsFlaw, markAsStyle, type ContentIssue, type Located, issueAt, issueIf } from '../issue.ts';
+import { getSectionBlocks, isInteractiveBlock, countProseWords } from '#content/lessons/blocks.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { Section } from '#content/lessons/section.ts';
-import { isWithin, itemsPerDeeperSection, rangeText, wordsOfScreen } from './amounts.ts';
-import { completeModules, type Rule } from './lint-index.ts';
+import { isInAmountRange, MIN_ITEMS_PER_DEEPER_SECTION, formatAmountRange, SCREEN_WORD_RANGE } from './amounts.ts';
+import { listCompleteModules, type LintRule } from './lint-index.ts';
 
 /** A module teaches what it promises, and its sections can be read. */
-export const modulesAreWhole: Rule = (course) =>
-  completeModules(course).flatMap((module) => [
-    ...asStyle(coverIssues(module)),
-    ...sectionsOf(module).flatMap(sectionIssues),
+export const checkModules: LintRule = (course) =>
+  listCompleteModules(course).flatMap((module) => [
+    ...markAsStyle(coverIssues(module)),
+    ...listModuleSections(module).flatMap(sectionIssues),
     ...module.deeper.flatMap((section) => deeperIssues(section, module.deeperItems)),
   ]);
 
 /** What the app cannot do without, although no single file's schema can ask for it. */
-export const courseCanBeShown: Rule = ({ track, modules, questions, designs }) => {
+export const checkCourseEssentials: LintRule = ({ track, modules, questions, designs }) => {
   const needsQuestions = designs.length > 0 || track.value.closingSection !== undefined;
   return [
     ...issueIf(modules.length === 0, track, '', 'a course needs a module, so add modules/1.1/module.json'),
@@ -28,7 +28,9 @@ export const courseCanBeShown: Rule = ({ track, modules, questions, designs }) =
     ),
     ...modules.flatMap(({ module }) =>
       module.value.status === 'outline'
-        ? asFlaw(issueIf(module.value.minutes.most === 0, module, 'minutes', 'an outline needs its planned minutes'))
+        ? markAsFlaw(
+            issueIf(module.value.minutes.most === 0, module, 'minutes', 'an outline needs its planned minutes'),
+          )
         : issueIf(module.value.sections.length === 0, module, 'sections', 'list the id of at least one section'),
     ),
   ];
@@ -60,40 +62,40 @@ function coverIssues({ module, sections }: CourseModule): readonly ContentIssue[
 function sectionIssues(section: Located<Section>): readonly ContentIssue[] {
   const { screens, steps } = section.value;
   if (steps) return [];
-  const hasFigure = blocksOf(section.value).some((block) => block.kind === 'figure');
+  const hasFigure = getSectionBlocks(section.value).some((block) => block.kind === 'figure');
   return [
-    ...asStyle(issueIf(!hasFigure, section, 'screens', 'a section has at least one figure')),
+    ...markAsStyle(issueIf(!hasFigure, section, 'screens', 'a section has at least one figure')),
     // The reader hides what follows a figure until the learner has made a prediction, and a wide screen only has room
     // for one figure.
     ...screens.flatMap(({ blocks }, index) => {
-      const isCrowded = blocks.filter(isExperiment).length > 1;
+      const isCrowded = blocks.filter(isInteractiveBlock).length > 1;
       return issueIf(isCrowded, section, `screens[${index}]`, 'a screen has at most one figure or map');
     }),
     ...screens.flatMap(({ blocks }, index) => {
       const isAnswered = blocks.slice(0, -1).some(({ kind }) => kind === 'own-words');
       const reason =
         'a question to answer in one’s own words comes last, because what follows it could give the answer';
-      return asStyle(issueIf(isAnswered, section, `screens[${index}]`, reason));
+      return markAsStyle(issueIf(isAnswered, section, `screens[${index}]`, reason));
     }),
     ...screens.flatMap(({ blocks }, index) => {
-      const words = proseWords(blocks);
-      const reason = `${words} words; a screen needs ${rangeText(wordsOfScreen)}`;
-      return asStyle(issueIf(!isWithin(words, wordsOfScreen), section, `screens[${index}]`, reason));
+      const words = countProseWords(blocks);
+      const reason = `${words} words; a screen needs ${formatAmountRange(SCREEN_WORD_RANGE)}`;
+      return markAsStyle(issueIf(!isInAmountRange(words, SCREEN_WORD_RANGE), section, `screens[${index}]`, reason));
     }),
   ];
 }
 
 /** A deeper section asks a few questions of its own, because the check of the module does not ask about it. */
 function deeperIssues(section: Located<Section>, items: readonly Located<Item>[]): readonly ContentIssue[] {
-  const situations = situationsOf(items.map(({ value }) => value));
+  const situations = dedupeTwins(items.map(({ value }) => value));
   const own = situations.filter(({ teaches }) => teaches.startsWith(`${section.value.id}#`)).length;
-  const reason = `${own} questions teach from this section; a deeper section needs ${itemsPerDeeperSection}, so add some in check/ whose "teaches" starts with ${section.value.id}#`;
-  return asStyle(issueIf(own < itemsPerDeeperSection, section, '', reason));
+  const reason = `${own} questions teach from this section; a deeper section needs ${MIN_ITEMS_PER_DEEPER_SECTION}, so add some in check/ whose "teaches" starts with ${section.value.id}#`;
+  return markAsStyle(issueIf(own < MIN_ITEMS_PER_DEEPER_SECTION, section, '', reason));
 }
 
 /** The second half of a section follows the first. Both store their answers under the first half's id, so no step is in both. */
-export const splitsKeepProgress: Rule = (course) =>
-  course.modules.map(sectionsOf).flatMap((sections) =>
+export const checkSplitSections: LintRule = (course) =>
+  course.modules.map(listModuleSections).flatMap((sections) =>
     sections.flatMap((section, index) =>
       splitIssues(
         section,

@@ -1,29 +1,40 @@
-import type { ForAuthors } from '#study/assessment/item-rules.ts';
-import { forAuthors } from '#study/assessment/item-kinds.ts';
-import { refersToOthers } from '#study/assessment/last-options.ts';
+import type { ItemAuthoring } from '#study/assessment/item-rules.ts';
+import { itemAuthoring } from '#study/assessment/item-kinds.ts';
+import { refersToOtherOptions } from '#study/assessment/last-options.ts';
 import type { AnswerForm } from '#study/assessment/response.ts';
 import { allItems, allSections, type Course } from '../course.ts';
-import { asFlaw, asStyle, type ContentIssue, type Located, issueAt, issueIf, withRemedy, partAt } from '../issue.ts';
-import type { Item, Option } from '#content/questions/item.ts';
-import { countWords, plainText } from '#content/text/markup.ts';
-import { blocksOf } from '#content/lessons/blocks.ts';
-import { optionsOf, partLists, type PartList } from './item-parts.ts';
-import type { Rule } from './lint-index.ts';
+import {
+  markAsFlaw,
+  markAsStyle,
+  type ContentIssue,
+  type Located,
+  issueAt,
+  issueIf,
+  withRemedy,
+  locateChild,
+} from '../issue.ts';
+import type { Item, ItemOption } from '#content/questions/item.ts';
+import { countWords, markupToPlainText } from '#content/text/markup.ts';
+import { getSectionBlocks } from '#content/lessons/blocks.ts';
+import { getItemOptions, findItemPartLists, type ItemPartList } from './item-parts.ts';
+import type { LintRule } from './lint-index.ts';
 
 /** How many times as long as the shortest option the longest may be, in characters. */
 const mostLengthRatio = 1.6;
 /** A reason needs a few words, because "Wrong." explains nothing. */
 const leastWordsOfReason = 4;
 
-export const optionsAreSound: Rule = (course) => [
-  ...shuffledLists(course).flatMap(placeIssues),
+export const checkOptions: LintRule = (course) => [
+  ...shuffledLists(course).flatMap(checkOptionCrossReferences),
   ...hookIssues(course),
   ...allSections(course).flatMap((section) =>
-    section.value.guess ? oneRight({ ...section, value: section.value.guess.options }, 'guess.options') : [],
+    section.value.guess
+      ? checkOneCorrectOption({ ...section, value: section.value.guess.options }, 'guess.options')
+      : [],
   ),
   ...allItems(course).flatMap((item) => [
     ...answerIssues(item),
-    ...asStyle(explanationIssues(item)),
+    ...markAsStyle(explanationIssues(item)),
     ...optionLengthIssues(item),
   ]),
 ];
@@ -33,9 +44,9 @@ function hookIssues({ track }: Course): readonly ContentIssue[] {
   if (!hook) return [];
   const reason = 'only a wrong answer has a drawing, because the right one plays the run';
   return [
-    ...oneRight({ ...track, value: hook.options }, 'hook.options'),
+    ...checkOneCorrectOption({ ...track, value: hook.options }, 'hook.options'),
     ...hook.options.flatMap(({ isRight, drawing }, index) =>
-      asFlaw(issueIf(isRight === true && drawing !== undefined, track, `hook.options[${index}].drawing`, reason)),
+      markAsFlaw(issueIf(isRight === true && drawing !== undefined, track, `hook.options[${index}].drawing`, reason)),
     ),
   ];
 }
@@ -44,22 +55,22 @@ type Worded = readonly { readonly text?: string | undefined }[];
 
 /** Every list of options that learners see in another order than the written one. The action of a step checks its own. */
 const shuffledLists = (course: Course): readonly Located<Worded>[] => [
-  partAt(course.track, 'hook.options', course.track.value.hook?.options ?? []),
+  locateChild(course.track, 'hook.options', course.track.value.hook?.options ?? []),
   ...allSections(course).flatMap((section) => [
-    partAt(section, 'guess.options', section.value.guess?.options ?? []),
-    ...blocksOf(section.value).flatMap((block) => {
+    locateChild(section, 'guess.options', section.value.guess?.options ?? []),
+    ...getSectionBlocks(section.value).flatMap((block) => {
       const asked = block.kind === 'figure' ? block.prediction : block.kind === 'record' ? block.ask : undefined;
-      return asked ? [partAt(section, 'screens', asked.options)] : [];
+      return asked ? [locateChild(section, 'screens', asked.options)] : [];
     }),
   ]),
   ...course.puzzles.flatMap((puzzle) =>
     puzzle.value.rounds.map(({ prediction }, index) =>
-      partAt(puzzle, `rounds[${index}].prediction.options`, prediction.options),
+      locateChild(puzzle, `rounds[${index}].prediction.options`, prediction.options),
     ),
   ),
   ...allItems(course).flatMap((item) =>
-    partLists(item.value).flatMap(({ path, parts, hasRightParts }) =>
-      hasRightParts ? [partAt(item, path, parts)] : [],
+    findItemPartLists(item.value).flatMap(({ path, parts, hasRightParts }) =>
+      hasRightParts ? [locateChild(item, path, parts)] : [],
     ),
   ),
 ];
@@ -68,10 +79,10 @@ const mentionsOptions =
   /\b(?:(?:first|second|third|last|previous|next|other) options?|options? [A-D1-4]|(?:both|either|neither) of (?:these|the above))\b/i;
 
 /** An option that refers to the others must be worded so that it is kept last. */
-export const placeIssues = (list: Located<Worded>): readonly ContentIssue[] =>
-  asFlaw(
+export const checkOptionCrossReferences = (list: Located<Worded>): readonly ContentIssue[] =>
+  markAsFlaw(
     list.value
-      .flatMap(({ text }) => (text && mentionsOptions.test(text) && !refersToOthers({ text }) ? [text] : []))
+      .flatMap(({ text }) => (text && mentionsOptions.test(text) && !refersToOtherOptions({ text }) ? [text] : []))
       .map((text) =>
         issueAt(
           list,
@@ -81,7 +92,10 @@ export const placeIssues = (list: Located<Worded>): readonly ContentIssue[] =>
       ),
   );
 
-export function oneRight(options: Located<readonly Pick<Option, 'isRight'>[]>, path: string): readonly ContentIssue[] {
+export function checkOneCorrectOption(
+  options: Located<readonly Pick<ItemOption, 'isRight'>[]>,
+  path: string,
+): readonly ContentIssue[] {
   const right = options.value.filter((option) => option.isRight === true).length;
   return withRemedy(
     'Write "isRight": true on the correct one only.',
@@ -91,20 +105,20 @@ export function oneRight(options: Located<readonly Pick<Option, 'isRight'>[]>, p
 
 function answerIssues(located: Located<Item>): readonly ContentIssue[] {
   const { value: item } = located;
-  const { hasSeveralRight, errors } = forAuthors[item.kind] as ForAuthors<Item, AnswerForm>;
-  const lists = partLists(item);
+  const { hasSeveralRight, errors } = itemAuthoring[item.kind] as ItemAuthoring<Item, AnswerForm>;
+  const lists = findItemPartLists(item);
   return [
     ...lists
       .filter(({ hasRightParts }) => hasRightParts && !hasSeveralRight)
-      .flatMap(({ path, parts }) => oneRight({ ...located, value: parts }, path)),
-    ...asFlaw(lists.flatMap(({ path, parts }) => distinct(located, path, parts))),
+      .flatMap(({ path, parts }) => checkOneCorrectOption({ ...located, value: parts }, path)),
+    ...markAsFlaw(lists.flatMap(({ path, parts }) => distinct(located, path, parts))),
     ...(errors?.(item) ?? []).map(({ path, reason }) => issueAt(located, path, reason)),
   ];
 }
 
-function distinct(located: Located<Item>, path: string, parts: PartList['parts']): readonly ContentIssue[] {
+function distinct(located: Located<Item>, path: string, parts: ItemPartList['parts']): readonly ContentIssue[] {
   const texts = parts.flatMap(({ text, right = text }) =>
-    right === undefined ? [] : [plainText(right).toLowerCase()],
+    right === undefined ? [] : [markupToPlainText(right).toLowerCase()],
   );
   return new Set(texts).size === texts.length ? [] : [issueAt(located, path, 'two of them have the same text')];
 }
@@ -118,21 +132,21 @@ function explanationIssues(located: Located<Item>): readonly ContentIssue[] {
 }
 
 function reasonsIn(item: Item): readonly { readonly path: string; readonly why: string }[] {
-  const ofParts = partLists(item).flatMap(({ path, parts }) =>
+  const ofParts = findItemPartLists(item).flatMap(({ path, parts }) =>
     parts.flatMap(({ why }, index) => (why === undefined ? [] : [{ path: `${path}[${index}].why`, why }])),
   );
   return 'why' in item ? [{ path: 'why', why: item.why }, ...ofParts] : ofParts;
 }
 
 const optionLengthIssues = (item: Located<Item>): readonly ContentIssue[] =>
-  lengthIssues(
+  checkOptionLengths(
     item,
     'options',
-    optionsOf(item.value).map(({ text }) => plainText(text)),
+    getItemOptions(item.value).map(({ text }) => markupToPlainText(text)),
   );
 
 /** An option that is much longer than the others looks like the right one. */
-export function lengthIssues(
+export function checkOptionLengths(
   located: Located<unknown>,
   path: string,
   texts: readonly string[],
@@ -145,5 +159,5 @@ export function lengthIssues(
   const [shortest, longest] = [Math.min(...lengths), Math.max(...lengths)].map(
     (length) => texts[lengths.indexOf(length)],
   );
-  return asStyle(withRemedy(`Shorten “${longest}”, or lengthen “${shortest}”.`, [issueAt(located, path, reason)]));
+  return markAsStyle(withRemedy(`Shorten “${longest}”, or lengthen “${shortest}”.`, [issueAt(located, path, reason)]));
 }

@@ -2,33 +2,33 @@ import type { Item } from '#content/questions/item.ts';
 import type { Section } from '#content/lessons/section.ts';
 import type { Step } from '#content/lessons/step.ts';
 import { allItems, allSections, type Course } from '../course.ts';
-import { breaksPicture, type FileGap } from '../parse-gaps.ts';
-import { asFlaw, type ContentIssue, issueAt, type Located } from '../issue.ts';
-import { isWithin } from '../json-path.ts';
-import { pictureFaults } from '#authoring/pictures/picture-problems.ts';
-import { remembered } from '../memoise.ts';
-import type { Rule } from './lint-index.ts';
+import { preventsPictureLayout, type FileParseGap } from '../parse-gaps.ts';
+import { markAsFlaw, type ContentIssue, issueAt, type Located } from '../issue.ts';
+import { isWithinPath } from '../json-path.ts';
+import { findPictureProblems } from '#authoring/pictures/picture-problems.ts';
+import { memoiseByObject } from '../memoise.ts';
+import type { LintRule } from './lint-index.ts';
 
 /** The pictures of steps and summaries make sense, and would look whole on a small phone. */
-export const picturesAreWhole: Rule = (course) =>
+export const checkSectionPictures: LintRule = (course) =>
   allSections(course)
     .flatMap(findingsIn)
-    .flatMap(({ issues, tolerated }) => (isStrict(course) ? [...issues, ...asFlaw(tolerated)] : issues));
+    .flatMap(({ issues, tolerated }) => (isStrict(course) ? [...issues, ...markAsFlaw(tolerated)] : issues));
 
-export const questionPicturesAreWhole: Rule = (course) => allItems(course).flatMap(issuesOfQuestion);
+export const checkQuestionPictures: LintRule = (course) => allItems(course).flatMap(issuesOfQuestion);
 
-const issuesOfQuestion = remembered((item: Located<Item>): readonly ContentIssue[] => {
+const issuesOfQuestion = memoiseByObject((item: Located<Item>): readonly ContentIssue[] => {
   const { id, picture, solution, twin } = item.value;
   const isInherited = item.path.endsWith('.twin') && !twin?.picture;
   const pictures = { picture: isInherited ? undefined : picture, 'solution.picture': solution?.picture };
   return Object.entries(pictures).flatMap(([path, each]) => {
-    const { errors, shortRows, flaws } = pictureFaults([], { id, picture: each });
+    const { errors, shortRows, flaws } = findPictureProblems([], { id, picture: each });
     const located = (reason: string): ContentIssue => issueAt(item, path, `in “${id}”: ${reason}`);
-    return [...errors.map(located), ...asFlaw([...shortRows, ...flaws].map(located))];
+    return [...errors.map(located), ...markAsFlaw([...shortRows, ...flaws].map(located))];
   });
 });
 
-export const pictureWarnings = (course: Course): readonly ContentIssue[] =>
+export const findPictureWarnings = (course: Course): readonly ContentIssue[] =>
   isStrict(course)
     ? []
     : allSections(course)
@@ -43,16 +43,16 @@ interface Findings {
   readonly tolerated: readonly ContentIssue[];
 }
 
-const findingsIn = remembered((section: Located<Section>): readonly Findings[] => {
+const findingsIn = memoiseByObject((section: Located<Section>): readonly Findings[] => {
   const { steps = [], summary } = section.value;
   const findings = (path: string, step: Step, earlier: readonly Step[]): Findings => {
-    const { errors, shortRows, flaws, isInPixels } = pictureFaults(earlier, step);
+    const { errors, shortRows, flaws, isInPixels } = findPictureProblems(earlier, step);
     const place = isInPixels ? '' : `in “${step.id}”: `;
     const located = (reasons: readonly string[]) =>
       reasons.map((reason) => issueAt(section, `${path}.picture`, place + reason));
     return isInPixels
       ? { issues: located(errors), tolerated: located(flaws) }
-      : { issues: [...located(errors), ...asFlaw(located(flaws))], tolerated: located(shortRows) };
+      : { issues: [...located(errors), ...markAsFlaw(located(flaws))], tolerated: located(shortRows) };
   };
   return [
     ...steps.map((step, index) => findings(`steps[${index}]`, step, steps)),
@@ -63,16 +63,17 @@ const findingsIn = remembered((section: Located<Section>): readonly Findings[] =
 });
 
 /** A picture is as unknown as the one that it is based on. If a step has lost its id, any later one may be based on it. */
-export const inheritedGaps = (course: Course, gaps: readonly FileGap[]): readonly FileGap[] =>
+export const findInheritedParseGaps = (course: Course, gaps: readonly FileParseGap[]): readonly FileParseGap[] =>
   allSections(course).flatMap(({ file, value: { steps = [] } }) => {
     const own = gaps.filter((gap) => gap.file === file);
     const unknown = new Set<string>();
-    return steps.flatMap(({ id, picture }, index): readonly FileGap[] => {
+    return steps.flatMap(({ id, picture }, index): readonly FileParseGap[] => {
       const base = picture && 'basedOn' in picture ? picture.basedOn : undefined;
       const hasLostBase =
         !steps.some((step) => step.id === base) && own.some(({ path }) => /^steps\[\d+\](\.id)?$/.test(path));
       const inherits = base !== undefined && (unknown.has(base) || hasLostBase);
-      if (inherits || own.some((gap) => breaksPicture(gap) && isWithin(gap.path, `steps[${index}]`))) unknown.add(id);
+      if (inherits || own.some((gap) => preventsPictureLayout(gap) && isWithinPath(gap.path, `steps[${index}]`)))
+        unknown.add(id);
       return inherits ? [{ file, path: `steps[${index}].picture`, lost: 'parts' }] : [];
     });
   });

@@ -1,14 +1,14 @@
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
-import { countWords, plainText } from '#content/text/markup.ts';
+import { countWords, markupToPlainText } from '#content/text/markup.ts';
 import { issueIf, withRemedy, type ContentIssue, type Located } from '../issue.ts';
-import { roundOpening } from './amounts.ts';
-import type { Rule } from './lint-index.ts';
+import { ROUND_OPENING_LIMITS } from './amounts.ts';
+import type { LintRule } from './lint-index.ts';
 
 /**
  * Each round's situation, goal and guess are short enough to share a phone's screen with its board. This only applies to a
  * strict course that ranks its puzzles by `difficulty`, so that a course written for an earlier release still passes.
  */
-export const checkPuzzleOpenings: Rule = ({ puzzles, track }) => {
+export const checkPuzzleOpenings: LintRule = ({ puzzles, track }) => {
   if (!track.value.isStrict || puzzles.every(({ value }) => value.difficulty === undefined)) return [];
   return puzzles.flatMap((puzzle) =>
     puzzle.value.rounds.flatMap((round, index) => [
@@ -23,7 +23,7 @@ function checkSituation(puzzle: Located<Puzzle>, { change, rules }: Round, path:
   const { intro, story } = puzzle.value;
   const written = change ?? intro;
   const words = countWords(written ?? [...story, rules ?? ''].join(' '));
-  const limit = roundOpening.situationWords;
+  const limit = ROUND_OPENING_LIMITS.situationWords;
   const reason = `the round opens with ${words} words, and the limit is ${limit}`;
   const remedy =
     written === undefined
@@ -34,7 +34,7 @@ function checkSituation(puzzle: Located<Puzzle>, { change, rules }: Round, path:
 
 function checkGoal(puzzle: Located<Puzzle>, { ask }: Round, path: string): readonly ContentIssue[] {
   const words = countWords(ask);
-  const limit = roundOpening.goalWords;
+  const limit = ROUND_OPENING_LIMITS.goalWords;
   return withRemedy(
     'Say what the player does to whom, and explain any terms in the intro or the round’s change.',
     issueIf(words > limit, puzzle, `${path}.ask`, `the goal has ${words} words, and the limit is ${limit}`),
@@ -42,8 +42,8 @@ function checkGoal(puzzle: Located<Puzzle>, { ask }: Round, path: string): reado
 }
 
 function checkGuess(puzzle: Located<Puzzle>, { prediction }: Round, path: string): readonly ContentIssue[] {
-  const { length } = plainText(prediction.prompt);
-  const limit = roundOpening.guessCharacters;
+  const { length } = markupToPlainText(prediction.prompt);
+  const limit = ROUND_OPENING_LIMITS.guessCharacters;
   const reason = `the guess has ${length} characters, and the limit is ${limit}`;
   return withRemedy(
     'Ask one short question, and leave out what the round’s opening already says.',

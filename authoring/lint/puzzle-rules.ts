@@ -1,38 +1,38 @@
-import { isConverted } from '#authoring/legacy-formats/legacy-puzzles.ts';
-import { asFlaw, asStyle, type ContentIssue, type Located, issueIf, partAt } from '../issue.ts';
+import { isLegacyRound } from '#authoring/legacy-formats/legacy-puzzles.ts';
+import { markAsFlaw, markAsStyle, type ContentIssue, type Located, issueIf, locateChild } from '../issue.ts';
 import type { Puzzle, Reason, Repair, RepairKit, Round } from '#content/puzzles/puzzle.ts';
 import {
-  builtRepair,
-  combinationsOf,
-  explanationOf,
-  REPAIR_ROUND,
-  repairsOf,
-  verdictOfRepair,
+  buildRepairChoice,
+  listSwitchCombinations,
+  findRepairExplanation,
+  REPAIR_ROUND_ID,
+  listRepairChoices,
+  getRepairVerdict,
 } from '#content/puzzles/repair.ts';
-import { plainText } from '#content/text/markup.ts';
-import { claimIssues } from './claim-rules.ts';
-import type { Known, Rule } from './lint-index.ts';
-import { repeatedIds } from './id-rules.ts';
-import { lengthIssues } from './options.ts';
-import { unresolved, unresolvedIn } from './check-reference.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { checkRoundClaim } from './claim-rules.ts';
+import type { LintIndex, LintRule } from './lint-index.ts';
+import { checkDuplicateIds } from './id-rules.ts';
+import { checkOptionLengths } from './options.ts';
+import { checkReference, checkReferenceList } from './check-reference.ts';
 
 /**
  * A puzzle must be stored under its own name, link to the section that teaches it, and have a proof. The build checks
  * everything that needs a simulator.
  */
-export const puzzlesAreWhole: Rule = ({ puzzles, track }, known) =>
+export const checkPuzzles: LintRule = ({ puzzles, track }, known) =>
   puzzles.flatMap((puzzle, index) => {
     const { id, number, rounds, repair } = puzzle.value;
     const isNumberTaken = puzzles[index - 1]?.value.number === number;
     return [
-      ...asFlaw(
+      ...markAsFlaw(
         issueIf(!puzzle.file.endsWith(`/${id}.json`), puzzle, 'id', `the file of ${id} must be called ${id}.json`),
       ),
-      ...asFlaw(issueIf(isNumberTaken, puzzle, 'number', `another puzzle has the number ${number}`)),
+      ...markAsFlaw(issueIf(isNumberTaken, puzzle, 'number', `another puzzle has the number ${number}`)),
       ...referenceIssues(puzzle, known),
-      ...repeatedIds(puzzle, 'rounds', rounds),
-      ...rounds.flatMap((round, at) => roundIssues(partAt(puzzle, `rounds[${at}]`, round))),
-      ...asStyle(
+      ...checkDuplicateIds(puzzle, 'rounds', rounds),
+      ...rounds.flatMap((round, at) => roundIssues(locateChild(puzzle, `rounds[${at}]`, round))),
+      ...markAsStyle(
         issueIf(
           new Set(rounds.slice(1).flatMap(({ isExtra, start = [] }) => (isExtra ? [] : start.length))).size > 1,
           puzzle,
@@ -41,7 +41,7 @@ export const puzzlesAreWhole: Rule = ({ puzzles, track }, known) =>
         ),
       ),
       ...rounds.flatMap(({ claim }, at) =>
-        asStyle(
+        markAsStyle(
           issueIf(
             track.value.isStrict === true && !claim,
             puzzle,
@@ -51,29 +51,29 @@ export const puzzlesAreWhole: Rule = ({ puzzles, track }, known) =>
         ),
       ),
       ...standInIssues(puzzle),
-      ...(repair ? repairIssues(partAt(puzzle, 'repair', repair)) : []),
+      ...(repair ? repairIssues(locateChild(puzzle, 'repair', repair)) : []),
       ...issueIf(
-        repair !== undefined && rounds.some((round) => round.id === REPAIR_ROUND),
+        repair !== undefined && rounds.some((round) => round.id === REPAIR_ROUND_ID),
         puzzle,
         'rounds',
-        `the id ${REPAIR_ROUND} belongs to the repair round`,
+        `the id ${REPAIR_ROUND_ID} belongs to the repair round`,
       ),
     ];
   });
 
-function referenceIssues(puzzle: Located<Puzzle>, known: Known): readonly ContentIssue[] {
+function referenceIssues(puzzle: Located<Puzzle>, known: LintIndex): readonly ContentIssue[] {
   const { module, concept, section, cards } = puzzle.value;
   const isThere = known.sections.get(section)?.module === module;
   const keyOf = (id: string | undefined) => known.concepts.get(id ?? '')?.below ?? id;
   return [
-    ...unresolved(puzzle, 'concept', concept, known.concepts, 'concept'),
+    ...checkReference(puzzle, 'concept', concept, known.concepts, 'concept'),
     ...issueIf(!isThere, puzzle, 'section', `there is no section ${section} in module ${module}`),
-    ...unresolvedIn(puzzle, 'cards[]', cards, known.cards, 'card'),
+    ...checkReferenceList(puzzle, 'cards[]', cards, known.cards, 'card'),
     ...cards.flatMap((id, index) => {
       const card = known.cards.get(id);
       const isForeign = card !== undefined && keyOf(card.concept) !== keyOf(concept);
       const reason = `the card ${id} belongs to another key concept than ${concept}`;
-      return asStyle(issueIf(isForeign, puzzle, `cards[${index}]`, reason));
+      return markAsStyle(issueIf(isForeign, puzzle, `cards[${index}]`, reason));
     }),
   ];
 }
@@ -98,10 +98,12 @@ function roundIssues(round: Located<Round>): readonly ContentIssue[] {
   const hasAnswer = prediction.options.some(({ id }) => id === prediction.answer);
   const isUnexplained = system.within !== undefined && system.bounds === undefined;
   return [
-    ...repeatedIds(round, 'prediction.options', prediction.options),
-    ...repeatedIds(round, 'traps', traps),
+    ...checkDuplicateIds(round, 'prediction.options', prediction.options),
+    ...checkDuplicateIds(round, 'traps', traps),
     ...issueIf(!hasAnswer, round, 'prediction.answer', `there is no option ${prediction.answer}`),
-    ...asFlaw(issueIf(isUnexplained, round, 'system.bounds', 'a limit of the search must also be explained in words')),
+    ...markAsFlaw(
+      issueIf(isUnexplained, round, 'system.bounds', 'a limit of the search must also be explained in words'),
+    ),
     ...issueIf(truth === undefined, round, 'truth', 'there is no proof yet; run npm run prove'),
     ...issueIf(
       !claim && (change === undefined) !== (rule === undefined),
@@ -109,22 +111,22 @@ function roundIssues(round: Located<Round>): readonly ContentIssue[] {
       'rule',
       'a change needs its rule in a few words',
     ),
-    ...(claim ? claimIssues(round, claim) : []),
-    ...(reasons && !isConverted(round.value) ? reasonIssues(round, reasons) : []),
+    ...(claim ? checkRoundClaim(round, claim) : []),
+    ...(reasons && !isLegacyRound(round.value) ? reasonIssues(round, reasons) : []),
   ];
 }
 
 function repairIssues(repair: Located<Repair>): readonly ContentIssue[] {
   const { kit } = repair.value;
-  const choices = repairsOf(repair.value);
+  const choices = listRepairChoices(repair.value);
   const key = kit ? 'kit' : 'choices';
   const isProven = choices.every(({ truth, goodTruth }) => truth?.kind === 'possible' || (truth && goodTruth));
   if (!isProven) return issueIf(true, repair, key, 'there is no proof yet; run npm run prove');
-  const verdicts = choices.map(verdictOfRepair);
+  const verdicts = choices.map(getRepairVerdict);
   return [
-    ...repeatedIds(repair, 'choices', choices),
+    ...checkDuplicateIds(repair, 'choices', choices),
     ...issueIf(!verdicts.includes('holds'), repair, key, 'at least one repair has to hold'),
-    ...asFlaw(
+    ...markAsFlaw(
       issueIf(
         !verdicts.includes('breaks'),
         repair,
@@ -145,20 +147,20 @@ function repairIssues(repair: Located<Repair>): readonly ContentIssue[] {
 }
 
 function kitIssues(repair: Located<Repair>, kit: RepairKit): readonly ContentIssue[] {
-  const combinations = combinationsOf(kit);
-  const used = new Set(combinations.map((on) => explanationOf(kit, on)));
+  const combinations = listSwitchCombinations(kit);
+  const used = new Set(combinations.map((on) => findRepairExplanation(kit, on)));
   return [
-    ...repeatedIds(repair, 'kit.switches', kit.switches),
+    ...checkDuplicateIds(repair, 'kit.switches', kit.switches),
     ...kit.explanations.flatMap((each, index) =>
-      asFlaw(
+      markAsFlaw(
         issueIf(!used.has(each), repair, `kit.explanations[${index}]`, 'it explains no combination within the budget'),
       ),
     ),
     ...combinations.flatMap((on) => {
-      const built = builtRepair(repair.value, kit, on);
-      const verdict = verdictOfRepair(built);
+      const built = buildRepairChoice(repair.value, kit, on);
+      const verdict = getRepairVerdict(built);
       const reason = `the combination ${built.id} ${verdict}, and the first explanation that fits it has to say so`;
-      return issueIf(explanationOf(kit, on)?.verdict !== verdict, repair, 'kit.explanations', reason);
+      return issueIf(findRepairExplanation(kit, on)?.verdict !== verdict, repair, 'kit.explanations', reason);
     }),
   ];
 }
@@ -166,7 +168,7 @@ function kitIssues(repair: Located<Repair>, kit: RepairKit): readonly ContentIss
 function reasonIssues(round: Located<Round>, reasons: readonly Reason[]): readonly ContentIssue[] {
   const { truth } = round.value;
   const trueOnes = reasons.filter(({ why }) => why === undefined).length;
-  const texts = reasons.map(({ text }) => plainText(text));
+  const texts = reasons.map(({ text }) => markupToPlainText(text));
   return [
     ...issueIf(
       truth?.kind === 'possible' && trueOnes > 0,
@@ -180,7 +182,7 @@ function reasonIssues(round: Located<Round>, reasons: readonly Reason[]): readon
       'reasons',
       `this round cannot be solved, so exactly one reason is true and has no \`why\`, not ${trueOnes}`,
     ),
-    ...asFlaw(issueIf(new Set(texts).size < texts.length, round, 'reasons', 'two of them have the same text')),
-    ...lengthIssues(round, 'reasons', texts),
+    ...markAsFlaw(issueIf(new Set(texts).size < texts.length, round, 'reasons', 'two of them have the same text')),
+    ...checkOptionLengths(round, 'reasons', texts),
   ];
 }

@@ -1,21 +1,21 @@
 import type { RuleHarm, ReferencePage } from '#content/reference/reference-page.ts';
-import { asFlaw, type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
-import { catalogEntries } from '../loaded-protocols.ts';
-import type { Known, Rule } from './lint-index.ts';
-import { repeatedIds } from './id-rules.ts';
-import { unresolved, unresolvedIn } from './check-reference.ts';
+import { markAsFlaw, type ContentIssue, type Located, issueAt, issueIf, locateChild } from '../issue.ts';
+import { loadedProtocols } from '../loaded-protocols.ts';
+import type { LintIndex, LintRule } from './lint-index.ts';
+import { checkDuplicateIds } from './id-rules.ts';
+import { checkReference, checkReferenceList } from './check-reference.ts';
 
 /**
  * A page to look up a protocol belongs to one that the lab can run. It says what goes wrong without each rule that the
  * lab can switch off, and everything that it refers to exists.
  */
-export const referencePagesFitTheLab: Rule = ({ referencePages }, known) =>
+export const checkReferencePages: LintRule = ({ referencePages }, known) =>
   referencePages.flatMap((page) => {
     const { protocol } = page.value;
-    const entry = catalogEntries.get(protocol);
+    const entry = loadedProtocols.get(protocol);
     const isMisnamed = !page.file.endsWith(`/${protocol}.json`);
     return [
-      ...asFlaw(issueIf(isMisnamed, page, 'protocol', `the file of this page must be called ${protocol}.json`)),
+      ...markAsFlaw(issueIf(isMisnamed, page, 'protocol', `the file of this page must be called ${protocol}.json`)),
       ...(entry
         ? harmIssues(page, Object.keys(entry.brokenRules))
         : [issueAt(page, 'protocol', `there is no protocol ${protocol} in the catalog`)]),
@@ -27,8 +27,8 @@ function harmIssues(page: Located<ReferencePage>, breakable: readonly string[]):
   const shown = harmsOf(page).flatMap((harm) => (harm.value.broken === undefined ? [] : [harm]));
   const rules = new Set(shown.map(({ value }) => value.broken));
   return [
-    ...shown.flatMap((harm) => unresolved(harm, 'broken', harm.value.broken ?? '', new Set(breakable), 'rule')),
-    ...asFlaw(
+    ...shown.flatMap((harm) => checkReference(harm, 'broken', harm.value.broken ?? '', new Set(breakable), 'rule')),
+    ...markAsFlaw(
       breakable
         .filter((rule) => !rules.has(rule))
         .map((rule) => issueAt(page, '', `it does not say what goes wrong with ${rule}, which the lab can show`)),
@@ -40,27 +40,27 @@ function harmsOf(page: Located<ReferencePage>): readonly Located<RuleHarm>[] {
   const { state, rules } = page.value;
   return [
     ...state.flatMap(({ keeps }, group) =>
-      keeps.map(({ ifLost }, index) => partAt(page, `state[${group}].keeps[${index}].ifLost`, ifLost)),
+      keeps.map(({ ifLost }, index) => locateChild(page, `state[${group}].keeps[${index}].ifLost`, ifLost)),
     ),
     ...rules.flatMap((each, group) =>
       each.rules.flatMap(({ without }, index) =>
-        without ? [partAt(page, `rules[${group}].rules[${index}].without`, without)] : [],
+        without ? [locateChild(page, `rules[${group}].rules[${index}].without`, without)] : [],
       ),
     ),
   ];
 }
 
-function referenceIssues(page: Located<ReferencePage>, known: Known): readonly ContentIssue[] {
+function referenceIssues(page: Located<ReferencePage>, known: LintIndex): readonly ContentIssue[] {
   const { sections, concepts, rules } = page.value;
   return [
-    ...unresolvedIn(page, 'sections[]', sections, known.sections, 'section'),
-    ...unresolvedIn(page, 'concepts[]', concepts, known.concepts, 'concept'),
+    ...checkReferenceList(page, 'sections[]', sections, known.sections, 'section'),
+    ...checkReferenceList(page, 'concepts[]', concepts, known.concepts, 'concept'),
     ...rules.flatMap((each, group) =>
       each.rules.flatMap(({ from }, index) =>
-        unresolved(page, `rules[${group}].rules[${index}].from.source`, from.source, known.sources, 'source'),
+        checkReference(page, `rules[${group}].rules[${index}].from.source`, from.source, known.sources, 'source'),
       ),
     ),
-    ...repeatedIds(
+    ...checkDuplicateIds(
       page,
       'rules',
       rules.flatMap((each) => each.rules),

@@ -1,20 +1,28 @@
-import { allCards, allItems, allSections, itemsOf, sectionsOf, type Course, type CourseModule } from '../course.ts';
-import { asFlaw, type ContentIssue, type Located, issueIf } from '../issue.ts';
-import { WHOLE_MODULE } from '#content/questions/item.ts';
-import { blocksOf } from '#content/lessons/blocks.ts';
+import {
+  allCards,
+  allItems,
+  allSections,
+  listModuleItems,
+  listModuleSections,
+  type Course,
+  type CourseModule,
+} from '../course.ts';
+import { markAsFlaw, type ContentIssue, type Located, issueIf } from '../issue.ts';
+import { WHOLE_MODULE_OBJECTIVE } from '#content/questions/item.ts';
+import { getSectionBlocks } from '#content/lessons/blocks.ts';
 import { allBlocks } from '../paragraphs.ts';
 import type { Section } from '#content/lessons/section.ts';
-import type { Known, Rule } from './lint-index.ts';
-import { repeatedIds } from './id-rules.ts';
+import type { LintIndex, LintRule } from './lint-index.ts';
+import { checkDuplicateIds } from './id-rules.ts';
 import { allTexts } from './texts.ts';
-import { unresolved, unresolvedIn } from './check-reference.ts';
+import { checkReference, checkReferenceList } from './check-reference.ts';
 
 /** Every id that the content refers to must exist. */
-export const referencesResolve: Rule = (course, known) => [
+export const checkReferences: LintRule = (course, known) => [
   ...trackReferences(course, known),
   ...course.modules.flatMap((module) => [
     ...moduleReferences(module, known),
-    ...sectionsOf(module).flatMap((section) => sectionReferences(section, module, known)),
+    ...listModuleSections(module).flatMap((section) => sectionReferences(section, module, known)),
   ]),
   ...cardReferences(course, known),
   ...itemReferences(course, known),
@@ -28,12 +36,12 @@ const sourceOf = ({ source }: { readonly source: string }): string => source;
 
 const idsOf = (things: readonly { readonly id: string }[]): ReadonlySet<string> => new Set(things.map(({ id }) => id));
 
-function trackReferences({ track, modules }: Course, known: Known): readonly ContentIssue[] {
+function trackReferences({ track, modules }: Course, known: LintIndex): readonly ContentIssue[] {
   const { path, books, papers, quote, hook, closingSection } = track.value;
   const deeper = new Set(modules.flatMap(({ module }) => module.value.deeper ?? []));
   const walked = new Set(path.modules);
   return [
-    ...unresolvedIn(track, 'path.modules[]', path.modules, known.modules, 'module'),
+    ...checkReferenceList(track, 'path.modules[]', path.modules, known.modules, 'module'),
     ...[...known.modules].flatMap((id) =>
       issueIf(
         !walked.has(id),
@@ -42,24 +50,24 @@ function trackReferences({ track, modules }: Course, known: Known): readonly Con
         `add "${id}" to this list, where learners should take that module`,
       ),
     ),
-    ...unresolvedIn(track, 'books[].source', books.map(sourceOf), known.sources, 'source'),
-    ...unresolvedIn(track, 'papers[].source', papers.map(sourceOf), known.sources, 'source'),
-    ...unresolved(track, 'quote.source', quote?.source, known.sources, 'source'),
-    ...unresolved(track, 'hook.startsAt', hook?.startsAt, known.sections, 'section'),
-    ...unresolved(track, 'hook.goesDeeperIn', hook?.goesDeeperIn, known.sections, 'section'),
-    ...unresolved(track, 'closingSection', closingSection, deeper, 'deeper section'),
+    ...checkReferenceList(track, 'books[].source', books.map(sourceOf), known.sources, 'source'),
+    ...checkReferenceList(track, 'papers[].source', papers.map(sourceOf), known.sources, 'source'),
+    ...checkReference(track, 'quote.source', quote?.source, known.sources, 'source'),
+    ...checkReference(track, 'hook.startsAt', hook?.startsAt, known.sections, 'section'),
+    ...checkReference(track, 'hook.goesDeeperIn', hook?.goesDeeperIn, known.sections, 'section'),
+    ...checkReference(track, 'closingSection', closingSection, deeper, 'deeper section'),
   ];
 }
 
-function moduleReferences(each: CourseModule, known: Known): readonly ContentIssue[] {
+function moduleReferences(each: CourseModule, known: LintIndex): readonly ContentIssue[] {
   const { module } = each;
   const { sections, deeper = [] } = module.value;
-  const here = idsOf(sectionsOf(each).map((section) => section.value));
+  const here = idsOf(listModuleSections(each).map((section) => section.value));
   const listed = new Set([...sections, ...deeper]);
   const reading = module.value.furtherReading ?? [];
   return [
-    ...unresolvedIn(module, 'sections[]', sections, here, 'section with the id'),
-    ...unresolvedIn(module, 'deeper[]', deeper, here, 'section with the id'),
+    ...checkReferenceList(module, 'sections[]', sections, here, 'section with the id'),
+    ...checkReferenceList(module, 'deeper[]', deeper, here, 'section with the id'),
     ...[...here].flatMap((id) =>
       issueIf(
         !listed.has(id),
@@ -68,14 +76,18 @@ function moduleReferences(each: CourseModule, known: Known): readonly ContentIss
         `add "${id}" to this list, or to "deeper" if that section is optional`,
       ),
     ),
-    ...unresolvedIn(module, 'questions[]', module.value.questions, known.questions, 'question'),
-    ...unresolvedIn(module, 'furtherReading[].source', reading.map(sourceOf), known.sources, 'source'),
+    ...checkReferenceList(module, 'questions[]', module.value.questions, known.questions, 'question'),
+    ...checkReferenceList(module, 'furtherReading[].source', reading.map(sourceOf), known.sources, 'source'),
   ];
 }
 
-function sectionReferences(section: Located<Section>, { module }: CourseModule, known: Known): readonly ContentIssue[] {
+function sectionReferences(
+  section: Located<Section>,
+  { module }: CourseModule,
+  known: LintIndex,
+): readonly ContentIssue[] {
   const { covers, objectives, concepts, recall, guess, ask, id, screens, furtherReading = [] } = section.value;
-  const blocks = idsOf(blocksOf(section.value));
+  const blocks = idsOf(getSectionBlocks(section.value));
   const taughtHere = idsOf([...known.cards.values()].filter((card) => card.paragraph.startsWith(`${id}#`)));
   const figures = screens.flatMap((screen, at) =>
     screen.blocks.flatMap((block, index) =>
@@ -83,11 +95,11 @@ function sectionReferences(section: Located<Section>, { module }: CourseModule, 
     ),
   );
   return [
-    ...asFlaw(
-      unresolvedIn(section, 'covers[]', covers, idsOf(module.value.covers), 'topic in the module’s covers named'),
+    ...markAsFlaw(
+      checkReferenceList(section, 'covers[]', covers, idsOf(module.value.covers), 'topic in the module’s covers named'),
     ),
-    ...asFlaw(
-      unresolvedIn(
+    ...markAsFlaw(
+      checkReferenceList(
         section,
         'objectives[]',
         objectives,
@@ -95,11 +107,11 @@ function sectionReferences(section: Located<Section>, { module }: CourseModule, 
         'objective of the module named',
       ),
     ),
-    ...unresolvedIn(section, 'concepts[]', concepts, known.concepts, 'concept'),
-    ...blocksOf(section.value).flatMap((block) => {
+    ...checkReferenceList(section, 'concepts[]', concepts, known.concepts, 'concept'),
+    ...getSectionBlocks(section.value).flatMap((block) => {
       if (block.kind !== 'own-words') return [];
       const others = new Set([...taughtHere].filter((card) => !recall.includes(card)));
-      return unresolved(
+      return checkReference(
         section,
         `${block.id}.card`,
         block.card,
@@ -107,66 +119,68 @@ function sectionReferences(section: Located<Section>, { module }: CourseModule, 
         'card taught in this section, and not asked at its end, named',
       );
     }),
-    ...unresolvedIn(section, 'recall[]', recall, taughtHere, 'card taught in this section named'),
-    ...(guess ? unresolved(section, 'guess.answeredBy', guess.answeredBy, blocks, 'block in this section named') : []),
-    ...unresolvedIn(section, 'furtherReading[].source', furtherReading.map(sourceOf), known.sources, 'source'),
-    ...unresolved(section, 'ask.question', ask?.question, known.questions, 'question'),
+    ...checkReferenceList(section, 'recall[]', recall, taughtHere, 'card taught in this section named'),
+    ...(guess
+      ? checkReference(section, 'guess.answeredBy', guess.answeredBy, blocks, 'block in this section named')
+      : []),
+    ...checkReferenceList(section, 'furtherReading[].source', furtherReading.map(sourceOf), known.sources, 'source'),
+    ...checkReference(section, 'ask.question', ask?.question, known.questions, 'question'),
     ...(section.value.steps ?? []).flatMap(({ question }, index) =>
-      unresolved(section, `steps[${index}].question`, question, known.questions, 'question'),
+      checkReference(section, `steps[${index}].question`, question, known.questions, 'question'),
     ),
     ...figures.flatMap(({ block, path }) =>
-      unresolvedIn(section, `${path}.sources[]`, block.sources ?? [], known.sources, 'source'),
+      checkReferenceList(section, `${path}.sources[]`, block.sources ?? [], known.sources, 'source'),
     ),
   ];
 }
 
-function cardReferences(course: Course, known: Known): readonly ContentIssue[] {
+function cardReferences(course: Course, known: LintIndex): readonly ContentIssue[] {
   return allCards(course).flatMap((card) => [
-    ...unresolved(card, 'concept', card.value.concept, known.concepts, 'concept'),
-    ...unresolved(card, 'paragraph', card.value.paragraph, known.paragraphs, 'paragraph'),
-    ...asFlaw(unresolvedIn(card, 'sources[]', card.value.sources, known.sources, 'source')),
+    ...checkReference(card, 'concept', card.value.concept, known.concepts, 'concept'),
+    ...checkReference(card, 'paragraph', card.value.paragraph, known.paragraphs, 'paragraph'),
+    ...markAsFlaw(checkReferenceList(card, 'sources[]', card.value.sources, known.sources, 'source')),
   ]);
 }
 
-function itemReferences(course: Course, known: Known): readonly ContentIssue[] {
+function itemReferences(course: Course, known: LintIndex): readonly ContentIssue[] {
   const ofModules = course.modules.flatMap((each) => {
-    const objectives = idsOf([...each.module.value.objectives, { id: WHOLE_MODULE }]);
-    return itemsOf(each).flatMap((item) =>
-      unresolved(item, 'objective', item.value.objective, objectives, 'objective of the module named'),
+    const objectives = idsOf([...each.module.value.objectives, { id: WHOLE_MODULE_OBJECTIVE }]);
+    return listModuleItems(each).flatMap((item) =>
+      checkReference(item, 'objective', item.value.objective, objectives, 'objective of the module named'),
     );
   });
   const ofItems = allItems(course).flatMap((item) => [
-    ...unresolved(item, 'concept', item.value.concept, known.concepts, 'concept'),
-    ...unresolved(item, 'card', item.value.card, known.cards, 'card'),
-    ...unresolved(item, 'teaches', item.value.teaches, known.paragraphs, 'paragraph'),
+    ...checkReference(item, 'concept', item.value.concept, known.concepts, 'concept'),
+    ...checkReference(item, 'card', item.value.card, known.cards, 'card'),
+    ...checkReference(item, 'teaches', item.value.teaches, known.paragraphs, 'paragraph'),
   ]);
   return [...ofModules, ...ofItems];
 }
 
-function conceptReferences(course: Course, known: Known): readonly ContentIssue[] {
+function conceptReferences(course: Course, known: LintIndex): readonly ContentIssue[] {
   const keys = idsOf(course.concepts.map((each) => each.value).filter(({ isKey }) => isKey));
   const coreOf = (id: string): ReadonlySet<string> =>
     new Set(course.modules.find(({ module }) => module.value.id === id)?.module.value.sections);
   return course.concepts.flatMap((concept) => [
-    ...unresolved(
+    ...checkReference(
       concept,
       'endsSection',
       concept.value.endsSection,
       coreOf(concept.value.module),
       'core section of its module',
     ),
-    ...unresolved(concept, 'module', concept.value.module, known.modules, 'module'),
-    ...unresolvedIn(concept, 'sources[]', concept.value.sources, known.sources, 'source'),
+    ...checkReference(concept, 'module', concept.value.module, known.modules, 'module'),
+    ...checkReferenceList(concept, 'sources[]', concept.value.sources, known.sources, 'source'),
     ...concept.value.lookAlikes.flatMap((other, index) =>
-      unresolved(concept, `lookAlikes[${index}].concept`, other.concept, known.concepts, 'concept'),
+      checkReference(concept, `lookAlikes[${index}].concept`, other.concept, known.concepts, 'concept'),
     ),
-    ...unresolved(concept, 'below', concept.value.below, keys, 'key concept'),
-    ...unresolved(concept, 'question', concept.value.question, known.questions, 'question'),
-    ...unresolvedIn(concept, 'sections[]', concept.value.sections ?? [], known.sections, 'section'),
+    ...checkReference(concept, 'below', concept.value.below, keys, 'key concept'),
+    ...checkReference(concept, 'question', concept.value.question, known.questions, 'question'),
+    ...checkReferenceList(concept, 'sections[]', concept.value.sections ?? [], known.sections, 'section'),
   ]);
 }
 
-function questionReferences(course: Course, known: Known): readonly ContentIssue[] {
+function questionReferences(course: Course, known: LintIndex): readonly ContentIssue[] {
   const pages = new Set([
     ...known.paragraphs.keys(),
     ...known.sections.keys(),
@@ -174,33 +188,33 @@ function questionReferences(course: Course, known: Known): readonly ContentIssue
     ...known.questions,
   ]);
   return course.questions.flatMap((question) => [
-    ...unresolvedIn(question, 'concepts[]', question.value.concepts, known.concepts, 'concept'),
-    ...repeatedIds(
+    ...checkReferenceList(question, 'concepts[]', question.value.concepts, known.concepts, 'concept'),
+    ...checkDuplicateIds(
       question,
       'traps',
       question.value.traps.filter((trap) => typeof trap !== 'string'),
     ),
-    ...unresolved(question, 'section', question.value.section, known.sections, 'section'),
+    ...checkReference(question, 'section', question.value.section, known.sections, 'section'),
     ...question.value.links.flatMap((link, index) =>
-      unresolved(question, `links[${index}].to`, link.to, pages, 'section, concept, question or paragraph'),
+      checkReference(question, `links[${index}].to`, link.to, pages, 'section, concept, question or paragraph'),
     ),
   ]);
 }
 
-function linkReferences(course: Course, known: Known): readonly ContentIssue[] {
+function linkReferences(course: Course, known: LintIndex): readonly ContentIssue[] {
   const sections = new Set(allSections(course).map(({ value }) => `${value.module}/${value.id}`));
   return allTexts(course).flatMap((text) => {
     if (!text.isMarkup) return [];
     return text.nodes.flatMap((node) => {
-      if (node.kind === 'concept') return unresolved(text, '', node.concept, known.concepts, 'concept');
-      if (node.kind === 'section') return unresolved(text, '', node.section, sections, 'section');
-      return node.kind === 'citation' ? unresolved(text, '', node.source, known.sources, 'source') : [];
+      if (node.kind === 'concept') return checkReference(text, '', node.concept, known.concepts, 'concept');
+      if (node.kind === 'section') return checkReference(text, '', node.section, sections, 'section');
+      return node.kind === 'citation' ? checkReference(text, '', node.source, known.sources, 'source') : [];
     });
   });
 }
 
 /** Blocks that show a recorded run, and the runs that support a paragraph, a card, an item or a concept. */
-function recordReferences(course: Course, known: Known): readonly ContentIssue[] {
+function recordReferences(course: Course, known: LintIndex): readonly ContentIssue[] {
   const blocks = allBlocks(course);
   const supported: readonly Located<{ readonly records?: readonly string[] | undefined }>[] = [
     ...blocks.flatMap(({ value, ...place }) =>
@@ -212,8 +226,10 @@ function recordReferences(course: Course, known: Known): readonly ContentIssue[]
   ];
   return [
     ...blocks.flatMap((block) =>
-      block.value.kind === 'record' ? unresolved(block, 'id', block.value.id, known.records, 'record') : [],
+      block.value.kind === 'record' ? checkReference(block, 'id', block.value.id, known.records, 'record') : [],
     ),
-    ...supported.flatMap((each) => unresolvedIn(each, 'records[]', each.value.records ?? [], known.records, 'record')),
+    ...supported.flatMap((each) =>
+      checkReferenceList(each, 'records[]', each.value.records ?? [], known.records, 'record'),
+    ),
   ];
 }

@@ -1,18 +1,18 @@
 import { allItems, type Course } from '../course.ts';
-import { type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
-import { joinedPath } from '../json-path.ts';
+import { type ContentIssue, type Located, issueAt, issueIf, locateChild } from '../issue.ts';
+import { joinJsonPaths } from '../json-path.ts';
 import type { Run, RunEvent } from '#content/figures/figure.ts';
 import { allBlocks } from '../paragraphs.ts';
 import type { Block } from '#content/lessons/section.ts';
-import type { Rule } from './lint-index.ts';
+import type { LintRule } from './lint-index.ts';
 
 type LintError = readonly [path: string, reason: string];
 
 /**
  * The runs in figures must be possible: everything they show could have happened, in the order in which they show it.
  */
-export const runsArePossible: Rule = (course) => [
-  ...locatedRuns(course).flatMap((run) => runErrors(run.value).map(([path, reason]) => issueAt(run, path, reason))),
+export const checkRuns: LintRule = (course) => [
+  ...locatedRuns(course).flatMap((run) => findRunErrors(run.value).map(([path, reason]) => issueAt(run, path, reason))),
   ...allBlocks(course).flatMap(figureIssues),
 ];
 
@@ -20,21 +20,23 @@ function locatedRuns(course: Course): readonly Located<Run>[] {
   const figures = allBlocks(course).flatMap((block) => {
     if (block.value.kind !== 'figure') return [];
     const { again } = block.value;
-    return [partAt(block, '', block.value), ...(again ? [partAt(block, 'again', again)] : [])];
+    return [locateChild(block, '', block.value), ...(again ? [locateChild(block, 'again', again)] : [])];
   });
-  const items = allItems(course).flatMap((item) => ('run' in item.value ? [partAt(item, 'run', item.value.run)] : []));
+  const items = allItems(course).flatMap((item) =>
+    'run' in item.value ? [locateChild(item, 'run', item.value.run)] : [],
+  );
   const { hook } = course.track.value;
-  return [...(hook ? [partAt(course.track, 'hook.run', hook.run)] : []), ...figures, ...items];
+  return [...(hook ? [locateChild(course.track, 'hook.run', hook.run)] : []), ...figures, ...items];
 }
 
-export function runErrors(run: Run): readonly LintError[] {
+export function findRunErrors(run: Run): readonly LintError[] {
   const nodes = run.nodes.map((node) => node.id);
   const repeated = nodes.some((id, index) => nodes.indexOf(id) !== index);
   return [
     ...(repeated ? [['', 'a lane is listed more than once'] as const] : []),
     ...run.events.flatMap((event, index) =>
       eventErrors(event, index, run, new Set(nodes)).map(([path, reason]): LintError => [
-        joinedPath(`events[${index}]`, path),
+        joinJsonPaths(`events[${index}]`, path),
         reason,
       ]),
     ),

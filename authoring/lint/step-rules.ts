@@ -1,30 +1,39 @@
-import { rulesOf } from '#content/actions/actions.ts';
+import { getActionRules } from '#content/actions/actions.ts';
 import { countWords } from '#content/text/markup.ts';
 import type { Section } from '#content/lessons/section.ts';
-import { isJudged } from '#content/lessons/step-answers.ts';
+import { hasStepVerdict } from '#content/lessons/step-answers.ts';
 import type { Step } from '#content/lessons/step.ts';
-import { actionOf } from '../actions.ts';
+import { getActionAuthoring } from '../actions.ts';
 import { allSections, type Course } from '../course.ts';
-import { asFlaw, asStyle, issueAt, issueIf, partAt, withRemedy, type ContentIssue, type Located } from '../issue.ts';
-import { mainStepsOf } from '../main-steps.ts';
-import type { Rule } from './lint-index.ts';
+import {
+  markAsFlaw,
+  markAsStyle,
+  issueAt,
+  issueIf,
+  locateChild,
+  withRemedy,
+  type ContentIssue,
+  type Located,
+} from '../issue.ts';
+import { listMainSteps } from '../main-steps.ts';
+import type { LintRule } from './lint-index.ts';
 
 const MOST_STEPS = 12;
 const MOST_WORDS = 70;
 
 /** A section of steps lets its reader act, and each step has what its action needs. */
-export const stepsCanBeWorked: Rule = (course) =>
+export const checkSteps: LintRule = (course) =>
   allSections(course).flatMap((section) => {
     const { steps } = section.value;
     if (!steps) return [];
     return [
-      ...asStyle(paceIssues(section, steps)),
+      ...markAsStyle(paceIssues(section, steps)),
       ...steps.flatMap((step, index) => {
-        const located = partAt(section, `steps[${index}]`, step);
+        const located = locateChild(section, `steps[${index}]`, step);
         return [
           ...partIssues(located),
           ...askIssues(located),
-          ...(course.track.value.isStrict ? asStyle(strictIssues(located)) : []),
+          ...(course.track.value.isStrict ? markAsStyle(strictIssues(located)) : []),
         ];
       }),
     ];
@@ -33,7 +42,7 @@ export const stepsCanBeWorked: Rule = (course) =>
 function paceIssues(section: Located<Section>, steps: readonly Step[]): readonly ContentIssue[] {
   const asks = steps.flatMap(({ ask }) => ask ?? []);
   const hasLull = steps.some((_, index) => index >= 2 && steps.slice(index - 2, index + 1).every(({ ask }) => !ask));
-  const isVaried = asks.some((ask) => actionOf(ask).isHandsOn);
+  const isVaried = asks.some((ask) => getActionAuthoring(ask).isHandsOn);
   return [
     ...issueIf(
       asks.length * 3 < steps.length * 2,
@@ -53,9 +62,9 @@ function paceIssues(section: Located<Section>, steps: readonly Step[]): readonly
 
 function partIssues(step: Located<Step>): readonly ContentIssue[] {
   const { text, ask, why, picture, after } = step.value;
-  const hasVerdict = isJudged(step.value);
+  const hasVerdict = hasStepVerdict(step.value);
   const isWritten = ask !== undefined && !hasVerdict;
-  const wanted = ask ? actionOf(ask).picture : 'wanted';
+  const wanted = ask ? getActionAuthoring(ask).picture : 'wanted';
   const textIssues = issueIf(
     (text === undefined) !== isWritten,
     step,
@@ -63,14 +72,14 @@ function partIssues(step: Located<Step>): readonly ContentIssue[] {
     'every step has a text, unless it asks for own words',
   );
   return [
-    ...(hasVerdict ? asStyle(textIssues) : textIssues),
+    ...(hasVerdict ? markAsStyle(textIssues) : textIssues),
     ...issueIf(
       hasVerdict && why === undefined,
       step,
       'why',
       'add a “why” beside “ask”, which explains the right answer',
     ),
-    ...asFlaw(
+    ...markAsFlaw(
       issueIf(
         !hasVerdict && why !== undefined,
         step,
@@ -79,7 +88,7 @@ function partIssues(step: Located<Step>): readonly ContentIssue[] {
       ),
     ),
     ...withRemedy('Add one from docs/how-to/draw-a-picture.md.', [
-      ...asStyle(issueIf(!picture && wanted === 'wanted', step, 'picture', 'a step needs a picture')),
+      ...markAsStyle(issueIf(!picture && wanted === 'wanted', step, 'picture', 'a step needs a picture')),
       ...issueIf(!picture && wanted === 'needed', step, 'picture', 'a step needs a picture'),
     ]),
     ...issueIf(
@@ -99,19 +108,21 @@ function partIssues(step: Located<Step>): readonly ContentIssue[] {
 
 function askIssues(step: Located<Step>): readonly ContentIssue[] {
   const { ask } = step.value;
-  return ask ? actionOf(ask).issues(partAt(step, 'ask', ask)) : [];
+  return ask ? getActionAuthoring(ask).issues(locateChild(step, 'ask', ask)) : [];
 }
 
 /** In a strict course, no wrong answer goes without a reason, and no option is only words in a picture. */
 function strictIssues(step: Located<Step>): readonly ContentIssue[] {
   const { ask } = step.value;
-  const marking = ask && rulesOf(ask).marking;
+  const marking = ask && getActionRules(ask).marking;
   if (!ask || !marking) return [];
-  const unexplained = (actionOf(ask).wrongAnswers?.(ask) ?? []).filter((answer) => !marking.mistake(ask, answer).why);
-  const reasons = unexplained.map(
-    (answer) => actionOf(ask).askForReason?.(ask, answer) ?? 'a wrong answer has no reason',
+  const unexplained = (getActionAuthoring(ask).wrongAnswers?.(ask) ?? []).filter(
+    (answer) => !marking.mistake(ask, answer).why,
   );
-  const pills = (rulesOf(ask).targets?.(ask) ?? []).filter(({ label }) => label !== undefined);
+  const reasons = unexplained.map(
+    (answer) => getActionAuthoring(ask).askForReason?.(ask, answer) ?? 'a wrong answer has no reason',
+  );
+  const pills = (getActionRules(ask).targets?.(ask) ?? []).filter(({ label }) => label !== undefined);
   return [
     ...[...new Set(reasons)].map((reason) => issueAt(step, 'ask', reason)),
     ...issueIf(pills.length > 0, step, 'ask.targets', 'answers that are only words are the options of a “choose”'),
@@ -119,15 +130,15 @@ function strictIssues(step: Located<Step>): readonly ContentIssue[] {
 }
 
 /** An author may pass these limits wherever understanding needs the room. */
-export const stepWarnings = (course: Course): readonly ContentIssue[] =>
+export const findStepWarnings = (course: Course): readonly ContentIssue[] =>
   allSections(course).flatMap((section) => {
     const { steps = [] } = section.value;
-    const main = mainStepsOf(section.value).length;
+    const main = listMainSteps(section.value).length;
     const tooMany = `${main} main steps; a section has at most ${MOST_STEPS}, so make some of them extra steps`;
     return [
       ...issueIf(main > MOST_STEPS, section, 'steps', tooMany),
       ...steps.flatMap((step, index) => {
-        const words = countWords(`${step.text ?? ''} ${isJudged(step) ? step.ask?.prompt : ''}`);
+        const words = countWords(`${step.text ?? ''} ${hasStepVerdict(step) ? step.ask?.prompt : ''}`);
         const reason = `${words} words with the question; a step should have at most ${MOST_WORDS}`;
         return issueIf(words > MOST_WORDS, section, `steps[${index}].text`, reason);
       }),

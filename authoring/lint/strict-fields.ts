@@ -1,15 +1,15 @@
 /** The schemas let a small course leave out much that a strict course has to write. */
 import { allItems, allSections, type Course } from '../course.ts';
 import { issueIf, type ContentIssue, type Located } from '../issue.ts';
-import { joinedPath, valueAt } from '../json-path.ts';
-import { isWithin, rangeText, type Range } from './amounts.ts';
-import type { Rule } from './lint-index.ts';
+import { joinJsonPaths, getValueAtPath } from '../json-path.ts';
+import { isInAmountRange, formatAmountRange, type AmountRange } from './amounts.ts';
+import type { LintRule } from './lint-index.ts';
 
 /** What belongs in a key, and how many entries it needs if it is a list. */
-type Part = readonly [content: string, entries?: Range];
+type Part = readonly [content: string, entries?: AmountRange];
 type Parts = Readonly<Record<string, Part>>;
 
-const filled: Range = { least: 1 };
+const filled: AmountRange = { least: 1 };
 
 const ofTrack: Parts = {
   id: ['a permanent name for the course, in lower-case words joined by dashes'],
@@ -46,7 +46,7 @@ const ofItem: Parts = {
 const ofSingle: Parts = { options: ['a list of answers, each as { "id", "text", "why" }', { least: 3 }] };
 const ofNumeric: Parts = { traps: ['a list of likely wrong answers, each as { "value", "why" }', filled] };
 
-export const strictCourseHasEveryPart: Rule = (course) => {
+export const checkStrictCourseFields: LintRule = (course) => {
   if (!course.track.value.isStrict) return [];
   const lacking = (thing: Located<unknown>, parts: Parts): readonly ContentIssue[] => partIssues(course, thing, parts);
   return [
@@ -69,13 +69,13 @@ function partsOfItem({ value: { kind }, path }: Located<{ readonly kind: string 
 
 function partIssues({ writtenFiles }: Course, thing: Located<unknown>, parts: Parts): readonly ContentIssue[] {
   return Object.entries(parts).flatMap(([key, [content, entries]]) => {
-    const part = valueAt(writtenFiles.get(thing.file), joinedPath(thing.path, key));
-    const amount = entries ? ` (${rangeText(entries)})` : '';
+    const part = getValueAtPath(writtenFiles.get(thing.file), joinJsonPaths(thing.path, key));
+    const amount = entries ? ` (${formatAmountRange(entries)})` : '';
     if (!Array.isArray(part) || !entries) {
       return issueIf(part === undefined, thing, key, `add this key, with ${content}${amount}`);
     }
     return issueIf(
-      !isWithin(part.length, entries),
+      !isInAmountRange(part.length, entries),
       thing,
       key,
       `this list has ${part.length}; write ${content}${amount}`,

@@ -1,17 +1,17 @@
-import { blocksOf } from '#content/lessons/blocks.ts';
+import { getSectionBlocks } from '#content/lessons/blocks.ts';
 import type { Section } from '#content/lessons/section.ts';
-import { stepNamed } from '#content/lessons/step-answers.ts';
+import { findStepById } from '#content/lessons/step-answers.ts';
 import { canMakeRevisionSheet, SUMMARY_ID } from '#content/lessons/summary.ts';
 import { allSections, type CourseModule } from '../course.ts';
-import { asStyle, issueIf, type ContentIssue, type Located } from '../issue.ts';
-import { uncitedNumber } from './citation-rules.ts';
-import type { Rule } from './lint-index.ts';
+import { markAsStyle, issueIf, type ContentIssue, type Located } from '../issue.ts';
+import { checkUncitedNumber } from './citation-rules.ts';
+import type { LintRule } from './lint-index.ts';
 
 /** A summary can be read alone. In a strict course, every section of steps has one, and they replace the takeaways. */
-export const summariesStandAlone: Rule = (course) => [
+export const checkSummaries: LintRule = (course) => [
   ...allSections(course).flatMap(summaryIssues),
   ...(course.track.value.isStrict
-    ? asStyle([...allSections(course).flatMap(missingIssues), ...course.modules.flatMap(takeawayIssues)])
+    ? markAsStyle([...allSections(course).flatMap(missingIssues), ...course.modules.flatMap(takeawayIssues)])
     : []),
 ];
 
@@ -19,14 +19,15 @@ function summaryIssues(section: Located<Section>): readonly ContentIssue[] {
   const { summary, steps, takeaway } = section.value;
   if (!summary) return [];
   const isIdTaken =
-    stepNamed(steps, SUMMARY_ID) !== undefined || blocksOf(section.value).some(({ id }) => id === SUMMARY_ID);
+    findStepById(steps, SUMMARY_ID) !== undefined ||
+    getSectionBlocks(section.value).some(({ id }) => id === SUMMARY_ID);
   const reason = 'a summary is also shown without the steps, so its picture has no basedOn';
   return [
     ...issueIf(!steps, section, 'summary', 'only a section of steps has a summary'),
     ...issueIf(takeaway === undefined, section, 'takeaway', 'a summary needs a takeaway as its heading'),
     ...issueIf(isIdTaken, section, 'steps', `the id ${SUMMARY_ID} is the address of the summary`),
     ...issueIf('basedOn' in summary.picture, section, 'summary.picture', reason),
-    ...summary.points.flatMap((text, index) => uncitedNumber(section, `summary.points[${index}]`, text)),
+    ...summary.points.flatMap((text, index) => checkUncitedNumber(section, `summary.points[${index}]`, text)),
   ];
 }
 

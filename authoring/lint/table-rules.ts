@@ -4,21 +4,21 @@ import type { Block } from '#content/lessons/section.ts';
 import type { Course } from '../course.ts';
 import { issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { allBlocks } from '../paragraphs.ts';
-import { cellsWords } from '#authoring/pictures/semantic-errors.ts';
-import type { Rule } from './lint-index.ts';
-import { allParts } from './texts.ts';
+import { describeCellCountMismatch } from '#authoring/pictures/semantic-errors.ts';
+import type { LintRule } from './lint-index.ts';
+import { findValuesBySchema } from './texts.ts';
 
 /** Every row has a cell for each column, because the cells after a missing one would stand under the wrong headings. */
-export const tablesAreFull: Rule = (course) => (course.track.value.isStrict ? unevenRows(course) : []);
+export const checkTables: LintRule = (course) => (course.track.value.isStrict ? unevenRows(course) : []);
 
 /** Earlier releases let such rows pass. */
-export const tableWarnings = (course: Course): readonly ContentIssue[] =>
+export const findTableWarnings = (course: Course): readonly ContentIssue[] =>
   course.track.value.isStrict ? [] : unevenRows(course);
 
 const unevenRows = (course: Course): readonly ContentIssue[] => [
   ...allBlocks(course).flatMap(blockIssues),
   // A twin takes over the grid of its question.
-  ...allParts(course, grid)
+  ...findValuesBySchema(course, grid)
     .filter(({ path }) => !path.endsWith('.twin.grid'))
     .flatMap(gridIssues),
 ];
@@ -38,5 +38,5 @@ const rowIssues = (
   columns: number,
 ): readonly ContentIssue[] =>
   rows.flatMap(({ length }, index) =>
-    issueIf(length !== columns, table, `rows[${index}]`, `the row ${cellsWords(length, columns)}`),
+    issueIf(length !== columns, table, `rows[${index}]`, `the row ${describeCellCountMismatch(length, columns)}`),
   );

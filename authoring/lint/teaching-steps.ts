@@ -1,9 +1,9 @@
 /** Whatever a card or a question asks must be taught at a place that every reader passes. */
 import type { Section } from '#content/lessons/section.ts';
 import { allCards, allItems, allSections } from '../course.ts';
-import { asFlaw, issueAt, issueIf, type ContentIssue, type Located } from '../issue.ts';
-import { extraStepsOf, mainStepsOf } from '../main-steps.ts';
-import type { Known, Rule } from './lint-index.ts';
+import { markAsFlaw, issueAt, issueIf, type ContentIssue, type Located } from '../issue.ts';
+import { listExtraSteps, listMainSteps } from '../main-steps.ts';
+import type { LintIndex, LintRule } from './lint-index.ts';
 
 const LEAST_MAIN_STEPS = 2;
 
@@ -11,7 +11,7 @@ const LEAST_MAIN_STEPS = 2;
  * In a strict course, each card and question of the core names the step that teaches it. A block that a step replaces
  * is not enough, because the step may no longer say what the block said. "At work" has a rule of its own.
  */
-export const coreNamesItsSteps: Rule = (course) => {
+export const checkTeachingStepReferences: LintRule = (course) => {
   if (!course.track.value.isStrict) return [];
   const stepsByReplaced = new Map<string, string>(
     course.modules
@@ -40,7 +40,7 @@ export const coreNamesItsSteps: Rule = (course) => {
 };
 
 /** A reader may never open "At work", so nothing that is asked may be taught there. */
-export const askedTextIsUnfolded: Rule = (course, known) => {
+export const checkAskedTextIsVisible: LintRule = (course, known) => {
   const folded = (asker: Located<unknown>, path: string, ref: string) =>
     issueIf(known.paragraphs.get(ref)?.isFolded === true, asker, path, `${ref} is folded, so a reader may not see it`);
   return [
@@ -55,33 +55,33 @@ export const askedTextIsUnfolded: Rule = (course, known) => {
 };
 
 /** A reader may never play the extra steps, so whatever follows from the main steps must not bring a card of theirs. */
-export const mainStepsStandAlone: Rule = (course, known) => {
+export const checkMainSteps: LintRule = (course, known) => {
   const questions = course.modules.flatMap(({ items }) => items);
   const drills = course.drills.filter(({ value }) => !value.isPracticeOnly && !isExtra(value.teaches, known));
   return [
     ...allSections(course).flatMap((section) => sectionIssues(section, known)),
-    ...asFlaw(questions.flatMap((question) => cardIssues(question, 'card', question.value.card, known))),
-    ...asFlaw(drills.flatMap((drill) => cardIssues(drill, 'cards[0]', drill.value.cards[0], known))),
+    ...markAsFlaw(questions.flatMap((question) => cardIssues(question, 'card', question.value.card, known))),
+    ...markAsFlaw(drills.flatMap((drill) => cardIssues(drill, 'cards[0]', drill.value.cards[0], known))),
   ];
 };
 
-function sectionIssues(section: Located<Section>, known: Known): readonly ContentIssue[] {
+function sectionIssues(section: Located<Section>, known: LintIndex): readonly ContentIssue[] {
   const { extra, recall } = section.value;
   if (!extra) return [];
-  const isShort = mainStepsOf(section.value).length < LEAST_MAIN_STEPS;
+  const isShort = listMainSteps(section.value).length < LEAST_MAIN_STEPS;
   return [
-    ...issueIf(extraStepsOf(section.value).length === 0, section, 'extra.from', `there is no step ${extra.from}`),
-    ...asFlaw(
+    ...issueIf(listExtraSteps(section.value).length === 0, section, 'extra.from', `there is no step ${extra.from}`),
+    ...markAsFlaw(
       issueIf(isShort, section, 'extra.from', `at least ${LEAST_MAIN_STEPS} main steps come before the extra ones`),
     ),
-    ...asFlaw(recall.flatMap((card, index) => cardIssues(section, `recall[${index}]`, card, known))),
+    ...markAsFlaw(recall.flatMap((card, index) => cardIssues(section, `recall[${index}]`, card, known))),
   ];
 }
 
-function cardIssues(asker: Located<unknown>, path: string, card: string, known: Known): readonly ContentIssue[] {
+function cardIssues(asker: Located<unknown>, path: string, card: string, known: LintIndex): readonly ContentIssue[] {
   const paragraph = known.cards.get(card)?.paragraph ?? '';
   const reason = `the card ${card} belongs to the extra step ${paragraph}; name a card of a main step`;
   return issueIf(isExtra(paragraph, known), asker, path, reason);
 }
 
-const isExtra = (ref: string, { paragraphs }: Known): boolean => paragraphs.get(ref)?.extraStep !== undefined;
+const isExtra = (ref: string, { paragraphs }: LintIndex): boolean => paragraphs.get(ref)?.extraStep !== undefined;

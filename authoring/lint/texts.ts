@@ -1,13 +1,13 @@
 import * as z from 'zod';
 import { card } from '#content/questions/card.ts';
 import { allCards, allItems, allSections, type Course } from '../course.ts';
-import { schemaOfOutage } from '#authoring/legacy-formats/outage-file.ts';
+import { selectOutageSchema } from '#authoring/legacy-formats/outage-file.ts';
 import type { Located } from '../issue.ts';
-import { joinedPath } from '../json-path.ts';
-import { remembered } from '../memoise.ts';
+import { joinJsonPaths } from '../json-path.ts';
+import { memoiseByObject } from '../memoise.ts';
 import { designText } from '#content/simulations/design.ts';
 import { markup } from '#content/ids.ts';
-import { markupNodes, type MarkupNode } from '#content/text/markup.ts';
+import { listMarkupNodes, type MarkupNode } from '#content/text/markup.ts';
 import { item } from '#content/questions/item.ts';
 import { puzzle } from '#content/puzzles/puzzle.ts';
 import { recordFile } from '#content/figures/record.ts';
@@ -34,17 +34,17 @@ interface Parts {
 }
 
 /** Every text of the course, except for the list of sources, because other people wrote their titles. */
-export const allTexts = remembered((course: Course): readonly LocatedText[] => [
+export const allTexts = memoiseByObject((course: Course): readonly LocatedText[] => [
   ...ownParts(course).flatMap(({ texts }) => texts),
   // Without the lines that the servers printed, because we do not choose their words.
-  ...course.records.flatMap((each) => textsOf(recordFile, each)).filter(({ isMarkup }) => isMarkup),
+  ...course.records.flatMap((each) => collectLocatedTexts(recordFile, each)).filter(({ isMarkup }) => isMarkup),
 ]);
 
-export const textsOf = (schema: Schema, located: Located<unknown>): readonly LocatedText[] =>
+export const collectLocatedTexts = (schema: Schema, located: Located<unknown>): readonly LocatedText[] =>
   partsOf(schema)(located).texts;
 
 /** Every object of the course that this very schema describes. */
-export const allParts = <Value>(course: Course, wanted: z.ZodType<Value>): readonly Located<Value>[] =>
+export const findValuesBySchema = <Value>(course: Course, wanted: z.ZodType<Value>): readonly Located<Value>[] =>
   ownParts(course).flatMap(({ objects }) => objects.filter(({ schema }) => isSame(schema, wanted))) as Located<Value>[];
 
 const ownParts = (course: Course): readonly Parts[] => [
@@ -63,12 +63,12 @@ const ownParts = (course: Course): readonly Parts[] => [
   ...course.workedExamples.map(partsOf(workedExample)),
   ...course.referencePages.map(partsOf(referencePage)),
   ...course.designs.map(partsOf(designText)),
-  ...course.outages.map((each) => partsOf(schemaOfOutage(each.value))(each)),
+  ...course.outages.map((each) => partsOf(selectOutageSchema(each.value))(each)),
   ...course.whatIfs.map(partsOf(whatIf)),
 ];
 
-const partsOf = remembered((schema: Schema) =>
-  remembered((located: Located<unknown>): Parts => {
+const partsOf = memoiseByObject((schema: Schema) =>
+  memoiseByObject((located: Located<unknown>): Parts => {
     const parts: Parts = { texts: [], objects: [] };
     walkerOf(schema)(located, parts);
     return parts;
@@ -82,7 +82,7 @@ type Walker = (located: Located<unknown>, found: Parts) => void;
  * Walks through the value and its schema together, so that the texts and drawings in a new field are checked as soon as
  * it is added to the schema. Asking zod what kind a schema has is slow, so that happens once for each schema.
  */
-const walkerOf: (schema: Schema) => Walker = remembered((schema: Schema): Walker => {
+const walkerOf: (schema: Schema) => Walker = memoiseByObject((schema: Schema): Walker => {
   if (schema instanceof z.ZodOptional || schema instanceof z.ZodDefault) return walkerOf(schema.unwrap());
   if (schema instanceof z.ZodArray) {
     return (located, found) =>
@@ -109,7 +109,7 @@ const walkerOf: (schema: Schema) => Walker = remembered((schema: Schema): Walker
 });
 
 function walkInto(schema: Schema, { file, path }: Located<unknown>, key: string, value: unknown, found: Parts): void {
-  if (value !== undefined) walkerOf(schema)({ value, file, path: joinedPath(path, key) }, found);
+  if (value !== undefined) walkerOf(schema)({ value, file, path: joinJsonPaths(path, key) }, found);
 }
 
 function unionWalker(union: z.ZodDiscriminatedUnion): Walker {
@@ -126,7 +126,7 @@ function textWalker(schema: z.ZodString): Walker {
   // A string with further checks in the schema is an id, a revision or code, and not a text.
   if (!isMarkup && (schema.def.checks ?? []).length > 0) return () => {};
   return ({ value, file, path }, { texts }) => {
-    if (typeof value === 'string') texts.push({ value, file, path, isMarkup, nodes: markupNodes(value) });
+    if (typeof value === 'string') texts.push({ value, file, path, isMarkup, nodes: listMarkupNodes(value) });
   };
 }
 

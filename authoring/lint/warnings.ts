@@ -1,43 +1,43 @@
 import type { Source } from '#content/reference/source.ts';
-import { operatingSettingsIn } from '#simulation/design/change-rules.ts';
+import { findOperatingSettings } from '#simulation/design/change-rules.ts';
 import type { Course } from '../course.ts';
-import { issueAt, issueIf, type ContentIssue, asStyle } from '../issue.ts';
-import { repeatWarnings } from '../prove/repeated-rounds.ts';
-import { oldDigestWarnings } from '../release/releases.ts';
-import { amountWarnings } from './amount-rules.ts';
-import { loadedModels } from './loaded-models.ts';
-import { pictureWarnings } from './picture-rules.ts';
-import { stepWarnings } from './step-rules.ts';
-import { tableWarnings } from './table-rules.ts';
-import { markupIsBalanced } from './wording.ts';
+import { issueAt, issueIf, type ContentIssue, markAsStyle } from '../issue.ts';
+import { findRepeatedRoundWarnings } from '../prove/repeated-rounds.ts';
+import { findLegacyDigestWarnings } from '../release/releases.ts';
+import { findAmountWarnings } from './amount-rules.ts';
+import { loadedDesignModels } from './loaded-models.ts';
+import { findPictureWarnings } from './picture-rules.ts';
+import { findStepWarnings } from './step-rules.ts';
+import { findTableWarnings } from './table-rules.ts';
+import { checkMarkup } from './wording.ts';
 
 /** Advice that only `npm run content:check` prints. It fails no command. */
-export const warningsOf = (course: Course): readonly ContentIssue[] => [
+export const findAdvisoryWarnings = (course: Course): readonly ContentIssue[] => [
   ...lengthWarnings(course),
-  ...asStyle(repeatWarnings(course)),
-  ...faultWarnings(course),
+  ...markAsStyle(findRepeatedRoundWarnings(course)),
+  ...findToleratedIssues(course),
 ];
 
 /**
  * Likely typos, which make the app leave something out or show raw markup. A strict course has them among its issues.
  * Any other course passes the check with them, so every command prints them as warnings.
  */
-export const typoWarnings = (course: Course): readonly ContentIssue[] =>
-  course.track.value.isStrict ? [] : [...course.ignored, ...markupIsBalanced(course)];
+export const findTypoWarnings = (course: Course): readonly ContentIssue[] =>
+  course.track.value.isStrict ? [] : [...course.ignored, ...checkMarkup(course)];
 
 /** Limits on minutes, words and numbers of things. An author may pass them wherever understanding needs the room. */
 const lengthWarnings = (course: Course): readonly ContentIssue[] => [
-  ...amountWarnings(course),
-  ...asStyle(stepWarnings(course)),
+  ...findAmountWarnings(course),
+  ...markAsStyle(findStepWarnings(course)),
 ];
 
 /** Faults that are no errors, because a course written for an earlier release must still work. */
-export const faultWarnings = (course: Course): readonly ContentIssue[] => [
+export const findToleratedIssues = (course: Course): readonly ContentIssue[] => [
   ...adviceWarnings(course),
-  ...asStyle(misfiledSources(course)),
-  ...oldDigestWarnings(course),
-  ...pictureWarnings(course),
-  ...tableWarnings(course),
+  ...markAsStyle(misfiledSources(course)),
+  ...findLegacyDigestWarnings(course),
+  ...findPictureWarnings(course),
+  ...findTableWarnings(course),
 ];
 
 const adviceWarnings = ({ designs }: Course): readonly ContentIssue[] =>
@@ -53,10 +53,10 @@ const adviceWarnings = ({ designs }: Course): readonly ContentIssue[] =>
 
 function changesOfOperation(design: Course['designs'][number]): readonly ContentIssue[] {
   const { id, advice = [] } = design.value;
-  const model = loadedModels.find((each) => each.id === id);
+  const model = loadedDesignModels.find((each) => each.id === id);
   if (!model) return [];
   return advice.flatMap(({ cases }, index) => {
-    const [setting] = cases.flatMap(({ set }) => operatingSettingsIn(model, set));
+    const [setting] = cases.flatMap(({ set }) => findOperatingSettings(model, set));
     return issueIf(
       setting !== undefined,
       design,

@@ -1,29 +1,36 @@
 import { allItems, type Course } from '../course.ts';
 import { issueAt, withRemedy, type ContentIssue } from '../issue.ts';
-import { markupNodes, type MarkupNode } from '#content/text/markup.ts';
+import { listMarkupNodes, type MarkupNode } from '#content/text/markup.ts';
 import { parseParagraphs } from '#content/text/paragraph-breaks.ts';
-import { optionsOf } from './item-parts.ts';
-import type { Rule } from './lint-index.ts';
-import { doubleNegatives, everywhere, inOptions, negation, negativeStem, type Phrase } from './banned-phrases.ts';
+import { getItemOptions } from './item-parts.ts';
+import type { LintRule } from './lint-index.ts';
+import {
+  doubleNegatives,
+  bannedPhrases,
+  bannedOptionPhrases,
+  NEGATION_PATTERN,
+  NEGATIVE_QUESTION_PATTERN,
+  type BannedPhrase,
+} from './banned-phrases.ts';
 import { allTexts, type LocatedText } from './texts.ts';
 
-export const wordingIsPlain: Rule = (course) =>
+export const checkWording: LintRule = (course) =>
   withRemedy('Reword the text without that.', [
     ...allTexts(course).flatMap((text) =>
-      reasons(proseOf(text.nodes), everywhere).map((reason) => issueAt(text, '', reason)),
+      reasons(proseOf(text.nodes), bannedPhrases).map((reason) => issueAt(text, '', reason)),
     ),
     ...allItems(course).flatMap((item) => {
-      const facts = proseOf(markupNodes(item.value.text ?? ''));
-      const prompt = proseOf(markupNodes(item.value.prompt));
-      const isNegative = negativeStem.test(prompt);
+      const facts = proseOf(listMarkupNodes(item.value.text ?? ''));
+      const prompt = proseOf(listMarkupNodes(item.value.prompt));
+      const isNegative = NEGATIVE_QUESTION_PATTERN.test(prompt);
       return [
         ...reasons(facts, doubleNegatives).map((reason) => issueAt(item, 'text', reason)),
         ...reasons(prompt, doubleNegatives).map((reason) => issueAt(item, 'prompt', reason)),
-        ...optionsOf(item.value).flatMap((option, index) => {
-          const prose = proseOf(markupNodes(option.text));
-          const said = reasons(prose, [...inOptions, ...doubleNegatives]);
+        ...getItemOptions(item.value).flatMap((option, index) => {
+          const prose = proseOf(listMarkupNodes(option.text));
+          const said = reasons(prose, [...bannedOptionPhrases, ...doubleNegatives]);
           const twice =
-            isNegative && negation.test(prose)
+            isNegative && NEGATION_PATTERN.test(prose)
               ? ['no double negative: the question already asks what is not true']
               : [];
           return [...said, ...twice].map((reason) => issueAt(item, `options[${index}].text`, reason));
@@ -32,7 +39,7 @@ export const wordingIsPlain: Rule = (course) =>
     }),
   ]);
 
-const reasons = (prose: string, phrases: readonly Phrase[]): readonly string[] =>
+const reasons = (prose: string, phrases: readonly BannedPhrase[]): readonly string[] =>
   phrases.filter(({ pattern }) => pattern.test(prose)).map(({ reason }) => reason);
 
 /** Without code and citations. */
@@ -50,7 +57,7 @@ const leftovers: readonly (readonly [RegExp, string])[] = [
   [/^#+ |^- |\n/m, 'headings, dashes and line breaks are not understood'],
 ];
 
-export const markupErrors = (text: string, nodes = markupNodes(text)): readonly string[] => [
+export const findMarkupErrors = (text: string, nodes = listMarkupNodes(text)): readonly string[] => [
   ...leftovers
     .filter(([pattern]) => nodes.some((node) => node.kind === 'text' && pattern.test(node.text)))
     .map(([, reason]) => reason),
@@ -63,10 +70,12 @@ function ankiGapErrors(gap: string): readonly string[] {
   return words === undefined ? [] : [`gaps in a course aren’t numbered, so write {{${words}}} instead of {{${gap}}}`];
 }
 
-export const markupIsBalanced = (course: Course): readonly ContentIssue[] =>
+export const checkMarkup = (course: Course): readonly ContentIssue[] =>
   allTexts(course)
     .filter((text) => text.isMarkup)
-    .flatMap((text) => markupErrors(text.value, nodesWithoutBreaks(text)).map((reason) => issueAt(text, '', reason)));
+    .flatMap((text) =>
+      findMarkupErrors(text.value, nodesWithoutBreaks(text)).map((reason) => issueAt(text, '', reason)),
+    );
 
 /** Only a block's text and a concept's explanation may have paragraph breaks. Any other line break is reported. */
 function nodesWithoutBreaks({ path, value, nodes }: LocatedText): readonly MarkupNode[] {

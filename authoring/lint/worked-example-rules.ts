@@ -1,31 +1,36 @@
 import { countWords } from '#content/text/markup.ts';
 import type { WorkedExample } from '#content/reference/worked-example.ts';
-import { asFlaw, asStyle, issueIf, type ContentIssue, type Located } from '../issue.ts';
-import { isWithin, rangeText, wordsOfAnswer } from './amounts.ts';
-import { uncitedNumber } from './citation-rules.ts';
-import type { Rule } from './lint-index.ts';
-import { unresolvedIn } from './check-reference.ts';
+import { markAsFlaw, markAsStyle, issueIf, type ContentIssue, type Located } from '../issue.ts';
+import { isInAmountRange, formatAmountRange, EXAMPLE_ANSWER_WORD_RANGE } from './amounts.ts';
+import { checkUncitedNumber } from './citation-rules.ts';
+import type { LintRule } from './lint-index.ts';
+import { checkReferenceList } from './check-reference.ts';
 
 /**
  * A worked example answers the questions in order, at about the length that a learner would write. It may skip some, so
  * that adding a question doesn't mean extending every example.
  */
-export const examplesAreSound: Rule = ({ workedExamples }, { questions }) =>
+export const checkWorkedExamples: LintRule = ({ workedExamples }, { questions }) =>
   workedExamples.flatMap((example) => {
     const { system, answers } = example.value;
     const answered = answers.map(({ question }) => question);
     return [
-      ...unresolvedIn(example, 'answers[].question', answered, questions, 'question'),
-      ...asFlaw(orderIssues(example, [...questions], answered)),
+      ...checkReferenceList(example, 'answers[].question', answered, questions, 'question'),
+      ...markAsFlaw(orderIssues(example, [...questions], answered)),
       ...answers.flatMap(({ text }, index) => {
         const words = countWords(text);
-        const isLengthWrong = !isWithin(words, wordsOfAnswer);
-        return asStyle(
-          issueIf(isLengthWrong, example, `answers[${index}].text`, `${words} words; ${rangeText(wordsOfAnswer)}`),
+        const isLengthWrong = !isInAmountRange(words, EXAMPLE_ANSWER_WORD_RANGE);
+        return markAsStyle(
+          issueIf(
+            isLengthWrong,
+            example,
+            `answers[${index}].text`,
+            `${words} words; ${formatAmountRange(EXAMPLE_ANSWER_WORD_RANGE)}`,
+          ),
         );
       }),
-      ...uncitedNumber(example, 'system', system),
-      ...answers.flatMap(({ text }, index) => uncitedNumber(example, `answers[${index}].text`, text)),
+      ...checkUncitedNumber(example, 'system', system),
+      ...answers.flatMap(({ text }, index) => checkUncitedNumber(example, `answers[${index}].text`, text)),
     ];
   });
 

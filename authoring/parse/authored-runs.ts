@@ -45,7 +45,7 @@ const event = z.union([
 const { id, name } = run.shape.nodes.element.shape;
 
 /** The keys that stand in place of a run's `nodes` and `events`. */
-export const writtenRun = z.object({
+export const authoredRunSchema = z.object({
   lanes: z
     .array(z.strictObject({ id, label: name }))
     .min(2)
@@ -55,7 +55,7 @@ export const writtenRun = z.object({
 });
 
 /** The same nodes and events as the simulator makes of its runs. */
-export const drawnRun = ({ lanes, events }: z.infer<typeof writtenRun>): Run => ({
+export const convertAuthoredRun = ({ lanes, events }: z.infer<typeof authoredRunSchema>): Run => ({
   nodes: lanes.map((lane) => ({ id: lane.id, name: lane.label })),
   events: events.map(drawnEvent),
 });

@@ -1,14 +1,14 @@
 import type { RecordedRun } from '#content/figures/record.ts';
-import type { FileGap } from '../parse-gaps.ts';
+import type { FileParseGap } from '../parse-gaps.ts';
 import type { ContentIssue, Located } from '../issue.ts';
-import { formats, type PlacedFormat } from './file-formats.ts';
-import { misnamedFileIssue } from './ignored-content.ts';
+import { contentFileFormats, type FileFormatWithPath } from './file-formats.ts';
+import { createMisnamedFileIssue } from './ignored-content.ts';
 import type { ContentFile } from './parse-json.ts';
-import { readFile, type Reading, type Surroundings } from './parse-file.ts';
+import { parseContentFile, type FileParseResult, type ParseContext } from './parse-file.ts';
 import type { RunSimulation } from './expand-runs.ts';
 
 interface KeptReading {
-  readonly reading: Reading<unknown>;
+  readonly reading: FileParseResult<unknown>;
   readonly runSimulation: RunSimulation;
   readonly quotable: string;
 }
@@ -20,16 +20,16 @@ interface KeptReading {
 const keptReadings = new WeakMap<ContentFile, KeptReading>();
 
 /** Reads the files of a course kind by kind, and gathers their faults. */
-export class Reader {
+export class CourseReader {
   readonly issues: ContentIssue[] = [];
-  readonly gaps: FileGap[] = [];
+  readonly gaps: FileParseGap[] = [];
   readonly ignored: ContentIssue[] = [];
   readonly writtenFiles = new Map<string, unknown>();
   readonly folder: string;
   readonly records: readonly Located<RecordedRun>[];
 
   readonly #files: readonly ContentFile[];
-  #surroundings: Surroundings;
+  #surroundings: ParseContext;
   /** All that a file can quote from other files, as a text that can be compared. */
   #quotable = '';
 
@@ -38,8 +38,8 @@ export class Reader {
     this.folder = front?.path.replace(/track\.json$/, '') ?? files[0]?.path.replace(/^([^/]+\/[^/]+\/).*$/, '$1') ?? '';
     this.#files = files.toSorted((one, other) => (one.path < other.path ? -1 : 1));
     for (const file of this.#files) {
-      if (!file.path.endsWith('.json')) this.ignored.push(misnamedFileIssue(file));
-      else if (!Object.values(formats).some(({ path }) => this.#isAt(path, file))) {
+      if (!file.path.endsWith('.json')) this.ignored.push(createMisnamedFileIssue(file));
+      else if (!Object.values(contentFileFormats).some(({ path }) => this.#isAt(path, file))) {
         this.#lose(file.path, 'no kind of content belongs at this path');
       }
     }
@@ -47,15 +47,15 @@ export class Reader {
     // The queues and the records come first, because any other file may quote them.
     this.#surroundings = { runSimulation, records: [], queues: new Map() };
     const before = this.issues.length;
-    const results = this.read(formats.queues).flatMap(({ value: { id, result } }) =>
+    const results = this.read(contentFileFormats.queues).flatMap(({ value: { id, result } }) =>
       result ? [[id, result] as const] : [],
     );
     this.#surround({ queues: this.issues.length === before ? new Map(results) : undefined });
-    this.records = this.read(formats.record);
+    this.records = this.read(contentFileFormats.record);
     this.#surround({ records: this.records.map(({ value }) => value) });
   }
 
-  read<Value, Entry>(format: PlacedFormat<Value, Entry>): Located<Entry>[] {
+  read<Value, Entry>(format: FileFormatWithPath<Value, Entry>): Located<Entry>[] {
     return this.#files
       .filter((file) => this.#isAt(format.path, file))
       .flatMap((file) => {
@@ -69,25 +69,25 @@ export class Reader {
   }
 
   /** For a file that every course has. */
-  readNeeded<Value, Entry>(name: string, format: PlacedFormat<Value, Entry>): Located<Entry>[] {
+  readNeeded<Value, Entry>(name: string, format: FileFormatWithPath<Value, Entry>): Located<Entry>[] {
     if (!this.#files.some((file) => this.#isAt(format.path, file))) {
       this.#lose(this.folder + name, 'the file is missing');
     }
     return this.read(format);
   }
 
-  #readingOf<Value, Entry>(file: ContentFile, format: PlacedFormat<Value, Entry>): Reading<Entry> {
+  #readingOf<Value, Entry>(file: ContentFile, format: FileFormatWithPath<Value, Entry>): FileParseResult<Entry> {
     const { runSimulation } = this.#surroundings;
     const kept = keptReadings.get(file);
     if (kept?.runSimulation === runSimulation && kept.quotable === this.#quotable) {
-      return kept.reading as Reading<Entry>;
+      return kept.reading as FileParseResult<Entry>;
     }
-    const reading = readFile(file, format, this.#surroundings);
+    const reading = parseContentFile(file, format, this.#surroundings);
     keptReadings.set(file, { reading, runSimulation, quotable: this.#quotable });
     return reading;
   }
 
-  #surround(more: Partial<Surroundings>): void {
+  #surround(more: Partial<ParseContext>): void {
     this.#surroundings = { ...this.#surroundings, ...more };
     const { queues, records } = this.#surroundings;
     this.#quotable = JSON.stringify([queues && [...queues], records.map(({ id, facts }) => [id, facts])]);

@@ -1,7 +1,7 @@
 import type { ContentFile } from './parse-json.ts';
 
 /** Reads a file as editors save it: in UTF-8 or UTF-16, with or without a byte order mark. */
-export function decodedFile(path: string, bytes: Uint8Array): ContentFile {
+export function decodeContentFile(path: string, bytes: Uint8Array): ContentFile {
   const encoding = encodingOf(bytes);
   try {
     return { path, text: new TextDecoder(encoding, { fatal: true }).decode(bytes) };

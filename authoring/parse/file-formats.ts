@@ -15,40 +15,40 @@ import { sourcesFile } from '#content/reference/source.ts';
 import { moduleFile, questionsFile, track } from '#content/track.ts';
 import { whatIfsFile } from '#content/simulations/what-if.ts';
 import { workedExamplesFile } from '#content/reference/worked-example.ts';
-import { convertedCard, schemaOfCards, type CardsFile } from '#authoring/legacy-formats/card-figures.ts';
-import { withConceptOrder } from '#authoring/legacy-formats/concept-map.ts';
-import { convertedPuzzle, schemaOfPuzzle, type PuzzleFile } from '#authoring/legacy-formats/legacy-puzzles.ts';
-import { schemaOfOutage, type OutageFile } from '#authoring/legacy-formats/outage-file.ts';
-import { presentWhatIf } from '#authoring/legacy-wordings/conditions.ts';
-import { presentPuzzle } from '#authoring/legacy-wordings/games.ts';
-import { issueAt, issueIf, withRemedy, partAt, type ContentIssue, type Located } from '../issue.ts';
+import { convertLegacyCard, selectCardsSchema, type CardsFile } from '#authoring/legacy-formats/card-figures.ts';
+import { convertLegacyConceptMap } from '#authoring/legacy-formats/concept-map.ts';
+import { convertLegacyPuzzle, selectPuzzleSchema, type PuzzleFile } from '#authoring/legacy-formats/legacy-puzzles.ts';
+import { selectOutageSchema, type OutageFile } from '#authoring/legacy-formats/outage-file.ts';
+import { migrateWhatIf } from '#authoring/legacy-wordings/conditions.ts';
+import { migratePuzzleWording } from '#authoring/legacy-wordings/games.ts';
+import { issueAt, issueIf, withRemedy, locateChild, type ContentIssue, type Located } from '../issue.ts';
 import { queuesFile } from '../queue/queues-file.ts';
-import { withDecidedAnswers } from './resolve-step-answers.ts';
-import { claimIssues, queueIssues, withoutClaims } from './queue-results.ts';
-import type { Entries, FileFormat, Surroundings } from './parse-file.ts';
-import { itemsFrom } from './twins.ts';
+import { resolveStepAnswers } from './resolve-step-answers.ts';
+import { checkQueueClaims, checkQueueResults, stripQueueClaims } from './queue-results.ts';
+import type { FileEntries, ContentFileFormat, ParseContext } from './parse-file.ts';
+import { expandTwins } from './twins.ts';
 
-export interface PlacedFormat<Value, Entry> extends FileFormat<Value, Entry> {
+export interface FileFormatWithPath<Value, Entry> extends ContentFileFormat<Value, Entry> {
   readonly path: RegExp;
 }
 
 const format = <Value, Entry>(
   path: RegExp,
-  schema: FileFormat<Value, Entry>['schema'],
-  entriesOf: FileFormat<Value, Entry>['entriesOf'],
-): PlacedFormat<Value, Entry> => ({ path, schema, entriesOf });
+  schema: ContentFileFormat<Value, Entry>['schema'],
+  entriesOf: ContentFileFormat<Value, Entry>['entriesOf'],
+): FileFormatWithPath<Value, Entry> => ({ path, schema, entriesOf });
 
-const whole = <Value>(file: Located<Value>): Entries<Value> => ({ entries: [file] });
+const whole = <Value>(file: Located<Value>): FileEntries<Value> => ({ entries: [file] });
 
-export const formats = {
-  track: format(/^track\.json$/, z.preprocess(withConceptOrder, track), whole),
+export const contentFileFormats = {
+  track: format(/^track\.json$/, z.preprocess(convertLegacyConceptMap, track), whole),
   module: format(/^modules\/[^/]+\/module\.json$/, z.preprocess(withoutRetiredKeys, moduleFile), (file) => ({
     entries: [file],
     issues: folderIssues(file, file.value.id, 'id'),
   })),
   section: format(/^modules\/[^/]+\/sections\/[^/]+\.json$/, section, sectionIn),
-  cards: format<CardsFile, Card>(/^modules\/[^/]+\/cards\/[^/]+\.json$/, schemaOfCards, (file) => ({
-    entries: listIn(file, 'cards').entries.map((each) => ({ ...each, value: convertedCard(each.value) })),
+  cards: format<CardsFile, Card>(/^modules\/[^/]+\/cards\/[^/]+\.json$/, selectCardsSchema, (file) => ({
+    entries: listIn(file, 'cards').entries.map((each) => ({ ...each, value: convertLegacyCard(each.value) })),
     issues: folderIssues(file, file.value.module),
   })),
   check: format(/^modules\/[^/]+\/check\/[^/]+\.json$/, checkFile, itemsIn),
@@ -56,13 +56,13 @@ export const formats = {
   questions: format(/^questions\.json$/, questionsFile, (file) => listIn(file, 'questions')),
   design: format(/^designs\/[^/]+\.json$/, designText, whole),
   drills: format(/^drills\.json$/, drillsFile, (file) => listIn(file, 'drills')),
-  outage: format<OutageFile, OutageFile>(/^outages\/[^/]+\.json$/, schemaOfOutage, whole),
-  puzzle: format<PuzzleFile, Puzzle>(/^puzzles\/[^/]+\.json$/, schemaOfPuzzle, (file) =>
-    whole({ ...file, value: presentPuzzle(convertedPuzzle(file.value)) }),
+  outage: format<OutageFile, OutageFile>(/^outages\/[^/]+\.json$/, selectOutageSchema, whole),
+  puzzle: format<PuzzleFile, Puzzle>(/^puzzles\/[^/]+\.json$/, selectPuzzleSchema, (file) =>
+    whole({ ...file, value: migratePuzzleWording(convertLegacyPuzzle(file.value)) }),
   ),
   queues: format(/^queues\.json$/, queuesFile, (file) => {
     const { entries } = listIn(file, 'queues');
-    return { entries, issues: queueIssues(entries) };
+    return { entries, issues: checkQueueResults(entries) };
   }),
   record: format(/^records\/[^/]+\.json$/, recordFile, whole),
   referencePage: format(/^reference\/[^/]+\.json$/, referencePage, whole),
@@ -71,7 +71,7 @@ export const formats = {
   released: format(/^released\.json$/, ledger, whole),
   workedExamples: format(/^worked-examples\.json$/, workedExamplesFile, (file) => listIn(file, 'workedExamples')),
   whatIfs: format(/^what-ifs\.json$/, whatIfsFile, (file) => ({
-    entries: listIn(file, 'whatIfs').entries.map((each) => ({ ...each, value: presentWhatIf(each.value) })),
+    entries: listIn(file, 'whatIfs').entries.map((each) => ({ ...each, value: migrateWhatIf(each.value) })),
   })),
 };
 
@@ -82,14 +82,14 @@ function withoutRetiredKeys(json: unknown): unknown {
   return rest;
 }
 
-function sectionIn(file: Located<Section>, { queues, runSimulation }: Surroundings): Entries<Section> {
+function sectionIn(file: Located<Section>, { queues, runSimulation }: ParseContext): FileEntries<Section> {
   const misfiled = folderIssues(file, file.value.module);
   if (!file.value.steps) return { entries: [file], issues: misfiled };
-  const { steps, errors } = withDecidedAnswers(file.value.steps.map(withoutClaims), runSimulation);
+  const { steps, errors } = resolveStepAnswers(file.value.steps.map(stripQueueClaims), runSimulation);
   return {
     entries: [{ ...file, value: { ...file.value, steps } }],
     issues: [
-      ...(queues ? claimIssues(file, queues) : []),
+      ...(queues ? checkQueueClaims(file, queues) : []),
       ...errors.map(({ path, reason }) => issueAt(file, path, reason)),
       ...misfiled,
     ],
@@ -97,8 +97,11 @@ function sectionIn(file: Located<Section>, { queues, runSimulation }: Surroundin
 }
 
 /** A question whose answers or twin cannot be worked out stays as it is written, so that the rest of it is checked. */
-function itemsIn(file: Located<z.infer<typeof checkFile>>, { runSimulation }: Surroundings): Entries<Item> {
-  const read = listIn(file, 'items').entries.map((written) => ({ written, items: itemsFrom(written, runSimulation) }));
+function itemsIn(file: Located<z.infer<typeof checkFile>>, { runSimulation }: ParseContext): FileEntries<Item> {
+  const read = listIn(file, 'items').entries.map((written) => ({
+    written,
+    items: expandTwins(written, runSimulation),
+  }));
   return {
     entries: read.flatMap(({ written, items }) => (items.ok ? items.value : [written as Located<Item>])),
     issues: [...read.flatMap(({ items }) => (items.ok ? [] : items.error)), ...folderIssues(file, file.value.module)],
@@ -109,8 +112,8 @@ function itemsIn(file: Located<z.infer<typeof checkFile>>, { runSimulation }: Su
 function listIn<Key extends string, Value>(
   file: Located<{ readonly [List in Key]: readonly Value[] }>,
   key: Key,
-): Entries<Value> {
-  return { entries: file.value[key].map((value, index) => partAt(file, `${key}[${index}]`, value)) };
+): FileEntries<Value> {
+  return { entries: file.value[key].map((value, index) => locateChild(file, `${key}[${index}]`, value)) };
 }
 
 function folderIssues(file: Located<unknown>, module: string, key = 'module'): readonly ContentIssue[] {

@@ -1,8 +1,8 @@
 /** Finds what an author has written but the build would leave out, although every file that it reads is valid JSON. */
 import { visit } from 'jsonc-parser';
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import type { ContentIssue } from '../issue.ts';
-import { jsonPath } from '../json-path.ts';
+import { formatJsonPath } from '../json-path.ts';
 import type { ContentFile } from './parse-json.ts';
 
 /** Endings that are meant as `.json`, also with what a text editor adds. Backups such as `.json.bak` are not among them. */
@@ -18,7 +18,7 @@ export function looksLikeContent(name: string, names: readonly string[]): boolea
   return ALMOST_JSON.test(name) || (stem !== undefined && !names.includes(`${stem}.json`));
 }
 
-export const misnamedFileIssue = ({ path }: ContentFile): ContentIssue => ({
+export const createMisnamedFileIssue = ({ path }: ContentFile): ContentIssue => ({
   file: path,
   path: '',
   reason:
@@ -32,14 +32,14 @@ interface OpenObject {
 }
 
 /** `JSON.parse` keeps only the last value of a key. Two entries that have run together repeat many, but get one issue. */
-export function repeatedKeyIssues(file: ContentFile): readonly ContentIssue[] {
+export function checkDuplicateKeys(file: ContentFile): readonly ContentIssue[] {
   const issues: ContentIssue[] = [];
   const open: OpenObject[] = [];
   visit(file.text, {
     onObjectBegin: () => void open.push({ lines: new Map(), repeats: [] }),
     onObjectProperty(key, _offset, _length, linesBefore, _column, pathOf) {
       const object = open.at(-1);
-      if (object?.lines.has(key)) object.repeats.push({ key, line: linesBefore + 1, path: jsonPath(pathOf()) });
+      if (object?.lines.has(key)) object.repeats.push({ key, line: linesBefore + 1, path: formatJsonPath(pathOf()) });
       else object?.lines.set(key, linesBefore + 1);
     },
     onObjectEnd() {
@@ -47,7 +47,7 @@ export function repeatedKeyIssues(file: ContentFile): readonly ContentIssue[] {
       const first = object?.repeats[0];
       if (!object || !first) return;
       const keys = [...new Set(object.repeats.map(({ key }) => `“${key}”`))];
-      const loss = `“${first.key}” already stands in line ${object.lines.get(first.key)}, so the earlier ${listed(keys)}`;
+      const loss = `“${first.key}” already stands in line ${object.lines.get(first.key)}, so the earlier ${formatList(keys)}`;
       const advice = 'if a new entry begins here, put “}, {” before it, and otherwise keep only one';
       const reason = `line ${first.line}: ${loss} ${keys.length > 1 ? 'are' : 'is'} ignored; ${advice}`;
       issues.push({ file: file.path, path: first.path, reason });

@@ -1,5 +1,5 @@
 /** The known word that was probably meant: one that differs by a slip or two, or that begins or ends with the written one. */
-export function nearestWord(written: string, known: readonly string[]): string | undefined {
+export function findNearestWord(written: string, known: readonly string[]): string | undefined {
   const word = written.toLowerCase();
   const isNear = (other: string): boolean =>
     slipsBetween(word, other) <= Math.max(1, Math.floor(word.length / 3)) ||

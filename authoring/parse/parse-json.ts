@@ -1,6 +1,6 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import type { ContentIssue } from '../issue.ts';
-import { syntaxErrorIn } from './syntax-error.ts';
+import { describeJsonSyntaxError } from './syntax-error.ts';
 
 export interface ContentFile {
   /** The path from the root of the repository, with slashes, as in `content/<track>/track.json`. */
@@ -16,6 +16,6 @@ export function parseJson(file: ContentFile): Result<unknown, ContentIssue> {
   try {
     return ok(JSON.parse(file.text));
   } catch (error) {
-    return failed({ file: file.path, path: '', reason: syntaxErrorIn(file.text) ?? String(error) });
+    return failed({ file: file.path, path: '', reason: describeJsonSyntaxError(file.text) ?? String(error) });
   }
 }

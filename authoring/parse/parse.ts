@@ -4,33 +4,33 @@
  */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { Card } from '#content/questions/card.ts';
-import type { FamilySummary } from '#content/compiled.ts';
+import type { DrillFamilySummary } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { Section } from '#content/lessons/section.ts';
 import type { Module, Track } from '#content/track.ts';
-import { itemsOf, sectionsOf, type Course, type CourseModule } from '../course.ts';
-import { certainIssues, type FileGap } from '../parse-gaps.ts';
+import { listModuleItems, listModuleSections, type Course, type CourseModule } from '../course.ts';
+import { findReliableIssues, type FileParseGap } from '../parse-gaps.ts';
 import { type ContentIssue, type Located, issueAt, issueIf, withRemedy } from '../issue.ts';
-import { isExtraIn } from '../main-steps.ts';
-import { formats } from './file-formats.ts';
+import { refersToExtraStep } from '../main-steps.ts';
+import { contentFileFormats } from './file-formats.ts';
 import type { ContentFile } from './parse-json.ts';
-import { Reader } from './course-reader.ts';
+import { CourseReader } from './course-reader.ts';
 import type { RunSimulation } from './expand-runs.ts';
 
 /** As much as could be read of a course that is not well formed. It is good enough to be checked, but not to be shown. */
-export interface Draft {
+export interface PartialCourse {
   readonly course: Course;
-  readonly gaps: readonly FileGap[];
+  readonly gaps: readonly FileParseGap[];
 }
 
-export type Parsed = Result<Course, readonly ContentIssue[]> & { readonly draft?: Draft };
+export type CourseParseResult = Result<Course, readonly ContentIssue[]> & { readonly draft?: PartialCourse };
 
-export function parse(
+export function parseCourse(
   files: readonly ContentFile[],
   runSimulation: RunSimulation,
-  families: readonly Pick<FamilySummary, 'id' | 'title'>[] = [],
-): Parsed {
-  const reader = new Reader(files, runSimulation);
+  families: readonly Pick<DrillFamilySummary, 'id' | 'title'>[] = [],
+): CourseParseResult {
+  const reader = new CourseReader(files, runSimulation);
   const titles = new Map(families.map(({ id, title }) => [id, title]));
   const course = courseIn(reader, titles);
   if (course === undefined) return failed([...reader.issues, ...reader.ignored]);
@@ -38,7 +38,7 @@ export function parse(
     issueIf(!titles.has(drill.value.id), drill, 'id', `src/study/drills/catalog.ts has no family ${drill.value.id}`),
   );
   const duplicates = duplicatesIn(course);
-  const wrongIds = certainIssues(
+  const wrongIds = findReliableIssues(
     () => [...unknownDrills, ...duplicates.flatMap(duplicateIssues)],
     'value',
     reader.gaps,
@@ -47,42 +47,46 @@ export function parse(
   if (issues.length === 0) return ok(course);
   // Files are read in alphabetical order, so the first use of an id may be the one that has to change.
   const doubtfulIds = [...wrongIds, ...duplicates.map(({ first }) => issueAt(first, 'id', ''))];
-  const gaps = [...reader.gaps, ...doubtfulIds.map(({ file, path }): FileGap => ({ file, path, lost: 'text' }))];
+  const gaps = [...reader.gaps, ...doubtfulIds.map(({ file, path }): FileParseGap => ({ file, path, lost: 'text' }))];
   return { ...failed(issues), draft: { course, gaps } };
 }
 
 /** There is no course without its `track.json`. */
-function courseIn(reader: Reader, drillTitles: ReadonlyMap<string, string>): Course | undefined {
-  const modules = reader.read(formats.module);
+function courseIn(reader: CourseReader, drillTitles: ReadonlyMap<string, string>): Course | undefined {
+  const modules = reader.read(contentFileFormats.module);
   const parts = {
-    sections: reader.read(formats.section),
-    cards: reader.read(formats.cards),
-    items: reader.read(formats.check),
+    sections: reader.read(contentFileFormats.section),
+    cards: reader.read(contentFileFormats.cards),
+    items: reader.read(contentFileFormats.check),
   };
   const rest = {
-    concepts: reader.read(formats.concepts),
-    questions: reader.read(formats.questions),
-    workedExamples: reader.read(formats.workedExamples),
-    whatIfs: reader.read(formats.whatIfs),
+    concepts: reader.read(contentFileFormats.concepts),
+    questions: reader.read(contentFileFormats.questions),
+    workedExamples: reader.read(contentFileFormats.workedExamples),
+    whatIfs: reader.read(contentFileFormats.whatIfs),
     drills: reader
-      .read(formats.drills)
+      .read(contentFileFormats.drills)
       .map((drill) => ({ ...drill, value: { ...drill.value, title: drillTitles.get(drill.value.id) ?? '' } })),
-    puzzles: reader.read(formats.puzzle).toSorted((one, other) => one.value.number - other.value.number),
+    puzzles: reader.read(contentFileFormats.puzzle).toSorted((one, other) => one.value.number - other.value.number),
     records: reader.records.toSorted(({ value: one }, { value: other }) =>
       `${one.system} ${one.title}`.localeCompare(`${other.system} ${other.title}`, 'en'),
     ),
     referencePages: reader
-      .read(formats.referencePage)
+      .read(contentFileFormats.referencePage)
       .toSorted((one, other) => one.value.name.localeCompare(other.value.name, 'en')),
-    designs: reader.read(formats.design),
-    outages: reader.read(formats.outage),
-    sources: reader.read(formats.sources),
-    tombstones: reader.read(formats.tombstones),
-    ledger: reader.read(formats.released)[0] ?? { value: {}, file: `${reader.folder}released.json`, path: '' },
+    designs: reader.read(contentFileFormats.design),
+    outages: reader.read(contentFileFormats.outage),
+    sources: reader.read(contentFileFormats.sources),
+    tombstones: reader.read(contentFileFormats.tombstones),
+    ledger: reader.read(contentFileFormats.released)[0] ?? {
+      value: {},
+      file: `${reader.folder}released.json`,
+      path: '',
+    },
     writtenFiles: reader.writtenFiles,
     ignored: reader.ignored,
   };
-  const [written] = reader.readNeeded('track.json', formats.track);
+  const [written] = reader.readNeeded('track.json', contentFileFormats.track);
   if (written === undefined) return undefined;
   const track = withPath(written, modules);
   const path = track.value.path.modules;
@@ -115,7 +119,8 @@ function gathered(module: Located<Module>, { sections, cards, items }: ModulePar
     .toSorted((one, other) => rank(listed, one.value.id) - rank(listed, other.value.id));
   const isDeeper = (id: string | undefined) => id !== undefined && deeper.includes(id);
   const asksDeeper = ({ value }: Located<Item>) => isDeeper(value.teaches.split('#')[0]);
-  const asksExtra = ({ value }: Located<Item>) => here.some((section) => isExtraIn(section.value, value.teaches));
+  const asksExtra = ({ value }: Located<Item>) =>
+    here.some((section) => refersToExtraStep(section.value, value.teaches));
   const ofCore = items.filter((item) => isHere(item) && !asksDeeper(item));
   return {
     module,
@@ -137,7 +142,7 @@ type Duplicate = Readonly<Record<'first' | 'second', Named>>;
  */
 function duplicatesIn(course: Course): readonly Duplicate[] {
   const named = [
-    ...course.modules.flatMap((each) => [...sectionsOf(each), ...each.cards, ...itemsOf(each)]),
+    ...course.modules.flatMap((each) => [...listModuleSections(each), ...each.cards, ...listModuleItems(each)]),
     ...course.concepts,
     ...course.questions,
     ...course.puzzles,

@@ -7,7 +7,7 @@ const quotation = /\{record:([a-z0-9-]+)\/([a-z0-9-]+)\}/g;
  * Puts the facts in place of their quotations, in every text of a file. A quoted fact therefore always says what the
  * record says. A quotation of a fact that does not exist stays as it is, and the content check reports it.
  */
-export function withQuotedFacts(json: unknown, records: readonly RecordedRun[]): unknown {
+export function interpolateRecordFacts(json: unknown, records: readonly RecordedRun[]): unknown {
   const facts = new Map(records.flatMap(({ id, facts: all }) => all.map((fact) => [`${id}/${fact.id}`, fact.text])));
   const fill = (value: unknown): unknown => {
     if (typeof value === 'string') {
@@ -21,4 +21,4 @@ export function withQuotedFacts(json: unknown, records: readonly RecordedRun[]):
 }
 
 /** The quotations that are left in a text, because they name a record or a fact that does not exist. */
-export const unknownQuotationsIn = (text: string): readonly string[] => text.match(quotation) ?? [];
+export const findUnresolvedFactQuotes = (text: string): readonly string[] => text.match(quotation) ?? [];

@@ -1,8 +1,8 @@
 /** Where a protocol decides the answer of a step or a question, this runs it and marks the options that turn out to be right. */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { Simulation } from '#content/simulations/simulation.ts';
-import { presentPieces } from '#authoring/legacy-wordings/quotes.ts';
-import { presentSimulation } from '#authoring/legacy-wordings/simulations.ts';
+import { migratePartialQuote } from '#authoring/legacy-wordings/quotes.ts';
+import { migrateSimulationWording } from '#authoring/legacy-wordings/simulations.ts';
 import type { RunSimulation } from './expand-runs.ts';
 
 interface Claimed {
@@ -12,7 +12,7 @@ interface Claimed {
 }
 
 /** The options with `isRight` in place of `said` and `unsaid`. Without a simulation, they stay as they are. */
-export function decidedOptions<Option extends Claimed>(
+export function resolveCorrectOptions<Option extends Claimed>(
   options: readonly Option[],
   simulation: Simulation | undefined,
   runSimulation: RunSimulation,
@@ -22,11 +22,13 @@ export function decidedOptions<Option extends Claimed>(
   if (options.some((option) => !isClaimed(option) || option.isRight !== undefined)) {
     return failed('the simulator decides this answer, so give each option said or unsaid in place of isRight');
   }
-  const run = runSimulation(presentSimulation({ ...simulation, says: undefined }));
+  const run = runSimulation(migrateSimulationWording({ ...simulation, says: undefined }));
   if (!run.ok) return failed(`${run.error.path}: ${run.error.reason}`);
   const sentences = run.value.events.map(({ text }) => text);
   const occurs = (quote: string): boolean =>
-    presentPieces(simulation, 'said', quote, sentences).some((words) => sentences.some((each) => each.includes(words)));
+    migratePartialQuote(simulation, 'said', quote, sentences).some((words) =>
+      sentences.some((each) => each.includes(words)),
+    );
   const judged = options.map(({ said = [], unsaid = [], ...option }) => ({
     ...option,
     isRight: said.every(occurs) && !unsaid.some(occurs),

@@ -1,21 +1,21 @@
 import { ok } from '#base/result.ts';
 import type { SimulationError } from '#content/simulations/simulation.ts';
 import type { Step } from '#content/lessons/step.ts';
-import { actionOf } from '../actions.ts';
+import { getActionAuthoring } from '../actions.ts';
 import type { RunSimulation } from './expand-runs.ts';
 
 /**
  * Lets each action put its quotes into the present words, and ask the simulator which of its answers are right. A step
  * with an error stays as it is.
  */
-export function withDecidedAnswers(
+export function resolveStepAnswers(
   steps: readonly Step[],
   runSimulation: RunSimulation,
 ): { steps: Step[]; errors: readonly SimulationError[] } {
   const errors: SimulationError[] = [];
   const decided = steps.map((step, index) => {
     if (!step.ask) return step;
-    const action = actionOf(step.ask);
+    const action = getActionAuthoring(step.ask);
     const present = action.inPresentWords?.(step.ask) ?? step.ask;
     const ask = action.decided?.(present, runSimulation) ?? ok(present);
     if (ask.ok) return { ...step, ask: ask.value };

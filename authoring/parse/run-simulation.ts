@@ -1,14 +1,14 @@
 import { failed } from '#base/result.ts';
 import type { RunSimulation } from './expand-runs.ts';
 import { simulate } from '#view/figures/runs/simulate.ts';
-import { catalogEntries } from '../loaded-protocols.ts';
+import { loadedProtocols } from '../loaded-protocols.ts';
 
 /** Runs a simulation of the content. */
 export const runSimulation: RunSimulation = (simulation) => {
-  const entry = catalogEntries.get(simulation.protocol);
+  const entry = loadedProtocols.get(simulation.protocol);
   if (entry !== undefined) return simulate(entry, simulation);
   return failed({
     path: 'protocol',
-    reason: `there is no protocol ${simulation.protocol}; there are ${[...catalogEntries.keys()].join(', ')}`,
+    reason: `there is no protocol ${simulation.protocol}; there are ${[...loadedProtocols.keys()].join(', ')}`,
   });
 };

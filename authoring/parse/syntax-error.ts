@@ -20,7 +20,7 @@ interface Place {
 }
 
 /** The line of the first error with its likely cause, or `undefined` if the text is JSON. */
-export function syntaxErrorIn(text: string): string | undefined {
+export function describeJsonSyntaxError(text: string): string | undefined {
   if (text.trim() === '') return 'line 1: the file is empty; write its content, or delete it';
   const errors: ParseError[] = [];
   parse(text, errors, { disallowComments: true });

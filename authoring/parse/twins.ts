@@ -1,27 +1,27 @@
 /** Turns a question as it is written into the items that learners are asked: itself, and its twin if it has one. */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { WrittenItem, WrittenNumeric, WrittenSingle } from '#content/questions/check-file.ts';
+import type { SourceItem, SourceNumericItem, SourceSingleItem } from '#content/questions/check-file.ts';
 import type { Item, ItemOf, Twin } from '#content/questions/item.ts';
-import { plainText } from '#content/text/markup.ts';
-import { changedPicture } from '#content/figures/picture-changes.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { applyPictureChange } from '#content/figures/picture-changes.ts';
 import type { Picture, PictureChange } from '#content/figures/picture.ts';
-import { withUnit } from '#content/questions/append-unit.ts';
-import { issueAt, partAt, type ContentIssue, type Located } from '../issue.ts';
-import { changeErrors } from '../pictures/change-errors.ts';
-import { comparedPicture } from '../pictures/difference.ts';
-import { decidedOptions } from './resolve-options.ts';
+import { appendUnit } from '#content/questions/append-unit.ts';
+import { issueAt, locateChild, type ContentIssue, type Located } from '../issue.ts';
+import { findPictureChangeErrors } from '../pictures/change-errors.ts';
+import { comparePictures } from '../pictures/difference.ts';
+import { resolveCorrectOptions } from './resolve-options.ts';
 import type { RunSimulation } from './expand-runs.ts';
 
 type Twinned = ItemOf<'single' | 'numeric'>;
 type ChangedFact = Pick<
-  NonNullable<WrittenNumeric['twin']>,
+  NonNullable<SourceNumericItem['twin']>,
   'id' | 'rev' | 'revReason' | 'fact' | 'instead' | 'picture' | 'idea' | 'teaches' | 'card' | 'solution'
 >;
 type Solved<Written> = Omit<Written, 'solution'> & Pick<Item, 'solution'>;
 type WrittenPicture = NonNullable<ChangedFact['picture']>;
 type Items = Result<readonly Located<Item>[], ContentIssue>;
 
-export function itemsFrom(written: Located<WrittenItem>, runSimulation: RunSimulation): Items {
+export function expandTwins(written: Located<SourceItem>, runSimulation: RunSimulation): Items {
   const { value } = written;
   if (value.kind !== 'single' && value.kind !== 'numeric') return ok([{ ...written, value }]);
   const solved = solutionOf(value.picture, value.solution);
@@ -31,9 +31,9 @@ export function itemsFrom(written: Located<WrittenItem>, runSimulation: RunSimul
   return numericsFrom({ ...written, value: { ...value, solution } });
 }
 
-function singlesFrom(written: Located<Solved<WrittenSingle>>, runSimulation: RunSimulation): Items {
+function singlesFrom(written: Located<Solved<SourceSingleItem>>, runSimulation: RunSimulation): Items {
   const { twin, decidedBy, ...rest } = written.value;
-  const options = decidedOptions(rest.options, decidedBy, runSimulation);
+  const options = resolveCorrectOptions(rest.options, decidedBy, runSimulation);
   if (!options.ok) return failed(issueAt(written, 'options', options.error));
   const first = { ...rest, options: options.value };
   if (!twin) return ok([{ ...written, value: first }]);
@@ -51,12 +51,12 @@ function singlesFrom(written: Located<Solved<WrittenSingle>>, runSimulation: Run
     why: twin.whys[id] ?? '',
     ...(twin.decidedBy ? { said, unsaid } : { isRight: id === twin.right }),
   }));
-  const twinOptions = decidedOptions(explained, twin.decidedBy, runSimulation);
+  const twinOptions = resolveCorrectOptions(explained, twin.decidedBy, runSimulation);
   if (!twinOptions.ok) return failed(issueAt(written, 'twin.decidedBy', twinOptions.error));
   return paired(written, first, { ...first, options: twinOptions.value }, twin);
 }
 
-function numericsFrom(written: Located<Solved<WrittenNumeric>>): Items {
+function numericsFrom(written: Located<Solved<SourceNumericItem>>): Items {
   const { twin, ...first } = written.value;
   if (!twin) return ok([{ ...written, value: first }]);
   const { answer, why, traps } = twin;
@@ -93,12 +93,12 @@ function paired(written: Located<unknown>, first: Twinned, answered: Twinned, ch
   }
   const asTwin = (item: Twinned, asked: Twinned): Twin => ({
     id: item.id,
-    ...(change.picture && asked.picture && item.picture && comparedPicture(asked.picture, item.picture)),
+    ...(change.picture && asked.picture && item.picture && comparePictures(asked.picture, item.picture)),
     answer: answerOf(item),
   });
   return ok([
     { ...written, value: { ...first, twin: { ...asTwin(second, first), fact, instead } } },
-    partAt(written, 'twin', { ...second, twin: { ...asTwin(first, second), fact: instead, instead: fact } }),
+    locateChild(written, 'twin', { ...second, twin: { ...asTwin(first, second), fact: instead, instead: fact } }),
   ]);
 }
 
@@ -116,7 +116,8 @@ function wordsOfTwin(
   const times = (inText?.length ?? 1) + inPrompt.length - 2;
   const where = text === undefined ? 'the prompt' : 'the text or the prompt';
   if (times !== 1) return failed(issueAt(written, 'twin.fact', `it must stand in ${where} once, not ${times} times`));
-  if (plainText(fact) === plainText(instead)) return failed(issueAt(written, 'twin.instead', 'it changes nothing'));
+  if (markupToPlainText(fact) === markupToPlainText(instead))
+    return failed(issueAt(written, 'twin.instead', 'it changes nothing'));
   return ok({ text: inText?.join(instead), prompt: inPrompt.join(instead) });
 }
 
@@ -143,8 +144,10 @@ const isWhole = (picture: WrittenPicture): picture is Picture =>
   picture.kind !== undefined && picture.kind !== 'change';
 
 function withChange(first: Picture, change: PictureChange): Result<Picture, string> {
-  const errors = changeErrors(first, change);
-  return errors.length > 0 ? failed(errors.join('; ')) : ifDifferent(first, changedPicture(first, change) as Picture);
+  const errors = findPictureChangeErrors(first, change);
+  return errors.length > 0
+    ? failed(errors.join('; '))
+    : ifDifferent(first, applyPictureChange(first, change) as Picture);
 }
 
 function ifDifferent(first: Picture, second: Picture): Result<Picture, string> {
@@ -153,6 +156,6 @@ function ifDifferent(first: Picture, second: Picture): Result<Picture, string> {
 }
 
 function answerOf(item: Twinned): string {
-  if (item.kind === 'numeric') return withUnit(item.answer.toLocaleString('en'), item.unit);
+  if (item.kind === 'numeric') return appendUnit(item.answer.toLocaleString('en'), item.unit);
   return item.options.find(({ isRight }) => isRight)?.text ?? '';
 }

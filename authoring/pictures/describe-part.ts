@@ -1,16 +1,21 @@
 /** Names one part of a picture in words, as in “A to B: prepare 4”. */
-import { listsOf, type Part } from '#content/figures/picture-changes.ts';
+import { getPartLists, type PicturePart } from '#content/figures/picture-changes.ts';
 import type { Picture } from '#content/figures/picture.ts';
-import type { Row } from '#view/figures/pictures/table-layout.ts';
-import { cellWords, logWords } from '#view/figures/pictures/describe-table.ts';
+import type { PictureTableRow } from '#view/figures/pictures/table-layout.ts';
+import { describeTableCell, describeLogRow } from '#view/figures/pictures/describe-table.ts';
 
 const joined = (between: string, words: readonly unknown[]): string => words.filter(Boolean).join(between);
 
 /** `other` is the same part in the picture with which this one is compared. */
-export function partInWords(picture: Picture, list: string, part: Part, other: Part | undefined): string {
-  if ('cells' in part) return logWords(part as Row, []).replace(/\.$/, '');
+export function describeChangedPart(
+  picture: Picture,
+  list: string,
+  part: PicturePart,
+  other: PicturePart | undefined,
+): string {
+  if ('cells' in part) return describeLogRow(part as PictureTableRow, []).replace(/\.$/, '');
   const { label, from, to, at, row, nodes, note, value, values, hasCrown } = part;
-  const all = [...listsOf(picture).values()].flat();
+  const all = [...getPartLists(picture).values()].flat();
   const nameOf = (id: unknown): string => joined('', [id && all.find((each) => each['id'] === id)?.['label']]);
   const amount = (number: unknown): string =>
     joined(' ', [[number].flat().join(', '), 'unit' in picture && picture.unit]);
@@ -44,10 +49,11 @@ const OPPOSITES: Readonly<Record<string, string>> = {
 };
 
 /** Nothing in a picture says that a server is up, but beside one that is down it has to be said. */
-const stateOf = (part: Part, other: Part | undefined): unknown => part['state'] ?? OPPOSITES[String(other?.['state'])];
+const stateOf = (part: PicturePart, other: PicturePart | undefined): unknown =>
+  part['state'] ?? OPPOSITES[String(other?.['state'])];
 
-export function cellInWords(picture: Picture, row: Part, index: number): string {
-  const columns = listsOf(picture).get('columns') ?? [];
+export function describeChangedCell(picture: Picture, row: PicturePart, index: number): string {
+  const columns = getPartLists(picture).get('columns') ?? [];
   const place = joined(', ', [row['label'], columns.length > 1 && columns[index]?.['label']]);
-  return `${place}: ${cellWords(row as Row, index) || 'empty'}`;
+  return `${place}: ${describeTableCell(row as PictureTableRow, index) || 'empty'}`;
 }

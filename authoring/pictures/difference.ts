@@ -2,11 +2,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import { hashText } from '#base/random.ts';
 import type { PictureDifference } from '#content/questions/item.ts';
-import { idOfPart, listsOf, type Part } from '#content/figures/picture-changes.ts';
+import { getPicturePartId, getPartLists, type PicturePart } from '#content/figures/picture-changes.ts';
 import type { Picture } from '#content/figures/picture.ts';
-import { isTable } from '#view/figures/pictures/lay-out-picture.ts';
+import { isTableOrLogs } from '#view/figures/pictures/lay-out-picture.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
-import { cellInWords, partInWords } from './describe-part.ts';
+import { describeChangedCell, describeChangedPart } from './describe-part.ts';
 
 interface Change {
   /** The names under which a target finds the parts. */
@@ -16,7 +16,7 @@ interface Change {
 }
 
 /** Returns `second` too, because a part needs an id before it can be outlined. */
-export function comparedPicture(first: Picture, second: Picture): { picture: Picture; difference: PictureDifference } {
+export function comparePictures(first: Picture, second: Picture): { picture: Picture; difference: PictureDifference } {
   const before = withIds(first);
   const after = withIds(second);
   const changes = first.kind === second.kind ? changesBetween(before, after) : [];
@@ -36,9 +36,9 @@ export function comparedPicture(first: Picture, second: Picture): { picture: Pic
 
 /** A part without an id is named after what it shows, so that an insertion does not make all later parts look new. */
 function withIds(picture: Picture): Picture {
-  const lists = [...listsOf(picture)].map(([list, parts]) => {
+  const lists = [...getPartLists(picture)].map(([list, parts]) => {
     const named = parts.map((part, index) => {
-      if (idOfPart(list, part) !== undefined) return part;
+      if (getPicturePartId(list, part) !== undefined) return part;
       const repeats = parts.slice(0, index).filter((earlier) => isDeepStrictEqual(earlier, part)).length;
       return { ...part, id: `${list}-${hashText(canonicalJson(part))}-${repeats}` };
     });
@@ -48,7 +48,7 @@ function withIds(picture: Picture): Picture {
 }
 
 function changesBetween(before: Picture, after: Picture): readonly Change[] {
-  const lists = new Set([...listsOf(before).keys(), ...listsOf(after).keys()]);
+  const lists = new Set([...getPartLists(before).keys(), ...getPartLists(after).keys()]);
   // The headings of a log only number its cells.
   if (after.kind === 'logs') lists.delete('columns');
   return [...lists].flatMap((list) => {
@@ -59,34 +59,34 @@ function changesBetween(before: Picture, after: Picture): readonly Change[] {
       const now = news.get(id);
       if (isDeepStrictEqual(old, now)) return [];
       const words = {
-        before: old && partInWords(before, list, old, now),
-        after: now && partInWords(after, list, now, old),
+        before: old && describeChangedPart(before, list, old, now),
+        after: now && describeChangedPart(after, list, now, old),
       };
       if (!old || !now) return [{ parts: now ? [id] : [], ...words }];
       if (list === 'zones' && differsOnlyIn('nodes', old, now)) return [{ parts: newMembers(old, now), ...words }];
-      if (!isTable(after) || !differsOnlyIn('cells', old, now)) return [{ parts: [id], ...words }];
+      if (!isTableOrLogs(after) || !differsOnlyIn('cells', old, now)) return [{ parts: [id], ...words }];
       const cells = changedCells(old, now);
       const nameOf = (index: number): string => `${id}.${after.columns?.[index]?.id ?? index + 1}`;
       if (after.kind === 'logs') return [{ parts: cells.map(nameOf), ...words }];
       return cells.map((index) => ({
         parts: [nameOf(index)],
-        before: cellInWords(before, old, index),
-        after: cellInWords(after, now, index),
+        before: describeChangedCell(before, old, index),
+        after: describeChangedCell(after, now, index),
       }));
     });
   });
 }
 
-const partsById = (picture: Picture, list: string): ReadonlyMap<string, Part> =>
-  new Map((listsOf(picture).get(list) ?? []).map((part) => [idOfPart(list, part) ?? '', part]));
+const partsById = (picture: Picture, list: string): ReadonlyMap<string, PicturePart> =>
+  new Map((getPartLists(picture).get(list) ?? []).map((part) => [getPicturePartId(list, part) ?? '', part]));
 
-const differsOnlyIn = (key: string, old: Part, now: Part): boolean =>
+const differsOnlyIn = (key: string, old: PicturePart, now: PicturePart): boolean =>
   isDeepStrictEqual({ ...old, [key]: null }, { ...now, [key]: null });
 
-const newMembers = (old: Part, now: Part): readonly string[] =>
+const newMembers = (old: PicturePart, now: PicturePart): readonly string[] =>
   (now['nodes'] as string[]).filter((id) => !(old['nodes'] as string[]).includes(id));
 
-function changedCells(old: Part, now: Part): readonly number[] {
+function changedCells(old: PicturePart, now: PicturePart): readonly number[] {
   const olds = old['cells'] as unknown[];
   const news = now['cells'] as unknown[];
   const indexes = Array.from({ length: Math.max(olds.length, news.length) }, (_, index) => index);

@@ -1,20 +1,20 @@
 /** Lays a picture out as a phone would, and says what the screen would show to be broken. */
 import type { Point } from '#content/figures/drawing.ts';
 import type { StepPicture } from '#content/figures/picture.ts';
-import type { Target } from '#content/lessons/step.ts';
-import { collisionsIn, overlap } from '#view/figures/pictures/collisions.ts';
+import type { PointTarget } from '#content/lessons/step.ts';
+import { findSceneCollisions, areasOverlap } from '#view/figures/pictures/collisions.ts';
 import {
-  type Canvas,
-  closeTargets,
-  type Drawable,
-  isTable,
-  layOut,
-  NARROW_PX,
-  type Table,
+  type PictureLayout,
+  findCrowdedTargets,
+  type DrawablePicture,
+  isTableOrLogs,
+  layOutPicture,
+  NARROW_PICTURE_WIDTH_PX,
+  type TableOrLogsPicture,
 } from '#view/figures/pictures/lay-out-picture.ts';
-import { LEAST_TARGET_PX, USUAL_PX } from '#view/figures/pictures/sketch.ts';
+import { MIN_TAP_TARGET_PX, DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/sketch.ts';
 import { layOutTable } from '#view/figures/pictures/table-layout.ts';
-import { quoted } from '#authoring/parse/describe-schema.ts';
+import { quoteValue } from '#authoring/parse/describe-schema.ts';
 
 const ADVICE: Readonly<Record<string, string>> = {
   sequence: 'Shorten the words, or use fewer lanes.',
@@ -25,59 +25,69 @@ const ADVICE: Readonly<Record<string, string>> = {
 };
 
 /** `states` are all that the picture can turn into. */
-export function screenFlaws(
+export function findLayoutProblems(
   picture: StepPicture,
   states: readonly StepPicture[],
-  targets: readonly Target[],
+  targets: readonly PointTarget[],
 ): readonly string[] {
-  if (isTable(picture)) return tableFlaws(picture, states as readonly Table[], targets);
-  const flaws = [USUAL_PX, NARROW_PX].flatMap((widthPx) => canvasFlaws(picture, states, targets, widthPx));
+  if (isTableOrLogs(picture)) return tableFlaws(picture, states as readonly TableOrLogsPicture[], targets);
+  const flaws = [DEFAULT_PICTURE_WIDTH_PX, NARROW_PICTURE_WIDTH_PX].flatMap((widthPx) =>
+    canvasFlaws(picture, states, targets, widthPx),
+  );
   return [...new Set(flaws)];
 }
 
-function tableFlaws(picture: Table, states: readonly Table[], targets: readonly Target[]): readonly string[] {
+function tableFlaws(
+  picture: TableOrLogsPicture,
+  states: readonly TableOrLogsPicture[],
+  targets: readonly PointTarget[],
+): readonly string[] {
   const { leastPx } = layOutTable(picture, states, 0, targets);
-  if (leastPx <= NARROW_PX) return [];
-  const cause = leastPx > layOutTable(picture, states, 0, []).leastPx ? ` with targets of ${LEAST_TARGET_PX} px` : '';
+  if (leastPx <= NARROW_PICTURE_WIDTH_PX) return [];
+  const cause = leastPx > layOutTable(picture, states, 0, []).leastPx ? ` with targets of ${MIN_TAP_TARGET_PX} px` : '';
   return [
-    `the table needs ${Math.ceil(leastPx)} px${cause}, and a small phone has ${NARROW_PX}. Shorten its longest words, or use fewer columns.`,
+    `the table needs ${Math.ceil(leastPx)} px${cause}, and a small phone has ${NARROW_PICTURE_WIDTH_PX}. Shorten its longest words, or use fewer columns.`,
   ];
 }
 
 function canvasFlaws(
-  picture: Drawable,
+  picture: DrawablePicture,
   states: readonly StepPicture[],
-  targets: readonly Target[],
+  targets: readonly PointTarget[],
   widthPx: number,
 ): readonly string[] {
-  const canvas = layOut(picture, states, targets, widthPx);
+  const canvas = layOutPicture(picture, states, targets, widthPx);
   const advice = ADVICE[picture.kind ?? ''] ?? 'Move it, or give the picture a “kind”, which places its parts.';
   return [
-    ...collisionsIn(canvas).map(({ shape, other }) =>
+    ...findSceneCollisions(canvas).map(({ shape, other }) =>
       other ? `${shape.name} and ${other.name} collide. ${advice}` : `${shape.name} leaves the picture. ${advice}`,
     ),
     ...(picture.kind === 'network' ? networkFlaws(canvas, picture.zones ?? []) : []),
-    ...closeTargets(canvas, targets).map(
+    ...findCrowdedTargets(canvas, targets).map(
       ({ shape, other }) =>
-        `the targets ${shape.name} and ${other?.name} are too close for each to have ${LEAST_TARGET_PX} px. Choose parts that stand further apart, or ask with “choose”.`,
+        `the targets ${shape.name} and ${other?.name} are too close for each to have ${MIN_TAP_TARGET_PX} px. Choose parts that stand further apart, or ask with “choose”.`,
     ),
   ];
 }
 
-function networkFlaws(canvas: Canvas, zones: readonly { id: string; nodes: readonly string[] }[]): readonly string[] {
+function networkFlaws(
+  canvas: PictureLayout,
+  zones: readonly { id: string; nodes: readonly string[] }[],
+): readonly string[] {
   const { nodes = [], wires = [] } = canvas.scene;
   const areaOf = (id: string) => canvas.areaOf({ id, name: id });
   return nodes.flatMap(({ id, at }) => [
     ...wires
       .filter(({ from, to }) => typeof from !== 'string' && typeof to !== 'string' && passes(from, to, at))
-      .map(() => `a wire runs through the node ${quoted(id)}. Give the nodes other “places”.`),
+      .map(() => `a wire runs through the node ${quoteValue(id)}. Give the nodes other “places”.`),
     ...zones
       .filter((zone) => {
         const area = areaOf(zone.id);
-        return area && !zone.nodes.includes(id) && overlap(area, { at, size: [20, 20] });
+        return area && !zone.nodes.includes(id) && areasOverlap(area, { at, size: [20, 20] });
       })
       .map(
-        (zone) => `the zone ${quoted(zone.id)} also takes in the node ${quoted(id)}. Give the nodes other “places”.`,
+        (zone) =>
+          `the zone ${quoteValue(zone.id)} also takes in the node ${quoteValue(id)}. Give the nodes other “places”.`,
       ),
   ]);
 }

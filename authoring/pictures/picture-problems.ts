@@ -1,19 +1,19 @@
 /** All that is wrong with the picture of a step, in each of its states. The content check and the preview both ask here. */
-import { rulesOf } from '#content/actions/actions.ts';
-import { changedPicture, hasKind } from '#content/figures/picture-changes.ts';
+import { getActionRules } from '#content/actions/actions.ts';
+import { applyPictureChange, isStructuredPicture } from '#content/figures/picture-changes.ts';
 import type { PictureChange, StepPicture } from '#content/figures/picture.ts';
-import { openingPicture, statesOfPicture } from '#content/lessons/step-pictures.ts';
-import type { Step, Target } from '#content/lessons/step.ts';
-import { isTable, layOut, partOf } from '#view/figures/pictures/lay-out-picture.ts';
-import { USUAL_PX } from '#view/figures/pictures/sketch.ts';
-import { quoted } from '#authoring/parse/describe-schema.ts';
-import { changeErrors, unknownPart } from './change-errors.ts';
-import { meaningErrors, shortRowsIn } from './semantic-errors.ts';
-import { screenFlaws } from './layout-problems.ts';
-import { wellFormed, withoutContradictions } from './salvage-picture.ts';
+import { buildOpeningPicture, listPictureStates } from '#content/lessons/step-pictures.ts';
+import type { Step, PointTarget } from '#content/lessons/step.ts';
+import { isTableOrLogs, layOutPicture, getTargetPartId } from '#view/figures/pictures/lay-out-picture.ts';
+import { DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/sketch.ts';
+import { quoteValue } from '#authoring/parse/describe-schema.ts';
+import { findPictureChangeErrors, checkPartReference } from './change-errors.ts';
+import { findSemanticErrors, checkShortRows } from './semantic-errors.ts';
+import { findLayoutProblems } from './layout-problems.ts';
+import { salvagePicture, removeContradictoryParts } from './salvage-picture.ts';
 
 /** A fault that a picture takes over from the one that it is based on is listed only for that one. */
-export interface PictureFaults {
+export interface PictureProblems {
   /** What makes no sense, such as a change of a part that is not there. */
   readonly errors: readonly string[];
   /** The rows of a table that lack cells. */
@@ -25,9 +25,9 @@ export interface PictureFaults {
   readonly canBeDrawn: boolean;
 }
 
-const SOUND: PictureFaults = { errors: [], shortRows: [], flaws: [], isInPixels: false, canBeDrawn: true };
+const SOUND: PictureProblems = { errors: [], shortRows: [], flaws: [], isInPixels: false, canBeDrawn: true };
 
-export function pictureFaults(steps: readonly Step[], step: Step): PictureFaults {
+export function findPictureProblems(steps: readonly Step[], step: Step): PictureProblems {
   const { errors, shortRows, flaws, isInPixels, canBeDrawn } = allFaults(steps, step);
   const base = baseOf(steps, step);
   const isFaultless = errors.length + shortRows.length + flaws.length === 0;
@@ -43,18 +43,18 @@ export function pictureFaults(steps: readonly Step[], step: Step): PictureFaults
   };
 }
 
-function allFaults(steps: readonly Step[], step: Step): PictureFaults {
-  const opening = openingPicture(steps, step);
+function allFaults(steps: readonly Step[], step: Step): PictureProblems {
+  const opening = buildOpeningPicture(steps, step);
   if (!opening) return SOUND;
-  const isInPixels = !hasKind(opening);
+  const isInPixels = !isStructuredPicture(opening);
   // Without the picture that it is based on, all the parts that a picture changes would seem to be missing.
   if (hasLostBase(steps, step)) return { ...SOUND, errors: baseErrors(steps, step), isInPixels, canBeDrawn: false };
-  const first = wellFormed(opening);
+  const first = salvagePicture(opening);
   if (!first) return { ...SOUND, errors: baseErrors(steps, step), canBeDrawn: false };
-  const later = statesOfPicture(first, step).filter((state) => state !== first);
-  const states = [first, ...later.flatMap((state) => wellFormed(state) ?? [])];
-  const withKind = states.filter(hasKind);
-  const drawable = states.flatMap((state) => withoutContradictions(state, withKind) ?? []);
+  const later = listPictureStates(first, step).filter((state) => state !== first);
+  const states = [first, ...later.flatMap((state) => salvagePicture(state) ?? [])];
+  const withKind = states.filter(isStructuredPicture);
+  const drawable = states.flatMap((state) => removeContradictoryParts(state, withKind) ?? []);
   const targets = targetsOf(step).map((target) => ({
     target,
     errors: targetErrors(first, target, drawable[0] === first),
@@ -62,25 +62,27 @@ function allFaults(steps: readonly Step[], step: Step): PictureFaults {
   const errors = [
     ...baseErrors(steps, step),
     ...errorsOfChanges(first, step),
-    ...withKind.flatMap((state) => meaningErrors(state, withKind)),
+    ...withKind.flatMap((state) => findSemanticErrors(state, withKind)),
     ...targets.flatMap((each) => each.errors),
   ];
   const soundTargets = targets.flatMap((each) => (each.errors.length === 0 ? [each.target] : []));
   return {
     errors,
-    shortRows: states.flatMap(shortRowsIn),
+    shortRows: states.flatMap(checkShortRows),
     // The parts of a picture in pixels cannot be told apart in this way, so it is laid out only if all make sense.
     flaws:
-      isInPixels && errors.length > 0 ? [] : drawable.flatMap((state) => screenFlaws(state, drawable, soundTargets)),
+      isInPixels && errors.length > 0
+        ? []
+        : drawable.flatMap((state) => findLayoutProblems(state, drawable, soundTargets)),
     isInPixels,
     canBeDrawn: errors.length === 0,
   };
 }
 
-const targetsOf = ({ ask }: Step): readonly Target[] => (ask && rulesOf(ask).targets?.(ask)) ?? [];
+const targetsOf = ({ ask }: Step): readonly PointTarget[] => (ask && getActionRules(ask).targets?.(ask)) ?? [];
 
 const baseIdOf = ({ picture }: Step): string | undefined =>
-  picture && !hasKind(picture) ? picture.basedOn : undefined;
+  picture && !isStructuredPicture(picture) ? picture.basedOn : undefined;
 
 const baseOf = (steps: readonly Step[], step: Step): Step | undefined =>
   steps.slice(0, steps.indexOf(step)).find(({ id, picture }) => picture && id === baseIdOf(step));
@@ -92,42 +94,46 @@ function hasLostBase(steps: readonly Step[], step: Step): boolean {
 
 function baseErrors(steps: readonly Step[], step: Step): readonly string[] {
   const { picture } = step;
-  if (!picture || hasKind(picture)) return [];
+  if (!picture || isStructuredPicture(picture)) return [];
   const base = baseOf(steps, step);
   if (!base) {
     return picture.basedOn
       ? [`no earlier step ${picture.basedOn} has a picture`]
-      : changeErrors({ meaning: '' }, picture);
+      : findPictureChangeErrors({ meaning: '' }, picture);
   }
-  const before = hasLostBase(steps, base) ? undefined : openingPicture(steps, base);
-  const readable = before && wellFormed(before);
-  return readable ? changeErrors(readable, picture) : [];
+  const before = hasLostBase(steps, base) ? undefined : buildOpeningPicture(steps, base);
+  const readable = before && salvagePicture(before);
+  return readable ? findPictureChangeErrors(readable, picture) : [];
 }
 
 function errorsOfChanges(opening: StepPicture, { ask, after }: Step): readonly string[] {
   const named = (before: StepPicture, change: PictureChange): readonly string[] =>
-    changeErrors(before, change).map((error) =>
-      hasKind(before) ? `in the change ${quoted(change.meaning)}: ${error}` : error,
+    findPictureChangeErrors(before, change).map((error) =>
+      isStructuredPicture(before) ? `in the change ${quoteValue(change.meaning)}: ${error}` : error,
     );
-  const rules = ask && rulesOf(ask);
-  const told = after && wellFormed(changedPicture(opening, ask && rules?.told(ask).change));
+  const rules = ask && getActionRules(ask);
+  const told = after && salvagePicture(applyPictureChange(opening, ask && rules?.told(ask).change));
   return [
     ...((ask && rules?.changes?.(ask)) ?? []).flatMap((change) => named(opening, change)),
     ...(told ? named(told, after) : []),
   ];
 }
 
-function targetErrors(opening: StepPicture, target: Target, canBeLaidOut: boolean): readonly string[] {
+function targetErrors(opening: StepPicture, target: PointTarget, canBeLaidOut: boolean): readonly string[] {
   const { id, at, size, label } = target;
   const isDrawn = () =>
-    !canBeLaidOut || isTable(opening) || layOut(opening, [opening], [], USUAL_PX).areaOf(target) !== undefined;
-  if (!hasKind(opening)) return isDrawn() ? [] : [`the target ${id} is no node and has no place`];
+    !canBeLaidOut ||
+    isTableOrLogs(opening) ||
+    layOutPicture(opening, [opening], [], DEFAULT_PICTURE_WIDTH_PX).areaOf(target) !== undefined;
+  if (!isStructuredPicture(opening)) return isDrawn() ? [] : [`the target ${id} is no node and has no place`];
   if (at ?? size ?? label) {
     return [
-      `the target ${quoted(id)} is a part of the picture, so it has no “at”, “size” or “label”. For answers that are only words, use “choose”.`,
+      `the target ${quoteValue(id)} is a part of the picture, so it has no “at”, “size” or “label”. For answers that are only words, use “choose”.`,
     ];
   }
-  const unknown = unknownPart(opening, partOf(target));
-  if (unknown.length > 0) return unknown.map((error) => `for the target ${quoted(id)}, ${error}`);
-  return isDrawn() ? [] : [`the target ${quoted(id)} names ${quoted(partOf(target))}, which cannot be tapped`];
+  const unknown = checkPartReference(opening, getTargetPartId(target));
+  if (unknown.length > 0) return unknown.map((error) => `for the target ${quoteValue(id)}, ${error}`);
+  return isDrawn()
+    ? []
+    : [`the target ${quoteValue(id)} names ${quoteValue(getTargetPartId(target))}, which cannot be tapped`];
 }

@@ -1,9 +1,9 @@
 /** Finds the parts of a picture that contradict each other, such as a wire to a node that is not there. */
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { Picture, PictureOf, StepPicture } from '#content/figures/picture.ts';
-import { idsInRow } from '#view/figures/pictures/network-positions.ts';
-import { quoted } from '#authoring/parse/describe-schema.ts';
-import { idsIn, notAmong } from './change-errors.ts';
+import { parseRowIds } from '#view/figures/pictures/network-positions.ts';
+import { quoteValue } from '#authoring/parse/describe-schema.ts';
+import { listPicturePartIds, describeUnknownName } from './change-errors.ts';
 
 type Named = readonly { readonly id?: string | undefined }[];
 
@@ -11,14 +11,16 @@ const unless = (isSound: boolean, reason: string): readonly string[] => (isSound
 
 function lacking(names: readonly (string | undefined)[], parts: Named, noun: string): readonly string[] {
   const known = parts.flatMap(({ id }) => id ?? []);
-  return names.flatMap((name) => (name === undefined || known.includes(name) ? [] : notAmong(name, known, noun)));
+  return names.flatMap((name) =>
+    name === undefined || known.includes(name) ? [] : describeUnknownName(name, known, noun),
+  );
 }
 
 /** `states` are all that the picture can turn into. */
-export function meaningErrors(picture: Picture, states: readonly Picture[]): readonly string[] {
-  const ids = idsIn(picture);
+export function findSemanticErrors(picture: Picture, states: readonly Picture[]): readonly string[] {
+  const ids = listPicturePartIds(picture);
   const repeated = ids.filter((id, index) => ids.indexOf(id) < index);
-  return [...repeated.map((id) => `two parts have the id ${quoted(id)}`), ...errorsOfKind(picture, states)];
+  return [...repeated.map((id) => `two parts have the id ${quoteValue(id)}`), ...errorsOfKind(picture, states)];
 }
 
 function errorsOfKind(picture: Picture, states: readonly Picture[]): readonly string[] {
@@ -51,23 +53,23 @@ function errorsOfKind(picture: Picture, states: readonly Picture[]): readonly st
 function tableErrors({ columns, rows }: PictureOf<'table' | 'logs'>): readonly string[] {
   const most = columns?.length ?? Infinity;
   return rows.flatMap(({ id, cells }) =>
-    unless(cells.length <= most, `the row ${quoted(id)} ${cellsWords(cells.length, most)}`),
+    unless(cells.length <= most, `the row ${quoteValue(id)} ${describeCellCountMismatch(cells.length, most)}`),
   );
 }
 
 /** The rows of a table that lack cells. A log may be shorter than its headings, because that is how it lags behind. */
-export function shortRowsIn(picture: StepPicture): readonly string[] {
+export function checkShortRows(picture: StepPicture): readonly string[] {
   if (picture.kind !== 'table') return [];
   const { length } = picture.columns;
   return picture.rows.flatMap(({ id, cells }) =>
-    unless(cells.length >= length, `the row ${quoted(id)} ${cellsWords(cells.length, length)}`),
+    unless(cells.length >= length, `the row ${quoteValue(id)} ${describeCellCountMismatch(cells.length, length)}`),
   );
 }
 
 /** It continues “the row”. */
-export function cellsWords(cells: number, columns: number): string {
-  const has = `has ${counted(cells, 'cell', 'cells')}, but there ${columns === 1 ? 'is' : 'are'}`;
-  const wanted = counted(columns, 'column', 'columns');
+export function describeCellCountMismatch(cells: number, columns: number): string {
+  const has = `has ${formatCount(cells, 'cell', 'cells')}, but there ${columns === 1 ? 'is' : 'are'}`;
+  const wanted = formatCount(columns, 'column', 'columns');
   return cells > columns
     ? `${has} only ${wanted}`
     : `${has} ${wanted}. Write “–” into a cell that has nothing to show.`;
@@ -76,7 +78,7 @@ export function cellsWords(cells: number, columns: number): string {
 function sequenceErrors({ lanes, events }: PictureOf<'sequence'>): readonly string[] {
   return events.flatMap(({ from, to, at, label, state, arrivesAfter, until, hasCrown }, index) => {
     const isMessage = from !== undefined || to !== undefined;
-    const event = `the event ${quoted(label)}`;
+    const event = `the event ${quoteValue(label)}`;
     return [
       ...lacking([from, to, at], lanes, 'lane'),
       ...lacking([arrivesAfter, until], events.slice(index + 1), 'later event'),
@@ -107,9 +109,9 @@ function timelineErrors({ rows, spans = [], marks = [] }: PictureOf<'timeline'>)
 
 function networkErrors(picture: PictureOf<'network'>, states: readonly PictureOf<'network'>[]): readonly string[] {
   const { places, nodes, wires = [], zones = [] } = picture;
-  const placed = Array.isArray(places) ? places.flatMap(idsInRow).filter((id) => id !== '.') : undefined;
+  const placed = Array.isArray(places) ? places.flatMap(parseRowIds).filter((id) => id !== '.') : undefined;
   const everyNode = states.flatMap((state) => state.nodes);
-  const pairs = wires.map(({ from, to }) => [from, to].toSorted().map(quoted).join(' and '));
+  const pairs = wires.map(({ from, to }) => [from, to].toSorted().map(quoteValue).join(' and '));
   return [
     ...lacking(
       wires.flatMap(({ from, to }) => [from, to]),
@@ -124,10 +126,10 @@ function networkErrors(picture: PictureOf<'network'>, states: readonly PictureOf
     ...nodes.flatMap(({ id }) =>
       unless(
         !placed || placed.filter((each) => each === id).length === 1,
-        `the node ${quoted(id)} has to stand in “places” exactly once. The step’s picture also places the nodes that its changes add.`,
+        `the node ${quoteValue(id)} has to stand in “places” exactly once. The step’s picture also places the nodes that its changes add.`,
       ),
     ),
-    ...wires.flatMap(({ from, to }) => unless(from !== to, `a wire leads from ${quoted(from)} to itself`)),
+    ...wires.flatMap(({ from, to }) => unless(from !== to, `a wire leads from ${quoteValue(from)} to itself`)),
     ...pairs.flatMap((pair) =>
       unless(pairs.filter((each) => each === pair).length <= 2, `more than two wires join ${pair}, so use a sequence`),
     ),

@@ -11,7 +11,7 @@ import { postgresqlModel } from '#simulation/design/models/postgresql/model.ts';
 import { retryModel } from '#simulation/design/models/retry/model.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
 import type { StoredRuns } from '#study/drills/designs/stored-run.ts';
-import { setUpsOfSubject, type DrillSubject, type SubjectThreat } from '#study/drills/designs/subject.ts';
+import { listSubjectConfigs, type DrillSubject, type SubjectThreat } from '#study/drills/designs/subject.ts';
 import { cassandraSubject, lockSubject, postgresSubject, retrySubject } from '#study/drills/designs/subjects.ts';
 
 export const drillRunsPath = 'src/study/drills/designs/stored-runs.json';
@@ -57,7 +57,7 @@ export function assertDrillRunsAreFresh(root: string): void {
 }
 
 function runsOf(model: DesignModel, subject: DrillSubject): StoredRuns {
-  const finders = setUpsOfSubject(subject).map((setUp) => {
+  const finders = listSubjectConfigs(subject).map((setUp) => {
     const wanted = { ...subject.fixed, ...setUp };
     const settings = completeSettings(model, wanted);
     const isOffered = Object.entries(wanted).every(([id, value]) => (settings[id] ?? value) === value);

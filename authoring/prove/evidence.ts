@@ -2,10 +2,10 @@
  * A search that finds no harm proves nothing if its bounds are so tight that nothing can happen. So every proof comes
  * with two runs within the same bounds: in one the protocol does its job, and in the other a weakened version breaks.
  */
-import { isSameMove, movesWithin, runTo } from '#simulation/lab/fuzz-run.ts';
-import type { CatalogEntry, Example, Observed } from '#simulation/protocols/kit/catalog-entry.ts';
-import { exampleOf, type Variation } from '#simulation/protocols/kit/variation.ts';
-import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { isSameMove, listMovesWithinBounds, fuzzForGoal } from '#simulation/lab/fuzz-run.ts';
+import type { CatalogEntry, ProtocolExample, ObservedValue } from '#simulation/protocols/kit/catalog-entry.ts';
+import { buildExample, type ExampleVariation } from '#simulation/protocols/kit/variation.ts';
+import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
 import { brokenInvariant } from '#simulation/simulator/checkers/invariants.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
@@ -13,19 +13,19 @@ import { search, type SearchResult } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
 import type { World } from '#simulation/simulator/world.ts';
 
-type AnyExample = Example<AnyProtocol>;
+type AnyExample = ProtocolExample<AnyProtocol>;
 type AnyWorld = World<AnyProtocol>;
 type Goal = (world: AnyWorld) => boolean;
 
 /** An example whose invariants are said to hold, and the entry and variation that it was made from. */
-export interface Claim {
+export interface SafetyClaim {
   readonly entry: CatalogEntry;
-  readonly variation: Variation;
+  readonly variation: ExampleVariation;
   readonly example: AnyExample;
 }
 
 /** Runs are written as the indexes of their moves, with spaces between them. What was not found is `null`. */
-export interface Evidence {
+export interface ProofEvidence {
   readonly goodRun: string | null;
   readonly weakened: { readonly rule: string; readonly run: string } | null;
 }
@@ -34,7 +34,7 @@ export interface Evidence {
 const WALKS = 150;
 const MOST_WORLDS = 60_000;
 
-export const isHarmful =
+export const createViolationTest =
   ({ invariants }: AnyExample): Goal =>
   (world) =>
     brokenInvariant(invariants, world) !== null;
@@ -43,7 +43,7 @@ export const isHarmful =
  * What counts as a good outcome where `hasSettled` will not do, because it expects the requests of the usual example or
  * more time than a search allows. Each names an observation and the value that it must have.
  */
-const goodOutcomes: Readonly<Record<string, readonly [observation: string, value: Observed]>> = {
+const goodOutcomes: Readonly<Record<string, readonly [observation: string, value: ObservedValue]>> = {
   'busy-server': ['customersServed', 1],
   'etcd-watch': ['upToDate', true],
   'last-writer-wins': ['replicasAgree', true],
@@ -54,7 +54,7 @@ const goodOutcomes: Readonly<Record<string, readonly [observation: string, value
 };
 
 /** Every request has been made, all nodes are up, and the protocol has done its job, which has changed something. */
-function isGood({ entry, example: { config, hasSettled } }: Claim): Goal {
+function isGood({ entry, example: { config, hasSettled } }: SafetyClaim): Goal {
   const start = JSON.stringify(initialWorld(config).nodes.map(stateOf));
   const outcome = goodOutcomes[entry.id];
   const isDone: Goal = outcome
@@ -69,21 +69,21 @@ function isGood({ entry, example: { config, hasSettled } }: Claim): Goal {
 
 const stateOf = ({ durable, volatile }: AnyWorld['nodes'][number]): unknown => [durable, volatile];
 
-export const searchFor = (example: AnyExample, isGoal: Goal, limit: number): SearchResult<Move<AnyProtocol>> =>
+export const searchExample = (example: AnyExample, isGoal: Goal, limit: number): SearchResult<Move<AnyProtocol>> =>
   search(systemOf(example.config, example.within), isGoal, {
     limit,
     ...(example.withoutIdlePackets && { representative: example.withoutIdlePackets }),
   });
 
 /** The claim's own nodes, requests, faults and bounds, with a protocol that lacks a rule. `null` if that needs other nodes. */
-function weakenedExample({ entry, variation, example }: Claim, rule: string): AnyExample | null {
-  const weak = exampleOf(entry, { ...variation, broken: rule });
+function weakenedExample({ entry, variation, example }: SafetyClaim, rule: string): AnyExample | null {
+  const weak = buildExample(entry, { ...variation, broken: rule });
   if (!weak.ok || weak.value.config.size !== example.config.size) return null;
   const { withoutIdlePackets = (world: AnyWorld) => world, invariants, config } = weak.value;
   return { ...example, withoutIdlePackets, invariants, config: { ...example.config, protocol: config.protocol } };
 }
 
-export function findEvidence(claim: Claim): Evidence {
+export function findProofEvidence(claim: SafetyClaim): ProofEvidence {
   const { entry, example } = claim;
   const weak = Object.keys(entry.brokenRules).flatMap((rule) => {
     const each = weakenedExample(claim, rule);
@@ -92,7 +92,7 @@ export function findEvidence(claim: Claim): Evidence {
   const goodRun = walked(example, isGood(claim)) ?? searched(example, isGood(claim));
   for (const find of [walked, searched]) {
     for (const { rule, example: each } of weak) {
-      const run = find(each, isHarmful(each));
+      const run = find(each, createViolationTest(each));
       if (run !== null) return { goodRun, weakened: { rule, run } };
     }
   }
@@ -100,14 +100,14 @@ export function findEvidence(claim: Claim): Evidence {
 }
 
 /** Replays the evidence, and says what it fails to show. */
-export function evidenceErrors(claim: Claim, { goodRun, weakened }: Evidence): readonly string[] {
+export function checkProofEvidence(claim: SafetyClaim, { goodRun, weakened }: ProofEvidence): readonly string[] {
   const { example } = claim;
   const weak = weakened && weakenedExample(claim, weakened.rule);
   return [
     ...(goodRun !== null && reaches(example, goodRun, isGood(claim))
       ? []
       : ['no run within the bounds lets the protocol do its job']),
-    ...(weakened && weak && reaches(weak, weakened.run, isHarmful(weak))
+    ...(weakened && weak && reaches(weak, weakened.run, createViolationTest(weak))
       ? []
       : ['no weakened protocol breaks within the bounds']),
   ];
@@ -115,44 +115,44 @@ export function evidenceErrors(claim: Claim, { goodRun, weakened }: Evidence): r
 
 function walked(example: AnyExample, isGoal: Goal): string | null {
   for (let seed = 1; seed <= WALKS; seed++) {
-    const run = runTo(example, isGoal, seed);
-    if (run) return runText(example, run);
+    const run = fuzzForGoal(example, isGoal, seed);
+    if (run) return serialiseRun(example, run);
   }
   return null;
 }
 
 function searched(example: AnyExample, isGoal: Goal): string | null {
-  const result = searchFor(example, isGoal, MOST_WORLDS);
-  return result.kind === 'found' ? runText(example, result.path) : null;
+  const result = searchExample(example, isGoal, MOST_WORLDS);
+  return result.kind === 'found' ? serialiseRun(example, result.path) : null;
 }
 
-export function runText(example: AnyExample, path: readonly Move<AnyProtocol>[]): string {
+export function serialiseRun(example: AnyExample, path: readonly Move<AnyProtocol>[]): string {
   let world = initialWorld(example.config);
   const indexes = path.map((move) => {
-    const index = movesWithin(example, world).findIndex((possible) => isSameMove(possible, move));
-    world = apply(example.config, world, move);
+    const index = listMovesWithinBounds(example, world).findIndex((possible) => isSameMove(possible, move));
+    world = applyMove(example.config, world, move);
     return index;
   });
   return indexes.join(' ');
 }
 
 /** The moves of a run and the world at its end. `null` if one of the moves is not possible within the bounds. */
-export function replayed(
+export function replaySerialisedRun(
   example: AnyExample,
   run: string,
 ): { readonly path: readonly Move<AnyProtocol>[]; readonly world: AnyWorld } | null {
   let world = initialWorld(example.config);
   const path: Move<AnyProtocol>[] = [];
   for (const index of run.match(/\S+/g) ?? []) {
-    const move = movesWithin(example, world)[Number(index)];
+    const move = listMovesWithinBounds(example, world)[Number(index)];
     if (move === undefined) return null;
     path.push(move);
-    world = apply(example.config, world, move);
+    world = applyMove(example.config, world, move);
   }
   return { path, world };
 }
 
 function reaches(example: AnyExample, run: string, isGoal: Goal): boolean {
-  const end = replayed(example, run);
+  const end = replaySerialisedRun(example, run);
   return end !== null && isGoal(end.world);
 }

@@ -1,21 +1,21 @@
 /** Turns the figures of the course into the cheapest questions that still answer what their panels ask. */
 import { assert } from '#base/assert.ts';
-import { randomFrom } from '#base/random.ts';
+import { createRandom } from '#base/random.ts';
 import { simulation, type Simulation } from '#content/simulations/simulation.ts';
-import { questionKey, shownIn } from '#view/figures/proof/figure-question.ts';
-import { movesWithin } from '#simulation/lab/fuzz-run.ts';
-import { boundsOf } from '#simulation/protocols/kit/bounds.ts';
-import { exampleOf, type Variation } from '#simulation/protocols/kit/variation.ts';
-import { apply, initialWorld } from '#simulation/simulator/apply.ts';
-import { canonicalJson, digestText, hash64 } from '#simulation/simulator/digest.ts';
+import { computeStoredAnswerKey, listFigureMoves } from '#view/figures/proof/figure-question.ts';
+import { listMovesWithinBounds } from '#simulation/lab/fuzz-run.ts';
+import { describeSearchBounds } from '#simulation/protocols/kit/bounds.ts';
+import { buildExample, type ExampleVariation } from '#simulation/protocols/kit/variation.ts';
+import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
+import { canonicalJson, formatDigest, hash64 } from '#simulation/simulator/digest.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
-import { withShownFaults } from '#simulation/protocols/kit/allow-scripted-faults.ts';
-import { presentSimulation } from '#authoring/legacy-wordings/simulations.ts';
-import { catalogEntries } from '../loaded-protocols.ts';
+import { allowScriptedFaults } from '#simulation/protocols/kit/allow-scripted-faults.ts';
+import { migrateSimulationWording } from '#authoring/legacy-wordings/simulations.ts';
+import { loadedProtocols } from '../loaded-protocols.ts';
 import { readContent } from '../parse/read-content.ts';
-import { isHarmful, type Claim } from './evidence.ts';
+import { createViolationTest, type SafetyClaim } from './evidence.ts';
 
-export interface FigureClaim extends Claim {
+export interface FigureClaim extends SafetyClaim {
   readonly key: string;
   readonly section: string;
   readonly simulation: Simulation;
@@ -40,7 +40,7 @@ const ONLY_USUAL_SIZE = new Set(['busy-server']);
  */
 const LEAST_UPDATES: Readonly<Record<string, number>> = { 'or-set': 4, 'version-vectors': 2 };
 
-export function figureClaims(root: string): readonly FigureClaim[] {
+export function loadFigureClaims(root: string): readonly FigureClaim[] {
   return readContent(root)
     .filter(({ path }) => path.includes('/sections/') && path.endsWith('.json'))
     .flatMap(({ path, text }) =>
@@ -52,22 +52,22 @@ export function figureClaims(root: string): readonly FigureClaim[] {
 function simulationsIn(json: unknown): readonly Simulation[] {
   if (typeof json !== 'object' || json === null) return [];
   return Object.entries(json).flatMap(([key, value]) =>
-    key === 'simulation' ? [presentSimulation(simulation.parse(value))] : simulationsIn(value),
+    key === 'simulation' ? [migrateSimulationWording(simulation.parse(value))] : simulationsIn(value),
   );
 }
 
 function claimOf(section: string, figure: Simulation): FigureClaim {
   const { protocol, broken, options, names } = figure;
-  const entry = catalogEntries.get(protocol);
+  const entry = loadedProtocols.get(protocol);
   assert(entry !== undefined, `there is a protocol ${protocol}`);
   const size = ONLY_USUAL_SIZE.has(protocol) ? entry.sizes?.[0] : figure.size;
   const updates = figure.requests?.flat().filter((request) => (request as { kind?: unknown }).kind !== 'read');
   const hasTooFew = updates !== undefined && updates.length < (LEAST_UPDATES[protocol] ?? 0);
-  const requests = hasTooFew ? undefined : (figure.requests as Variation['requests']);
-  const variation: Variation = { broken, size, options, names, requests };
-  const varied = exampleOf(entry, variation);
+  const requests = hasTooFew ? undefined : (figure.requests as ExampleVariation['requests']);
+  const variation: ExampleVariation = { broken, size, options, names, requests };
+  const varied = buildExample(entry, variation);
   assert(varied.ok, `the figure in ${section} names a cluster`);
-  const full = withShownFaults(varied.value, shownIn(figure)) ?? varied.value;
+  const full = allowScriptedFaults(varied.value, listFigureMoves(figure)) ?? varied.value;
   const { budget } = full.config;
   const dropsFaults = ONLY_SEES_DELAYS.has(protocol) && budget.drops + budget.cuts + budget.pauses > 0;
   const example = dropsFaults
@@ -83,7 +83,7 @@ function claimOf(section: string, figure: Simulation): FigureClaim {
       ? [`The search had ${size} nodes, because the ${figure.size} of this run have too many orders.`]
       : []),
   ];
-  const key = questionKey(figure);
+  const key = computeStoredAnswerKey(figure);
   return { key, section, simulation: figure, entry, variation, example, notes, isNarrower: isCapped || isSmaller };
 }
 
@@ -101,22 +101,22 @@ const SAMPLE_MOVES = 40;
  * A digest of the question and of the worlds along a few seeded walks. It takes milliseconds, and changes with nearly
  * every change of the protocol or its bounds. The long tests repeat the whole search for the rest.
  */
-export function fingerprintOf({ example, variation }: Claim): string {
+export function computeClaimFingerprint({ example, variation }: SafetyClaim): string {
   const { config, invariants } = example;
   const { toJson } = systemOf(config);
-  const random = randomFrom(1);
+  const random = createRandom(1);
   const cluster = [variation.broken ?? '', variation.options ?? {}, config.requests];
-  const seen: unknown[] = [cluster, boundsOf(example), invariants.map(({ name }) => name)];
+  const seen: unknown[] = [cluster, describeSearchBounds(example), invariants.map(({ name }) => name)];
   for (let walk = 0; walk < SAMPLE_WALKS; walk++) {
     let world = initialWorld(config);
     for (let made = 0; made < SAMPLE_MOVES; made++) {
-      const possible = movesWithin(example, world);
+      const possible = listMovesWithinBounds(example, world);
       const move = possible[Math.floor(random() * possible.length)];
       if (move === undefined) break;
-      world = apply(config, world, move);
+      world = applyMove(config, world, move);
       seen.push(possible.length);
     }
-    seen.push(toJson?.(world), isHarmful(example)(world));
+    seen.push(toJson?.(world), createViolationTest(example)(world));
   }
-  return digestText(hash64(canonicalJson(seen)));
+  return formatDigest(hash64(canonicalJson(seen)));
 }

@@ -1,9 +1,9 @@
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
-import { MOST_STATES } from '#simulation/puzzles/prove.ts';
+import { MAX_PROOF_STATES } from '#simulation/puzzles/prove.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { type ContentIssue, issueAt, type Located } from '../issue.ts';
-import { gameFor } from '../loaded-protocols.ts';
+import { createGameSync } from '../loaded-protocols.ts';
 
 /** Most moves happen within this many states, so a longer search is seldom needed. */
 const FEW_STATES = 2_000;
@@ -12,11 +12,11 @@ const FEW_STATES = 2_000;
  * Finds names of moves that match nothing in any round of the puzzle. Such a name is misspelt, and it would make the
  * search answer that a goal cannot be reached, although it only lacks the move.
  */
-export function moveNameIssues(puzzle: Located<Puzzle>): readonly ContentIssue[] {
+export function checkMoveNames(puzzle: Located<Puzzle>): readonly ContentIssue[] {
   const { rounds } = puzzle.value;
   const isKnown = (name: string): boolean =>
     rounds.some((round) => happens(round, name, FEW_STATES)) ||
-    rounds.some((round) => happens(round, name, MOST_STATES));
+    rounds.some((round) => happens(round, name, MAX_PROOF_STATES));
   return rounds.flatMap((round, index) =>
     [...new Set([...(round.system.moves ?? []), ...round.traps.flatMap(({ moves = [] }) => moves)])]
       .filter((name) => !isKnown(name))
@@ -36,7 +36,7 @@ const happens = ({ system }: Round, name: string, limit: number): boolean => nam
 /** The names of all moves in the first `limit` states. The search ends early once it has met `wanted`. */
 function namesIn(system: PuzzleSystem, limit: number, wanted?: string): ReadonlySet<string> {
   const names = new Set<string>();
-  const game = gameFor(system);
+  const game = createGameSync(system);
   if (!game.ok) return names;
   const { system: played, namesOf } = game.value;
   search(played, () => wanted !== undefined && names.has(wanted), {

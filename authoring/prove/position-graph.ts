@@ -1,42 +1,45 @@
 /** Finds every position that can follow a round's opening, and how far each is from the goal. */
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
-import { testOf } from '#simulation/puzzles/game-condition.ts';
+import { compileCondition } from '#simulation/puzzles/game-condition.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
-import { gameFor } from '../loaded-protocols.ts';
+import { createGameSync } from '../loaded-protocols.ts';
 
-export interface Position {
+export interface PositionNode {
   readonly state: unknown;
   /** How many moves after the opening it's first reached, and by which. */
   readonly depth: number;
-  readonly origin: { readonly from: Position; readonly move: unknown } | undefined;
+  readonly origin: { readonly from: PositionNode; readonly move: unknown } | undefined;
   /** For each of the system's moves, the position after it. A move that breaks a limit has none. */
-  readonly next: (Position | undefined)[];
+  readonly next: (PositionNode | undefined)[];
   /** The fewest moves to the goal, which is `Infinity` if the position is lost. */
   distance: number;
 }
 
 export interface PositionGraph {
-  readonly opening: Position;
-  readonly positions: readonly Position[];
-  readonly find: (state: unknown) => Position | undefined;
+  readonly opening: PositionNode;
+  readonly positions: readonly PositionNode[];
+  readonly find: (state: unknown) => PositionNode | undefined;
 }
 
 /** Removes the messages that no longer matter, unless the guide keeps some, or the round counts them and its proof does too. */
-export function reducerOf({ game, round: { system, goal, guide } }: RoundInPlay): (state: unknown) => unknown {
+export function createStateNormaliser({
+  game,
+  round: { system, goal, guide },
+}: RoundInPlay): (state: unknown) => unknown {
   const countsMessages = JSON.stringify([system.within, goal, guide]).includes('"packets"');
-  const reduced = countsMessages ? undefined : gameFor({ ...system, withoutIdle: true });
+  const reduced = countsMessages ? undefined : createGameSync({ ...system, withoutIdle: true });
   const reduce = game.representative ?? (reduced?.ok ? reduced.value.representative : undefined);
   return reduce && !guide?.keeps ? reduce : (state) => state;
 }
 
 /** Returns `undefined` if there are more than `limit` positions. */
-export function positionGraph(play: RoundInPlay, limit: number): PositionGraph | undefined {
+export function buildPositionGraph(play: RoundInPlay, limit: number): PositionGraph | undefined {
   const { game, round, start } = play;
   const { system } = game;
-  const isGoal = testOf(round.goal, game);
-  const reduce = reducerOf(play);
+  const isGoal = compileCondition(round.goal, game);
+  const reduce = createStateNormaliser(play);
   const state = reduce(lastState(replayAll(system, start).replay));
-  const opening: Position = { state, depth: 0, origin: undefined, next: [], distance: Infinity };
+  const opening: PositionNode = { state, depth: 0, origin: undefined, next: [], distance: Infinity };
   const byKey = new Map([[system.key(state), opening]]);
   for (const from of byKey.values()) {
     if (byKey.size > limit) return undefined;
@@ -57,8 +60,8 @@ export function positionGraph(play: RoundInPlay, limit: number): PositionGraph |
   return { opening, positions, find: (wanted) => byKey.get(system.key(reduce(wanted))) };
 }
 
-function measureDistances(positions: readonly Position[]): void {
-  const sources = new Map<Position | undefined, Position[]>(positions.map((position) => [position, []]));
+function measureDistances(positions: readonly PositionNode[]): void {
+  const sources = new Map<PositionNode | undefined, PositionNode[]>(positions.map((position) => [position, []]));
   for (const from of positions) for (const to of from.next) sources.get(to)?.push(from);
   const queue = positions.filter(({ distance }) => distance === 0);
   for (const to of queue) {

@@ -1,39 +1,39 @@
 /** Describes the check of a guide for its author. */
-import { groupedBy } from '#base/group-by.ts';
-import { lastMoveWords } from '#view/figures/play/describe-last-move.ts';
+import { groupBy } from '#base/group-by.ts';
+import { describeLastMove } from '#view/figures/play/describe-last-move.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
-import { factsAt } from '#simulation/puzzles/guide/facts.ts';
+import { listPositionFacts } from '#simulation/puzzles/guide/facts.ts';
 import type { Tap } from '#simulation/puzzles/guide/taps.ts';
-import { moveSentences } from '#simulation/puzzles/prove.ts';
-import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
+import { describeMovePath } from '#simulation/puzzles/prove.ts';
+import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
-import type { Position } from './position-graph.ts';
-import { isFalseAlarm, shareOf, type GuideCheck, type JudgedMove } from './prove-guide.ts';
-import { hopefulNodes, type TapNode } from './tap-graph.ts';
+import type { PositionNode } from './position-graph.ts';
+import { isFalseAlarm, countExplainedLosses, type GuideCheckResult, type JudgedMove } from './prove-guide.ts';
+import { findPossiblyWinnableNodes, type TapNode } from './tap-graph.ts';
 
 /** How many examples of each kind are printed. */
 const EXAMPLES = 4;
 
-export function guideSummary({ judged, graph, taps }: GuideCheck): string {
+export function formatGuideSummary({ judged, graph, taps }: GuideCheckResult): string {
   const ends = `${taps.losses.length} explained and ${taps.nodes.filter(isSilentEnd).length} silent dead ends by taps`;
   if (!graph) return `guide: ${ends}`;
-  const along = shareOf(judged.filter(({ isAlongSolution }) => isAlongSolution)).join(' of ');
-  return `guide: explains ${along} losing moves along shortest solutions, ${shareOf(judged).join(' of ')} anywhere; ${ends}`;
+  const along = countExplainedLosses(judged.filter(({ isAlongSolution }) => isAlongSolution)).join(' of ');
+  return `guide: explains ${along} losing moves along shortest solutions, ${countExplainedLosses(judged).join(' of ')} anywhere; ${ends}`;
 }
 
 /** A machine that is up says so in its facts, which would only make every line longer. */
 const factLine = (play: RoundInPlay, state: unknown): string =>
-  factsAt(play, state)
+  listPositionFacts(play, state)
     .filter((fact) => !fact.endsWith(': up'))
     .join('; ');
 
 const isSilentEnd = ({ next, isGoal }: TapNode): boolean => next?.length === 0 && !isGoal;
 
-export function guideLines(play: RoundInPlay, check: GuideCheck): readonly string[] {
+export function formatGuideReport(play: RoundInPlay, check: GuideCheckResult): readonly string[] {
   const { game } = play;
   const { judged, graph, taps } = check;
   const isWinnable = ({ state }: TapNode): boolean => (graph?.find(state)?.distance ?? Infinity) !== Infinity;
-  const hopeful = hopefulNodes(taps);
+  const hopeful = findPossiblyWinnableNodes(taps);
   const missed = judged
     .filter(({ mistake }) => !mistake)
     .toSorted((one, other) => Number(other.isAlongSolution) - Number(one.isAlongSolution));
@@ -43,9 +43,11 @@ export function guideLines(play: RoundInPlay, check: GuideCheck): readonly strin
   const runs = (nodes: readonly TapNode[]): readonly string[] =>
     [...new Set(nodes)].slice(0, EXAMPLES).flatMap((node) => runLines(play, node));
   const sections: Readonly<Record<string, readonly string[]>> = {
-    'facts at the opening': [factsAt(play, taps.nodes[0]?.state).join('; ')],
+    'facts at the opening': [listPositionFacts(play, taps.nodes[0]?.state).join('; ')],
     'facts after nearMiss': [
-      factsAt(play, lastState(replayAll(game.system, nearMissOf(game, play.round)).replay)).join('; '),
+      listPositionFacts(play, lastState(replayAll(game.system, resolveNearMissPath(game, play.round)).replay)).join(
+        '; ',
+      ),
     ],
     'fewest taps': runs(taps.nodes.filter(({ isGoal }) => isGoal).slice(0, 1)),
     'FALSE ALARMS': moveLines(play, judged.filter(isFalseAlarm), ({ mistake }) => mistake?.why ?? ''),
@@ -55,7 +57,7 @@ export function guideLines(play: RoundInPlay, check: GuideCheck): readonly strin
       taps.nodes.filter((node) => isWinnable(node) && !hopeful.has(node)),
     ),
     'silent dead ends': runs(taps.nodes.filter(isSilentEnd).slice(0, 3)),
-    'explained mistakes': [...groupedBy(taps.losses, (node) => variantOf(play, node)).values()].flatMap((nodes) =>
+    'explained mistakes': [...groupBy(taps.losses, (node) => variantOf(play, node)).values()].flatMap((nodes) =>
       nodes.slice(0, 1).flatMap((node) => runLines(play, node)),
     ),
   };
@@ -72,11 +74,11 @@ function variantOf({ round }: RoundInPlay, { taps }: TapNode): string {
 
 function runLines(play: RoundInPlay, { path, taps, state, isGoal }: TapNode): readonly string[] {
   const { game } = play;
-  const sentences = moveSentences(game, path);
+  const sentences = describeMovePath(game, path);
   const nameOf = ({ bundle, from }: Tap): string =>
     bundle && 'label' in bundle ? `[${bundle.label}]` : (sentences[from] ?? '');
   const captionOf = ({ says, from, moves }: Tap): string =>
-    says ?? lastMoveWords(game, replayAll(game.system, path.slice(0, from + moves.length)).replay);
+    says ?? describeLastMove(game, replayAll(game.system, path.slice(0, from + moves.length)).replay);
   if (isGoal) return taps.map((tap) => `${nameOf(tap)} → ${captionOf(tap)}`);
   const mistake = taps.at(-1)?.mistake;
   return [
@@ -93,9 +95,9 @@ function moveLines(
   titleOf: (move: JudgedMove) => string,
 ): readonly string[] {
   const { game } = play;
-  const wayTo = ({ origin }: Position): readonly string[] =>
+  const wayTo = ({ origin }: PositionNode): readonly string[] =>
     origin ? [...wayTo(origin.from), game.say(origin.from.state, origin.move)] : [];
-  return [...groupedBy(moves, titleOf)].slice(0, 3 * EXAMPLES).flatMap(([title, all]) => {
+  return [...groupBy(moves, titleOf)].slice(0, 3 * EXAMPLES).flatMap(([title, all]) => {
     const { from, move, to } = all[0] as JudgedMove;
     return [
       `• ${title} (${all.length} times, ${all.filter(({ isAlongSolution }) => isAlongSolution).length} along shortest solutions)`,
@@ -106,7 +108,7 @@ function moveLines(
   });
 }
 
-function wayToGoal(game: RoundInPlay['game'], { state, next, distance }: Position): readonly string[] {
+function wayToGoal(game: RoundInPlay['game'], { state, next, distance }: PositionNode): readonly string[] {
   const index = next.findIndex((to) => to?.distance === distance - 1);
   const to = next[index];
   return to ? [game.say(state, game.system.moves(state)[index]), ...wayToGoal(game, to)] : [];

@@ -1,24 +1,24 @@
 /** Checks a round's guide against every position. It's slow, so its result is stored with the proof. */
-import type { GuideProof, Mistake } from '#content/puzzles/puzzle-guide.ts';
+import type { GuideProof, GuideMistake } from '#content/puzzles/puzzle-guide.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
-import { exampleMistake, mistakeAfter } from '#simulation/puzzles/guide/mistakes.ts';
-import { runScript } from '#simulation/puzzles/guide/script.ts';
-import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
+import { findExampleMistake, findMistakeAfterMove } from '#simulation/puzzles/guide/mistakes.ts';
+import { runGuideScript } from '#simulation/puzzles/guide/script.ts';
+import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
-import { guideDigest } from './guide-issues.ts';
-import { positionGraph, type Position, type PositionGraph } from './position-graph.ts';
-import { tapGraph, type TapGraph } from './tap-graph.ts';
+import { computeGuideDigest } from './guide-issues.ts';
+import { buildPositionGraph, type PositionNode, type PositionGraph } from './position-graph.ts';
+import { buildTapGraph, type TapGraph } from './tap-graph.ts';
 
 /** A move from a winnable position that loses the round, or that the guide takes for a mistake. */
 export interface JudgedMove {
-  readonly from: Position;
+  readonly from: PositionNode;
   readonly move: unknown;
-  readonly to: Position;
-  readonly mistake: Mistake | undefined;
+  readonly to: PositionNode;
+  readonly mistake: GuideMistake | undefined;
   readonly isAlongSolution: boolean;
 }
 
-export interface GuideCheck {
+export interface GuideCheckResult {
   /** Absent if there are `errors`. */
   readonly proof?: GuideProof;
   readonly errors: readonly string[];
@@ -30,13 +30,13 @@ export interface GuideCheck {
 
 export const isFalseAlarm = ({ to }: JudgedMove): boolean => to.distance !== Infinity;
 
-export function proveGuide(play: RoundInPlay, limit: number): GuideCheck {
+export function proveGuide(play: RoundInPlay, limit: number): GuideCheckResult {
   const isPossible = play.round.truth.kind === 'possible';
-  const graph = isPossible ? positionGraph(play, limit) : undefined;
+  const graph = isPossible ? buildPositionGraph(play, limit) : undefined;
   const judged = graph ? judgedMoves(play, graph) : [];
-  const obstacle = exampleMistake(play)?.written.why;
+  const obstacle = findExampleMistake(play)?.written.why;
   const isBlocked = ({ taps }: TapGraph['losses'][number]): boolean => taps.at(-1)?.mistake?.written.why === obstacle;
-  const taps = tapGraph(play, (node) => (isPossible ? node.isGoal : isBlocked(node)));
+  const taps = buildTapGraph(play, (node) => (isPossible ? node.isGoal : isBlocked(node)));
   const solution = taps.nodes.find(({ isGoal }) => isGoal);
   const blocked = taps.losses.find(isBlocked);
   const alarms = judged.filter(isFalseAlarm);
@@ -56,18 +56,18 @@ export function proveGuide(play: RoundInPlay, limit: number): GuideCheck {
   ];
   const errors = faults.flatMap(([isWrong, reason]) => (isWrong ? reason : []));
   const proof: GuideProof = {
-    digest: guideDigest(play.round),
+    digest: computeGuideDigest(play.round),
     ...(!isPossible && blocked && { path: [...play.start, ...blocked.taps.flatMap(({ moves }) => moves)] }),
     ...(solution && {
       path: [...solution.path],
-      alongSolutions: shareOf(judged.filter(({ isAlongSolution }) => isAlongSolution)),
-      anywhere: shareOf(judged),
+      alongSolutions: countExplainedLosses(judged.filter(({ isAlongSolution }) => isAlongSolution)),
+      anywhere: countExplainedLosses(judged),
     }),
   };
   return { ...(errors.length === 0 && { proof }), errors, graph, judged, taps };
 }
 
-export function shareOf(judged: readonly JudgedMove[]): [explained: number, all: number] {
+export function countExplainedLosses(judged: readonly JudgedMove[]): [explained: number, all: number] {
   const losing = judged.filter((each) => !isFalseAlarm(each));
   return [losing.filter(({ mistake }) => mistake).length, losing.length];
 }
@@ -81,7 +81,7 @@ function judgedMoves(play: RoundInPlay, { opening, positions }: PositionGraph): 
     return system.moves(from.state).flatMap((move, index) => {
       const to = from.next[index];
       if (!to) return [];
-      const mistake = mistakeAfter(play, { before: from.state, move, after: to.state })?.written;
+      const mistake = findMistakeAfterMove(play, { before: from.state, move, after: to.state })?.written;
       return mistake || to.distance === Infinity ? { from, move, to, mistake, isAlongSolution } : [];
     });
   });
@@ -89,10 +89,10 @@ function judgedMoves(play: RoundInPlay, { opening, positions }: PositionGraph): 
 
 function playsToItsEnd(play: RoundInPlay): boolean {
   const { game, round } = play;
-  const { replay } = replayAll(game.system, nearMissOf(game, round));
-  const match = exampleMistake(play);
+  const { replay } = replayAll(game.system, resolveNearMissPath(game, round));
+  const match = findExampleMistake(play);
   if (!match || match.made === replay.moves.length) return true;
-  const { steps } = runScript(play, replay.states[match.made], match.written.playsOut ?? [], match.values);
+  const { steps } = runGuideScript(play, replay.states[match.made], match.written.playsOut ?? [], match.values);
   const end = game.system.key(lastState(replay));
   return steps.some(({ after }) => game.system.key(after) === end);
 }

@@ -1,18 +1,18 @@
 /** Attacks the repairs of a puzzle, and checks what was written about them. */
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
 import type { Repair, RepairChoice } from '#content/puzzles/puzzle.ts';
-import { repairedSystem, repairsOf } from '#content/puzzles/repair.ts';
+import { applyRepairChoice, listRepairChoices } from '#content/puzzles/repair.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { conditionErrors } from '#simulation/puzzles/game-condition.ts';
-import { MOST_STATES, reaches } from '#simulation/puzzles/prove.ts';
-import { asFlaw, type ContentIssue, issueAt, issueIf, type Located, partAt } from '../issue.ts';
-import { gameFor } from '../loaded-protocols.ts';
+import { findConditionErrors } from '#simulation/puzzles/game-condition.ts';
+import { MAX_PROOF_STATES, pathReachesGoal } from '#simulation/puzzles/prove.ts';
+import { markAsFlaw, type ContentIssue, issueAt, issueIf, type Located, locateChild } from '../issue.ts';
+import { createGameSync } from '../loaded-protocols.ts';
 import { proveRound, type ProvingOptions } from './prove-round.ts';
 
 export type RepairTruths = Pick<RepairChoice, 'truth' | 'goodTruth'>;
 
 /** Searches for the harm, and if there is none, for the good outcome. A truth is absent if its search gave up. */
-export function proveChoice(game: Game, { harm, good }: Repair, options: ProvingOptions): RepairTruths {
+export function proveRepairChoice(game: Game, { harm, good }: Repair, options: ProvingOptions): RepairTruths {
   const truthOf = (goal: Condition) => proveRound(game, { goal, traps: [] }, options).truth;
   const truth = truthOf(harm.when);
   const goodTruth = truth?.kind === 'impossible' ? truthOf(good.when) : undefined;
@@ -20,16 +20,16 @@ export function proveChoice(game: Game, { harm, good }: Repair, options: Proving
 }
 
 /** Finds unknown names, and stored runs that no longer end where they should. It does not search. */
-export const repairIssues = (located: Located<Repair>): readonly ContentIssue[] =>
-  repairsOf(located.value).flatMap((choice, index) =>
+export const checkRepairProofs = (located: Located<Repair>): readonly ContentIssue[] =>
+  listRepairChoices(located.value).flatMap((choice, index) =>
     choiceIssues(
-      partAt(located, located.value.kit ? `kit.proofs.${choice.id}` : `choices[${index}]`, choice),
+      locateChild(located, located.value.kit ? `kit.proofs.${choice.id}` : `choices[${index}]`, choice),
       located.value,
     ),
   );
 
 function choiceIssues(located: Located<RepairChoice>, repair: Repair): readonly ContentIssue[] {
-  const loaded = gameFor(repairedSystem(repair, located.value));
+  const loaded = createGameSync(applyRepairChoice(repair, located.value));
   if (!loaded.ok) return [issueAt(located, `system.${loaded.error.path}`, loaded.error.reason)];
   const game = loaded.value;
   const searches = [
@@ -37,14 +37,14 @@ function choiceIssues(located: Located<RepairChoice>, repair: Repair): readonly 
     ['goodTruth', repair.good.when],
   ] as const;
   return searches.flatMap(([key, goal]) => {
-    const errors = conditionErrors(goal, game, game.system.init());
+    const errors = findConditionErrors(goal, game, game.system.init());
     if (errors.length > 0) return errors.map((reason) => issueAt(located, 'system', reason));
     const truth = located.value[key];
-    const isStale = truth?.kind === 'possible' && !reaches(game, goal, truth.path);
-    const tooLong = `a search of more than ${MOST_STATES} states is too long for a phone; allow fewer moves`;
+    const isStale = truth?.kind === 'possible' && !pathReachesGoal(game, goal, truth.path);
+    const tooLong = `a search of more than ${MAX_PROOF_STATES} states is too long for a phone; allow fewer moves`;
     return [
       ...issueIf(isStale, located, key, 'its path does not lead to the outcome; run npm run prove'),
-      ...asFlaw(issueIf((truth?.states ?? 0) > MOST_STATES, located, key, tooLong)),
+      ...markAsFlaw(issueIf((truth?.states ?? 0) > MAX_PROOF_STATES, located, key, tooLong)),
     ];
   });
 }

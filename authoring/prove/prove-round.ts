@@ -2,19 +2,19 @@
  * Proves what a puzzle claims, with the same search that the app runs on the learner's device. Because a search is slow,
  * its result is stored in the puzzle's file, and the build only replays the stored solution.
  */
-import type { Round, Trap, Truth } from '#content/puzzles/puzzle.ts';
+import type { Round, PuzzleTrap, Truth } from '#content/puzzles/puzzle.ts';
 import type { SearchProgress } from '#simulation/simulator/search.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import { proveInSlices, proveTrapInSlices, type ProofResult } from '#simulation/puzzles/prove.ts';
 
-export interface TriedTrap {
-  readonly trap: Trap;
+export interface TrapProof {
+  readonly trap: PuzzleTrap;
   readonly proof: ProofResult;
 }
 
 export interface RoundProof {
   readonly proof: ProofResult;
-  readonly traps: readonly TriedTrap[];
+  readonly traps: readonly TrapProof[];
   /** Absent if a search gave up, or if a trap reaches the goal. */
   readonly truth?: Truth;
 }
@@ -49,7 +49,7 @@ function searchToEnd(
   }
 }
 
-function truthOf(game: Game, proof: Exclude<ProofResult, { kind: 'unknown' }>, tried: readonly TriedTrap[]): Truth {
+function truthOf(game: Game, proof: Exclude<ProofResult, { kind: 'unknown' }>, tried: readonly TrapProof[]): Truth {
   const searched = {
     states: proof.states,
     ...(tried.length > 0 && { traps: Object.fromEntries(tried.map((each) => [each.trap.id, each.proof.states])) }),

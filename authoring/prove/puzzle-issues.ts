@@ -1,53 +1,53 @@
 import type { Course } from '../course.ts';
-import { isConverted } from '#authoring/legacy-formats/legacy-puzzles.ts';
-import { asFlaw, type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
+import { isLegacyRound } from '#authoring/legacy-formats/legacy-puzzles.ts';
+import { markAsFlaw, type ContentIssue, type Located, issueAt, issueIf, locateChild } from '../issue.ts';
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { conditionErrors, liveErrors, testOf } from '#simulation/puzzles/game-condition.ts';
-import { MOST_STATES, moveSentences, reaches } from '#simulation/puzzles/prove.ts';
-import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
-import { finalBoard, messagePhrase } from '#view/figures/play/final-board.ts';
-import { isMarked, phrasesOn } from '#view/figures/play/marks.ts';
+import { findConditionErrors, findUnknownObservations, compileCondition } from '#simulation/puzzles/game-condition.ts';
+import { MAX_PROOF_STATES, describeMovePath, pathReachesGoal } from '#simulation/puzzles/prove.ts';
+import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
+import { buildFinalBoard, formatMessageEvidence } from '#view/figures/play/final-board.ts';
+import { matchesAnyMark, listMarkablePhrases } from '#view/figures/play/marks.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
-import { gameFor } from '../loaded-protocols.ts';
-import { remembered } from '../memoise.ts';
-import { withSharedGuide } from '../shared-guide.ts';
-import { claimBoardIssues } from './claim-board-issues.ts';
-import { guideNameIssues, highlightIssues, staleGuideIssues } from './guide-issues.ts';
-import { repairIssues } from './prove-repair.ts';
-import { hasMark } from '#view/figures/board/node-tags.ts';
+import { createGameSync } from '../loaded-protocols.ts';
+import { memoiseByObject } from '../memoise.ts';
+import { mergeSharedGuide } from '../shared-guide.ts';
+import { checkClaimBoard } from './claim-board-issues.ts';
+import { checkGuideNames, checkHighlights, checkGuideProofIsFresh } from './guide-issues.ts';
+import { checkRepairProofs } from './prove-repair.ts';
+import { hasMarkedTag } from '#view/figures/board/node-tags.ts';
 
 /**
  * Finds the mistakes in puzzles that show only when their games are loaded: unknown names of protocols and
  * observations, and stored solutions that no longer reach the goal. It is quick, because it does not search.
  */
-export const puzzleIssues = ({ puzzles }: Course): readonly ContentIssue[] => puzzles.flatMap(issuesOfPuzzle);
+export const checkAllPuzzleGames = ({ puzzles }: Course): readonly ContentIssue[] => puzzles.flatMap(checkPuzzleGames);
 
-export const issuesOfPuzzle = remembered((puzzle: Located<Puzzle>): readonly ContentIssue[] => [
+export const checkPuzzleGames = memoiseByObject((puzzle: Located<Puzzle>): readonly ContentIssue[] => [
   ...puzzle.value.rounds.flatMap((round, index) =>
-    roundIssues(partAt(puzzle, `rounds[${index}]`, round), puzzle.value.hides),
+    checkRoundGame(locateChild(puzzle, `rounds[${index}]`, round), puzzle.value.hides),
   ),
   ...laneIssues(puzzle),
   ...guideIssues(puzzle),
-  ...(puzzle.value.repair ? repairIssues(partAt(puzzle, 'repair', puzzle.value.repair)) : []),
+  ...(puzzle.value.repair ? checkRepairProofs(locateChild(puzzle, 'repair', puzzle.value.repair)) : []),
 ]);
 
 const guideIssues = (puzzle: Located<Puzzle>): readonly ContentIssue[] =>
   puzzle.value.rounds.flatMap((round, index) => {
-    const located = partAt(puzzle, `rounds[${index}]`, withSharedGuide(round, puzzle.value));
-    const game = gameFor(round.system);
+    const located = locateChild(puzzle, `rounds[${index}]`, mergeSharedGuide(round, puzzle.value));
+    const game = createGameSync(round.system);
     if (!game.ok) return [];
     return [
-      ...guideNameIssues(located, game.value),
-      ...staleGuideIssues(located),
-      ...highlightIssues(located, game.value, puzzle.value),
+      ...checkGuideNames(located, game.value),
+      ...checkGuideProofIsFresh(located),
+      ...checkHighlights(located, game.value, puzzle.value),
     ];
   });
 
 function laneIssues(puzzle: Located<Puzzle>): readonly ContentIssue[] {
   const { rounds, repair, timeline } = puzzle.value;
-  const games = [...rounds, ...(repair ? [repair] : [])].map(({ system }) => gameFor(system));
+  const games = [...rounds, ...(repair ? [repair] : [])].map(({ system }) => createGameSync(system));
   const names = new Set(games.flatMap((game) => (game.ok ? game.value.names : [])));
   const unknownIn = (key: string, lanes: readonly string[] = []): readonly ContentIssue[] =>
     lanes.flatMap((lane) =>
@@ -60,17 +60,17 @@ function laneIssues(puzzle: Located<Puzzle>): readonly ContentIssue[] {
 }
 
 /** `hides` are those of the puzzle. */
-export function roundIssues(located: Located<Round>, hides?: readonly string[]): readonly ContentIssue[] {
-  const game = gameFor(located.value.system);
+export function checkRoundGame(located: Located<Round>, hides?: readonly string[]): readonly ContentIssue[] {
+  const game = createGameSync(located.value.system);
   if (!game.ok) return [issueAt(located, `system.${game.error.path}`, game.error.reason)];
   const { claim } = located.value;
   const misspelt = [...nameIssues(located, game.value), ...startIssues(located, game.value)];
   return [
     ...misspelt,
-    ...(claim && misspelt.length === 0 ? claimBoardIssues(located, claim, game.value, hides) : []),
+    ...(claim && misspelt.length === 0 ? checkClaimBoard(located, claim, game.value, hides) : []),
     ...pathIssues(located, game.value),
-    ...asFlaw(endIssues(located, game.value)),
-    ...(isConverted(located.value) ? [] : sizeIssues(located)),
+    ...markAsFlaw(endIssues(located, game.value)),
+    ...(isLegacyRound(located.value) ? [] : sizeIssues(located)),
   ];
 }
 
@@ -78,27 +78,29 @@ function nameIssues(located: Located<Round>, game: Game): readonly ContentIssue[
   const { goal, parts, traps, refusals = [] } = located.value;
   const start = game.system.init();
   return [
-    ...conditionErrors(goal, game, start).map((reason) => issueAt(located, 'goal', reason)),
+    ...findConditionErrors(goal, game, start).map((reason) => issueAt(located, 'goal', reason)),
     ...parts.flatMap(({ text, when }, index) => [
-      ...liveErrors(text, game).map((reason) => issueAt(located, `parts[${index}].text`, reason)),
-      ...conditionErrors(when, game, start).map((reason) => issueAt(located, `parts[${index}].when`, reason)),
+      ...findUnknownObservations(text, game).map((reason) => issueAt(located, `parts[${index}].text`, reason)),
+      ...findConditionErrors(when, game, start).map((reason) => issueAt(located, `parts[${index}].when`, reason)),
     ]),
     ...refusals.flatMap(({ when }, index) =>
-      (when ? conditionErrors(when, game, start) : []).map((reason) =>
+      (when ? findConditionErrors(when, game, start) : []).map((reason) =>
         issueAt(located, `refusals[${index}].when`, reason),
       ),
     ),
     ...traps.flatMap(({ without }, index) =>
       without === undefined
         ? []
-        : conditionErrors(without, game, start).map((reason) => issueAt(located, `traps[${index}].without`, reason)),
+        : findConditionErrors(without, game, start).map((reason) =>
+            issueAt(located, `traps[${index}].without`, reason),
+          ),
     ),
   ];
 }
 
 function startIssues(located: Located<Round>, game: Game): readonly ContentIssue[] {
   const { start = [], nearMiss = [] } = located.value;
-  const path = nearMissOf(game, located.value);
+  const path = resolveNearMissPath(game, located.value);
   if (path.length === start.length + nearMiss.length) return [];
   const state = lastState(replayAll(game.system, path).replay);
   const possible = game.system.moves(state).map((step) => game.say(state, step));
@@ -107,7 +109,7 @@ function startIssues(located: Located<Round>, game: Game): readonly ContentIssue
 }
 
 const says = (node: BoardNode, piece: string): boolean =>
-  hasMark(node, [piece]) || phrasesOn(node).some((phrase) => isMarked(phrase, [piece]));
+  hasMarkedTag(node, [piece]) || listMarkablePhrases(node).some((phrase) => matchesAnyMark(phrase, [piece]));
 
 function endIssues(located: Located<Round>, game: Game): readonly ContentIssue[] {
   const { nearMiss, claim, marks = [], evidence = [], causes = [], truth } = located.value;
@@ -115,10 +117,13 @@ function endIssues(located: Located<Round>, game: Game): readonly ContentIssue[]
   if (truth.kind === 'possible' && nearMiss && !claim) {
     return [issueAt(located, 'nearMiss', 'this round can be solved')];
   }
-  const { replay } = replayAll(game.system, truth.kind === 'possible' ? truth.path : nearMissOf(game, located.value));
-  const { state, senders, refused } = finalBoard(game, replay, evidence);
+  const { replay } = replayAll(
+    game.system,
+    truth.kind === 'possible' ? truth.path : resolveNearMissPath(game, located.value),
+  );
+  const { state, senders, refused } = buildFinalBoard(game, replay, evidence);
   const { nodes, messages } = state;
-  const said = [...messages.map(messagePhrase), ...refused.map(({ handle }) => handle.verb)];
+  const said = [...messages.map(formatMessageEvidence), ...refused.map(({ handle }) => handle.verb)];
   return [
     ...marks
       .filter((mark) => !nodes.some((node) => says(node, mark)))
@@ -135,23 +140,25 @@ function endIssues(located: Located<Round>, game: Game): readonly ContentIssue[]
 function pathIssues(located: Located<Round>, game: Game): readonly ContentIssue[] {
   const { goal, parts, why = [], truth } = located.value;
   if (truth?.kind !== 'possible') return [];
-  if (conditionErrors(goal, game, game.system.init()).length > 0) return [];
-  if (truth.path.length !== truth.par || !reaches(game, goal, truth.path)) {
+  if (findConditionErrors(goal, game, game.system.init()).length > 0) return [];
+  if (truth.path.length !== truth.par || !pathReachesGoal(game, goal, truth.path)) {
     return [issueAt(located, 'truth', 'its path does not lead to the goal; run npm run prove')];
   }
   const { states } = replayAll(game.system, truth.path).replay;
-  const open = (index: number) => parts.filter(({ when }) => !testOf(when, game)(states.at(index)));
+  const open = (index: number) => parts.filter(({ when }) => !compileCondition(when, game)(states.at(index)));
   if (open(-1).length > 0 || (parts.length > 0 && open(0).length === 0)) {
     return [issueAt(located, 'parts', 'all of them must hold when the goal is reached, and not all at the start')];
   }
-  const sentences = moveSentences(game, truth.path);
+  const sentences = describeMovePath(game, truth.path);
   const reason = `no move of the shortest solution says this; its moves: ${sentences.join('; ')}`;
-  return why.flatMap(({ of }, index) => asFlaw(issueIf(!sentences.includes(of), located, `why[${index}].of`, reason)));
+  return why.flatMap(({ of }, index) =>
+    markAsFlaw(issueIf(!sentences.includes(of), located, `why[${index}].of`, reason)),
+  );
 }
 
 function sizeIssues(located: Located<Round>): readonly ContentIssue[] {
   const { truth } = located.value;
   const states = Math.max(truth?.states ?? 0, ...Object.values(truth?.traps ?? {}));
-  const reason = `a search of more than ${MOST_STATES} states is too long for a phone; allow fewer moves`;
-  return asFlaw(issueIf(states > MOST_STATES, located, 'truth', reason));
+  const reason = `a search of more than ${MAX_PROOF_STATES} states is too long for a phone; allow fewer moves`;
+  return markAsFlaw(issueIf(states > MAX_PROOF_STATES, located, 'truth', reason));
 }

@@ -1,14 +1,14 @@
 import type { Round } from '#content/puzzles/puzzle.ts';
-import { moveSentences } from '#simulation/puzzles/prove.ts';
+import { describeMovePath } from '#simulation/puzzles/prove.ts';
 import type { Course } from '../course.ts';
 import { type ContentIssue, issueIf } from '../issue.ts';
-import { gameFor } from '../loaded-protocols.ts';
+import { createGameSync } from '../loaded-protocols.ts';
 
 /**
  * Finds the rounds in which a player can do again what has solved the last possible round: the shortest solution only has
  * moves of the earlier one, or it has the same moves at other machines. A round that is optional may do so.
  */
-export const repeatWarnings = ({ puzzles }: Course): readonly ContentIssue[] =>
+export const findRepeatedRoundWarnings = ({ puzzles }: Course): readonly ContentIssue[] =>
   puzzles.flatMap((puzzle) => {
     const { rounds } = puzzle.value;
     const solvable = rounds.filter(({ isExtra, truth }) => !isExtra && truth?.kind === 'possible');
@@ -42,10 +42,10 @@ function isRepeat(solution: readonly SaidMove[], before: readonly SaidMove[]): b
 }
 
 function solutionOf({ system, start = [], truth }: Round): readonly SaidMove[] {
-  const game = gameFor(system);
+  const game = createGameSync(system);
   if (!game.ok || truth?.kind !== 'possible') return [];
   const given = [...start];
-  return moveSentences(game.value, truth.path).map((sentence) => {
+  return describeMovePath(game.value, truth.path).map((sentence) => {
     const isGiven = given.includes(sentence);
     if (isGiven) given.splice(given.indexOf(sentence), 1);
     return { sentence, kind: game.value.names.reduce((words, name) => words.replaceAll(name, ''), sentence), isGiven };

@@ -1,18 +1,23 @@
 /** Tries every way to spend the few moves of a step. */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { AskOf } from '#content/lessons/step.ts';
-import { arrivals } from '#view/figures/play/final-board.ts';
-import { boardMoves } from '#simulation/puzzles/board-moves.ts';
-import { replyTo, standingAfter, stepBoard, stepPlay } from '#view/figures/play/step-play.ts';
-import { factNames } from '#view/figures/board/node-tags.ts';
-import { conditionErrors, testOf } from '#simulation/puzzles/game-condition.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import { listArrivedMessages } from '#view/figures/play/final-board.ts';
+import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
+import {
+  findMistakeFeedback,
+  computeStepGoalStatus,
+  buildStepBoard,
+  createStepPlay,
+} from '#view/figures/play/step-play.ts';
+import { listFactNames } from '#view/figures/board/node-tags.ts';
+import { findConditionErrors, compileCondition } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { startOf } from '#simulation/puzzles/round-paths.ts';
+import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
-import { gameFor } from '../loaded-protocols.ts';
-import { remembered } from '../memoise.ts';
+import { createGameSync } from '../loaded-protocols.ts';
+import { memoiseByObject } from '../memoise.ts';
 
-type Solution = NonNullable<AskOf<'move'>['solution']>;
+type Solution = NonNullable<StepActionOf<'move'>['solution']>;
 
 interface Way {
   readonly state: unknown;
@@ -28,17 +33,17 @@ interface Miss {
 const MOST_WAYS = 3000;
 
 /** A shortest way to the goal, or why the step would not work. */
-export const solutionOf = remembered((ask: AskOf<'move'>): Result<Solution, string> => {
-  const loaded = gameFor(ask.system);
+export const solveMoveStep = memoiseByObject((ask: StepActionOf<'move'>): Result<Solution, string> => {
+  const loaded = createGameSync(ask.system);
   if (!loaded.ok) return failed(`system.${loaded.error.path}: ${loaded.error.reason}`);
   const game = loaded.value;
-  const start = startOf(game, ask);
+  const start = resolveOpeningPath(game, ask);
   const state = lastState(replayAll(game.system, start).replay);
   const stuck = ask.start?.[start.length];
   if (stuck !== undefined) return failed(`“${stuck}” cannot be done here; what can: ${possibleIn(game, state)}`);
-  const [unknown] = conditionErrors(ask.goal, game, state);
+  const [unknown] = findConditionErrors(ask.goal, game, state);
   if (unknown !== undefined) return failed(unknown);
-  const isGoal = testOf(ask.goal, game);
+  const isGoal = compileCondition(ask.goal, game);
   if (isGoal(state)) return failed('the goal is reached before the reader has moved');
   const ends = endsOf(game, isGoal, { state, moves: [] }, ask.moves);
   if (ends.length > MOST_WAYS) return failed(`there are more than ${MOST_WAYS} ways, so give the reader fewer moves`);
@@ -58,19 +63,19 @@ export const solutionOf = remembered((ask: AskOf<'move'>): Result<Solution, stri
 });
 
 /** A shortest way on the board that puts the goal out of reach. It has no moves if the step would not work. */
-export const missOf = remembered((ask: AskOf<'move'>): Miss => {
-  const game = gameFor(ask.system);
-  const solution = solutionOf(ask);
+export const findLosingMoves = memoiseByObject((ask: StepActionOf<'move'>): Miss => {
+  const game = createGameSync(ask.system);
+  const solution = solveMoveStep(ask);
   if (!game.ok || !solution.ok) return { moves: [] };
-  const play = stepPlay(game.value, { ...ask, solution: solution.value });
+  const play = createStepPlay(game.value, { ...ask, solution: solution.value });
   const open: Solution[] = [[]];
   for (const way of open) {
     const made = way.map(({ index }) => index);
-    for (const { index, sentence } of stepBoard(play, made).moves) {
-      const standing = standingAfter(play, [...made, index]);
+    for (const { index, sentence } of buildStepBoard(play, made).moves) {
+      const standing = computeStepGoalStatus(play, [...made, index]);
       if (standing === 'open') open.push([...way, { index, sentence }]);
       else if (standing !== 'won') {
-        return { moves: [...way, { index, sentence }], reply: replyTo(play, [...made, index]) };
+        return { moves: [...way, { index, sentence }], reply: findMistakeFeedback(play, [...made, index]) };
       }
     }
   }
@@ -80,13 +85,13 @@ export const missOf = remembered((ask: AskOf<'move'>): Miss => {
 function receiversIn(game: Game, start: readonly number[], way: Way): number {
   const { replay } = replayAll(game.system, [...start, ...way.moves.map(({ index }) => index)]);
   const own = { ...replay, states: replay.states.slice(start.length), moves: replay.moves.slice(start.length) };
-  return new Set(arrivals(game, own).map(({ to }) => to)).size;
+  return new Set(listArrivedMessages(game, own).map(({ to }) => to)).size;
 }
 
-function showsError({ shows, hides }: AskOf<'move'>, game: Game, states: readonly unknown[]): string | null {
+function showsError({ shows, hides }: StepActionOf<'move'>, game: Game, states: readonly unknown[]): string | null {
   if (shows === undefined) return null;
   if (hides !== undefined) return 'a step names either the facts that it shows or those that it hides';
-  const names = new Set(states.flatMap((state) => game.board(state).nodes.flatMap(factNames)));
+  const names = new Set(states.flatMap((state) => game.board(state).nodes.flatMap(listFactNames)));
   const unknown = shows.find((name) => !names.has(name));
   return unknown === undefined ? null : `shows: there is no fact “${unknown}”; there are ${[...names].join(', ')}`;
 }
@@ -94,7 +99,7 @@ function showsError({ shows, hides }: AskOf<'move'>, game: Game, states: readonl
 function endsOf(game: Game, isGoal: (state: unknown) => boolean, first: Way, moves: number): readonly Way[] {
   const onwards = (way: Way): readonly Way[] => {
     const steps = game.system.moves(way.state);
-    const possible = isGoal(way.state) ? [] : boardMoves(game, way.state, isGoal);
+    const possible = isGoal(way.state) ? [] : listBoardMoves(game, way.state, isGoal);
     if (possible.length === 0) return [way];
     return possible.map(({ index, sentence }) => ({
       state: game.system.apply(way.state, steps[index]),

@@ -1,11 +1,11 @@
 /** Plays a round with only the buttons that its board shows, and stops at every explained mistake. */
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
-import { testOf } from '#simulation/puzzles/game-condition.ts';
-import { choicesIn, offerAt } from '#simulation/puzzles/guide/guided-offer.ts';
-import { tapOf, type Tap } from '#simulation/puzzles/guide/taps.ts';
+import { compileCondition } from '#simulation/puzzles/game-condition.ts';
+import { listTapChoices, buildGuidedOffer } from '#simulation/puzzles/guide/guided-offer.ts';
+import { resolveTap, type Tap } from '#simulation/puzzles/guide/taps.ts';
 import type { MovePath } from '#simulation/puzzles/play.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
-import { reducerOf } from './position-graph.ts';
+import { createStateNormaliser } from './position-graph.ts';
 
 export interface TapNode {
   readonly state: unknown;
@@ -29,11 +29,11 @@ export interface TapGraph {
 const ENOUGH = 3000;
 const MOST = 50_000;
 
-export function tapGraph(play: RoundInPlay, seeks: (node: TapNode) => boolean): TapGraph {
+export function buildTapGraph(play: RoundInPlay, seeks: (node: TapNode) => boolean): TapGraph {
   const { game, round, start } = play;
   const { system } = game;
-  const isGoal = testOf(round.goal, game);
-  const reduce = reducerOf(play);
+  const isGoal = compileCondition(round.goal, game);
+  const reduce = createStateNormaliser(play);
   const opening: TapNode = { state: lastState(replayAll(system, start).replay), path: start, taps: [], isGoal: false };
   const byKey = new Map([[system.key(reduce(opening.state)), opening]]);
   const losses = [] as TapNode[];
@@ -53,16 +53,16 @@ export function tapGraph(play: RoundInPlay, seeks: (node: TapNode) => boolean): 
   };
   for (const from of byKey.values()) {
     if (++expanded > (isFound ? ENOUGH : MOST)) break;
-    const choices = from.isGoal ? [] : choicesIn(offerAt(play, round.guide, from.state));
+    const choices = from.isGoal ? [] : listTapChoices(buildGuidedOffer(play, round.guide, from.state));
     from.next = choices.map((choice) =>
-      nodeAfter(from, tapOf(play, { states: [from.state], indexes: from.path }, choice)),
+      nodeAfter(from, resolveTap(play, { states: [from.state], indexes: from.path }, choice)),
     );
   }
   return { nodes: [...byKey.values()], losses, bundles };
 }
 
 /** The nodes from which taps reach the goal, or might because the search stopped early. */
-export function hopefulNodes({ nodes }: TapGraph): ReadonlySet<TapNode> {
+export function findPossiblyWinnableNodes({ nodes }: TapGraph): ReadonlySet<TapNode> {
   const hopeful = new Set(nodes.filter(({ isGoal, next }) => isGoal || !next));
   for (let size = 0; size !== hopeful.size;) {
     size = hopeful.size;

@@ -1,6 +1,6 @@
 /** An answer of a step may claim something about queues, such as `storm/goodput > 250`. The model then decides if it is right. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { missingFigure, type QueueResults } from './quotations.ts';
+import { describeMissingMetric, type QueueResults } from './quotations.ts';
 
 interface Answer {
   readonly id: string;
@@ -9,7 +9,7 @@ interface Answer {
 }
 
 /** The question of a step, as it is written. */
-export interface Claiming {
+export interface AskWithQueueClaims {
   readonly options?: readonly Answer[] | undefined;
   readonly targets?: readonly Answer[] | undefined;
   readonly positions?: readonly Answer[] | undefined;
@@ -18,13 +18,13 @@ export interface Claiming {
 
 const CLAIM = /^([^/\s]+)\/(\S+) ([<>]) (\d+(?:\.\d+)?)$/;
 
-export const listOfAnswers = (ask: Claiming): 'options' | 'targets' | 'positions' | undefined =>
+export const findClaimListKey = (ask: AskWithQueueClaims): 'options' | 'targets' | 'positions' | undefined =>
   (['options', 'targets', 'positions'] as const).find((list) => ask[list]?.some(({ claims }) => claims));
 
 /** The answers, with `isRight` as the model decides it. It refuses a claim that holds with only some of the seeds. */
-export function decidedByQueues(
+export function resolveQueueClaims(
   answers: readonly Answer[],
-  wanted: Claiming['wanted'],
+  wanted: AskWithQueueClaims['wanted'],
   results: QueueResults,
 ): Result<readonly Answer[], string> {
   const holding: Answer[] = [];
@@ -44,7 +44,7 @@ function holds(claim: string, results: QueueResults): Result<boolean, string> {
   const [, id, name, sign, bound] = CLAIM.exec(claim) ?? [];
   if (!id || !name) return failed(`a claim is written like “storm/goodput > 250”, and not “${claim}”`);
   const range = results.get(id)?.figures[name];
-  if (!range) return failed(missingFigure(results, id, name));
+  if (!range) return failed(describeMissingMetric(results, id, name));
   const [least, , most] = range;
   const holdsFor = (value: number): boolean => (sign === '<' ? value < Number(bound) : value > Number(bound));
   if (holdsFor(least) === holdsFor(most)) return ok(holdsFor(least));

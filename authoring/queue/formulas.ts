@@ -1,20 +1,20 @@
 /** What queueing theory says about a queue in the long run. Near full load, a run of minutes would be far from that. */
 import type { QueueParameters } from './queues-file.ts';
 
-export type Figures = Readonly<Record<string, number>>;
+export type QueueMetrics = Readonly<Record<string, number>>;
 
 /** How many workers the new requests keep busy on average. */
 const offeredLoad = ({ perSecond, workMs }: QueueParameters): number => (perSecond * workMs) / 1000;
 
 /** What follows from the parameters of any queue. */
-export const plainFigures = (queue: QueueParameters): Figures => ({
+export const computeBasicMetrics = (queue: QueueParameters): QueueMetrics => ({
   capacity: (queue.workers * 1000) / queue.workMs,
   needed: offeredLoad(queue),
   utilisation: (100 * offeredLoad(queue)) / queue.workers,
 });
 
 /** Absent if no formula fits the queue, which then has to be simulated. */
-export function exactFigures(queue: QueueParameters): Figures | undefined {
+export function computeExactMetrics(queue: QueueParameters): QueueMetrics | undefined {
   const { perSecond, workers, workMs, isWorkFixed, limit, order = 'oldest' } = queue;
   const hasEvents = [queue.timeoutMs, queue.retries, queue.skipsAfterMs, queue.stallMs].some(Boolean);
   if (hasEvents || queue.laterPerSecond !== undefined || queue.isEmptied || order !== 'oldest') return undefined;

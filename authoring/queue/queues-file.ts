@@ -40,16 +40,19 @@ export const queuesFile = z.strictObject({
 
 export type QueueParameters = z.infer<typeof parameters>;
 export type QueueResult = z.infer<typeof result>;
-export type WrittenQueue = z.infer<typeof queue>;
+export type QueueDefinition = z.infer<typeof queue>;
 
 /** The parameters of a queue with those that it takes from earlier ones, or else what is wrong with it. */
-export function parametersOf(all: readonly WrittenQueue[], written: WrittenQueue): QueueParameters | string {
+export function resolveQueueParameters(
+  all: readonly QueueDefinition[],
+  written: QueueDefinition,
+): QueueParameters | string {
   const { id, like, result: _result, ...own } = written;
   const earlier = all.slice(0, all.indexOf(written));
   if (earlier.some((each) => each.id === id)) return `the id ${id} is already taken`;
   const base = earlier.find((each) => each.id === like);
   if (like !== undefined && !base) return `there is no queue ${like} before this one`;
-  const taken = base ? parametersOf(all, base) : {};
+  const taken = base ? resolveQueueParameters(all, base) : {};
   if (typeof taken === 'string') return `the queue ${like} has to be mended first`;
   const whole = parameters.safeParse({ ...taken, ...own });
   return whole.success

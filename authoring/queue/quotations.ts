@@ -1,11 +1,11 @@
 /** How a text quotes a figure of a queue, and a picture its numbers: `{queue:<queue>/<figure or curve>}`. */
-import { joinedPath } from '../json-path.ts';
+import { joinJsonPaths } from '../json-path.ts';
 import type { QueueResult } from './queues-file.ts';
 
 export type QueueResults = ReadonlyMap<string, QueueResult>;
 
 const QUOTATION = /\{queue:([^/{}]*)\/?([^{}]*)\}/g;
-export const ONLY_A_QUOTATION = new RegExp(`^${QUOTATION.source}$`);
+export const WHOLE_QUEUE_QUOTE_PATTERN = new RegExp(`^${QUOTATION.source}$`);
 /** The keys of a picture that take numbers, also as the last part of a name in `set`. */
 const KEY_OF_NUMBERS = /(^|\.)values?$/;
 
@@ -15,7 +15,7 @@ interface QuotationError {
 }
 
 /** Puts the results in place of their quotations, anywhere in a file. */
-export function withQuotedQueues(
+export function interpolateQueueResults(
   json: unknown,
   results: QueueResults,
 ): { value: unknown; errors: readonly QuotationError[] } {
@@ -25,23 +25,25 @@ export function withQuotedQueues(
     const figure = figures[name];
     if (figure) return shortened(figure[1]);
     if (mayBeCurve && curves[name]) return curves[name];
-    errors.push({ path, reason: missingFigure(results, id, name) });
+    errors.push({ path, reason: describeMissingMetric(results, id, name) });
     return 0;
   };
   const fill = (value: unknown, path: string): unknown => {
     if (Array.isArray(value)) return value.map((each, index) => fill(each, `${path}[${index}]`));
     if (typeof value === 'object' && value !== null) {
-      return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, fill(each, joinedPath(path, key))]));
+      return Object.fromEntries(
+        Object.entries(value).map(([key, each]) => [key, fill(each, joinJsonPaths(path, key))]),
+      );
     }
     if (typeof value !== 'string') return value;
-    const [, id, name] = ONLY_A_QUOTATION.exec(value) ?? [];
+    const [, id, name] = WHOLE_QUEUE_QUOTE_PATTERN.exec(value) ?? [];
     if (id && name && KEY_OF_NUMBERS.test(path)) return valueOf(id, name, path, true);
     return value.replaceAll(QUOTATION, (_, queue, figure) => valueOf(queue, figure, path, false).toLocaleString('en'));
   };
   return { value: fill(json, ''), errors };
 }
 
-export function missingFigure(results: QueueResults, id: string, name: string): string {
+export function describeMissingMetric(results: QueueResults, id: string, name: string): string {
   const result = results.get(id);
   if (!result) return `queues.json has no queue ${id}`;
   const curves = Object.keys(result.curves).join(', ') || 'none';

@@ -1,9 +1,9 @@
 /** The figures and curves of a queue: from a formula where there is one, and otherwise from runs with many seeds. */
 import { hashText } from '#base/random.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
-import { exactFigures, plainFigures, type Figures } from './formulas.ts';
+import { computeExactMetrics, computeBasicMetrics, type QueueMetrics } from './formulas.ts';
 import type { QueueParameters, QueueResult } from './queues-file.ts';
-import { runQueue, STALL_FROM_MS, type Counts, type QueueRun } from './simulation.ts';
+import { simulateQueue, STALL_START_MS, type PerSecondCounts, type QueueRun } from './simulation.ts';
 
 /** Raise this whenever the model gives other results, so that the stored ones are refused. */
 const MODEL_VERSION = 1;
@@ -14,21 +14,21 @@ const PERCENT_PER_VALUE = 5;
 
 type Computed = Omit<QueueResult, 'fingerprint'>;
 
-export function resultOf(queue: QueueParameters): QueueResult {
-  const exact = exactFigures(queue);
+export function computeQueueResult(queue: QueueParameters): QueueResult {
+  const exact = computeExactMetrics(queue);
   const computed = exact ? fromFormulas(queue, exact) : fromRuns(queue);
   return { fingerprint: fingerprintOf(queue, computed), ...computed };
 }
 
 /** False if the parameters or the model have changed since, or if somebody has edited a figure. */
-export const isFresh = (queue: QueueParameters, { fingerprint, ...computed }: QueueResult): boolean =>
+export const isQueueResultFresh = (queue: QueueParameters, { fingerprint, ...computed }: QueueResult): boolean =>
   fingerprint === fingerprintOf(queue, computed);
 
 const fingerprintOf = (queue: QueueParameters, computed: Computed): string =>
   hashText(canonicalJson([MODEL_VERSION, queue, computed])).toString(16);
 
-function fromFormulas(queue: QueueParameters, exact: Figures): Computed {
-  const figures = rangesOf([{ ...plainFigures(queue), ...exact }]);
+function fromFormulas(queue: QueueParameters, exact: QueueMetrics): Computed {
+  const figures = rangesOf([{ ...computeBasicMetrics(queue), ...exact }]);
   return { figures, curves: 'latency' in exact ? { 'latency-by-load': latencyByLoad(queue) } : {} };
 }
 
@@ -37,19 +37,19 @@ function latencyByLoad(queue: QueueParameters): number[] {
   const capacity = (queue.workers * 1000) / queue.workMs;
   return Array.from({ length: 100 / PERCENT_PER_VALUE + 1 }, (_, index) => {
     const perSecond = (capacity * index * PERCENT_PER_VALUE) / 100;
-    return perSecond > queue.perSecond ? 0 : rounded(exactFigures({ ...queue, perSecond })?.['latency'] ?? 0);
+    return perSecond > queue.perSecond ? 0 : rounded(computeExactMetrics({ ...queue, perSecond })?.['latency'] ?? 0);
   });
 }
 
 function fromRuns(queue: QueueParameters): Computed {
-  const runs = Array.from({ length: SEEDS }, (_, index) => runQueue(queue, index + 1, SECONDS));
-  const curveOf = (name: keyof Counts): number[] =>
+  const runs = Array.from({ length: SEEDS }, (_, index) => simulateQueue(queue, index + 1, SECONDS));
+  const curveOf = (name: keyof PerSecondCounts): number[] =>
     Array.from({ length: SECONDS / SECONDS_PER_VALUE }, (_, index) => {
       const from = index * SECONDS_PER_VALUE;
       return Math.round(mean(runs.flatMap((run) => run[name].slice(from, from + SECONDS_PER_VALUE))));
     });
   return {
-    figures: rangesOf(runs.map((run) => ({ ...plainFigures(queue), ...figuresOfRun(queue, run, 0.1) }))),
+    figures: rangesOf(runs.map((run) => ({ ...computeBasicMetrics(queue), ...computeRunMetrics(queue, run, 0.1) }))),
     curves: {
       'sent-by-time': curveOf('sent'),
       'goodput-by-time': curveOf('goodput'),
@@ -59,10 +59,10 @@ function fromRuns(queue: QueueParameters): Computed {
 }
 
 /** The counts are means over the end of the run, which has `lastShare` of its seconds. Latencies are of the whole run. */
-export function figuresOfRun(queue: QueueParameters, run: QueueRun, lastShare: number): Figures {
+export function computeRunMetrics(queue: QueueParameters, run: QueueRun, lastShare: number): QueueMetrics {
   const atEnd = (counts: readonly number[]): number => mean(counts.slice(-Math.round(counts.length * lastShare)));
   const latencies = Float64Array.from(run.latenciesMs).toSorted();
-  const afterStall = run.goodput.slice(Math.ceil((STALL_FROM_MS + (queue.stallMs ?? 0)) / 1000));
+  const afterStall = run.goodput.slice(Math.ceil((STALL_START_MS + (queue.stallMs ?? 0)) / 1000));
   return {
     sent: atEnd(run.sent),
     rejected: atEnd(run.rejected),
@@ -76,7 +76,7 @@ export function figuresOfRun(queue: QueueParameters, run: QueueRun, lastShare: n
   };
 }
 
-function rangesOf(all: readonly Figures[]): QueueResult['figures'] {
+function rangesOf(all: readonly QueueMetrics[]): QueueResult['figures'] {
   const ranges = Object.keys(all[0] ?? {}).map((name): [string, [number, number, number]] => {
     const values = all.map((figures) => figures[name] ?? 0);
     return [name, [rounded(Math.min(...values)), rounded(mean(values)), rounded(Math.max(...values))]];

@@ -2,18 +2,18 @@
  * One seeded run of a queue with its clients. Requests arrive at random, however slow the answers are. Rejecting and
  * skipping cost nothing, and a worker is no slower when the queue is long.
  */
-import { randomFrom, type Random } from '#base/random.ts';
+import { createRandom, type Random } from '#base/random.ts';
 import { Heap } from '#simulation/simulator/heap.ts';
 import type { QueueParameters } from './queues-file.ts';
 
-export const STALL_FROM_MS = 20_000;
+export const STALL_START_MS = 20_000;
 /** When somebody steps in, to change the traffic or to empty the queue. */
 const STEPS_IN_AT_MS = 60_000;
 /** A budget saves up no more retries than this in calm times. */
 const MOST_SAVED_RETRIES = 10;
 
 /** Counts for each second of the run. */
-export interface Counts {
+export interface PerSecondCounts {
   /** Attempts, whether first ones or retries. */
   readonly sent: number[];
   readonly rejected: number[];
@@ -27,7 +27,7 @@ export interface Counts {
   readonly inside: number[];
 }
 
-export interface QueueRun extends Counts {
+export interface QueueRun extends PerSecondCounts {
   /** From the arrival of each finished attempt to the end of its work. */
   readonly latenciesMs: readonly number[];
 }
@@ -39,8 +39,8 @@ interface Attempt {
   isAwaited: boolean;
 }
 
-export const runQueue = (queue: QueueParameters, seed: number, seconds: number): QueueRun =>
-  new Simulation(queue, randomFrom(seed), seconds).run();
+export const simulateQueue = (queue: QueueParameters, seed: number, seconds: number): QueueRun =>
+  new Simulation(queue, createRandom(seed), seconds).run();
 
 /** Attempts in the order of their arrival. */
 class Line {
@@ -76,7 +76,7 @@ class Simulation {
   readonly #queue: QueueParameters;
   readonly #random: Random;
   readonly #seconds: number;
-  readonly #counts: Counts;
+  readonly #counts: PerSecondCounts;
   readonly #latenciesMs: number[] = [];
   readonly #events = new Heap<{ atMs: number; happen: () => void }>((one, other) => one.atMs < other.atMs);
   readonly #waiting = new Line();
@@ -129,8 +129,8 @@ class Simulation {
   #planStall(): void {
     const { stallMs = 0 } = this.#queue;
     if (stallMs === 0) return;
-    this.#after(STALL_FROM_MS, () => (this.#isStalled = true));
-    this.#after(STALL_FROM_MS + stallMs, () => {
+    this.#after(STALL_START_MS, () => (this.#isStalled = true));
+    this.#after(STALL_START_MS + stallMs, () => {
       this.#isStalled = false;
       this.#fillWorkers();
     });

@@ -1,16 +1,17 @@
-import { majorOf, revisionOf } from '#content/revision.ts';
+import { getMajorRevision, getRevision } from '#content/revision.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
 import type { Located } from '../issue.ts';
-import { valueAt } from '../json-path.ts';
-import type { Revised } from './releases.ts';
+import { getValueAtPath } from '../json-path.ts';
+import type { VersionedContent } from './releases.ts';
 
-export const nextMinor = (thing: Revised): string => `${majorOf(thing)}.${Number(revisionOf(thing).split('.')[1]) + 1}`;
+export const getNextMinorRevision = (thing: VersionedContent): string =>
+  `${getMajorRevision(thing)}.${Number(getRevision(thing).split('.')[1]) + 1}`;
 
 /** The text of a file with the next minor revision for one thing in it. The order of the keys stays as it is. */
-export function withRaisedRevision(text: string, { value, path }: Located<Revised>): string {
-  const rev = nextMinor(value);
+export function bumpMinorRevision(text: string, { value, path }: Located<VersionedContent>): string {
+  const rev = getNextMinorRevision(value);
   const wanted: unknown = JSON.parse(text);
-  Object.assign(valueAt(wanted, path) as object, { rev });
+  Object.assign(getValueAtPath(wanted, path) as object, { rev });
 
   // Other things in the file may have the same revision, and a block or an option may have the same id. So we try the
   // edit at every place that looks right, and take the one that gives the wanted value.

@@ -14,13 +14,13 @@ const PREFIX = 'written-';
 /**
  * `written` is the thing as it stands in its file. Neither its revision nor the order of its keys makes a difference.
  */
-export const digestOf = (kind: ReleasedKind, written: object): string =>
+export const computeReleaseDigest = (kind: ReleasedKind, written: object): string =>
   PREFIX + hashOf(withoutRevision(written), kind === 'puzzle' ? withoutProofs : withoutNotedRuns);
 
 /** Earlier releases digested a thing as it was parsed, with its simulated runs and the answers that they decide. */
-export const isOldDigest = (digest: string): boolean => !digest.startsWith(PREFIX);
+export const isLegacyDigest = (digest: string): boolean => !digest.startsWith(PREFIX);
 
-export const oldDigestOf = (parsed: object): string =>
+export const computeLegacyDigest = (parsed: object): string =>
   hashOf(withoutRevision(parsed), (key, value) => (key === 'truth' ? undefined : value));
 
 function withoutRevision(thing: object): Json {

@@ -11,7 +11,7 @@ export const buildTargets = Object.entries(oldestBrowsers).map(
 );
 
 /** What `src/device/fallbacks` supplies, by its name in a finding, with the expression that is missing in an old browser. */
-export const fallbacks: Readonly<Record<string, string>> = {
+export const polyfilledFeatures: Readonly<Record<string, string>> = {
   toReversed: '[].toReversed',
   toSorted: '[].toSorted',
   toSpliced: '[].toSpliced',
@@ -22,21 +22,24 @@ export const fallbacks: Readonly<Record<string, string>> = {
 
 let data: CompatData | undefined;
 /** The data is large, so only a build loads it. */
-export const compatData = (): CompatData =>
+export const loadCompatData = (): CompatData =>
   (data ??= createRequire(import.meta.url)('@mdn/browser-compat-data') as CompatData);
 
 /** A feature by its place in the data, such as `css.properties.overflow.clip`, or `undefined` if there is none. */
-export const featureAt = (...path: readonly string[]): Identifier | undefined =>
+export const findCompatFeature = (...path: readonly string[]): Identifier | undefined =>
   path.reduce<Identifier | undefined>(
     (parent, name) => (parent && Object.hasOwn(parent, name) ? parent[name] : undefined),
-    compatData() as unknown as Identifier,
+    loadCompatData() as unknown as Identifier,
   );
 
 /**
  * The first of the oldest browsers that lacks a feature, as in "Safari 15.4", or `undefined` if all have it. In CSS, the
  * bundler adds vendor prefixes, so a prefixed form counts there.
  */
-export function lackedBy(feature: Identifier | undefined, language: 'css' | 'script'): string | undefined {
+export function findUnsupportedBrowser(
+  feature: Identifier | undefined,
+  language: 'css' | 'script',
+): string | undefined {
   const { __compat: compat } = feature ?? {};
   if (!compat) return undefined;
   for (const [browser, oldest] of Object.entries(oldestBrowsers)) {
@@ -51,13 +54,13 @@ export function lackedBy(feature: Identifier | undefined, language: 'css' | 'scr
           flags === undefined &&
           (language === 'css' || (prefix ?? alias) === undefined),
       );
-    if (!hasIt) return `${compatData().browsers[name].name} ${oldest}`;
+    if (!hasIt) return `${loadCompatData().browsers[name].name} ${oldest}`;
   }
   return undefined;
 }
 
 /** A use of something that one of the oldest browsers lacks. */
-export interface Finding {
+export interface CompatIssue {
   readonly file: string;
   readonly feature: string;
   readonly browser: string;

@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { featureAt, lackedBy, type Finding } from './oldest-browsers.ts';
+import { findCompatFeature, findUnsupportedBrowser, type CompatIssue } from './oldest-browsers.ts';
 
 const syntax: Readonly<Record<string, RegExp>> = {
   lookbehind_assertion: /\(\?<[=!]/,
@@ -16,16 +16,19 @@ export const REGEX_ADVICE = 'Write the regular expression without it, for exampl
 /** Minified code has no useful line numbers, so a finding quotes this many characters to search the sources for. */
 const QUOTED_CHARACTERS = 30;
 
-export function regexFindings(siteFolder: string): Finding[] {
+export function checkRegexCompat(siteFolder: string): CompatIssue[] {
   return readdirSync(siteFolder, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.js'))
     .flatMap((file) => findingsIn(file.replaceAll('\\', '/'), readFileSync(join(siteFolder, file), 'utf8')));
 }
 
-function findingsIn(file: string, code: string): Finding[] {
+function findingsIn(file: string, code: string): CompatIssue[] {
   return Object.entries(syntax).flatMap(([name, pattern]) => {
     const index = code.search(pattern);
-    const browser = index < 0 ? undefined : lackedBy(featureAt('javascript', 'regular_expressions', name), 'script');
+    const browser =
+      index < 0
+        ? undefined
+        : findUnsupportedBrowser(findCompatFeature('javascript', 'regular_expressions', name), 'script');
     if (browser === undefined) return [];
     const feature = `${name} in “${code.slice(index, index + QUOTED_CHARACTERS)}”`;
     return { file, feature, browser, advice: REGEX_ADVICE };

@@ -4,10 +4,16 @@
  * as `map` on an iterator.
  */
 import { parseSync, Visitor, type ESTree } from 'vite';
-import { compatData, fallbacks, featureAt, lackedBy, type Finding } from './oldest-browsers.ts';
+import {
+  loadCompatData,
+  polyfilledFeatures,
+  findCompatFeature,
+  findUnsupportedBrowser,
+  type CompatIssue,
+} from './oldest-browsers.ts';
 import { REGEX_ADVICE } from './regex-features.ts';
 
-export interface Script {
+export interface BundledScript {
   readonly file: string;
   readonly code: string;
 }
@@ -36,7 +42,7 @@ const BUILT_IN_ADVICE =
   'src/device/fallbacks/fallbacks.ts and list it under `fallbacks` in build/browsers/oldest-browsers.ts.';
 
 /** Pass all modules of one program, because a name that any of them declares is not the browser's. */
-export function scriptFindings(scripts: readonly Script[]): Finding[] {
+export function checkScriptCompat(scripts: readonly BundledScript[]): CompatIssue[] {
   const own = { variables: new Set<string>(), properties: new Set<string>() };
   const allUses = scripts.map((script) => usesIn(script, own));
   return allUses.flatMap(({ file, globals, methods, regexFlags, tested }) => {
@@ -45,7 +51,7 @@ export function scriptFindings(scripts: readonly Script[]): Finding[] {
         .filter((path) => !own.variables.has(path.split('.')[0] ?? ''))
         .map((path) => [path, globalLackedBy(path)] as const),
       ...[...methods].filter((name) => !own.properties.has(name)).map((name) => [name, methodLackedBy(name)] as const),
-    ].filter(([path]) => !Object.hasOwn(fallbacks, path) && !path.split('.').some((name) => tested.has(name)));
+    ].filter(([path]) => !Object.hasOwn(polyfilledFeatures, path) && !path.split('.').some((name) => tested.has(name)));
     const syntax = [...regexFlags].map((name) => [name, flagLackedBy(name)] as const);
     const findings = (found: typeof builtIns, advice: string) =>
       found.flatMap(([feature, browser]) => (browser === undefined ? [] : { file, feature, browser, advice }));
@@ -53,7 +59,7 @@ export function scriptFindings(scripts: readonly Script[]): Finding[] {
   });
 }
 
-function usesIn({ file, code }: Script, own: Readonly<Record<'variables' | 'properties', Set<string>>>): Uses {
+function usesIn({ file, code }: BundledScript, own: Readonly<Record<'variables' | 'properties', Set<string>>>): Uses {
   const uses: Uses = { file, globals: new Set(), methods: new Set(), regexFlags: new Set(), tested: new Set() };
   const add = (names: Set<string>, name: string | undefined) => void (name !== undefined && names.add(name));
   const declare = (node: ESTree.Node | null | undefined) => add(own.variables, variableName(node));
@@ -111,16 +117,19 @@ function textOf(node: ESTree.Node | undefined): string | undefined {
 }
 
 const flagLackedBy = (name: string): string | undefined =>
-  lackedBy(featureAt('javascript', 'builtins', 'RegExp', name), 'script');
+  findUnsupportedBrowser(findCompatFeature('javascript', 'builtins', 'RegExp', name), 'script');
 
 function globalLackedBy(path: string): string | undefined {
   const [name = '', property = ''] = path.split('.');
-  const owner = featureAt('javascript', 'builtins', name) ?? featureAt('api', name) ?? featureAt('api', 'Window', name);
+  const owner =
+    findCompatFeature('javascript', 'builtins', name) ??
+    findCompatFeature('api', name) ??
+    findCompatFeature('api', 'Window', name);
   const member =
-    featureAt('javascript', 'builtins', name, property) ??
-    featureAt('api', name, `${property}_static`) ??
-    featureAt('api', instances[name] ?? '', property);
-  return lackedBy(owner, 'script') ?? lackedBy(member, 'script');
+    findCompatFeature('javascript', 'builtins', name, property) ??
+    findCompatFeature('api', name, `${property}_static`) ??
+    findCompatFeature('api', instances[name] ?? '', property);
+  return findUnsupportedBrowser(owner, 'script') ?? findUnsupportedBrowser(member, 'script');
 }
 
 let methods: Map<string, string | undefined> | undefined;
@@ -129,11 +138,12 @@ let methods: Map<string, string | undefined> | undefined;
 function methodLackedBy(name: string): string | undefined {
   if (!methods) {
     methods = new Map();
-    const { api, javascript } = compatData();
+    const { api, javascript } = loadCompatData();
     for (const owner of [...Object.values(javascript.builtins ?? {}), ...Object.values(api)]) {
       for (const [key, feature] of Object.entries(owner)) {
         const member = key.replace(/_static$/, '');
-        if (!methods.has(member) || methods.get(member) !== undefined) methods.set(member, lackedBy(feature, 'script'));
+        if (!methods.has(member) || methods.get(member) !== undefined)
+          methods.set(member, findUnsupportedBrowser(feature, 'script'));
       }
     }
   }

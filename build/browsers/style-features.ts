@@ -1,7 +1,7 @@
 /** Finds the properties, values, units, selectors, at-rules and media conditions in a stylesheet that the oldest browsers lack. */
 import type { Identifier } from '@mdn/browser-compat-data/types';
 import { parse, type Declaration, type Node } from 'postcss';
-import { featureAt, lackedBy, type Finding } from './oldest-browsers.ts';
+import { findCompatFeature, findUnsupportedBrowser, type CompatIssue } from './oldest-browsers.ts';
 
 /** The bundler rewrites these for older browsers. */
 const rewritten = /^(light-dark\(\)|print-color-adjust: exact)$/;
@@ -75,21 +75,21 @@ const forms = [
   },
 ];
 
-export function styleFindings(file: string, css: string): Finding[] {
-  const findings: Finding[] = [];
+export function checkStyleCompat(file: string, css: string): CompatIssue[] {
+  const findings: CompatIssue[] = [];
   parse(css).walk((node) => {
     if (isInSupports(node)) return;
     const uses: Use[] = [];
-    if (node.type === 'atrule') uses.push([`@${node.name}`, featureAt('css', 'at-rules', node.name)]);
+    if (node.type === 'atrule') uses.push([`@${node.name}`, findCompatFeature('css', 'at-rules', node.name)]);
     if (node.type === 'atrule' && node.name === 'media') uses.push(...usesInMedia(node.params));
     if (node.type === 'rule') {
       for (const [name, bare = ''] of node.selector.matchAll(/::?([a-z][a-z-]*)/g)) {
-        uses.push([name, featureAt('css', 'selectors', bare)]);
+        uses.push([name, findCompatFeature('css', 'selectors', bare)]);
       }
     }
     if (node.type === 'decl' && !hasFallback(node)) uses.push(...usesIn(node));
     const report = ([feature, data, advice = ADVICE]: Use, language: 'css' | 'script'): void => {
-      const browser = lackedBy(data, language);
+      const browser = findUnsupportedBrowser(data, language);
       if (browser) findings.push({ file: `${file}:${node.source?.start?.line}`, feature, browser, advice });
     };
     for (const use of uses) if (!isAccepted(use[0])) report(use, 'css');
@@ -110,12 +110,12 @@ function hasFallback(declaration: Declaration): boolean {
 
 function usesIn({ prop, value }: Declaration): Use[] {
   // A name that begins with a hyphen is a custom property, or is meant for the browsers of one maker.
-  const uses: Use[] = prop.startsWith('-') ? [] : [[prop, featureAt('css', 'properties', prop)]];
+  const uses: Use[] = prop.startsWith('-') ? [] : [[prop, findCompatFeature('css', 'properties', prop)]];
   const bare = value.replaceAll(/"[^"]*"|'[^']*'|--[\w-]+|#\w+/g, '');
   for (const [, number, word = '', call] of bare.matchAll(/([\d.]*)([a-z][a-z-]*)(\(?)/g)) {
     if (call) uses.push([`${word}()`, functionNamed(word)]);
     else if (number) uses.push([word, unitNamed(word)]);
-    else if (!prop.startsWith('-')) uses.push([`${prop}: ${word}`, featureAt('css', 'properties', prop, word)]);
+    else if (!prop.startsWith('-')) uses.push([`${prop}: ${word}`, findCompatFeature('css', 'properties', prop, word)]);
   }
   return uses;
 }
@@ -125,7 +125,7 @@ const formsIn = ({ prop, value }: Declaration): Use[] =>
     .filter(({ property, isIn }) => property.test(prop) && isIn(value))
     .map(({ name, key, advice = ADVICE }) => [
       `${prop} with ${name}`,
-      featureAt('css', 'properties', prop, key),
+      findCompatFeature('css', 'properties', prop, key),
       advice,
     ]);
 
@@ -138,12 +138,12 @@ const MEDIA_ADVICE = 'Join conditions with “and” or a comma, and write a lim
 function usesInMedia(conditions: string): Use[] {
   const uses = [...conditions.matchAll(/\(\s*(?:min-|max-)?([a-z][a-z-]*)/g)].map(([, name = '']): Use => [
     `@media (${name})`,
-    featureAt('css', 'at-rules', 'media', name),
+    findCompatFeature('css', 'at-rules', 'media', name),
   ]);
   if (/[<>](?!=)|\b(not|or)\s*\(/.test(conditions)) {
     uses.push([
       '@media with “<”, “>”, “not” or “or”',
-      featureAt('css', 'at-rules', 'media', 'or_syntax'),
+      findCompatFeature('css', 'at-rules', 'media', 'or_syntax'),
       MEDIA_ADVICE,
     ]);
   }
@@ -152,8 +152,8 @@ function usesInMedia(conditions: string): Use[] {
 
 const functionNamed = (name: string) =>
   [[], ['color'], ['image'], ['gradient'], ['basic-shape']]
-    .map((group) => featureAt('css', 'types', ...group, name))
+    .map((group) => findCompatFeature('css', 'types', ...group, name))
     .find(Boolean);
 
 const unitNamed = (name: string) =>
-  featureAt('css', 'types', 'length', name.startsWith('cq') ? 'container_query_length_units' : name);
+  findCompatFeature('css', 'types', 'length', name.startsWith('cq') ? 'container_query_length_units' : name);

@@ -1,10 +1,10 @@
 /** Finds the code that a change can reach, because that code imports or reads a changed file. */
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { importsOf } from '../import-graph.ts';
-import { filesReadBy } from './files-read.ts';
+import { readFileImports } from '../import-graph.ts';
+import { getPathsReadBy } from './files-read.ts';
 
-export interface Module {
+export interface ModuleInfo {
   readonly file: string;
   /** The files and packages that it can load. Types are left out, because they change nothing in a run. */
   readonly imports: readonly string[];
@@ -16,11 +16,11 @@ export interface Module {
   readonly hasReleaseTests: boolean;
 }
 
-export const isCode = (file: string): boolean => /\.(tsx?|mts|mjs)$/.test(file);
+export const isCodeFile = (file: string): boolean => /\.(tsx?|mts|mjs)$/.test(file);
 
-export function moduleAt(root: string, file: string): Module {
+export function readModuleInfo(root: string, file: string): ModuleInfo {
   const text = readFileSync(join(root, file), 'utf8');
-  const imports = importsOf(root, file)
+  const imports = readFileImports(root, file)
     .filter(({ isType }) => !isType)
     .map(({ to }) => to);
   const usesDisk =
@@ -33,7 +33,7 @@ export function moduleAt(root: string, file: string): Module {
     imports,
     hasReleaseTests,
     patterns: patternStartsIn(file, text),
-    reads: usesDisk ? filesReadBy(file) : [],
+    reads: usesDisk ? getPathsReadBy(file) : [],
   };
 }
 
@@ -46,16 +46,16 @@ function patternStartsIn(file: string, text: string): readonly string[] {
 }
 
 /** The changed files, the modules that read one of them, and all modules that import any of these, however indirectly. */
-export function affectedFiles(modules: readonly Module[], changed: readonly string[]): ReadonlySet<string> {
+export function findAffectedFiles(modules: readonly ModuleInfo[], changed: readonly string[]): ReadonlySet<string> {
   const isChanged = (start: string): boolean => changed.some((file) => file.startsWith(start));
   const readers = modules.filter(({ reads }) => reads.some(isChanged)).map(({ file }) => file);
   const affected = new Set([...changed, ...readers]);
   // The loop also visits the files that it adds.
-  for (const file of affected) for (const importer of importersOf(modules, file)) affected.add(importer);
+  for (const file of affected) for (const importer of findImporters(modules, file)) affected.add(importer);
   return affected;
 }
 
-export const importersOf = (modules: readonly Module[], imported: string): readonly string[] =>
+export const findImporters = (modules: readonly ModuleInfo[], imported: string): readonly string[] =>
   modules
     .filter(
       ({ imports, patterns }) => imports.includes(imported) || patterns.some((start) => imported.startsWith(start)),

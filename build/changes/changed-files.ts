@@ -5,14 +5,14 @@ import { join } from 'node:path';
 import { canBeReworded, isRewording } from './rewording.ts';
 
 /** Everything that differs from the last commit that this branch shares with `main`, whether it is committed or not. */
-export function changedFiles(root: string): readonly string[] {
+export function listChangedFiles(root: string): readonly string[] {
   // Without `--no-renames`, the old name of a moved file would be missing, although other files may still import it.
   const tracked = listed(root, 'diff', '--name-only', '--no-renames', '--relative', '-z', lastSharedCommit(root), '--');
   return [...new Set([...tracked, ...untrackedFiles(root)])].toSorted();
 }
 
 /** Those of the changed files in which only sentences differ. */
-export function rewordedFiles(root: string): readonly string[] {
+export function listRewordedFiles(root: string): readonly string[] {
   const commit = lastSharedCommit(root);
   return listed(root, 'diff', '--name-only', '--diff-filter=M', '--relative', '-z', commit, '--')
     .filter(canBeReworded)
@@ -22,7 +22,7 @@ export function rewordedFiles(root: string): readonly string[] {
 }
 
 /** All files that exist and that Git does not ignore. */
-export function projectFiles(root: string): readonly string[] {
+export function listProjectFiles(root: string): readonly string[] {
   return [...listed(root, 'ls-files', '-z'), ...untrackedFiles(root)].filter((file) => existsSync(join(root, file)));
 }
 

@@ -61,5 +61,5 @@ const readers: readonly (readonly [module: string, reads: readonly string[]])[] 
  * What a module that uses the disk may read. One that is missing from the list may read anything, so forgetting a line
  * only makes its tests run more often. The tests of the architecture and of the documents are left out on purpose.
  */
-export const filesReadBy = (module: string): readonly string[] =>
+export const getPathsReadBy = (module: string): readonly string[] =>
   readers.find(([start]) => module.startsWith(start))?.[1] ?? EVERYTHING;

@@ -1,5 +1,5 @@
 /** Decides which steps of `npm run test:release` a change affects. The names are those in `build/commands/steps.mjs`. */
-import { affectedFiles, type Module } from './affected-files.ts';
+import { findAffectedFiles, type ModuleInfo } from './affected-files.ts';
 
 interface ReleasePart {
   readonly name: string;
@@ -65,15 +65,18 @@ const parts: readonly ReleasePart[] = [
   { name: 'the screen reader', tests: /^tests\/long\/(screen-reader\.|orca\/)/, covers: /^src\/view\/.*\.tsx$/ },
 ];
 
-export const allReleaseParts: readonly string[] = parts.map(({ name }) => name);
+export const allReleaseSteps: readonly string[] = parts.map(({ name }) => name);
 
-export function affectedReleaseParts(modules: readonly Module[], changed: readonly string[]): readonly string[] {
+export function findAffectedReleaseSteps(
+  modules: readonly ModuleInfo[],
+  changed: readonly string[],
+): readonly string[] {
   const otherTests = modules.filter(({ file, hasReleaseTests }) => /\.test\.tsx?$/.test(file) && !hasReleaseTests);
   const ignored = new Set(otherTests.map(({ file }) => file));
-  const affected = [...affectedFiles(modules, changed)].filter((file) => !ignored.has(file));
+  const affected = [...findAffectedFiles(modules, changed)].filter((file) => !ignored.has(file));
   // A browser test imports a few modules of the app, which says nothing about what it covers.
   const changedTests = changed.filter((file) => /^(tests|tools)\//.test(file));
-  const affectedTests = [...affectedFiles(modules.map(withoutReads), changedTests)];
+  const affectedTests = [...findAffectedFiles(modules.map(withoutReads), changedTests)];
   const isAffected = ({ tests, covers }: ReleasePart): boolean => {
     if (covers === undefined) return affected.some((file) => tests.test(file));
     return changed.some((file) => covers.test(file)) || affectedTests.some((file) => tests.test(file));
@@ -81,4 +84,4 @@ export function affectedReleaseParts(modules: readonly Module[], changed: readon
   return parts.filter(isAffected).map(({ name }) => name);
 }
 
-const withoutReads = (module: Module): Module => ({ ...module, reads: [] });
+const withoutReads = (module: ModuleInfo): ModuleInfo => ({ ...module, reads: [] });

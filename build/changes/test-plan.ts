@@ -1,7 +1,7 @@
 /** Decides what `npm test -- changed` runs. The names are those of the steps in `build/commands/steps.mjs`. */
-import { affectedFiles, importersOf, isCode, moduleAt, type Module } from './affected-files.ts';
-import { changedFiles, projectFiles, rewordedFiles } from './changed-files.ts';
-import { affectedReleaseParts, allReleaseParts } from './release-steps.ts';
+import { findAffectedFiles, findImporters, isCodeFile, readModuleInfo, type ModuleInfo } from './affected-files.ts';
+import { listChangedFiles, listProjectFiles, listRewordedFiles } from './changed-files.ts';
+import { findAffectedReleaseSteps, allReleaseSteps } from './release-steps.ts';
 
 /** A step that the plan does not name runs as usual. */
 export interface TestPlan {
@@ -29,27 +29,27 @@ const MOST_CHARACTERS = 7000;
 
 /** `undefined` if nothing has changed. */
 export function planOfWorkTree(root: string): TestPlan | undefined {
-  const changed = changedFiles(root);
+  const changed = listChangedFiles(root);
   if (changed.length === 0) return undefined;
-  const code = projectFiles(root).filter(isCode);
-  return testPlan(
-    code.map((file) => moduleAt(root, file)),
+  const code = listProjectFiles(root).filter(isCodeFile);
+  return buildTestPlan(
+    code.map((file) => readModuleInfo(root, file)),
     changed,
-    rewordedFiles(root),
+    listRewordedFiles(root),
   );
 }
 
-export function testPlan(
-  modules: readonly Module[],
+export function buildTestPlan(
+  modules: readonly ModuleInfo[],
   changed: readonly string[],
   reworded: readonly string[],
 ): TestPlan {
   const hasChanged = (pattern: RegExp): boolean => changed.some((file) => pattern.test(file));
   if (configuration.some(hasChanged)) {
-    return { unaffected: [], postponed: [], filesOf: {}, releaseParts: allReleaseParts };
+    return { unaffected: [], postponed: [], filesOf: {}, releaseParts: allReleaseSteps };
   }
 
-  const affected = affectedFiles(modules, changed);
+  const affected = findAffectedFiles(modules, changed);
   const existing = modules.map(({ file }) => file);
   const unaffected: string[] = [];
   const filesOf: Record<string, readonly string[]> = {};
@@ -59,12 +59,12 @@ export function testPlan(
   };
 
   // The rules that know types can also find a new mistake in a file that uses a changed one.
-  const nearChanges = new Set(changed.flatMap((file) => [file, ...importersOf(modules, file)]));
+  const nearChanges = new Set(changed.flatMap((file) => [file, ...findImporters(modules, file)]));
   limit(
     'lint',
     existing.filter((file) => nearChanges.has(file)),
   );
-  if (![...nearChanges].some(isCode)) unaffected.push(...checksOfCode);
+  if (![...nearChanges].some(isCodeFile)) unaffected.push(...checksOfCode);
   if (!affected.has('build/check-content.ts')) unaffected.push('content');
   if (!setUpOfTests.some((file) => affected.has(file))) {
     limit(
@@ -82,7 +82,7 @@ export function testPlan(
     postponed.push('end to end: the learning loop');
   }
   const beyondWording = changed.filter((file) => !reworded.includes(file));
-  return { unaffected, postponed, filesOf, releaseParts: affectedReleaseParts(modules, beyondWording) };
+  return { unaffected, postponed, filesOf, releaseParts: findAffectedReleaseSteps(modules, beyondWording) };
 }
 
 const isQuickTest = (file: string): boolean =>

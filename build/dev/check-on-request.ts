@@ -3,21 +3,22 @@
  * Every request checks the whole course, but the work on a file that has not changed is remembered.
  */
 import { once } from 'node:events';
-import { compiledCourse, findingsOf, parsedContent, type CompiledCourse } from '#authoring/build-content.ts';
+import { compileCourse, collectFindings, parseContent, type CompiledCourse } from '#authoring/build-content.ts';
 import type { ContentFile } from '#authoring/parse/parse-json.ts';
 import { readContent } from '#authoring/parse/read-content.ts';
-import { verdictOn } from '#authoring/verdict.ts';
+import { decideBuildVerdict } from '#authoring/verdict.ts';
 
 /** The compiled course comes before the verdict, so that the browser can load it while the rules are checked. */
-export type Answer = { readonly compiled: CompiledCourse } | Verdict;
+export type ContentCheckMessage = { readonly compiled: CompiledCourse } | ContentCheckResult;
 
-export interface Verdict {
+export interface ContentCheckResult {
   /** The issues as they are printed, or `null` if there are none. */
   readonly report: string | null;
   readonly isCompiled: boolean;
 }
 
-const tell = (answer: Answer): Promise<unknown> => new Promise((resolve) => process.send?.(answer, resolve));
+const tell = (answer: ContentCheckMessage): Promise<unknown> =>
+  new Promise((resolve) => process.send?.(answer, resolve));
 
 /** Checks once at the start, and then again for each message. */
 export async function main(root: string): Promise<number> {
@@ -38,10 +39,10 @@ async function check(read: () => readonly ContentFile[]): Promise<void> {
       return undefined;
     }
   };
-  const parsed = attempt(() => parsedContent(read()));
-  const compiled = parsed?.ok ? attempt(() => compiledCourse(parsed.value)) : undefined;
+  const parsed = attempt(() => parseContent(read()));
+  const compiled = parsed?.ok ? attempt(() => compileCourse(parsed.value)) : undefined;
   if (compiled) await tell({ compiled });
-  const report = parsed && attempt(() => verdictOn(findingsOf(parsed), 'serve').report);
+  const report = parsed && attempt(() => decideBuildVerdict(collectFindings(parsed), 'serve').report);
   if (report) reports.unshift(report);
   await tell({ report: reports.length > 0 ? reports.join('\n') : null, isCompiled: compiled !== undefined });
 }

@@ -5,7 +5,7 @@
 export const CONTENT_CHANGED = 'quorum:content-changed';
 
 /** The development server adds this to the module `virtual:content`. */
-export const listenerCode = `
+export const hotUpdateListenerCode = `
 import.meta.hot?.on('${CONTENT_CHANGED}', (hashes) => {
   for (const name of Object.keys(contentFiles)) delete contentFiles[name];
   Object.assign(contentFiles, hashes);

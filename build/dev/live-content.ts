@@ -1,7 +1,7 @@
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
-import { NOT_COMPILED, type CompiledCourse } from '#authoring/build-content.ts';
-import type { Answer, Verdict } from './check-on-request.ts';
+import { EMPTY_COMPILED_COURSE, type CompiledCourse } from '#authoring/build-content.ts';
+import type { ContentCheckMessage, ContentCheckResult } from './check-on-request.ts';
 
 /** The course while somebody is writing it. */
 export interface LiveContent {
@@ -12,14 +12,14 @@ export interface LiveContent {
   readonly close: () => void;
 }
 
-export interface Listeners {
+export interface LiveContentListeners {
   /** `before` is absent for the first answer, which every request has waited for. */
   readonly onCompiled: (now: CompiledCourse, before: CompiledCourse | undefined) => void;
   /** It is called only if no file has changed during the check, so it never hears of faults that are mended. */
-  readonly onVerdict: (verdict: Verdict) => void;
+  readonly onVerdict: (verdict: ContentCheckResult) => void;
 }
 
-export function liveContent(root: string, { onCompiled, onVerdict }: Listeners): LiveContent {
+export function startLiveContent(root: string, { onCompiled, onVerdict }: LiveContentListeners): LiveContent {
   const command = join(import.meta.dirname, 'check-on-request.ts');
   const checker = fork(join(import.meta.dirname, '../run.mjs'), [command], {
     cwd: root,
@@ -34,13 +34,13 @@ export function liveContent(root: string, { onCompiled, onVerdict }: Listeners):
     state = 'checking';
     checker.send('check');
   };
-  checker.on('message', (answer: Answer) => {
+  checker.on('message', (answer: ContentCheckMessage) => {
     if ('compiled' in answer) {
       const before = latest;
       latest = answer.compiled;
       return onCompiled(latest, before);
     }
-    latest ??= NOT_COMPILED;
+    latest ??= EMPTY_COMPILED_COURSE;
     if (state === 'outdated') return ask();
     state = 'idle';
     onVerdict(answer);
@@ -53,7 +53,7 @@ export function liveContent(root: string, { onCompiled, onVerdict }: Listeners):
   });
 
   return {
-    current: () => firstAnswer.then(() => latest ?? NOT_COMPILED),
+    current: () => firstAnswer.then(() => latest ?? EMPTY_COMPILED_COURSE),
     refresh: () => {
       if (state === 'idle') ask();
       else state = 'outdated';

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Plugin } from 'vite';
-import { noticesOf } from './notices.ts';
+import { buildLicenceNotices } from './notices.ts';
 
 interface LicencePlugins {
   /** Belongs in every build whose output is shipped. */
@@ -30,7 +30,10 @@ export function licencePlugins(root: string): LicencePlugins {
         order: 'post',
         async handler({ config }) {
           // The byte order mark tells a browser the encoding if the host doesn't.
-          writeFileSync(resolve(root, config.build.outDir, 'licences.txt'), `\uFEFF${noticesOf(root, [...bundled])}`);
+          writeFileSync(
+            resolve(root, config.build.outDir, 'licences.txt'),
+            `\uFEFF${buildLicenceNotices(root, [...bundled])}`,
+          );
         },
       },
     },

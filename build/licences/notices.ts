@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
 /** Quorum's licence, followed by the licence of each package that these modules come from. Throws if one is missing. */
-export function noticesOf(root: string, moduleIds: readonly string[]): string {
+export function buildLicenceNotices(root: string, moduleIds: readonly string[]): string {
   const folders = new Set(moduleIds.flatMap((id) => packageFolderOf(id) ?? []));
   const notices = new Set(Array.from(folders, (folder) => noticeOf(root, resolve(root, folder))));
   const own = `Quorum\n\n${textOf(join(root, 'LICENSE'))}\n\nQuorum includes the following software and fonts.`;

@@ -6,14 +6,14 @@ import '#view/app/styles.ts';
 import { contentFiles } from 'virtual:content';
 import { render } from 'preact';
 import { useState } from 'preact/hooks';
-import { prerenderServices } from '#view/app/prerender-services.ts';
-import { fetchedContent } from '#device/services/content/http-content.ts';
+import { createPrerenderServices } from '#view/app/prerender-services.ts';
+import { createHttpContentService } from '#device/services/content/http-content.ts';
 import { ServicesContext } from '#device/services/services.ts';
-import { FindField } from '#view/features/page/filter-field.tsx';
-import { References } from '#view/features/reading/references-provider.tsx';
+import { FilterField } from '#view/features/page/filter-field.tsx';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 import { CONTENT_CHANGED } from '../dev/content-changed.ts';
-import { kinds, listPreviews, type Preview } from './list-previews.tsx';
+import { previewKinds, listPreviews, type ContentPreview } from './list-previews.tsx';
 import styles from './preview.module.css';
 
 // Several questions stand on one page, so a key would answer all of them.
@@ -21,13 +21,18 @@ shortcutsEnabled.value = false;
 
 const base = `${import.meta.env.BASE_URL}dev/`;
 
-function PreviewPage({ previews, id }: { readonly previews: readonly Preview[]; readonly id: string }) {
+function PreviewPage({ previews, id }: { readonly previews: readonly ContentPreview[]; readonly id: string }) {
   const [typed, setTyped] = useState('');
   const shown = previews.find((preview) => preview.id === id);
   const found = previews.filter((preview) => preview.id.includes(typed.trim().toLowerCase()));
   return (
     <main class={styles.page}>
-      <FindField label="Find an id" value={typed} onInput={setTyped} count={`${found.length} of ${previews.length}`} />
+      <FilterField
+        label="Find an id"
+        value={typed}
+        onInput={setTyped}
+        count={`${found.length} of ${previews.length}`}
+      />
       {shown && typed === '' ? (
         <>
           <p class="quiet">
@@ -43,7 +48,7 @@ function PreviewPage({ previews, id }: { readonly previews: readonly Preview[]; 
       ) : (
         <>
           {id !== '' && !shown && <p>Nothing has the id {id}.</p>}
-          {kinds.map((kind) => (
+          {previewKinds.map((kind) => (
             <section key={kind}>
               <h2>{kind}</h2>
               <ul class={styles.ids}>
@@ -70,16 +75,20 @@ let newestVersion = 0;
 /** Reads the content afresh, and starts every state anew unless a later save has overtaken this one. */
 async function show(): Promise<void> {
   const version = ++newestVersion;
-  const content = fetchedContent({ files: contentFiles, base: import.meta.env.BASE_URL, fetch: (url) => fetch(url) });
+  const content = createHttpContentService({
+    files: contentFiles,
+    base: import.meta.env.BASE_URL,
+    fetch: (url) => fetch(url),
+  });
   // These services keep nothing, so an author's answers never reach the log of the app that runs beside this page.
-  const { services } = prerenderServices(content);
+  const { services } = createPrerenderServices(content);
   const [previews, { sources }] = await Promise.all([listPreviews(services, id), content.front()]);
   if (version !== newestVersion) return;
   render(
     <ServicesContext.Provider key={version} value={services}>
-      <References sources={sources}>
+      <ReferencesProvider sources={sources}>
         <PreviewPage previews={previews} id={id} />
-      </References>
+      </ReferencesProvider>
     </ServicesContext.Provider>,
     document.getElementById('app') ?? document.body,
   );

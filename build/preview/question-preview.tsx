@@ -1,11 +1,11 @@
 import { useMemo } from 'preact/hooks';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
-import { ItemView } from '#view/screens/check/check-item-view.tsx';
+import { CheckItemView } from '#view/screens/check/check-item-view.tsx';
 import { createCheckModel } from '#view/screens/check/check-model.ts';
-import { draftOf } from '#view/features/item/answer-draft.ts';
+import { responseToDraft } from '#view/features/item/answer-draft.ts';
 import type { Services } from '#device/services/services.ts';
-import { responseTo } from '#tests/support/responses.ts';
+import { buildItemResponse } from '#tests/support/responses.ts';
 
 interface QuestionPreviewProps {
   readonly services: Services;
@@ -23,7 +23,7 @@ export function QuestionPreview({ services, bank, item, isRight }: QuestionPrevi
     void created.load('').then(() => {
       created.begin();
       if (isRight === undefined) return;
-      created.change(draftOf(responseTo(item, isRight)));
+      created.change(responseToDraft(buildItemResponse(item, isRight)));
       created.answer('sure');
     });
     return created;
@@ -33,7 +33,7 @@ export function QuestionPreview({ services, bank, item, isRight }: QuestionPrevi
     open && (
       // The check moves the focus to each verdict. Here the page would scroll to it, so what is answered is inert.
       <div data-hue={bank.module.hue} inert={isRight !== undefined}>
-        <ItemView bank={only} model={model} open={open} onNext={model.next} />
+        <CheckItemView bank={only} model={model} open={open} onNext={model.next} />
       </div>
     )
   );

@@ -2,7 +2,7 @@
  * A checksum of a text: 11 lower-case letters and digits that hold 53 bits (the `cyrb53` hash). It reveals accidental
  * damage, but not deliberate changes, because anybody can compute a new checksum.
  */
-export function checksumOf(text: string): string {
+export function computeChecksum(text: string): string {
   let high = 0xdeadbeef;
   let low = 0x41c6ce57;
   for (let index = 0; index < text.length; index++) {

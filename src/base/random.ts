@@ -11,7 +11,7 @@ export function hashText(text: string): number {
 }
 
 /** The mulberry32 generator. */
-export function randomFrom(seed: number): Random {
+export function createRandom(seed: number): Random {
   let state = seed >>> 0;
   return () => {
     state = (state + 0x6d2b79f5) >>> 0;
@@ -22,7 +22,7 @@ export function randomFrom(seed: number): Random {
 }
 
 /** The same values in an order drawn from `random` (Fisher–Yates). */
-export function shuffled<Value>(values: readonly Value[], random: Random): Value[] {
+export function shuffle<Value>(values: readonly Value[], random: Random): Value[] {
   const result = [...values];
   for (let last = result.length - 1; last > 0; last--) {
     const other = Math.floor(random() * (last + 1));

@@ -6,7 +6,7 @@ import type { AnswerFigure, Card } from './questions/card.ts';
 import type { DesignText } from './simulations/design.ts';
 import type { Drawing } from './figures/drawing.ts';
 import type { Item } from './questions/item.ts';
-import type { DiagramLook, Evidence, Outage, OutageMoment } from './outages/outage.ts';
+import type { DiagramOverrides, Evidence, Outage, OutageMoment } from './outages/outage.ts';
 import type { Puzzle, Round, Truth } from './puzzles/puzzle.ts';
 import type { RecordedRun } from './figures/record.ts';
 import type { ReferencePage } from './reference/reference-page.ts';
@@ -115,7 +115,7 @@ export interface OutageSummary extends Pick<Outage, 'id' | 'title' | 'summary'> 
   readonly module: string;
 }
 
-export interface PlayedOption extends DiagramLook {
+export interface CompiledOutageOption extends DiagramOverrides {
   readonly id: string;
   readonly text: string;
   readonly why: string;
@@ -124,7 +124,7 @@ export interface PlayedOption extends DiagramLook {
 }
 
 /** One step of an outage. */
-export interface PlayedMoment extends Partial<Omit<OutageMoment, 'text'>> {
+export interface CompiledOutageMoment extends Partial<Omit<OutageMoment, 'text'>> {
   readonly stage: 'alert' | 'diagnosis' | 'remedy' | 'story';
   readonly texts: readonly string[];
   /** An outage that was written for an earlier release has pictures instead of a diagram. */
@@ -133,13 +133,13 @@ export interface PlayedMoment extends Partial<Omit<OutageMoment, 'text'>> {
     readonly id: string;
     readonly evidence?: readonly Evidence[];
     readonly prompt: string;
-    readonly options: readonly PlayedOption[];
+    readonly options: readonly CompiledOutageOption[];
   };
 }
 
 export interface OutagePage
   extends Pick<Outage, 'id' | 'title' | 'summary' | 'graph'>, Partial<Pick<Outage, 'diagram' | 'lesson'>> {
-  readonly moments: readonly PlayedMoment[];
+  readonly moments: readonly CompiledOutageMoment[];
   readonly section: { readonly path: string; readonly title: string };
   readonly hue: Module['hue'];
   readonly card?: CompiledCard | undefined;
@@ -170,7 +170,7 @@ export interface TrackIndex extends Pick<Track, 'id' | 'title' | 'subtitle' | 'h
 }
 
 /** `front.json`: the content of the track page. */
-export interface TrackFront {
+export interface TrackFrontPage {
   readonly track: Track;
   /** How many recorded runs the course has. */
   readonly records: number;
@@ -253,7 +253,7 @@ export interface ExtraSteps {
 }
 
 /** Where a family of drills belongs in the course. */
-export interface FamilySummary extends Pick<Item, 'id' | 'objective' | 'concept' | 'teaches' | 'idea'> {
+export interface DrillFamilySummary extends Pick<Item, 'id' | 'objective' | 'concept' | 'teaches' | 'idea'> {
   /** What its drills ask, in general words. */
   readonly title: string;
   readonly module: string;
@@ -276,7 +276,7 @@ export interface Deck {
   readonly tombstones: readonly Tombstone[];
   /** The module and card of each written question, by its ID, so that the planner doesn't need the question banks. */
   readonly questionLinks: Readonly<Record<string, { readonly module: string; readonly card: string }>>;
-  readonly drills: readonly FamilySummary[];
+  readonly drills: readonly DrillFamilySummary[];
   readonly designs: readonly DesignLink[];
   readonly incidents: readonly OutageSummary[];
   readonly extraSteps: readonly ExtraSteps[];
@@ -295,7 +295,7 @@ export interface CheckBank {
   /** For each reference of an item or a drill that leads to an extra step, the name of that step in the log. */
   readonly extraSteps: Readonly<Record<string, string>>;
   /** The families of drills that belong to the module. Deeper sections have none. */
-  readonly drills: readonly FamilySummary[];
+  readonly drills: readonly DrillFamilySummary[];
   /** The major revision of each card that an item or a drill refers to. */
   readonly cardMajors: Readonly<Record<string, number>>;
   /** For each of those cards, the name of its key concept, or of its own term if another module teaches that concept. */

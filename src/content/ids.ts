@@ -26,7 +26,7 @@ export const paragraphRef = z
  */
 export const revision = z.string().regex(/^[1-9]\d*\.\d+$/, 'a revision is major.minor, as in 1.0');
 
-export const revised = {
+export const revisionKeys = {
   rev: revision
     .optional()
     .describe(

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { revision, schemaKey, slug } from './ids.ts';
-import { shared } from './shared-keys.ts';
+import { sharedKeys } from './shared-keys.ts';
 
 /**
  * The kinds of content whose ids appear in learners' saved progress. Once such an id is released, it must keep its
@@ -20,7 +20,7 @@ export const tombstonesFile = z.strictObject({
   tombstones: z
     .array(
       z.strictObject({
-        id: shared.id,
+        id: sharedKeys.id,
         kind: releasedKind.describe('What the id referred to.'),
         reason: z.string().describe('Why it was removed.'),
         prompt: z

@@ -3,10 +3,10 @@ interface Revised {
 }
 
 /** The revision as written, or 1.0 if there is none. */
-export const revisionOf = ({ rev }: Revised): string => rev ?? '1.0';
+export const getRevision = ({ rev }: Revised): string => rev ?? '1.0';
 
 /** The major part of a revision. If it rises, learners start the card again. */
-export const majorOf = (thing: Revised): number => Number.parseInt(revisionOf(thing), 10);
+export const getMajorRevision = (thing: Revised): number => Number.parseInt(getRevision(thing), 10);
 
 /** Returns a negative number if `one` is the earlier revision. */
 export function compareRevisions(one: string, other: string): number {

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { markup, moduleId, slug } from './ids.ts';
 
 /** The keys that mean the same in many kinds of content, with what editors say about them. */
-export const shared = {
+export const sharedKeys = {
   id: slug.describe(
     'A permanent id made of lower-case words joined by hyphens. It describes the thing it identifies, never its position.',
   ),
@@ -48,7 +48,7 @@ export const clusterKeys = {
 };
 
 /** What decides a run in virtual time. */
-export const timedKeys = {
+export const timedRunKeys = {
   seed: z.int().min(0).describe('The run’s random seed. The same seed always gives the same run.'),
   faults: z.array(
     z.strictObject({

@@ -1,11 +1,11 @@
 import * as z from 'zod';
 import { drawing } from './figures/drawing.ts';
 import { run } from './figures/figure.ts';
-import { markup, moduleId, paragraphRef, revised, schemaKey, slug } from './ids.ts';
+import { markup, moduleId, paragraphRef, revisionKeys, schemaKey, slug } from './ids.ts';
 import { frames } from './lessons/section.ts';
-import { shared } from './shared-keys.ts';
+import { sharedKeys } from './shared-keys.ts';
 
-const named = z.strictObject({ id: shared.id, name: shared.name, text: shared.text });
+const named = z.strictObject({ id: sharedKeys.id, name: sharedKeys.name, text: sharedKeys.text });
 const amount = z
   .strictObject({
     least: z.int().min(0).describe('The smallest number that is allowed.'),
@@ -13,7 +13,7 @@ const amount = z
   })
   .optional();
 const colour = z.string().regex(/^#[0-9a-fA-F]{6}$/, 'a colour is written as #rrggbb');
-const reading = z.strictObject({ source: shared.source, text: shared.text });
+const reading = z.strictObject({ source: sharedKeys.source, text: sharedKeys.text });
 const updateNote = z.strictObject({
   id: slug.describe('Devices remember a dismissed note by this id, so keep it when you only reword the note.'),
   text: markup.describe('What has changed for someone who is already taking the course, in two or three sentences.'),
@@ -23,8 +23,8 @@ const plainPath = { start: 'Start', modules: [], end: 'Finished' };
 /** The front page of the track, with everything that does not belong to a module. */
 export const track = z.strictObject({
   ...schemaKey,
-  id: shared.id.default('course'),
-  title: shared.title,
+  id: sharedKeys.id.default('course'),
+  title: sharedKeys.title,
   subtitle: z.string().optional().describe('A few words that are shown below the title.'),
   subject: z
     .string()
@@ -58,7 +58,7 @@ export const track = z.strictObject({
   hues: z
     .array(
       z.strictObject({
-        id: shared.id,
+        id: sharedKeys.id,
         light: colour.describe('The colour in the light theme, as #rrggbb. It must be dark enough for text.'),
         dark: colour.describe('The colour in the dark theme, as #rrggbb. It must be light enough for text.'),
       }),
@@ -130,21 +130,21 @@ export const track = z.strictObject({
     .strictObject({
       text: z.string().describe('The quoted words, without markup.'),
       by: z.string().describe('Who said it.'),
-      source: shared.source,
+      source: sharedKeys.source,
     })
     .optional()
     .describe('The quotation under “About this course”.'),
   hook: z
     .strictObject({
       drawing: drawing.optional(),
-      prompt: shared.prompt,
+      prompt: sharedKeys.prompt,
       options: z
         .array(
           z.strictObject({
-            id: shared.id,
-            text: shared.text,
-            why: shared.why,
-            isRight: shared.isRight,
+            id: sharedKeys.id,
+            text: sharedKeys.text,
+            why: sharedKeys.why,
+            isRight: sharedKeys.isRight,
             drawing: drawing
               .optional()
               .describe('What would happen after this wrong answer. It replaces the question’s drawing.'),
@@ -170,7 +170,7 @@ export const track = z.strictObject({
 export const moduleFile = z.strictObject({
   ...schemaKey,
   id: moduleId.describe('The module’s number as it is printed, such as 5.1. Its folder has the same name.'),
-  title: shared.title,
+  title: sharedKeys.title,
   hue: slug
     .default('indigo')
     .describe('The accent colour: amber, indigo, teal, plum, or the id of one of the hues in track.json.'),
@@ -210,18 +210,18 @@ export const moduleFile = z.strictObject({
   summary: markup.optional().describe('What the module is about, in a few sentences.'),
   topics: z.array(z.string()).default([]).describe('The topics that the module’s box on the learning path shows.'),
   covers: z
-    .array(z.strictObject({ id: shared.id, name: shared.name }))
+    .array(z.strictObject({ id: sharedKeys.id, name: sharedKeys.name }))
     .default([])
     .describe('The topics that its sections must cover together.'),
   objectives: z
-    .array(z.strictObject({ id: shared.id, text: shared.text }))
+    .array(z.strictObject({ id: sharedKeys.id, text: sharedKeys.text }))
     .default([])
     .describe('What learners can do afterwards. Each objective begins with a verb for something that can be observed.'),
   sections: z.array(slug).describe('The ids of the core sections, in reading order.'),
   deeper: z.array(slug).optional().describe('The ids of the optional sections. The check does not ask about them.'),
   openingCase: z
     .strictObject({
-      title: shared.title,
+      title: sharedKeys.title,
       frames: frames.optional().describe('A story in two to five pictures, each with a caption.'),
       text: z
         .array(markup)
@@ -235,7 +235,7 @@ export const moduleFile = z.strictObject({
   mistakes: z
     .array(
       z.strictObject({
-        id: shared.id,
+        id: sharedKeys.id,
         said: markup.describe('The mistaken statement.'),
         instead: markup.describe('What is true instead.'),
       }),
@@ -243,11 +243,11 @@ export const moduleFile = z.strictObject({
     .optional()
     .describe('Things that people often say, with what is true instead.'),
   didYouKnow: z
-    .array(z.strictObject({ id: shared.id, text: shared.text }))
+    .array(z.strictObject({ id: sharedKeys.id, text: sharedKeys.text }))
     .optional()
     .describe('Short facts that are asides to the module’s main content.'),
   takeaways: z
-    .array(z.strictObject({ id: shared.id, text: shared.text }))
+    .array(z.strictObject({ id: sharedKeys.id, text: sharedKeys.text }))
     .optional()
     .describe('What to remember from the module, unless the summaries of its sections make a revision sheet.'),
   furtherReading: z.array(reading).optional().describe('Sources for further reading, each with a reason to read it.'),
@@ -266,8 +266,8 @@ const trapWithId = z.strictObject({
 export const trap = z.union([markup, trapWithId]);
 
 export const question = z.strictObject({
-  id: shared.id,
-  ...revised,
+  id: sharedKeys.id,
+  ...revisionKeys,
   text: z.string().describe('The question itself, without markup. An example is “What if this call fails?”'),
   why: markup.describe('The principle behind the question, such as “Design for partial failure”.'),
   section: slug.optional().describe('The id of the section whose ending introduces the question to the learner.'),
@@ -301,6 +301,6 @@ export const questionsFile = z.strictObject({
 export type Track = z.infer<typeof track>;
 export type UpdateNote = z.infer<typeof updateNote>;
 export type Module = z.infer<typeof moduleFile>;
-export type Trap = z.infer<typeof trapWithId>;
-export type WrittenQuestion = z.infer<typeof question>;
-export type Question = Omit<WrittenQuestion, 'traps'> & { readonly traps: readonly Trap[] };
+export type QuestionTrap = z.infer<typeof trapWithId>;
+export type SourceQuestion = z.infer<typeof question>;
+export type Question = Omit<SourceQuestion, 'traps'> & { readonly traps: readonly QuestionTrap[] };

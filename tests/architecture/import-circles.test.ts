@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { importCircles, importsIn } from '#build/import-graph.ts';
+import { findImportCycles, readFolderImports } from '#build/import-graph.ts';
 
 test.each(['src', 'authoring'])('no file of %s imports itself through others, not even for a type', (folder) => {
-  expect(importCircles(importsIn('.', folder))).toEqual([]);
+  expect(findImportCycles(readFolderImports('.', folder))).toEqual([]);
 });
 
 /** Writes `files` into a temporary folder, and expects these circles among them. */
@@ -16,7 +16,7 @@ function check(files: Readonly<Record<string, string>>, circles: readonly string
     mkdirSync(join(root, dirname(file)), { recursive: true });
     writeFileSync(join(root, file), code);
   }
-  expect(importCircles(importsIn(root, 'src'))).toEqual(circles);
+  expect(findImportCycles(readFolderImports(root, 'src'))).toEqual(circles);
 }
 
 test('a circle at run time is found, and named as a chain of files', () => {

@@ -1,48 +1,50 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { importsIn, importsInText, type Import } from '#build/import-graph.ts';
-import { ARCHITECTURE, withFolderTable } from '#tools/import-rules/folder-table.ts';
+import { readFolderImports, parseImports, type ImportEdge } from '#build/import-graph.ts';
+import { ARCHITECTURE_DOC_PATH, updateFolderTable } from '#tools/import-rules/folder-table.ts';
 import {
   coreFiles,
-  folders,
+  folderRules,
   layers,
-  optionalParts,
-  packages,
-  pathOf,
-  ROUTES,
+  optionalFeatureRules,
+  packageRules,
+  getFolderPath,
+  ROUTES_PATH,
 } from '#tools/import-rules/import-rules.ts';
 
-const imports = Object.keys(folders).flatMap((folder) => importsIn('.', pathOf(folder)));
+const imports = Object.keys(folderRules).flatMap((folder) => readFolderImports('.', getFolderPath(folder)));
 
 /** The folder of the rules that a file is in, for example `ui` for `src/view/ui/styles/icon.tsx`. */
 const folderOf = (file: string): string | undefined =>
-  Object.keys(folders).find((folder) => file.startsWith(`${pathOf(folder)}/`));
+  Object.keys(folderRules).find((folder) => file.startsWith(`${getFolderPath(folder)}/`));
 const screenOf = (file: string) => /^src\/view\/screens\/([^/]+)\//.exec(file)?.[1];
 const partOf = (file: string): string | undefined =>
   coreFiles.includes(file)
     ? undefined
-    : Object.keys(optionalParts).find((part) => optionalParts[part]!.paths.some((path) => file.startsWith(path)));
+    : Object.keys(optionalFeatureRules).find((part) =>
+        optionalFeatureRules[part]!.paths.some((path) => file.startsWith(path)),
+      );
 
 /** Which rule an import breaks, or `null` if it is allowed. */
-function brokenRule({ from, to, isType }: Omit<Import, 'isDynamic'>): string | null {
+function brokenRule({ from, to, isType }: Omit<ImportEdge, 'isDynamic'>): string | null {
   const folder = folderOf(from)!;
   const other = folderOf(to);
   if (screenOf(from) && screenOf(to) && screenOf(from) !== screenOf(to)) return 'a screen imports no other screen';
   const part = partOf(to);
   if (part !== undefined && part !== partOf(from) && folder !== 'authoring') {
-    const { entry } = optionalParts[part]!;
-    const isRoute = from === ROUTES && to.endsWith('-screen.tsx');
+    const { entry } = optionalFeatureRules[part]!;
+    const isRoute = from === ROUTES_PATH && to.endsWith('-screen.tsx');
     if (to !== entry && !isRoute) return `${part} is reached only through the routes and ${entry}`;
   }
   if (other === folder || to.startsWith('virtual:') || (to.startsWith('node:') && folder === 'authoring')) return null;
-  const { imports: allowed, importsTypes = [] } = folders[folder]!;
+  const { imports: allowed, importsTypes = [] } = folderRules[folder]!;
   if (other !== undefined) {
     return allowed.includes(other) || (isType && importsTypes.includes(other))
       ? null
       : `${folder} may not import ${other}`;
   }
   const name = /^(@[^/]+\/)?[^/]*/.exec(to)?.[0] ?? to;
-  return packages[name]?.includes(folder) ? null : `${folder} may not import ${name}`;
+  return packageRules[name]?.includes(folder) ? null : `${folder} may not import ${name}`;
 }
 
 const foldersIn = (path: string) =>
@@ -53,13 +55,13 @@ test('src holds the six layers, and every folder of a layer has its rules', () =
   for (const layer of ['simulation', 'study', 'device', 'view'] as const) {
     expect(new Set(readdirSync(`src/${layer}`))).toEqual(new Set(layers[layer]));
   }
-  expect(Object.keys(folders)).toEqual([...Object.values(layers).flat(), 'authoring']);
+  expect(Object.keys(folderRules)).toEqual([...Object.values(layers).flat(), 'authoring']);
 });
 
 test('the rules let no folder import from a later layer', () => {
   const rank = (folder: string) => Object.values<readonly string[]>(layers).findIndex((each) => each.includes(folder));
   for (const folder of Object.values(layers).flat()) {
-    const { imports: allowed, importsTypes = [] } = folders[folder]!;
+    const { imports: allowed, importsTypes = [] } = folderRules[folder]!;
     expect(
       [...allowed, ...importsTypes].filter((other) => rank(other) > rank(folder)),
       folder,
@@ -101,17 +103,20 @@ test.each([
   ['src/view/screens/lab/a.ts', "export * from '#simulation/design/catalog.ts';", 'the design tool'],
   ['src/view/features/page/a.ts', "import type { A } from '#simulation/lab/lab-settings.ts';", 'the lab'],
   ['src/view/app/a.ts', "import('#view/screens/card-import/import-screen.tsx');", 'the import of cards'],
-  [ROUTES, "import('#view/screens/sync/join-form.tsx');", 'sync'],
+  [ROUTES_PATH, "import('#view/screens/sync/join-form.tsx');", 'sync'],
   ['src/device/services/a.ts', "new Worker(new URL('../workers/sync-worker.ts', import.meta.url));", 'sync'],
 ])('in %s, %s goes past the entry of %s', (from, code, part) => {
-  expect(importsInText(from, code).map(brokenRule)).toEqual([expect.stringContaining(`${part} is reached only`)]);
+  expect(parseImports(from, code).map(brokenRule)).toEqual([expect.stringContaining(`${part} is reached only`)]);
 });
 
-test.each(Object.entries(optionalParts))('%s has its files, and the architecture names its entry', (part, rule) => {
-  expect(rule.paths.filter((path) => !imports.some(({ to }) => to.startsWith(path)))).toEqual([]);
-  expect(partOf(rule.entry)).toBe(part);
-  expect(readFileSync(ARCHITECTURE, 'utf8')).toContain(rule.entry);
-});
+test.each(Object.entries(optionalFeatureRules))(
+  '%s has its files, and the architecture names its entry',
+  (part, rule) => {
+    expect(rule.paths.filter((path) => !imports.some(({ to }) => to.startsWith(path)))).toEqual([]);
+    expect(partOf(rule.entry)).toBe(part);
+    expect(readFileSync(ARCHITECTURE_DOC_PATH, 'utf8')).toContain(rule.entry);
+  },
+);
 
 test('a widget may name a type of a pure folder, but not one of a service', () => {
   expect(brokenRule({ from: 'src/view/ui/a.ts', to: 'src/content/text/markup.ts', isType: true })).toBeNull();
@@ -132,6 +137,6 @@ test('src/view/screens holds only routes', () => {
 test('the table of the architecture repeats the current rules', () => {
   // The formatter decides about spaces, and about the length of the lines in a table.
   const bare = (written: string) => written.replaceAll(/\s/g, '').replaceAll(/-{3,}/g, '---');
-  const text = readFileSync(ARCHITECTURE, 'utf8');
-  expect(bare(text) === bare(withFolderTable(text)), 'It is out of date: run `npm run rules`.').toBe(true);
+  const text = readFileSync(ARCHITECTURE_DOC_PATH, 'utf8');
+  expect(bare(text) === bare(updateFolderTable(text)), 'It is out of date: run `npm run rules`.').toBe(true);
 });

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { launchOf, localProgram } from '#build/commands/set-up.mjs';
-import { pathOf, pureFolders, pureLayers } from '#tools/import-rules/import-rules.ts';
+import { getFolderPath, pureFolders, pureLayers } from '#tools/import-rules/import-rules.ts';
 import pureProject from '../../src/tsconfig.pure.json' with { type: 'json' };
 
 /** A copy of the house with one violation a file, so that nothing is ever planted in the tree itself. */
@@ -13,12 +13,12 @@ const plot = mkdtempSync(join(tmpdir(), 'planted-'));
 const violations: readonly { readonly file: string; readonly code: string; readonly says: RegExp }[] = [
   ...pureFolders.flatMap((folder) => [
     {
-      file: `${pathOf(folder)}/clock.ts`,
+      file: `${getFolderPath(folder)}/clock.ts`,
       code: 'export const planted = () => new Date();\n',
       says: /no-restricted-globals/,
     },
     {
-      file: `${pathOf(folder)}/chance.ts`,
+      file: `${getFolderPath(folder)}/chance.ts`,
       code: 'export const planted = () => Math.random();\n',
       says: /no-restricted-properties/,
     },

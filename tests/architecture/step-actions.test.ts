@@ -1,10 +1,10 @@
 /** The tables of step actions are the only way to an action, and they stay out of the pages that need none. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { chunks } from '#build/chunk-groups.ts';
-import { importsIn } from '#build/import-graph.ts';
+import { chunkRules } from '#build/chunk-groups.ts';
+import { readFolderImports } from '#build/import-graph.ts';
 
-const imports = ['src', 'authoring', 'build', 'tests/e2e/support'].flatMap((folder) => importsIn('.', folder));
+const imports = ['src', 'authoring', 'build', 'tests/e2e/support'].flatMap((folder) => readFolderImports('.', folder));
 
 /** The files and packages that are loaded at once with these files. */
 function loadedWith(...entries: readonly string[]): readonly string[] {
@@ -26,7 +26,7 @@ test('the rules and the widgets of the actions load neither the simulator, nor t
 });
 
 test('the first visit and the daily path load no action', () => {
-  const entries = ['shell', 'review', 'today'].flatMap((name) => Object.values(chunks[name]!).flat() as string[]);
+  const entries = ['shell', 'review', 'today'].flatMap((name) => Object.values(chunkRules[name]!).flat() as string[]);
   const loaded = loadedWith(...entries);
   expect(loaded).toContain('src/main.tsx');
   expect(loaded.filter((file) => /^src\/(content\/actions|view\/screens\/lesson\/)/.test(file))).toEqual([]);

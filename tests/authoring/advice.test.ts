@@ -1,9 +1,9 @@
 /** The changes of our design models name a setting or a placement, and link to its procedure. They never print one. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { removedRunNotices } from '#authoring/commands/field.ts';
-import type { Change, DesignText } from '#content/simulations/design.ts';
-import { plainText } from '#content/text/markup.ts';
+import { describeRemovedRuns } from '#authoring/commands/field.ts';
+import type { DesignAdvice, DesignText } from '#content/simulations/design.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import type { Outage } from '#content/outages/outage.ts';
 import type { RecordedRun } from '#content/figures/record.ts';
 import type { Source } from '#content/reference/source.ts';
@@ -18,7 +18,8 @@ const sources = filesIn<{ sources: Source[] }>('sources').flatMap((file) => file
 const pieces = designs.flatMap(({ id, restsOn, advice = [] }) =>
   advice.map((one) => ({ name: `${id}/${one.id}`, hasMaker: restsOn !== 'protocols', advice: one })),
 );
-const textOf = ({ why, price, requires = '', trap = '' }: Change): string => [why, price, requires, trap].join(' ');
+const textOf = ({ why, price, requires = '', trap = '' }: DesignAdvice): string =>
+  [why, price, requires, trap].join(' ');
 const breaking = (rule: (piece: (typeof pieces)[number]) => boolean): readonly string[] =>
   pieces.filter((piece) => !rule(piece)).map(({ name }) => name);
 
@@ -42,7 +43,7 @@ test('no change gives an order, because it describes another set-up', () => {
 
 test('every advice names its trap, and is short enough for a phone', () => {
   expect(breaking(({ advice }) => advice.trap !== undefined)).toEqual([]);
-  expect(breaking(({ advice }) => plainText(textOf(advice)).split(/\s+/).length <= 150)).toEqual([]);
+  expect(breaking(({ advice }) => markupToPlainText(textOf(advice)).split(/\s+/).length <= 150)).toEqual([]);
 });
 
 test('advice about a product links to its documentation, and advice about one’s own code has conditions', () => {
@@ -88,7 +89,7 @@ test('Inngest’s outage of 2025 gives up only data that may be lost, and says w
 });
 
 test('npm run field says what has become of a removed run', () => {
-  expect(removedRunNotices('.', ['cut-leader', 'redis-switch-on-aof', '--write'])).toEqual([
+  expect(describeRemovedRuns('.', ['cut-leader', 'redis-switch-on-aof', '--write'])).toEqual([
     expect.stringMatching(/^The run redis-switch-on-aof was removed.*\/design\/redis\//),
   ]);
 });

@@ -1,5 +1,5 @@
 /** The parts of the track that were fixed in advance. The content must contain each of them. */
-export const brief = {
+export const courseBrief = {
   track: { title: 'Distributed Systems', subtitle: 'Foundation Track' },
 
   /** The four difficulties by name, with words that the text about each of them must contain. */

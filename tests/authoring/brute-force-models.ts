@@ -9,7 +9,7 @@ import type { SequentialSpec } from '#simulation/simulator/checkers/specs.ts';
 import type { HistoryOperation } from '#content/reference/models.ts';
 
 /** One read or write of one register. An operation of a transaction may have several of them. */
-export interface Part {
+export interface RegisterAccess {
   readonly operation: number;
   readonly client: string;
   readonly transaction: string;
@@ -20,9 +20,9 @@ export interface Part {
   readonly until: number;
 }
 
-type Before = (one: Part, other: Part) => boolean;
+type Before = (one: RegisterAccess, other: RegisterAccess) => boolean;
 
-export function partsOf(operations: readonly HistoryOperation[]): readonly Part[] {
+export function parseRegisterAccesses(operations: readonly HistoryOperation[]): readonly RegisterAccess[] {
   return operations.flatMap(({ client, transaction, op, from, until }, operation) =>
     op.split(', ').map((words) => {
       const [, kind, register, value] = /^(read|write) ([a-z])(?: =|:) (\d+)$/.exec(words) ?? [];
@@ -33,7 +33,7 @@ export function partsOf(operations: readonly HistoryOperation[]): readonly Part[
   );
 }
 
-const allowed: Readonly<Record<string, (parts: readonly Part[]) => boolean>> = {
+const allowed: Readonly<Record<string, (parts: readonly RegisterAccess[]) => boolean>> = {
   'strict-serializable': (parts) => isSerializable(parts, true),
   serializable: (parts) => isSerializable(parts, false),
   linearizable: isLinearizable,
@@ -54,14 +54,19 @@ const allowed: Readonly<Record<string, (parts: readonly Part[]) => boolean>> = {
 };
 
 export const checkedModels: ReadonlySet<string> = new Set(Object.keys(allowed));
-export const forbids = (model: string, parts: readonly Part[]): boolean => allowed[model]?.(parts) === false;
+export const isForbiddenByModel = (model: string, parts: readonly RegisterAccess[]): boolean =>
+  allowed[model]?.(parts) === false;
 
 const ownOrder =
-  (parts: readonly Part[]): Before =>
+  (parts: readonly RegisterAccess[]): Before =>
   (one, other) =>
     one.client === other.client && parts.indexOf(one) < parts.indexOf(other);
 
-const between = (parts: readonly Part[], first: Part['kind'], second: Part['kind']): Before => {
+const between = (
+  parts: readonly RegisterAccess[],
+  first: RegisterAccess['kind'],
+  second: RegisterAccess['kind'],
+): Before => {
   const own = ownOrder(parts);
   return (one, other) => one.kind === first && other.kind === second && own(one, other);
 };
@@ -71,10 +76,10 @@ const isReadFrom: Before = (write, read) =>
   write.kind === 'write' && read.kind === 'read' && write.register === read.register && write.value === read.value;
 
 /** Causal order: the client's own order, the write that each read returned, and whatever follows from the two. */
-function causes(parts: readonly Part[]): Before {
+function causes(parts: readonly RegisterAccess[]): Before {
   const own = ownOrder(parts);
   const after = new Map(parts.map((one) => [one, parts.filter((other) => own(one, other) || isReadFrom(one, other))]));
-  const reaches = (one: Part, other: Part, seen: Set<Part>): boolean =>
+  const reaches = (one: RegisterAccess, other: RegisterAccess, seen: Set<RegisterAccess>): boolean =>
     (after.get(one) ?? []).some((next) => {
       if (next === other) return true;
       return !seen.has(next) && reaches(next, other, seen.add(next));
@@ -82,7 +87,7 @@ function causes(parts: readonly Part[]): Before {
   return (one, other) => reaches(one, other, new Set());
 }
 
-const eachSees = (parts: readonly Part[], before: Before): boolean =>
+const eachSees = (parts: readonly RegisterAccess[], before: Before): boolean =>
   [...new Set(parts.map(({ client }) => client))].every((client) =>
     hasOrder(
       parts.filter((part) => part.kind === 'write' || part.client === client),
@@ -95,7 +100,7 @@ type Registers = Readonly<Record<string, number>>;
 /**
  * Whether a single copy could have given these answers, one operation at a time, in some order that respects `before`.
  */
-function hasOrder(rest: readonly Part[], before: Before, registers: Registers = {}): boolean {
+function hasOrder(rest: readonly RegisterAccess[], before: Before, registers: Registers = {}): boolean {
   if (rest.length === 0) return true;
   return rest.some((part) => {
     const after = answered(part, registers);
@@ -108,12 +113,12 @@ function hasOrder(rest: readonly Part[], before: Before, registers: Registers = 
   });
 }
 
-function answered({ kind, register, value }: Part, registers: Registers): Registers | undefined {
+function answered({ kind, register, value }: RegisterAccess, registers: Registers): Registers | undefined {
   if (kind === 'write') return { ...registers, [register]: value };
   return (registers[register] ?? 0) === value ? registers : undefined;
 }
 
-function isSerializable(parts: readonly Part[], keepsRealTime: boolean): boolean {
+function isSerializable(parts: readonly RegisterAccess[], keepsRealTime: boolean): boolean {
   const names = [...new Set(parts.map(({ transaction }) => transaction))];
   const partsOfOne = (name: string) => parts.filter(({ transaction }) => transaction === name);
   const endsBefore = (one: string, other: string) =>
@@ -137,7 +142,7 @@ function isSerializable(parts: readonly Part[], keepsRealTime: boolean): boolean
   return go(names, {});
 }
 
-type RegisterOp = Pick<Part, 'kind' | 'register' | 'value'>;
+type RegisterOp = Pick<RegisterAccess, 'kind' | 'register' | 'value'>;
 
 const register: SequentialSpec<number, RegisterOp> = {
   init: 0,
@@ -148,7 +153,7 @@ const register: SequentialSpec<number, RegisterOp> = {
  * Uses the simulator's own checker for each register, because a history is linearizable if that of each object is
  * (Herlihy and Wing 1990, §3.3). The checker treats the parts of one operation as concurrent.
  */
-function isLinearizable(parts: readonly Part[]): boolean {
+function isLinearizable(parts: readonly RegisterAccess[]): boolean {
   const names = new Set(parts.map((part) => part.register));
   return [...names].every((name) => {
     const ends = parts

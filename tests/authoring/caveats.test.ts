@@ -1,15 +1,15 @@
 /** What makes a recipe safe, and what a command puts at stake, stands where a reader finds it. */
 import { expect, test } from 'vitest';
 import { allCards, allSections } from '#authoring/course.ts';
-import { trapWithId } from '#authoring/legacy-formats/normalise-trap.ts';
-import { mainStepsOf } from '#authoring/main-steps.ts';
-import { plainText } from '#content/text/markup.ts';
-import { blocksOf, proseOf } from '#content/lessons/blocks.ts';
-import { stepNamed } from '#content/lessons/step-answers.ts';
-import { pinnedCourse } from '#tests/support/pinned-course.ts';
+import { normaliseTrap } from '#authoring/legacy-formats/normalise-trap.ts';
+import { listMainSteps } from '#authoring/main-steps.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { getSectionBlocks, getBlockProse } from '#content/lessons/blocks.ts';
+import { findStepById } from '#content/lessons/step-answers.ts';
+import { getPinnedCourse } from '#tests/support/pinned-course.ts';
 import { expectCaveats } from './caveat-terms.ts';
 
-const course = pinnedCourse();
+const course = getPinnedCourse();
 
 test.each([
   ['saved-without-a-reply', 'silence, whether or not, saved', 'this database, flushes, durable'],
@@ -68,9 +68,9 @@ test.each([
   ['tags-for-additions', 'marks, tags, seen, removed'],
   ['keep-siblings', 'save, Ben’s read, keep both, reject, again'],
 ])('the main step %s tells its conditions to a reader who answers rightly', (id, ...caveats) => {
-  const steps = course.modules.flatMap(({ sections }) => sections).flatMap(({ value }) => mainStepsOf(value));
-  const step = stepNamed(steps, id);
-  expectCaveats(plainText(`${step?.text} ${step?.why}`), caveats);
+  const steps = course.modules.flatMap(({ sections }) => sections).flatMap(({ value }) => listMainSteps(value));
+  const step = findStepById(steps, id);
+  expectCaveats(markupToPlainText(`${step?.text} ${step?.why}`), caveats);
 });
 
 test.each([
@@ -137,7 +137,7 @@ test.each([
   ['how-do-we-handle-conflicts', 'retry, earlier attempt', 'marker, tombstone'],
 ])('the row %s of the table of questions keeps the conditions of its advice', (id, ...conditions) => {
   const { examples = [], traps = [] } = course.questions.find(({ value }) => value.id === id)?.value ?? {};
-  expectCaveats([...examples, ...traps.map((trap) => trapWithId(trap).text)].join(' '), conditions);
+  expectCaveats([...examples, ...traps.map((trap) => normaliseTrap(trap).text)].join(' '), conditions);
 });
 
 test.each([
@@ -145,7 +145,7 @@ test.each([
   ['replica-in-the-same-zone', 'queue, acknowledge, zones'],
 ])('the step %s says what keeps the checkout from charging twice or losing an order', (id, condition) => {
   const section = allSections(course).find(({ value }) => value.id === 'six-questions-for-a-checkout');
-  expectCaveats(stepNamed(section?.value.steps ?? [], id)?.why ?? '', [condition]);
+  expectCaveats(findStepById(section?.value.steps ?? [], id)?.why ?? '', [condition]);
 });
 
 test.each([
@@ -163,12 +163,12 @@ test('the CAP theorem does not count an error as availability', () => {
 
 test('the feedback on figure 8 says that a log which is behind loses votes, rather than winning them', () => {
   const section = allSections(course).find(({ value }) => value.id === 'what-counts-as-committed');
-  expectCaveats(JSON.stringify(stepNamed(section?.value.steps ?? [], 'figure-eight')?.ask), ['refuse, if, behind']);
+  expectCaveats(JSON.stringify(findStepById(section?.value.steps ?? [], 'figure-eight')?.ask), ['refuse, if, behind']);
 });
 
 test('the checkout says how to guard against a late decline if an order may get a second key', () => {
   const section = allSections(course).find(({ value }) => value.id === 'six-questions-for-a-checkout');
-  const text = section?.value.atWork?.flatMap(proseOf).join(' ') ?? '';
+  const text = section?.value.atWork?.flatMap(getBlockProse).join(' ') ?? '';
   expectCaveats(text, ['new key, declined, conditional write', 'response, row, still, key']);
 });
 
@@ -177,9 +177,9 @@ test.each([
   ['what-an-acceptor-remembers', 'a-table-of-promises', 'empty result, isn’t final'],
 ])('%s#%s keeps its caveat about an attempt whose outcome is unknown', (section, id, condition) => {
   const found = allSections(course).find(({ value }) => value.id === section)!.value;
-  const step = stepNamed(found.steps ?? [], id);
-  const blocks = blocksOf(found).filter((block) => block.id === id);
-  expectCaveats(plainText([step?.why ?? '', ...blocks.flatMap(proseOf)].join(' ')), [condition]);
+  const step = findStepById(found.steps ?? [], id);
+  const blocks = getSectionBlocks(found).filter((block) => block.id === id);
+  expectCaveats(markupToPlainText([step?.why ?? '', ...blocks.flatMap(getBlockProse)].join(' ')), [condition]);
 });
 
 test.each([
@@ -237,12 +237,12 @@ test.each([
 ])(
   '%s#%s, which once printed a command, says what is at stake and links to the maker',
   (section, id, danger, maker) => {
-    const blocks = allSections(course).flatMap(({ value }) => (value.id === section ? blocksOf(value) : []));
+    const blocks = allSections(course).flatMap(({ value }) => (value.id === section ? getSectionBlocks(value) : []));
     const text = blocks
       .filter((block) => block.id === id)
-      .flatMap(proseOf)
+      .flatMap(getBlockProse)
       .join(' ');
-    expectCaveats(plainText(text), [danger]);
+    expectCaveats(markupToPlainText(text), [danger]);
     expect(text).toContain(`](${maker}`);
   },
 );
@@ -254,7 +254,7 @@ test.each([
 ])('the step %s says when Kafka behaves otherwise, and not only its fold', (id, caveat) => {
   const section = allSections(course).find(({ value }) => value.id === 'consumers-of-a-queue');
   const step = section?.value.steps?.find((each) => each.id === id);
-  expectCaveats(plainText(`${step?.text} ${step?.why}`), [caveat]);
+  expectCaveats(markupToPlainText(`${step?.text} ${step?.why}`), [caveat]);
 });
 
 test.each([

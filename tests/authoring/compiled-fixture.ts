@@ -1,12 +1,12 @@
-import { compile } from '#authoring/compile/compile.ts';
-import { courseOf, type Fixture } from './fixture.ts';
+import { compileFiles } from '#authoring/compile/compile.ts';
+import { parseFixture, type CourseFixture } from './fixture.ts';
 
-const compiled = new Map<string, ReturnType<typeof compile>>();
+const compiled = new Map<string, ReturnType<typeof compileFiles>>();
 
 /** Hundreds of tests use the same few courses, so each is compiled only once. Clone a file before you hand it on. */
-export function compiledFixture(fixture: Fixture): ReadonlyMap<string, unknown> {
+export function compileFixture(fixture: CourseFixture): ReadonlyMap<string, unknown> {
   const key = JSON.stringify(fixture);
-  const files = compiled.get(key) ?? compile(courseOf(structuredClone(fixture)));
+  const files = compiled.get(key) ?? compileFiles(parseFixture(structuredClone(fixture)));
   compiled.set(key, files);
   return files;
 }

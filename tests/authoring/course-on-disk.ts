@@ -1,14 +1,14 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { filesOf, type Fixture } from './fixture.ts';
+import { toContentFiles, type CourseFixture } from './fixture.ts';
 
 /** Writes a small course into `content/ferries/` below `root`. `encode` turns the text of a file into what is saved. */
 export function writeCourse(
   root: string,
-  fixture: Fixture,
+  fixture: CourseFixture,
   encode: (text: string) => string | Uint8Array = (text) => text,
 ): void {
-  for (const { path, text } of filesOf(fixture)) {
+  for (const { path, text } of toContentFiles(fixture)) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     writeFileSync(join(root, path), encode(text));
   }

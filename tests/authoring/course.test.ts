@@ -1,29 +1,29 @@
 import { describe, expect, test } from 'vitest';
-import { situationsOf } from '#study/assessment/twins.ts';
-import { mark } from '#study/assessment/mark.ts';
+import { dedupeTwins } from '#study/assessment/twins.ts';
+import { markResponse } from '#study/assessment/mark.ts';
 import { findTrap } from '#study/assessment/kinds/numeric.ts';
-import { allCards, allItems, allSections, sectionsOf } from '#authoring/course.ts';
-import { allBlockRuns } from '#authoring/field/blocks/all-block-runs.ts';
-import { isConverted } from '#authoring/legacy-formats/legacy-puzzles.ts';
-import { issueLine } from '#authoring/issue.ts';
-import { warningsOf } from '#authoring/lint/warnings.ts';
-import { meaningfulWords } from '#authoring/meaningful-words.ts';
-import { isOldDigest } from '#authoring/release/digests.ts';
-import { plainText } from '#content/text/markup.ts';
-import { blocksOf, blocksOfScreen, proseOf } from '#content/lessons/blocks.ts';
-import { textsOfStep } from '#content/lessons/step-answers.ts';
-import { optionsOfAsk } from '#tests/support/step-options.ts';
-import { pinnedCourse } from '#tests/support/pinned-course.ts';
-import { brief } from './brief.ts';
+import { allCards, allItems, allSections, listModuleSections } from '#authoring/course.ts';
+import { allCodeBlockRuns } from '#authoring/field/blocks/all-block-runs.ts';
+import { isLegacyRound } from '#authoring/legacy-formats/legacy-puzzles.ts';
+import { formatIssue } from '#authoring/issue.ts';
+import { findAdvisoryWarnings } from '#authoring/lint/warnings.ts';
+import { extractMeaningfulWords } from '#authoring/meaningful-words.ts';
+import { isLegacyDigest } from '#authoring/release/digests.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { getSectionBlocks, getScreenBlocks, getBlockProse } from '#content/lessons/blocks.ts';
+import { getStepTexts } from '#content/lessons/step-answers.ts';
+import { listAskOptions } from '#tests/support/step-options.ts';
+import { getPinnedCourse } from '#tests/support/pinned-course.ts';
+import { courseBrief } from './brief.ts';
 
-const course = pinnedCourse();
+const course = getPinnedCourse();
 
 test('the known mistakes of numeric items explain their own numbers, and are never marked right', () => {
   const items = course.modules.flatMap((module) => module.items.map(({ value }) => value));
   for (const item of items.filter((each) => each.kind === 'numeric')) {
     for (const trap of item.traps) {
       expect(findTrap(item, trap.value), item.id).toBe(trap);
-      expect(mark(item, { kind: 'numeric', value: trap.value }).isRight, item.id).toBe(false);
+      expect(markResponse(item, { kind: 'numeric', value: trap.value }).isRight, item.id).toBe(false);
     }
   }
 });
@@ -39,12 +39,12 @@ test('a missed question of a check brings back no card of a deeper section, whic
 describe('what this course promises beyond the content format', () => {
   const sections = course ? allSections(course).map(({ value }) => value) : [];
   const code = sections.flatMap((section) =>
-    blocksOf(section).flatMap((block) =>
+    getSectionBlocks(section).flatMap((block) =>
       block.kind === 'code' ? [{ ...block, module: section.module, ref: `${section.id}#${block.id}` }] : [],
     ),
   );
 
-  test('it gets no warning', () => expect(warningsOf(course).map(issueLine)).toEqual([]));
+  test('it gets no warning', () => expect(findAdvisoryWarnings(course).map(formatIssue)).toEqual([]));
 
   test.each([
     { id: '5.1', minutes: 35, deeper: 3, cards: 60 },
@@ -55,10 +55,10 @@ describe('what this course promises beyond the content format', () => {
     expect(module.value.amounts?.minutesWithExercises?.most).toBe(planned.minutes);
     expect(deeper.length).toBeGreaterThanOrEqual(planned.deeper);
     expect(cards.length).toBeGreaterThanOrEqual(planned.cards);
-    expect(situationsOf(items.map(({ value }) => value)).length).toBeGreaterThanOrEqual(30);
+    expect(dedupeTwins(items.map(({ value }) => value)).length).toBeGreaterThanOrEqual(30);
   });
 
-  test.each(brief.modules)(
+  test.each(courseBrief.modules)(
     'module $id has four objectives, and the parts that a small module may leave out',
     ({ id }) => {
       const module = course.modules.find((each) => each.module.value.id === id)!.module.value;
@@ -80,13 +80,13 @@ describe('what this course promises beyond the content format', () => {
   });
 
   test('no puzzle has the format of the first release, which has fewer rules', () => {
-    expect(course.puzzles.filter(({ value }) => value.rounds.some(isConverted)).map(({ file }) => file)).toEqual([]);
+    expect(course.puzzles.filter(({ value }) => value.rounds.some(isLegacyRound)).map(({ file }) => file)).toEqual([]);
   });
 
   test('only removed things have a digest of the old kind, which would let an edit pass with a warning', () => {
     const removed = new Set(course.tombstones.map(({ value }) => value.id));
     const unguarded = Object.entries(course.ledger.value).filter(
-      ([id, { digest }]) => isOldDigest(digest) && !removed.has(id),
+      ([id, { digest }]) => isLegacyDigest(digest) && !removed.has(id),
     );
     expect(unguarded).toEqual([]);
   });
@@ -99,7 +99,7 @@ describe('what this course promises beyond the content format', () => {
 
   test('the blocks that say that they were run are those that npm run field runs', () => {
     const run = code.filter(({ checked }) => checked?.how === 'run').map(({ ref }) => ref);
-    expect(run.toSorted()).toEqual(allBlockRuns.map(({ block }) => block).toSorted());
+    expect(run.toSorted()).toEqual(allCodeBlockRuns.map(({ block }) => block).toSorted());
   });
 
   test('every section has a drawing and a takeaway, and every module tells its case in frames and warns of long paragraphs', () => {
@@ -112,15 +112,15 @@ describe('what this course promises beyond the content format', () => {
 
   test('the title of a section has no word that only the right answer to its first question has', () => {
     const giveaways = sections.flatMap(({ title, guess, steps = [] }) => {
-      const { text: facts = '', ask } = steps.find((step) => step.ask && optionsOfAsk(step.ask).length > 0) ?? {};
-      const options = ask ? optionsOfAsk(ask) : (guess?.options ?? []);
+      const { text: facts = '', ask } = steps.find((step) => step.ask && listAskOptions(step.ask).length > 0) ?? {};
+      const options = ask ? listAskOptions(ask) : (guess?.options ?? []);
       const prompt = `${facts} ${(ask ?? guess)?.prompt}`;
       expect(options, title).not.toEqual([]);
       const textsOf = (isRight: boolean) =>
         options.filter((option) => (option.isRight ?? false) === isRight).map(({ text }) => text);
-      const right = meaningfulWords(textsOf(true));
-      const elsewhere = meaningfulWords([prompt, ...textsOf(false)]);
-      const words = [...meaningfulWords([title])].filter((word) => right.has(word) && !elsewhere.has(word));
+      const right = extractMeaningfulWords(textsOf(true));
+      const elsewhere = extractMeaningfulWords([prompt, ...textsOf(false)]);
+      const words = [...extractMeaningfulWords([title])].filter((word) => right.has(word) && !elsewhere.has(word));
       return words.map((word) => `${title}: ${word}`);
     });
     expect(giveaways).toEqual([]);
@@ -129,11 +129,11 @@ describe('what this course promises beyond the content format', () => {
   test('a screen that refers to the opening case offers it again, and a later step retells it with its source', () => {
     const refers = /opening case|beginning of this module/;
     const screens = sections.flatMap((section) => section.screens);
-    const referring = screens.filter((each) => refers.test(blocksOfScreen(each).flatMap(proseOf).join(' ')));
+    const referring = screens.filter((each) => refers.test(getScreenBlocks(each).flatMap(getBlockProse).join(' ')));
     const openers = course.modules.map(({ module }) => module.value.sections[0]);
     const steps = sections.filter(({ id }) => !openers.includes(id)).flatMap((section) => section.steps ?? []);
     expect(steps).not.toEqual([]);
-    expect(steps.flatMap(textsOfStep).filter((text) => refers.test(text) && !text.includes('[@'))).toEqual([]);
+    expect(steps.flatMap(getStepTexts).filter((text) => refers.test(text) && !text.includes('[@'))).toEqual([]);
     expect(referring.filter(({ recallsCase }) => !recallsCase).map(({ id }) => id)).toEqual([]);
   });
 
@@ -145,7 +145,7 @@ describe('what this course promises beyond the content format', () => {
 
   test('in 5.1, a section or an outage shows the fact of every card', () => {
     const module = course.modules.find((each) => each.module.value.id === '5.1');
-    const sections = module ? sectionsOf(module).map(({ value }) => value.id) : [];
+    const sections = module ? listModuleSections(module).map(({ value }) => value.id) : [];
     const ids = [...sections, ...course.outages.map(({ value }) => `outage/${value.id}`)];
     expect(module?.cards.filter(({ value }) => !ids.includes(value.paragraph.split('#')[0] ?? ''))).toEqual([]);
   });
@@ -158,7 +158,7 @@ describe('what this course promises beyond the content format', () => {
 });
 
 /** Ignores letter case, the shape of apostrophes and a full stop at the end. */
-const spoken = (text: string) => plainText(text).replaceAll("'", '’').replace(/\.$/, '').toLowerCase();
+const spoken = (text: string) => markupToPlainText(text).replaceAll("'", '’').replace(/\.$/, '').toLowerCase();
 
 function expectWords(text: string, words: readonly string[]) {
   for (const each of words) expect(spoken(text)).toContain(spoken(each));
@@ -169,22 +169,22 @@ describe('the course contains everything that was fixed in advance', () => {
   const modules = course.modules.map((each) => each.module.value);
 
   test('the track, its opening thought and its four difficulties', () => {
-    expect(track).toMatchObject(brief.track);
-    expectWords(track.opening.join(' '), brief.opening);
-    expectWords(track.exactly.join(' '), brief.exactly);
-    expect(track.difficulties.map((each) => each.name)).toEqual(brief.difficulties.map((each) => each.name));
-    brief.difficulties.forEach(({ keeps }, index) => expectWords(track.difficulties[index]?.text ?? '', keeps));
+    expect(track).toMatchObject(courseBrief.track);
+    expectWords(track.opening.join(' '), courseBrief.opening);
+    expectWords(track.exactly.join(' '), courseBrief.exactly);
+    expect(track.difficulties.map((each) => each.name)).toEqual(courseBrief.difficulties.map((each) => each.name));
+    courseBrief.difficulties.forEach(({ keeps }, index) => expectWords(track.difficulties[index]?.text ?? '', keeps));
   });
 
   test('the learning path, and where it leads', () => {
-    expect(track.path).toEqual({ ...brief.path, note: expect.stringContaining('starts at 5.1') });
+    expect(track.path).toEqual({ ...courseBrief.path, note: expect.stringContaining('starts at 5.1') });
     const leadsTo = track.leadsTo.map(({ name, text, isOnPath }) => ({ name, text: spoken(text), isOnPath }));
     expect(leadsTo).toEqual(
-      expect.arrayContaining(brief.leadsTo.map((each) => ({ ...each, text: spoken(each.text) }))),
+      expect.arrayContaining(courseBrief.leadsTo.map((each) => ({ ...each, text: spoken(each.text) }))),
     );
   });
 
-  test.each(brief.modules)(
+  test.each(courseBrief.modules)(
     'module $id, its minutes, topics and what it covers',
     ({ id, title, minutes, topics, covers }) => {
       const module = modules.find((each) => each.id === id);
@@ -199,7 +199,7 @@ describe('the course contains everything that was fixed in advance', () => {
     const table = keys.map(({ name, module, meaning }) => [name, module, spoken(meaning)].join(' · '));
     expect(table).toEqual(
       expect.arrayContaining(
-        brief.keyConcepts.map(([name, module, meaning]) => [name, module, spoken(meaning)].join(' · ')),
+        courseBrief.keyConcepts.map(([name, module, meaning]) => [name, module, spoken(meaning)].join(' · ')),
       ),
     );
   });
@@ -207,8 +207,8 @@ describe('the course contains everything that was fixed in advance', () => {
   const questions = course.questions.map((each) => each.value);
 
   test('the six questions, each with the reason to ask it', () => {
-    expect(questions.map((each) => spoken(each.text))).toEqual(brief.questions.map(([text]) => spoken(text)));
-    brief.questions.forEach(([, why], index) => expectWords(questions[index]?.why ?? '', [why]));
+    expect(questions.map((each) => spoken(each.text))).toEqual(courseBrief.questions.map(([text]) => spoken(text)));
+    courseBrief.questions.forEach(([, why], index) => expectWords(questions[index]?.why ?? '', [why]));
   });
 
   test.each(questions)('“$text” has examples, traps, links and an answer in every worked example', (question) => {
@@ -244,13 +244,16 @@ describe('the course contains everything that was fixed in advance', () => {
     const papers = described(track.papers);
     const isIn = (list: readonly string[]) => (words: readonly string[]) =>
       list.some((text) => words.every((word) => spoken(text).includes(spoken(word))));
-    expect(brief.books.filter(isIn(books))).toEqual(brief.books);
-    expect(brief.papers.filter(isIn(papers))).toEqual(brief.papers);
+    expect(courseBrief.books.filter(isIn(books))).toEqual(courseBrief.books);
+    expect(courseBrief.papers.filter(isIn(papers))).toEqual(courseBrief.papers);
   });
 
   test('the recap of the series and the closing quote', () => {
-    expect(track.recap.map(({ name, text }) => [name, spoken(text)])).toEqual(brief.recap);
-    expect([spoken(track.quote!.text), track.quote!.by]).toEqual([spoken(brief.quote.text), brief.quote.by]);
+    expect(track.recap.map(({ name, text }) => [name, spoken(text)])).toEqual(courseBrief.recap);
+    expect([spoken(track.quote!.text), track.quote!.by]).toEqual([
+      spoken(courseBrief.quote.text),
+      courseBrief.quote.by,
+    ]);
   });
 
   describe('the puzzles', () => {

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { schemaFiles } from '#authoring/editor-schemas.ts';
+import { generateEditorSchemas } from '#authoring/editor-schemas.ts';
 
 const root = join(import.meta.dirname, '../..');
 const folder = join(root, 'content/schemas');
@@ -13,5 +13,5 @@ test('installing the packages in a clone gives editors the same schemas as the b
   execFileSync(process.execPath, ['build/commands/prepare.mjs'], { cwd: root, env });
 
   const written = readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')] as const);
-  expect(new Map(written)).toEqual(schemaFiles());
+  expect(new Map(written)).toEqual(generateEditorSchemas());
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { pinnedContent } from '#tests/support/pinned-course.ts';
+import { createPinnedContent } from '#tests/support/pinned-course.ts';
 
-const content = pinnedContent();
+const content = createPinnedContent();
 const banks = await Promise.all(['5.1', '5.2', '5.3'].map((id) => content.check(id)));
 const items = new Map(banks.flatMap((bank) => bank?.items ?? []).map((item) => [item.id, item]));
 const main = (await content.deck()).cards.filter(({ isDeeper }) => !isDeeper);

@@ -1,32 +1,32 @@
 /** These tests replay the stored results of the figures' searches. `prove/figure-searches.slow.test.ts` repeats the searches. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { figureClaims } from '#authoring/prove/figure-claims.ts';
-import { readResults, resultErrors, storedAnswers } from '#authoring/prove/prove-figures.ts';
-import { proofQuestion } from '#view/figures/proof/proof-questions.ts';
-import { storedAnswer } from '#view/figures/proof/stored-answer.ts';
+import { loadFigureClaims } from '#authoring/prove/figure-claims.ts';
+import { readFigureResults, checkFigureResult, buildStoredAnswers } from '#authoring/prove/prove-figures.ts';
+import { getProofQuestionText } from '#view/figures/proof/proof-questions.ts';
+import { findStoredAnswer } from '#view/figures/proof/stored-answer.ts';
 
 const root = join(import.meta.dirname, '../..');
-const claims = figureClaims(root);
-const results = readResults(root);
+const claims = loadFigureClaims(root);
+const results = readFigureResults(root);
 const ADVICE = 'Run `npm run prove -- --figures`.';
 
 test('every protocol that a figure runs has a question of its own for its search', () => {
-  const general = proofQuestion('');
-  expect(claims.filter(({ simulation }) => proofQuestion(simulation.protocol) === general)).toEqual([]);
+  const general = getProofQuestionText('');
+  expect(claims.filter(({ simulation }) => getProofQuestionText(simulation.protocol) === general)).toEqual([]);
 });
 
 test('the question of every figure is settled, and no proof is empty or denies what the reader has just seen', () => {
   const errors = claims.flatMap((claim) =>
-    resultErrors(claim, results[claim.key]).map((error) => `${claim.section}: ${error}`),
+    checkFigureResult(claim, results[claim.key]).map((error) => `${claim.section}: ${error}`),
   );
   expect(errors, ADVICE).toEqual([]);
   expect(Object.keys(results), ADVICE).toEqual([...new Set(claims.map(({ key }) => key))]);
 });
 
 test('the answers that the app ships are those of the stored results', () => {
-  const expected = storedAnswers(claims, results);
-  for (const { key, simulation } of claims) expect(storedAnswer(simulation), ADVICE).toEqual(expected[key]);
+  const expected = buildStoredAnswers(claims, results);
+  for (const { key, simulation } of claims) expect(findStoredAnswer(simulation), ADVICE).toEqual(expected[key]);
 });
 
 const proven = claims.find(({ key, entry }) => entry.id === 'raft' && results[key]?.kind === 'holds')!;
@@ -38,13 +38,13 @@ test('a result is stale once the bounds or the protocol have changed', () => {
     { ...example, within: () => true },
     { ...example, config: { ...example.config, protocol } },
   ]) {
-    expect(resultErrors({ ...proven, example: changed }, results[proven.key])).toEqual([
+    expect(checkFigureResult({ ...proven, example: changed }, results[proven.key])).toEqual([
       'the figure or its protocol has changed since the search',
     ]);
   }
 });
 
 test('a figure that has been edited does not get the answer to its old question', () => {
-  expect(storedAnswer(proven.simulation)).toBeDefined();
-  expect(storedAnswer({ ...proven.simulation, size: 5 })).toBeUndefined();
+  expect(findStoredAnswer(proven.simulation)).toBeDefined();
+  expect(findStoredAnswer({ ...proven.simulation, size: 5 })).toBeUndefined();
 });

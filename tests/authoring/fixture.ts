@@ -1,12 +1,12 @@
 import { failed } from '#base/result.ts';
 import { lintCourse } from '#authoring/lint/lint-course.ts';
 import type { Card } from '#content/questions/card.ts';
-import type { FamilySummary } from '#content/compiled.ts';
+import type { DrillFamilySummary } from '#content/compiled.ts';
 import type { Course } from '#authoring/course.ts';
-import { issueLine } from '#authoring/issue.ts';
+import { formatIssue } from '#authoring/issue.ts';
 import type { Item, ItemOf } from '#content/questions/item.ts';
 import type { Ledger, Tombstone } from '#content/ledger.ts';
-import { parse } from '#authoring/parse/parse.ts';
+import { parseCourse } from '#authoring/parse/parse.ts';
 import type { ContentFile } from '#authoring/parse/parse-json.ts';
 import type { OutageFile } from '#authoring/legacy-formats/outage-file.ts';
 import type { Puzzle } from '#content/puzzles/puzzle.ts';
@@ -17,21 +17,21 @@ import type { RunSimulation } from '#authoring/parse/expand-runs.ts';
 import type { Section } from '#content/lessons/section.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import type { Source } from '#content/reference/source.ts';
-import type { Module, WrittenQuestion, Track } from '#content/track.ts';
+import type { Module, SourceQuestion, Track } from '#content/track.ts';
 
 /**
  * A course with one module that follows every rule. It is small, so that a test can plant one error and see it alone.
  */
-export interface Fixture {
+export interface CourseFixture {
   track: Track;
   module: Module;
   section: Section;
   deeper: Section[];
   cards: Card[];
   items: Item[];
-  drills: FamilySummary[];
+  drills: DrillFamilySummary[];
   concepts: Concept[];
-  questions: WrittenQuestion[];
+  questions: SourceQuestion[];
   puzzles: Puzzle[];
   records: RecordedRun[];
   referencePages: ReferencePage[];
@@ -42,31 +42,31 @@ export interface Fixture {
   released: Ledger;
 }
 
-export const folder = 'content/ferries/';
-export const puzzlePath = (name: string): string => `${folder}puzzles/${name}.json`;
-export const deeperPath = (name: string): string => `${folder}modules/9.1/sections/${name}.json`;
-export const referencePath = (name: string): string => `${folder}reference/${name}.json`;
-export const designPath = (name: string): string => `${folder}designs/${name}.json`;
-export const outageFile = (name: string): string => `${folder}outages/${name}.json`;
-export const recordPath = (name: string): string => `${folder}records/${name}.json`;
-export const paths = {
-  track: `${folder}track.json`,
-  module: `${folder}modules/9.1/module.json`,
-  section: `${folder}modules/9.1/sections/two-harbours.json`,
-  cards: `${folder}modules/9.1/cards/two-harbours.json`,
-  items: `${folder}modules/9.1/check/two-harbours.json`,
-  concepts: `${folder}concepts/crossing.json`,
-  questions: `${folder}questions.json`,
-  sources: `${folder}sources/books.json`,
-  tombstones: `${folder}tombstones.json`,
-  released: `${folder}released.json`,
+export const fixtureFolder = 'content/ferries/';
+export const puzzlePath = (name: string): string => `${fixtureFolder}puzzles/${name}.json`;
+export const deeperPath = (name: string): string => `${fixtureFolder}modules/9.1/sections/${name}.json`;
+export const referencePath = (name: string): string => `${fixtureFolder}reference/${name}.json`;
+export const designPath = (name: string): string => `${fixtureFolder}designs/${name}.json`;
+export const outageFilePath = (name: string): string => `${fixtureFolder}outages/${name}.json`;
+export const recordPath = (name: string): string => `${fixtureFolder}records/${name}.json`;
+export const fixturePaths = {
+  track: `${fixtureFolder}track.json`,
+  module: `${fixtureFolder}modules/9.1/module.json`,
+  section: `${fixtureFolder}modules/9.1/sections/two-harbours.json`,
+  cards: `${fixtureFolder}modules/9.1/cards/two-harbours.json`,
+  items: `${fixtureFolder}modules/9.1/check/two-harbours.json`,
+  concepts: `${fixtureFolder}concepts/crossing.json`,
+  questions: `${fixtureFolder}questions.json`,
+  sources: `${fixtureFolder}sources/books.json`,
+  tombstones: `${fixtureFolder}tombstones.json`,
+  released: `${fixtureFolder}released.json`,
 };
 
-export const checkFolder = `${folder}modules/9.1/check/`;
+export const checkFolder = `${fixtureFolder}modules/9.1/check/`;
 
-export function filesOf(fixture: Fixture): ContentFile[] {
+export function toContentFiles(fixture: CourseFixture): ContentFile[] {
   const module = fixture.module.id;
-  const contents: Record<keyof typeof paths, unknown> = {
+  const contents: Record<keyof typeof fixturePaths, unknown> = {
     track: fixture.track,
     module: fixture.module,
     section: fixture.section,
@@ -81,14 +81,14 @@ export function filesOf(fixture: Fixture): ContentFile[] {
   const puzzles = fixture.puzzles.map((puzzle) => [puzzlePath(puzzle.id), puzzle] as const);
   const deeper = fixture.deeper.map((section) => [deeperPath(section.id), section] as const);
   const files = Object.entries(contents).map(
-    ([name, content]) => [paths[name as keyof typeof paths].replace('9.1', module), content] as const,
+    ([name, content]) => [fixturePaths[name as keyof typeof fixturePaths].replace('9.1', module), content] as const,
   );
   const records = fixture.records.map((record) => [recordPath(record.id), record] as const);
   const reference = fixture.referencePages.map((page) => [referencePath(page.protocol), page] as const);
   const designs = fixture.designs.map((design) => [designPath(design.id), design] as const);
-  const outages = fixture.outages.map((outage) => [outageFile(outage.id), outage] as const);
+  const outages = fixture.outages.map((outage) => [outageFilePath(outage.id), outage] as const);
   const placed = fixture.drills.map(({ title: _title, ...place }) => place);
-  const drills = placed.length > 0 ? [[`${folder}drills.json`, { drills: placed }] as const] : [];
+  const drills = placed.length > 0 ? [[`${fixtureFolder}drills.json`, { drills: placed }] as const] : [];
   return [...files, ...drills, ...deeper, ...puzzles, ...records, ...reference, ...designs, ...outages].map(
     ([path, content]) => ({
       path,
@@ -98,23 +98,23 @@ export function filesOf(fixture: Fixture): ContentFile[] {
 }
 
 /** No run in the fixture is simulated. */
-export const noSimulator: RunSimulation = () => failed({ path: '', reason: 'there is no simulator here' });
+export const failingSimulator: RunSimulation = () => failed({ path: '', reason: 'there is no simulator here' });
 
-export function courseOf(fixture: Fixture): Course {
-  const course = parse(filesOf(fixture), noSimulator, fixture.drills);
-  if (!course.ok) throw new Error(course.error.map(issueLine).join('\n'));
+export function parseFixture(fixture: CourseFixture): Course {
+  const course = parseCourse(toContentFiles(fixture), failingSimulator, fixture.drills);
+  if (!course.ok) throw new Error(course.error.map(formatIssue).join('\n'));
   return course.value;
 }
 
 /** The issues that the linter reports after a test has planted an error, as lines without their remedies. */
-export function issuesAfter(plant: (fixture: Fixture) => void): string[] {
-  const fixture = soundFixture();
+export function lintFixtureAfter(plant: (fixture: CourseFixture) => void): string[] {
+  const fixture = validFixture();
   plant(fixture);
-  return lintCourse(courseOf(fixture)).map((issue) => issueLine({ ...issue, remedy: undefined }));
+  return lintCourse(parseFixture(fixture)).map((issue) => formatIssue({ ...issue, remedy: undefined }));
 }
 
 /** Gives a real family of drills a place in this course. */
-export const soundFamily = (): FamilySummary => ({
+export const validDrillFamily = (): DrillFamilySummary => ({
   id: 'compare-vectors',
   title: 'Which logbook is newer?',
   module: '9.1',
@@ -125,7 +125,7 @@ export const soundFamily = (): FamilySummary => ({
 });
 
 /** A puzzle with a proof. */
-export function soundPuzzle(): Puzzle {
+export function validPuzzle(): Puzzle {
   return {
     id: 'both-ways-at-once',
     number: 1,
@@ -166,7 +166,7 @@ const soundRound = (): Puzzle['rounds'][number] => ({
 });
 
 /** A run with four steps, in which the old leader is cut off. */
-export function soundRecord(): RecordedRun {
+export function validRecord(): RecordedRun {
   return {
     id: 'harbour-cut-off',
     title: 'The harbour is cut off',
@@ -196,8 +196,8 @@ export function soundRecord(): RecordedRun {
 }
 
 /** The same run with the messages between the servers. */
-export const soundRecordOfMessages = (): RecordedRun => ({
-  ...soundRecord(),
+export const validRecordWithMessages = (): RecordedRun => ({
+  ...validRecord(),
   messages: [
     {
       kind: 'RequestVote',
@@ -213,16 +213,16 @@ export const soundRecordOfMessages = (): RecordedRun => ({
 });
 
 /** A text of `count` words without any meaning. */
-export const filler = (count: number): string =>
+export const fillerText = (count: number): string =>
   Array.from({ length: count }, (_, index) => (index % 2 === 0 ? 'tide' : 'wind')).join(' ');
 
-export function item<Kind extends Item['kind']>(fixture: Fixture, kind: Kind): ItemOf<Kind> {
+export function getFixtureItem<Kind extends Item['kind']>(fixture: CourseFixture, kind: Kind): ItemOf<Kind> {
   const found = fixture.items.find((each): each is ItemOf<Kind> => each.kind === kind);
   if (found === undefined) throw new Error(`The fixture has no ${kind} item.`);
   return found;
 }
 
-export function soundFixture(): Fixture {
+export function validFixture(): CourseFixture {
   return {
     track: soundTrack(),
     module: soundModule(),
@@ -396,7 +396,7 @@ function soundSection(): Section {
         id: 'on-the-water',
         title: 'On the water',
         blocks: [
-          { kind: 'paragraph', id: 'long-way', text: filler(100) },
+          { kind: 'paragraph', id: 'long-way', text: fillerText(100) },
           {
             kind: 'incident',
             id: 'fog-of-march',
@@ -452,7 +452,7 @@ function soundCards(): Card[] {
   ];
 }
 
-function soundQuestions(): WrittenQuestion[] {
+function soundQuestions(): SourceQuestion[] {
   const ids = ['what-if-fog', 'what-if-night', 'what-if-storm', 'what-if-ice', 'what-if-strike', 'what-if-sunday'];
   return ids.map((id) => ({
     id,
@@ -572,7 +572,7 @@ function otherKinds(): Item[] {
 }
 
 /** Adds the deeper section `in-the-fog`, with two cards and two questions of its own. */
-export function deepen(fixture: Fixture): void {
+export function addDeeperSection(fixture: CourseFixture): void {
   const id = 'in-the-fog';
   const [card] = fixture.cards;
   const [, asked] = fixture.items;
@@ -593,8 +593,8 @@ export function deepen(fixture: Fixture): void {
 }
 
 /** Gives the first question with one right option a twin in which its second option is right, and returns that question. */
-export function addTwin(fixture: Fixture, twin: object = {}): ItemOf<'single'> {
-  const first = item(fixture, 'single');
+export function addTwin(fixture: CourseFixture, twin: object = {}): ItemOf<'single'> {
+  const first = getFixtureItem(fixture, 'single');
   const whys = Object.fromEntries(first.options.map(({ id }) => [id, `In the fog, ${id} has its own reason.`]));
   const changed = { id: 'same-in-fog', fact: 'The day is clear.', instead: 'There is fog.' };
   return Object.assign(first, {

@@ -1,36 +1,40 @@
 import { describe, expect, test } from 'vitest';
-import { presentCondition, presentSystem, presentWhatIf } from '#authoring/legacy-wordings/conditions.ts';
-import { presentPieces } from '#authoring/legacy-wordings/quotes.ts';
-import { issueLine } from '#authoring/issue.ts';
-import { decidedOptions } from '#authoring/parse/resolve-options.ts';
-import { withDecidedAnswers } from '#authoring/parse/resolve-step-answers.ts';
-import { parse } from '#authoring/parse/parse.ts';
+import { migrateCondition, migrateSystem, migrateWhatIf } from '#authoring/legacy-wordings/conditions.ts';
+import { migratePartialQuote } from '#authoring/legacy-wordings/quotes.ts';
+import { formatIssue } from '#authoring/issue.ts';
+import { resolveCorrectOptions } from '#authoring/parse/resolve-options.ts';
+import { resolveStepAnswers } from '#authoring/parse/resolve-step-answers.ts';
+import { parseCourse } from '#authoring/parse/parse.ts';
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
-import { withSimulatedRuns } from '#authoring/parse/expand-runs.ts';
-import { puzzleIssues } from '#authoring/prove/puzzle-issues.ts';
+import { expandRuns } from '#authoring/parse/expand-runs.ts';
+import { checkAllPuzzleGames } from '#authoring/prove/puzzle-issues.ts';
 import { assert } from '#base/assert.ts';
-import { parsedCourse } from '#build/compiled-content.ts';
+import { loadParsedCourse } from '#build/compiled-content.ts';
 import type { Run } from '#content/figures/figure.ts';
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import type { Simulation } from '#content/simulations/simulation.ts';
-import { root } from '#tests/support/built-site.ts';
-import { filesOf, soundFixture } from './fixture.ts';
+import { repositoryRoot } from '#tests/support/built-site.ts';
+import { toContentFiles, validFixture } from './fixture.ts';
 
-const course = parsedCourse(root);
+const course = loadParsedCourse(repositoryRoot);
 
 /** Reads a puzzle of the course whose first round is changed, and returns it as the app gets it. */
 function read(id: string, change: Partial<Round>, rest: (puzzle: Puzzle) => Partial<Puzzle> = () => ({})) {
   const puzzle = course.puzzles.find(({ value }) => value.id === id)?.value;
   assert(puzzle?.rounds[0], `the course has the puzzle ${id}`);
   const puzzles = [{ ...puzzle, rounds: [{ ...puzzle.rounds[0], ...change }], ...rest(puzzle) }];
-  const parsed = parse(filesOf({ ...soundFixture(), puzzles }), runSimulation);
+  const parsed = parseCourse(toContentFiles({ ...validFixture(), puzzles }), runSimulation);
   assert(parsed.ok, 'the puzzle is well formed');
   const result = parsed.value.puzzles[0]?.value;
-  return { round: result?.rounds[0], repair: result?.repair, issues: puzzleIssues(parsed.value).map(issueLine) };
+  return {
+    round: result?.rounds[0],
+    repair: result?.repair,
+    issues: checkAllPuzzleGames(parsed.value).map(formatIssue),
+  };
 }
 
 function runOf(simulation: Simulation): Run {
-  const filled = withSimulatedRuns({ simulation }, runSimulation);
+  const filled = expandRuns({ simulation }, runSimulation);
   if (!filled.ok) throw new Error(filled.error.map(({ reason }) => reason).join('\n'));
   return filled.value as Run;
 }
@@ -104,7 +108,7 @@ describe('a figure', () => {
 
   test('decides an answer by former words', () => {
     const options = [{ said: ['Its cache crashes'] }, { unsaid: ['Its cache crashes'] }];
-    expect(decidedOptions(options, { ...pods, moves: ['Crash Its cache'] }, runSimulation)).toEqual({
+    expect(resolveCorrectOptions(options, { ...pods, moves: ['Crash Its cache'] }, runSimulation)).toEqual({
       ok: true,
       value: [{ isRight: true }, { isRight: false }],
     });
@@ -115,7 +119,7 @@ test('a step starts with the moves that it names in former words', () => {
   const system = { protocol: 'raft-steps' };
   const ask = { kind: 'move' as const, prompt: '', system, goal: { breaks: '' }, moves: 1, missed: '' };
   const start = ['S1 is elected by S1, S2', 'S1 appends an entry of its term'];
-  const { steps } = withDecidedAnswers([{ id: 'elect', ask: { ...ask, start } }], runSimulation);
+  const { steps } = resolveStepAnswers([{ id: 'elect', ask: { ...ask, start } }], runSimulation);
   expect(steps[0]?.ask).toEqual({
     ...ask,
     start: ['S1 wins an election with the votes of S1 and S2', 'S1 appends a new entry to its log'],
@@ -124,19 +128,19 @@ test('a step starts with the moves that it names in former words', () => {
 
 test('the names of moves, the faults of the lab and the values in conditions are reworded', () => {
   const system = { protocol: 'kubernetes-replica-set', moves: ['deliver', 'drop to Its cache'] };
-  expect(presentSystem(system, system).moves).toEqual(['deliver', 'drop to Cache']);
+  expect(migrateSystem(system, system).moves).toEqual(['deliver', 'drop to Cache']);
   const whatIf = course.whatIfs.find(({ value }) => value.protocol === system.protocol)?.value;
   assert(whatIf, 'the lab has a question about a replica set');
-  expect(presentWhatIf({ ...whatIf, faults: [{ at: 1, move: 'Pause Its cache' }] }).faults).toEqual([
+  expect(migrateWhatIf({ ...whatIf, faults: [{ at: 1, move: 'Pause Its cache' }] }).faults).toEqual([
     { at: 1, move: 'Pause Cache' },
   ]);
-  expect(presentCondition({ protocol: 'latency-map' }, { not: { is: '74 ms', of: 'reads' } })).toEqual({
+  expect(migrateCondition({ protocol: 'latency-map' }, { not: { is: '74 ms', of: 'reads' } })).toEqual({
     not: { is: '74', of: 'reads' },
   });
 });
 
 test('words that the simulator still says mean only what they say', () => {
   const phrases = ['confirmed by A', 'stored twice'];
-  expect(presentPieces({ protocol: 'quorum-register' }, 'mark', 'stored', phrases)).toEqual(['stored']);
-  expect(presentPieces({ protocol: 'paxos' }, 'mark', 'stored at', phrases)).toEqual(['stored at']);
+  expect(migratePartialQuote({ protocol: 'quorum-register' }, 'mark', 'stored', phrases)).toEqual(['stored']);
+  expect(migratePartialQuote({ protocol: 'paxos' }, 'mark', 'stored at', phrases)).toEqual(['stored at']);
 });

@@ -3,20 +3,20 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { allSections } from '#authoring/course.ts';
-import { blocksOf, proseOf } from '#content/lessons/blocks.ts';
+import { getSectionBlocks, getBlockProse } from '#content/lessons/blocks.ts';
 import type { Section } from '#content/lessons/section.ts';
-import { stepNamed } from '#content/lessons/step-answers.ts';
-import { pinnedCourse, pinnedJson } from '#tests/support/pinned-course.ts';
+import { findStepById } from '#content/lessons/step-answers.ts';
+import { getPinnedCourse, filterPinnedJson } from '#tests/support/pinned-course.ts';
 import { expectCaveats } from './caveat-terms.ts';
 
-const course = pinnedCourse();
+const course = getPinnedCourse();
 const sections = allSections(course).map(({ value }) => value);
 
 function textIn(section: Section, id: string): string {
-  const current = stepNamed(section.steps, id)?.id ?? id;
-  const block = blocksOf(section).find((each) => each.id === current);
+  const current = findStepById(section.steps, id)?.id ?? id;
+  const block = getSectionBlocks(section).find((each) => each.id === current);
   if (block === undefined) return '';
-  return block.kind === 'code' ? block.lines.join('\n') : proseOf(block).join(' ');
+  return block.kind === 'code' ? block.lines.join('\n') : getBlockProse(block).join(' ');
 }
 
 /** Like a link, this follows a block to the step that has replaced it, or to another section of its module. */
@@ -103,7 +103,7 @@ test.each([
 /** Every line of the lessons' files, in which each paragraph, card side and option has a line of its own. */
 const lessonLines = [...course.writtenFiles]
   .filter(([file]) => /distributed-systems\/(modules|concepts|puzzles|track|questions)/.test(file))
-  .flatMap(([, json]) => JSON.stringify(pinnedJson(json), null, 1).split('\n'));
+  .flatMap(([, json]) => JSON.stringify(filterPinnedJson(json), null, 1).split('\n'));
 
 test.each([
   ['switching on Redis’s log', /appendonly yes/, /empty/],

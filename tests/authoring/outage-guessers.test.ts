@@ -1,15 +1,15 @@
 /** Somebody who looks at no evidence must not get through the course's outages by the shape of their options. */
 import { expect, test } from 'vitest';
-import { compile } from '#authoring/compile/compile.ts';
-import type { OutagePages, PlayedOption } from '#content/compiled.ts';
-import { pinnedCourse } from '#tests/support/pinned-course.ts';
+import { compileFiles } from '#authoring/compile/compile.ts';
+import type { OutagePages, CompiledOutageOption } from '#content/compiled.ts';
+import { getPinnedCourse } from '#tests/support/pinned-course.ts';
 
-const course = pinnedCourse();
-const { outages } = compile(course).get('optional/outages') as OutagePages;
+const course = getPinnedCourse();
+const { outages } = compileFiles(course).get('optional/outages') as OutagePages;
 const questions = outages.flatMap(({ moments }) => moments.flatMap(({ question }) => question ?? []));
 
 /** A guesser picks the option with the highest score. */
-const guessers: Record<string, (option: PlayedOption, place: number) => number> = {
+const guessers: Record<string, (option: CompiledOutageOption, place: number) => number> = {
   longest: ({ text }) => text.length,
   shortest: ({ text }) => -text.length,
   first: (_, place) => Number(place === 0),

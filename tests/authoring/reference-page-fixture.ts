@@ -1,7 +1,7 @@
 import type { ReferencePage } from '#content/reference/reference-page.ts';
 
 /** A page to look up two-phase commit, for the course of the fixture. */
-export const soundReferencePage = (): ReferencePage => ({
+export const validReferencePage = (): ReferencePage => ({
   protocol: 'two-phase-commit',
   name: 'Two-phase commit',
   summary: 'Every [crossing](concept:crossing) happens on both sides or on none.',

@@ -39,13 +39,13 @@ function changesIn(code: string): readonly string[] {
 
 const operationsIn = (text: string): readonly string[] => operations.flatMap((each) => each.exec(text)?.[0] ?? []);
 
-export function operationsInText(text: string): readonly string[] {
+export function findOperationsInText(text: string): readonly string[] {
   const inlineCode = [...text.matchAll(/`([^`]+)`/g)].map(([, code = '']) => code);
   return [...operationsIn(text), ...inlineCode.flatMap(changesIn)];
 }
 
 /** A manifest or a line of options is as much a change as the command that applies it. */
-export function operationsInCode(language: string, lines: readonly string[]): readonly string[] {
+export function findOperationsInCode(language: string, lines: readonly string[]): readonly string[] {
   const code = lines.join('\n').replaceAll('\\\n', ' ');
   const settings = lines.filter((line) => language === 'yaml' || /^--[a-z]/.test(line));
   return [...operationsIn(code), ...changesIn(code), ...settings];
@@ -55,4 +55,4 @@ const order =
   /(?:^|[.:] |\b(?:so|then|first|and) )(?:restart|promote|restore|defragment|compact|disarm|rebuild|drain) (?:the|one|each|every|all|an?|it|up)\b[^.]*/gi;
 
 /** Sentences that tell the reader to operate a server, as a runbook does. */
-export const ordersIn = (text: string): readonly string[] => text.match(order) ?? [];
+export const findRunbookInstructions = (text: string): readonly string[] => text.match(order) ?? [];

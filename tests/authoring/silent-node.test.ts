@@ -1,13 +1,13 @@
 /** Kubernetes marks the pods of a silent node as not ready, so they keep running but leave their Services. */
 import { expect, test } from 'vitest';
 import type { CheckBank, Deck, ModuleContent } from '#content/compiled.ts';
-import { rightAnswerOf, stepNamed } from '#content/lessons/step-answers.ts';
-import { pinnedFiles } from '#tests/support/pinned-course.ts';
+import { describeStepAnswer, findStepById } from '#content/lessons/step-answers.ts';
+import { getPinnedFiles } from '#tests/support/pinned-course.ts';
 
-const files = pinnedFiles();
+const files = getPinnedFiles();
 const { items } = files.get('check-5.1') as CheckBank;
 const section = (files.get('module-5.1') as ModuleContent).sections.find(({ id }) => id === 'kubernetes-as-an-example');
-const step = stepNamed(section?.steps, 'running-without-traffic');
+const step = findStepById(section?.steps, 'running-without-traffic');
 
 function rightOption(id: string) {
   const item = items.find((each) => each.id === id);
@@ -25,7 +25,7 @@ test('whatever sums up that the pods of a silent node keep running also says tha
   const summaries = [
     section?.takeaway,
     section?.drawing?.meaning,
-    step?.ask && rightAnswerOf(step.ask),
+    step?.ask && describeStepAnswer(step.ask),
     (files.get('cards') as Deck).cards.find(({ id }) => id === 'cut-off-pods-run-on')?.note,
     rightOption('pods-of-a-silent-node')?.why,
     rightOption('pods-in-a-silent-zone')?.why,

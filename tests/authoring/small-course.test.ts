@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { buildContent } from '#authoring/build-content.ts';
-import { issuesThatApply } from '#authoring/course.ts';
-import { issueLine } from '#authoring/issue.ts';
-import { warningsOf } from '#authoring/lint/warnings.ts';
-import { filesOfCourse } from '#authoring/parse/read-content.ts';
+import { filterApplicableIssues } from '#authoring/course.ts';
+import { formatIssue } from '#authoring/issue.ts';
+import { findAdvisoryWarnings } from '#authoring/lint/warnings.ts';
+import { listCourseFiles } from '#authoring/parse/read-content.ts';
 
 type Edit = readonly [before: string | RegExp, after: string];
 
@@ -14,14 +14,14 @@ const strict: Edit = ['"subject":', '"isStrict":true,"subject":'];
 
 /** An edit changes its first match in each file, whose JSON has no spaces between its parts. */
 function checked(...edits: readonly Edit[]) {
-  const files = filesOfCourse(FOLDER).map((name) => {
+  const files = listCourseFiles(FOLDER).map((name) => {
     const path = `${FOLDER}/${name}`;
     const json = JSON.stringify(JSON.parse(readFileSync(path, 'utf8')));
     return { path, text: edits.reduce((text, [before, after]) => text.replace(before, after), json) };
   });
   const { course, issues, warnings } = buildContent('.', files);
-  const advice = course ? issuesThatApply(course, warningsOf(course)) : [];
-  return { errors: issues.map(issueLine), warnings: [...advice, ...warnings].map(issueLine) };
+  const advice = course ? filterApplicableIssues(course, findAdvisoryWarnings(course)) : [];
+  return { errors: issues.map(formatIssue), warnings: [...advice, ...warnings].map(formatIssue) };
 }
 
 test('it builds without an error or a warning', () => expect(checked()).toEqual({ errors: [], warnings: [] }));

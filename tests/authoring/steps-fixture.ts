@@ -1,9 +1,9 @@
 /** Turns the section of the fixture into steps, with one of each kind. */
-import type { Ask, AskOf, Step } from '#content/lessons/step.ts';
-import { issuesAfter, paths, soundFixture, type Fixture } from './fixture.ts';
+import type { StepAction, StepActionOf, Step } from '#content/lessons/step.ts';
+import { lintFixtureAfter, fixturePaths, validFixture, type CourseFixture } from './fixture.ts';
 
 /** The text that the steps replace had four screens, of which the second and the fourth have moved elsewhere. */
-export function inSteps(fixture: Fixture): void {
+export function convertToSteps(fixture: CourseFixture): void {
   fixture.cards.push({
     ...fixture.cards[1]!,
     id: 'wait-for-the-tide',
@@ -20,34 +20,34 @@ export function inSteps(fixture: Fixture): void {
   };
 }
 
-export function stepsFixture(): Fixture {
-  const fixture = soundFixture();
-  inSteps(fixture);
+export function stepsFixture(): CourseFixture {
+  const fixture = validFixture();
+  convertToSteps(fixture);
   return fixture;
 }
 
-export function stepIn({ section }: Fixture, id: string): Step {
+export function getFixtureStep({ section }: CourseFixture, id: string): Step {
   const found = section.steps?.find((step) => step.id === id);
   if (found === undefined) throw new Error(`The fixture has no step ${id}.`);
   return found;
 }
 
 /** The first question of this kind. */
-export function askIn<Kind extends Ask['kind']>(
+export function getFixtureAsk<Kind extends StepAction['kind']>(
   { section }: { readonly section: { readonly steps?: readonly Step[] | undefined } },
   kind: Kind,
-): AskOf<Kind> {
-  const found = section.steps?.map(({ ask }) => ask).find((ask): ask is AskOf<Kind> => ask?.kind === kind);
+): StepActionOf<Kind> {
+  const found = section.steps?.map(({ ask }) => ask).find((ask): ask is StepActionOf<Kind> => ask?.kind === kind);
   if (found === undefined) throw new Error(`The fixture has no step of the kind ${kind}.`);
   return found;
 }
 
 /** The issues after a test has planted an error in the steps, without the name of the section's file. */
-export const stepIssuesAfter = (plant: (fixture: Fixture) => unknown): string[] =>
-  issuesAfter((fixture) => {
-    inSteps(fixture);
+export const lintStepsAfter = (plant: (fixture: CourseFixture) => unknown): string[] =>
+  lintFixtureAfter((fixture) => {
+    convertToSteps(fixture);
     plant(fixture);
-  }).map((issue) => issue.replace(`${paths.section}: `, ''));
+  }).map((issue) => issue.replace(`${fixturePaths.section}: `, ''));
 
 const choice = (): Step => ({
   id: 'how-many',
@@ -147,7 +147,7 @@ const prediction = (): Step => ({
     kind: 'predict',
     prompt: 'Who hears of it?',
     title: 'A letter',
-    run: soundFixture().track.hook!.run,
+    run: validFixture().track.hook!.run,
     shownBefore: 1,
     options: [
       { id: 'north', text: 'North' },
@@ -196,8 +196,8 @@ const ownWords = (): Step => ({
 });
 
 /** The same steps, followed by a summary. */
-export function withSummary(fixture: Fixture): void {
-  inSteps(fixture);
+export function convertToStepsWithSummary(fixture: CourseFixture): void {
+  convertToSteps(fixture);
   fixture.section.takeaway = 'A ferry joins two harbours.';
   fixture.section.summary = {
     picture: { meaning: 'A ferry lies between its harbours.', nodes: [{ id: 'ferry', at: [160, 60] }] },
@@ -206,8 +206,8 @@ export function withSummary(fixture: Fixture): void {
 }
 
 /** The same steps, of which the last four have moved into the section `deep-water`. */
-export function inTwoHalves(fixture: Fixture): void {
-  inSteps(fixture);
+export function convertToSplitSection(fixture: CourseFixture): void {
+  convertToSteps(fixture);
   const { section } = fixture;
   const steps = section.steps ?? [];
   fixture.section = { ...section, steps: steps.slice(0, 4) };
@@ -222,8 +222,8 @@ export function inTwoHalves(fixture: Fixture): void {
 }
 
 /** The same steps, of which the last three are extra. The first of those teaches two cards and one question. */
-export function withExtraSteps(fixture: Fixture): void {
-  inSteps(fixture);
+export function convertToStepsWithExtras(fixture: CourseFixture): void {
+  convertToSteps(fixture);
   fixture.section.extra = { title: 'The fine print', from: 'letter-and-reply' };
   fixture.section.recall = ['ferry-needs-two', 'water-is-between'];
   fixture.items.push({

@@ -1,27 +1,27 @@
 /** Which commands stop for which kind of mistake. */
 import { expect, test, vi } from 'vitest';
 import { buildContent } from '#authoring/build-content.ts';
-import { printCheck } from '#authoring/commands/print-check.ts';
+import { printCheckResult } from '#authoring/commands/print-check.ts';
 import type { ContentIssue } from '#authoring/issue.ts';
-import { nextLedger } from '#authoring/release/releases.ts';
-import { verdictOn } from '#authoring/verdict.ts';
-import { courseOf, filesOf, item, soundFixture, type Fixture } from './fixture.ts';
+import { buildNextLedger } from '#authoring/release/releases.ts';
+import { decideBuildVerdict } from '#authoring/verdict.ts';
+import { parseFixture, toContentFiles, getFixtureItem, validFixture, type CourseFixture } from './fixture.ts';
 
-type Edit = (fixture: Fixture) => unknown;
+type Edit = (fixture: CourseFixture) => unknown;
 
 /** The commands that stop once a released course has been edited like this. */
 function stoppedBy(edit: Edit): readonly string[] {
   vi.spyOn(console, 'log').mockImplementation(() => undefined);
-  const fixture = soundFixture();
-  fixture.released = nextLedger(courseOf(fixture));
+  const fixture = validFixture();
+  fixture.released = buildNextLedger(parseFixture(fixture));
   edit(fixture);
-  const built = buildContent('.', filesOf(fixture));
-  const builds = (['serve', 'publish'] as const).filter((purpose) => verdictOn(built, purpose).mustStop);
-  return [...builds, ...(printCheck(built) === 0 ? [] : ['check'])];
+  const built = buildContent('.', toContentFiles(fixture));
+  const builds = (['serve', 'publish'] as const).filter((purpose) => decideBuildVerdict(built, purpose).mustStop);
+  return [...builds, ...(printCheckResult(built) === 0 ? [] : ['check'])];
 }
 
-const addCard = ({ cards }: Fixture, keys: object): number => cards.push({ ...cards[0]!, id: 'added', ...keys });
-const addConcept = ({ concepts }: Fixture, keys: object): number =>
+const addCard = ({ cards }: CourseFixture, keys: object): number => cards.push({ ...cards[0]!, id: 'added', ...keys });
+const addConcept = ({ concepts }: CourseFixture, keys: object): number =>
   concepts.push({ ...concepts[0]!, id: 'added', lookAlikes: [], ...keys });
 
 test.each<[string, Edit]>([
@@ -41,7 +41,7 @@ test.each<[string, Edit]>([
 
 test.each<[string, Edit]>([
   ['an edited card with its released revision', ({ cards }) => (cards[0]!.note = 'A new note.')],
-  ['an edited question with its released revision', (fixture) => (item(fixture, 'numeric').answer = 40)],
+  ['an edited question with its released revision', (fixture) => (getFixtureItem(fixture, 'numeric').answer = 40)],
   ['a removed question without a tombstone', ({ items }) => items.pop()],
   ['a reused id', ({ cards, tombstones }) => tombstones.push({ id: cards[0]!.id, kind: 'card', reason: 'Wrong.' })],
   ['a check that is too short to pass', (fixture) => Object.assign(fixture, { released: {} }).items.splice(3)],
@@ -51,14 +51,17 @@ test.each<[string, Edit]>([
   ['a card on an unknown concept', (fixture) => addCard(fixture, { concept: 'lost' })],
   ['a card without an answer', (fixture) => addCard(fixture, { prompt: 'Why?', answer: undefined })],
   ['a missing required key', (fixture) => addCard(fixture, { prompt: undefined })],
-  ['a question with no right option', (fixture) => item(fixture, 'single').options.map((each) => delete each.isRight)],
+  [
+    'a question with no right option',
+    (fixture) => getFixtureItem(fixture, 'single').options.map((each) => delete each.isRight),
+  ],
 ])('%s stops everything', (_, edit) => expect(stoppedBy(edit)).toEqual(['serve', 'publish', 'check']));
 
 const style: ContentIssue = { file: 'a.json', path: 'title', reason: 'too loud', severity: 'style' };
 
 test('a stop lists only the issues that cause it', () => {
   const issues = [style, { file: 'b.json', path: 'id', reason: 'it is missing' }];
-  expect(verdictOn({ issues, warnings: [] }, 'serve').report).toBe(
+  expect(decideBuildVerdict({ issues, warnings: [] }, 'serve').report).toBe(
     'The content has 1 issue:\nb.json: id: it is missing\nThe app can’t show the course until you fix this.',
   );
 });
@@ -66,7 +69,7 @@ test('a stop lists only the issues that cause it', () => {
 test('warnings are grouped by file, start with the most serious, and are cut off when there are many', () => {
   const progress: ContentIssue = { file: 'b.json', path: 'rev', reason: 'raise it', severity: 'progress' };
   const issues = [...Array.from({ length: 40 }, () => style), progress];
-  const lines = verdictOn({ issues, warnings: [] }, 'serve').report?.split('\n') ?? [];
+  const lines = decideBuildVerdict({ issues, warnings: [] }, 'serve').report?.split('\n') ?? [];
   expect(lines.slice(0, 5)).toEqual([
     'The content has 41 warnings:',
     'b.json',

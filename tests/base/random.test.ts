@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { hashText, randomFrom, shuffled } from '#base/random.ts';
+import { hashText, createRandom, shuffle } from '#base/random.ts';
 
 test('the same seed gives the same numbers, each at least 0 and below 1', () => {
   fc.assert(
     fc.property(fc.integer(), (seed) => {
-      const one = randomFrom(seed);
-      const other = randomFrom(seed);
+      const one = createRandom(seed);
+      const other = createRandom(seed);
       for (let draw = 0; draw < 20; draw++) {
         const number = one();
         expect(number).toBe(other());
@@ -21,19 +21,19 @@ test('shuffling keeps every value once, and does not change the original list', 
   fc.assert(
     fc.property(fc.array(fc.integer()), fc.integer(), (values, seed) => {
       const before = [...values];
-      const after = shuffled(values, randomFrom(seed));
+      const after = shuffle(values, createRandom(seed));
       expect(values).toEqual(before);
       expect(after.toSorted((one, other) => one - other)).toEqual(before.toSorted((one, other) => one - other));
-      expect(shuffled(values, randomFrom(seed))).toEqual(after);
+      expect(shuffle(values, createRandom(seed))).toEqual(after);
     }),
   );
 });
 
 test('a shuffle gives every order about equally often', () => {
-  const random = randomFrom(7);
+  const random = createRandom(7);
   const counts = new Map<string, number>();
   for (let draw = 0; draw < 6000; draw++) {
-    const order = shuffled(['a', 'b', 'c'], random).join('');
+    const order = shuffle(['a', 'b', 'c'], random).join('');
     counts.set(order, (counts.get(order) ?? 0) + 1);
   }
   expect(counts.size).toBe(6);

@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createBuilder, type Plugin } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
-import { browserCheck } from '#build/browsers/browsers-plugin.ts';
-import { fallbacks, oldestBrowsers } from '#build/browsers/oldest-browsers.ts';
-import { scriptFindings } from '#build/browsers/script-features.ts';
-import { styleFindings } from '#build/browsers/style-features.ts';
+import { browserCheckPlugin } from '#build/browsers/browsers-plugin.ts';
+import { polyfilledFeatures, oldestBrowsers } from '#build/browsers/oldest-browsers.ts';
+import { checkScriptCompat } from '#build/browsers/script-features.ts';
+import { checkStyleCompat } from '#build/browsers/style-features.ts';
 
-const inScript = (code: string) => scriptFindings([{ file: 'a.ts', code }]).map(({ feature }) => feature);
-const inStyle = (css: string) => styleFindings('a.css', css).map(({ feature }) => feature);
+const inScript = (code: string) => checkScriptCompat([{ file: 'a.ts', code }]).map(({ feature }) => feature);
+const inStyle = (css: string) => checkStyleCompat('a.css', css).map(({ feature }) => feature);
 
 test.each([
   ['Object.groupBy(list, kind)', 'Object.groupBy'],
@@ -46,7 +46,7 @@ async function buildWith(file: 'main.js' | 'public/boot.js', code: string): Prom
   writeFileSync(join(root, file), code);
   const site: Plugin = { name: 'site', buildApp: async (app) => void (await app.build(app.environments.client!)) };
   const build = { rolldownOptions: { input: join(root, 'main.js') } };
-  const plugins = [browserCheck(root), site];
+  const plugins = [browserCheckPlugin(root), site];
   await (await createBuilder({ root, configFile: false, logLevel: 'silent', plugins, build })).buildApp();
 }
 
@@ -99,7 +99,7 @@ test.each([
 });
 
 test('a finding names the line, the browser and what to do', () => {
-  expect(styleFindings('a.css', 'a {\n  overflow: clip;\n}')).toEqual([
+  expect(checkStyleCompat('a.css', 'a {\n  overflow: clip;\n}')).toEqual([
     {
       file: 'a.css:2',
       feature: 'overflow: clip',
@@ -116,7 +116,10 @@ test('boot.js names the oldest browsers, in syntax that even older ones can read
   expect(code).not.toMatch(/\?[.?]/);
 });
 
-test.each(Object.keys(fallbacks))('the fallback for %s, which the check relies on, is really supplied', (name) => {
-  const source = readFileSync('src/device/fallbacks/fallbacks.ts', 'utf8');
-  expect(source.replaceAll('-', '').toLowerCase()).toMatch(new RegExp(`[ .]${name.toLowerCase()}(:|\\.js)`));
-});
+test.each(Object.keys(polyfilledFeatures))(
+  'the fallback for %s, which the check relies on, is really supplied',
+  (name) => {
+    const source = readFileSync('src/device/fallbacks/fallbacks.ts', 'utf8');
+    expect(source.replaceAll('-', '').toLowerCase()).toMatch(new RegExp(`[ .]${name.toLowerCase()}(:|\\.js)`));
+  },
+);

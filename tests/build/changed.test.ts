@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { changedFiles } from '#build/changes/changed-files.ts';
+import { listChangedFiles } from '#build/changes/changed-files.ts';
 import { planOfWorkTree, type TestPlan } from '#build/changes/test-plan.ts';
 import { descriptionOf, plannedStages } from '#build/commands/changed-steps.mjs';
 import { chosenSteps } from '#build/commands/run-steps.mjs';
@@ -90,7 +90,7 @@ test('on a branch, its commits, its edits and its new files count, but not what 
   expect(planOfWorkTree(root)).toBeUndefined();
   git('switch', 'work');
   for (const file of ['README.md', 'docs/größe.md', 'dist/ignored.js']) write(file);
-  expect(changedFiles(root)).toEqual(['README.md', 'docs/größe.md', 'src/base/sum.ts', 'src/base/total.ts']);
+  expect(listChangedFiles(root)).toEqual(['README.md', 'docs/größe.md', 'src/base/sum.ts', 'src/base/total.ts']);
 });
 
 test('without a branch main, the error says what to run instead', () => {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { chunkGroups, chunks } from '#build/chunk-groups.ts';
-import { root } from '#tests/support/built-site.ts';
+import { buildChunkGroups, chunkRules } from '#build/chunk-groups.ts';
+import { repositoryRoot } from '#tests/support/built-site.ts';
 
-const groups = chunkGroups(root, chunks);
+const groups = buildChunkGroups(repositoryRoot, chunkRules);
 const chunkOf = (file: string) =>
-  groups.find(({ test: takes }) => typeof takes === 'function' && takes(`${root}/${file}`))?.name;
+  groups.find(({ test: takes }) => typeof takes === 'function' && takes(`${repositoryRoot}/${file}`))?.name;
 
 test.each([
   ['src/simulation/simulator/apply.ts', 'simulator'],
@@ -24,7 +24,7 @@ test.each([
 });
 
 test('a path that does not exist stops the build, and the message says where to correct it', () => {
-  expect(() => chunkGroups(root, { shell: { folders: ['src/base', 'src/view/ui/control'] } })).toThrow(
+  expect(() => buildChunkGroups(repositoryRoot, { shell: { folders: ['src/base', 'src/view/ui/control'] } })).toThrow(
     'The chunk "shell" lists src/view/ui/control, which does not exist: correct it in build/chunk-groups.ts.',
   );
 });

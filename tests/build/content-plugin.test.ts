@@ -5,19 +5,19 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { build, createLogger, createServer, type InlineConfig, type Rolldown } from 'vite';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
-import { nextLedger } from '#authoring/release/releases.ts';
+import { buildNextLedger } from '#authoring/release/releases.ts';
 import { main as checkContent } from '#build/check-content.ts';
-import { contentFromDisk } from '#build/content-from-disk.ts';
-import { content } from '#build/content-plugin.ts';
+import { loadContentFromDisk } from '#build/content-from-disk.ts';
+import { contentPlugin } from '#build/content-plugin.ts';
 import { writeCourse } from '#tests/authoring/course-on-disk.ts';
-import { courseOf, paths, soundFixture, type Fixture } from '#tests/authoring/fixture.ts';
+import { parseFixture, fixturePaths, validFixture, type CourseFixture } from '#tests/authoring/fixture.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'content-'));
 afterAll(() => rmSync(root, { recursive: true }));
 beforeEach(() => write(() => undefined));
 
-function write(change: (fixture: Fixture) => void): void {
-  const fixture = soundFixture();
+function write(change: (fixture: CourseFixture) => void): void {
+  const fixture = validFixture();
   change(fixture);
   writeCourse(root, fixture);
   writeFileSync(join(root, 'entry.ts'), `import { contentFiles } from 'virtual:content';\nconsole.log(contentFiles);`);
@@ -32,7 +32,7 @@ async function built(options: { readonly ssr?: boolean; readonly mode?: string }
     logLevel: 'warn',
     customLogger: { ...createLogger('silent'), warn: (text) => void warnings.push(text) },
     mode: options.mode ?? 'production',
-    plugins: [content()],
+    plugins: [contentPlugin()],
     build: { write: false, ssr: options.ssr ?? false, rolldownOptions: { input: join(root, 'entry.ts') } },
   });
   const { output } = result as Rolldown.RolldownOutput;
@@ -50,7 +50,7 @@ async function built(options: { readonly ssr?: boolean; readonly mode?: string }
 /** Ends the name of a content file. */
 const hashOf = (asset: string): string => /-([0-9a-f]{8})\.json$/.exec(asset)?.[1] ?? 'no hash';
 
-const breakRules = (fixture: Fixture) => {
+const breakRules = (fixture: CourseFixture) => {
   fixture.module.summary = 'It works!';
   fixture.track.isStrict = true;
   fixture.track.quote!.source = 'lost';
@@ -73,9 +73,9 @@ test('the build for prerendering uses the same hashes, but contains no content f
 });
 
 test('an edit changes only the names of the files that it affects', async () => {
-  const before = contentFromDisk(root).files.map((file) => file.url);
+  const before = loadContentFromDisk(root).files.map((file) => file.url);
   write((fixture) => Object.assign(fixture.questions[0] ?? {}, { traps: ['It will not pass.'] }));
-  const after = contentFromDisk(root).files.map((file) => file.url);
+  const after = loadContentFromDisk(root).files.map((file) => file.url);
   expect(after.filter((url) => !before.includes(url)).map((url) => url.replace(/-[0-9a-f]+\.json/, ''))).toEqual([
     'content/questions',
   ]);
@@ -85,17 +85,17 @@ test.each(['production', 'start'])('a %s build stops for broken content, without
   write(breakRules);
   // Vite prints an error with `inspect`.
   expect(await built({ mode }).catch(inspect)).toBe(
-    `The content has 1 issue:\n${paths.track}: quote.source: there is no source lost. You can use “harbour-1999”. A new source goes in a file in sources/.\nThe app can’t show the course until you fix this.`,
+    `The content has 1 issue:\n${fixturePaths.track}: quote.source: there is no source lost. You can use “harbour-1999”. A new source goes in a file in sources/.\nThe app can’t show the course until you fix this.`,
   );
 });
 
 test('house style only gets a warning from the build, but fails the content check', async () => {
   write((fixture) => {
     breakRules(fixture);
-    fixture.track.quote = soundFixture().track.quote;
+    fixture.track.quote = validFixture().track.quote;
   });
   expect((await built()).warnings).toEqual([
-    `The content has 1 warning:\n${paths.module}\n  summary: no exclamation marks. Reword the text without that.`,
+    `The content has 1 warning:\n${fixturePaths.module}\n  summary: no exclamation marks. Reword the text without that.`,
   ]);
   vi.spyOn(console, 'log').mockImplementation(() => undefined);
   expect(checkContent(root)).toBe(1);
@@ -103,7 +103,7 @@ test('house style only gets a warning from the build, but fails the content chec
 
 test('a change that could damage progress stops a build, but not npm start', async () => {
   write((fixture) => {
-    fixture.released = nextLedger(courseOf(fixture));
+    fixture.released = buildNextLedger(parseFixture(fixture));
     fixture.cards[0]!.note = 'A new note.';
   });
   expect((await built({ mode: 'start' })).warnings).toEqual([expect.stringContaining('cards[0].rev: it was edited')]);
@@ -111,29 +111,29 @@ test('a change that could damage progress stops a build, but not npm start', asy
 });
 
 test('the build warns of content that it leaves out, and goes on', async () => {
-  const stray = join(root, `${paths.cards}.txt`);
+  const stray = join(root, `${fixturePaths.cards}.txt`);
   writeFileSync(stray, '{}');
   const { warnings } = await built().finally(() => rmSync(stray));
-  expect(warnings).toEqual([expect.stringContaining(`1 warning:\n${paths.cards}.txt\n  this file is ignored`)]);
+  expect(warnings).toEqual([expect.stringContaining(`1 warning:\n${fixturePaths.cards}.txt\n  this file is ignored`)]);
 });
 
 test('a draft is built in spite of its issues, unless it cannot be parsed', async () => {
   write(breakRules);
   expect((await built({ mode: 'draft' })).assets).toHaveLength(14);
-  writeFileSync(join(root, paths.track), '{');
-  await expect(built({ mode: 'draft' })).rejects.toThrow(`${paths.track}: line 1`);
+  writeFileSync(join(root, fixturePaths.track), '{');
+  await expect(built({ mode: 'draft' })).rejects.toThrow(`${fixturePaths.track}: line 1`);
 });
 
 test('the development server serves the content files below the base path', async () => {
   const server = await createServer({
     ...config,
-    plugins: [content()],
+    plugins: [contentPlugin()],
     base: '/quorum/',
     server: { host: '127.0.0.1', port: 0, watch: null },
   });
   try {
     await server.listen();
-    const [file] = contentFromDisk(root).files;
+    const [file] = loadContentFromDisk(root).files;
     const origin = server.resolvedUrls?.local[0] ?? '';
     const response = await fetch(`${origin}${file?.url}`);
     expect(response.headers.get('content-type')).toBe('application/json');
@@ -152,19 +152,19 @@ test('the development server reports on each save, and keeps the last course whi
   const first = next();
   const server = await createServer({
     ...config,
-    plugins: [content()],
+    plugins: [contentPlugin()],
     customLogger: { ...createLogger('silent'), info: tell, warn: tell },
     server: { middlewareMode: true, ws: false, watch: null },
   });
-  const saved = () => server.watcher.emit('all', 'change', join(root, paths.module));
+  const saved = () => server.watcher.emit('all', 'change', join(root, fixturePaths.module));
   const hashes = async () => (await server.transformRequest('virtual:content'))?.code;
   try {
     expect(await first).toBe('The content follows every rule.');
     const sound = await hashes();
 
-    writeFileSync(join(root, paths.module), '{');
+    writeFileSync(join(root, fixturePaths.module), '{');
     saved();
-    expect(await next()).toContain(`${paths.module}: line 1`);
+    expect(await next()).toContain(`${fixturePaths.module}: line 1`);
     expect(await hashes()).toBe(sound);
 
     // The second save comes during the check of the first, whose verdict would be out of date.
@@ -175,16 +175,16 @@ test('the development server reports on each save, and keeps the last course whi
     expect(await hashes()).not.toBe(sound);
 
     write(() => undefined);
-    rmSync(join(root, paths.sources));
+    rmSync(join(root, fixturePaths.sources));
     saved();
-    expect(await next()).toContain(`${paths.track}: quote.source: there is no source`);
+    expect(await next()).toContain(`${fixturePaths.track}: quote.source: there is no source`);
   } finally {
     await server.close();
   }
 });
 
 test('a visit knows which content files its page has read', async () => {
-  const disk = contentFromDisk(root);
+  const disk = loadContentFromDisk(root);
   const page = disk.visit();
   await page.content.track();
   await page.content.module('9.1');

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { stylesheetOf } from '#build/critical-css.ts';
+import { parseSiteStylesheet } from '#build/critical-css.ts';
 
 function check(css: string, html: string, expected: string) {
-  expect(stylesheetOf(css).criticalOf(html)).toBe(expected);
+  expect(parseSiteStylesheet(css).criticalOf(html)).toBe(expected);
 }
 
 const page = '<main class="page wide"><p class="read">…</p></main>';

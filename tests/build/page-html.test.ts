@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { stylesheetOf } from '#build/critical-css.ts';
-import { frame, pageHtml, type PageParts } from '#build/page-html.ts';
+import { parseSiteStylesheet } from '#build/critical-css.ts';
+import { createPageTemplate, buildPageHtml, type PageHtmlOptions } from '#build/page-html.ts';
 
 const template = `<!doctype html>
 <html lang="en">
@@ -18,11 +18,11 @@ const template = `<!doctype html>
   </body>
 </html>`;
 
-const styles = stylesheetOf('h1{color:red}.other{color:blue}');
-const framed = frame(template, styles, '/assets/style-1.css', ['<link rel="icon" href="/icon.svg">']);
+const styles = parseSiteStylesheet('h1{color:red}.other{color:blue}');
+const framed = createPageTemplate(template, styles, '/assets/style-1.css', ['<link rel="icon" href="/icon.svg">']);
 
-const page = (parts: Partial<PageParts>) =>
-  pageHtml(framed, {
+const page = (parts: Partial<PageHtmlOptions>) =>
+  buildPageHtml(framed, {
     title: 'Learn',
     description: 'A course',
     modules: [],
@@ -119,7 +119,7 @@ test('a page may mention styles and scripts in its text', () => {
 });
 
 test('a stylesheet that refers to a file stops the build', () => {
-  expect(() => frame(template, stylesheetOf('p{background:url(/paper.png)}'), '/assets/style-1.css', [])).toThrow(
-    'names a file',
-  );
+  expect(() =>
+    createPageTemplate(template, parseSiteStylesheet('p{background:url(/paper.png)}'), '/assets/style-1.css', []),
+  ).toThrow('names a file');
 });

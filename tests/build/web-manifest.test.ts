@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { webManifest } from '#build/web-manifest.ts';
+import { buildWebManifest } from '#build/web-manifest.ts';
 
 test('every address in the manifest carries the base path', () => {
-  const manifest = webManifest('/quorum/', '/nowhere', { subject: 'ferries' });
+  const manifest = buildWebManifest('/quorum/', '/nowhere', { subject: 'ferries' });
   const addresses = [
     manifest.id,
     manifest.start_url,
@@ -15,12 +15,12 @@ test('every address in the manifest carries the base path', () => {
 });
 
 test('if there are no screenshots of the app, the manifest lists none', () => {
-  expect(webManifest('/', '/nowhere', { subject: 'ferries' }).screenshots).toEqual([]);
+  expect(buildWebManifest('/', '/nowhere', { subject: 'ferries' }).screenshots).toEqual([]);
 });
 
 test('the name and the description come from the course', () => {
-  expect(webManifest('/', '/nowhere', { subject: 'ferries' }).name).toBe('Quorum');
-  expect(webManifest('/', '/nowhere', { subject: 'ferries', appName: 'Harbour' })).toMatchObject({
+  expect(buildWebManifest('/', '/nowhere', { subject: 'ferries' }).name).toBe('Quorum');
+  expect(buildWebManifest('/', '/nowhere', { subject: 'ferries', appName: 'Harbour' })).toMatchObject({
     name: 'Harbour',
     short_name: 'Harbour',
     description: expect.stringContaining('course on ferries that') as string,

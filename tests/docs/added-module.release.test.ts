@@ -2,7 +2,7 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { copyRepository, follow, run } from './follow-guide.ts';
+import { copyRepository, followGuide, runGuideCommand } from './follow-guide.ts';
 
 const copy = copyRepository();
 const course = join(copy, 'content/distributed-systems');
@@ -12,18 +12,18 @@ beforeAll(async () => {
   const track = JSON.parse(readFileSync(join(course, 'track.json'), 'utf8'));
   track.path.modules.push('5.4');
   writeFileSync(join(course, 'track.json'), JSON.stringify(track));
-  await follow(copy, 'docs/writing-content.md');
+  await followGuide(copy, 'docs/writing-content.md');
 });
 
 afterAll(() => rmSync(copy, { recursive: true }));
 
 test('the content check passes', async () => {
-  expect(await run(copy, 'npm run content:check -- --counts')).toContain('one-cell-at-a-time');
+  expect(await runGuideCommand(copy, 'npm run content:check -- --counts')).toContain('one-cell-at-a-time');
 });
 
 test('the Node tests that read the course pass', async () => {
   const projects = ['pure', 'shared', 'page', 'isolated', 'site'].map((name) => `--project ${name}`).join(' ');
-  const printed = await run(
+  const printed = await runGuideCommand(
     copy,
     `npx vitest related authoring/parse/read-content.ts --run --reporter tap ${projects}`,
   );

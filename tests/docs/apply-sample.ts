@@ -9,7 +9,7 @@ import type { CodeBlock } from './code-blocks.ts';
 export function applySample(root: string, { language, file, text }: CodeBlock): void {
   if (file === undefined) return;
   const path = join(root, file);
-  if (language === 'diff') writeFileSync(path, patched(readFileSync(path, 'utf8'), text));
+  if (language === 'diff') writeFileSync(path, applyDiff(readFileSync(path, 'utf8'), text));
   else {
     mkdirSync(dirname(path), { recursive: true });
     appendFileSync(path, text);
@@ -20,7 +20,7 @@ export function applySample(root: string, { language, file, text }: CodeBlock): 
  * Lines that begin with a space or a minus must be in the file exactly once, one after the other. An empty line of the
  * diff separates two places of the file.
  */
-export function patched(before: string, diff: string): string {
+export function applyDiff(before: string, diff: string): string {
   return diff.split(/\n\n/).reduce((source, place) => {
     const lines = place.split('\n').filter((line) => line !== '');
     const withoutSign = (sign: string) =>

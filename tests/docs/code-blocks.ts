@@ -8,7 +8,7 @@ export interface CodeBlock {
   readonly line: number;
 }
 
-export function codeBlocksIn(markdown: string): readonly CodeBlock[] {
+export function findCodeBlocks(markdown: string): readonly CodeBlock[] {
   return Array.from(markdown.matchAll(/^```(\S*)(?: (\S+))?\n(.*?)^```$/gms), (match) => ({
     language: match[1] ?? '',
     file: match[2],

@@ -10,15 +10,15 @@ import { dirname, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
 import type { Course } from '#authoring/course.ts';
-import { writeContent } from '#authoring/write-content.ts';
-import { parsedCourse } from '#build/compiled-content.ts';
-import { isPinned, pinnedJson } from '#tests/support/pinned-course.ts';
+import { writeContentFile } from '#authoring/write-content.ts';
+import { loadParsedCourse } from '#build/compiled-content.ts';
+import { isPinned, filterPinnedJson } from '#tests/support/pinned-course.ts';
 import { applySample } from './apply-sample.ts';
-import { type CodeBlock, codeBlocksIn } from './code-blocks.ts';
-import { commandError, isEndless, pathsIn } from './commands.ts';
+import { type CodeBlock, findCodeBlocks } from './code-blocks.ts';
+import { findCommandError, isLongRunningCommand, findMentionedPaths } from './commands.ts';
 
 /** Each builds on the ones before it, so the content check of a later guide also covers the samples of the first. */
-export const documents = [
+export const guideDocuments = [
   'writing-content',
   'how-to/add-a-protocol',
   'how-to/add-a-puzzle',
@@ -44,11 +44,11 @@ export function copyRepository(): string {
 
 /** The course's owner may have added the same samples already, or used their ids. */
 function removeAdditions(copy: string): void {
-  const course = parsedCourse(root);
+  const course = loadParsedCourse(root);
   for (const [file, json] of course.writtenFiles) {
-    const pinned = file === course.ledger.file ? withoutAddedIds(course) : pinnedJson(json);
+    const pinned = file === course.ledger.file ? withoutAddedIds(course) : filterPinnedJson(json);
     if (pinned === null) rmSync(join(copy, file));
-    else if (!isDeepStrictEqual(pinned, json)) writeContent(join(copy, file), JSON.stringify(pinned, null, 2));
+    else if (!isDeepStrictEqual(pinned, json)) writeContentFile(join(copy, file), JSON.stringify(pinned, null, 2));
   }
 }
 
@@ -58,17 +58,17 @@ function withoutAddedIds({ ledger, tombstones }: Course): object {
 }
 
 /** Does everything that a document says, except for the commands that never end. Throws at the first line that is wrong. */
-export async function follow(copy: string, document: string): Promise<void> {
+export async function followGuide(copy: string, document: string): Promise<void> {
   const markdown = readFileSync(join(root, document), 'utf8');
   let printed = '';
-  for (const block of codeBlocksIn(markdown)) {
+  for (const block of findCodeBlocks(markdown)) {
     try {
       printed = await followBlock(copy, block, printed);
     } catch (error) {
       throw new Error(`${document}:${block.line} no longer works. ${String(error)}`, { cause: error });
     }
   }
-  const missing = pathsIn(markdown, dirname(document)).filter((path) => !existsSync(join(copy, path)));
+  const missing = findMentionedPaths(markdown, dirname(document)).filter((path) => !existsSync(join(copy, path)));
   expect(missing, `files that ${document} names or links to`).toEqual([]);
 }
 
@@ -82,14 +82,14 @@ async function followBlock(copy: string, block: CodeBlock, printed: string): Pro
   if (block.language !== 'sh') return '';
   const outputs = [];
   for (const command of lines) {
-    expect(commandError(copy, command), command).toBeNull();
-    if (!isEndless(command)) outputs.push(await run(copy, command));
+    expect(findCommandError(copy, command), command).toBeNull();
+    if (!isLongRunningCommand(command)) outputs.push(await runGuideCommand(copy, command));
   }
   return outputs.join('');
 }
 
 /** Runs a command as a reader does, and returns what it prints. Throws if the command fails. */
-export async function run(copy: string, command: string): Promise<string> {
+export async function runGuideCommand(copy: string, command: string): Promise<string> {
   // Vitest tells the processes that it starts that they are tests.
   const environment = Object.entries(process.env).filter(
     ([name]) => !/^(VITEST|WHOLE_SWEEPS|TEST|NODE_ENV|VITE_)/.test(name),

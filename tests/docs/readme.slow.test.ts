@@ -4,13 +4,13 @@ import { expect, test } from 'vitest';
 import { buildContent } from '#authoring/build-content.ts';
 import { allCards } from '#authoring/course.ts';
 import { readContent } from '#authoring/parse/read-content.ts';
-import { codeBlocksIn } from './code-blocks.ts';
+import { findCodeBlocks } from './code-blocks.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 
 test('the README’s card passes the content check in the file that the README names', () => {
   const readme = readFileSync(join(root, 'README.md'), 'utf8');
-  const card = codeBlocksIn(readme).find(({ language }) => language === 'json')!;
+  const card = findCodeBlocks(readme).find(({ language }) => language === 'json')!;
   const path = /`(content\/\S+\/cards\/\S+\.json)`/.exec(readme)![1];
   // A reader may have pasted the card already.
   const files = readContent(root).map((file) =>

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { patched } from './apply-sample.ts';
-import { codeBlocksIn } from './code-blocks.ts';
-import { commandError, commandsIn, pathsIn } from './commands.ts';
-import { documents as followed } from './follow-guide.ts';
+import { applyDiff } from './apply-sample.ts';
+import { findCodeBlocks } from './code-blocks.ts';
+import { findCommandError, findCommands, findMentionedPaths } from './commands.ts';
+import { guideDocuments as followed } from './follow-guide.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 
@@ -21,16 +21,16 @@ const documents = everyDocument.filter(({ file }) => !(file.startsWith('docs/how
 
 test('every command in the documents exists, with the files that it names', () => {
   const commands = documents.flatMap(({ file, markdown }) =>
-    commandsIn(markdown).map((command) => ({ file, command })),
+    findCommands(markdown).map((command) => ({ file, command })),
   );
   expect(commands).toContainEqual({ file: 'README.md', command: 'npm run dev' });
-  const errors = commands.map(({ file, command }) => ({ file, command, error: commandError(root, command) }));
+  const errors = commands.map(({ file, command }) => ({ file, command, error: findCommandError(root, command) }));
   expect(errors.filter(({ error }) => error !== null)).toEqual([]);
 });
 
 test('every file that the documents name or link to exists', () => {
   const paths = documents.flatMap(({ file, markdown }) =>
-    pathsIn(markdown, dirname(file)).map((path) => ({ file, path })),
+    findMentionedPaths(markdown, dirname(file)).map((path) => ({ file, path })),
   );
   expect(paths).toContainEqual({ file: 'README.md', path: 'docs/architecture.md' });
   expect(paths.filter(({ path }) => !existsSync(join(root, path)))).toEqual([]);
@@ -58,7 +58,7 @@ test('every link to a part of a document finds its heading', () => {
 });
 
 test('the first change of a contributor fits the lesson that it edits', () => {
-  const [change] = codeBlocksIn(read('CONTRIBUTING.md')).filter(({ language }) => language === 'diff');
+  const [change] = findCodeBlocks(read('CONTRIBUTING.md')).filter(({ language }) => language === 'diff');
   const lesson = read(change!.file!);
-  expect(patched(lesson, change!.text)).not.toBe(lesson);
+  expect(applyDiff(lesson, change!.text)).not.toBe(lesson);
 });

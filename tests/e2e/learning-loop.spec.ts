@@ -3,27 +3,27 @@
  */
 import type { BrowserContext, Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
-import { nameOfQuestion } from '#content/questions/question-text.ts';
-import { expect, firstMorning, installed, morningAfter, open, started, test } from './support/app-test.ts';
+import { getQuestionLabel } from '#content/questions/question-text.ts';
+import { expect, firstMorning, waitForInstall, morningAfter, open, started, test } from './support/app-test.ts';
 import { thisVersion } from './support/builds.ts';
 import { takeCheckMissingOne } from './support/check-taker.ts';
-import { deck, moduleContent } from './support/course.ts';
+import { readShippedDeck, readModuleContent } from './support/course.ts';
 import {
-  answerHook,
-  atStep,
-  counter,
+  answerOpeningQuestion,
+  waitForStep,
+  reviewCounter,
   gradeCard,
-  openCard,
+  currentReviewCard,
   openReview,
-  place,
+  stepIndicator,
   readSection,
   reviewAll,
-  sectionIsOpen,
-  turnPage,
+  waitForSection,
+  advanceStep,
 } from './support/learner.ts';
-import { fixDraws } from './support/fixed-seed.ts';
+import { fixCheckSeed } from './support/fixed-seed.ts';
 import { createProfile } from './support/profile.ts';
-import { stored } from './support/database.ts';
+import { dumpDatabase } from './support/database.ts';
 
 const section = 'learn/5.1/two-machines-is-enough/';
 const nextSection = 'learn/5.1/how-far-is-a-network-call/';
@@ -35,7 +35,7 @@ test('a learner guesses, reads, reviews and takes a check, and finds everything 
   const site = await serve({ root: thisVersion.outDir, base: thisVersion.base, noStore: true });
   const profile = await createProfile({ ...launchOptions, ...contextOptions, baseURL: site.url });
   let context = await profile.start(firstMorning);
-  await fixDraws(context);
+  await fixCheckSeed(context);
   try {
     let page = await firstPage(context);
     await test.step('day 1: the learner answers the first question and reads the first section', () => firstDay(page));
@@ -43,8 +43,8 @@ test('a learner guesses, reads, reviews and takes a check, and finds everything 
     const missedCard = await test.step('day 2: the learner takes the check', () => check(page));
     await test.step('day 3: the card of a sure mistake comes first', () => thirdDay(context, page, missedCard));
 
-    const before = await stored(page);
-    await installed(page);
+    const before = await dumpDatabase(page);
+    await waitForInstall(page);
     await context.close();
     await site.close();
     context = await profile.start(morningAfter(2));
@@ -52,7 +52,7 @@ test('a learner guesses, reads, reviews and takes a check, and finds everything 
     page = await firstPage(context);
     await test.step('without the server and after a restart of the browser, nothing is lost', () =>
       everythingIsThere(page));
-    expect((await stored(page)).events).toEqual(before.events);
+    expect((await dumpDatabase(page)).events).toEqual(before.events);
     await test.step('the learner can continue offline', () => goOnOffline(page));
   } finally {
     await context.close();
@@ -66,12 +66,12 @@ const firstPage = async (context: BrowserContext): Promise<Page> => context.page
 async function firstDay(page: Page): Promise<void> {
   await open(page, '');
   await expect(page.getByText('Were you charged?')).toBeVisible();
-  await answerHook(page, true);
+  await answerOpeningQuestion(page, true);
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
   await expect(page).toHaveURL(new RegExp(`${section}$`));
   await readSection(page, section);
   await page.getByRole('link', { name: 'Done for today' }).click();
-  await expect(page.getByRole('link', { name: moduleContent('5.1').sections[1]!.title })).toBeVisible();
+  await expect(page.getByRole('link', { name: readModuleContent('5.1').sections[1]!.title })).toBeVisible();
   await expect(page.getByText('Your first day', { exact: true })).toBeVisible();
 }
 
@@ -86,7 +86,7 @@ async function secondDay(context: BrowserContext, page: Page): Promise<void> {
   await expect.poll(() => cardsOffered(page)).toBeGreaterThanOrEqual(byNight);
   const offered = await cardsOffered(page);
   await page.locator('main a[href*="review/"]').first().click();
-  await expect(openCard(page)).toBeVisible();
+  await expect(currentReviewCard(page)).toBeVisible();
   expect(await reviewAll(page, 'Good')).toBe(offered);
   await page.getByRole('link', { name: 'Stop here', exact: true }).click();
   await expect(page.getByText('2 days of study', { exact: true })).toBeVisible();
@@ -103,7 +103,7 @@ async function check(page: Page): Promise<string> {
   const missed = await takeCheckMissingOne(page, '5.1');
   await expect(page.getByRole('heading', { name: 'Passed: 9 of 10' })).toBeFocused();
   await expect(page.getByRole('list', { name: 'What to remember' }).getByRole('link')).toContainText(
-    nameOfQuestion(missed),
+    getQuestionLabel(missed),
   );
   return missed.card;
 }
@@ -113,33 +113,33 @@ async function thirdDay(context: BrowserContext, page: Page, missedCard: string)
   await open(page, 'review/');
   await expect(page.getByText('A question you missed')).toBeVisible();
   await page.getByRole('button', { name: 'Show the card instead' }).click();
-  const { events } = await stored(page);
+  const { events } = await dumpDatabase(page);
   await gradeCard(page, 'Good');
-  const grade = (await stored(page)).events.find(({ id }) => !events.some((event) => event.id === id));
+  const grade = (await dumpDatabase(page)).events.find(({ id }) => !events.some((event) => event.id === id));
   expect(grade).toMatchObject({ kind: 'cardGraded', card: missedCard });
-  expect(deck().cards.map(({ id }) => id)).toContain(missedCard);
+  expect(readShippedDeck().cards.map(({ id }) => id)).toContain(missedCard);
   // The app also remembers how far the learner got in the next section.
   await open(page, nextSection);
-  await sectionIsOpen(page);
-  await turnPage(page);
-  await atStep(page, 2);
-  await turnPage(page);
-  await atStep(page, 3);
-  const { id: step, screen } = moduleContent('5.1').sections.find(({ id }) => nextSection.endsWith(`/${id}/`))!
+  await waitForSection(page);
+  await advanceStep(page);
+  await waitForStep(page, 2);
+  await advanceStep(page);
+  await waitForStep(page, 3);
+  const { id: step, screen } = readModuleContent('5.1').sections.find(({ id }) => nextSection.endsWith(`/${id}/`))!
     .steps[2]!;
   await expect
-    .poll(async () => (await stored(page)).events)
+    .poll(async () => (await dumpDatabase(page)).events)
     .toContainEqual(
       expect.objectContaining({ kind: 'sectionReached', section: 'how-far-is-a-network-call', screen, step }),
     );
-  expect((await stored(page)).events.filter(({ kind }) => kind === 'sectionReached').length).toBeGreaterThan(5);
+  expect((await dumpDatabase(page)).events.filter(({ kind }) => kind === 'sectionReached').length).toBeGreaterThan(5);
 }
 
 async function everythingIsThere(page: Page): Promise<void> {
   await open(page, '');
   await expect(page.getByText('3 days of study', { exact: true })).toBeVisible();
   await page.getByRole('link', { name: 'Continue' }).click();
-  await expect(place(page)).toHaveAccessibleName(/^Step 3 of /);
+  await expect(stepIndicator(page)).toHaveAccessibleName(/^Step 3 of /);
   await open(page, 'check/5.1/');
   await expect(page.getByText('9 of 10 · passed')).toBeVisible();
   await open(page, 'learn/');
@@ -148,11 +148,11 @@ async function everythingIsThere(page: Page): Promise<void> {
 
 async function goOnOffline(page: Page): Promise<void> {
   await openReview(page);
-  const before = await counter(page).textContent();
+  const before = await reviewCounter(page).textContent();
   await gradeCard(page, 'Good');
   await page.reload();
   await started(page);
-  await expect(counter(page)).not.toHaveText(before ?? '');
+  await expect(reviewCounter(page)).not.toHaveText(before ?? '');
   await open(page, nextSection);
-  await expect(place(page)).toHaveAccessibleName(/^Step 3 of /);
+  await expect(stepIndicator(page)).toHaveAccessibleName(/^Step 3 of /);
 }

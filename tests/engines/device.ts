@@ -1,12 +1,12 @@
 import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
-import type { EngineBrowser, Folders } from './engine-browser.ts';
-import { createScreen, type Screen } from './screen-driver.ts';
+import type { EngineBrowser, BrowserFolders } from './engine-browser.ts';
+import { createScreenDriver, type ScreenDriver } from './screen-driver.ts';
 
 /** A phone or a laptop, whose storage survives when the browser is closed. */
-export interface Device {
-  readonly screen: Screen;
+export interface EngineDevice {
+  readonly screen: ScreenDriver;
   /** Closes the browser, and starts it again with the same profile. */
   readonly restartBrowser: () => Promise<void>;
   readonly closeBrowser: () => Promise<void>;
@@ -17,15 +17,15 @@ export interface Device {
 }
 
 /** Creates a device that stores everything in `folder`, which must not exist yet. */
-export async function createDevice(
-  start: (folders: Folders) => Promise<EngineBrowser>,
+export async function createEngineDevice(
+  start: (folders: BrowserFolders) => Promise<EngineBrowser>,
   folder: string,
-): Promise<Device> {
+): Promise<EngineDevice> {
   const folders = { profile: join(folder, 'profile'), downloads: join(folder, 'downloads') };
   for (const each of Object.values(folders)) await mkdir(each, { recursive: true });
   let browser = await start(folders);
   return {
-    screen: createScreen(() => browser),
+    screen: createScreenDriver(() => browser),
     restartBrowser: async () => {
       await browser.close();
       browser = await start(folders);

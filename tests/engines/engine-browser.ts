@@ -18,10 +18,10 @@ export interface EngineBrowser {
 }
 
 /** Where a browser stores what has to survive a restart. */
-export interface Folders {
+export interface BrowserFolders {
   readonly profile: string;
   readonly downloads: string;
 }
 
 /** The size of a common phone. */
-export const phone = { width: 412, height: 839 } as const;
+export const phoneViewport = { width: 412, height: 839 } as const;

@@ -5,7 +5,7 @@ import { test as base } from '@playwright/test';
 import { createProfileFolder, removeProfiles } from '#tests/support/browser-profile.ts';
 import { thisVersion } from '../e2e/support/builds.ts';
 import { type ReplaceableSite, serveReplaceable } from '../e2e/support/replaceable-site.ts';
-import { createDevice, type Device } from './device.ts';
+import { createEngineDevice, type EngineDevice } from './device.ts';
 import { startChromium, startFirefox } from './puppeteer-browser.ts';
 import { startWebKit } from './webkit/webkit-browser.ts';
 
@@ -17,7 +17,7 @@ export interface EngineOptions {
 
 interface EngineFixtures {
   readonly site: ReplaceableSite;
-  readonly newDevice: () => Promise<Device>;
+  readonly newDevice: () => Promise<EngineDevice>;
 }
 
 export const test = base.extend<EngineOptions & EngineFixtures>({
@@ -30,10 +30,10 @@ export const test = base.extend<EngineOptions & EngineFixtures>({
   },
   newDevice: async ({ engine }, use, testInfo) => {
     const folder = await createProfileFolder();
-    const devices: Device[] = [];
+    const devices: EngineDevice[] = [];
     try {
       await use(async () => {
-        const device = await createDevice(engines[engine], join(folder, String(devices.length + 1)));
+        const device = await createEngineDevice(engines[engine], join(folder, String(devices.length + 1)));
         devices.push(device);
         return device;
       });

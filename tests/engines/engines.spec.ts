@@ -3,24 +3,30 @@ import { writeFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { shippedSchemas } from '#tests/device/storage/shipped-schemas.ts';
-import { lacksHistory } from '#tests/support/other-commits.ts';
-import { halfReplaced, lastRelease, nextVersion, startScript, thisVersion } from '../e2e/support/builds.ts';
-import { studiedBackup } from '../e2e/support/studied-weeks.ts';
+import { isGitHistoryMissing } from '#tests/support/other-commits.ts';
+import {
+  createHalfDeployedSite,
+  lastRelease,
+  nextVersion,
+  readStartScriptUrl,
+  thisVersion,
+} from '../e2e/support/builds.ts';
+import { getStudiedBackup } from '../e2e/support/studied-weeks.ts';
 import { test } from './engine-test.ts';
 import {
   answerFirstQuestion,
   applyUpdate,
   gradeCard,
-  logOf,
+  readStoredLog,
   readSection,
   restoreBackup,
   saveBackup,
 } from './learner.ts';
-import type { Screen } from './screen-driver.ts';
+import type { ScreenDriver } from './screen-driver.ts';
 
 /** Restores three weeks of study, after which some cards are due. Returns the number of entries in the log. */
-async function bringStudiedWeeks(screen: Screen, url: string): Promise<number> {
-  const backup = await studiedBackup();
+async function bringStudiedWeeks(screen: ScreenDriver, url: string): Promise<number> {
+  const backup = await getStudiedBackup();
   const file = test.info().outputPath('studied.jsonl');
   await writeFile(file, backup);
   const entries = backup.trimEnd().split('\n').length - 1;
@@ -29,7 +35,7 @@ async function bringStudiedWeeks(screen: Screen, url: string): Promise<number> {
 }
 
 /** Whether the service worker controls the page, which means that the whole app is stored on the device. */
-const isInstalled = (screen: Screen) =>
+const isInstalled = (screen: ScreenDriver) =>
   screen.evaluate<boolean>(`navigator.serviceWorker.ready.then(() => navigator.serviceWorker.controller !== null)`);
 
 test(
@@ -42,7 +48,7 @@ test(
     await answerFirstQuestion(screen);
     await screen.tap('link', 'Start the first lesson');
     await readSection(screen);
-    await expect.poll(async () => (await logOf(screen)).map(({ kind }) => kind)).toContain('sectionRead');
+    await expect.poll(async () => (await readStoredLog(screen)).map(({ kind }) => kind)).toContain('sectionRead');
 
     await screen.tap('link', 'Done for today');
     await expect.poll(() => isInstalled(screen)).toBe(true);
@@ -60,7 +66,7 @@ test(
 
     await device.restartBrowser();
     await screen.open(site.url);
-    const reviews = (await logOf(screen)).filter((event) => 'during' in event && event.during === 'review');
+    const reviews = (await readStoredLog(screen)).filter((event) => 'during' in event && event.during === 'review');
     expect(reviews).toHaveLength(graded);
   },
 );
@@ -70,31 +76,34 @@ for (const [name, installedVersion, newVersion] of [
   ['the last release', lastRelease, thisVersion],
 ] as const) {
   test(`one tap updates ${name}, which keeps the whole log and then works offline`, async ({ site, newDevice }) => {
-    test.skip(installedVersion === lastRelease && lacksHistory(lastRelease.id), 'The history lacks the last release.');
+    test.skip(
+      installedVersion === lastRelease && isGitHistoryMissing(lastRelease.id),
+      'The history lacks the last release.',
+    );
     await site.replace(installedVersion);
     const { screen } = await newDevice();
     await bringStudiedWeeks(screen, site.url);
     await expect.poll(() => isInstalled(screen)).toBe(true);
-    const before = await logOf(screen);
+    const before = await readStoredLog(screen);
     const version = () => screen.evaluate(`document.querySelector('link[data-late]')?.getAttribute('href')`);
     await site.replace(newVersion);
     await screen.open(site.url);
-    expect(await version()).toBe(startScript(installedVersion));
+    expect(await version()).toBe(readStartScriptUrl(installedVersion));
     await applyUpdate(screen);
     // A page cannot be evaluated while it reloads.
-    await expect(async () => expect(await version()).toBe(startScript(newVersion))).toPass();
-    expect(await logOf(screen)).toEqual(before);
+    await expect(async () => expect(await version()).toBe(readStartScriptUrl(newVersion))).toPass();
+    expect(await readStoredLog(screen)).toEqual(before);
 
     await site.close();
     await screen.open(`${site.url}review/`);
     await gradeCard(screen);
-    expect(await logOf(screen)).toHaveLength(before.length + 1);
+    expect(await readStoredLog(screen)).toHaveLength(before.length + 1);
   });
 }
 
 test('the app takes over the complete log of every earlier release', async ({ site, newDevice }) => {
   const { screen } = await newDevice();
-  const [, ...lines] = (await studiedBackup()).trimEnd().split('\n');
+  const [, ...lines] = (await getStudiedBackup()).trimEnd().split('\n');
   const events = lines.map((line) => JSON.parse(line) as LogEvent);
   for (const { version, create } of shippedSchemas) {
     await screen.openFile(`${site.url}icons/icon-192.png`);
@@ -112,7 +121,7 @@ test('the app takes over the complete log of every earlier release', async ({ si
     })`);
     await screen.open(`${site.url}review/`);
     await gradeCard(screen);
-    const ids = new Set((await logOf(screen)).map(({ id }) => id));
+    const ids = new Set((await readStoredLog(screen)).map(({ id }) => id));
     expect(events.filter(({ id }) => !ids.has(id))).toEqual([]);
     expect(ids.size).toBe(events.length + 1);
   }
@@ -125,7 +134,7 @@ test('a new version that was fetched in the middle of a deployment is rejected, 
   const { screen } = await newDevice();
   await screen.open(site.url);
   await expect.poll(() => isInstalled(screen)).toBe(true);
-  await site.replace(halfReplaced(test.info().outputPath('half')));
+  await site.replace(createHalfDeployedSite(test.info().outputPath('half')));
   await screen.evaluate(`navigator.serviceWorker.ready.then((registration) => registration.update()).then(() => true)`);
   // The service worker notes which file had the wrong hash.
   const refused = () =>
@@ -142,5 +151,5 @@ test('a backup that was saved on one device restores everything on another', asy
 
   const laptop = await newDevice();
   await restoreBackup(laptop.screen, site.url, file, entries);
-  expect(await logOf(laptop.screen)).toEqual(await logOf(phone.screen));
+  expect(await readStoredLog(laptop.screen)).toEqual(await readStoredLog(phone.screen));
 });

@@ -1,8 +1,8 @@
 /** A page that is left in the middle of its work must not keep the database from the next one. */
 import { expect } from '@playwright/test';
 import { test } from './engine-test.ts';
-import { logOf } from './learner.ts';
-import type { Screen } from './screen-driver.ts';
+import { readStoredLog } from './learner.ts';
+import type { ScreenDriver } from './screen-driver.ts';
 
 /** Keeps the app's next write of this kind from ending, as a slow disk would. It runs in the page. */
 function prolongNext(method: 'add' | 'clear'): void {
@@ -22,7 +22,7 @@ test(
   async ({ site, newDevice }) => {
     const { screen } = await newDevice();
     const themes = async () =>
-      (await logOf(screen)).flatMap((event) =>
+      (await readStoredLog(screen)).flatMap((event) =>
         event.kind === 'settingChanged' && 'value' in event ? [event.value] : [],
       );
     await screen.open(`${site.url}you/settings/`);
@@ -40,7 +40,7 @@ test(
   },
 );
 
-const kindsIn = async (screen: Screen) => (await logOf(screen)).map(({ kind }) => kind);
+const kindsIn = async (screen: ScreenDriver) => (await readStoredLog(screen)).map(({ kind }) => kind);
 
 test('Back does not repeat a deletion that was interrupted', { tag: '@submission' }, async ({ site, newDevice }) => {
   const { screen } = await newDevice();

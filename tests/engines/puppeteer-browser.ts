@@ -2,9 +2,9 @@ import { type ElementHandle, launch, type LaunchOptions } from 'puppeteer-core';
 import { browserArguments } from '#tests/support/browser.ts';
 import { ensureChromium } from '#tests/support/chromium.mjs';
 import { findFirefox } from '#tests/support/engines.mjs';
-import { type EngineBrowser, type Folders, phone } from './engine-browser.ts';
+import { type EngineBrowser, type BrowserFolders, phoneViewport } from './engine-browser.ts';
 
-export async function startChromium({ profile, downloads }: Folders): Promise<EngineBrowser> {
+export async function startChromium({ profile, downloads }: BrowserFolders): Promise<EngineBrowser> {
   return start({
     executablePath: await ensureChromium(),
     args: [...browserArguments],
@@ -13,7 +13,7 @@ export async function startChromium({ profile, downloads }: Folders): Promise<En
   });
 }
 
-export async function startFirefox({ profile, downloads }: Folders): Promise<EngineBrowser> {
+export async function startFirefox({ profile, downloads }: BrowserFolders): Promise<EngineBrowser> {
   const executablePath = findFirefox();
   if (executablePath === undefined) throw new Error('there is no Firefox here');
   return start({
@@ -28,7 +28,7 @@ export async function startFirefox({ profile, downloads }: Folders): Promise<Eng
 }
 
 async function start(options: LaunchOptions): Promise<EngineBrowser> {
-  const browser = await launch({ ...options, headless: true, defaultViewport: phone });
+  const browser = await launch({ ...options, headless: true, defaultViewport: phoneViewport });
   const [page = await browser.newPage()] = await browser.pages();
   const elementOf = async (expression: string) => {
     const element = (await page.evaluateHandle(expression)).asElement();

@@ -12,7 +12,7 @@ const library = readFileSync(
 
 type Role = 'button' | 'heading' | 'img' | 'link' | 'radio';
 
-export interface Screen {
+export interface ScreenDriver {
   /** Opens an address, and waits until the app is running. */
   readonly open: (url: string) => Promise<void>;
   /** Opens a file of the site, such as a picture, without starting the app. The storage is the same. */
@@ -34,7 +34,7 @@ export interface Screen {
   readonly evaluate: <Value>(expression: string) => Promise<Value>;
 }
 
-export function createScreen(browser: () => EngineBrowser): Screen {
+export function createScreenDriver(browser: () => EngineBrowser): ScreenDriver {
   const withLibrary = async () => {
     if (!(await browser().evaluate<boolean>(`'TestingLibraryDom' in window`))) {
       await browser().evaluate(`(() => {${library}})()`);

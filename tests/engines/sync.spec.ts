@@ -1,12 +1,12 @@
 /** Progress goes from one device to another and back in every engine, through the fake GitHub. */
 import { expect } from '@playwright/test';
-import { codeOf, newKey } from '#device/services/sync/sync-code.ts';
+import { encodeSyncCode, generateSyncKey } from '#device/services/sync/sync-code.ts';
 import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { test } from './engine-test.ts';
-import { logOf } from './learner.ts';
-import type { Screen } from './screen-driver.ts';
+import { readStoredLog } from './learner.ts';
+import type { ScreenDriver } from './screen-driver.ts';
 
-async function join(screen: Screen, url: string, code: string): Promise<void> {
+async function join(screen: ScreenDriver, url: string, code: string): Promise<void> {
   await screen.open(`${url}you/sync/`);
   await screen.waitFor('button', 'Join');
   await screen.evaluate(
@@ -16,19 +16,19 @@ async function join(screen: Screen, url: string, code: string): Promise<void> {
   await screen.tap('button', 'Join');
 }
 
-async function chooseSetting(screen: Screen, url: string, name: string): Promise<void> {
+async function chooseSetting(screen: ScreenDriver, url: string, name: string): Promise<void> {
   await screen.open(`${url}you/settings/`);
   // This fact appears once the log has been read.
   await expect.poll(() => screen.evaluate<string>('document.body.textContent')).toContain('Saved answers and changes');
-  const before = (await logOf(screen)).length;
+  const before = (await readStoredLog(screen)).length;
   await screen.tap('radio', name);
-  await expect.poll(() => logOf(screen)).toHaveLength(before + 1);
+  await expect.poll(() => readStoredLog(screen)).toHaveLength(before + 1);
 }
 
 test('two devices exchange their progress through a repository', async ({ site, newDevice }) => {
   const github = await startFakeGitHub();
   try {
-    const code = codeOf({ access: (await github.newStorage()).access, key: newKey() });
+    const code = encodeSyncCode({ access: (await github.newStorage()).access, key: generateSyncKey() });
     const { screen: laptop } = await newDevice();
     const { screen: phone } = await newDevice();
     await chooseSetting(laptop, site.url, 'Dark');
@@ -38,8 +38,8 @@ test('two devices exchange their progress through a repository', async ({ site, 
     await join(phone, site.url, code);
     await phone.waitForText('Received 1 answer or change, and sent 1.');
     await laptop.open(site.url);
-    await expect.poll(() => logOf(laptop)).toHaveLength(2);
-    expect(await logOf(laptop)).toEqual(await logOf(phone));
+    await expect.poll(() => readStoredLog(laptop)).toHaveLength(2);
+    expect(await readStoredLog(laptop)).toEqual(await readStoredLog(phone));
   } finally {
     await github.stop();
   }

@@ -3,15 +3,15 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, write
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
 import type { Page } from '@playwright/test';
-import { buildId } from '#build/build-id.ts';
+import { computeBuildId } from '#build/build-id.ts';
 import { serve } from '#build/serve.mjs';
 import type { CheckBank } from '#content/compiled.ts';
-import { buildSite, root } from '#tests/support/built-site.ts';
-import { expect, installed, morningAfter, open, test as appTest } from '../e2e/support/app-test.ts';
+import { buildSite, repositoryRoot } from '#tests/support/built-site.ts';
+import { expect, waitForInstall, morningAfter, open, test as appTest } from '../e2e/support/app-test.ts';
 import { answerItem } from '../e2e/support/check-taker.ts';
-import { gradeCard, openReview, readSection, sectionIsOpen } from '../e2e/support/learner.ts';
-import { otherCourses } from '../e2e/support/release-tags.ts';
-import { storedRows } from '#tests/e2e/support/database.ts';
+import { gradeCard, openReview, readSection, waitForSection } from '../e2e/support/learner.ts';
+import { otherCoursesTag } from '../e2e/support/release-tags.ts';
+import { readStoredRows } from '#tests/e2e/support/database.ts';
 
 /** Words of the real course. "Server" and "network" alone are missing, because the app also has to speak of its own. */
 const subjectWords =
@@ -54,8 +54,8 @@ async function passCheck(page: Page): Promise<void> {
   const bank = JSON.parse(textOf(shipped().find((file) => file.startsWith('content/check-1.1'))!)) as CheckBank;
   await open(page, 'check/1.1/');
   await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await expect.poll(() => storedRows(page, 'check')).toHaveLength(1);
-  const [attempt] = await storedRows(page, 'check');
+  await expect.poll(() => readStoredRows(page, 'check')).toHaveLength(1);
+  const [attempt] = await readStoredRows(page, 'check');
   for (const id of attempt!.items) {
     await expect(page.locator('[data-answered=false] h1')).toBeVisible();
     await answerItem(
@@ -66,7 +66,7 @@ async function passCheck(page: Page): Promise<void> {
     );
     await page.getByRole('button', { name: /^(Next|See results)$/ }).click();
   }
-  await expect.poll(() => storedRows(page, 'check')).toMatchObject([{ result: { passed: true } }]);
+  await expect.poll(() => readStoredRows(page, 'check')).toMatchObject([{ result: { passed: true } }]);
 }
 
 test.describe.configure({ mode: 'default' });
@@ -74,7 +74,7 @@ test.describe.configure({ mode: 'default' });
 test.beforeAll(() => {
   scratch = mkdtempSync(join(tmpdir(), 'another-course-'));
   const course = join(scratch, 'course');
-  cpSync(join(root, 'examples/moon'), course, { recursive: true });
+  cpSync(join(repositoryRoot, 'examples/moon'), course, { recursive: true });
   addKeys(join(course, 'track.json'), { appName: 'Moon', hues: [{ id: 'rust', light: '#8a3b12', dark: '#f0a57a' }] });
   addKeys(join(course, 'modules/1.1/module.json'), { hue: 'rust' });
   // Without an id, the build computes its own.
@@ -83,7 +83,7 @@ test.beforeAll(() => {
 
 test.afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
-test('no page, script or file name has a word about distributed systems', otherCourses, () => {
+test('no page, script or file name has a word about distributed systems', otherCoursesTag, () => {
   const places = shipped().flatMap((file) => {
     const content = /\.(png|wasm|woff2)$/.test(file) ? '' : textOf(file);
     // The libraries' licences say how software may be distributed.
@@ -95,17 +95,21 @@ test('no page, script or file name has a word about distributed systems', otherC
   expect(places, 'Move these words into content/, or put their code behind import.meta.env.WITHOUT_LAB').toEqual([]);
 });
 
-test('it has its own name and version, and neither the pictures nor the lab of the real course', otherCourses, () => {
-  expect(JSON.parse(textOf('manifest.webmanifest'))).toMatchObject({ name: 'Moon', screenshots: [] });
-  expect(textOf('index.html')).toContain('<title>Quorum: the Moon, offline</title>');
-  expect(JSON.parse(textOf('version.json'))).not.toMatchObject({ id: buildId(root) });
-  const ofLab = /^(screenshots|lab|puzzles|reference|learn\/records|practise\/drills)\//;
-  expect(shipped().filter((file) => ofLab.test(file))).toEqual([]);
-});
+test(
+  'it has its own name and version, and neither the pictures nor the lab of the real course',
+  otherCoursesTag,
+  () => {
+    expect(JSON.parse(textOf('manifest.webmanifest'))).toMatchObject({ name: 'Moon', screenshots: [] });
+    expect(textOf('index.html')).toContain('<title>Quorum: the Moon, offline</title>');
+    expect(JSON.parse(textOf('version.json'))).not.toMatchObject({ id: computeBuildId(repositoryRoot) });
+    const ofLab = /^(screenshots|lab|puzzles|reference|learn\/records|practise\/drills)\//;
+    expect(shipped().filter((file) => ofLab.test(file))).toEqual([]);
+  },
+);
 
 test(
   'every link leads somewhere, and every page starts without an error or an empty heading',
-  otherCourses,
+  otherCoursesTag,
   async ({ page }) => {
     const errors: string[] = [];
     page.on('pageerror', ({ message }) => errors.push(`${page.url()}: ${message}`));
@@ -127,7 +131,7 @@ test(
   },
 );
 
-test('no screen offers what the course does not have', otherCourses, async ({ page }) => {
+test('no screen offers what the course does not have', otherCoursesTag, async ({ page }) => {
   await open(page, 'cards/?all');
   // The menu of concepts appears once the cards have loaded, and until then every course lacks these filters.
   await expect(page.locator('option', { hasText: 'Any concept' })).toBeAttached();
@@ -147,7 +151,7 @@ test('no screen offers what the course does not have', otherCourses, async ({ pa
 
 test(
   'a learner sees its counts and its colour, reads a section, and reviews a card and passes the check offline',
-  otherCourses,
+  otherCoursesTag,
   async ({ page, context }) => {
     await open(page, 'practise/');
     await expect(page.locator('main li a b')).toHaveText([
@@ -164,9 +168,9 @@ test(
     await expect(page.getByText('Quorum is a course on the Moon')).toBeVisible();
     await expect(page.getByText(/^Module 1.1 · \d min/)).toHaveCSS('color', 'rgb(138, 59, 18)');
     await page.getByRole('link', { name: 'Start the course' }).click();
-    await sectionIsOpen(page);
+    await waitForSection(page);
     await readSection(page, 'learn/1.1/changing-shape/');
-    await installed(page);
+    await waitForInstall(page);
     await context.setOffline(true);
     await context.clock.setFixedTime(morningAfter(3));
     await openReview(page);

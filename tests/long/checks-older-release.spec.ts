@@ -3,13 +3,13 @@ import type { Page } from '@playwright/test';
 import type { Item } from '#content/questions/item.ts';
 import { EXTRA_STEPS_RELEASE } from '#tests/support/other-commits.ts';
 import { expect, open } from '../e2e/support/app-test.ts';
-import { answerItem, canBeMissed, itemsLeft } from '../e2e/support/check-taker.ts';
+import { answerItem, canBeMissed, readRemainingItems } from '../e2e/support/check-taker.ts';
 import { test } from '../e2e/support/devices-test.ts';
-import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
-import { button } from '../e2e/support/own-cards.ts';
-import { olderReleases } from '../e2e/support/release-tags.ts';
-import { stored, storedRows } from '#tests/e2e/support/database.ts';
-import { exchange, join, status } from '../e2e/support/syncing.ts';
+import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
+import { buttonNamed } from '../e2e/support/own-cards.ts';
+import { olderReleasesTag } from '../e2e/support/release-tags.ts';
+import { dumpDatabase, readStoredRows } from '#tests/e2e/support/database.ts';
+import { syncBothDevices, joinSync, syncStatusRegion } from '../e2e/support/syncing.ts';
 
 test.use({ serviceWorkers: 'block' });
 
@@ -31,43 +31,43 @@ async function startInRelease(phone: Page): Promise<readonly Item[]> {
     await route.fulfill({ json: { ...bank, drills: [] } });
   });
   await open(phone, 'check/5.1/');
-  await button(phone, 'Start').click();
-  await expect.poll(() => storedRows(phone, 'check')).toHaveLength(1);
-  const [attempt] = await storedRows(phone, 'check');
+  await buttonNamed(phone, 'Start').click();
+  await expect.poll(() => readStoredRows(phone, 'check')).toHaveLength(1);
+  const [attempt] = await readStoredRows(phone, 'check');
   return attempt!.items.flatMap((id) => items.filter((item) => item.id === id));
 }
 
 test(
   `${EXTRA_STEPS_RELEASE} agrees on a pass with eight, shows no failure for a left attempt, and its own result counts`,
-  olderReleases,
+  olderReleasesTag,
   async ({ newDevice, code }) => {
     const phone = await newDevice(EXTRA_STEPS_RELEASE);
     const laptop = await newDevice();
-    for (const page of [phone, laptop]) await fixDraws(page.context());
+    for (const page of [phone, laptop]) await fixCheckSeed(page.context());
     const begun = await startInRelease(phone);
     // An attempt without an answer would not count as begun.
     await scoreEight(phone, begun, begun.slice(0, 1));
-    await expect.poll(() => storedRows(phone, 'check')).toMatchObject([{ answers: [{ item: begun[0]!.id }] }]);
-    for (const page of [phone, laptop]) await join(page, code);
+    await expect.poll(() => readStoredRows(phone, 'check')).toMatchObject([{ answers: [{ item: begun[0]!.id }] }]);
+    for (const page of [phone, laptop]) await joinSync(page, code);
 
     await open(laptop, 'check/5.1/');
-    await button(laptop, 'New attempt').click();
-    await expect.poll(() => storedRows(laptop, 'check')).toHaveLength(2);
-    await scoreEight(laptop, await itemsLeft(laptop, '5.1'));
+    await buttonNamed(laptop, 'New attempt').click();
+    await expect.poll(() => readStoredRows(laptop, 'check')).toHaveLength(2);
+    await scoreEight(laptop, await readRemainingItems(laptop, '5.1'));
     await expect(laptop.getByRole('heading', { name: 'Passed: 8 of 10' })).toBeVisible();
-    await exchange(laptop, phone);
-    await expect(status(phone)).not.toContainText(/damaged|newer version/);
+    await syncBothDevices(laptop, phone);
+    await expect(syncStatusRegion(phone)).not.toContainText(/damaged|newer version/);
     await open(laptop, 'check/5.1/');
-    await expect(button(laptop, 'New attempt')).toBeVisible();
-    await expect(button(laptop, 'Continue')).toBeHidden();
+    await expect(buttonNamed(laptop, 'New attempt')).toBeVisible();
+    await expect(buttonNamed(laptop, 'Continue')).toBeHidden();
 
     await open(phone, 'check/5.1/');
     await expect(phone.getByRole('link', { name: /of 10 ·/ })).toHaveText([/^8 of 10 · passed/]);
-    await button(phone, 'Continue').click();
+    await buttonNamed(phone, 'Continue').click();
     await scoreEight(phone, begun, begun.slice(1));
     await expect(phone.getByRole('heading', { name: 'Not yet: 8 of 10' })).toBeVisible();
-    await exchange(phone, laptop);
-    expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
+    await syncBothDevices(phone, laptop);
+    expect((await dumpDatabase(phone)).events).toEqual((await dumpDatabase(laptop)).events);
 
     await open(laptop, 'check/5.1/');
     await laptop.getByRole('link', { name: '8 of 10 · not passed yet' }).click();

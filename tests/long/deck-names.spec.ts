@@ -2,18 +2,18 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { restoreBackup } from '#tests/support/browser.ts';
-import { lacksHistory } from '#tests/support/other-commits.ts';
+import { isGitHistoryMissing } from '#tests/support/other-commits.ts';
 import { expect, firstMorning, open } from '../e2e/support/app-test.ts';
 import { decksRelease, thisVersion } from '../e2e/support/builds.ts';
 import { test } from '../e2e/support/devices-test.ts';
-import { overflow } from '../e2e/support/overflow.ts';
-import { button } from '../e2e/support/own-cards.ts';
-import { olderReleases } from '../e2e/support/release-tags.ts';
+import { findHorizontalOverflow } from '../e2e/support/overflow.ts';
+import { buttonNamed } from '../e2e/support/own-cards.ts';
+import { olderReleasesTag } from '../e2e/support/release-tags.ts';
 import { type ReplaceableSite, serveReplaceable } from '../e2e/support/replaceable-site.ts';
-import { exchange, join } from '../e2e/support/syncing.ts';
+import { syncBothDevices, joinSync } from '../e2e/support/syncing.ts';
 
 let phoneSite: ReplaceableSite;
-test.skip(lacksHistory(decksRelease.id), 'The history does not have the release.');
+test.skip(isGitHistoryMissing(decksRelease.id), 'The history does not have the release.');
 test.use({
   viewport: { width: 360, height: 740 },
   serviceWorkers: 'block',
@@ -27,12 +27,12 @@ test.use({
 
 async function chooseFile(page: Page, rows: string): Promise<void> {
   await open(page, 'cards/import/');
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Choose a file').tap()]);
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), buttonNamed(page, 'Choose a file').tap()]);
   await chooser.setFiles({ name: 'flashcards.csv', mimeType: 'text/plain', buffer: Buffer.from(rows) });
 }
 
 async function importOneCard(page: Page): Promise<void> {
-  await button(page, 'Import 1 card').tap();
+  await buttonNamed(page, 'Import 1 card').tap();
   await page.getByRole('link', { name: 'See your cards' }).tap();
 }
 
@@ -44,18 +44,18 @@ async function expectDeck(page: Page, words: string): Promise<void> {
 }
 
 async function rename(page: Page, name: string): Promise<void> {
-  for (const step of ['Deck options', 'Rename deck']) await button(page, step).tap();
+  for (const step of ['Deck options', 'Rename deck']) await buttonNamed(page, step).tap();
   await expect(page.getByLabel('Deck name')).toBeFocused();
   await page.keyboard.insertText(name);
   await page.keyboard.press('Enter');
   await expect(page.getByText(`The deck is now called “${name}”.`)).toBeFocused();
   await expect(page).toHaveTitle(`${name} · Quorum`);
-  expect(await overflow(page)).toEqual([]);
+  expect(await findHorizontalOverflow(page)).toEqual([]);
 }
 
 test(
   'a deck’s name survives 1.5.0, which shows it once it is updated',
-  olderReleases,
+  olderReleasesTag,
   async ({ page: phone, newDevice, code }) => {
     const laptop = await newDevice();
     await laptop.clock.setFixedTime(firstMorning);
@@ -70,17 +70,20 @@ test(
     });
 
     await test.step('the phone shows the file’s name, and updates the deck from a newer file', async () => {
-      for (const device of [laptop, phone]) await join(device, code);
+      for (const device of [laptop, phone]) await joinSync(device, code);
       await expectDeck(phone, 'Flashcards Imported · 1 card');
       await chooseFile(phone, 'Lease?,A lock\nWAL?,A log');
       await importOneCard(phone);
-      await exchange(phone, laptop);
+      await syncBothDevices(phone, laptop);
       await expectDeck(laptop, named);
     });
 
     await test.step('the phone’s backup has the name', async () => {
       await open(phone, 'you/settings/');
-      const [file] = await Promise.all([phone.waitForEvent('download'), button(phone, /^Save (a )?backup$/).click()]);
+      const [file] = await Promise.all([
+        phone.waitForEvent('download'),
+        buttonNamed(phone, /^Save (a )?backup$/).click(),
+      ]);
       const tablet = await newDevice();
       await restoreBackup(tablet, '', readFileSync(await file.path(), 'utf8'));
       await expectDeck(tablet, named);
@@ -91,7 +94,7 @@ test(
       await expectDeck(phone, named);
       await phone.getByRole('link', { name: /^On call/ }).tap();
       await rename(phone, 'Storage');
-      await exchange(phone, laptop);
+      await syncBothDevices(phone, laptop);
       await expectDeck(laptop, 'Storage Imported');
     });
   },

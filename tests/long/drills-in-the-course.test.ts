@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { parseDrillId } from '#study/assessment/drill-metadata.ts';
-import { headOf, startAttempt } from '#study/assessment/check-attempt.ts';
+import { findItemMetadata, startAttempt } from '#study/assessment/check-attempt.ts';
 import { loadNewQuestion } from '#view/screens/review/load-questions.ts';
 import { readReview } from '#tests/support/read-review.ts';
-import { now, readCourse } from '#tools/screenshots/studied-weeks.ts';
-import { root } from '#tests/support/built-site.ts';
+import { sceneTime, readSceneCourse } from '#tools/screenshots/studied-weeks.ts';
+import { repositoryRoot } from '#tests/support/built-site.ts';
 import { createDailyLearner } from '#tests/support/daily-learner.ts';
-import { pinnedContent } from '#tests/support/pinned-course.ts';
-import { createLearner } from '#tests/support/scripted-learner.ts';
+import { createPinnedContent } from '#tests/support/pinned-course.ts';
+import { createScriptedLearner } from '#tests/support/scripted-learner.ts';
 
-const { content, module } = await readCourse(root);
+const { content, module } = await readSceneCourse(repositoryRoot);
 
 test.each(['5.1', '5.2', '5.3'])(
   'check %s has drills of two families, and two questions for each objective',
@@ -20,7 +20,7 @@ test.each(['5.1', '5.2', '5.3'])(
       const { items } = startAttempt(bank, [], seed, 0);
       expect(new Set(items.flatMap((item) => parseDrillId(item, bank.drills)?.family ?? [])).size).toBe(2);
       for (const objective of bank.objectives) {
-        expect(items.filter((item) => headOf(item, bank)?.objective === objective.id)).toHaveLength(2);
+        expect(items.filter((item) => findItemMetadata(item, bank)?.objective === objective.id)).toHaveLength(2);
       }
     }
   },
@@ -29,7 +29,7 @@ test.each(['5.1', '5.2', '5.3'])(
 test.each([1, 2])(
   'a learner who takes %i days for a section meets a drill in a review within ten days',
   async (days) => {
-    const learner = createLearner(content, now);
+    const learner = createScriptedLearner(content, sceneTime);
     const services = { ...learner.services, newSeed: () => 1 };
     const met: number[] = [];
     for (let day = 0; day < 10; day++) {
@@ -45,7 +45,7 @@ test.each([1, 2])(
 );
 
 test('a learner who never misses still gets drills and quiz questions in the two months after the course', async () => {
-  const learner = await createDailyLearner(pinnedContent());
+  const learner = await createDailyLearner(createPinnedContent());
   const services = { ...learner.services, newSeed: () => 1 };
   const asked: { day: number; kind: string }[] = [];
   for (let day = 0; day < 90; day++) {

@@ -1,32 +1,32 @@
 import { readFileSync } from 'node:fs';
-import { answerUntil, knewDrilledCards } from '#tools/screenshots/practice-scenes.ts';
-import { sampleOf } from '#tests/support/sweep.ts';
-import { readCourse, studiedFor } from '#tools/screenshots/studied-weeks.ts';
+import { gradeCardsUntil, studyDrilledCards } from '#tools/screenshots/practice-scenes.ts';
+import { sampleCases } from '#tests/support/sweep.ts';
+import { readSceneCourse, simulateSceneStudy } from '#tools/screenshots/studied-weeks.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
-import { root } from '#tests/support/built-site.ts';
+import { repositoryRoot } from '#tests/support/built-site.ts';
 import { expect, open, test } from '../e2e/support/app-test.ts';
-import { violationsOn } from '../e2e/support/axe.ts';
-import { itemsLeft, takeCheckMissingOne } from '../e2e/support/check-taker.ts';
-import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
-import { counter, openCard, openReview } from '../e2e/support/learner.ts';
-import { storedRows } from '#tests/e2e/support/database.ts';
+import { findAxeViolations } from '../e2e/support/axe.ts';
+import { readRemainingItems, takeCheckMissingOne } from '../e2e/support/check-taker.ts';
+import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
+import { reviewCounter, currentReviewCard, openReview } from '../e2e/support/learner.ts';
+import { readStoredRows } from '#tests/e2e/support/database.ts';
 import { studiedMorning } from '../e2e/support/studied-weeks.ts';
 
 test.use({ serviceWorkers: 'block' });
 
-for (const module of sampleOf(['5.1', '5.2', '5.3'], 1)) {
+for (const module of sampleCases(['5.1', '5.2', '5.3'], 1)) {
   test(`check ${module} can be passed with its drills, which a backup takes to another device`, async ({
     page,
     browser,
     site,
   }) => {
-    await fixDraws(page.context());
+    await fixCheckSeed(page.context());
     await open(page, `check/${module}/`);
     await takeCheckMissingOne(page, module);
-    const attempts = await storedRows(page, 'check');
+    const attempts = await readStoredRows(page, 'check');
     await open(page, 'practise/questions/');
     await expect(page.getByText('passed, 9 of 10')).toBeVisible();
-    expect(await violationsOn(page, {})).toEqual([]);
+    expect(await findAxeViolations(page, {})).toEqual([]);
     await open(page, 'you/settings/');
     const [download] = await Promise.all([
       page.waitForEvent('download'),
@@ -35,7 +35,7 @@ for (const module of sampleOf(['5.1', '5.2', '5.3'], 1)) {
 
     const there = await browser.newPage();
     await restoreBackup(there, site.url, readFileSync(await download.path(), 'utf8'));
-    expect(await storedRows(there, 'check')).toEqual(attempts);
+    expect(await readStoredRows(there, 'check')).toEqual(attempts);
     await open(there, `${site.url}check/${module}/#${attempts[0]?.items.find((id) => id.includes('/'))}`);
     await expect(there.getByRole('link', { name: 'See the lesson' })).toBeVisible();
     await there.close();
@@ -50,18 +50,24 @@ test('if the drills cannot be loaded, their page says so and a check asks ten wr
   await expect(page.locator('main').getByText('Some questions haven’t been downloaded yet')).toBeVisible();
   await open(page, 'check/5.1/');
   await page.getByRole('button', { name: 'Start' }).click();
-  await expect.poll(async () => (await itemsLeft(page, '5.1')).filter(({ id }) => !id.includes('/'))).toHaveLength(10);
+  await expect
+    .poll(async () => (await readRemainingItems(page, '5.1')).filter(({ id }) => !id.includes('/')))
+    .toHaveLength(10);
 });
 
 test('a drill in a review can be answered and undone with the keyboard', async ({ page, site }) => {
   await page.context().clock.setFixedTime(studiedMorning);
-  await fixDraws(page.context());
-  await restoreBackup(page, site.url, (await studiedFor(await readCourse(root), knewDrilledCards)).backup);
+  await fixCheckSeed(page.context());
+  await restoreBackup(
+    page,
+    site.url,
+    (await simulateSceneStudy(await readSceneCourse(repositoryRoot), studyDrilledCards)).backup,
+  );
   await openReview(page);
-  await answerUntil(page, 'in place of a card you know');
+  await gradeCardsUntil(page, 'in place of a card you know');
   await expect(page.locator('main h1')).toBeFocused();
-  expect(await violationsOn(page, {})).toEqual([]);
-  const before = (await counter(page).textContent()) ?? '';
+  expect(await findAxeViolations(page, {})).toEqual([]);
+  const before = (await reviewCounter(page).textContent()) ?? '';
   const answer = page.getByRole('button', { name: 'Submit', exact: true });
   for (const key of '123') if (await answer.isDisabled()) await page.keyboard.press(key);
   // The button also waits until the card's next dates have been read.
@@ -69,9 +75,9 @@ test('a drill in a review can be answered and undone with the keyboard', async (
   await page.keyboard.press('Space');
   await expect(page.getByText(/^That counts as/)).toBeVisible();
   await expect(page.getByRole('button', { name: 'Undo' })).toBeEnabled();
-  await expect(counter(page)).toHaveText(before);
-  expect(await violationsOn(page, {})).toEqual([]);
+  await expect(reviewCounter(page)).toHaveText(before);
+  expect(await findAxeViolations(page, {})).toEqual([]);
   await page.keyboard.press('u');
-  await expect(openCard(page).locator('p:focus')).toBeVisible();
-  await expect(counter(page)).toHaveText(before);
+  await expect(currentReviewCard(page).locator('p:focus')).toBeVisible();
+  await expect(reviewCounter(page)).toHaveText(before);
 });

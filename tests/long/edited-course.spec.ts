@@ -5,8 +5,8 @@ import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { openApp } from '#tests/support/browser.ts';
-import { dist, root } from '#tests/support/built-site.ts';
-import { usersEnvironment } from '../e2e/support/users-environment.ts';
+import { distFolder, repositoryRoot } from '#tests/support/built-site.ts';
+import { userShellEnvironment } from '../e2e/support/users-environment.ts';
 
 interface Started {
   readonly url: string;
@@ -14,12 +14,12 @@ interface Started {
 }
 
 /** The path is fixed, so that later runs reuse the compiled courses and their output folders. */
-const scratch = join(root, '.cache/edited-courses');
+const scratch = join(repositoryRoot, '.cache/edited-courses');
 const stoppers: (() => Promise<unknown>)[] = [];
 
 async function start(folder: string): Promise<Started> {
-  const env = { ...usersEnvironment, COURSE: folder, BASE_PATH: '/' };
-  const server = spawn(process.execPath, ['build/commands/start.mjs', '--port', '0'], { cwd: root, env });
+  const env = { ...userShellEnvironment, COURSE: folder, BASE_PATH: '/' };
+  const server = spawn(process.execPath, ['build/commands/start.mjs', '--port', '0'], { cwd: repositoryRoot, env });
   const ended = once(server, 'close');
   stoppers.push(() => (server.kill(), ended));
   let output = '';
@@ -38,7 +38,7 @@ async function start(folder: string): Promise<Started> {
 function copyOf(source: string, name: string) {
   const folder = join(scratch, name);
   rmSync(folder, { recursive: true, force: true });
-  cpSync(join(root, source), folder, { recursive: true });
+  cpSync(join(repositoryRoot, source), folder, { recursive: true });
   const read = (file: string) => JSON.parse(readFileSync(join(folder, file), 'utf8'));
   const write = (file: string, json: object): void => {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
@@ -111,7 +111,7 @@ let ours: Started;
 let checkedBuild = '';
 
 test.beforeAll(async () => {
-  checkedBuild = readFileSync(join(dist, 'version.json'), 'utf8');
+  checkedBuild = readFileSync(join(distFolder, 'version.json'), 'utf8');
   course = ourCourseWithAdditions();
   ours = await start(course);
 });
@@ -143,7 +143,11 @@ test('a second npm start serves the same site without building it, and repeats i
 
 test('the content that npm start has cached still fails the check, and stops a build', () => {
   const run = (...args: string[]) =>
-    spawnSync(process.execPath, args, { cwd: root, env: { ...usersEnvironment, COURSE: course }, encoding: 'utf8' });
+    spawnSync(process.execPath, args, {
+      cwd: repositoryRoot,
+      env: { ...userShellEnvironment, COURSE: course },
+      encoding: 'utf8',
+    });
   expect(run('build/run.mjs', 'build/check-content.ts')).toMatchObject({
     status: 1,
     stdout: expect.stringContaining('style: add this key'),
@@ -169,7 +173,7 @@ test('a second course with flaws works, and changes neither the first site nor d
   const moon = await start(smallCourseWithFlaws());
   expect(await textAt(`${ours.url}version.json`)).toBe(before);
   expect(await textAt(`${moon.url}version.json`)).not.toBe(before);
-  expect(readFileSync(join(dist, 'version.json'), 'utf8')).toBe(checkedBuild);
+  expect(readFileSync(join(distFolder, 'version.json'), 'utf8')).toBe(checkedBuild);
   expect(moon.output).toContain('write {{wanes}} instead of {{c1::wanes}}');
 
   const errors = pageErrorsOf(page);

@@ -1,16 +1,16 @@
 /** Predicts every figure in the articles, by touch or with the keyboard, and compares its text version. */
 import type { Locator, Page } from '@playwright/test';
 import type { Figure } from '#content/figures/figure.ts';
-import { runsOf } from '#content/figures/figure.ts';
-import { plainText } from '#content/text/markup.ts';
-import { expect, installed, open, test } from '../e2e/support/app-test.ts';
-import { openArticle, optionsIn } from '../e2e/support/article.ts';
-import { violationsOn } from '../e2e/support/axe.ts';
-import { deeperSections } from '../e2e/support/course.ts';
-import { keptFiles } from '../e2e/support/replaceable-site.ts';
-import { press } from '../e2e/support/keyboard.ts';
-import { readAnswer } from '../e2e/support/learner.ts';
-import { walk } from '../e2e/support/walk.ts';
+import { getFigureRuns } from '#content/figures/figure.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { expect, waitForInstall, open, test } from '../e2e/support/app-test.ts';
+import { openArticle, articleOptionButtons } from '../e2e/support/article.ts';
+import { findAxeViolations } from '../e2e/support/axe.ts';
+import { readDeeperSections } from '../e2e/support/course.ts';
+import { listCachedFiles } from '../e2e/support/replaceable-site.ts';
+import { pressWithKeyboard } from '../e2e/support/keyboard.ts';
+import { waitForReadingTime } from '../e2e/support/learner.ts';
+import { tagWalkCases } from '../e2e/support/walk.ts';
 import { test as lookingTest } from '#tests/e2e/support/shared-tab-test.ts';
 
 interface Experiment {
@@ -19,7 +19,7 @@ interface Experiment {
 }
 
 const experimentsOf = (module: string): readonly Experiment[] =>
-  deeperSections(module).flatMap((section) =>
+  readDeeperSections(module).flatMap((section) =>
     section.steps.flatMap(({ page: { blocks = [] } = {} }) =>
       blocks.flatMap((block) =>
         block.kind === 'figure' ? [{ path: `learn/${module}/${section.id}/#${block.id}`, figure: block }] : [],
@@ -31,9 +31,9 @@ const experimentsOf = (module: string): readonly Experiment[] =>
 async function goOffline(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '');
-  await installed(page);
+  await waitForInstall(page);
   for (const module of ['5.1', '5.2', '5.3']) {
-    await expect.poll(async () => (await keptFiles(page)).join()).toContain(`deeper-${module}`);
+    await expect.poll(async () => (await listCachedFiles(page)).join()).toContain(`deeper-${module}`);
   }
   await page.context().setOffline(true);
 }
@@ -46,13 +46,15 @@ const touch: Hand = (_, button) => button.tap();
 async function playExperiment(page: Page, { path, figure }: Experiment, hand: Hand): Promise<void> {
   await openArticle(page, path);
   const { options, answer } = figure.prediction;
-  await hand(page, optionsIn(page, figure.id).nth(options.findIndex(({ id }) => id === answer)));
+  await hand(page, articleOptionButtons(page, figure.id).nth(options.findIndex(({ id }) => id === answer)));
   await expect(page.locator('[data-verdict]:focus')).toContainText('Correct.');
-  await readAnswer(page);
-  for (const [index, { events }] of runsOf(figure).entries()) {
+  await waitForReadingTime(page);
+  for (const [index, { events }] of getFigureRuns(figure).entries()) {
     const shown = page.locator(`#${figure.id} figure`).nth(index);
     await hand(page, shown.getByRole('button', { name: 'As text' }));
-    await expect(shown.getByRole('listitem')).toHaveText(events.map(({ text }, at) => `${at + 1}${plainText(text)}`));
+    await expect(shown.getByRole('listitem')).toHaveText(
+      events.map(({ text }, at) => `${at + 1}${markupToPlainText(text)}`),
+    );
   }
 }
 
@@ -63,13 +65,15 @@ const replay = (page: Page, run: number): Promise<void> =>
 const plays = ['5.1', '5.2', '5.3']
   .flatMap(experimentsOf)
   .map((experiment, index) => ({ experiment, by: index % 2 === 0 ? 'touch' : 'keyboard' }));
-const kindsOf = ({ experiment, by }: (typeof plays)[number]) => [`${runsOf(experiment.figure).length} runs by ${by}`];
+const kindsOf = ({ experiment, by }: (typeof plays)[number]) => [
+  `${getFigureRuns(experiment.figure).length} runs by ${by}`,
+];
 
-for (const [{ experiment, by }, details] of walk(plays, kindsOf)) {
+for (const [{ experiment, by }, details] of tagWalkCases(plays, kindsOf)) {
   lookingTest(`the figure ${experiment.path} works by ${by} and as text`, details, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await playExperiment(page, experiment, by === 'touch' ? touch : press);
-    expect(await violationsOn(page, { resultTypes: ['violations'] })).toEqual([]);
+    await playExperiment(page, experiment, by === 'touch' ? touch : pressWithKeyboard);
+    expect(await findAxeViolations(page, { resultTypes: ['violations'] })).toEqual([]);
   });
 }
 
@@ -90,7 +94,7 @@ test('offline, a large question has its answer ready, and the device finds what 
   await expect(panel).toContainText('Your device can try all of them.');
   await panel.getByRole('button', { name: /^Can / }).tap();
   await expect(panel.getByText(/^Yes, and the shortest sequence takes \d+ steps\.$/)).toBeVisible();
-  expect(await violationsOn(page, { resultTypes: ['violations'] })).toEqual([]);
+  expect(await findAxeViolations(page, { resultTypes: ['violations'] })).toEqual([]);
 });
 
 test('on a phone, the controls of a tall replay are in view, and the device proves its rule', async ({ page }) => {

@@ -1,22 +1,22 @@
 /** Whoever takes a rule away in the lab can ask for a run that goes wrong without it, and gets one for every rule. */
 import { expect, test } from 'vitest';
-import { catalog } from '#simulation/protocols/catalog.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
-import { modelOf, progressOf } from '../view/screens/lab/open-lab.ts';
+import { openLabModel, getRunProgress } from '../view/screens/lab/open-lab.ts';
 
-const entries = await Promise.all(Object.values(catalog).map((load) => load()));
+const entries = await Promise.all(Object.values(protocolCatalog).map((load) => load()));
 const rules = entries.flatMap(({ id, brokenRules }) => Object.keys(brokenRules).map((rule) => [id, rule] as const));
 
 test.each(sampleUntilRelease(rules, 12))(
   'the lab finds a run of %s that goes wrong without a rule: %s',
   async (protocol, broken) => {
-    const model = await modelOf({ protocol, broken, seed: 1 });
+    const model = await openLabModel({ protocol, broken, seed: 1 });
     await model.findHarm(
       () => false,
       async () => {},
     );
     expect(model.error.value).toBeNull();
-    const { run } = progressOf(model);
+    const { run } = getRunProgress(model);
     expect(run.violation()).not.toBeNull();
     expect(run.count()).toBeLessThan(45);
   },

@@ -1,26 +1,26 @@
 /** A learner has left much unfinished in the installed release 3c1a735d, accepts this version, and goes offline. */
 import type { Page } from '@playwright/test';
-import { drillOf } from '#study/drills/build-drill.ts';
-import { nextItem, openAttempt, withSubstitutes } from '#study/assessment/check-attempt.ts';
+import { buildDrillFromHead } from '#study/drills/build-drill.ts';
+import { findNextItem, findOpenAttempt, replaceRemovedItems } from '#study/assessment/check-attempt.ts';
 import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
-import { lacksHistory } from '#tests/support/other-commits.ts';
-import { expect, installed, open, test } from '../e2e/support/app-test.ts';
+import { isGitHistoryMissing } from '#tests/support/other-commits.ts';
+import { expect, waitForInstall, open, test } from '../e2e/support/app-test.ts';
 import { plainTextRelease, thisVersion } from '../e2e/support/builds.ts';
 import { answerItem } from '../e2e/support/check-taker.ts';
-import { checkBank } from '../e2e/support/course.ts';
-import { answerAnyhow, counter, place, readAnswer } from '../e2e/support/learner.ts';
-import { beginCard, button, openCard, saveCard } from '../e2e/support/own-cards.ts';
+import { readCheckBank } from '../e2e/support/course.ts';
+import { giveAnyAnswer, reviewCounter, stepIndicator, waitForReadingTime } from '../e2e/support/learner.ts';
+import { fillNewCard, buttonNamed, openOwnCard, saveCard } from '../e2e/support/own-cards.ts';
 import {
-  lookForUpdate,
-  runs,
+  checkForNewVersion,
+  expectRunningBuild,
   serveReplaceable,
   updatePrompt,
   type ReplaceableSite,
 } from '../e2e/support/replaceable-site.ts';
-import { stored, storedRows } from '#tests/e2e/support/database.ts';
+import { dumpDatabase, readStoredRows } from '#tests/e2e/support/database.ts';
 import { studiedMorning } from '../e2e/support/studied-weeks.ts';
-import { olderReleases } from '../e2e/support/release-tags.ts';
+import { olderReleasesTag } from '../e2e/support/release-tags.ts';
 
 /** The releases draw a puzzle differently, but all of them have its moves in a list. */
 const makeMove = (page: Page, name: RegExp) =>
@@ -31,7 +31,7 @@ const PUZZLE = 'puzzles/charged-or-not/';
 const CRAM = 'cards/cram/?module=5.1';
 
 let site: ReplaceableSite;
-test.skip(lacksHistory(plainTextRelease.id), 'The history does not have the release.');
+test.skip(isGitHistoryMissing(plainTextRelease.id), 'The history does not have the release.');
 test.use({
   viewport: { width: 360, height: 740 },
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of what a fixture needs from here
@@ -42,50 +42,50 @@ test.use({
   },
 });
 
-const dueDays = async (page: Page) => (await storedRows(page, 'card')).map(({ card, dueDay }) => [card, dueDay]);
+const dueDays = async (page: Page) => (await readStoredRows(page, 'card')).map(({ card, dueDay }) => [card, dueDay]);
 const expectSaved = (page: Page, text: string) =>
-  expect.poll(async () => JSON.stringify((await stored(page)).events)).toContain(text);
+  expect.poll(async () => JSON.stringify((await dumpDatabase(page)).events)).toContain(text);
 
 async function leaveThingsOpen(page: Page): Promise<void> {
   for (const question of ['Is a*b*c <br> $5 or $6?', 'A majority of five is {{c1::three}}.']) {
-    await beginCard(page, question, '# of nodes');
+    await fillNewCard(page, question, '# of nodes');
     await saveCard(page);
   }
   await open(page, CRAM);
-  await button(page, 'Show answer').tap();
-  await readAnswer(page);
-  await button(page, 'Knew it').tap();
-  await expect(counter(page)).toHaveText(/^1 of \d+ known$/);
+  await buttonNamed(page, 'Show answer').tap();
+  await waitForReadingTime(page);
+  await buttonNamed(page, 'Knew it').tap();
+  await expect(reviewCounter(page)).toHaveText(/^1 of \d+ known$/);
 
   await open(page, PUZZLE);
-  await button(page, 'Skip this').tap();
-  await button(page, 'Play without a guess').tap();
+  await buttonNamed(page, 'Skip this').tap();
+  await buttonNamed(page, 'Play without a guess').tap();
   await makeMove(page, /pays 20/);
   await makeMove(page, /reaches Shop/);
   await makeMove(page, /times out/);
   await expectSaved(page, 'puzzleSolved');
   await open(page, PUZZLE);
-  await button(page, 'Play without a guess').tap();
+  await buttonNamed(page, 'Play without a guess').tap();
   await makeMove(page, /pays 20/);
   await makeMove(page, /reaches Shop/);
   await expect(page.getByText('customer charged, reached')).toBeVisible();
 
   await open(page, LESSON);
   await page.getByRole('button', { name: /^Go to step 4/ }).tap();
-  await button(page, 'Bookmark a paragraph').tap();
-  await button(page, 'Bookmark this paragraph').first().tap();
+  await buttonNamed(page, 'Bookmark a paragraph').tap();
+  await buttonNamed(page, 'Bookmark this paragraph').first().tap();
   await page.getByRole('textbox', { name: 'Your note' }).fill('Our billing job needs this.');
   await page.getByRole('textbox', { name: 'Your note' }).blur();
   await expectSaved(page, 'Our billing job needs this.');
 }
 
 async function finishCheck(page: Page, module: string): Promise<void> {
-  const bank = checkBank(module);
+  const bank = readCheckBank(module);
   for (;;) {
-    const attempt = openAttempt((await storedRows(page, 'check')).filter((row) => row.module === module));
-    const head = attempt && nextItem(withSubstitutes(attempt, bank), bank);
+    const attempt = findOpenAttempt((await readStoredRows(page, 'check')).filter((row) => row.module === module));
+    const head = attempt && findNextItem(replaceRemovedItems(attempt, bank), bank);
     if (!head) return;
-    await answerItem(page, bank.items.find(({ id }) => id === head.id) ?? drillOf(head), true, 'Sure');
+    await answerItem(page, bank.items.find(({ id }) => id === head.id) ?? buildDrillFromHead(head), true, 'Sure');
     await expect(page.getByRole('img', { name: `${attempt.answers.length + 1} answered` })).toBeVisible();
     await page.getByRole('button', { name: /^(Next|See results|See the result)$/ }).tap();
   }
@@ -93,48 +93,48 @@ async function finishCheck(page: Page, module: string): Promise<void> {
 
 test(
   'whatever a learner has done or begun in 3c1a735d goes on after the update',
-  olderReleases,
+  olderReleasesTag,
   async ({ page, context }) => {
     await context.clock.setFixedTime(studiedMorning);
     await restoreBackup(page, site.url, sample('weeks-3c1a735d.jsonl'));
-    await installed(page);
+    await waitForInstall(page);
     await leaveThingsOpen(page);
-    const { events } = await stored(page);
+    const { events } = await dumpDatabase(page);
     const due = await dueDays(page);
 
     await open(page, '');
     await site.replace(thisVersion);
-    expect(await lookForUpdate(page)).toBe(true);
+    expect(await checkForNewVersion(page)).toBe(true);
     await updatePrompt(page).tap();
-    await runs(page, thisVersion);
+    await expectRunningBuild(page, thisVersion);
     await context.setOffline(true);
 
     const begun = page.locator(`main section li a[href$="${LESSON}"]`);
     await expect(begun).toContainText(/Step \d of/);
-    expect((await stored(page)).events).toEqual(events);
+    expect((await dumpDatabase(page)).events).toEqual(events);
     expect(await dueDays(page)).toEqual(due);
     // Today knows a saved place only by its number, which the lesson corrects, so only their counts of steps agree.
     const total = /Step \d of (\d+)/.exec(await begun.innerText())?.[1];
     await begun.tap();
     // The release had its fourth step on ZooKeeper, and so the learner goes on with the first step about that.
     await expect(page.locator('[data-opens-step]')).toContainText('ZooKeeper');
-    await expect(place(page)).toHaveAccessibleName(`Step 3 of ${total}`);
-    await button(page, 'Open your bookmark').tap();
+    await expect(stepIndicator(page)).toHaveAccessibleName(`Step 3 of ${total}`);
+    await buttonNamed(page, 'Open your bookmark').tap();
     await expect(page.getByRole('textbox', { name: 'Your note' })).toHaveValue('Our billing job needs this.');
     // The first answer saves the corrected place, and from then on Today names the same step.
     await open(page, LESSON);
-    await expect(place(page)).toHaveAccessibleName(`Step 3 of ${total}`);
-    await answerAnyhow(page);
+    await expect(stepIndicator(page)).toHaveAccessibleName(`Step 3 of ${total}`);
+    await giveAnyAnswer(page);
     await expectSaved(page, '"stepIndex":2');
     await open(page, '');
     await expect(begun).toContainText(`Step 3 of ${total}`);
 
     await open(page, 'learn/');
     await expect(page.getByText('5.1 · passed, 9 of 10')).toBeVisible();
-    await expect(await openCard(page, 'Is a*b*c')).toContainText('Is a*b*c <br> $5 or $6?');
-    await expect(await openCard(page, 'A majority of five')).toContainText('three');
+    await expect(await openOwnCard(page, 'Is a*b*c')).toContainText('Is a*b*c <br> $5 or $6?');
+    await expect(await openOwnCard(page, 'A majority of five')).toContainText('three');
     await open(page, CRAM);
-    await expect(counter(page)).toHaveText(/^1 of \d+ known$/);
+    await expect(reviewCounter(page)).toHaveText(/^1 of \d+ known$/);
     await open(page, PUZZLE);
     await expect(page.getByText('customer charged, reached')).toBeVisible();
     await open(page, 'puzzles/');

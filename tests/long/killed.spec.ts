@@ -4,31 +4,31 @@
  * 10 kills, and 30 in a whole sweep. `KILLS=300` in the environment asks for more, with more profiles.
  */
 import type { Page } from '@playwright/test';
-import { randomFrom } from '#base/random.ts';
+import { createRandom } from '#base/random.ts';
 import type { ProgressEvent } from '#study/progress/log/event.ts';
-import { replay } from '#study/progress/projections/replay.ts';
-import { isKnown } from '#study/progress/projections/subjects.ts';
+import { replayLog } from '#study/progress/projections/replay.ts';
+import { isKnownEvent } from '#study/progress/projections/subjects.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { createProfileFolder, removeProfiles } from '#tests/support/browser-profile.ts';
-import { sampleOrWhole } from '#tests/support/sweep.ts';
+import { chooseSweepSize } from '#tests/support/sweep.ts';
 import { expect, started, test } from '../e2e/support/app-test.ts';
 import { nextVersion, thisVersion } from '../e2e/support/builds.ts';
-import { startKillable } from '../e2e/support/killable-browser.ts';
+import { startKillableBrowser } from '../e2e/support/killable-browser.ts';
 import { runningScript, serveReplaceable } from '../e2e/support/replaceable-site.ts';
-import { stored, type Stored } from '#tests/e2e/support/database.ts';
+import { dumpDatabase, type DatabaseDump } from '#tests/e2e/support/database.ts';
 import { restoreStudiedWeeks, studiedMorning } from '../e2e/support/studied-weeks.ts';
-import { activities, type Activity, type Sitting } from './killed/activities.ts';
-import { watch } from './killed/random-input.ts';
+import { killTestActivities, type KillTestActivity, type ActivityContext } from './killed/activities.ts';
+import { watchElementText } from './killed/random-input.ts';
 
-const ALL_KILLS = Number(process.env['KILLS'] ?? sampleOrWhole(10, 30));
+const ALL_KILLS = Number(process.env['KILLS'] ?? chooseSweepSize(10, 30));
 /** Kills for each profile. With many more, the learner would run out of sections to read. */
 const KILLS = Math.min(ALL_KILLS, 15);
 const seeds = Array.from({ length: Math.ceil(ALL_KILLS / KILLS) }, (_, index) => index + 1);
 
 /** The stored rows must be the ones that a replay of the log gives, and the counts must match the log. */
-function expectAgreement({ events, rows, head }: Stored): void {
+function expectAgreement({ events, rows, head }: DatabaseDump): void {
   const kept = rows.map(({ subject, row }) => [subject, row] as const);
-  expect(Object.fromEntries(kept)).toEqual(Object.fromEntries(replay(events, fsrs)));
+  expect(Object.fromEntries(kept)).toEqual(Object.fromEntries(replayLog(events, fsrs)));
   expect(head.events).toBe(events.length);
   for (const { device, seq } of events) if (device === head.device) expect(seq).toBeLessThan(head.nextSeq);
 }
@@ -37,8 +37,8 @@ function expectAgreement({ events, rows, head }: Stored): void {
  * Answers that this device saved twice. A grade contains a digest of the card's memory, which changes with each grade,
  * so the same digest means the same answer.
  */
-function writtenTwice({ events, head }: Stored): readonly string[] {
-  const own = events.filter(isKnown).filter(({ device }) => device === head.device);
+function writtenTwice({ events, head }: DatabaseDump): readonly string[] {
+  const own = events.filter(isKnownEvent).filter(({ device }) => device === head.device);
   const undone = new Set(own.flatMap((event) => (event.kind === 'gradeUndone' ? [event.target] : [])));
   const answers = own.filter(({ id }) => !undone.has(id)).flatMap(answerOf);
   const seen = new Set<string>();
@@ -58,7 +58,7 @@ const UNTIL_SHOWN_MS = 10_000;
  * the kills come at a random time. The others come at the moment when the screen says that something is saved, because
  * that is when it might not be on the disk yet.
  */
-async function goOn(activity: Activity, sitting: Omit<Sitting, 'onShown'>): Promise<readonly string[]> {
+async function goOn(activity: KillTestActivity, sitting: Omit<ActivityContext, 'onShown'>): Promise<readonly string[]> {
   const isWhenShown = sitting.random() < 0.5;
   const ms = isWhenShown ? UNTIL_SHOWN_MS : sitting.random() * activity.longestMs;
   const shown: string[] = [];
@@ -68,7 +68,7 @@ async function goOn(activity: Activity, sitting: Omit<Sitting, 'onShown'>): Prom
     if (isWhenShown) isTime();
   };
   await activity.begin?.(sitting.page);
-  if (activity.promise) await watch(sitting.page, activity.promise, onShown);
+  if (activity.promise) await watchElementText(sitting.page, activity.promise, onShown);
   await new Promise<void>((resolve, reject) => {
     isTime = resolve;
     setTimeout(resolve, ms);
@@ -85,7 +85,7 @@ for (const seed of seeds) {
   test(`after ${KILLS} kills, everything that was shown as saved is still there (seed ${seed})`, async () => {
     test.skip(process.platform === 'win32', 'there are no process groups to kill');
     test.setTimeout(120_000 + KILLS * 120_000);
-    const random = randomFrom(seed);
+    const random = createRandom(seed);
     const folder = await createProfileFolder();
     const site = await serveReplaceable(thisVersion);
     let online = thisVersion;
@@ -94,7 +94,7 @@ for (const seed of seeds) {
       await site.replace(online);
       return online;
     };
-    let browser = await startKillable(folder);
+    let browser = await startKillableBrowser(folder);
     const open = async (path: string, day: number): Promise<Page> => {
       // Each kill happens on a new day, so that the cards that were left are due again.
       await browser.context.clock.setFixedTime(new Date(studiedMorning.getTime() + day * 86_400_000));
@@ -107,16 +107,16 @@ for (const seed of seeds) {
     try {
       const first = await browser.context.newPage();
       await restoreStudiedWeeks(first, site.url);
-      let before = await stored(first);
+      let before = await dumpDatabase(first);
       for (let kill = 1; kill <= KILLS; kill++) {
-        const activity = activities[kill % activities.length] as Activity;
+        const activity = killTestActivities[kill % killTestActivities.length] as KillTestActivity;
         const path = activity.path(before);
         const shown = await goOn(activity, { page: await open(path, kill), random, release });
         await browser.kill();
 
-        browser = await startKillable(folder);
+        browser = await startKillableBrowser(folder);
         const again = await open(path, kill);
-        const after = await stored(again);
+        const after = await dumpDatabase(again);
         expectAgreement(after);
         expect(writtenTwice(after)).toEqual([]);
         const running = (await runningScript(again).getAttribute('href')) ?? '';

@@ -3,8 +3,8 @@ import { openPuzzle } from '../e2e/support/puzzle-player.ts';
 import type { Page } from '@playwright/test';
 import type { EventOf } from '#study/progress/log/event.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
-import { lacksHistory } from '#tests/support/other-commits.ts';
-import { expect, installed, open, test } from '../e2e/support/app-test.ts';
+import { isGitHistoryMissing } from '#tests/support/other-commits.ts';
+import { expect, waitForInstall, open, test } from '../e2e/support/app-test.ts';
 import { openArticle } from '../e2e/support/article.ts';
 import {
   conceptCardsRelease,
@@ -17,18 +17,18 @@ import {
   stepsRelease,
   thisVersion,
 } from '../e2e/support/builds.ts';
-import { moduleContent } from '../e2e/support/course.ts';
-import { answerAnyhow, atStep, gradeCard, openReview, readSection, turnPage } from '../e2e/support/learner.ts';
+import { readModuleContent } from '../e2e/support/course.ts';
+import { giveAnyAnswer, waitForStep, gradeCard, openReview, readSection, advanceStep } from '../e2e/support/learner.ts';
 import {
-  lookForUpdate,
-  runs,
+  checkForNewVersion,
+  expectRunningBuild,
   serveReplaceable,
   updatePrompt,
   type ReplaceableSite,
 } from '../e2e/support/replaceable-site.ts';
-import { stored, storedRow } from '#tests/e2e/support/database.ts';
-import { studiedBackup, studiedMorning } from '../e2e/support/studied-weeks.ts';
-import { olderReleases } from '../e2e/support/release-tags.ts';
+import { dumpDatabase, readStoredRow } from '#tests/e2e/support/database.ts';
+import { getStudiedBackup, studiedMorning } from '../e2e/support/studied-weeks.ts';
+import { olderReleasesTag } from '../e2e/support/release-tags.ts';
 
 const BEGUN = 'learn/5.3/copies-that-disagree/';
 
@@ -45,8 +45,8 @@ for (const release of [
   importsRelease,
   stepsRelease,
 ]) {
-  test.describe(release.id, release === lastRelease ? {} : olderReleases, () => {
-    test.skip(lacksHistory(release.id), 'The history does not have the release.');
+  test.describe(release.id, release === lastRelease ? {} : olderReleasesTag, () => {
+    test.skip(isGitHistoryMissing(release.id), 'The history does not have the release.');
     test.use({
       // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of what a fixture needs from here
       baseURL: async ({}, use) => {
@@ -66,41 +66,41 @@ for (const release of [
 async function updateAndGoOn(page: Page): Promise<void> {
   const context = page.context();
   await context.clock.setFixedTime(studiedMorning);
-  await restoreBackup(page, site.url, await studiedBackup());
-  await installed(page);
+  await restoreBackup(page, site.url, await getStudiedBackup());
+  await waitForInstall(page);
   await openReview(page);
   await gradeCard(page, 'Good');
   await open(page, BEGUN);
   for (const step of [1, 2]) {
-    await atStep(page, step);
-    await answerAnyhow(page);
-    await turnPage(page);
+    await waitForStep(page, step);
+    await giveAnyAnswer(page);
+    await advanceStep(page);
   }
   await open(page, '');
   // Up to ca97bc10, Today draws the place instead of naming it.
   const place = page.getByRole('img', { name: /^Step 3 of/ }).or(page.getByText(/Step 3 of/));
   await expect(place.first()).toBeVisible();
-  const { events } = await stored(page);
+  const { events } = await dumpDatabase(page);
 
   await site.replace(thisVersion);
-  expect(await lookForUpdate(page)).toBe(true);
+  expect(await checkForNewVersion(page)).toBe(true);
   await updatePrompt(page).tap();
-  await runs(page, thisVersion);
+  await expectRunningBuild(page, thisVersion);
   await context.setOffline(true);
 
-  expect((await stored(page)).events).toEqual(events);
+  expect((await dumpDatabase(page)).events).toEqual(events);
   await open(page, '');
   await expect(page.getByRole('region', { name: 'What’s new' })).toBeVisible();
   await open(page, BEGUN);
   // The steps may have been rearranged since, so the learner goes on with the first main step that lay ahead of them.
   const places = events.filter(({ kind }) => kind === 'sectionReached') as EventOf<'sectionReached'>[];
-  const { id, steps, mainSteps } = moduleContent('5.3').sections.find((each) => BEGUN.includes(each.id))!;
+  const { id, steps, mainSteps } = readModuleContent('5.3').sections.find((each) => BEGUN.includes(each.id))!;
   const passed = places.filter(({ section }) => section === id).toSorted((a, b) => a.tick - b.tick);
   const left = passed.pop()!;
   const next = steps
     .slice(0, mainSteps)
     .findIndex((each) => each.screen >= left.screen && !passed.some(({ step }) => step === each.id));
-  await atStep(page, next + 1);
+  await waitForStep(page, next + 1);
   await openReview(page);
   await gradeCard(page, 'Good');
   await readSection(page);
@@ -114,8 +114,8 @@ async function resumeArticle(page: Page): Promise<void> {
   const section = 'kafka-acknowledgements';
   const press = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
   await open(page, `learn/5.3/${section}/`);
-  await answerAnyhow(page);
-  for (const _ of [2, 3]) await turnPage(page);
+  await giveAnyAnswer(page);
+  for (const _ of [2, 3]) await advanceStep(page);
   await page.locator('input[value=waits]').check();
   for (const name of ['Run it', 'Continue', 'Next', 'Bookmark a paragraph', 'Bookmark this paragraph']) {
     await press(name);
@@ -123,10 +123,10 @@ async function resumeArticle(page: Page): Promise<void> {
   await page.getByLabel('Your note').fill('Ours is 1');
   await page.getByLabel('Your note').blur();
   await expect
-    .poll(async () => JSON.stringify(await storedRow(page, 'note', `${section}#set-a-minimum`)))
+    .poll(async () => JSON.stringify(await readStoredRow(page, 'note', `${section}#set-a-minimum`)))
     .toContain('Ours is 1');
   await open(page, 'learn/');
-  const { events } = await stored(page);
+  const { events } = await dumpDatabase(page);
 
   await site.replace(thisVersion);
   await openArticle(page, `learn/5.3/${section}/`);
@@ -135,5 +135,5 @@ async function resumeArticle(page: Page): Promise<void> {
   await expect(page.locator('#set-a-minimum + * textarea')).toHaveValue('Ours is 1');
   await expect(page.locator('#guess [data-verdict]')).toBeAttached();
   await expect(page.locator('#all-means-one [data-right=false] [data-verdict]')).toBeAttached();
-  expect((await stored(page)).events).toEqual(events);
+  expect((await dumpDatabase(page)).events).toEqual(events);
 }

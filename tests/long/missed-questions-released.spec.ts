@@ -2,13 +2,13 @@
 import type { Page } from '@playwright/test';
 import type { Item } from '#content/questions/item.ts';
 import { expect, morningAfter, open } from '../e2e/support/app-test.ts';
-import { putTogether, takeCheckMissingOne } from '../e2e/support/check-taker.ts';
+import { enterResponse, takeCheckMissingOne } from '../e2e/support/check-taker.ts';
 import { test } from '../e2e/support/devices-test.ts';
-import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
-import { counter, gradeCard, openCard } from '../e2e/support/learner.ts';
-import { button } from '../e2e/support/own-cards.ts';
-import { stored } from '#tests/e2e/support/database.ts';
-import { exchange, join, syncNow } from '../e2e/support/syncing.ts';
+import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
+import { reviewCounter, gradeCard, currentReviewCard } from '../e2e/support/learner.ts';
+import { buttonNamed } from '../e2e/support/own-cards.ts';
+import { dumpDatabase } from '#tests/e2e/support/database.ts';
+import { syncBothDevices, joinSync, syncNow } from '../e2e/support/syncing.ts';
 
 test.use({ serviceWorkers: 'block' });
 
@@ -17,15 +17,15 @@ const missedQuestion = (page: Page) => page.getByText('A question you missed');
 async function openReviewOn(page: Page, day: number): Promise<void> {
   await page.clock.setFixedTime(morningAfter(day));
   await open(page, 'review/');
-  await expect(counter(page)).toHaveText(/^1 of/);
+  await expect(reviewCounter(page)).toHaveText(/^1 of/);
 }
 
 async function answerCorrectly(page: Page, item: Item): Promise<void> {
-  const { length } = (await stored(page)).events;
+  const { length } = (await dumpDatabase(page)).events;
   await expect(missedQuestion(page)).toBeVisible();
-  await putTogether(page, item, true);
-  await button(page, 'Submit').click();
-  await expect.poll(async () => (await stored(page)).events.length).toBeGreaterThan(length);
+  await enterResponse(page, item, true);
+  await buttonNamed(page, 'Submit').click();
+  await expect.poll(async () => (await dumpDatabase(page)).events.length).toBeGreaterThan(length);
 }
 
 test('a miss outlasts a grade of its card here, and is settled by an answer on 1.7.0 that syncs later', async ({
@@ -35,14 +35,14 @@ test('a miss outlasts a grade of its card here, and is settled by an answer on 1
 }) => {
   const phone = await newDevice('9f7f3759');
   for (const page of [laptop, phone]) await page.clock.setFixedTime(morningAfter(0));
-  await fixDraws(laptop.context());
+  await fixCheckSeed(laptop.context());
   await open(laptop, 'check/5.1/');
   const item = await takeCheckMissingOne(laptop, '5.1');
-  for (const page of [laptop, phone]) await join(page, code);
-  await exchange(laptop, phone);
+  for (const page of [laptop, phone]) await joinSync(page, code);
+  await syncBothDevices(laptop, phone);
 
   await openReviewOn(laptop, 1);
-  await button(laptop, 'Show the card instead').click();
+  await buttonNamed(laptop, 'Show the card instead').click();
   await gradeCard(laptop, 'Good');
   await openReviewOn(phone, 1);
   await answerCorrectly(phone, item);
@@ -52,7 +52,7 @@ test('a miss outlasts a grade of its card here, and is settled by an answer on 1
   await phone.clock.setFixedTime(morningAfter(2));
   await open(laptop, 'you/sync/');
   await syncNow(laptop);
-  await exchange(phone, laptop);
+  await syncBothDevices(phone, laptop);
   await openReviewOn(laptop, 2);
-  await expect(openCard(laptop)).toBeVisible();
+  await expect(currentReviewCard(laptop)).toBeVisible();
 });

@@ -14,14 +14,14 @@ import { test as base, type Page } from '@playwright/test';
 import { filesIn } from '#build/hosting/packaged-site.mjs';
 import { serve, type ServedSite } from '#build/serve.mjs';
 import { openApp } from '#tests/support/browser.ts';
-import { buildSite, root } from '#tests/support/built-site.ts';
+import { buildSite, repositoryRoot } from '#tests/support/built-site.ts';
 import manifest from '../../package.json' with { type: 'json' };
-import { expect, firstMorning, installed, morningAfter } from '../e2e/support/app-test.ts';
-import { packedFile, thisVersionBelow } from '../e2e/support/builds.ts';
-import { gradeCard, openCard, readSection } from '../e2e/support/learner.ts';
-import { stored } from '#tests/e2e/support/database.ts';
-import { usersEnvironment as env } from '../e2e/support/users-environment.ts';
-import { otherInstalls } from '../e2e/support/release-tags.ts';
+import { expect, firstMorning, waitForInstall, morningAfter } from '../e2e/support/app-test.ts';
+import { getTarballPath, thisVersionInSubfolder } from '../e2e/support/builds.ts';
+import { gradeCard, currentReviewCard, readSection } from '../e2e/support/learner.ts';
+import { dumpDatabase } from '#tests/e2e/support/database.ts';
+import { userShellEnvironment as env } from '../e2e/support/users-environment.ts';
+import { otherInstallsTag } from '../e2e/support/release-tags.ts';
 
 const test = base.extend<{ readonly folder: string }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of what a fixture needs from here
@@ -65,7 +65,7 @@ async function studyOffline(page: Page, { url, close }: ServedSite): Promise<voi
     await page.context().setOffline(false);
     await page.clock.setFixedTime(firstMorning);
     await openApp(page, url);
-    await installed(page);
+    await waitForInstall(page);
   } finally {
     await close();
   }
@@ -73,9 +73,9 @@ async function studyOffline(page: Page, { url, close }: ServedSite): Promise<voi
   await readSection(page, `${url}learn/5.1/two-machines-is-enough/`);
   await page.clock.setFixedTime(morningAfter(1));
   await openApp(page, `${url}review/`);
-  await expect(openCard(page)).toBeVisible();
+  await expect(currentReviewCard(page)).toBeVisible();
   await gradeCard(page, 'Good');
-  const { events } = await stored(page);
+  const { events } = await dumpDatabase(page);
   expect(events).toContainEqual(expect.objectContaining({ kind: 'cardGraded', during: 'review', grade: 'good' }));
 }
 
@@ -87,7 +87,7 @@ function comparable(site: string): readonly string[] {
 }
 
 test('the packed file installs, serves and exports a course that works offline', async ({ folder, page }) => {
-  const quorum = await install(folder, packedFile());
+  const quorum = await install(folder, getTarballPath());
   expect(await run(folder, quorum, '--version')).toBe(manifest.version);
   expect(await run(folder, quorum, '--help')).toContain('quorum export <folder>');
 
@@ -100,28 +100,28 @@ test('the packed file installs, serves and exports a course that works offline',
 
   await test.step('an export works offline at its base path', async () => {
     const site = join(folder, 'host/quorum');
-    await run(folder, quorum, 'export', 'host/quorum', '--base', thisVersionBelow.base);
+    await run(folder, quorum, 'export', 'host/quorum', '--base', thisVersionInSubfolder.base);
     expect(readFileSync(join(site, '_headers'), 'utf8')).toMatch(/^\/quorum\/\*\n/);
     const { url, close } = await serve({ root: join(folder, 'host'), noStore: true });
     await studyOffline(page, { url: `${url}quorum/`, close });
   });
 });
 
-test('an export is the same as a build for its base path', otherInstalls, ({ folder }) => {
-  buildSite({ outDir: folder, base: thisVersionBelow.base });
+test('an export is the same as a build for its base path', otherInstallsTag, ({ folder }) => {
+  buildSite({ outDir: folder, base: thisVersionInSubfolder.base });
   // A script differs if the minifier has computed something from the placeholder base path, such as its length.
-  const exported = comparable(thisVersionBelow.outDir);
+  const exported = comparable(thisVersionInSubfolder.outDir);
   const built = comparable(folder);
   const differing = exported.filter((file, index) => file !== built[index]).map((file) => file.split('\n', 1)[0]);
   expect([exported.length, differing]).toEqual([built.length, []]);
 });
 
-test('a Git URL installs a course that works offline', otherInstalls, async ({ folder, page }) => {
+test('a Git URL installs a course that works offline', otherInstallsTag, async ({ folder, page }) => {
   // A repository of its own also holds the changes that are not committed yet.
   const repository = join(folder, 'repository');
-  cpSync(root, repository, {
+  cpSync(repositoryRoot, repository, {
     recursive: true,
-    filter: (path) => !/^(node_modules|\.git|\.cache|dist.*)$/.test(relative(root, path)),
+    filter: (path) => !/^(node_modules|\.git|\.cache|dist.*)$/.test(relative(repositoryRoot, path)),
   });
   await run(repository, 'git', 'init', '--quiet');
   await run(repository, 'git', 'add', '.');

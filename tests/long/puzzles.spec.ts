@@ -4,22 +4,22 @@
  */
 import type { Page } from '@playwright/test';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
-import { sampleOrWhole } from '#tests/support/sweep.ts';
-import { expect, installed, open, test } from '../e2e/support/app-test.ts';
-import { violationsOn } from '../e2e/support/axe.ts';
-import { puzzlesOf } from '../e2e/support/course.ts';
-import { press } from '../e2e/support/keyboard.ts';
-import { expectMoves, openByLink, refute } from '../e2e/support/puzzle-player.ts';
-import { gameOf, labelOfTap, tapsThrough } from './solution-taps.ts';
+import { chooseSweepSize } from '#tests/support/sweep.ts';
+import { expect, waitForInstall, open, test } from '../e2e/support/app-test.ts';
+import { findAxeViolations } from '../e2e/support/axe.ts';
+import { readModulePuzzles } from '../e2e/support/course.ts';
+import { pressWithKeyboard } from '../e2e/support/keyboard.ts';
+import { expectMoves, openRoundByLink, winImpossibleRound } from '../e2e/support/puzzle-player.ts';
+import { buildProvenRoundGame, getTapLabel, findSolutionTaps } from './solution-taps.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
 async function solve(page: Page, round: ProvenRound): Promise<void> {
   const moves = page.getByRole('group', { name: 'Possible moves' });
-  for (const [made, tap] of tapsThrough(gameOf(round), round).entries()) {
+  for (const [made, tap] of findSolutionTaps(buildProvenRoundGame(round), round).entries()) {
     await expectMoves(page, made);
-    const name = labelOfTap(tap);
-    await press(
+    const name = getTapLabel(tap);
+    await pressWithKeyboard(
       page,
       name ? moves.getByRole('button', { name, exact: true }) : moves.locator(`[data-move="${tap.moves[0]}"]`),
     );
@@ -30,20 +30,20 @@ async function solve(page: Page, round: ProvenRound): Promise<void> {
 async function playPuzzle(page: Page, { id, rounds }: ProvenPuzzle): Promise<void> {
   for (const round of rounds) {
     await test.step(`${id}, ${round.id}`, async () => {
-      await openByLink(page, id, round, gameOf(round));
-      await (round.truth.kind === 'possible' ? solve(page, round) : refute(page, round));
+      await openRoundByLink(page, id, round, buildProvenRoundGame(round));
+      await (round.truth.kind === 'possible' ? solve(page, round) : winImpossibleRound(page, round));
     });
   }
-  expect.soft(await violationsOn(page, { resultTypes: ['violations'] }), id).toEqual([]);
+  expect.soft(await findAxeViolations(page, { resultTypes: ['violations'] }), id).toEqual([]);
 }
 
-const puzzles = ['5.1', '5.2', '5.3'].flatMap(puzzlesOf);
+const puzzles = ['5.1', '5.2', '5.3'].flatMap(readModulePuzzles);
 const withBothEndings = puzzles.filter(({ rounds }) => new Set(rounds.map(({ truth }) => truth.kind)).size > 1);
 
-for (const puzzle of sampleOrWhole(withBothEndings.slice(0, 1), puzzles)) {
+for (const puzzle of chooseSweepSize(withBothEndings.slice(0, 1), puzzles)) {
   test(`${puzzle.id} can be solved offline with the keyboard`, async ({ page, context }) => {
     await open(page, 'puzzles/');
-    await installed(page);
+    await waitForInstall(page);
     await context.setOffline(true);
     await playPuzzle(page, puzzle);
   });

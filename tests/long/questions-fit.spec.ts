@@ -4,21 +4,21 @@
  * landscape, the whole question and the start of its answers must be in view.
  */
 import type { Page } from '@playwright/test';
-import { refersToOthers } from '#study/assessment/last-options.ts';
+import { refersToOtherOptions } from '#study/assessment/last-options.ts';
 import type { Item } from '#content/questions/item.ts';
-import { families } from '#study/drills/catalog.ts';
+import { drillFamilies } from '#study/drills/catalog.ts';
 import { linearizableReads } from '#study/drills/families/linearizable-reads.ts';
 import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
-import { type Level, levels } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '#study/drills/family.ts';
-import { sampleOf } from '#tests/support/sweep.ts';
+import { type DrillLevel, drillLevels } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '#study/drills/family.ts';
+import { sampleCases } from '#tests/support/sweep.ts';
 import { isPinned } from '#tests/support/pinned-course.ts';
 import { expect } from '../e2e/support/app-test.ts';
 import { answerItem } from '../e2e/support/check-taker.ts';
-import { checkBank, deeperBank } from '../e2e/support/course.ts';
+import { readCheckBank, readDeeperBank } from '../e2e/support/course.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
-import { askOnly } from '../e2e/support/one-question.ts';
-import { walk } from '../e2e/support/walk.ts';
+import { startSingleItemCheck } from '../e2e/support/one-question.ts';
+import { tagWalkCases } from '../e2e/support/walk.ts';
 
 const phone = { width: 360, height: 740 };
 test.use({ viewport: phone, reducedMotion: 'reduce' });
@@ -30,7 +30,7 @@ const lengthOf = (item: Item): number =>
   JSON.stringify(item, (key, value: unknown) => (['id', 'why', 'solution', 'twin'].includes(key) ? undefined : value))
     .length;
 
-const longestDrill = (family: Family, level: Level): Item =>
+const longestDrill = (family: DrillFamily, level: DrillLevel): Item =>
   Array.from({ length: SEEDS }, (_, seed) => sampleDrill(family, level, seed)).reduce((longest, drill) =>
     lengthOf(drill) > lengthOf(longest) ? drill : longest,
   );
@@ -39,7 +39,7 @@ const longestDrill = (family: Family, level: Level): Item =>
 function sampleWithLongest(items: readonly Item[], size: number): readonly Item[] {
   const lengths = new Map(items.map((item) => [item, lengthOf(item)]));
   const byLength = items.toSorted((one, other) => lengths.get(other)! - lengths.get(one)!);
-  return [...byLength.slice(0, size), ...sampleOf(byLength.slice(size), size)];
+  return [...byLength.slice(0, size), ...sampleCases(byLength.slice(size), size)];
 }
 
 const measure = (page: Page) =>
@@ -84,7 +84,7 @@ async function expectToFitLandscape(page: Page): Promise<void> {
 }
 
 async function expectToFit(page: Page, module: string, item: Item): Promise<void> {
-  await askOnly(page, checkBank(module), item);
+  await startSingleItemCheck(page, readCheckBank(module), item);
   const { coveredPx, neededPx } = await measure(page);
   expect.soft(coveredPx, 'the buttons cover a part of it').toBeLessThan(1);
   if (!('run' in item)) expect.soft(neededPx, 'it is too long').toBeLessThanOrEqual(phone.height);
@@ -97,37 +97,37 @@ async function expectToFit(page: Page, module: string, item: Item): Promise<void
 const modules = ['5.1', '5.2', '5.3'];
 const questions = modules.flatMap((module) =>
   sampleWithLongest(
-    [...checkBank(module).items, ...deeperBank(module).items].filter(({ id }) => isPinned(id)),
+    [...readCheckBank(module).items, ...readDeeperBank(module).items].filter(({ id }) => isPinned(id)),
     10,
   ).map((item) => ({ module, item })),
 );
 const drills = modules.flatMap((module) =>
-  families
-    .filter(({ id }) => checkBank(module).drills.some((placed) => placed.id === id))
-    .flatMap((family) => levels.map((level) => ({ module, family, level }))),
+  drillFamilies
+    .filter(({ id }) => readCheckBank(module).drills.some((placed) => placed.id === id))
+    .flatMap((family) => drillLevels.map((level) => ({ module, family, level }))),
 );
 
 // The longest questions of a module come first, so they are the ones that stand for their kinds.
-for (const [{ module, item }, details] of walk(questions, (each) => [`${each.module} ${each.item.kind}`])) {
+for (const [{ module, item }, details] of tagWalkCases(questions, (each) => [`${each.module} ${each.item.kind}`])) {
   test(`the question ${item.id} fits a phone`, details, ({ page }) => expectToFit(page, module, item));
 }
 
-for (const [{ module, family, level }, details] of walk(drills, (each) => [`${each.module} ${each.level}`])) {
+for (const [{ module, family, level }, details] of tagWalkCases(drills, (each) => [`${each.module} ${each.level}`])) {
   test(`the longest drill of ${family.id} at level ${level} fits a phone in check ${module}`, details, ({ page }) =>
     expectToFit(page, module, longestDrill(family, level)),
   );
 }
 
 const withTwoLastOptions = modules
-  .flatMap((module) => checkBank(module).items.map((item) => ({ module, item })))
-  .filter(({ item }) => item.kind === 'single' && item.options.filter(refersToOthers).length === 2);
+  .flatMap((module) => readCheckBank(module).items.map((item) => ({ module, item })))
+  .filter(({ item }) => item.kind === 'single' && item.options.filter(refersToOtherOptions).length === 2);
 
 test('after a miss, the verdict, the right option and the chosen one are in view, even if they come last', async ({
   page,
 }) => {
   const { module, item } = withTwoLastOptions[0]!;
-  const chosen = item.kind === 'single' && item.options.findLast((each) => refersToOthers(each) && !each.isRight);
-  await askOnly(page, checkBank(module), item);
+  const chosen = item.kind === 'single' && item.options.findLast((each) => refersToOtherOptions(each) && !each.isRight);
+  await startSingleItemCheck(page, readCheckBank(module), item);
   await page.locator(`main input[value="${chosen && chosen.id}"]`).check();
   await page.getByRole('button', { name: 'Sure', exact: true }).click();
   await expect(page.getByText('Not quite.')).toBeInViewport({ ratio: 1 });
@@ -142,7 +142,7 @@ test('after a miss, the verdict, the right option and the chosen one are in view
 
 test('after a miss, the solution’s picture stays above the question and in view', async ({ page }) => {
   const drill = sampleDrill(linearizableReads, 1, 0);
-  await askOnly(page, checkBank('5.1'), drill);
+  await startSingleItemCheck(page, readCheckBank('5.1'), drill);
   await answerItem(page, drill, false, 'Sure');
   const picture = page.locator('[data-diagram]');
   await expect(picture).toContainText('acknowledged');

@@ -6,17 +6,17 @@ import { serve } from '#build/serve.mjs';
 import type { TrackIndex } from '#content/compiled.ts';
 import { releases } from '#tests/released/samples.ts';
 import { buildSite } from '#tests/support/built-site.ts';
-import { courseOfCommit, FIRST_RELEASE, lacksHistory } from '#tests/support/other-commits.ts';
-import { press } from '#tools/screenshots/scene.ts';
-import { expect, installed, open, test as appTest } from '../e2e/support/app-test.ts';
-import { shipped } from '../e2e/support/course.ts';
+import { ensureCommitCourse, FIRST_RELEASE, isGitHistoryMissing } from '#tests/support/other-commits.ts';
+import { clickButton } from '#tools/screenshots/scene.ts';
+import { expect, waitForInstall, open, test as appTest } from '../e2e/support/app-test.ts';
+import { readShippedContent } from '../e2e/support/course.ts';
 import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
-import { press as pressByKey } from '../e2e/support/keyboard.ts';
+import { pressWithKeyboard as pressByKey } from '../e2e/support/keyboard.ts';
 import { readSection, recallAll } from '../e2e/support/learner.ts';
 import { playOutage } from '../e2e/support/outage.ts';
 import { openPuzzle, startRound, expectMoves } from '../e2e/support/puzzle-player.ts';
-import { otherCourses } from '../e2e/support/release-tags.ts';
-import { storedRows } from '#tests/e2e/support/database.ts';
+import { otherCoursesTag } from '../e2e/support/release-tags.ts';
+import { readStoredRows } from '#tests/e2e/support/database.ts';
 
 /** Its advice has steps, and records that followed them. */
 const RELEASE_WITH_STEPS = '37c2a1b7';
@@ -35,15 +35,15 @@ const test = appTest.extend({
 function serveCourseOf(release: string): void {
   // The tests of a course share one worker, because each worker would build the site again.
   test.describe.configure({ mode: 'default' });
-  test.skip(lacksHistory(release), `The history does not have ${release}.`);
+  test.skip(isGitHistoryMissing(release), `The history does not have ${release}.`);
   test.beforeAll(() => {
     site = mkdtempSync(join(tmpdir(), 'released-course-'));
-    buildSite({ outDir: site, course: courseOfCommit(release), id: '' });
+    buildSite({ outDir: site, course: ensureCommitCourse(release), id: '' });
   });
   test.afterAll(() => rmSync(site, { recursive: true, force: true }));
 }
 
-test.describe(`the course of ${FIRST_RELEASE}`, otherCourses, () => {
+test.describe(`the course of ${FIRST_RELEASE}`, otherCoursesTag, () => {
   serveCourseOf(FIRST_RELEASE);
 
   test('a section can be read to its end, with a figure that quotes reworded moves', ({ page }) =>
@@ -54,12 +54,12 @@ test.describe(`the course of ${FIRST_RELEASE}`, otherCourses, () => {
     context,
   }) => {
     await open(page, 'learn/');
-    await installed(page);
+    await waitForInstall(page);
     await context.setOffline(true);
     await page.evaluate(async () => {
       for (const name of await caches.keys()) if (name.includes('optional')) await caches.delete(name);
     });
-    const { modules } = shipped<TrackIndex>('track', 'content', site);
+    const { modules } = readShippedContent<TrackIndex>('track', 'content', site);
     const paths = modules.flatMap(({ id, sections }) => sections.map((section) => `learn/${id}/${section.id}/`));
     expect(paths.length).toBeGreaterThan(20);
     for (const path of paths) {
@@ -67,7 +67,7 @@ test.describe(`the course of ${FIRST_RELEASE}`, otherCourses, () => {
       await page.locator('[data-article] [data-primary]').click();
       await recallAll(page);
     }
-    const read = (await storedRows(page, 'section')).filter(({ isRead }) => isRead);
+    const read = (await readStoredRows(page, 'section')).filter(({ isRead }) => isRead);
     expect(read).toHaveLength(paths.length);
   });
 
@@ -109,7 +109,7 @@ test.describe(`the course of ${FIRST_RELEASE}`, otherCourses, () => {
   });
 });
 
-test.describe(`the course of ${RELEASE_WITH_STEPS}`, otherCourses, () => {
+test.describe(`the course of ${RELEASE_WITH_STEPS}`, otherCoursesTag, () => {
   serveCourseOf(RELEASE_WITH_STEPS);
 
   test('its advice has its price, its conditions and its sources, but no steps and no runs of them', async ({
@@ -124,7 +124,7 @@ test.describe(`the course of ${RELEASE_WITH_STEPS}`, otherCourses, () => {
     await expect(page.getByRole('heading', { name: 'This run was removed' })).toBeVisible();
     await page.getByRole('link', { name: 'Test your design' }).click();
     await expect(page).toHaveURL(/\/design\/redis\//);
-    await press(page, 'Show the answers');
+    await clickButton(page, 'Show the answers');
     const advice = page.locator('[role=group] > details[open]');
     await expect(advice).toContainText(/only under the model’s assumptions.*Cost.*Requirements/);
     await expect(advice.getByRole('link', { name: /^Redis: / }).first()).toHaveAttribute(
@@ -150,7 +150,7 @@ test.describe(`the course of ${RELEASE_WITH_STEPS}`, otherCourses, () => {
 });
 
 for (const release of releases.filter((each) => each !== FIRST_RELEASE && each !== RELEASE_WITH_STEPS)) {
-  test.describe(`the course of ${release}`, otherCourses, () => {
+  test.describe(`the course of ${release}`, otherCoursesTag, () => {
     serveCourseOf(release);
 
     test('its first section can be read to the end', ({ page }) => readSection(page));

@@ -1,35 +1,35 @@
 /** Plays a round of a puzzle as a finger would, and notes what is wrong with the board in each position. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { ProvenRound } from '#content/compiled.ts';
-import { boardOfReplay } from '#view/figures/play/replay-board.ts';
-import { boardMoves } from '#simulation/puzzles/board-moves.ts';
-import { chipsOf, type Chip } from '#view/figures/board/chips.ts';
-import { recentChips } from '#view/figures/stage/recent-chips.ts';
-import { testOf } from '#simulation/puzzles/game-condition.ts';
+import { buildReplayBoard } from '#view/figures/play/replay-board.ts';
+import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
+import { buildMessageChips, type MessageChip } from '#view/figures/board/chips.ts';
+import { selectRecentChips } from '#view/figures/stage/recent-chips.ts';
+import { compileCondition } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { startOf } from '#simulation/puzzles/round-paths.ts';
-import type { Handle } from '#simulation/simulator/board.ts';
+import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
+import type { MoveHandle } from '#simulation/simulator/board.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
-import { flawsOfBoard, reachOf, shapeOfFacts } from '../e2e/support/board.ts';
-import { expectMoves, openByLink, rightTarget } from '../e2e/support/puzzle-player.ts';
-import { labelOfTap, tapsThrough } from './solution-taps.ts';
-import { faultsAmong } from '#view/figures/timeline/faults.ts';
+import { findBoardLayoutIssues, measureTapTarget, measureFactsTable } from '../e2e/support/board.ts';
+import { expectMoves, openRoundByLink, findCorrectClaimTarget } from '../e2e/support/puzzle-player.ts';
+import { getTapLabel, findSolutionTaps } from './solution-taps.ts';
+import { listHandleFaults } from '#view/figures/timeline/faults.ts';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
 
-export interface Tally {
+export interface BoardIssues {
   readonly flaws: string[];
   readonly outOfView: string[];
   /** Positions in which the next move is made on a message that has found no room. */
   readonly folded: string[];
 }
 
-export const emptyTally = (): Tally => ({ flaws: [], outOfView: [], folded: [] });
+export const createBoardIssues = (): BoardIssues => ({ flaws: [], outOfView: [], folded: [] });
 
 const chipOf = (page: Page, key: string): Locator => page.locator(`[data-chip*=${JSON.stringify(key)}]`);
 
 /** What has to be tapped next to get closer to a move that has no button on the screen. */
-async function openerOf(page: Page, handle: Handle): Promise<Locator> {
-  const fault = page.locator(`[data-fault="${faultsAmong([handle])[0]}"]`);
+async function openerOf(page: Page, handle: MoveHandle): Promise<Locator> {
+  const fault = page.locator(`[data-fault="${listHandleFaults([handle])[0]}"]`);
   if ((await fault.count()) > 0) return fault;
   if (handle.on === 'node') return page.locator(`[data-logs] [data-opens="${handle.node}"]`);
   const chip = chipOf(page, handle.on === 'message' ? handle.key : '');
@@ -37,7 +37,7 @@ async function openerOf(page: Page, handle: Handle): Promise<Locator> {
 }
 
 /** Messages that are old or no longer matter are folded on purpose, so only the `recent` ones can be crowded out. */
-async function isCrowdedOut(page: Page, handle: Handle, recent: readonly Chip[]): Promise<boolean> {
+async function isCrowdedOut(page: Page, handle: MoveHandle, recent: readonly MessageChip[]): Promise<boolean> {
   if (handle.on !== 'message') return false;
   const isRecent = recent.some(({ messages }) => messages.some(({ key }) => key === handle.key));
   return isRecent && (await chipOf(page, handle.key).count()) === 0;
@@ -46,7 +46,7 @@ async function isCrowdedOut(page: Page, handle: Handle, recent: readonly Chip[])
 /** A chip may have to be selected, and then its menu opened. */
 const MOST_OPENERS = 2;
 
-async function makeMove(page: Page, index: number, handle: Handle, tap: (target: Locator) => Promise<void>) {
+async function makeMove(page: Page, index: number, handle: MoveHandle, tap: (target: Locator) => Promise<void>) {
   const button = page.locator(`[data-makes="${index}"]`);
   for (let count = 0; count < MOST_OPENERS && (await button.count()) === 0; count++) {
     await tap(await openerOf(page, handle));
@@ -69,20 +69,21 @@ const placeOfControls = (page: Page): Promise<string> =>
 export async function playByTouch(
   page: Page,
   { puzzle, round, game }: { readonly puzzle: string; readonly round: ProvenRound; readonly game: Game },
-  tally: Tally,
+  tally: BoardIssues,
 ): Promise<void> {
-  const taps = tapsThrough(game, round);
-  const path = [...startOf(game, round), ...taps.flatMap(({ moves }) => moves)];
+  const taps = findSolutionTaps(game, round);
+  const path = [...resolveOpeningPath(game, round), ...taps.flatMap(({ moves }) => moves)];
   const isUsualPhone = page.viewportSize()?.width === 360;
-  await openByLink(page, puzzle, round, game);
+  await openRoundByLink(page, puzzle, round, game);
   let where = `${puzzle}, ${round.id}`;
-  const inspect = async () => tally.flaws.push(...(await flawsOfBoard(page)).map((flaw) => `${where}: ${flaw}`));
+  const inspect = async () =>
+    tally.flaws.push(...(await findBoardLayoutIssues(page)).map((flaw) => `${where}: ${flaw}`));
   const touch = async (target: Locator): Promise<void> => {
     await inspect();
-    if (!(await reachOf(target)).isInView) tally.outOfView.push(where);
+    if (!(await measureTapTarget(target)).isInView) tally.outOfView.push(where);
     await target.dispatchEvent('click');
   };
-  const shapeNow = async () => (hasTimeline(game) ? isUsualPhone && placeOfControls(page) : shapeOfFacts(page));
+  const shapeNow = async () => (hasTimeline(game) ? isUsualPhone && placeOfControls(page) : measureFactsTable(page));
   const firstShape = await shapeNow();
   const past = hasTimeline(game) && (await page.getByRole('group', { name: 'The run so far' }).boundingBox());
   const situationPx = await page
@@ -100,12 +101,12 @@ export async function playByTouch(
     const state = lastState(replay);
     const index = tap.moves[0]!;
     const handle = game.handles(state, game.system.moves(state)[index])[0]!;
-    const recent = recentChips(
-      chipsOf(boardOfReplay(game, replay).state),
-      boardMoves(game, state, testOf(round.goal, game)),
+    const recent = selectRecentChips(
+      buildMessageChips(buildReplayBoard(game, replay).state),
+      listBoardMoves(game, state, compileCondition(round.goal, game)),
     );
     if (!hasTimeline(game) && (await isCrowdedOut(page, handle, recent))) tally.folded.push(where);
-    const label = labelOfTap(tap);
+    const label = getTapLabel(tap);
     await (label ? touch(namedAction(page, round, label)) : makeMove(page, index, handle, touch));
   }
   if (round.truth.kind === 'impossible') {
@@ -115,11 +116,11 @@ export async function playByTouch(
     await page.getByRole('button', { name: 'Impossible', exact: true }).dispatchEvent('click');
     await page.getByRole('button', { name: 'Keep trying' }).waitFor();
     where = `${puzzle}, ${round.id}, in the claim`;
-    await touch(await rightTarget(page, round.claim!));
+    await touch(await findCorrectClaimTarget(page, round.claim!));
   }
   const verdict = page.getByRole('heading', { name: round.outcome ?? 'Correct: it’s impossible' });
   const lesson = page.locator(`[id="${await verdict.getAttribute('aria-describedby')}"]`);
-  if (!(await reachOf(lesson)).isInView) tally.flaws.push(`${where}: the lesson is out of view`);
+  if (!(await measureTapTarget(lesson)).isInView) tally.flaws.push(`${where}: the lesson is out of view`);
   if (!hasTimeline(game) && round.truth.kind === 'possible') await inspect();
 }
 

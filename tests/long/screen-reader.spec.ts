@@ -2,21 +2,21 @@
 import { startRound } from '../e2e/support/puzzle-player.ts';
 import { writeFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { expect, open, test } from '../e2e/support/app-test.ts';
-import { openItem, putTogether } from '../e2e/support/check-taker.ts';
-import { checkBank, moduleContent, trackFront } from '../e2e/support/course.ts';
-import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
-import { counter, gradeButton, openCard, readAnswer } from '../e2e/support/learner.ts';
-import { askForMarkdown, button, pictureFile, side } from '../e2e/support/own-cards.ts';
-import { firstAnswer } from '../e2e/support/first-question.ts';
+import { readCurrentItem, enterResponse } from '../e2e/support/check-taker.ts';
+import { readCheckBank, readModuleContent, readTrackFront } from '../e2e/support/course.ts';
+import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
+import { reviewCounter, gradeButton, currentReviewCard, waitForReadingTime } from '../e2e/support/learner.ts';
+import { enableMarkdown, buttonNamed, createImageFile, cardSideField } from '../e2e/support/own-cards.ts';
+import { firstQuestionOption } from '../e2e/support/first-question.ts';
 import { findStep } from '../e2e/support/open-step.ts';
-import { type Keys, missThenSolve } from '../e2e/support/steps-by-keys.ts';
-import { stepIsReady } from '../e2e/support/steps.ts';
+import { type KeyboardDriver, missThenSolve } from '../e2e/support/steps-by-keys.ts';
+import { waitForStepReady } from '../e2e/support/steps.ts';
 import { restoreStudiedWeeks } from '../e2e/support/studied-weeks.ts';
 import { ensureOrca, orcaPackages } from './orca/install.ts';
 import { startOrca, type Orca } from './orca/orca.ts';
-import { screenReader } from '../e2e/support/release-tags.ts';
+import { screenReaderTag } from '../e2e/support/release-tags.ts';
 
 // One user can run only one Orca at a time.
 test.describe.configure({ mode: 'default' });
@@ -36,10 +36,10 @@ test.afterEach(async () => {
   await orca?.close();
 });
 
-test('Orca speaks a review, a check question and a puzzle hint', screenReader, async ({ site }) => {
+test('Orca speaks a review, a check question and a puzzle hint', screenReaderTag, async ({ site }) => {
   test.setTimeout(180_000);
   orca = await startOrca();
-  await fixDraws(orca.page.context());
+  await fixCheckSeed(orca.page.context());
   await test.step('a review', () => hearReview(site.url));
   await test.step('a check question', () => hearCheck(site.url));
   await test.step('a puzzle hint', () => hearHint(site.url));
@@ -47,7 +47,7 @@ test('Orca speaks a review, a check question and a puzzle hint', screenReader, a
 
 test(
   'Orca speaks the question of an impossible round, its targets and its verdicts',
-  screenReader,
+  screenReaderTag,
   async ({ site }) => {
     test.setTimeout(400_000);
     orca = await startOrca();
@@ -72,24 +72,28 @@ test(
   },
 );
 
-test('Orca speaks an article’s heading, the verdict on a prediction, and a source', screenReader, async ({ site }) => {
-  test.setTimeout(240_000);
-  orca = await startOrca();
-  const { page } = orca;
-  await open(page, `${site.url}learn/5.3/kafka-acknowledgements/`);
-  await keys.press(page.locator('a[href="#the-list-shrinks"]'));
-  await hear(await page.locator('#the-list-shrinks').innerText());
-  await keys.press(page.locator('#all-means-one').getByRole('button', { name: 'Show answer' }));
-  for (const words of ['The answer is', 'The diagram now ends with']) await hear(words);
-  await keys.press(page.locator('#set-a-minimum').getByRole('link', { name: /^Source/ }));
-  await hear('The Apache Software Foundation');
-});
+test(
+  'Orca speaks an article’s heading, the verdict on a prediction, and a source',
+  screenReaderTag,
+  async ({ site }) => {
+    test.setTimeout(240_000);
+    orca = await startOrca();
+    const { page } = orca;
+    await open(page, `${site.url}learn/5.3/kafka-acknowledgements/`);
+    await keys.press(page.locator('a[href="#the-list-shrinks"]'));
+    await hear(await page.locator('#the-list-shrinks').innerText());
+    await keys.press(page.locator('#all-means-one').getByRole('button', { name: 'Show answer' }));
+    for (const words of ['The answer is', 'The diagram now ends with']) await hear(words);
+    await keys.press(page.locator('#set-a-minimum').getByRole('link', { name: /^Source/ }));
+    await hear('The Apache Software Foundation');
+  },
+);
 
-test('Orca speaks the reasons after a missed twin', screenReader, async ({ site }) => {
+test('Orca speaks the reasons after a missed twin', screenReaderTag, async ({ site }) => {
   test.setTimeout(180_000);
   orca = await startOrca();
   const { page } = orca;
-  const bank = checkBank('5.1');
+  const bank = readCheckBank('5.1');
   const item = bank.items.find(({ kind, twin }) => kind === 'single' && twin);
   if (!item) throw new Error('The bank has no twin.');
   await page.route('**/content/check-*.json', (route) =>
@@ -98,60 +102,62 @@ test('Orca speaks the reasons after a missed twin', screenReader, async ({ site 
   await open(page, `${site.url}check/5.1/`);
   await reach(page.getByRole('button', { name: 'Start', exact: true }));
   await orca.press('Return');
-  await putTogether(page, item, false);
+  await enterResponse(page, item, false);
   await reach(page.getByRole('button', { name: 'Sure', exact: true }));
   await orca.press('Return');
   for (const words of ['Your answer', 'The correct answer is']) await hear(words);
 });
 
-test('Orca speaks the verdicts of the first question, and of a step with moves', screenReader, async ({ site }) => {
+test('Orca speaks the verdicts of the first question, and of a step with moves', screenReaderTag, async ({ site }) => {
   test.setTimeout(400_000);
   orca = await startOrca();
   const { page } = orca;
   await open(page, site.url);
   for (const isRight of [false, true]) {
-    await keys.press(firstAnswer(page, isRight));
-    await hear(plainText(trackFront().track.hook!.options.find((option) => !!option.isRight === isRight)!.why));
+    await keys.press(firstQuestionOption(page, isRight));
+    await hear(
+      markupToPlainText(readTrackFront().track.hook!.options.find((option) => !!option.isRight === isRight)!.why),
+    );
   }
   const { path, at, step } = findStep(({ ask }, index) => index > 0 && ask?.kind === 'move');
   await open(page, site.url + path);
   await keys.press(page.getByRole('button', { name: `Go to step ${at + 1}`, exact: true }));
-  await hear(plainText(step.text ?? ''));
-  await stepIsReady(page, step);
+  await hear(markupToPlainText(step.text ?? ''));
+  await waitForStepReady(page, step);
   await missThenSolve(page, step, keys, hearReason);
 });
 
 test(
   'Orca speaks every step of a section with a miss and a second try, up to the end',
-  screenReader,
+  screenReaderTag,
   async ({ site }) => {
     test.setTimeout(900_000);
     orca = await startOrca();
     const { page } = orca;
-    const section = moduleContent('5.2').sections.find(({ id }) => id === 'what-counts-as-committed');
+    const section = readModuleContent('5.2').sections.find(({ id }) => id === 'what-counts-as-committed');
     if (!section) throw new Error('The course does not have the section.');
     const { press } = keys;
     // In a page that has just been loaded, the keyboard is in the address bar, so we arrive by a link.
     await open(page, `${site.url}learn/5.2/`);
     await press(page.getByRole('link', { name: section.title }).last());
     for (const [index, step] of section.steps.slice(0, section.mainSteps).entries()) {
-      await hear(plainText(step.text ?? step.ask?.prompt ?? ''));
+      await hear(markupToPlainText(step.text ?? step.ask?.prompt ?? ''));
       if (index === 1) await hearLog();
       await missThenSolve(page, step, keys, hearReason);
       await press(page.getByRole('button', { name: 'Next', exact: true }));
     }
     for (const _card of section.recall) {
       await press(page.getByRole('button', { name: 'Show answer' }));
-      await readAnswer(page);
+      await waitForReadingTime(page);
       await press(page.getByRole('button', { name: 'Got it' }));
     }
     // This section ends with the card of its key concept, which replaces its takeaway, and the summary's points follow.
     await hear('Raft heading');
-    await readOnTo(plainText(section.summary!.points.at(-1)!).split(' ', 4).join(' '), 30);
+    await readOnTo(markupToPlainText(section.summary!.points.at(-1)!).split(' ', 4).join(' '), 30);
   },
 );
 
-test('Orca goes on reading at the verdict of a design, and not in its form', screenReader, async ({ site }) => {
+test('Orca goes on reading at the verdict of a design, and not in its form', screenReaderTag, async ({ site }) => {
   test.setTimeout(180_000);
   orca = await startOrca();
   const { page } = orca;
@@ -179,30 +185,34 @@ test('Orca goes on reading at the verdict of a design, and not in its form', scr
   await readOnTo('Can the caller be told');
 });
 
-test('Orca tells each event of the lab with its cause, and what a cure has changed', screenReader, async ({ site }) => {
-  test.setTimeout(180_000);
-  orca = await startOrca();
-  const press = async (name: string) => {
-    await reach(orca.page.getByRole('button', { name, exact: true }));
-    await orca.press('Return');
-  };
-  await open(orca.page, `${site.url}lab/#protocol=raft&size=3&seed=1&rounds=50&loss=0&copies=0&time=900`);
-  await press('B, leader, term 1');
-  await hear('On disk');
-  await orca.press('Escape');
-  await hear('Dialog closed');
-  await press('B, leader, term 1');
-  await hear('On disk');
-  await press('Crash');
-  await hear('B crashes');
-  await press('Compare');
-  await press('Turn on Pre-Vote');
-  await hear('Turn on Pre-Vote.');
-  await press('Watch: Changed run');
-  await hear('B crashes');
-});
+test(
+  'Orca tells each event of the lab with its cause, and what a cure has changed',
+  screenReaderTag,
+  async ({ site }) => {
+    test.setTimeout(180_000);
+    orca = await startOrca();
+    const press = async (name: string) => {
+      await reach(orca.page.getByRole('button', { name, exact: true }));
+      await orca.press('Return');
+    };
+    await open(orca.page, `${site.url}lab/#protocol=raft&size=3&seed=1&rounds=50&loss=0&copies=0&time=900`);
+    await press('B, leader, term 1');
+    await hear('On disk');
+    await orca.press('Escape');
+    await hear('Dialog closed');
+    await press('B, leader, term 1');
+    await hear('On disk');
+    await press('Crash');
+    await hear('B crashes');
+    await press('Compare');
+    await press('Turn on Pre-Vote');
+    await hear('Turn on Pre-Vote.');
+    await press('Watch: Changed run');
+    await hear('B crashes');
+  },
+);
 
-test('Orca reads on in a fold that has just been opened', screenReader, async ({ site }) => {
+test('Orca reads on in a fold that has just been opened', screenReaderTag, async ({ site }) => {
   test.setTimeout(180_000);
   orca = await startOrca();
   const { page } = orca;
@@ -217,19 +227,21 @@ test('Orca reads on in a fold that has just been opened', screenReader, async ({
   await readOnTo('D is cut off');
 });
 
-test('Orca says the formulas and pictures of a card in their places', screenReader, async ({ site }) => {
+test('Orca says the formulas and pictures of a card in their places', screenReaderTag, async ({ site }) => {
   test.setTimeout(180_000);
   orca = await startOrca();
   const { page } = orca;
   await open(page, `${site.url}cards/?from=mine`);
-  await button(page, 'New card').first().click();
-  await side(page, 'Question').fill('How many of $f+g$ servers may fail?');
-  await side(page, 'Answer').fill('At most $f$ here');
-  await askForMarkdown(page);
-  await page.locator('input[type=file][multiple]').setInputFiles(pictureFile(1));
-  await expect(side(page, 'Answer')).toHaveValue(/\(image:/);
-  await side(page, 'Answer').fill((await side(page, 'Answer').inputValue()).replace('![]', '![Two servers]'));
-  await button(page, 'Save').click();
+  await buttonNamed(page, 'New card').first().click();
+  await cardSideField(page, 'Question').fill('How many of $f+g$ servers may fail?');
+  await cardSideField(page, 'Answer').fill('At most $f$ here');
+  await enableMarkdown(page);
+  await page.locator('input[type=file][multiple]').setInputFiles(createImageFile(1));
+  await expect(cardSideField(page, 'Answer')).toHaveValue(/\(image:/);
+  await cardSideField(page, 'Answer').fill(
+    (await cardSideField(page, 'Answer').inputValue()).replace('![]', '![Two servers]'),
+  );
+  await buttonNamed(page, 'Save').click();
   await reach(page.getByRole('link', { name: 'Review 1 card' }));
   await orca.press('Return');
   await hear('How many of f plus g servers may fail');
@@ -238,7 +250,7 @@ test('Orca says the formulas and pictures of a card in their places', screenRead
   await hear('Image Two servers');
 });
 
-const keys: Keys = {
+const keys: KeyboardDriver = {
   press: async (control) => {
     await reach(control);
     await orca.press('Return');
@@ -259,7 +271,7 @@ const keys: Keys = {
   },
 };
 
-const hearReason = (reason: string): Promise<void> => hear(plainText(reason) || 'Not quite.');
+const hearReason = (reason: string): Promise<void> => hear(markupToPlainText(reason) || 'Not quite.');
 
 const allSaid = (): string =>
   orca
@@ -292,7 +304,7 @@ async function hearReview(url: string): Promise<void> {
   await restoreStudiedWeeks(page, url);
   await open(page, url);
   await reach(page.getByRole('link', { name: /^Review/ }).first());
-  const sides = openCard(page).locator('p:not(.kicker, [hidden])');
+  const sides = currentReviewCard(page).locator('p:not(.kicker, [hidden])');
   await orca.press('Return');
   const question = await sides.first().innerText();
   await hear(question);
@@ -304,10 +316,10 @@ async function hearReview(url: string): Promise<void> {
   await hear(await sides.nth(isCloze ? 0 : 1).innerText());
   await hear('Press Space if you knew it, or 0 if you didn’t.');
 
-  await readAnswer(page);
-  const before = await counter(page).innerText();
+  await waitForReadingTime(page);
+  const before = await reviewCounter(page).innerText();
   await orca.press('0');
-  await expect(counter(page)).not.toHaveText(before);
+  await expect(reviewCounter(page)).not.toHaveText(before);
   await hear(await sides.first().innerText());
 
   await orca.press('z');
@@ -323,7 +335,7 @@ async function hearCheck(url: string): Promise<void> {
   await page.getByRole('button', { name: 'Sure', exact: true }).waitFor();
   await hear(await page.locator('main h1').innerText());
 
-  await putTogether(page, await openItem(page, '5.1'), false);
+  await enterResponse(page, await readCurrentItem(page, '5.1'), false);
   await reach(page.getByRole('button', { name: 'Sure', exact: true }));
   await orca.press('Return');
   await hear('The correct answer is');

@@ -1,37 +1,38 @@
 import { proveRound } from '#authoring/prove/prove-round.ts';
 import type { ProvenRound } from '#content/compiled.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { MOST_STATES } from '#simulation/puzzles/prove.ts';
-import { tapsIn, type Tap } from '#simulation/puzzles/guide/taps.ts';
-import { nearMissOf, startOf } from '#simulation/puzzles/round-paths.ts';
+import { MAX_PROOF_STATES } from '#simulation/puzzles/prove.ts';
+import { groupMovesIntoTaps, type Tap } from '#simulation/puzzles/guide/taps.ts';
+import { resolveNearMissPath, resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
-import { gameFor } from '#authoring/loaded-protocols.ts';
+import { createGameSync } from '#authoring/loaded-protocols.ts';
 
 /** A shortest way to the goal of a round that begins with the moves that are made in advance. */
 function shortestWay(game: Game, round: ProvenRound): readonly number[] {
   const { goal, truth } = round;
-  const made = startOf(game, round);
+  const made = resolveOpeningPath(game, round);
   if (truth.kind === 'possible' && made.every((index, position) => truth.path[position] === index)) return truth.path;
   const init = () => lastState(replayAll(game.system, made).replay);
   const later = { ...game, system: { ...game.system, init }, searched: { ...game.searched, init } };
-  const { proof } = proveRound(later, { goal, traps: [] }, { limit: MOST_STATES });
+  const { proof } = proveRound(later, { goal, traps: [] }, { limit: MAX_PROOF_STATES });
   if (proof.kind !== 'possible') throw new Error(`${round.id} cannot be solved from its start`);
   return [...made, ...proof.path];
 }
 
-export function gameOf({ system }: ProvenRound): Game {
-  const game = gameFor(system);
+export function buildProvenRoundGame({ system }: ProvenRound): Game {
+  const game = createGameSync(system);
   if (!game.ok) throw new Error(game.error.reason);
   return game.value;
 }
 
 /** The taps after the opening that solve a round, or that lead to its obstacle if it's impossible. */
-export function tapsThrough(game: Game, round: ProvenRound): readonly Tap[] {
-  const play = { game, round, start: startOf(game, round) };
+export function findSolutionTaps(game: Game, round: ProvenRound): readonly Tap[] {
+  const play = { game, round, start: resolveOpeningPath(game, round) };
   const path =
-    round.guideProof?.path ?? (round.truth.kind === 'possible' ? shortestWay(game, round) : nearMissOf(game, round));
-  return tapsIn(play, replayAll(game.system, path).replay).filter(({ from }) => from >= play.start.length);
+    round.guideProof?.path ??
+    (round.truth.kind === 'possible' ? shortestWay(game, round) : resolveNearMissPath(game, round));
+  return groupMovesIntoTaps(play, replayAll(game.system, path).replay).filter(({ from }) => from >= play.start.length);
 }
 
-export const labelOfTap = ({ bundle }: Tap): string | undefined =>
+export const getTapLabel = ({ bundle }: Tap): string | undefined =>
   bundle && 'label' in bundle ? bundle.label : undefined;

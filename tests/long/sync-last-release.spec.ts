@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { firstHalfPrompt } from '#study/progress/course/split-sections.ts';
+import { firstHalfPromptKey } from '#study/progress/course/split-sections.ts';
 import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import {
@@ -12,37 +12,49 @@ import {
   DECKS_RELEASE,
   EXTRA_STEPS_RELEASE,
   IMPORTS_RELEASE,
-  lacksHistory,
+  isGitHistoryMissing,
   LAST_RELEASE,
   LEVELS_RELEASE,
-  PICTURE_RELEASE,
+  IMAGE_SYNC_RELEASE,
   PLAIN_TEXT_RELEASE,
-  siteOfCommit,
+  ensureCommitSite,
   STEPS_RELEASE,
 } from '#tests/support/other-commits.ts';
 import { startGarage } from '#tests/support/sync/garage.ts';
 import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
-import { reasonToSkip } from '#tests/support/sync/install-servers.ts';
+import { getServerSkipReason } from '#tests/support/sync/install-servers.ts';
 import { expect, open } from '../e2e/support/app-test.ts';
 import { takeCheckMissingOne } from '../e2e/support/check-taker.ts';
-import { openArticle, optionsIn, scrollToId } from '../e2e/support/article.ts';
-import { deeperSections } from '../e2e/support/course.ts';
+import { openArticle, articleOptionButtons, scrollToId } from '../e2e/support/article.ts';
+import { readDeeperSections } from '../e2e/support/course.ts';
 import { test } from '../e2e/support/devices-test.ts';
-import { atStep, gradeCard, openReview, sectionIsOpen, showAnswer, turnPage } from '../e2e/support/learner.ts';
-import { findStep, goToStep, sectionsInSteps } from '../e2e/support/open-step.ts';
+import { waitForStep, gradeCard, openReview, waitForSection, showAnswer, advanceStep } from '../e2e/support/learner.ts';
+import { findStep, goToStep, readStepSections } from '../e2e/support/open-step.ts';
 import {
-  askForMarkdown,
-  button,
-  expectPicture,
-  openCard,
+  enableMarkdown,
+  buttonNamed,
+  expectImage,
+  openOwnCard,
   saveCard,
-  side,
-  writeCardWithPicture,
+  cardSideField,
+  writeCardWithImage,
 } from '../e2e/support/own-cards.ts';
-import { stored, storedRow } from '#tests/e2e/support/database.ts';
-import { chooseWeekly, restoreFinished, restoreStudiedWeeks, studiedMorning } from '../e2e/support/studied-weeks.ts';
-import { enterAccess, exchange, join, shownCode, status, syncNow } from '../e2e/support/syncing.ts';
-import { olderReleases } from '../e2e/support/release-tags.ts';
+import { dumpDatabase, readStoredRow } from '#tests/e2e/support/database.ts';
+import {
+  chooseWeeklyReview,
+  restoreFinishedCourse,
+  restoreStudiedWeeks,
+  studiedMorning,
+} from '../e2e/support/studied-weeks.ts';
+import {
+  submitSyncAccess,
+  syncBothDevices,
+  joinSync,
+  revealSyncCode,
+  syncStatusRegion,
+  syncNow,
+} from '../e2e/support/syncing.ts';
+import { olderReleasesTag } from '../e2e/support/release-tags.ts';
 
 test.use({ serviceWorkers: 'block' });
 
@@ -56,7 +68,7 @@ const releasesWithSteps = [
   IMPORTS_RELEASE,
   STEPS_RELEASE,
 ];
-const detailsFor = (release: string) => (release === LAST_RELEASE ? {} : olderReleases);
+const detailsFor = (release: string) => (release === LAST_RELEASE ? {} : olderReleasesTag);
 
 for (const [release, name] of [
   [LAST_RELEASE, 'a repository'],
@@ -64,24 +76,24 @@ for (const [release, name] of [
   [PLAIN_TEXT_RELEASE, 'a bucket whose region only the server knows'],
 ] as const) {
   test(`${release} joins and syncs through ${name}`, detailsFor(release), async ({ page: laptop, browser, site }) => {
-    test.skip(lacksHistory(release), `The history does not have ${release}.`);
+    test.skip(isGitHistoryMissing(release), `The history does not have ${release}.`);
     const isBucket = name !== 'a repository';
-    test.skip(isBucket && reasonToSkip('garage') !== null, reasonToSkip('garage') ?? '');
+    test.skip(isBucket && getServerSkipReason('garage') !== null, getServerSkipReason('garage') ?? '');
     test.setTimeout(600_000);
-    const old = await serve({ root: siteOfCommit(release) });
+    const old = await serve({ root: ensureCommitSite(release) });
     const server = await (isBucket ? startGarage('*') : startFakeGitHub());
     const phones = await browser.newContext({ baseURL: old.url, serviceWorkers: 'block' });
     try {
       const { access } = await server.newStorage();
       await restoreStudiedWeeks(laptop, site.url);
-      await enterAccess(laptop, access);
-      await expect(status(laptop)).toContainText(/Sent \d+ answers and changes/);
-      const code = await shownCode(laptop);
+      await submitSyncAccess(laptop, access);
+      await expect(syncStatusRegion(laptop)).toContainText(/Sent \d+ answers and changes/);
+      const code = await revealSyncCode(laptop);
       await phones.clock.setFixedTime(studiedMorning);
       const phone = await phones.newPage();
-      await join(phone, code);
-      expect(await shownCode(phone)).toBe(code);
-      const before = (await stored(laptop)).events.length;
+      await joinSync(phone, code);
+      expect(await revealSyncCode(phone)).toBe(code);
+      const before = (await dumpDatabase(laptop)).events.length;
       for (const page of [phone, laptop]) {
         await openReview(page);
         await gradeCard(page, 'Good');
@@ -90,19 +102,19 @@ for (const [release, name] of [
         await open(page, 'you/sync/');
         await syncNow(page);
       }
-      const { events } = await stored(laptop);
+      const { events } = await dumpDatabase(laptop);
       expect(events).toHaveLength(before + 2);
-      expect((await stored(phone)).events).toEqual(events);
-      await expect(status(phone)).not.toContainText('damaged');
+      expect((await dumpDatabase(phone)).events).toEqual(events);
+      await expect(syncStatusRegion(phone)).not.toContainText('damaged');
 
       // The bucket now moves into a folder, which only the older release has to refuse.
       if (access.kind !== 's3' || release !== PLAIN_TEXT_RELEASE) return;
       await laptop.getByRole('button', { name: 'Change access key or URL' }).click();
       await laptop.getByLabel('Bucket URL').fill(`${access.address}/apps`);
       await laptop.getByRole('button', { name: 'Test and save' }).click();
-      await expect(status(laptop)).toContainText(`Sent ${events.length} answers and changes`);
+      await expect(syncStatusRegion(laptop)).toContainText(`Sent ${events.length} answers and changes`);
       await phone.getByRole('button', { name: 'Enter another code' }).click();
-      await phone.getByLabel('Or paste the code').fill(await shownCode(laptop));
+      await phone.getByLabel('Or paste the code').fill(await revealSyncCode(laptop));
       await phone.getByRole('button', { name: 'Join', exact: true }).click();
       await expect(phone.getByRole('dialog')).toContainText('Update Quorum on this device first');
     } finally {
@@ -113,19 +125,19 @@ for (const [release, name] of [
 
 test(
   'ac334263 takes a repair that it does not know for no round',
-  olderReleases,
+  olderReleasesTag,
   async ({ page: laptop, newDevice, code }) => {
     const phone = await newDevice(STEPS_RELEASE);
     await open(laptop, 'puzzles/the-stand-in/');
-    for (const name of ['Story', 'Fix']) await button(laptop, name).tap();
+    for (const name of ['Story', 'Fix']) await buttonNamed(laptop, name).tap();
     await laptop.getByRole('switch', { name: /^Reads wait/ }).check();
-    await button(laptop, 'Test my fix').tap();
-    const kinds = async (page: Page) => (await stored(page)).events.map(({ kind }) => kind);
+    await buttonNamed(laptop, 'Test my fix').tap();
+    const kinds = async (page: Page) => (await dumpDatabase(page)).events.map(({ kind }) => kind);
     await expect.poll(() => kinds(laptop)).toContain('puzzleSolved');
     for (const page of [laptop, phone]) {
-      await join(page, code);
+      await joinSync(page, code);
       await syncNow(page);
-      await expect(status(page)).not.toContainText(/damaged|newer version/);
+      await expect(syncStatusRegion(page)).not.toContainText(/damaged|newer version/);
     }
     await expect.poll(() => kinds(phone)).toContain('puzzleSolved');
     await open(phone, 'puzzles/');
@@ -141,24 +153,24 @@ async function editAnswer(
   change: (answer: string) => string,
   formats = false,
 ): Promise<void> {
-  await openCard(page, question);
-  await button(page, 'Edit').tap();
-  await side(page, 'Answer').fill(change(await side(page, 'Answer').inputValue()));
-  if (formats) await askForMarkdown(page);
+  await openOwnCard(page, question);
+  await buttonNamed(page, 'Edit').tap();
+  await cardSideField(page, 'Answer').fill(change(await cardSideField(page, 'Answer').inputValue()));
+  if (formats) await enableMarkdown(page);
   await saveCard(page);
 }
 
 async function importRows(page: Page, count: number): Promise<void> {
   await open(page, 'cards/import/');
   await page.getByLabel('paste rows').fill('Lease?\tA lock\nWAL?\tA log\n# of nodes?\ta*b*c <br> $5 or $6');
-  await button(page, /^Preview (the )?rows$/).tap();
-  await button(page, `Import ${count} cards`).tap();
-  await button(page, /^Undo (the )?import$/).waitFor();
+  await buttonNamed(page, /^Preview (the )?rows$/).tap();
+  await buttonNamed(page, `Import ${count} cards`).tap();
+  await buttonNamed(page, /^Undo (the )?import$/).waitFor();
 }
 
 test(
   'a release without formatting and pictures takes neither from a card',
-  olderReleases,
+  olderReleasesTag,
   async ({ page: laptop, newDevice, code }) => {
     const phone = await newDevice(PLAIN_TEXT_RELEASE);
     const tablet = await newDevice();
@@ -166,20 +178,20 @@ test(
       for (const page of pages) {
         await open(page, 'you/sync/');
         await syncNow(page);
-        await expect(status(page)).toContainText('Synced');
-        await expect(status(page)).not.toContainText(/damaged|newer version|another key/);
+        await expect(syncStatusRegion(page)).toContainText('Synced');
+        await expect(syncStatusRegion(page)).not.toContainText(/damaged|newer version|another key/);
       }
     };
 
     await test.step('a plain card of that release keeps its look', async () => {
       await importRows(phone, 3);
-      for (const page of [phone, laptop]) await join(page, code);
+      for (const page of [phone, laptop]) await joinSync(page, code);
       await syncAll(phone, laptop);
-      await expect(await openCard(laptop, '# of nodes?')).toContainText('a*b*c <br> $5 or $6');
+      await expect(await openOwnCard(laptop, '# of nodes?')).toContainText('a*b*c <br> $5 or $6');
     });
 
     await test.step('it syncs beside the pictures, and finds the same gaps in a formatted card', async () => {
-      await writeCardWithPicture(laptop, '**Raft** has {{c1::terms}} and `{{c2::votes}}`', 'Like this:', 1);
+      await writeCardWithImage(laptop, '**Raft** has {{c1::terms}} and `{{c2::votes}}`', 'Like this:', 1);
       for (const question of ['Lease?', 'WAL?']) await editAnswer(laptop, question, (answer) => `**${answer}**`, true);
       await syncAll(laptop, phone);
       await open(phone, 'cards/?from=mine');
@@ -191,13 +203,13 @@ test(
       await syncAll(phone, laptop);
       await importRows(phone, 2);
       await syncAll(phone, laptop);
-      await join(tablet, code);
+      await joinSync(tablet, code);
       await syncAll(tablet);
       for (const page of [laptop, tablet]) {
-        const lease = await openCard(page, 'Lease?');
+        const lease = await openOwnCard(page, 'Lease?');
         await expect(lease.locator('strong', { hasText: 'A lock' })).toBeVisible();
         await expect(lease).toContainText('that expires');
-        await expectPicture(await openCard(page, 'Raft'), 1);
+        await expectImage(await openOwnCard(page, 'Raft'), 1);
       }
     });
   },
@@ -205,17 +217,17 @@ test(
 
 test(
   'the first release with pictures follows bundles that grow, and none of its own is changed',
-  olderReleases,
+  olderReleasesTag,
   async ({ page: laptop, newDevice, code, github }) => {
-    const phone = await newDevice(PICTURE_RELEASE);
+    const phone = await newDevice(IMAGE_SYNC_RELEASE);
     const bundles = () =>
       [...github.repositories.values()].flatMap((files) => [...files].filter(([name]) => name.endsWith('.img')));
     const send = async (from: Page, to: Page, question: string, seed: number) => {
-      await writeCardWithPicture(from, question, 'This one:', seed);
-      await exchange(from, to);
-      await expectPicture(await openCard(to, question), seed);
+      await writeCardWithImage(from, question, 'This one:', seed);
+      await syncBothDevices(from, to);
+      await expectImage(await openOwnCard(to, question), seed);
     };
-    for (const page of [phone, laptop]) await join(page, code);
+    for (const page of [phone, laptop]) await joinSync(page, code);
     await send(phone, laptop, 'Which term?', 1);
     const [ofPhone] = bundles();
     await send(laptop, phone, 'Which log?', 2);
@@ -224,7 +236,7 @@ test(
     const before = bundles();
     await send(phone, laptop, 'Which lease?', 4);
     expect(bundles()).toEqual([ofPhone, before[1], expect.anything()]);
-    expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
+    expect((await dumpDatabase(phone)).events).toEqual((await dumpDatabase(laptop)).events);
     expect(github.requests.filter(({ method }) => method === 'DELETE')).toEqual([]);
   },
 );
@@ -236,25 +248,25 @@ for (const release of releasesWithSteps) {
     async ({ page: laptop, newDevice, code }) => {
       const phone = await newDevice(release);
       await restoreBackup(phone, '', sample(`backup-${release}.jsonl`));
-      for (const page of [phone, laptop]) await join(page, code);
+      for (const page of [phone, laptop]) await joinSync(page, code);
       for (const [seed, [from, to]] of (
         [
           [phone, laptop],
           [laptop, phone],
         ] as const
       ).entries()) {
-        await writeCardWithPicture(from, `Which term ${seed}?`, 'This one:', seed);
+        await writeCardWithImage(from, `Which term ${seed}?`, 'This one:', seed);
         for (const page of [from, to]) {
           await open(page, 'you/sync/');
           await syncNow(page);
-          await expect(status(page)).toContainText('Synced');
-          await expect(status(page)).not.toContainText(
+          await expect(syncStatusRegion(page)).toContainText('Synced');
+          await expect(syncStatusRegion(page)).not.toContainText(
             /damaged|newer version|another key|larger than|(cannot|can’t) use/,
           );
         }
-        await expectPicture(await openCard(to, `Which term ${seed}?`), seed);
+        await expectImage(await openOwnCard(to, `Which term ${seed}?`), seed);
       }
-      expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
+      expect((await dumpDatabase(phone)).events).toEqual((await dumpDatabase(laptop)).events);
     },
   );
 }
@@ -265,70 +277,70 @@ for (const release of releasesWithSteps) {
     detailsFor(release),
     async ({ page: laptop, newDevice, code }) => {
       const phone = await newDevice(release);
-      const lastStored = () => expect.poll(async () => (await stored(laptop)).events.at(-1));
+      const lastStored = () => expect.poll(async () => (await dumpDatabase(laptop)).events.at(-1));
       const { path, section } = findStep((_, at, { mainSteps, splitFrom }) => at === mainSteps && !splitFrom);
       await open(laptop, path);
-      await sectionIsOpen(laptop);
+      await waitForSection(laptop);
       await goToStep(laptop, section, section.mainSteps - 1);
-      await turnPage(laptop);
+      await advanceStep(laptop);
       await lastStored().toMatchObject({ screen: section.cardsScreen });
       await goToStep(laptop, section, section.mainSteps);
       await laptop.keyboard.press('ArrowRight');
       await lastStored().toMatchObject({ choice: 'seen' });
-      const text = deeperSections('5.1').find(({ steps }) => steps[0]?.isGuess)!;
+      const text = readDeeperSections('5.1').find(({ steps }) => steps[0]?.isGuess)!;
       await openArticle(laptop, `learn/5.1/${text.id}/`);
-      await optionsIn(laptop, 'guess').first().click();
+      await articleOptionButtons(laptop, 'guess').first().click();
       for (const { id } of [text.steps[2]!, text.steps[1]!]) {
         await scrollToId(laptop, id);
         await lastStored().toMatchObject({ step: id });
       }
-      const split = sectionsInSteps().find(({ splitFrom = section.id }) => splitFrom !== section.id);
+      const split = readStepSections().find(({ splitFrom = section.id }) => splitFrom !== section.id);
       if (split) {
         await open(laptop, `learn/${split.module}/${split.splitFrom}/`);
-        await button(laptop, 'Skip section').tap();
-        const prompt = firstHalfPrompt(split.splitFrom ?? '');
+        await buttonNamed(laptop, 'Skip section').tap();
+        const prompt = firstHalfPromptKey(split.splitFrom ?? '');
         await lastStored().toMatchObject({ prompt });
       }
-      for (const page of [laptop, phone]) await join(page, code);
+      for (const page of [laptop, phone]) await joinSync(page, code);
       await syncNow(phone);
-      await expect(status(phone)).toContainText('Synced');
-      await expect(status(phone)).not.toContainText(/damaged|newer version/);
-      expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
+      await expect(syncStatusRegion(phone)).toContainText('Synced');
+      await expect(syncStatusRegion(phone)).not.toContainText(/damaged|newer version/);
+      expect((await dumpDatabase(phone)).events).toEqual((await dumpDatabase(laptop)).events);
 
       await open(phone, path);
       await expect(phone.getByText(/^From memory · 1 of/)).toBeVisible();
       await open(phone, `learn/5.1/${text.id}/`);
       const hasArticles = release === LAST_RELEASE || release === LEVELS_RELEASE;
       if (hasArticles) await expect(phone.locator(`[id="${text.steps[1]?.id}"]`)).toBeFocused();
-      else await atStep(phone, 2);
+      else await waitForStep(phone, 2);
     },
   );
 }
 
 test(
   'a release without weekly reviews goes on asking daily, and passes the choice on in its backup',
-  olderReleases,
+  olderReleasesTag,
   async ({ page: laptop, newDevice, code, site }) => {
-    const phone = await newDevice(PICTURE_RELEASE);
-    await restoreFinished(laptop, site.url);
-    await chooseWeekly(laptop, 'On Mondays');
+    const phone = await newDevice(IMAGE_SYNC_RELEASE);
+    await restoreFinishedCourse(laptop, site.url);
+    await chooseWeeklyReview(laptop, 'On Mondays');
     const saturday = studiedMorning.getTime() + 3 * DAY_MS;
     const tablet = await newDevice();
     for (const page of [laptop, phone, tablet]) await page.clock.setFixedTime(saturday);
-    for (const page of [laptop, phone]) await join(page, code);
+    for (const page of [laptop, phone]) await joinSync(page, code);
     await openReview(phone);
     await gradeCard(phone, 'Good');
     for (const page of [phone, laptop]) {
       await open(page, 'you/sync/');
       await syncNow(page);
-      await expect(status(page)).toContainText('Synced');
-      await expect(status(page)).not.toContainText(/damaged|newer version/);
+      await expect(syncStatusRegion(page)).toContainText('Synced');
+      await expect(syncStatusRegion(page)).not.toContainText(/damaged|newer version/);
     }
-    expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
+    expect((await dumpDatabase(phone)).events).toEqual((await dumpDatabase(laptop)).events);
 
     await open(phone, 'you/settings/');
     await expect(phone.getByLabel('New cards a day')).toBeVisible();
-    const [file] = await Promise.all([phone.waitForEvent('download'), button(phone, 'Save a backup').click()]);
+    const [file] = await Promise.all([phone.waitForEvent('download'), buttonNamed(phone, 'Save a backup').click()]);
     await restoreBackup(tablet, site.url, readFileSync(await file.path(), 'utf8'));
     for (const page of [laptop, tablet]) {
       await open(page, '');
@@ -347,21 +359,21 @@ test(`${LAST_RELEASE} keeps a deadline’s weekdays and a day of cramming, and p
   const date = laptop.getByLabel('Ready by');
   await date.fill((await date.getAttribute('max')) ?? '');
   await laptop.getByRole('checkbox', { name: 'Saturday' }).check();
-  await expect.poll(() => storedRow(laptop, 'settings', 'all')).toMatchObject({ readyByWeekdays: 0b010_0000 });
+  await expect.poll(() => readStoredRow(laptop, 'settings', 'all')).toMatchObject({ readyByWeekdays: 0b010_0000 });
   await open(laptop, 'cards/cram/');
   await showAnswer(laptop);
-  await button(laptop, 'Got it').click();
-  await expect.poll(async () => (await stored(laptop)).events.at(-1)).toMatchObject({ kind: 'cardsCrammed' });
-  for (const page of [laptop, phone]) await join(page, code);
-  await exchange(laptop, phone);
-  await expect(status(phone)).not.toContainText('damaged');
+  await buttonNamed(laptop, 'Got it').click();
+  await expect.poll(async () => (await dumpDatabase(laptop)).events.at(-1)).toMatchObject({ kind: 'cardsCrammed' });
+  for (const page of [laptop, phone]) await joinSync(page, code);
+  await syncBothDevices(laptop, phone);
+  await expect(syncStatusRegion(phone)).not.toContainText('damaged');
 
   await open(phone, 'you/settings/#deadline');
   await phone.getByLabel('What to learn by then').selectOption('5.2');
-  await expect.poll(() => storedRow(phone, 'settings', 'all')).toMatchObject({ readyByModule: '5.2' });
-  await exchange(phone, laptop);
-  expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
-  expect(await storedRow(laptop, 'settings', 'all')).toMatchObject({
+  await expect.poll(() => readStoredRow(phone, 'settings', 'all')).toMatchObject({ readyByModule: '5.2' });
+  await syncBothDevices(phone, laptop);
+  expect((await dumpDatabase(phone)).events).toEqual((await dumpDatabase(laptop)).events);
+  expect(await readStoredRow(laptop, 'settings', 'all')).toMatchObject({
     readyByModule: '5.2',
     readyByWeekdays: 0b010_0000,
   });
@@ -373,15 +385,17 @@ for (const release of [LAST_RELEASE, LEVELS_RELEASE, DECKS_RELEASE, DAY_LIST_REL
     detailsFor(release),
     async ({ page: laptop, newDevice, code }) => {
       const phone = await newDevice(release);
-      for (const page of [laptop, phone]) await join(page, code);
+      for (const page of [laptop, phone]) await joinSync(page, code);
       await open(laptop, 'check/5.1/');
       await takeCheckMissingOne(laptop, '5.1');
-      await exchange(laptop, phone);
+      await syncBothDevices(laptop, phone);
       await open(phone, 'learn/5.2/agreeing-on-one-value/');
-      await sectionIsOpen(phone);
-      await button(phone, 'Skip section').click();
-      await expect.poll(() => storedRow(phone, 'section', 'agreeing-on-one-value')).toMatchObject({ isSkipped: true });
-      await exchange(phone, laptop);
+      await waitForSection(phone);
+      await buttonNamed(phone, 'Skip section').click();
+      await expect
+        .poll(() => readStoredRow(phone, 'section', 'agreeing-on-one-value'))
+        .toMatchObject({ isSkipped: true });
+      await syncBothDevices(phone, laptop);
       for (const page of [laptop, phone]) {
         await open(page, 'you/');
         const modules = page.getByRole('list', { name: 'Modules' }).getByRole('link');
@@ -393,7 +407,7 @@ for (const release of [LAST_RELEASE, LEVELS_RELEASE, DECKS_RELEASE, DAY_LIST_REL
 
 test(
   'c0e35a39 and this version each keep the grade of a card that only the other has',
-  olderReleases,
+  olderReleasesTag,
   async ({ page: laptop, newDevice, code }) => {
     const phone = await newDevice(LEVELS_RELEASE);
     for (const [page, words] of [
@@ -401,23 +415,23 @@ test(
       [phone, 'It+stays+saved+commits'],
     ] as const) {
       await open(page, 'learn/5.1/two-machines-is-enough/');
-      await sectionIsOpen(page);
-      await button(page, 'Skip section').click();
-      await button(page, 'Undo and read it').waitFor();
+      await waitForSection(page);
+      await buttonNamed(page, 'Skip section').click();
+      await buttonNamed(page, 'Undo and read it').waitFor();
       await open(page, `review/?q=${words}`);
       await gradeCard(page, 'Good');
       await page.getByText('Done with these cards').waitFor();
-      await join(page, code);
+      await joinSync(page, code);
     }
-    await exchange(laptop, phone);
-    await exchange(phone, laptop);
-    const { events } = await stored(laptop);
+    await syncBothDevices(laptop, phone);
+    await syncBothDevices(phone, laptop);
+    const { events } = await dumpDatabase(laptop);
     for (const card of ['four-difficulties-named', 'lost-answer-keeps-commit']) {
       expect(JSON.stringify(events)).toContain(card);
     }
-    expect((await stored(phone)).events).toEqual(events);
+    expect((await dumpDatabase(phone)).events).toEqual(events);
     for (const page of [laptop, phone]) {
-      await expect(status(page)).not.toContainText('damaged');
+      await expect(syncStatusRegion(page)).not.toContainText('damaged');
       await openReview(page);
       await gradeCard(page, 'Good');
     }

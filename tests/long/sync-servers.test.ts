@@ -2,7 +2,7 @@
 import { describe } from 'vitest';
 import { startGarage } from '#tests/support/sync/garage.ts';
 import { startGitea } from '#tests/support/sync/gitea.ts';
-import { reasonToSkip } from '#tests/support/sync/install-servers.ts';
+import { getServerSkipReason } from '#tests/support/sync/install-servers.ts';
 import { testRemoteContract } from '#tests/support/sync/remote-contract.ts';
 import { startSeaweedFs } from '#tests/support/sync/seaweedfs.ts';
 
@@ -11,7 +11,7 @@ for (const [name, start] of [
   ['gitea', startGitea],
   ['seaweedfs', startSeaweedFs],
 ] as const) {
-  const reason = reasonToSkip(name);
+  const reason = getServerSkipReason(name);
   if (reason !== null) console.warn(reason);
   describe.skipIf(reason !== null)(name, () => testRemoteContract(() => start()));
 }

@@ -2,18 +2,18 @@
 import type { Locator, Page } from '@playwright/test';
 import type { Item } from '#content/questions/item.ts';
 import { expect, test } from '../e2e/support/app-test.ts';
-import { violationsOn } from '../e2e/support/axe.ts';
-import { checkBank, deeperBank } from '../e2e/support/course.ts';
-import { askOnly } from '../e2e/support/one-question.ts';
+import { findAxeViolations } from '../e2e/support/axe.ts';
+import { readCheckBank, readDeeperBank } from '../e2e/support/course.ts';
+import { startSingleItemCheck } from '../e2e/support/one-question.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
 async function ask(page: Page, kind: Item['kind'], change: object = {}): Promise<void> {
   // Only the deeper sections ask for an order or a place.
-  const bank = kind === 'ordering' || kind === 'hot-spot' ? deeperBank('5.3') : checkBank('5.1');
+  const bank = kind === 'ordering' || kind === 'hot-spot' ? readDeeperBank('5.3') : readCheckBank('5.1');
   const item = bank.items.find((each) => each.kind === kind);
   if (!item) throw new Error(`the bank has no ${kind} item`);
-  await askOnly(page, bank, { ...item, ...change });
+  await startSingleItemCheck(page, bank, { ...item, ...change });
 }
 
 const middleOf = (target: Locator) =>
@@ -48,7 +48,7 @@ test('a finger or a mouse drags a step to its place, and a cancelled touch chang
   expect(await page.getByRole('article').boundingBox()).toEqual(box);
   await steps.nth(2).dragTo(steps.nth(0));
   await expect(steps).toHaveText([first, ...others]);
-  expect(await violationsOn(page, {})).toEqual([]);
+  expect(await findAxeViolations(page, {})).toEqual([]);
 });
 
 test('on a page that scrolls, the handle of a step drags it, and its text scrolls the page', async ({ page }) => {
@@ -76,7 +76,7 @@ test('taps and keys make pairs, and nothing moves', async ({ page }) => {
   await expect(page.getByRole('status')).toContainText(/2 of \d matched/);
   expect(await right.last().boundingBox()).toEqual(box);
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  expect(await violationsOn(page, {})).toEqual([]);
+  expect(await findAxeViolations(page, {})).toEqual([]);
 });
 
 test('a tap on a place in the picture chooses it, and is announced', async ({ page }) => {
@@ -84,7 +84,7 @@ test('a tap on a place in the picture chooses it, and is announced', async ({ pa
   await page.locator('[data-spot]').nth(1).tap();
   await expect(page.getByRole('radio').nth(1)).toBeChecked();
   await expect(page.getByRole('status')).toContainText('Chosen:');
-  expect(await violationsOn(page, {})).toEqual([]);
+  expect(await findAxeViolations(page, {})).toEqual([]);
 });
 
 test('a tap on a cell chooses its row', async ({ page }) => {
@@ -101,5 +101,5 @@ test('a tap on a cell chooses its row', async ({ page }) => {
   const { x, y } = await middleOf(page.getByRole('cell').last());
   await page.touchscreen.tap(x, y);
   await expect(page.getByRole('button', { name: 'C: Term 7.', pressed: true })).toBeVisible();
-  expect(await violationsOn(page, {})).toEqual([]);
+  expect(await findAxeViolations(page, {})).toEqual([]);
 });

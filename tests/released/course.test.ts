@@ -1,29 +1,34 @@
 /** The course has gained screens and sections since the releases, and some ideas have left its core. */
 import { expect, test } from 'vitest';
 import type { CheckBank, Deck, DeeperContent, TrackIndex } from '#content/compiled.ts';
-import { majorOf } from '#content/revision.ts';
+import { getMajorRevision } from '#content/revision.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { nextStep } from '#study/progress/course/next-step.ts';
-import { outagesOf } from '#study/progress/course/outages.ts';
-import { replay } from '#study/progress/projections/replay.ts';
+import { findNextCourseStep } from '#study/progress/course/next-step.ts';
+import { listOutages } from '#study/progress/course/outages.ts';
+import { replayLog } from '#study/progress/projections/replay.ts';
 import type { CheckRow, PromptRow, SectionRow } from '#study/progress/projections/rows.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
-import { nextItem, resultOf, withAnswer, withSubstitutes } from '#study/assessment/check-attempt.ts';
-import { namedContent, type ContentService } from '#device/services/content/content-service.ts';
-import { foreignShareOf } from '#device/services/content/foreign-ids.ts';
-import { createLearner } from '#tests/support/scripted-learner.ts';
-import { idsToStart, readReview } from '#tests/support/read-review.ts';
-import { standingFrom } from '#tests/support/standing.ts';
-import { pinnedFiles } from '#tests/support/pinned-course.ts';
+import {
+  findNextItem,
+  getAttemptResult,
+  addCheckAnswer,
+  replaceRemovedItems,
+} from '#study/assessment/check-attempt.ts';
+import { createContentService, type ContentService } from '#device/services/content/content-service.ts';
+import { checkForeignIds } from '#device/services/content/foreign-ids.ts';
+import { createScriptedLearner } from '#tests/support/scripted-learner.ts';
+import { listCardIdsToStart, readReview } from '#tests/support/read-review.ts';
+import { buildStandingFromRows } from '#tests/support/standing.ts';
+import { getPinnedFiles } from '#tests/support/pinned-course.ts';
 import { linesOf, releases, sample } from './samples.ts';
 
-const files = pinnedFiles();
+const files = getPinnedFiles();
 const deck = files.get('cards') as Deck;
 
 const rows = releases.flatMap((release) => {
   const lines = linesOf(sample(`backup-${release}.jsonl`)).slice(1);
   const log = lines.map((line) => JSON.parse(line) as LogEvent);
-  return [...replay(log, fsrs)];
+  return [...replayLog(log, fsrs)];
 });
 const rowsOf = (kind: string) => rows.filter(([subject]) => subject.startsWith(`${kind}:`)).map(([, row]) => row);
 const attempts = rowsOf('check') as CheckRow[];
@@ -34,20 +39,22 @@ test('a module that was passed in a release is not offered again', () => {
   expect(new Set(passes.map(({ module }) => module))).toEqual(new Set(['5.1', '5.2', '5.3']));
   const { modules } = files.get('track') as TrackIndex;
   const firstTwo = passes.filter(({ module }) => module !== '5.3');
-  expect(nextStep(modules, standingFrom(modules, read, firstTwo))).toMatchObject({ module: { id: '5.3' } });
-  expect(nextStep(modules, standingFrom(modules, read, passes))).toBeNull();
+  expect(findNextCourseStep(modules, buildStandingFromRows(modules, read, firstTwo))).toMatchObject({
+    module: { id: '5.3' },
+  });
+  expect(findNextCourseStep(modules, buildStandingFromRows(modules, read, passes))).toBeNull();
 });
 
 test('nothing that was read or asked in a release is taken for another course, even if it was removed since', async () => {
-  const content = namedContent(new Set(files.keys()), async (name) => files.get(name));
+  const content = createContentService(new Set(files.keys()), async (name) => files.get(name));
   const asked = attempts.flatMap(({ items }) => items);
   const read = (rowsOf('section') as SectionRow[]).map(({ section }) => section);
-  expect(await foreignShareOf([...asked, ...read], content)).toBe('none');
-  expect(await foreignShareOf([...asked, 'changing-shape'], content)).toBe('some');
+  expect(await checkForeignIds([...asked, ...read], content)).toBe('none');
+  expect(await checkForeignIds([...asked, 'changing-shape'], content)).toBe('some');
 });
 
 test('an outage that was finished in a release stays finished', () => {
-  const finished = outagesOf(deck.incidents, rowsOf('prompt') as PromptRow[]).filter(({ isDone }) => isDone);
+  const finished = listOutages(deck.incidents, rowsOf('prompt') as PromptRow[]).filter(({ isDone }) => isDone);
   expect(finished.map(({ path }) => path)).toContain('/outages/zalando-2019/');
 });
 
@@ -58,8 +65,8 @@ const rightly = { response: { kind: 'single', chosen: 'a' }, isRight: true, scor
 function finished(open: CheckRow): CheckRow {
   const bank = bankOf(open.module);
   let attempt = open;
-  for (let item; (item = nextItem(withSubstitutes(attempt, bank), bank));) {
-    attempt = withAnswer(attempt, { ...rightly, item: item.id, objective: item.objective });
+  for (let item; (item = findNextItem(replaceRemovedItems(attempt, bank), bank));) {
+    attempt = addCheckAnswer(attempt, { ...rightly, item: item.id, objective: item.objective });
   }
   return attempt;
 }
@@ -71,8 +78,8 @@ test('a finished attempt of a release keeps its score, wherever its questions ar
     const { right, of, passed } = attempt.result!;
     const bank = bankOf(attempt.module);
     for (const items of [bank.items, []]) {
-      expect(withSubstitutes(attempt, { ...bank, items })).toBe(attempt);
-      expect(resultOf(attempt)).toMatchObject({ right, of, passed });
+      expect(replaceRemovedItems(attempt, { ...bank, items })).toBe(attempt);
+      expect(getAttemptResult(attempt)).toMatchObject({ right, of, passed });
     }
   }
 });
@@ -85,7 +92,7 @@ test.each(['5.1', '5.2', '5.3'])(
     const open = { attempt: 'open', module, items: items.map(({ id }) => id), answers, startedAt: 0, result: null };
     const attempt = finished(open);
     expect(attempt.answers.slice(0, 4)).toEqual(answers);
-    expect(resultOf(attempt)).toMatchObject({ right: 10, of: 10, passed: true });
+    expect(getAttemptResult(attempt)).toMatchObject({ right: 10, of: 10, passed: true });
   },
 );
 
@@ -114,7 +121,7 @@ test('a check that a release has drawn can be passed, even with questions that h
   expect(withMoved).not.toEqual([]);
   for (const stored of [...drawn, ...withMoved]) {
     const attempt = finished({ ...stored, answers: [], result: null });
-    expect(resultOf(attempt), stored.attempt).toMatchObject({ right: 10, passed: true });
+    expect(getAttemptResult(attempt), stored.attempt).toMatchObject({ right: 10, passed: true });
   }
 });
 
@@ -126,31 +133,34 @@ test.each<[string, number]>([
   ['cart-with-a-row-each', 1],
 ])('the card %s has left the core, and keeps its schedule although its new section is unread', async (card, major) => {
   const content = { deck: async () => deck, track: async () => files.get('track') } as ContentService;
-  const learner = createLearner(content, { at: Date.UTC(2026, 11, 26, 12), offset: 0 });
+  const learner = createScriptedLearner(content, { at: Date.UTC(2026, 11, 26, 12), offset: 0 });
   learner.goTo(30);
   await learner.grade(card, major, 'recall', 'good');
   learner.goTo(0);
   const { entries, collection } = await readReview(learner.services);
-  const toStart = idsToStart(collection);
+  const toStart = listCardIdsToStart(collection);
   expect(deck.cards.find(({ id }) => id === card)?.isDeeper).toBe(true);
   expect(entries.map((entry) => entry.card)).toEqual([card]);
   expect(toStart).not.toContain(card);
 });
 
 test('every card of a deeper section keeps its schedule, so it does not matter which of them were in the core', async () => {
-  const learner = createLearner({ deck: async () => deck, track: async () => files.get('track') } as ContentService, {
-    at: Date.UTC(2026, 11, 26),
-    offset: 0,
-  });
+  const learner = createScriptedLearner(
+    { deck: async () => deck, track: async () => files.get('track') } as ContentService,
+    {
+      at: Date.UTC(2026, 11, 26),
+      offset: 0,
+    },
+  );
   const deeper = deck.cards.filter(({ isDeeper }) => isDeeper);
   learner.goTo(30);
-  for (const card of deeper) await learner.grade(card.id, majorOf(card), 'recall', 'good');
+  for (const card of deeper) await learner.grade(card.id, getMajorRevision(card), 'recall', 'good');
   const seen = new Set<string>();
   // A day has only so many reviews, and it asks only one of the cards that give each other away.
   for (let daysAgo = 20; daysAgo > 0; daysAgo--) {
     learner.goTo(daysAgo);
     const { entries, collection } = await readReview(learner.services);
-    const toStart = idsToStart(collection);
+    const toStart = listCardIdsToStart(collection);
     expect(deeper.filter(({ id }) => toStart.includes(id))).toEqual([]);
     for (const { card } of entries) seen.add(card);
     await learner.review('easy');

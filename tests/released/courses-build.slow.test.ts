@@ -3,14 +3,14 @@
  * `tests/long/released-courses.spec.ts` builds into whole sites are not compiled a second time.
  */
 import { expect, test, vi } from 'vitest';
-import { issueLine } from '#authoring/issue.ts';
-import { compiledContent } from '#build/compiled-content.ts';
+import { formatIssue } from '#authoring/issue.ts';
+import { loadCompiledContent } from '#build/compiled-content.ts';
 import type { ModuleContent, Deck, TrackIndex } from '#content/compiled.ts';
-import { noStanding } from '#study/progress/course/standing.ts';
-import { conceptLevels } from '#study/progress/memory/concept-level.ts';
+import { emptyStanding } from '#study/progress/course/standing.ts';
+import { computeConceptLevels } from '#study/progress/memory/concept-level.ts';
 import { cardProjection } from '#study/progress/projections/card-projection.ts';
-import { root } from '#tests/support/built-site.ts';
-import { courseOfCommit, lacksHistory } from '#tests/support/other-commits.ts';
+import { repositoryRoot } from '#tests/support/built-site.ts';
+import { ensureCommitCourse, isGitHistoryMissing } from '#tests/support/other-commits.ts';
 import { releases } from './samples.ts';
 
 /** The sections of these releases begin with a guess, and are all written as texts. */
@@ -23,15 +23,15 @@ function unreachableConcepts(files: readonly { name: string; json: string }[]) {
   const deck = read('cards') as Deck;
   const held = { major: 99, heldDays: 21, memory: { stability: 30, difficulty: 5 } };
   const rows = new Map(deck.cards.map(({ id }) => [id, { ...cardProjection.initial(id), ...held }]));
-  const levels = conceptLevels({ deck, rows, studyRows: noStanding, today: 0 });
+  const levels = computeConceptLevels({ deck, rows, studyRows: emptyStanding, today: 0 });
   return (read('track') as TrackIndex).keyConcepts.filter(({ id }) => levels.get(id)?.strength !== 'veryStrong');
 }
 
 test.for(releases)('the course of %s still builds, with a level for every key concept', (release, { skip }) => {
-  skip(lacksHistory(release), `The history does not have ${release}.`);
-  vi.stubEnv('COURSE', courseOfCommit(release));
-  const { files, issues } = compiledContent(root);
-  expect(issues.map(issueLine)).toEqual([]);
+  skip(isGitHistoryMissing(release), `The history does not have ${release}.`);
+  vi.stubEnv('COURSE', ensureCommitCourse(release));
+  const { files, issues } = loadCompiledContent(repositoryRoot);
+  expect(issues.map(formatIssue)).toEqual([]);
   expect(unreachableConcepts(files)).toEqual([]);
   const sections = files
     .filter(({ name }) => name.startsWith('module-'))

@@ -2,12 +2,12 @@
 import { openDB } from 'idb';
 import { describe, expect, test } from 'vitest';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { inOrder } from '#study/progress/log/event-order.ts';
+import { sortEvents } from '#study/progress/log/event-order.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import { isPresent, needsChoice, textOf, textsOf } from '#study/progress/writing/writing.ts';
+import { hasWritingContent, hasWritingConflict, getFieldText, getFieldTexts } from '#study/progress/writing/writing.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
-import { moveOldTextsToLog } from '#device/services/study/legacy-texts.ts';
-import { freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';
+import { migrateLegacyTexts } from '#device/services/study/legacy-texts.ts';
+import { resetIndexedDb, openTestStore, unwrapValue } from '#tests/support/stores.ts';
 import { sample } from './samples.ts';
 
 interface Dump {
@@ -29,7 +29,7 @@ const clock = { now: () => ({ at: Date.UTC(2027, 0, 1), offset: 0 }) };
 /** Puts a browser into the state in which a release has left it. Returns the records of each store. */
 async function leftBy(release: string) {
   const dump = JSON.parse(sample(`storage-${release}.jsonl`)) as Dump;
-  freshBrowser();
+  resetIndexedDb();
   localStorage.clear();
   for (const [key, value] of Object.entries(dump.localStorage)) localStorage.setItem(key, value);
   for (const { name, version, stores } of dump.databases) {
@@ -53,13 +53,13 @@ async function leftBy(release: string) {
 describe.each(['6194620', '4fa14d85'])('what %s has stored', (release) => {
   test('keeps every event, due day and answer of a design review', async () => {
     const recordsOf = await leftBy(release);
-    const progress = openStore({ name: 'quorum' });
+    const progress = openTestStore({ name: 'quorum' });
     const events = [
       ...recordsOf<{ event: LogEvent }>('events').map(({ event }) => event),
       ...recordsOf<{ events: LogEvent[] }>('log').flatMap((record) => record.events),
     ];
     expect(events.length).toBeGreaterThan(100);
-    expect(await valueOf(progress.events())).toEqual(inOrder(events));
+    expect(await unwrapValue(progress.events())).toEqual(sortEvents(events));
 
     const rowsOf = <Row>(kind: string) =>
       recordsOf<{ subject: string; row: Row }>('rows').flatMap(({ subject, row }) =>
@@ -72,40 +72,40 @@ describe.each(['6194620', '4fa14d85'])('what %s has stored', (release) => {
       reworded?.prompt,
       reworded?.answer,
     ];
-    expect((await valueOf(progress.rows('card'))).map(schedule)).toEqual(rowsOf<CardRow>('card:').map(schedule));
+    expect((await unwrapValue(progress.rows('card'))).map(schedule)).toEqual(rowsOf<CardRow>('card:').map(schedule));
 
-    const reviews = (await valueOf(progress.rows('designReview'))).filter(isPresent);
+    const reviews = (await unwrapValue(progress.rows('designReview'))).filter(hasWritingContent);
     const before = rowsOf<{ system: string; answers: object; isDeleted: boolean }>('designReview:').filter(
       ({ isDeleted }) => !isDeleted,
     );
     expect(before).toHaveLength(1);
-    expect(reviews.map(textsOf)).toEqual(before.map(({ system, answers }) => ({ system, ...answers })));
-    expect(reviews.some(needsChoice)).toBe(false);
+    expect(reviews.map(getFieldTexts)).toEqual(before.map(({ system, answers }) => ({ system, ...answers })));
+    expect(reviews.some(hasWritingConflict)).toBe(false);
   });
 
   test('outside the log moves into it once, so that a backup holds it', async () => {
     const [setUp] = (await leftBy(release))<{ name: string; link: string }>('setUps');
-    const progress = openStore({ name: 'quorum' });
-    await moveOldTextsToLog({ progress, clock });
-    const { text, events } = await valueOf(createBackupService({ progress, clock }).exportBackup());
-    await moveOldTextsToLog({ progress, clock });
-    expect((await valueOf(progress.summary())).events).toBe(events);
+    const progress = openTestStore({ name: 'quorum' });
+    await migrateLegacyTexts({ progress, clock });
+    const { text, events } = await unwrapValue(createBackupService({ progress, clock }).exportBackup());
+    await migrateLegacyTexts({ progress, clock });
+    expect((await unwrapValue(progress.summary())).events).toBe(events);
 
-    const other = openStore({ name: 'other' });
-    await valueOf(createBackupService({ progress: other, clock }).restore(text));
-    expect(textOf(await valueOf(other.row('labSetUp', 'My cluster')), 'link')).toBe(setUp?.link);
+    const other = openTestStore({ name: 'other' });
+    await unwrapValue(createBackupService({ progress: other, clock }).restore(text));
+    expect(getFieldText(await unwrapValue(other.row('labSetUp', 'My cluster')), 'link')).toBe(setUp?.link);
     const answers = release === '6194620' ? [] : [{ text: 'Silence looks the same in both cases.' }];
-    expect((await valueOf(other.rows('answer'))).map(textsOf)).toEqual(answers);
+    expect((await unwrapValue(other.rows('answer'))).map(getFieldTexts)).toEqual(answers);
   });
 });
 
 test('old texts stay where they are while the log cannot take them', async () => {
   await leftBy('4fa14d85');
-  const full = { ...openStore(), append: async () => ({ ok: false, error: { kind: 'quota' } }) as const };
-  await moveOldTextsToLog({ progress: full, clock });
-  const progress = openStore();
-  await moveOldTextsToLog({ progress, clock });
-  expect((await valueOf(progress.summary())).events).toBe(2);
+  const full = { ...openTestStore(), append: async () => ({ ok: false, error: { kind: 'quota' } }) as const };
+  await migrateLegacyTexts({ progress: full, clock });
+  const progress = openTestStore();
+  await migrateLegacyTexts({ progress, clock });
+  expect((await unwrapValue(progress.summary())).events).toBe(2);
 });
 
 test.each([
@@ -114,12 +114,12 @@ test.each([
 ])(
   'two answers that 4fa14d85 changed on two devices both survive when the %s restores from the %s',
   async (...devices) => {
-    freshBrowser();
-    const progress = openStore();
+    resetIndexedDb();
+    const progress = openTestStore();
     for (const device of devices) {
-      await valueOf(createBackupService({ progress, clock }).restore(sample(`exchange-${device}.jsonl`)));
+      await unwrapValue(createBackupService({ progress, clock }).restore(sample(`exchange-${device}.jsonl`)));
     }
-    const [review, ...others] = (await valueOf(progress.rows('designReview'))).filter(isPresent);
+    const [review, ...others] = (await unwrapValue(progress.rows('designReview'))).filter(hasWritingContent);
     const first = [1, 2, 3, 5].map((number) => `First answer to question ${number}.`);
     expect(others).toEqual([]);
     expect(review?.versions.map(({ text }) => text).sort()).toEqual([

@@ -1,28 +1,28 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { setUpPath } from '#simulation/design/paths.ts';
-import { setUpOfFragment } from '#simulation/design/config-link.ts';
+import { designConfigPath } from '#simulation/design/paths.ts';
+import { parseConfigFragment } from '#simulation/design/config-link.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
-import { setUpsOf } from '#device/services/design-review/saved-config.ts';
-import { setUpField } from '#device/services/design-review/review-fields.ts';
+import { parseSavedConfigs } from '#device/services/design-review/saved-config.ts';
+import { configField } from '#device/services/design-review/review-fields.ts';
 import { designReviewMarkdown } from '#device/services/design-review/review-markdown.ts';
-import { WITHDRAWN_ADVICE } from '#device/services/design-review/withdrawn-advice.ts';
-import { freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';
-import { models } from '#tests/simulation/design/configs.ts';
+import { WITHDRAWN_ADVICE_WARNING } from '#device/services/design-review/withdrawn-advice.ts';
+import { resetIndexedDb, openTestStore, unwrapValue } from '#tests/support/stores.ts';
+import { allDesignModels } from '#tests/simulation/design/configs.ts';
 import { sample } from './samples.ts';
 
 async function reviewOf(release: string) {
-  freshBrowser();
-  const progress = openStore({ name: 'quorum' });
+  resetIndexedDb();
+  const progress = openTestStore({ name: 'quorum' });
   const clock = { now: () => ({ at: Date.UTC(2027, 0, 1), offset: 0 }) };
-  await valueOf(createBackupService({ progress, clock }).restore(sample(`backup-${release}.jsonl`)));
-  return (await valueOf(progress.rows('designReview'))).find((row) => setUpsOf(row).length > 0);
+  await unwrapValue(createBackupService({ progress, clock }).restore(sample(`backup-${release}.jsonl`)));
+  return (await unwrapValue(progress.rows('designReview'))).find((row) => parseSavedConfigs(row).length > 0);
 }
 
 test('a review of 3c1a735d keeps its findings, calls them out of date, and knows its set-up again', async () => {
   const review = await reviewOf('3c1a735d');
-  const [held] = review ? setUpsOf(review) : [];
-  const model = models.find(({ id }) => held?.path.startsWith(`/design/${id}/`));
+  const [held] = review ? parseSavedConfigs(review) : [];
+  const model = allDesignModels.find(({ id }) => held?.path.startsWith(`/design/${id}/`));
   if (!review || !held || !model) return expect.fail('The backup holds a review with a set-up.');
 
   const text = designReviewMarkdown(review, [], (path) => path);
@@ -30,8 +30,8 @@ test('a review of 3c1a735d keeps its findings, calls them out of date, and knows
   expect(held.findings).not.toEqual([]);
   for (const { headline } of held.findings) expect(text).toContain(headline);
 
-  const setUp = setUpOfFragment(model, held.path.split('#')[1] ?? '');
-  expect(setUp.ok && setUpField(setUpPath(model, setUp.value))).toBe(held.field);
+  const setUp = parseConfigFragment(model, held.path.split('#')[1] ?? '');
+  expect(setUp.ok && configField(designConfigPath(model, setUp.value))).toBe(held.field);
 });
 
 test.each([
@@ -43,6 +43,6 @@ test.each([
   const review = await reviewOf(release);
   const text = review ? designReviewMarkdown(review, [], (path) => path) : '';
   expect(text).toContain('One fault can get the work done twice.');
-  expect(text.includes(WITHDRAWN_ADVICE)).toBe(isWithdrawn);
+  expect(text.includes(WITHDRAWN_ADVICE_WARNING)).toBe(isWithdrawn);
   expect(/What helps|smallest change|Option A/.test(text)).toBe(!isWithdrawn);
 });

@@ -2,16 +2,16 @@
 /** No verdict is more comforting than the released one. The sample identifies caveats by position, so they can be reworded. */
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { plainText } from '#content/text/markup.ts';
-import { answersFor, type DesignAnswer } from '#simulation/design/answers.ts';
-import type { DesignModel, SetUp } from '#simulation/design/model.ts';
-import { setUpOfFragment } from '#simulation/design/config-link.ts';
-import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
-import type { Design } from '#view/screens/design/load-design.ts';
-import { verdictWords } from '#view/screens/design/verdict-text.ts';
-import { Verdict } from '#view/screens/design/design-verdict.tsx';
-import { withoutBackticks } from '#view/ui/text/text-with-code.tsx';
-import { models, proseOf } from '#tests/simulation/design/configs.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { computeDesignAnswers, type DesignAnswer } from '#simulation/design/answers.ts';
+import type { DesignModel, DesignConfig } from '#simulation/design/model.ts';
+import { parseConfigFragment } from '#simulation/design/config-link.ts';
+import { listUnseenLosses } from '#simulation/design/unseen-losses.ts';
+import type { LoadedDesign } from '#view/screens/design/load-design.ts';
+import { buildVerdictText } from '#view/screens/design/verdict-text.ts';
+import { DesignVerdict } from '#view/screens/design/design-verdict.tsx';
+import { stripBackticks } from '#view/ui/text/text-with-code.tsx';
+import { allDesignModels, readDesignText } from '#tests/simulation/design/configs.ts';
 import { linesOf, sample } from './samples.ts';
 
 /** Records are keyed by question. Everything but `counts` lists only what was visible without a tap. */
@@ -37,14 +37,16 @@ const inWords: Record<number, RegExp> = {
 const released = linesOf(sample('verdicts-7d2b3e56.jsonl')).map((line) => JSON.parse(line) as ReleasedVerdict);
 
 /** Renders the verdict, and removes whatever takes a tap to see. */
-function show(model: DesignModel, setUp: SetUp): readonly DesignAnswer[] {
-  const page = { ...proseOf(model), records: [], lessons: {} };
-  const design = { model, page, sources: [] } as unknown as Design;
-  const answers = answersFor(model, setUp);
-  const words = verdictWords(design.page, setUp, answers.answers);
+function show(model: DesignModel, setUp: DesignConfig): readonly DesignAnswer[] {
+  const page = { ...readDesignText(model), records: [], lessons: {} };
+  const design = { model, page, sources: [] } as unknown as LoadedDesign;
+  const answers = computeDesignAnswers(model, setUp);
+  const words = buildVerdictText(design.page, setUp, answers.answers);
   const report = { answers, singles: null, combinations: null, hasFailed: false };
   const panel = { words, headline: words.headline, kicker: '', cause: '', headingRef: null };
-  render(<Verdict {...{ design, report, ...panel }} visit={{ setUp, view: 'verdict', tried: [] }} onShow={() => {}} />);
+  render(
+    <DesignVerdict {...{ design, report, ...panel }} visit={{ setUp, view: 'verdict', tried: [] }} onShow={() => {}} />,
+  );
   for (const hidden of document.querySelectorAll('details, dialog, .hidden-text')) hidden.remove();
   return answers.answers;
 }
@@ -67,17 +69,17 @@ function expectCounts({ question: { id, title }, servers, zone }: DesignAnswer, 
 }
 
 test.each(released)('verdict %# of $model keeps its fault counts and its caveats', (was) => {
-  const model = models.find(({ id }) => id === was.model) ?? expect.fail();
-  const linked = setUpOfFragment(model, was.link);
+  const model = allDesignModels.find(({ id }) => id === was.model) ?? expect.fail();
+  const linked = parseConfigFragment(model, was.link);
   const setUp = linked.ok ? linked.value : expect.fail(linked.error);
   const answers = show(model, setUp);
   expect(answers.map(({ question }) => question.id)).toEqual(Object.keys(was.counts));
   for (const answer of answers) expectCounts(answer, was);
 
-  const unseen = unseenLossesOf(model.id, setUp.settings).map(withoutBackticks);
+  const unseen = listUnseenLosses(model.id, setUp.settings).map(stripBackticks);
   expect(unseen.length).toBeGreaterThanOrEqual(was.unseenLosses);
   const assumptions = Object.entries(was.assumptions).map(([id, index]) =>
-    plainText(proseOf(model).assumes?.[id]?.[index]?.text ?? expect.fail()),
+    markupToPlainText(readDesignText(model).assumes?.[id]?.[index]?.text ?? expect.fail()),
   );
   for (const caveat of [...assumptions, ...unseen, ...was.notes.map((id) => notes[id]), 'up to three faults']) {
     expect(document.body.textContent).toContain(caveat);

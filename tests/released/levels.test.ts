@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { conceptLevels, type ConceptLevels } from '#study/progress/memory/concept-level.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
-import { root } from '#tests/support/built-site.ts';
+import { computeConceptLevels, type ConceptLevels } from '#study/progress/memory/concept-level.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
+import { repositoryRoot } from '#tests/support/built-site.ts';
 import { createDailyLearner } from '#tests/support/daily-learner.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { readCourse } from '#tools/screenshots/studied-weeks.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { readSceneCourse } from '#tools/screenshots/studied-weeks.ts';
 import { linesOf, releases, sample } from './samples.ts';
 
-const { content } = await readCourse(root);
+const { content } = await readSceneCourse(repositoryRoot);
 const RELEASE_WITH_WEEKS = '9f7f3759';
 
 /** The levels on the day of the backup's last event. */
@@ -17,9 +17,9 @@ async function loadLevels(release: string): Promise<ConceptLevels> {
     .slice(1)
     .map((line) => JSON.parse(line) as LogEvent);
   const learner = await createDailyLearner(content);
-  await valueOf(learner.services.progress.merge(log));
-  learner.wait(studyDayOf(log.at(-1)!) - learner.today());
-  return conceptLevels((await learner.day()).collection!);
+  await unwrapValue(learner.services.progress.merge(log));
+  learner.wait(toStudyDay(log.at(-1)!) - learner.today());
+  return computeConceptLevels((await learner.day()).collection!);
 }
 
 test.each(releases.filter((release) => release !== RELEASE_WITH_WEEKS))(

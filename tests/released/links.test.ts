@@ -2,27 +2,27 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { puzzle } from '#content/puzzles/puzzle.ts';
 import { startLabRun } from '#simulation/lab/start-run.ts';
-import { catalog } from '#simulation/protocols/catalog.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
-import { openShared, readShared } from '#simulation/puzzles/shared-run.ts';
-import { settingsIn } from '#view/screens/lab/settings-link.ts';
+import { replaySharedRun, parseSharedRun } from '#simulation/puzzles/shared-run.ts';
+import { parseLabFragment } from '#view/screens/lab/settings-link.ts';
 import { allLinks, newerLinks } from './samples.ts';
 
 const links = allLinks.map((link) => link.split('#'));
 const hashesOf = (path: string) => links.filter(([start]) => start?.startsWith(path)).map(([, hash = '']) => hash);
-const entries = await Promise.all(Object.values(catalog).map((load) => load()));
+const entries = await Promise.all(Object.values(protocolCatalog).map((load) => load()));
 
 // A link without a hash has no position to replay.
 test.each(hashesOf('/puzzles/').filter((hash) => hash !== ''))('the puzzle link %s replays', async (hash) => {
-  const shared = readShared(hash);
+  const shared = parseSharedRun(hash);
   const file = new URL(`../../content/distributed-systems/puzzles/${shared?.puzzle}.json`, import.meta.url);
   const round = puzzle.parse(JSON.parse(readFileSync(file, 'utf8'))).rounds.find(({ id }) => id === shared?.round);
   const game = round && (await loadGame(round.system));
-  expect(shared && game?.ok && openShared(game.value.system, shared)).toMatchObject({ ok: true });
+  expect(shared && game?.ok && replaySharedRun(game.value.system, shared)).toMatchObject({ ok: true });
 });
 
 function openLab(hash: string) {
-  const settings = settingsIn(hash);
+  const settings = parseLabFragment(hash);
   if (settings === undefined) throw new Error(`${hash} names no protocol`);
   const { error, started } = startLabRun(entries, settings);
   return { error, movesByHand: started?.run.past().made.length };

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { phrasesMeant, presentName, presentPieces } from '#authoring/legacy-wordings/quotes.ts';
-import { presentSystem } from '#authoring/legacy-wordings/conditions.ts';
+import { findCurrentPhrases, migrateName, migratePartialQuote } from '#authoring/legacy-wordings/quotes.ts';
+import { migrateSystem } from '#authoring/legacy-wordings/conditions.ts';
 import { phraseKinds } from '#authoring/legacy-wordings/rewordings.ts';
-import { gameFor } from '#authoring/loaded-protocols.ts';
+import { createGameSync } from '#authoring/loaded-protocols.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { backTo, replayAll } from '#simulation/simulator/replay.ts';
-import { quotablePhrases, type FrozenRun, type ListedKind } from './quotable-phrases.ts';
+import { truncateReplay, replayAll } from '#simulation/simulator/replay.ts';
+import { quotablePhrases, type FrozenRun, type ListedPhraseKind } from './quotable-phrases.ts';
 import { linesOf, releases, sample } from './samples.ts';
 
 const ADVICE = 'Courses may quote these phrases. They are frozen, so keep each as it was';
@@ -20,12 +20,12 @@ test.for(listed)('every phrase that a course could quote from %s is still unders
 });
 
 function lostPhrases({ system, path, phrases }: FrozenRun): readonly string[] {
-  const game = gameFor(presentSystem(system, system));
+  const game = createGameSync(migrateSystem(system, system));
   if (!game.ok) return [`${system.protocol}: ${game.error.reason}`];
   const played = replayAll(game.value.system, path);
   if (!played.ok) return [`${JSON.stringify(system)} no longer has the run ${path.join(' ')}`];
   return phrases.flatMap(([moves, kind, phrase]) => {
-    const present = [...new Set(quotablePhrases[kind](game.value, backTo(played.replay, moves)))];
+    const present = [...new Set(quotablePhrases[kind](game.value, truncateReplay(played.replay, moves)))];
     if (isUnderstood(system, kind, phrase, present)) return [];
     const now = nearest(phrase, present)
       .map((each) => `“${each}”`)
@@ -35,14 +35,21 @@ function lostPhrases({ system, path, phrases }: FrozenRun): readonly string[] {
 }
 
 /** Each kind is looked up as the build looks it up. */
-function isUnderstood(system: PuzzleSystem, kind: ListedKind, quote: string, present: readonly string[]): boolean {
+function isUnderstood(
+  system: PuzzleSystem,
+  kind: ListedPhraseKind,
+  quote: string,
+  present: readonly string[],
+): boolean {
   if (kind === 'line' || kind === 'event' || kind === 'sentence') {
-    return phrasesMeant(system, kind, quote, present).length > 0;
+    return findCurrentPhrases(system, kind, quote, present).length > 0;
   }
   if (kind === 'mark' || kind === 'evidence') {
-    return presentPieces(system, kind, quote, present).every((piece) => present.some((each) => each.includes(piece)));
+    return migratePartialQuote(system, kind, quote, present).every((piece) =>
+      present.some((each) => each.includes(piece)),
+    );
   }
-  return present.includes(presentName(system, kind, quote));
+  return present.includes(migrateName(system, kind, quote));
 }
 
 function nearest(phrase: string, present: readonly string[]): readonly string[] {

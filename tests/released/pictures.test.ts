@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
-import { restoreFile } from '#device/services/backup/backup-with-images.ts';
+import { restoreBackupFile } from '#device/services/backup/backup-with-images.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 import { linesOf, sample, sampleFile } from './samples.ts';
 
 test('the ZIP backup of 37c2a1b7 restores every event, and the two pictures that its cards show', async () => {
   const services = fakeServices();
   const device = { ...services, backup: createBackupService(services) };
-  const { images } = await valueOf(restoreFile(device, sampleFile('backup-37c2a1b7.zip'), () => {}));
+  const { images } = await unwrapValue(restoreBackupFile(device, sampleFile('backup-37c2a1b7.zip'), () => {}));
   const text = sample('backup-37c2a1b7.jsonl');
   const events = linesOf(text)
     .slice(1)
     .map((line): unknown => JSON.parse(line));
-  expect(new Set(await valueOf(services.progress.events()))).toEqual(new Set(events));
+  expect(new Set(await unwrapValue(services.progress.events()))).toEqual(new Set(events));
   expect(images?.damaged).toBe(0);
-  const stored = [...(await valueOf(services.images.sizes())).keys()];
+  const stored = [...(await unwrapValue(services.images.sizes())).keys()];
   expect(stored).toHaveLength(2);
   for (const id of stored) expect(text).toContain(id);
 });

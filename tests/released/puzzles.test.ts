@@ -1,16 +1,16 @@
 /** Rounds now open with moves already made. What the releases stored and shared still counts from the very first move. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { puzzleIndex } from '#authoring/compile/puzzle-pages.ts';
+import { buildPuzzleIndex } from '#authoring/compile/puzzle-pages.ts';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import { puzzle } from '#content/puzzles/puzzle.ts';
-import { REPAIR_ROUND } from '#content/puzzles/repair.ts';
+import { REPAIR_ROUND_ID } from '#content/puzzles/repair.ts';
 import type { ProgressEvent } from '#study/progress/log/event.ts';
-import { puzzleProgress } from '#study/progress/course/puzzle-progress.ts';
-import { readShared } from '#simulation/puzzles/shared-run.ts';
-import { startOf } from '#simulation/puzzles/round-paths.ts';
-import { applyAction, beginAttempt, sharedAttempt } from '#simulation/puzzles/attempt.ts';
-import { loadedGame } from '#tests/support/loaded-game.ts';
+import { computePuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
+import { parseSharedRun } from '#simulation/puzzles/shared-run.ts';
+import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
+import { applyAttemptAction, startRoundAttempt, startSharedAttempt } from '#simulation/puzzles/attempt.ts';
+import { loadGameOrThrow } from '#tests/support/loaded-game.ts';
 import { allLinks, linesOf, releases, sample } from './samples.ts';
 
 const folder = new URL('../../content/distributed-systems/puzzles/', import.meta.url);
@@ -21,8 +21,8 @@ const puzzleOf = (id: string) => puzzles.find((each) => each.id === id)!;
 
 async function inPlay(puzzleId: string, roundId: string) {
   const round = puzzleOf(puzzleId).rounds.find(({ id }) => id === roundId) as ProvenRound;
-  const game = await loadedGame(round.system);
-  return { round, game, start: startOf(game, round) };
+  const game = await loadGameOrThrow(round.system);
+  return { round, game, start: resolveOpeningPath(game, round) };
 }
 
 const events = releases.flatMap((release) =>
@@ -30,7 +30,9 @@ const events = releases.flatMap((release) =>
     .slice(1)
     .map((line) => JSON.parse(line) as ProgressEvent),
 );
-const links = allLinks.filter((link) => /^\/puzzles\/.*#/.test(link)).map((link) => readShared(link.split('#')[1]!)!);
+const links = allLinks
+  .filter((link) => /^\/puzzles\/.*#/.test(link))
+  .map((link) => parseSharedRun(link.split('#')[1]!)!);
 
 test('a released link opens its own position, also in a round that now starts later', async () => {
   const later = links.filter((link) =>
@@ -38,7 +40,7 @@ test('a released link opens its own position, also in a round that now starts la
   );
   expect(later.length).toBeGreaterThan(40);
   for (const link of later) {
-    const attempt = sharedAttempt(await inPlay(link.puzzle, link.round), link.moves);
+    const attempt = startSharedAttempt(await inPlay(link.puzzle, link.round), link.moves);
     expect(attempt.play.replay.indexes, link.round).toEqual(link.moves);
   }
 });
@@ -50,20 +52,20 @@ test('a stored attempt goes on where it was left, and can be taken back to the r
   expect(attempts).not.toEqual([]);
   for (const kept of [...attempts, ...more]) {
     const roundInPlay = await inPlay(kept.puzzle, kept.round);
-    const attempt = beginAttempt(roundInPlay, kept);
+    const attempt = startRoundAttempt(roundInPlay, kept);
     expect(attempt.play.replay.indexes, kept.round).toEqual(kept.path);
-    const { replay } = applyAction(roundInPlay, attempt, { kind: 'goBack', length: 0 }).play;
+    const { replay } = applyAttemptAction(roundInPlay, attempt, { kind: 'goBack', length: 0 }).play;
     expect(replay.states).toEqual([roundInPlay.game.system.init()]);
   }
 });
 
 test('a solved round still exists, and a solution without a detour is still as short as any', () => {
   const solves = events.flatMap((event) => (event.kind === 'puzzleSolved' ? [event] : []));
-  expect(solves.map(({ round }) => round)).toContain(REPAIR_ROUND);
+  expect(solves.map(({ round }) => round)).toContain(REPAIR_ROUND_ID);
   for (const solve of solves) {
     const { rounds, repair } = puzzleOf(solve.puzzle);
     const truth = rounds.find(({ id }) => id === solve.round)?.truth;
-    const now = solve.round === REPAIR_ROUND ? repair && 0 : truth?.kind === 'possible' ? truth.par : truth && 0;
+    const now = solve.round === REPAIR_ROUND_ID ? repair && 0 : truth?.kind === 'possible' ? truth.par : truth && 0;
     expect(now, solve.round).toBe(solve.moves);
   }
 });
@@ -73,9 +75,9 @@ test.each([
   ['the-stand-in', ['sloppy', 'strict', 'handed-off']],
   ['acknowledged-and-lost', ['asynchronous', 'semi-synchronous', 'quorum']],
 ])('%s was released without a repair, and stays solved without it', (id, released) => {
-  const [summary] = puzzleIndex([puzzleOf(id) as ProvenPuzzle]).puzzles;
+  const [summary] = buildPuzzleIndex([puzzleOf(id) as ProvenPuzzle]).puzzles;
   const solved = { prediction: null, open: null, solves: [], isSolved: true };
   const rounds = Object.fromEntries(released.map((round) => [round, solved]));
   expect(summary!.hasRepair).toBe(true);
-  expect(puzzleProgress(summary!, [{ puzzle: id, rounds, cards: [], lastAt: 0 }]).isSolved).toBe(true);
+  expect(computePuzzleProgress(summary!, [{ puzzle: id, rounds, cards: [], lastAt: 0 }]).isSolved).toBe(true);
 });

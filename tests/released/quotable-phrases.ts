@@ -1,45 +1,48 @@
 /** Lists what a course can quote in a position. */
 import type { PhraseKind } from '#authoring/legacy-wordings/rewordings.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { messagePhrase, refusalPhrase } from '#view/figures/play/final-board.ts';
-import { phrasesOn } from '#view/figures/play/marks.ts';
-import { runOfTrace } from '#view/figures/runs/trace-to-run.ts';
+import { formatMessageEvidence, formatForbiddenMove } from '#view/figures/play/final-board.ts';
+import { listMarkablePhrases } from '#view/figures/play/marks.ts';
+import { traceToRun } from '#view/figures/runs/trace-to-run.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import { lastState, type Replay } from '#simulation/simulator/replay.ts';
-import { scriptLine } from '#simulation/simulator/script-line.ts';
+import { formatScriptLine } from '#simulation/simulator/script-line.ts';
 import type { World } from '#simulation/simulator/world.ts';
 
 /** `said` quotes pieces of the phrases that `event` lists. */
-export type ListedKind = Exclude<PhraseKind, 'said'>;
+export type ListedPhraseKind = Exclude<PhraseKind, 'said'>;
 
 /** A line of `samples/phrases-*.jsonl`: a run, and what could be quoted after so many of its moves. */
 export interface FrozenRun {
   readonly system: PuzzleSystem;
   readonly path: readonly number[];
-  readonly phrases: readonly (readonly [moves: number, kind: ListedKind, phrase: string])[];
+  readonly phrases: readonly (readonly [moves: number, kind: ListedPhraseKind, phrase: string])[];
 }
 
 type Played = Replay<unknown, unknown>;
 type Cluster = Replay<World<AnyProtocol>, Move<AnyProtocol>>;
 
-export const quotablePhrases: Readonly<Record<ListedKind, (game: Game, replay: Played) => readonly string[]>> = {
+export const quotablePhrases: Readonly<Record<ListedPhraseKind, (game: Game, replay: Played) => readonly string[]>> = {
   line: (game, replay) => {
     const { picture } = game;
     if (picture.kind !== 'worlds') return [];
     const moves = movesAfter(game, replay) as Cluster['moves'];
-    return moves.map((move) => scriptLine(picture.config, lastState(replay as Cluster), move));
+    return moves.map((move) => formatScriptLine(picture.config, lastState(replay as Cluster), move));
   },
   event: (game, replay) => eventsOf(game, replay as Cluster),
   timer: (game, replay) => timersOf(game, movesAfter(game, replay) as Cluster['moves']),
   sentence: (game, replay) => movesAfter(game, replay).map((move) => game.say(lastState(replay), move)),
   move: (game, replay) => movesAfter(game, replay).flatMap((move) => game.namesOf(move)),
-  mark: (game, replay) => game.board(lastState(replay)).nodes.flatMap(phrasesOn),
+  mark: (game, replay) => game.board(lastState(replay)).nodes.flatMap(listMarkablePhrases),
   evidence: (game, replay) => {
     const board = game.board(lastState(replay));
     const forbidden = game.forbidden?.(lastState(replay)) ?? [];
-    return [...board.messages.map(messagePhrase), ...forbidden.map(({ handle }) => refusalPhrase(board, handle))];
+    return [
+      ...board.messages.map(formatMessageEvidence),
+      ...forbidden.map(({ handle }) => formatForbiddenMove(board, handle)),
+    ];
   },
   fact: (game, replay) =>
     game
@@ -65,5 +68,5 @@ function eventsOf(game: Game, { states, moves }: Cluster): readonly string[] {
   if (game.picture.kind !== 'worlds' || !start) return [];
   const happenings = moves.map((move, index) => ({ at: 4 * (index + 1), move, world: worlds[index] ?? start }));
   const options = { scale: 1, showsClocks: true, showsRows: true, showsTimers: timersOf(game, moves), hides: [] };
-  return runOfTrace(game.picture.config, start, happenings, options).events.map(({ text }) => text);
+  return traceToRun(game.picture.config, start, happenings, options).events.map(({ text }) => text);
 }

@@ -1,28 +1,28 @@
 /** Rewording the course must cost the learners of earlier releases nothing. */
 import { expect, test } from 'vitest';
-import { trapWithId } from '#authoring/legacy-formats/normalise-trap.ts';
+import { normaliseTrap } from '#authoring/legacy-formats/normalise-trap.ts';
 import type { CheckBank, QuestionPages, TrackIndex } from '#content/compiled.ts';
 import { isAddedSince } from '#study/progress/course/familiarity.ts';
-import { nextStep } from '#study/progress/course/next-step.ts';
+import { findNextCourseStep } from '#study/progress/course/next-step.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import { SECONDS_PER_CARD } from '#study/scheduling/review-time.ts';
-import { namedContent } from '#device/services/content/content-service.ts';
-import { PASTED } from '#study/progress/decks/imports.ts';
+import { createContentService } from '#device/services/content/content-service.ts';
+import { PASTED_IMPORT_NAME } from '#study/progress/decks/imports.ts';
 import { TRAP_APPLIES, TRAP_RULED_OUT } from '#device/services/design-review/review-fields.ts';
-import { summaryOfReview } from '#device/services/design-review/review-summary.ts';
+import { summariseDesignReview } from '#device/services/design-review/review-summary.ts';
 import { createDailyLearner } from '#tests/support/daily-learner.ts';
-import { createLearner } from '#tests/support/scripted-learner.ts';
-import { idsToStart, readReview } from '#tests/support/read-review.ts';
-import { standingFrom } from '#tests/support/standing.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { pinnedCourse, pinnedFiles } from '#tests/support/pinned-course.ts';
+import { createScriptedLearner } from '#tests/support/scripted-learner.ts';
+import { listCardIdsToStart, readReview } from '#tests/support/read-review.ts';
+import { buildStandingFromRows } from '#tests/support/standing.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { getPinnedCourse, getPinnedFiles } from '#tests/support/pinned-course.ts';
 import { linesOf, sample } from './samples.ts';
 
-const course = pinnedCourse();
+const course = getPinnedCourse();
 const retired = new Set(course.tombstones.map(({ value }) => value.id));
-const files = pinnedFiles();
-const content = namedContent(new Set(files.keys()), async (name) => files.get(name));
+const files = getPinnedFiles();
+const content = createContentService(new Set(files.keys()), async (name) => files.get(name));
 const now = { at: Date.UTC(2026, 11, 31, 12), offset: 0 };
 const releases = ['5a639497', '7d2b3e56', 'c0e35a39', '9f7f3759'];
 const rowsOf = (name: string, release: string) =>
@@ -44,7 +44,7 @@ function graduation(release: string): readonly EventBody[] {
 }
 
 async function graduate(release: string) {
-  const learner = createLearner(content, now);
+  const learner = createScriptedLearner(content, now);
   learner.goTo(1);
   await learner.append(...graduation(release));
   return learner;
@@ -56,7 +56,7 @@ test.each(releases)('no card of %s starts again, or goes without a tombstone', a
   for (const [card, major] of majors) await learner.grade(card, major, 'recall', 'easy');
   learner.goTo(0);
   const { entries, collection } = await readReview(learner.services);
-  const toStart = idsToStart(collection);
+  const toStart = listCardIdsToStart(collection);
   const { cards } = collection;
   expect([...majors.keys()].filter((card) => !cards.has(card) && !retired.has(card))).toEqual([]);
   expect([...toStart, ...entries.map(({ card }) => card)].filter((card) => majors.has(card))).toEqual([]);
@@ -81,7 +81,7 @@ test.each([
       { kind: 'settingChanged', name: 'newCardsPerDay', value: mostNew },
       { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: minutes },
     );
-    const toStart = async () => idsToStart((await learner.day()).collection!).filter((id) => main.includes(id));
+    const toStart = async () => listCardIdsToStart((await learner.day()).collection!).filter((id) => main.includes(id));
     const added = main.filter((id) => !known.includes(id));
     expect(added).toContain('what-a-lease-is');
     expect(await toStart()).toEqual(added);
@@ -100,12 +100,12 @@ test.each([
 test.each(releases)('no section or check of %s reopens', async (release) => {
   const { progress } = (await graduate(release)).services;
   const { modules } = files.get('track') as TrackIndex;
-  const read = await valueOf(progress.rows('section'));
-  const checks = await valueOf(progress.rows('check'));
+  const read = await unwrapValue(progress.rows('section'));
+  const checks = await unwrapValue(progress.rows('check'));
   const sections = modules.flatMap((module) => module.sections);
   expect(sections.map(({ id }) => id).toSorted()).toEqual(read.map(({ section }) => section).toSorted());
   expect(sections.filter((section) => isAddedSince(section, now.at))).toEqual([]);
-  expect(nextStep(modules, standingFrom(modules, read, checks))).toBeNull();
+  expect(findNextCourseStep(modules, buildStandingFromRows(modules, read, checks))).toBeNull();
 });
 
 test.each(releases)('every question that an open check of %s can hold is still in its bank', (release) => {
@@ -121,20 +121,20 @@ test('a design review keeps the tick of every trap, under the same question', as
     text: words.join(' '),
   }));
   const texts = Object.fromEntries(traps.map(({ id }) => [`trap:${id}`, TRAP_RULED_OUT]));
-  const learner = createLearner(content, now);
-  await learner.append(...textsWritten('designReview', [{ key: 'review', texts }], 'v1'));
-  const [review] = await valueOf(learner.services.progress.rows('designReview'));
-  const { questions } = summaryOfReview(review!, (files.get('questions') as QuestionPages).questions);
+  const learner = createScriptedLearner(content, now);
+  await learner.append(...buildTextsWrittenEvents('designReview', [{ key: 'review', texts }], 'v1'));
+  const [review] = await unwrapValue(learner.services.progress.rows('designReview'));
+  const { questions } = summariseDesignReview(review!, (files.get('questions') as QuestionPages).questions);
   expect(questions.flatMap(({ question, traps: { ruledOut } }) => ruledOut.map(() => question.id))).toEqual(
     traps.map(({ question }) => question),
   );
   // Another course may still write a trap as a plain text, and that has to give the same id as before.
-  expect(traps.map(({ text }) => trapWithId(text).id)).toEqual(traps.map(({ id }) => id));
+  expect(traps.map(({ text }) => normaliseTrap(text).id)).toEqual(traps.map(({ id }) => id));
 });
 
 test('the labels that are stored as well as shown keep their wording', () => {
   expect(
-    [TRAP_APPLIES, TRAP_RULED_OUT, PASTED],
+    [TRAP_APPLIES, TRAP_RULED_OUT, PASTED_IMPORT_NAME],
     'Saved design reviews and imports contain these texts. To reword one on screen, give it a separate label',
   ).toEqual(['It applies to us', 'Ruled out', 'Pasted rows']);
 });

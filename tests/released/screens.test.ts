@@ -1,21 +1,26 @@
 /** A saved place is the number of a screen, and a note, a bookmark or a link names a block. */
 import { describe, expect, test } from 'vitest';
 import type { ModuleContent } from '#content/compiled.ts';
-import { blocksOfLesson, stepWithBlock, type Lesson } from '#content/lessons/lesson.ts';
-import { isJudged, stepNamed } from '#content/lessons/step-answers.ts';
+import { getLessonBlocks, findStepByBlockId, type Lesson } from '#content/lessons/lesson.ts';
+import { hasStepVerdict, findStepById } from '#content/lessons/step-answers.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { replay } from '#study/progress/projections/replay.ts';
+import { replayLog } from '#study/progress/projections/replay.ts';
 import type { PromptRow, SectionRow } from '#study/progress/projections/rows.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
-import { promptOfStep } from '#view/screens/lesson/lesson-answers.ts';
+import { getStepPromptKey } from '#view/screens/lesson/lesson-answers.ts';
 import { openSection } from '#view/screens/lesson/lesson-opening.ts';
-import { halfToGoOnIn, isOnOnePage, pathOfMovedBlock, withMovedPlace } from '#view/screens/lesson/lesson-positions.ts';
-import { unloadedLesson, type Place } from '#view/screens/lesson/lesson-state.ts';
+import {
+  findHalfToResume,
+  needsOnePageView,
+  findMovedBlockPath,
+  migrateSplitSectionRows,
+} from '#view/screens/lesson/lesson-positions.ts';
+import { createInitialLessonState, type LessonPosition } from '#view/screens/lesson/lesson-state.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
-import { pinnedFiles } from '#tests/support/pinned-course.ts';
+import { getPinnedFiles } from '#tests/support/pinned-course.ts';
 import { allLinks, linesOf, sample } from './samples.ts';
 
-const files = pinnedFiles();
+const files = getPinnedFiles();
 const content = {
   module: async (id: string) => files.get(`module-${id}`),
   deeper: async (id: string) => files.get(`optional/deeper-${id}`),
@@ -45,13 +50,16 @@ const rowOf = ({ id, module }: Lesson, place: Pick<SectionRow, 'screen' | 'step'
   ...place,
 });
 
-const resumed = (section: Lesson, sections: readonly SectionRow[], prompts: readonly PromptRow[] = []): Place =>
-  openSection(unloadedLesson(section), '', { sections, prompts })[0].at;
+const resumed = (
+  section: Lesson,
+  sections: readonly SectionRow[],
+  prompts: readonly PromptRow[] = [],
+): LessonPosition => openSection(createInitialLessonState(section), '', { sections, prompts })[0].at;
 
 const leadsSomewhere = async (section: Lesson, id: string): Promise<boolean> =>
-  stepWithBlock(section, id) !== undefined ||
-  isOnOnePage(section, id) ||
-  (await pathOfMovedBlock(content, section, id)) !== null;
+  findStepByBlockId(section, id) !== undefined ||
+  needsOnePageView(section, id) ||
+  (await findMovedBlockPath(content, section, id)) !== null;
 
 describe.each(['3c1a735d', '37c2a1b7'])('of %s,', (release) => {
   const screens = screensOf(release);
@@ -91,7 +99,7 @@ test('the steps that are saved as a screen of 37c2a1b7, whose text they replace,
   const screens = screensOf('37c2a1b7');
   const strays = screens.filter(({ path, saved, section }) => {
     const steps = section.steps.filter(({ screen, page }) => !page && screen === saved);
-    const stoodFor = screens.filter((it) => it.path === path && it.blocks.some((id) => stepNamed(steps, id)));
+    const stoodFor = screens.filter((it) => it.path === path && it.blocks.some((id) => findStepById(steps, id)));
     return saved > 0 && stoodFor.length > 0 && stoodFor.every((it) => it.saved !== saved);
   });
   expect(strays.map(({ path, saved }) => `${path} ${saved}`)).toEqual([]);
@@ -104,17 +112,17 @@ test('the six questions in one’s own words keep the ids under which the typed 
     // The second half of a section stores its answers under the id of the first.
     const halves = [section, ...sectionsOf(section.module).filter(({ splitFrom }) => splitFrom === section.id)];
     expect
-      .soft(halves.flatMap(blocksOfLesson).find((block) => block.id === id)?.kind, `${section.id}#${id}`)
+      .soft(halves.flatMap(getLessonBlocks).find((block) => block.id === id)?.kind, `${section.id}#${id}`)
       .toBe('own-words');
   }
 });
 
 test('the backup of 37c2a1b7, which is half-way through a section, resumes at a step of the same screen', () => {
   const log = linesOf(sample('backup-37c2a1b7.jsonl')).map((line) => JSON.parse(line) as LogEvent);
-  const row = replay(log.slice(1), fsrs).get('section:slow-or-dead') as SectionRow;
+  const row = replayLog(log.slice(1), fsrs).get('section:slow-or-dead') as SectionRow;
   expect(row).toMatchObject({ screen: 3, isRead: false });
   const { blocks, section } = screensOf('37c2a1b7').find((it) => it.section.id === row.section && it.saved === 3)!;
-  expect(blocks.map((id) => stepWithBlock(section, id))).toContain(section.steps[Number(resumed(section, [row]))]);
+  expect(blocks.map((id) => findStepByBlockId(section, id))).toContain(section.steps[Number(resumed(section, [row]))]);
 });
 
 describe.each(['ac334263', '25a6339a', '46c97dbb', 'ca97bc10', '5a639497', '7d2b3e56', 'c0e35a39', '9f7f3759'])(
@@ -142,13 +150,13 @@ describe.each(['ac334263', '25a6339a', '46c97dbb', 'ca97bc10', '5a639497', '7d2b
         const answered = order.slice(0, stepIndex);
         const { sections } = files.get(`module-${section.module}`) as ModuleContent;
         const prompts = answered.map((step) => ({
-          prompt: promptOfStep(section, { id: step }),
+          prompt: getStepPromptKey(section, { id: step }),
           choice: '',
           isRight: true,
         }));
         // A second half that does not take the place over is read from its start.
-        for (const half of [section, halfToGoOnIn(section, sections, rows) ?? []].flat()) {
-          const at = resumed(half, withMovedPlace(half, sections, rows), prompts);
+        for (const half of [section, findHalfToResume(section, sections, rows) ?? []].flat()) {
+          const at = resumed(half, migrateSplitSectionRows(half, sections, rows), prompts);
           const main = half.steps.slice(0, half.mainSteps);
           const passed = main.slice(0, at === 'cards' ? undefined : Number(at));
           // A board that has taken the place of a choice teaches nothing new to whoever has answered that choice.
@@ -160,7 +168,7 @@ describe.each(['ac334263', '25a6339a', '46c97dbb', 'ca97bc10', '5a639497', '7d2b
           }
           const open = main[Number(at)];
           const isBeforeSaved = open && main.slice(Number(at) + 1).some((step) => step.id === id);
-          if (isBeforeSaved && isJudged(open) && answered.includes(open.id)) {
+          if (isBeforeSaved && hasStepVerdict(open) && answered.includes(open.id)) {
             repeated.push(`${path} at ${id}: ${open.id}`);
           }
         }
@@ -196,7 +204,7 @@ describe('in the section on locks, which has gained a last main step since 5a639
 
   test('a learner who has finished it stays finished', () => {
     const sections = [{ ...rowOf(section, { screen: cardsScreen }), isRead: true }];
-    const [opened] = openSection(unloadedLesson(section), '', { sections, prompts: [] });
+    const [opened] = openSection(createInitialLessonState(section), '', { sections, prompts: [] });
     expect(opened).toMatchObject({ isRead: true, savedAt: null });
   });
 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { siteBytes } from '#build/site-bytes.ts';
-import { dist } from '#tests/support/built-site.ts';
+import { measureSiteBytes } from '#build/site-bytes.ts';
+import { distFolder } from '#tests/support/built-site.ts';
 
-const site = siteBytes(dist);
+const site = measureSiteBytes(distFolder);
 
 test.each([
   ['concepts/fencing-token', 0, 'Lesson: '],

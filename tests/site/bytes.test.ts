@@ -2,19 +2,20 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { weightTable } from '#build/report-bytes.ts';
-import { siteBytes, totalOf, type Weight } from '#build/site-bytes.ts';
+import { formatSizeTable } from '#build/report-bytes.ts';
+import { measureSiteBytes, sumGzipBytes, type FileSize } from '#build/site-bytes.ts';
 import type { DeeperContent } from '#content/compiled.ts';
-import { dist } from '#tests/support/built-site.ts';
+import { distFolder } from '#tests/support/built-site.ts';
 
-const site = siteBytes(dist);
+const site = measureSiteBytes(distFolder);
 const kilobyte = 1024;
 
-function check(what: string, weights: readonly Weight[], limitBytes: number): void {
-  const total = totalOf(weights);
-  expect(total, `${what}: ${total} bytes where ${limitBytes} are allowed\n${weightTable(weights)}`).toBeLessThanOrEqual(
-    limitBytes,
-  );
+function check(what: string, weights: readonly FileSize[], limitBytes: number): void {
+  const total = sumGzipBytes(weights);
+  expect(
+    total,
+    `${what}: ${total} bytes where ${limitBytes} are allowed\n${formatSizeTable(weights)}`,
+  ).toBeLessThanOrEqual(limitBytes);
 }
 
 test('the first route starts with at most 32 KB of JavaScript', () => {
@@ -34,7 +35,7 @@ test('the review route loads at most 58 KB for its first card, including the sto
 test('every chunk that all learners download is at most 58 KB', () => {
   const chunks = site.chunks.filter(({ file }) => !site.onDemand.some((other) => other.file === file));
   const heaviest = chunks.toSorted((a, b) => b.gzipBytes - a.gzipBytes)[0];
-  expect(heaviest?.gzipBytes, weightTable(site.chunks)).toBeLessThanOrEqual(58 * kilobyte);
+  expect(heaviest?.gzipBytes, formatSizeTable(site.chunks)).toBeLessThanOrEqual(58 * kilobyte);
 });
 
 test('the service worker has at most 20 KB, including its list of files', () => {
@@ -64,7 +65,7 @@ test('only the pages that show recorded runs, deeper sections, design models or 
   expect(waitingFor('records-').filter((page) => !showsRecord(page))).toEqual([]);
   expect(waitingFor('designs-').filter((page) => !page.startsWith('design/'))).toEqual([]);
   expect(waitingFor('outages-').filter((page) => !/^(outages|design\/incidents)\//.test(page))).toEqual([]);
-  const deeper = readdirSync(join(dist, 'content/optional'))
+  const deeper = readdirSync(join(distFolder, 'content/optional'))
     .filter((file) => file.startsWith('deeper-'))
     .flatMap((file) => (JSON.parse(site.read(`content/optional/${file}`)) as DeeperContent).sections)
     .flatMap(({ module, id }) => [`learn/${module}/${id}/index.html`, `learn/${module}/${id}/summary/index.html`]);
@@ -91,7 +92,7 @@ test('the only web font is fetched with the first formula, and no page waits for
 });
 
 test('only the design pages start with the code of the design models, and no model’s code is shipped twice', () => {
-  const isOfDesign = ({ file }: Weight) => /design-(engine|patterns|databases)-/.test(file);
+  const isOfDesign = ({ file }: FileSize) => /design-(engine|patterns|databases)-/.test(file);
   const others = site.pages.filter((page) => !page.startsWith('design/'));
   expect(others.filter((page) => site.startOf(page).some(isOfDesign))).toEqual([]);
   const patterns = site.chunks.find(({ file }) => file.includes('design-patterns-'))?.file ?? '';

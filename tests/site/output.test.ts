@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { siteBytes } from '#build/site-bytes.ts';
-import { samples } from '#tests/study/assessment/sample-items.ts';
-import { dist } from '#tests/support/built-site.ts';
+import { measureSiteBytes } from '#build/site-bytes.ts';
+import { sampleItems } from '#tests/study/assessment/sample-items.ts';
+import { distFolder } from '#tests/support/built-site.ts';
 
-const site = siteBytes(dist);
+const site = measureSiteBytes(distFolder);
 
 interface Manifest {
   readonly id: string;
@@ -35,7 +35,7 @@ test('the manifest describes an app that can be installed', () => {
 
 test('each icon is as large as the manifest says', () => {
   const wrong = manifest.icons.filter(({ src, sizes, type }) => {
-    const bytes = readFileSync(join(dist, src));
+    const bytes = readFileSync(join(distFolder, src));
     return type === 'image/png' && `${bytes.readUInt32BE(16)}x${bytes.readUInt32BE(20)}` !== sizes;
   });
   expect(wrong).toEqual([]);
@@ -76,7 +76,7 @@ test('a new service worker never takes over without being asked', () => {
 });
 
 test('no deployed file contains the sample items, which only authors and tests need', () => {
-  const texts = Object.values(samples).flatMap((item) => JSON.stringify(item).match(/(?<="text":")[^"]+/g) ?? []);
+  const texts = Object.values(sampleItems).flatMap((item) => JSON.stringify(item).match(/(?<="text":")[^"]+/g) ?? []);
   expect(texts).not.toEqual([]);
   const scripts = site.chunks.map(({ file }) => site.read(file)).join('\n');
   // With quotation marks, so that the sample "Step b" is not found in "Step back".

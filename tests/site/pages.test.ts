@@ -2,18 +2,18 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { pagePaths } from '#view/app/render.tsx';
-import { contentFromDisk } from '#build/content-from-disk.ts';
-import { siteBytes } from '#build/site-bytes.ts';
-import { dist, root } from '#tests/support/built-site.ts';
+import { loadContentFromDisk } from '#build/content-from-disk.ts';
+import { measureSiteBytes } from '#build/site-bytes.ts';
+import { distFolder, repositoryRoot } from '#tests/support/built-site.ts';
 
-const site = siteBytes(dist);
+const site = measureSiteBytes(distFolder);
 const pages = site.pages.map((file) => ({ file, html: site.read(file) }));
 
 /** The files of all pages that break a rule. */
 const breaking = (rule: (html: string) => boolean) => pages.filter(({ html }) => !rule(html)).map(({ file }) => file);
 
 test('every route has a page that contains its own path', async () => {
-  const paths = await pagePaths(contentFromDisk(root).visit().content);
+  const paths = await pagePaths(loadContentFromDisk(repositoryRoot).visit().content);
   const wrong = paths.filter((path) => {
     const file = `${path.slice(1)}index.html`;
     return !site.files.includes(file) || !site.read(file).includes(`<div id="app" data-path="${path}">`);

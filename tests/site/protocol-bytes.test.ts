@@ -8,15 +8,15 @@ import { gzipSync } from 'node:zlib';
 import { build, type Rolldown } from 'vite';
 import { expect, test } from 'vitest';
 import { designModels } from '#simulation/design/catalog.ts';
-import { catalog } from '#simulation/protocols/catalog.ts';
-import { root } from '#tests/support/built-site.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
+import { repositoryRoot } from '#tests/support/built-site.ts';
 
 const PROTOCOL_BYTES = 10 * 1024;
 
 /** Maps the id of each protocol to the file that the catalog imports. */
 const entries = new Map(
   Array.from(
-    readFileSync(`${root}/src/simulation/protocols/catalog.ts`, 'utf8').matchAll(
+    readFileSync(`${repositoryRoot}/src/simulation/protocols/catalog.ts`, 'utf8').matchAll(
       /^ {2}'?([\w-]+)'?: async \(\) =>\s*\(await import\('\.\/([^']+)'\)/gm,
     ),
     ([, id = '', file = '']) => [id, file],
@@ -25,14 +25,14 @@ const entries = new Map(
 
 async function gzipBytesOf(file: string, external: RegExp): Promise<number> {
   const { output } = (await build({
-    root,
+    root: repositoryRoot,
     configFile: false,
     logLevel: 'error',
     build: {
       write: false,
       target: 'es2022',
       rolldownOptions: {
-        input: `${root}/src/simulation/${file}`,
+        input: `${repositoryRoot}/src/simulation/${file}`,
         preserveEntrySignatures: 'strict',
         external,
       },
@@ -42,7 +42,7 @@ async function gzipBytesOf(file: string, external: RegExp): Promise<number> {
 }
 
 test('every protocol in the catalog is measured', () => {
-  expect([...entries.keys()]).toEqual(Object.keys(catalog));
+  expect([...entries.keys()]).toEqual(Object.keys(protocolCatalog));
 });
 
 test.each([...entries])('%s has at most 10 KB with its catalog entry', async (_, file) => {

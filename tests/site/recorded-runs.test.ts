@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { siteBytes } from '#build/site-bytes.ts';
+import { measureSiteBytes } from '#build/site-bytes.ts';
 import { linesOf, sample } from '#tests/released/samples.ts';
-import { dist } from '#tests/support/built-site.ts';
-import { records } from '#tests/support/records.ts';
+import { distFolder } from '#tests/support/built-site.ts';
+import { recordedRuns } from '#tests/support/records.ts';
 
-const site = siteBytes(dist);
+const site = measureSiteBytes(distFolder);
 
 test('every released run that was removed says so, and links to a design model', () => {
   const removed = linesOf(sample('routes-37c2a1b7.txt'))
     .flatMap((route) => /^\/learn\/records\/([^/]+)/.exec(route)?.[1] ?? [])
-    .filter((id) => !records.some((run) => run.id === id));
+    .filter((id) => !recordedRuns.some((run) => run.id === id));
   expect(removed.length).toBeGreaterThan(20);
   for (const id of removed) {
     const page = site.read(`learn/records/${id}/index.html`);
@@ -20,8 +20,8 @@ test('every released run that was removed says so, and links to a design model',
 });
 
 test('every run that is left has its warning in the page as it is served', () => {
-  expect(records).not.toEqual([]);
-  for (const { id } of records) {
+  expect(recordedRuns).not.toEqual([]);
+  for (const { id } of recordedRuns) {
     expect(site.read(`learn/records/${id}/index.html`), id).toContain('This was recorded on scratch servers.');
   }
 });

@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { linesOf, releases, sample } from '#tests/released/samples.ts';
-import { dist } from '#tests/support/built-site.ts';
+import { distFolder } from '#tests/support/built-site.ts';
 
 test.each(releases)('every page of the release %s is still built', (release) => {
   const routes = linesOf(sample(`routes-${release}.txt`));
   expect(routes.length).toBeGreaterThan(170);
-  expect(routes.filter((route) => !existsSync(join(dist, route, 'index.html')))).toEqual([]);
+  expect(routes.filter((route) => !existsSync(join(distFolder, route, 'index.html')))).toEqual([]);
 });

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { build, type Rolldown } from 'vite';
-import { siteBytes, type SiteBytes } from '#build/site-bytes.ts';
-import { dist, root } from '#tests/support/built-site.ts';
+import { measureSiteBytes, type SiteBytes } from '#build/site-bytes.ts';
+import { distFolder, repositoryRoot } from '#tests/support/built-site.ts';
 
 /**
  * Everything that a search consists of, and what protocols and figures need besides: a checker and the timed schedule.
@@ -19,12 +19,12 @@ const parts = [
   `export { schedule } from '#simulation/simulator/schedule.ts';`,
 ].join('\n');
 
-const entry = join(root, 'src/parts.ts');
+const entry = join(repositoryRoot, 'src/parts.ts');
 
 /** Returns the minified code. */
 async function bundled(): Promise<string> {
   const { output } = (await build({
-    root,
+    root: repositoryRoot,
     configFile: false,
     logLevel: 'error',
     plugins: [
@@ -64,7 +64,7 @@ function closureOf(site: SiteBytes, chunk: string, found = new Set<string>()): R
 }
 
 test('a search works offline, shares its code with the pages, and does not load the code of the page itself', () => {
-  const site = siteBytes(dist);
+  const site = measureSiteBytes(distFolder);
   const kept = new Set(site.precache.map(({ file }) => file));
   const worker = site.chunks.find(({ file }) => /^assets\/search-worker-.{8}\.js$/.test(file))?.file ?? '';
   const needed = [...closureOf(site, worker)];
@@ -80,7 +80,7 @@ test('a search works offline, shares its code with the pages, and does not load 
 });
 
 test('only the lab, the puzzles and the design models load code of the simulator at the start', () => {
-  const site = siteBytes(dist);
+  const site = measureSiteBytes(distFolder);
   const isOfSimulator = ({ file }: { readonly file: string }) => /\/(simulator|protocols|protocol-search)-/.test(file);
   expect(site.chunks.some(isOfSimulator)).toBe(true);
   const isPlayed = (page: string) => /^(puzzles\/.+|design\/.+|lab)\/index\.html$/.test(page);
@@ -88,9 +88,9 @@ test('only the lab, the puzzles and the design models load code of the simulator
 });
 
 test('the drills hold the runs of the design models, and load none of the models', () => {
-  const site = siteBytes(dist);
+  const site = measureSiteBytes(distFolder);
   const drills = site.chunks.find(({ file }) => file.startsWith('assets/build-drill-'))?.file ?? '';
-  const codeOf = (files: readonly string[]) => files.map((file) => readFileSync(join(dist, file), 'utf8')).join();
+  const codeOf = (files: readonly string[]) => files.map((file) => readFileSync(join(distFolder, file), 'utf8')).join();
   // A shared chunk can open other screens later, which is none of the drills' doing.
   const withStaticImports = (chunk: string): readonly string[] => [
     chunk,

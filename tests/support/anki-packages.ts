@@ -3,7 +3,7 @@ import initSqlite, { type PreparedStatement } from '@sqlite.org/sqlite-wasm';
 import { zipSync } from 'fflate';
 import { PbfWriter } from 'pbf';
 
-export interface TestType {
+export interface TestNoteType {
   readonly name: string;
   readonly isCloze?: boolean;
   readonly css?: string;
@@ -13,7 +13,7 @@ export interface TestType {
 
 type CardColumn = 'ord' | 'type' | 'queue' | 'due' | 'ivl' | 'factor' | 'odue' | 'flags';
 
-export interface TestCard extends Partial<Record<CardColumn, number>> {
+export interface TestAnkiCard extends Partial<Record<CardColumn, number>> {
   readonly deck?: string;
   /** The filtered deck that has borrowed it. */
   readonly filter?: string;
@@ -26,22 +26,26 @@ export interface TestCard extends Partial<Record<CardColumn, number>> {
   readonly movedAt?: number;
 }
 
-export interface TestNote {
+export interface TestAnkiNote {
   readonly guid?: string;
-  readonly type?: TestType;
+  readonly type?: TestNoteType;
   readonly fields: readonly string[];
   readonly tags?: string;
-  readonly cards?: readonly TestCard[];
+  readonly cards?: readonly TestAnkiCard[];
 }
 
 const answer = (field: string) => `{{FrontSide}}\n\n<hr id=answer>\n\n{{${field}}}`;
-export const basic: TestType = { name: 'Basic', fields: ['Front', 'Back'], templates: [['{{Front}}', answer('Back')]] };
-export const reversed: TestType = {
-  ...basic,
-  name: 'Basic (and reversed card)',
-  templates: [...basic.templates, ['{{Back}}', answer('Front')]],
+export const basicNoteType: TestNoteType = {
+  name: 'Basic',
+  fields: ['Front', 'Back'],
+  templates: [['{{Front}}', answer('Back')]],
 };
-export const cloze: TestType = {
+export const reversedNoteType: TestNoteType = {
+  ...basicNoteType,
+  name: 'Basic (and reversed card)',
+  templates: [...basicNoteType.templates, ['{{Back}}', answer('Front')]],
+};
+export const clozeNoteType: TestNoteType = {
   name: 'Cloze',
   isCloze: true,
   fields: ['Text', 'Extra'],
@@ -49,15 +53,15 @@ export const cloze: TestType = {
 };
 
 /** Anki counts due days from this study day. The collection was made at 04:00 in Tokyo, which in UTC is the day before. */
-export const FIRST_DAY = 19_000;
-const CREATED_SECONDS = FIRST_DAY * 86_400 - 5 * 3600;
+export const ANKI_CREATION_DAY = 19_000;
+const CREATED_SECONDS = ANKI_CREATION_DAY * 86_400 - 5 * 3600;
 const MINUTES_WEST = -540;
 
 const sqlite = await initSqlite();
 const bytesOf = (text: string) => new TextEncoder().encode(text);
 
-export function ankiPackage(
-  notes: readonly TestNote[],
+export function buildAnkiPackage(
+  notes: readonly TestAnkiNote[],
   generation = 3,
   media: Readonly<Record<string, Uint8Array>> = {},
 ) {
@@ -75,12 +79,12 @@ export function ankiPackage(
         )
       : bytesOf(JSON.stringify(Object.fromEntries(names.entries())));
   const files = {
-    'collection.anki2': ankiDatabase(
+    'collection.anki2': buildAnkiDatabase(
       generation === 1 ? notes : [{ fields: ['Please update Anki.', 'Placeholder'] }],
       false,
     ),
-    ...(generation === 2 && { 'collection.anki21': ankiDatabase(notes, false) }),
-    ...(generation === 3 && { 'collection.anki21b': pack(ankiDatabase(notes, true)), meta: Uint8Array.of(8, 3) }),
+    ...(generation === 2 && { 'collection.anki21': buildAnkiDatabase(notes, false) }),
+    ...(generation === 3 && { 'collection.anki21b': pack(buildAnkiDatabase(notes, true)), meta: Uint8Array.of(8, 3) }),
     media: pack(list),
     ...Object.fromEntries(Object.values(media).map((bytes, index) => [index, [pack(bytes), { level: 0 }]])),
   };
@@ -88,7 +92,7 @@ export function ankiPackage(
 }
 
 /** The time of each entry, with its ease, its type and its factor. */
-const historyOf = ({ reviewedAt, crammedAt, resetAt, movedAt }: TestCard) =>
+const historyOf = ({ reviewedAt, crammedAt, resetAt, movedAt }: TestAnkiCard) =>
   [
     [reviewedAt, 3, 1, 2500],
     [crammedAt, 3, 3, 0],
@@ -96,7 +100,7 @@ const historyOf = ({ reviewedAt, crammedAt, resetAt, movedAt }: TestCard) =>
     [movedAt, 0, 4, 2500],
   ] as const;
 
-export function ankiDatabase(notes: readonly TestNote[], isSchema18: boolean): Uint8Array {
+export function buildAnkiDatabase(notes: readonly TestAnkiNote[], isSchema18: boolean): Uint8Array {
   const database = new sqlite.oo1.DB();
   const statements = new Map<string, PreparedStatement>();
   const insert = (table: string, ...values: (string | number | Uint8Array)[]) => {
@@ -107,13 +111,13 @@ export function ankiDatabase(notes: readonly TestNote[], isSchema18: boolean): U
   database.exec(`CREATE TABLE col (crt, conf, models, decks); CREATE TABLE revlog (id, cid, ease, type, factor);
     CREATE TABLE notes (id integer PRIMARY KEY, guid, mid, tags, flds);
     CREATE TABLE cards (id integer PRIMARY KEY, nid, did, ord, type, queue, due, ivl, factor, odue, odid, data, flags); BEGIN`);
-  const types = [...new Set(notes.map(({ type = basic }) => type))];
+  const types = [...new Set(notes.map(({ type = basicNoteType }) => type))];
   const decks = [''];
   const deckId = (name: string) => (decks.includes(name) ? decks.indexOf(name) : decks.push(name) - 1);
   let id = 0;
-  for (const [index, { guid = `guid${index}`, type = basic, fields, tags = '', cards }] of notes.entries()) {
+  for (const [index, { guid = `guid${index}`, type = basicNoteType, fields, tags = '', cards }] of notes.entries()) {
     insert('notes', index, guid, types.indexOf(type), ` ${tags} `, fields.join('\x1f'));
-    for (const [at, card] of (cards ?? type.templates.map((): TestCard => ({}))).entries()) {
+    for (const [at, card] of (cards ?? type.templates.map((): TestAnkiCard => ({}))).entries()) {
       const {
         deck = 'Default',
         filter,

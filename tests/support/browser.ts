@@ -1,12 +1,12 @@
 /** Starts the app in a real browser and loads a learner's log into it, for tools other than the end-to-end tests. */
 import type { LaunchOptions, Page } from '@playwright/test';
 import { ensureChromium } from './chromium.mjs';
-import { makeTapsDeliberate } from './tap-timing.ts';
+import { spaceOutTaps } from './tap-timing.ts';
 
 /** If the user is root, Chromium runs only without its sandbox. */
 export const browserArguments: readonly string[] = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
 
-export async function launchOptions(): Promise<LaunchOptions> {
+export async function getLaunchOptions(): Promise<LaunchOptions> {
   return { executablePath: await ensureChromium(), args: [...browserArguments] };
 }
 
@@ -15,14 +15,14 @@ export async function launchOptions(): Promise<LaunchOptions> {
  */
 export async function openApp(page: Page, url: string): Promise<void> {
   await page.goto(url);
-  await appStarted(page);
+  await waitForAppStart(page);
 }
 
 /** Waits until the app is running. Before that, a prerendered page only keeps what is entered, and the last tap. */
-export async function appStarted(page: Page): Promise<void> {
+export async function waitForAppStart(page: Page): Promise<void> {
   // Preact stores its tree in the property `__k` of the element that it renders into.
   await page.waitForFunction(() => Object.hasOwn(document.querySelector('#app') ?? {}, '__k'));
-  await makeTapsDeliberate(page);
+  await spaceOutTaps(page);
 }
 
 /**
@@ -41,7 +41,7 @@ export async function restoreBackup(page: Page, base: string, backup: string): P
 }
 
 /** Waits until the app has made a copy of the log, which it does when the browser is idle. */
-export async function logCopied(page: Page): Promise<void> {
+export async function waitForSnapshot(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const cache = await caches.open('quorum-snapshots');
     while ((await cache.keys()).length === 0) await new Promise(requestAnimationFrame);
@@ -49,6 +49,6 @@ export async function logCopied(page: Page): Promise<void> {
 }
 
 /** Waits until the app has remembered the coming days for its first paint, which it does when the log has rested. */
-export async function daysRemembered(page: Page): Promise<void> {
+export async function waitForRememberedDays(page: Page): Promise<void> {
   await page.waitForFunction(() => localStorage.getItem('quorum.days'), null, { polling: 100 });
 }

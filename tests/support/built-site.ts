@@ -2,11 +2,11 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { buildId } from '#build/build-id.ts';
+import { computeBuildId } from '#build/build-id.ts';
 
-export const root = resolve(import.meta.dirname, '../..');
+export const repositoryRoot = resolve(import.meta.dirname, '../..');
 /** The normal build, for the root of a host. */
-export const dist = join(root, 'dist');
+export const distFolder = join(repositoryRoot, 'dist');
 
 export interface BuildOptions {
   readonly outDir: string;
@@ -23,22 +23,22 @@ export interface BuildOptions {
 export function buildSite({
   outDir,
   base = '/',
-  id = buildId(root),
+  id = computeBuildId(repositoryRoot),
   hasNewerDatabase = false,
   course,
 }: BuildOptions): void {
-  const vite = join(root, 'node_modules/vite/bin/vite.js');
-  const config = hasNewerDatabase ? ['--config', join(root, 'tests/support/newer-database.config.ts')] : [];
+  const vite = join(repositoryRoot, 'node_modules/vite/bin/vite.js');
+  const config = hasNewerDatabase ? ['--config', join(repositoryRoot, 'tests/support/newer-database.config.ts')] : [];
   const options = ['--outDir', outDir, '--emptyOutDir', '--logLevel', 'warn', ...config];
   const { status } = spawnSync(process.execPath, [vite, 'build', ...options], {
-    cwd: root,
+    cwd: repositoryRoot,
     stdio: ['ignore', 2, 2],
     env: {
       ...process.env,
       NODE_ENV: 'production',
       BASE_PATH: base,
       BUILD_ID: id,
-      SKIP_BROWSER_CHECK: outDir === dist ? '' : '1',
+      SKIP_BROWSER_CHECK: outDir === distFolder ? '' : '1',
       ...(course && { COURSE: course }),
     },
   });
@@ -47,11 +47,12 @@ export function buildSite({
 
 /** Builds into `dist`, unless the build there was made from the current sources. */
 export function ensureDist(): void {
-  const id = buildId(root);
-  const version = join(dist, 'version.json');
+  const id = computeBuildId(repositoryRoot);
+  const version = join(distFolder, 'version.json');
   const wanted = JSON.stringify({ id, base: '/', mode: 'production' });
-  const isFresh = existsSync(join(dist, 'sw.js')) && existsSync(version) && readFileSync(version, 'utf8') === wanted;
-  if (!isFresh) buildSite({ outDir: dist, id });
+  const isFresh =
+    existsSync(join(distFolder, 'sw.js')) && existsSync(version) && readFileSync(version, 'utf8') === wanted;
+  if (!isFresh) buildSite({ outDir: distFolder, id });
 }
 
 /** Vitest calls this once before the tests that read `dist`. */

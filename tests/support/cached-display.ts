@@ -2,7 +2,7 @@
  * A query by role asks every element whether it is displayed, and happy-dom answers by working out all properties of all
  * its ancestors. But unless a stylesheet or a `style` has a say, the answer is the same for all elements with one tag.
  */
-export function withQuickDisplay(computedStyleOf: typeof getComputedStyle): typeof getComputedStyle {
+export function withCachedDisplay(computedStyleOf: typeof getComputedStyle): typeof getComputedStyle {
   const displays = new Map<string, string>();
   return (element) => {
     const style = computedStyleOf(element);

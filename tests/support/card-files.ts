@@ -1,16 +1,16 @@
 import { assert } from '#base/assert.ts';
-import { readCards } from '#study/card-files/row-cards.ts';
-import { guessColumns, samplesOf } from '#study/card-files/columns.ts';
-import { type MarkdownReading, readMarkdown } from '#study/card-files/markdown/markdown-cards.ts';
+import { buildCardsFromRows } from '#study/card-files/row-cards.ts';
+import { guessColumns, sampleRowsByNoteType } from '#study/card-files/columns.ts';
+import { type MarkdownReadOptions, readMarkdownCards } from '#study/card-files/markdown/markdown-cards.ts';
 import { readTable } from '#study/card-files/card-table.ts';
-import { openSource } from '#device/services/cards/import-source.ts';
+import { openImportSource } from '#device/services/cards/import-source.ts';
 import { readTextCards, type TextChoices } from '#device/workers/import/text-cards.ts';
 
 const noPause = async () => {};
 
 /** Reads a file as the import does, which first decides what kind of file it is. Without a name, the text is pasted. */
-export async function readChosen(text: string, name = '', choices: TextChoices = {}) {
-  const source = await openSource(name === '' ? text : [new File([text], name)]);
+export async function readCardFileText(text: string, name = '', choices: TextChoices = {}) {
+  const source = await openImportSource(name === '' ? text : [new File([text], name)]);
   if (!source.ok) return source;
   assert(source.value.kind !== 'package', 'the text is no package');
   const reading = { ...source.value, choices, knownImages: [], now: { at: 0, offset: 0 } };
@@ -18,8 +18,8 @@ export async function readChosen(text: string, name = '', choices: TextChoices =
 }
 
 /** Each card as "question → answer #tag", and each remark as its kind and row. */
-export async function summaryOf(text: string, name = '', choices: TextChoices = {}) {
-  const read = await readChosen(text, name, choices);
+export async function summariseCardFile(text: string, name = '', choices: TextChoices = {}) {
+  const read = await readCardFileText(text, name, choices);
   if (!read.ok) return { error: read.error };
   const { cards, remarks, guesses } = read.value;
   return {
@@ -30,20 +30,20 @@ export async function summaryOf(text: string, name = '', choices: TextChoices = 
 }
 
 /** Reads a text with all of the reader's own guesses. */
-export async function cardsIn(text: string) {
+export async function readGuessedTableCards(text: string) {
   const parsed = await readTable(text, {}, noPause);
   assert(parsed.ok, 'the text has too many rows, or too long a header');
   const table = parsed.value;
-  const columns = new Map(Array.from(samplesOf(table), ([type, rows]) => [type, guessColumns(table, rows)]));
-  const read = await readCards(table, columns, async () => undefined, noPause);
+  const columns = new Map(Array.from(sampleRowsByNoteType(table), ([type, rows]) => [type, guessColumns(table, rows)]));
+  const read = await buildCardsFromRows(table, columns, async () => undefined, noPause);
   assert(read !== null, 'the text has too many cards');
   return read;
 }
 
 /** Reads a Markdown file on 22 November 2026. Resolves to `null` if no style gives a card. */
-export async function markdownIn(text: string, reading: Partial<MarkdownReading> = {}, name = 'notes.md') {
+export async function readMarkdownText(text: string, reading: Partial<MarkdownReadOptions> = {}, name = 'notes.md') {
   const now = { at: Date.UTC(2026, 10, 22, 11), offset: 60 };
-  const read = await readMarkdown([{ name, text }], {
+  const read = await readMarkdownCards([{ name, text }], {
     findImage: async () => undefined,
     pause: noPause,
     now,
@@ -54,7 +54,7 @@ export async function markdownIn(text: string, reading: Partial<MarkdownReading>
 }
 
 /** A sheet whose cards have about 200 characters each. Every tenth answer has two lines. */
-export function largeSheet(count: number): string {
+export function buildLargeSheet(count: number): string {
   const words = (index: number, length: number) =>
     Array.from({ length }, (_, word) => ((index * 7919 + word * 104_729) % 36 ** 4).toString(36) + 'e').join(' ');
   const rows = Array.from({ length: count }, (_, index) => {

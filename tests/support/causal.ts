@@ -36,7 +36,7 @@ export type CausalViolation =
 /**
  * The smallest order that keeps each process's own order and puts each read after the write whose value it returned.
  */
-export function causalOrder(operations: readonly CausalOp[]): CausalOrder {
+export function computeCausalOrder(operations: readonly CausalOp[]): CausalOrder {
   const writers = new Map<string, number>();
   operations.forEach(({ kind, key, value }, index) => {
     if (kind !== 'write') return;
@@ -67,8 +67,8 @@ export function causalOrder(operations: readonly CausalOp[]): CausalOrder {
 }
 
 /** The first bad pattern in log order, or `null` if the log is causally consistent. */
-export function causalViolation(operations: readonly CausalOp[]): CausalViolation | null {
-  const { isBefore, readsFrom } = causalOrder(operations);
+export function findCausalViolation(operations: readonly CausalOp[]): CausalViolation | null {
+  const { isBefore, readsFrom } = computeCausalOrder(operations);
   for (const [index, { kind, key, value }] of operations.entries()) {
     if (isBefore(index, index)) return { kind: 'cyclicOrder', operation: index };
     if (kind === 'write') continue;

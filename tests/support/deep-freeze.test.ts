@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { pinnedCourse } from './pinned-course.ts';
+import { getPinnedCourse } from './pinned-course.ts';
 import { deepFreeze } from './deep-freeze.ts';
 
 test('no test can change the course that the files share', () => {
-  const card = pinnedCourse().modules[0]!.cards[0]!.value;
+  const card = getPinnedCourse().modules[0]!.cards[0]!.value;
   expect(() => Object.assign(card, { prompt: 'Changed?' })).toThrow(TypeError);
 });
 

@@ -61,4 +61,4 @@ export const eventExamples: { readonly [Kind in EventKind]: Omit<Extract<EventBo
   clockCorrected: { seen: [{ device: 'phone', seq: 1 }] },
 };
 
-export const exampleBodies = Object.entries(eventExamples).map(([kind, body]) => ({ kind, ...body }) as EventBody);
+export const exampleEventBodies = Object.entries(eventExamples).map(([kind, body]) => ({ kind, ...body }) as EventBody);

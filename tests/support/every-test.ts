@@ -3,7 +3,7 @@
  */
 import fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
-import { withQuickDisplay } from './cached-display.ts';
+import { withCachedDisplay } from './cached-display.ts';
 
 // If another seed finds a failure, we add that case as a test of its own.
 fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: 20_261_122 });
@@ -15,7 +15,7 @@ afterAll(() => vi.dynamicImportSettled());
 if (typeof document !== 'undefined') {
   const { configure } = await import('@testing-library/preact');
   configure({ asyncUtilTimeout: 20_000 });
-  globalThis.getComputedStyle = withQuickDisplay(getComputedStyle);
+  globalThis.getComputedStyle = withCachedDisplay(getComputedStyle);
   // happy-dom's observer never reports. A browser's reports once for each element, as soon as the page is laid out.
   globalThis.ResizeObserver = class {
     private isConnected = false;

@@ -1,16 +1,16 @@
 import type {
   ProofOutcome,
-  ProofQuestion,
+  ProofRequest,
   SearchOptions,
   SearchOutcome,
-  SearchQuestion,
+  ProtocolSearchRequest,
   SearchService,
   PathOutcome,
-  PathQuestion,
+  PathRequest,
 } from '#device/services/simulation/search-service.ts';
 
 /** A search that the app has started. The test reports its progress and decides how it ends. */
-export interface FakeSearch<Question = SearchQuestion, Outcome = SearchOutcome> {
+export interface FakeSearch<Question = ProtocolSearchRequest, Outcome = SearchOutcome> {
   readonly question: Question;
   readonly signal: AbortSignal;
   readonly progress: SearchOptions['onProgress'];
@@ -24,12 +24,12 @@ type Stopped = Extract<SearchOutcome, { kind: 'stopped' }>;
 /** Searches that make no progress by themselves, but stop when they are aborted. */
 export function fakeSearches(): SearchService & {
   readonly asked: readonly FakeSearch[];
-  readonly proofs: readonly FakeSearch<ProofQuestion, ProofOutcome>[];
-  readonly paths: readonly FakeSearch<PathQuestion, PathOutcome>[];
+  readonly proofs: readonly FakeSearch<ProofRequest, ProofOutcome>[];
+  readonly paths: readonly FakeSearch<PathRequest, PathOutcome>[];
 } {
   const asked: FakeSearch[] = [];
-  const proofs: FakeSearch<ProofQuestion, ProofOutcome>[] = [];
-  const paths: FakeSearch<PathQuestion, PathOutcome>[] = [];
+  const proofs: FakeSearch<ProofRequest, ProofOutcome>[] = [];
+  const paths: FakeSearch<PathRequest, PathOutcome>[] = [];
   const heldIn =
     <Question, Outcome>(list: FakeSearch<Question, Outcome | Stopped>[]) =>
     (question: Question, { onProgress, signal }: SearchOptions) =>

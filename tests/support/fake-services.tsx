@@ -3,7 +3,7 @@ import { render, type RenderResult } from '@testing-library/preact';
 import type { ComponentChildren } from 'preact';
 import { createRouter } from '#view/app/router.ts';
 import { failed } from '#base/result.ts';
-import type { Params, Screen } from '#view/features/page/screen.ts';
+import type { RouteParams, Screen } from '#view/features/page/screen.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { removeAllVisits } from '#device/services/device/visits.ts';
@@ -11,7 +11,7 @@ import { createJournal } from '#device/services/journal/journal.ts';
 import type { ProgressStore, StorageError } from '#device/services/study/progress-service.ts';
 import { ServicesContext, type Services } from '#device/services/services.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
-import { memoryImages } from '#tests/support/images.ts';
+import { createMemoryImageStore } from '#tests/support/images.ts';
 import { LiveRegion } from '#view/ui/layout/live-region.tsx';
 import { fakeSearches } from './fake-searches.ts';
 import { fakeSnapshots } from './fake-snapshots.ts';
@@ -63,7 +63,7 @@ export function fakeServices(content: ContentService = fixtureContent()): FakeSe
   const services: FakeServices = {
     content,
     progress,
-    images: memoryImages(),
+    images: createMemoryImageStore(),
     journal: openJournal(),
     clock: { now: () => now },
     pageAgeMs: () => now.at - start.at,
@@ -140,11 +140,11 @@ function breakable(store: ProgressStore, errorNow: () => StorageError | null): P
   };
 }
 
-export const renderWith = (services: Services, view: ComponentChildren): RenderResult =>
+export const renderWithServices = (services: Services, view: ComponentChildren): RenderResult =>
   render(<ServicesContext.Provider value={services}>{view}</ServicesContext.Provider>);
 
 /** Loads the content of a screen and renders it, together with the live region that announces messages. */
-export async function renderScreen<Data>(screen: Screen<Data>, params: Params, services: Services) {
+export async function renderScreen<Data>(screen: Screen<Data>, params: RouteParams, services: Services) {
   const data = await screen.load(params, services.content);
   if (data === undefined) throw new Error('There is no such page.');
   const { View } = screen;

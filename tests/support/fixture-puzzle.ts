@@ -135,7 +135,7 @@ export function contentWithPuzzle(puzzle: ProvenPuzzle = fixturePuzzle): Content
 const request = (attempt: string) => `Customer’s request to pay 20 (try ${attempt}) reaches Shop`;
 
 /** In the round without keys, answering before the timeout loses. With keys, the second request changes nothing. */
-export const guides = {
+export const fixtureGuides = {
   twice: {
     actions: [
       {
@@ -174,10 +174,10 @@ const rules = [...claim.rules.slice(1), { text: 'The shop knows the key' }];
 export const guidedPuzzle: ProvenPuzzle = {
   ...fixturePuzzle,
   rounds: [
-    { ...twice, guide: guides.twice, claim: { caption: claim.caption, rules: claim.rules } },
+    { ...twice, guide: fixtureGuides.twice, claim: { caption: claim.caption, rules: claim.rules } },
     {
       ...withKey,
-      guide: guides.withKey,
+      guide: fixtureGuides.withKey,
       claim: { caption: claim.caption, rules },
       nearMiss: ['Customer pays 20', request('1'), 'Customer’s request times out', request('2')],
     },

@@ -4,15 +4,20 @@
  */
 import * as fc from 'fast-check';
 import type { EventBody, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
-import { clockCorrections, endAfterMerge, isAheadOfClock, newEvents } from '#study/progress/log/log-end.ts';
-import { correctionsIn, inOrder } from '#study/progress/log/event-order.ts';
+import {
+  buildClockCorrectionEvents,
+  computeLogEndAfterMerge,
+  isAheadOfClock,
+  stampEvents,
+} from '#study/progress/log/log-end.ts';
+import { findClockCorrections, sortEvents } from '#study/progress/log/event-order.ts';
 import { replaySubject } from '#study/progress/projections/replay.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import { subjectsOf } from '#study/progress/projections/subjects.ts';
-import { type CardMemory, dueDay, memoryDigest } from '#study/scheduling/card-schedule.ts';
+import { getEventSubjects } from '#study/progress/projections/subjects.ts';
+import { type CardMemory, computeDueDay, computeMemoryDigest } from '#study/scheduling/card-schedule.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { type Grade, grades } from '#study/scheduling/memory.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 
 const HOUR_MS = 3_600_000;
 const START_MS = Date.UTC(2026, 2, 1, 9);
@@ -34,7 +39,7 @@ const step = fc.record({
 });
 type LearnerAction = typeof step extends fc.Arbitrary<infer Value> ? Value : never;
 
-export interface History {
+export interface DeviceHistory {
   /** The log of each device. */
   readonly logs: readonly (readonly LogEvent[])[];
   /** The events of all devices, in the order in which they were written. */
@@ -43,15 +48,15 @@ export interface History {
   readonly known: ReadonlyMap<LogEvent, readonly LogEvent[]>;
 }
 
-export const histories: fc.Arbitrary<History> = fc.array(step, { maxLength: 40 }).map(live);
+export const historyArbitrary: fc.Arbitrary<DeviceHistory> = fc.array(step, { maxLength: 40 }).map(live);
 
 /** All events of a history, in a random order of arrival. */
-export const arrivals: fc.Arbitrary<readonly LogEvent[]> = histories.chain(({ all }) =>
+export const shuffledEventsArbitrary: fc.Arbitrary<readonly LogEvent[]> = historyArbitrary.chain(({ all }) =>
   fc.shuffledSubarray([...all], { minLength: all.length, maxLength: all.length }),
 );
 
 /** What a device with this log writes next: the event, and before it a correction of the clock if one is needed. */
-export function eventsAfter(
+export function buildNextEvents(
   log: readonly LogEvent[],
   device: string,
   body: EventBody,
@@ -59,35 +64,35 @@ export function eventsAfter(
   offset = 0,
 ): readonly ProgressEvent[] {
   const newToken = () => `${device}again`;
-  const end = endAfterMerge({ device, nextSeq: 1, nextTick: 0 }, log, correctionsIn(log), newToken);
-  const corrections = isAheadOfClock(end, at, 1) ? clockCorrections(log.filter(({ tick }) => tick > at)) : [];
+  const end = computeLogEndAfterMerge({ device, nextSeq: 1, nextTick: 0 }, log, findClockCorrections(log), newToken);
+  const corrections = isAheadOfClock(end, at, 1) ? buildClockCorrectionEvents(log.filter(({ tick }) => tick > at)) : [];
   // A large correction consists of several events, and their common nonce shows that they belong together.
   const nonce = corrections.length > 0 ? `n${end.nextSeq}` : 'n';
-  return newEvents(end, corrections, [body], { at, offset }, nonce).events;
+  return stampEvents(end, corrections, [body], { at, offset }, nonce).events;
 }
 
 /** The next event of a device with this log. Throws if the clock has to be corrected first. */
-export function eventAfter(
+export function buildNextEvent(
   log: readonly LogEvent[],
   device: string,
   body: EventBody,
   at: number,
   offset = 0,
 ): ProgressEvent {
-  const [event, ...others] = eventsAfter(log, device, body, at, offset);
+  const [event, ...others] = buildNextEvents(log, device, body, at, offset);
   if (event === undefined || others.length > 0) throw new Error('the clock has to be corrected first');
   return event;
 }
 
 /** A grade as the review screen would write it. `busyDay` varies how many cards are due on each of the coming days. */
-export function gradeOf(
+export function buildGradeEvent(
   log: readonly LogEvent[],
   card: string,
   grade: Grade,
   at: number,
   { offset = 0, major = 1, busyDay = 0 } = {},
 ): Extract<EventBody, { kind: 'cardGraded' }> {
-  const row = cardRow(log, card);
+  const row = replayCardRow(log, card);
   return {
     kind: 'cardGraded',
     card,
@@ -99,9 +104,9 @@ export function gradeOf(
 }
 
 /** The row of a card, computed from the events of a log that concern it. */
-export function cardRow(log: readonly LogEvent[], card: string): CardRow | undefined {
-  const own = log.filter((event) => subjectsOf(event).includes(`card:${card}`));
-  return replaySubject('card', card, own, correctionsIn(log), fsrs);
+export function replayCardRow(log: readonly LogEvent[], card: string): CardRow | undefined {
+  const own = log.filter((event) => getEventSubjects(event).includes(`card:${card}`));
+  return replaySubject('card', card, own, findClockCorrections(log), fsrs);
 }
 
 function outcomeOf(
@@ -113,17 +118,17 @@ function outcomeOf(
 ) {
   const isNew = row === undefined || row.major < major;
   const before: CardMemory = isNew ? { card, memory: null, lastDay: null, latestDay: null, reps: 0 } : row;
-  const day = studyDayOf({ at, offset });
+  const day = toStudyDay({ at, offset });
   const load = new Map(Array.from({ length: 40 }, (_, ahead) => [day + ahead, (ahead * busyDay) % 7]));
   return {
     grade,
-    dueDay: dueDay(fsrs, before, day, grade, 0.9, load),
-    memoryBefore: memoryDigest(before),
+    dueDay: computeDueDay(fsrs, before, day, grade, 0.9, load),
+    memoryBefore: computeMemoryDigest(before),
     retention: 0.9,
   };
 }
 
-function live(steps: readonly LearnerAction[]): History {
+function live(steps: readonly LearnerAction[]): DeviceHistory {
   const logs: LogEvent[][] = [[], [], []];
   const all: LogEvent[] = [];
   const known = new Map<LogEvent, readonly LogEvent[]>();
@@ -139,12 +144,12 @@ function live(steps: readonly LearnerAction[]): History {
       continue;
     }
     const at = START_MS + Math.round((hours + taken.clockHours) * HOUR_MS);
-    const events = eventsAfter(log, `device${taken.device}`, bodyOf(taken, log, at), at, taken.offset);
+    const events = buildNextEvents(log, `device${taken.device}`, bodyOf(taken, log, at), at, taken.offset);
     for (const event of events) known.set(event, [...log]);
     log.push(...events);
     all.push(...events);
   }
-  return { logs: logs.map((log) => inOrder(log)), all, known };
+  return { logs: logs.map((log) => sortEvents(log)), all, known };
 }
 
 function bodyOf(
@@ -156,7 +161,7 @@ function bodyOf(
   const isRight = pick % 3 === 0;
   switch (action) {
     case 'check': {
-      const row = cardRow(log, card);
+      const row = replayCardRow(log, card);
       const outcome = outcomeOf(row, card, isRight ? 'good' : 'again', at, { offset, major, busyDay: pick });
       const confidence = pickFrom(['guess', 'think', 'sure'] as const);
       const answer = {
@@ -183,15 +188,15 @@ function bodyOf(
       );
       const target = targets.length === 0 || pick % 9 === 0 ? undefined : pickFrom(targets);
       if (target === undefined || !('card' in target)) {
-        return { kind: 'gradeUndone', target: 'device9-7-n', card, day: studyDayOf({ at, offset }) };
+        return { kind: 'gradeUndone', target: 'device9-7-n', card, day: toStudyDay({ at, offset }) };
       }
-      return { kind: 'gradeUndone', target: target.id, card: target.card, day: studyDayOf(target) };
+      return { kind: 'gradeUndone', target: target.id, card: target.card, day: toStudyDay(target) };
     }
     case 'manage':
       return pickFrom<EventBody>([
         { kind: 'cardSuspended', card },
         { kind: 'cardResumed', card },
-        { kind: 'cardBuried', card, until: studyDayOf({ at, offset }) + 1 },
+        { kind: 'cardBuried', card, until: toStudyDay({ at, offset }) + 1 },
         { kind: 'cardReset', card },
         { kind: 'cardReworded', card, prompt: `What is ${pick}?`, answer: 'This.' },
       ]);
@@ -215,6 +220,6 @@ function bodyOf(
         { kind: 'settingChanged', name: 'retention', value: 0.8 + (pick % 20) / 100 },
       ]);
     default:
-      return gradeOf(log, card, grade, at, { offset, major, busyDay: pick });
+      return buildGradeEvent(log, card, grade, at, { offset, major, busyDay: pick });
   }
 }

@@ -1,10 +1,10 @@
 import { deflateSync, crc32 } from 'node:zlib';
 import { ok } from '#base/result.ts';
-import { type CardImage, imageOf } from '#device/storage/image-file.ts';
+import { type CardImage, parseImageFile } from '#device/storage/image-file.ts';
 import type { ImageStore } from '#device/storage/image-store.ts';
 
 /** A real PNG file of grey noise, which does not compress. Each seed gives another one. */
-export function pngOf(seed: number, width = 40, height = 30): Buffer {
+export function createNoisePng(seed: number, width = 40, height = 30): Buffer {
   const pixels = Buffer.alloc((width + 1) * height);
   let state = seed * 2_654_435_761 + 1;
   for (let at = 0; at < pixels.length; at++) {
@@ -25,13 +25,13 @@ export function pngOf(seed: number, width = 40, height = 30): Buffer {
 }
 
 export async function testImage(seed: number, width?: number, height?: number): Promise<CardImage> {
-  const image = await imageOf(new Uint8Array(pngOf(seed, width, height)));
+  const image = await parseImageFile(new Uint8Array(createNoisePng(seed, width, height)));
   if (!image.ok) throw new Error(image.error.kind);
   return image.value;
 }
 
 /** A store without limits. */
-export function memoryImages(): ImageStore {
+export function createMemoryImageStore(): ImageStore {
   const stored = new Map<string, CardImage>();
   return {
     get: async (id) => ok(stored.get(id)),

@@ -1,12 +1,12 @@
-import type { Fixture } from '#tests/authoring/fixture.ts';
+import type { CourseFixture } from '#tests/authoring/fixture.ts';
 
 /** The ids of cards that `withManyCards` adds. */
-export const cardIds = (count: number): readonly string[] =>
+export const generateCardIds = (count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `watch-${index + 1}`);
 
 /** Replaces the cards of the fixture with `count` new cards, all from one section. */
-export const withManyCards = (count: number) => (fixture: Fixture) => {
-  fixture.cards = cardIds(count).map((id) => ({
+export const withManyCards = (count: number) => (fixture: CourseFixture) => {
+  fixture.cards = generateCardIds(count).map((id) => ({
     id,
     concept: 'crossing',
     paragraph: 'two-harbours#two-are-enough',
@@ -15,5 +15,5 @@ export const withManyCards = (count: number) => (fixture: Fixture) => {
     prompt: `Question of ${id}?`,
     answer: `Answer of ${id}.`,
   }));
-  fixture.section.recall = cardIds(2).slice();
+  fixture.section.recall = generateCardIds(2).slice();
 };

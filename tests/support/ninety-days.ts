@@ -1,22 +1,22 @@
 /** Lets a simulated learner study for 90 days, with the queue, the session, the due days and the log of the app. */
-import { reviewOf } from '#study/planner/review.ts';
+import { buildReview } from '#study/planner/review.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { SettingName, Settings } from '#study/progress/log/settings.ts';
-import { currentCard, gradeCurrent, startSession } from '#study/scheduling/session.ts';
-import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
+import { getCurrentCard, gradeCurrentCard, startSession } from '#study/scheduling/session.ts';
+import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { fixtureContent } from './fixture-content.ts';
 import { withManyCards } from './many-cards.ts';
 import { createMemoryStore } from './memory-store.ts';
-import type { Learner } from './simulated-learner.ts';
-import { valueOf } from './stores.ts';
+import type { SimulatedLearner } from './simulated-learner.ts';
+import { unwrapValue } from './stores.ts';
 
-export const DAYS = 90;
+export const SIMULATED_DAY_COUNT = 90;
 /** About as many as the course has. */
-export const CARDS = 320;
-export const FIRST_DAY = 20_800;
+export const SIMULATED_CARD_COUNT = 320;
+export const FIRST_SIMULATED_DAY = 20_800;
 
-export interface Answer {
+export interface SimulatedAnswer {
   readonly card: string;
   readonly day: number;
   readonly isRecalled: boolean;
@@ -26,41 +26,41 @@ export interface Answer {
 }
 
 /** Every answer of the 90 days, and the day on which each card is due after them. */
-export interface Study {
-  readonly answers: readonly Answer[];
+export interface SimulatedStudy {
+  readonly answers: readonly SimulatedAnswer[];
   readonly dueDays: readonly number[];
 }
 
-export async function studyWithQuorum(learner: Learner, settings: Partial<Settings>): Promise<Study> {
+export async function studyWithQuorum(learner: SimulatedLearner, settings: Partial<Settings>): Promise<SimulatedStudy> {
   let tokens = 0;
-  let day = FIRST_DAY;
+  let day = FIRST_SIMULATED_DAY;
   const clock = { now: () => ({ at: (day + 0.5) * 86_400_000, offset: 0 }) };
   const progress = createMemoryStore(() => `token${++tokens}`);
-  const services = { clock, progress, content: fixtureContent(withManyCards(CARDS)) };
-  const append = (body: EventBody) => valueOf(progress.append([body], clock.now()));
+  const services = { clock, progress, content: fixtureContent(withManyCards(SIMULATED_CARD_COUNT)) };
+  const append = (body: EventBody) => unwrapValue(progress.append([body], clock.now()));
   await append({ kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
   for (const [name, value] of Object.entries(settings)) {
     await append({ kind: 'settingChanged', name: name as SettingName, value });
   }
 
-  const answers: Answer[] = [];
-  for (; day < FIRST_DAY + DAYS; day++) {
-    const queue = reviewOf(await valueOf(readCollection(services)));
+  const answers: SimulatedAnswer[] = [];
+  for (; day < FIRST_SIMULATED_DAY + SIMULATED_DAY_COUNT; day++) {
+    const queue = buildReview(await unwrapValue(readCollection(services)));
     let session = startSession(queue.entries, queue.leftMs);
-    for (let open = currentCard(session); open; open = currentCard(session)) {
+    for (let open = getCurrentCard(session); open; open = getCurrentCard(session)) {
       const { card } = open;
-      const preview = await valueOf(previewGrades(services, card, 1, queue.forgetting));
+      const preview = await unwrapValue(previewGrades(services, card, 1, queue.forgetting));
       const { grade, elapsedMs } = learner.answer(card, day);
-      await append(cardGraded(preview, grade, 'review', elapsedMs));
+      await append(createCardGradedEvent(preview, grade, 'review', elapsedMs));
       answers.push({ card, day, elapsedMs, isRecalled: grade !== 'again', dueDay: preview.row?.dueDay ?? null });
-      session = gradeCurrent(session, grade, elapsedMs);
+      session = gradeCurrentCard(session, grade, elapsedMs);
     }
   }
-  return { answers, dueDays: (await valueOf(progress.rows('card'))).flatMap(({ dueDay }) => dueDay ?? []) };
+  return { answers, dueDays: (await unwrapValue(progress.rows('card'))).flatMap(({ dueDay }) => dueDay ?? []) };
 }
 
-export function figuresOf({ answers, dueDays }: Study, learner: Learner) {
-  const end = FIRST_DAY + DAYS;
+export function computeStudyMetrics({ answers, dueDays }: SimulatedStudy, learner: SimulatedLearner) {
+  const end = FIRST_SIMULATED_DAY + SIMULATED_DAY_COUNT;
   const due = answers.filter(({ day, dueDay }) => dueDay !== null && dueDay <= day);
   const fresh = answers.filter(({ dueDay }) => dueDay === null);
   const dayMs = new Map<number, number>();
@@ -75,7 +75,7 @@ export function figuresOf({ answers, dueDays }: Study, learner: Learner) {
   return {
     /** The share of due cards that were recalled. New cards and repeats within a day do not count. */
     retention: due.filter(({ isRecalled }) => isRecalled).length / due.length,
-    reviewsPerDay: answers.length / DAYS,
+    reviewsPerDay: answers.length / SIMULATED_DAY_COUNT,
     longestDayMinutes: Math.max(...dayMs.values()) / 60_000,
     /** The same without the retries that end a day, which get their last try even at the time limit. */
     longestDayMinutesBeforeLastTries: latestFirstAnswerMs / 60_000,

@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
-import { apply, initialWorld } from '#simulation/simulator/apply.ts';
-import type { CellRow, Fact, NodeSummary } from '#simulation/simulator/node-summary.ts';
+import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
+import type { CellRow, NodeFact, NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import { nodeName } from '#simulation/simulator/node-name.ts';
 import type { RunConfig } from '#simulation/simulator/world.ts';
-import { movesSaid } from './protocol-runs.ts';
+import { resolveMoveSentences } from './protocol-runs.ts';
 
 /**
  * Plays moves from the first world on, and checks what a node holds after each of them. A row has the move as a
@@ -15,29 +15,29 @@ export function expectSummaries<P extends AnyProtocol>(
   config: RunConfig<P>,
   rows: readonly (readonly [move: string, summary?: string])[],
 ): void {
-  const moves = movesSaid(
+  const moves = resolveMoveSentences(
     config,
     rows.map(([move]) => move),
   );
   let world = initialWorld(config);
   const found = rows.map(([said, expected], index) => {
-    world = apply(config, world, moves[index] as (typeof moves)[number]);
+    world = applyMove(config, world, moves[index] as (typeof moves)[number]);
     if (expected === undefined) return [said];
     const self = world.nodes.findIndex((_, node) => expected.startsWith(`${nodeName(config, node)}: `));
     const { durable, volatile, clock = 0 } = world.nodes[self] ?? {};
     const summary = config.protocol.labels.summary(durable, volatile ?? null, self, clock);
-    return [said, `${nodeName(config, self)}: ${summaryText(summary)}`];
+    return [said, `${nodeName(config, self)}: ${formatNodeSummary(summary)}`];
   });
   expect(found).toEqual(rows);
 }
 
 /** Such as "in charge; voted for A (on disk)". */
-export function summaryText({ isInCharge, facts = [], row }: NodeSummary): string {
+export function formatNodeSummary({ isInCharge, facts = [], row }: NodeSummary): string {
   const parts = [...(isInCharge ? ['in charge'] : []), ...facts.map(factText), ...(row ? [rowText(row)] : [])];
   return parts.join('; ') || 'nothing';
 }
 
-const factText = ({ name, value, isOnDisk }: Fact): string => `${name} ${value}${isOnDisk ? ' (on disk)' : ''}`;
+const factText = ({ name, value, isOnDisk }: NodeFact): string => `${name} ${value}${isOnDisk ? ' (on disk)' : ''}`;
 
 /** Each cell is written like "x:1 committed", where 1 is its tag. */
 function rowText({ name, cells, isOnDisk }: CellRow): string {

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { root } from './built-site.ts';
+import { repositoryRoot } from './built-site.ts';
 
 /** The release that learners' devices run until they update. The bench compares with it. */
 export const LAST_RELEASE = '9f7f3759';
@@ -22,7 +22,7 @@ export const IMPORTS_RELEASE = '25a6339a';
 /** The first release that teaches in steps. Its design reviews still hold advice on operating. */
 export const STEPS_RELEASE = 'ac334263';
 /** The first release that syncs pictures. It writes each bundle once, and never adds to one. */
-export const PICTURE_RELEASE = '37c2a1b7';
+export const IMAGE_SYNC_RELEASE = '37c2a1b7';
 /** The release before that one. Its cards are plain text, and its service worker prepares no handover. */
 export const PLAIN_TEXT_RELEASE = '3c1a735d';
 /** The releases before the last one whose real builds the tests of a release run. */
@@ -34,38 +34,39 @@ export const OLDER_RELEASES = [
   EXTRA_STEPS_RELEASE,
   IMPORTS_RELEASE,
   STEPS_RELEASE,
-  PICTURE_RELEASE,
+  IMAGE_SYNC_RELEASE,
   PLAIN_TEXT_RELEASE,
 ];
 /** The oldest release. Its puzzles have another format. */
 export const FIRST_RELEASE = '6194620';
 
 /** `undefined` if there is no such commit, as in a shallow clone, or no repository. */
-export function hashOf(commit: string): string | undefined {
+export function resolveCommit(commit: string): string | undefined {
   try {
-    return run(root, 'git', 'rev-parse', '--verify', '--end-of-options', `${commit}^{commit}`).trim();
+    return run(repositoryRoot, 'git', 'rev-parse', '--verify', '--end-of-options', `${commit}^{commit}`).trim();
   } catch {
     return undefined;
   }
 }
 
 /** The folder with the sources of a commit. */
-export function sourcesOfCommit(commit: string): string {
+export function ensureCommitSources(commit: string): string {
   const hash = knownHashOf(commit);
-  return madeOnce(join(root, '.cache/commits', hash), (draft) => {
+  return madeOnce(join(repositoryRoot, '.cache/commits', hash), (draft) => {
     unpack(hash, draft);
     return draft;
   });
 }
 
 /** The folder with the course of a commit, for `COURSE`. */
-export const courseOfCommit = (commit: string): string => join(sourcesOfCommit(commit), 'content/distributed-systems');
+export const ensureCommitCourse = (commit: string): string =>
+  join(ensureCommitSources(commit), 'content/distributed-systems');
 
 /**
  * The folder with the built site of a commit, for the root of a host. The first call takes about a minute, because it
  * installs the packages of that commit's own lock file. The site never changes, so all clones on a machine share it.
  */
-export function siteOfCommit(commit: string): string {
+export function ensureCommitSite(commit: string): string {
   const hash = knownHashOf(commit);
   return madeOnce(join(homedir(), '.cache/quorum/sites', hash), (draft) => {
     console.log(`  Building ${commit}. This takes a minute, and later runs use the same build.`);
@@ -79,7 +80,7 @@ export function siteOfCommit(commit: string): string {
 }
 
 function knownHashOf(commit: string): string {
-  const hash = hashOf(commit);
+  const hash = resolveCommit(commit);
   if (hash === undefined) throw new Error(`The history has no commit ${commit}.`);
   return hash;
 }
@@ -102,7 +103,7 @@ function madeOnce(folder: string, make: (draft: string) => string): string {
 }
 
 function unpack(hash: string, folder: string): void {
-  run(root, 'git', 'archive', '--output', join(folder, 'sources.tar'), hash);
+  run(repositoryRoot, 'git', 'archive', '--output', join(folder, 'sources.tar'), hash);
   run(folder, 'tar', '-xf', 'sources.tar');
   rmSync(join(folder, 'sources.tar'));
 }
@@ -114,5 +115,5 @@ function run(cwd: string, program: string, ...words: readonly string[]): string 
 }
 
 /** Whether a test of these commits is skipped. CI has to fetch the history, so there the test runs and fails without it. */
-export const lacksHistory = (...commits: readonly string[]): boolean =>
-  !process.env['CI'] && commits.some((commit) => hashOf(commit) === undefined);
+export const isGitHistoryMissing = (...commits: readonly string[]): boolean =>
+  !process.env['CI'] && commits.some((commit) => resolveCommit(commit) === undefined);

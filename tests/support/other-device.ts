@@ -2,12 +2,12 @@ import type { EventBody } from '#study/progress/log/event.ts';
 import type { Clock } from '#device/services/device/clock.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
-import { valueOf } from './stores.ts';
+import { unwrapValue } from './stores.ts';
 
 /** A backup from another device of the learner, whose log has these events. */
-export async function backupOfOtherDevice(clock: Clock, bodies: readonly EventBody[]): Promise<string> {
+export async function createOtherDeviceBackup(clock: Clock, bodies: readonly EventBody[]): Promise<string> {
   let token = 0;
   const progress = createMemoryStore(() => `other${++token}`);
-  await valueOf(progress.append(bodies, clock.now()));
-  return (await valueOf(createBackupService({ progress, clock }).exportBackup())).text;
+  await unwrapValue(progress.append(bodies, clock.now()));
+  return (await unwrapValue(createBackupService({ progress, clock }).exportBackup())).text;
 }

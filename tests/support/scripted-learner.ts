@@ -2,30 +2,30 @@
  * Simulates a learner who studied before the test began. It uses the app's own services with a store in memory, so the
  * log is the same as the app would have written. The same calls always give the same log.
  */
-import { checkOutcome, checkResult } from '#study/assessment/check-result.ts';
-import { mark } from '#study/assessment/mark.ts';
+import { getGradeForCheckAnswer, computeCheckResult } from '#study/assessment/check-result.ts';
+import { markResponse } from '#study/assessment/mark.ts';
 import type { Confidence } from '#study/assessment/response.ts';
 import { assert } from '#base/assert.ts';
-import { hashText, randomFrom } from '#base/random.ts';
+import { hashText, createRandom } from '#base/random.ts';
 import type { Result } from '#base/result.ts';
 import type { CheckBank, ModuleContent } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
-import { majorOf } from '#content/revision.ts';
+import { getMajorRevision } from '#content/revision.ts';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import type { StepOption } from '#content/actions/action-rules.ts';
-import { queueOf } from '#study/planner/review.ts';
+import { getReviewQueue } from '#study/planner/review.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
-import { optionsOfAsk } from './step-options.ts';
-import { firstHalvesEnded } from '#view/features/modules/split-section-events.ts';
+import { listAskOptions } from './step-options.ts';
+import { buildSplitSectionEvents } from '#view/features/modules/split-section-events.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
-import { writeBackup } from '#device/storage/backup-text.ts';
-import { studyDayOf, type Instant } from '#study/scheduling/study-day.ts';
-import { promptOfStep } from '#view/screens/lesson/lesson-answers.ts';
+import { serialiseBackup } from '#device/storage/backup-text.ts';
+import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
+import { getStepPromptKey } from '#view/screens/lesson/lesson-answers.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
-import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
+import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
 import { createMemoryStore } from './memory-store.ts';
-import { responseTo } from './responses.ts';
+import { buildItemResponse } from './responses.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -37,11 +37,11 @@ export interface CheckPlan {
   readonly missed?: readonly number[];
 }
 
-export type Learner = ReturnType<typeof createLearner>;
+export type ScriptedLearner = ReturnType<typeof createScriptedLearner>;
 
 /** `now` is the moment at which the test begins. The log is still empty. */
-export function createLearner(content: ContentService, now: Instant) {
-  const random = randomFrom(hashText('learner'));
+export function createScriptedLearner(content: ContentService, now: Instant) {
+  const random = createRandom(hashText('learner'));
   const progress = createMemoryStore(() => `learner${Math.floor(random() * 1e9).toString(36)}`);
   let time = now;
   const services = { content, progress, clock: { now: () => time } };
@@ -59,7 +59,7 @@ export function createLearner(content: ContentService, now: Instant) {
   };
   const grade = async (card: string, major: number, during: 'review' | 'recall', given: Grade) => {
     const preview = valueOf(await previewGrades(services, card, major));
-    await append(cardGraded(preview, given, during, 6000));
+    await append(createCardGradedEvent(preview, given, during, 6000));
   };
 
   return {
@@ -75,7 +75,7 @@ export function createLearner(content: ContentService, now: Instant) {
     /** Answers all cards of the day's queue, and the missed questions in their places. */
     review: async (given?: Grade) => {
       const collection = valueOf(await readCollection(services));
-      const { entries, due } = queueOf(collection);
+      const { entries, due } = getReviewQueue(collection);
       for (const { card } of entries) {
         const found = collection.cards.get(card);
         if (!found) continue;
@@ -83,7 +83,7 @@ export function createLearner(content: ContentService, now: Instant) {
         for (const { item, module } of due.missed.filter((miss) => miss.card === card)) {
           await append({ kind: 'questionAnswered', item, module, card, isRight: chosen !== 'again' });
         }
-        await grade(card, majorOf(found), 'review', chosen);
+        await grade(card, getMajorRevision(found), 'review', chosen);
       }
     },
 
@@ -103,9 +103,9 @@ export function createLearner(content: ContentService, now: Instant) {
       });
       if (until !== undefined) return;
       const recalled = module.recallCards.filter((card) => section.recall.includes(card.id));
-      for (const card of recalled) await grade(card.id, majorOf(card), 'recall', 'good');
+      for (const card of recalled) await grade(card.id, getMajorRevision(card), 'recall', 'good');
       const { sections, deeper } = module.summary;
-      await append({ kind: 'sectionRead', ...place }, ...firstHalvesEnded([...sections, ...deeper], [id]));
+      await append({ kind: 'sectionRead', ...place }, ...buildSplitSectionEvents([...sections, ...deeper], [id]));
     },
 
     /** Takes all or part of a module's check. Returns the id of the attempt. */
@@ -117,18 +117,18 @@ export function createLearner(content: ContentService, now: Instant) {
       await append({ kind: 'checkStarted', attempt, module, items: items.map(({ id }) => id) });
       const answers: { readonly objective: string; readonly isRight: boolean }[] = [];
       for (const [index, item] of items.slice(0, answered).entries()) {
-        const response = responseTo(item, !missed.includes(index));
-        const { isRight, score } = mark(item, response);
+        const response = buildItemResponse(item, !missed.includes(index));
+        const { isRight, score } = markResponse(item, response);
         const major = bank.cardMajors[item.card] ?? 1;
         const preview = valueOf(await previewGrades(services, item.card, major));
         const row = preview.row;
-        const given = checkOutcome({
+        const given = getGradeForCheckAnswer({
           isRight,
           confidence: confidence(index),
           isIntroduced: row !== undefined && row.memory !== null,
-          isDue: row?.dueDay != null && row.dueDay <= studyDayOf(time),
+          isDue: row?.dueDay != null && row.dueDay <= toStudyDay(time),
         });
-        const graded = given && cardGraded(preview, given, 'review', 0);
+        const graded = given && createCardGradedEvent(preview, given, 'review', 0);
         const outcome = graded && {
           grade: graded.grade,
           dueDay: graded.dueDay,
@@ -152,7 +152,7 @@ export function createLearner(content: ContentService, now: Instant) {
         pass(20);
       }
       if (answered < items.length) return attempt;
-      const { right, of, passed } = checkResult(answers);
+      const { right, of, passed } = computeCheckResult(answers);
       await append({ kind: 'checkFinished', attempt, module, right, of, passed });
       return attempt;
     },
@@ -161,16 +161,16 @@ export function createLearner(content: ContentService, now: Instant) {
     backup: async () => {
       const log = valueOf(await progress.events());
       const { device } = valueOf(await progress.summary());
-      return writeBackup(log, device, now.at);
+      return serialiseBackup(log, device, now.at);
     },
   };
 }
 
 /** The first step that has something to choose. */
 function firstQuestionOf(section: Lesson): { prompt: string; options: readonly StepOption[] } {
-  const step = section.steps.find(({ ask }) => ask && optionsOfAsk(ask).length > 0);
+  const step = section.steps.find(({ ask }) => ask && listAskOptions(ask).length > 0);
   assert(step?.ask !== undefined, `${section.id} asks nothing`);
-  return { prompt: promptOfStep(section, step), options: optionsOfAsk(step.ask) };
+  return { prompt: getStepPromptKey(section, step), options: listAskOptions(step.ask) };
 }
 
 function valueOf<Value>(result: Result<Value, { readonly kind: string }>): Value {

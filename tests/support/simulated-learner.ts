@@ -1,6 +1,6 @@
 /** Learners who forget by other weights than the scheduler assumes. The scheduler only ever sees their grades. */
 import { default_w, FSRSAlgorithm } from 'ts-fsrs';
-import { randomFrom } from '#base/random.ts';
+import { createRandom } from '#base/random.ts';
 import { type Grade, grades, type MemoryState } from '#study/scheduling/memory.ts';
 
 /** The weights of FSRS-6, with first memories (w0 to w3) and their growth (w8) scaled, and another decay (w20). */
@@ -21,15 +21,15 @@ const learnerWeights = {
 };
 
 type LearnerName = keyof typeof learnerWeights;
-export const learnerNames = Object.keys(learnerWeights) as LearnerName[];
-export type Learner = ReturnType<typeof createLearner>;
+export const simulatedLearnerNames = Object.keys(learnerWeights) as LearnerName[];
+export type SimulatedLearner = ReturnType<typeof createSimulatedLearner>;
 
 /** How likely the learner knows a card when it is first asked, after reading its section. */
 const FIRST_RECALL = 0.7;
 
-export function createLearner(name: LearnerName, seed: number) {
+export function createSimulatedLearner(name: LearnerName, seed: number) {
   const algorithm = new FSRSAlgorithm({ w: learnerWeights[name] });
-  const random = randomFrom(seed);
+  const random = createRandom(seed);
   const memories = new Map<string, { readonly state: MemoryState; readonly day: number }>();
   const recall = (card: string, day: number): number => {
     const last = memories.get(card);

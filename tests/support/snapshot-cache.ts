@@ -1,7 +1,7 @@
 import type { SnapshotCache } from '#device/services/snapshots/snapshot-cache.ts';
 
 /** A cache in memory. After `fill`, every write fails, as on a full device. */
-export function memoryCache(): SnapshotCache & { readonly fill: () => void } {
+export function createMemorySnapshotCache(): SnapshotCache & { readonly fill: () => void } {
   const kept = new Map<string, Response>();
   let isFull = false;
   const keyOf = (address: RequestInfo | URL): string => {

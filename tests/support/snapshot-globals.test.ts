@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { rememberGlobals } from './snapshot-globals.ts';
+import { snapshotGlobals } from './snapshot-globals.ts';
 
 const look = () => [
   Reflect.get(globalThis, 'planted'),
@@ -14,7 +14,7 @@ const look = () => [
 
 test('what a test file has changed by hand is put back', () => {
   const before = look();
-  const restore = rememberGlobals();
+  const restore = snapshotGlobals();
   Reflect.set(globalThis, 'planted', 1);
   Element.prototype.scrollIntoView = () => {};
   globalThis.scrollTo = () => {};

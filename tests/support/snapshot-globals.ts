@@ -2,7 +2,7 @@
  * Notes the global variables, the environment variables and the methods of the global classes, and returns a function
  * that puts them back as they are now. That function returns whether a global variable had been added.
  */
-export function rememberGlobals(): () => boolean {
+export function snapshotGlobals(): () => boolean {
   const names = new Set(namesOf(globalThis));
   const functions = [...names].flatMap((name) => {
     const value: unknown = Reflect.get(globalThis, name);

@@ -1,9 +1,9 @@
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { CheckRow, SectionRow } from '#study/progress/projections/rows.ts';
-import { standingOf, type Standing } from '#study/progress/course/standing.ts';
+import { computeStanding, type Standing } from '#study/progress/course/standing.ts';
 
 /** The standing of a learner whose clock was right, so that the log has the order of the rows' times. */
-export function standingFrom(
+export function buildStandingFromRows(
   modules: readonly ModuleSummary[],
   sections: readonly SectionRow[],
   checks: readonly CheckRow[],
@@ -12,7 +12,7 @@ export function standingFrom(
     ...sections.map(({ section, lastAt }) => ({ subject: `section:${section}`, at: lastAt })),
     ...checks.map(({ attempt, result, startedAt }) => ({ subject: `check:${attempt}`, at: result?.at ?? startedAt })),
   ].sort((one, other) => one.at - other.at);
-  return standingOf(modules, {
+  return computeStanding(modules, {
     sections,
     checks,
     order: { worked: worked.map(({ subject }) => subject), started: [] },

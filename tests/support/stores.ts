@@ -6,20 +6,20 @@ import type { DatabaseDependencies } from '#device/storage/database.ts';
 import { createIndexedDbStore, type IndexedDbOptions } from '#device/storage/indexeddb-store.ts';
 
 /** Gives the test an empty IndexedDB, as on a first visit. */
-export function freshBrowser(): void {
+export function resetIndexedDb(): void {
   globalThis.indexedDB = new IDBFactory();
 }
 
 /** Makes tokens by counting, so that a test does the same in every run. */
-export function countingTokens(): () => string {
+export function createTokenCounter(): () => string {
   let last = 0;
   return () => `token${++last}`;
 }
 
-const sharedTokens = countingTokens();
+const sharedTokens = createTokenCounter();
 
 /** Timers without a delay run at once, and all others when the test calls `passTime`. `leave` closes the page. */
-export function testDependencies(): DatabaseDependencies & {
+export function fakeDatabaseDependencies(): DatabaseDependencies & {
   readonly passTime: () => void;
   readonly leave: () => void;
 } {
@@ -45,12 +45,12 @@ export function testDependencies(): DatabaseDependencies & {
   };
 }
 
-export function openStore(options: Partial<IndexedDbOptions> = {}) {
-  return createIndexedDbStore({ ...testDependencies(), name: 'progress', ...options });
+export function openTestStore(options: Partial<IndexedDbOptions> = {}) {
+  return createIndexedDbStore({ ...fakeDatabaseDependencies(), name: 'progress', ...options });
 }
 
 /** Channels between tabs. A message arrives at once in every tab except for the sender's. */
-export function tabChannels(): () => ChangeChannel {
+export function fakeTabChannels(): () => ChangeChannel {
   const tabs = new Map<ChangeChannel, (event: { readonly data: unknown }) => void>();
   return () => {
     const channel: ChangeChannel = {
@@ -64,13 +64,15 @@ export function tabChannels(): () => ChangeChannel {
   };
 }
 
-export async function valueOf<Value>(outcome: Promise<Result<Value, unknown>>): Promise<Value> {
+export async function unwrapValue<Value>(outcome: Promise<Result<Value, unknown>>): Promise<Value> {
   const result = await outcome;
   if (!result.ok) throw new Error(`failed: ${JSON.stringify(result.error)}`);
   return result.value;
 }
 
-export async function errorOf<ExpectedError>(outcome: Promise<Result<unknown, ExpectedError>>): Promise<ExpectedError> {
+export async function unwrapError<ExpectedError>(
+  outcome: Promise<Result<unknown, ExpectedError>>,
+): Promise<ExpectedError> {
   const result = await outcome;
   if (result.ok) throw new Error(`did not fail: ${JSON.stringify(result.value)}`);
   return result.error;

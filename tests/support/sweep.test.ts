@@ -1,24 +1,24 @@
 import { expect, test, vi } from 'vitest';
-import { sampleOf, sampleOrWhole, sampleUntilRelease } from './sweep.ts';
+import { sampleCases, chooseSweepSize, sampleUntilRelease } from './sweep.ts';
 
 const cases = Array.from({ length: 1000 }, (_, index) => index);
 
 test('a sample is spread over all cases, keeps their order, and depends only on its seed', () => {
   vi.stubEnv('WHOLE_SWEEPS', '');
-  const sample = sampleOf(cases, 50);
+  const sample = sampleCases(cases, 50);
   expect(new Set(sample).size).toBe(50);
   expect(new Set(sample.map((index) => Math.floor(index / 250))).size).toBe(4);
   expect(sample).toEqual(sample.toSorted((one, other) => one - other));
-  expect(sampleOf(cases, 50)).toEqual(sample);
-  expect(sampleOf(cases, 50, 2)).not.toEqual(sample);
-  expect(sampleOf([1, 2], 50)).toEqual([1, 2]);
-  expect(sampleOrWhole(8, 500)).toBe(8);
+  expect(sampleCases(cases, 50)).toEqual(sample);
+  expect(sampleCases(cases, 50, 2)).not.toEqual(sample);
+  expect(sampleCases([1, 2], 50)).toEqual([1, 2]);
+  expect(chooseSweepSize(8, 500)).toBe(8);
 });
 
 test('WHOLE_SWEEPS=1 asks for everything', () => {
   vi.stubEnv('WHOLE_SWEEPS', '1');
-  expect(sampleOf(cases, 50)).toEqual(cases);
-  expect(sampleOrWhole(8, 500)).toBe(500);
+  expect(sampleCases(cases, 50)).toEqual(cases);
+  expect(chooseSweepSize(8, 500)).toBe(500);
   expect(sampleUntilRelease(cases, 2)).toEqual(cases);
 });
 

@@ -6,7 +6,7 @@ import type { Page } from '@playwright/test';
 
 const prepared = new WeakSet<Page>();
 
-export async function makeTapsDeliberate(page: Page): Promise<void> {
+export async function spaceOutTaps(page: Page): Promise<void> {
   if (prepared.has(page)) return;
   prepared.add(page);
   await page.addInitScript(spreadTouches);
@@ -14,7 +14,7 @@ export async function makeTapsDeliberate(page: Page): Promise<void> {
 }
 
 /** For tests of double taps. Call it before the page is opened. */
-export function keepTimesOfTaps(page: Page): void {
+export function keepRealTapTimes(page: Page): void {
   prepared.add(page);
 }
 

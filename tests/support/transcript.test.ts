@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { initialWorld } from '#simulation/simulator/apply.ts';
-import { moves } from '#simulation/simulator/moves.ts';
+import { listPossibleMoves } from '#simulation/simulator/moves.ts';
 import { schedule } from '#simulation/simulator/schedule.ts';
-import { scriptLine } from '#simulation/simulator/script-line.ts';
-import { transcript } from '#tests/support/transcript.ts';
+import { formatScriptLine } from '#simulation/simulator/script-line.ts';
+import { formatTranscript } from '#tests/support/transcript.ts';
 import { noFaults } from '#simulation/simulator/world.ts';
 import { toyConfig } from '../simulation/simulator/toy-protocol.ts';
 
@@ -11,7 +11,7 @@ it('a transcript describes each move in a sentence, followed by its effects', ()
   const config = toyConfig(1);
   const link = { latency: [1, 1], loss: 0, duplication: 0 } as const;
   const happenings = schedule(config, 1, { link, thinkTime: [2, 2] });
-  expect(transcript(config, happenings)).toBe(`At the start
+  expect(formatTranscript(config, happenings)).toBe(`At the start
 2.0  Client 1 asks: add 1
     Client 1 is now: waits, try 1
     Client 1 sends Add(1) to Counter
@@ -29,7 +29,7 @@ it('every possible move has its own sentence', () => {
     budget: { ...noFaults, crashes: 1, drops: 1, duplicates: 1, pauses: 1, cuts: 1, ticks: 1 },
   });
   const world = initialWorld(config);
-  const sentences = moves(config, world).map((move) => scriptLine(config, world, move));
+  const sentences = listPossibleMoves(config, world).map((move) => formatScriptLine(config, world, move));
   expect(new Set(sentences).size).toBe(sentences.length);
   expect(sentences).toContain('Client 2 asks: add 2');
   expect(sentences).toContain('Cut the link between Counter and Client 1');

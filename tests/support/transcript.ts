@@ -2,25 +2,25 @@
  * Tells a run as a story, with a line for each move and its consequences indented below. Setting a timer is not
  * mentioned.
  */
-import { initialWorld, transition, type Transition } from '#simulation/simulator/apply.ts';
+import { initialWorld, computeTransition, type WorldTransition } from '#simulation/simulator/apply.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import { nodeName } from '#simulation/simulator/node-name.ts';
-import { scriptLine } from '#simulation/simulator/script-line.ts';
+import { formatScriptLine } from '#simulation/simulator/script-line.ts';
 import type { NodeState, RunConfig, World } from '#simulation/simulator/world.ts';
 
 /**
  * Takes the moves from the initial world on, each of which must be possible at its turn. The text ends with a newline.
  */
-export function transcript<P extends AnyProtocol>(
+export function formatTranscript<P extends AnyProtocol>(
   config: RunConfig<P>,
   moves: Iterable<{ readonly at?: number; readonly move: Move<P> }>,
 ): string {
   let world = initialWorld(config);
   const lines = ['At the start', ...startLines(config, world).map(indented)];
   for (const { at, move } of moves) {
-    const made = transition(config, world, move);
-    lines.push(`${at === undefined ? '' : `${at.toFixed(1)}  `}${scriptLine(config, world, move)}`);
+    const made = computeTransition(config, world, move);
+    lines.push(`${at === undefined ? '' : `${at.toFixed(1)}  `}${formatScriptLine(config, world, move)}`);
     lines.push(...changeLines(config, made).map(indented));
     world = made.after;
   }
@@ -42,7 +42,7 @@ function startLines<P extends AnyProtocol>(config: RunConfig<P>, { nodes, networ
 
 function changeLines<P extends AnyProtocol>(
   config: RunConfig<P>,
-  { before, after, node, effects }: Transition<P>,
+  { before, after, node, effects }: WorldTransition<P>,
 ): string[] {
   const { labels } = config.protocol;
   const lines: string[] = [];

@@ -34,7 +34,7 @@ export interface TwoPhaseStep {
  * `rmState`, one per manager for `tmPrepared`, one per manager for its Prepared message, then one each for the Commit
  * message, the Abort message, and whether the transaction manager is done. They all fit into a double.
  */
-export function twoPhase(managers: number): System<State, TwoPhaseStep> {
+export function createTwoPhaseSpec(managers: number): System<State, TwoPhaseStep> {
   const rmState = (state: State, rm: number) => Math.floor(state / 4 ** rm) % 4;
   const bit = (index: number) => 2 ** (2 * managers + index);
   const has = (state: State, index: number) => Math.floor(state / bit(index)) % 2 === 1;

@@ -1,33 +1,33 @@
 import { expect } from 'vitest';
 import type { EventBody, LogEvent, WritingEdit } from '#study/progress/log/event.ts';
-import { replay } from '#study/progress/projections/replay.ts';
-import { textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { replayLog } from '#study/progress/projections/replay.ts';
+import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import type { WritingKind, WritingRow } from '#study/progress/writing/writing.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
-import { eventsAfter } from './histories.ts';
+import { buildNextEvents } from './histories.ts';
 
 export const START_MS = Date.UTC(2026, 2, 1);
 
 /** Three devices that work on one writing, and now and then restore each other's backups. */
-export function devicesWith(kind: WritingKind) {
+export function createWritingDevices(kind: WritingKind) {
   const logs: (readonly LogEvent[])[] = [[], [], []];
   const logOf = (device: number) => logs[device] ?? [];
   let count = 0;
   const append = (device: number, body: EventBody, clockHours = 0) => {
     const at = START_MS + ++count * 1000 + clockHours * 3_600_000;
-    logs[device] = [...logOf(device), ...eventsAfter(logOf(device), `d${device}`, body, at)];
+    logs[device] = [...logOf(device), ...buildNextEvents(logOf(device), `d${device}`, body, at)];
   };
   const merge = (to: number, from: number) => {
     logs[to] = [...new Set([...logOf(to), ...logOf(from)])];
   };
-  const rowOn = (device: number) => replay(logOf(device), fsrs).get(`${kind}:key`) as WritingRow | undefined;
+  const rowOn = (device: number) => replayLog(logOf(device), fsrs).get(`${kind}:key`) as WritingRow | undefined;
   return {
     logOf,
     append,
     merge,
     rowOn,
     write: (device: number, edit: WritingEdit | null, clockHours = 0) => {
-      for (const body of textsWritten(kind, [edit], `v${count}`)) append(device, body, clockHours);
+      for (const body of buildTextsWrittenEvents(kind, [edit], `v${count}`)) append(device, body, clockHours);
     },
     /** Everybody gets everything, and ends with the same row. */
     exchange: () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { chosenScenes } from '#tools/screenshots/all-scenes.ts';
+import { selectScenes } from '#tools/screenshots/all-scenes.ts';
 
 test.each([
   'step-predict',
@@ -25,9 +25,9 @@ test.each([
   'design-steps',
   'design-unseen-losses',
 ])('the released name %s still chooses a screen', (name) => {
-  expect(chosenScenes([name])).toMatchObject({ ok: true, value: [{ name }] });
+  expect(selectScenes([name])).toMatchObject({ ok: true, value: [{ name }] });
 });
 
 test('a word that names no screen is refused beside one that does', () => {
-  expect(chosenScenes(['today', 'tomorrow', '--publsh'])).toEqual({ ok: false, error: ['tomorrow', '--publsh'] });
+  expect(selectScenes(['today', 'tomorrow', '--publsh'])).toEqual({ ok: false, error: ['tomorrow', '--publsh'] });
 });

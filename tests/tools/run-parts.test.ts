@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { Bench, Part } from '#tools/bench/bench-run.ts';
-import { runParts } from '#tools/bench/run-benchmarks.ts';
+import type { BenchContext, Benchmark } from '#tools/bench/bench-run.ts';
+import { runBenchmarks } from '#tools/bench/run-benchmarks.ts';
 
-const bench: Bench = { root: '', folder: '', patience: { loads: 1, grades: 1, runs: 1, scale: 1 } };
+const bench: BenchContext = { root: '', folder: '', patience: { loads: 1, grades: 1, runs: 1, scale: 1 } };
 const result = (what: string) => ({ what, measured: '1 ms', budget: '' });
 
 afterEach(() => vi.useRealTimers());
@@ -10,25 +10,25 @@ afterEach(() => vi.useRealTimers());
 test('a result is printed before the next one is measured, and stays if the part fails after it', async () => {
   const printed: string[] = [];
   let printedMeanwhile = '';
-  const broken: Part = function* () {
+  const broken: Benchmark = function* () {
     yield result('first');
     printedMeanwhile = printed.join('\n');
     throw new Error('no such button');
   };
   const parts = Object.entries({ broken, sound: async () => [result('last')] });
-  expect(await runParts(parts, bench, (text) => printed.push(text))).toEqual(['broken']);
+  expect(await runBenchmarks(parts, bench, (text) => printed.push(text))).toEqual(['broken']);
   expect(printedMeanwhile).toMatch(/first +1 ms$/);
   expect(printed.join('\n')).toMatch(/FAILED: Error: no such button.*last +1 ms/s);
 });
 
 test('a part that hangs or measures nothing fails, and the others still run', async () => {
   vi.useFakeTimers();
-  const parts: Record<string, Part> = {
+  const parts: Record<string, Benchmark> = {
     hanging: () => new Promise(() => {}),
     empty: () => [],
     sound: () => [result('last')],
   };
-  const failed = runParts(Object.entries(parts), bench, () => {});
+  const failed = runBenchmarks(Object.entries(parts), bench, () => {});
   await vi.runAllTimersAsync();
   expect(await failed).toEqual(['hanging', 'empty']);
 });

@@ -1,4 +1,4 @@
-import type { Part } from './bench-run.ts';
+import type { Benchmark } from './bench-run.ts';
 import { benchBytes } from './bytes.bench.ts';
 import { benchDays } from './days.bench.ts';
 import { benchDesign } from './design.bench.ts';
@@ -20,7 +20,7 @@ import { benchBoard } from './table.bench.ts';
 import { benchTaps } from './taps.bench.ts';
 
 /** The parts of the bench by name, in the order in which they run. */
-export const parts: Readonly<Record<string, Part>> = {
+export const allBenchmarks: Readonly<Record<string, Benchmark>> = {
   bytes: benchBytes,
   pages: benchPages,
   relaunch: benchRelaunch,

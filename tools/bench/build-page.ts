@@ -6,7 +6,7 @@ import { build } from 'vite';
  * Builds one of the pages of the benchmarks, which are folders beside this file, in the same way as the app. Returns
  * the folder with the build.
  */
-export async function builtPage(root: string, folder: string, page: 'floor' | 'page'): Promise<string> {
+export async function buildBenchPage(root: string, folder: string, page: 'floor' | 'page'): Promise<string> {
   const outDir = join(folder, page);
   await build({
     configFile: false,

@@ -3,25 +3,25 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
 import { assert } from '#base/assert.ts';
-import { type Bench, benchBrowser, hosted, repeated } from './bench-run.ts';
-import type { Measured } from './measure.ts';
-import { processorMsOf } from './cpu-time.ts';
-import { phoneWindow, SLOWER } from './throttle.ts';
-import { comparedRows } from './turns.ts';
+import { type BenchContext, getBenchLaunchOptions, withServedFolder, repeatSequentially } from './bench-run.ts';
+import type { BenchResult } from './measure.ts';
+import { measureCpuMs } from './cpu-time.ts';
+import { phonePageOptions, CPU_SLOWDOWN_FACTOR } from './throttle.ts';
+import { buildComparisonRows } from './turns.ts';
 
 const BARE = 'bare writing';
 
 /** `work` fills the empty database `quorum`, and resolves with the processor time of the part that counts. */
-export async function bulkRows(
-  { folder, patience }: Bench,
+export async function measureBulkWrite(
+  { folder, patience }: BenchContext,
   site: string,
   what: string,
   work: (page: Page, url: string) => Promise<number>,
-): Promise<readonly Measured[]> {
-  const turns = await hosted(site, (url) =>
-    repeated(patience.runs, async () => {
+): Promise<readonly BenchResult[]> {
+  const turns = await withServedFolder(site, (url) =>
+    repeatSequentially(patience.runs, async () => {
       // A private window would keep the databases in memory, and a service worker would download files meanwhile.
-      const options = { ...(await benchBrowser()), ...phoneWindow, serviceWorkers: 'block' } as const;
+      const options = { ...(await getBenchLaunchOptions()), ...phonePageOptions, serviceWorkers: 'block' } as const;
       const context = await chromium.launchPersistentContext(mkdtempSync(join(folder, 'bulk-')), options);
       try {
         const page = context.pages()[0] ?? (await context.newPage());
@@ -31,7 +31,7 @@ export async function bulkRows(
         await page.goto(`${url}version.json`);
         const bare = await page.evaluateHandle(prepareBareWriting);
         assert(await bare.evaluate(({ records }) => records > 0), 'the work has written something');
-        return { appMs, bareMs: await processorMsOf(page, () => bare.evaluate(({ write }) => write())) };
+        return { appMs, bareMs: await measureCpuMs(page, () => bare.evaluate(({ write }) => write())) };
       } finally {
         await context.close();
       }
@@ -41,7 +41,7 @@ export async function bulkRows(
     { name: what, results: turns.map(({ appMs }) => appMs) },
     { name: BARE, results: turns.map(({ bareMs }) => bareMs) },
   ];
-  return comparedRows(`${what}, processor time × 4`, series, (ms) => SLOWER * ms, { [BARE]: 1.5 });
+  return buildComparisonRows(`${what}, processor time × 4`, series, (ms) => CPU_SLOWDOWN_FACTOR * ms, { [BARE]: 1.5 });
 }
 
 /** Runs in the page. Reads the app's records, and creates an empty database with the same stores and indexes. */

@@ -1,15 +1,15 @@
-import { siteBytes, totalOf, type Weight } from '#build/site-bytes.ts';
-import { dist } from '#tests/support/built-site.ts';
-import { kilobytes, type Measured } from './measure.ts';
+import { measureSiteBytes, sumGzipBytes, type FileSize } from '#build/site-bytes.ts';
+import { distFolder } from '#tests/support/built-site.ts';
+import { formatKilobytes, type BenchResult } from './measure.ts';
 
 /** The size of everything that a learner downloads, with gzip. */
-export function benchBytes(): readonly Measured[] {
-  const site = siteBytes(dist);
+export function benchBytes(): readonly BenchResult[] {
+  const site = measureSiteBytes(distFolder);
   const limited = site.chunks.filter(({ file }) => !site.onDemand.some((other) => other.file === file));
   const heaviest = limited.toSorted((one, other) => other.gzipBytes - one.gzipBytes)[0];
-  const row = (what: string, weights: readonly Weight[], budget: string): Measured => ({
+  const row = (what: string, weights: readonly FileSize[], budget: string): BenchResult => ({
     what,
-    measured: kilobytes(totalOf(weights)),
+    measured: formatKilobytes(sumGzipBytes(weights)),
     budget,
   });
   return [

@@ -3,18 +3,18 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Browser, expect } from '@playwright/test';
 import type { CheckBank } from '#content/compiled.ts';
-import { putTogether } from '#tests/e2e/support/check-taker.ts';
-import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
-import { storedRows } from '#tests/e2e/support/database.ts';
+import { enterResponse } from '#tests/e2e/support/check-taker.ts';
+import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
+import { readStoredRows } from '#tests/e2e/support/database.ts';
 import { openApp } from '#tests/support/browser.ts';
-import { phoneWindow, slowDown } from './throttle.ts';
+import { phonePageOptions, throttleCpu } from './throttle.ts';
 import { addStopwatch } from './stopwatch.ts';
-import type { Site } from './versions.ts';
+import type { BenchSite } from './versions.ts';
 
 const MODULE = '5.2';
 
 /** The site's own bank, with only the first question of each objective that all the sites have. */
-export function sharedBank(site: Site, sites: readonly Site[]): CheckBank {
+export function buildSharedBank(site: BenchSite, sites: readonly BenchSite[]): CheckBank {
   const banks = sites.map(bankOf);
   const shared = (banks[0]?.items ?? []).filter(({ id }) =>
     banks.every(({ items }) => items.some((item) => item.id === id)),
@@ -26,7 +26,7 @@ export function sharedBank(site: Site, sites: readonly Site[]): CheckBank {
   return { ...bank, items, drills: [], extraSteps: {} };
 }
 
-function bankOf({ name, root }: Site): CheckBank {
+function bankOf({ name, root }: BenchSite): CheckBank {
   const file = readdirSync(join(root, 'content')).find((each) => each.startsWith(`check-${MODULE}-`));
   if (file === undefined) throw new Error(`There is no check of ${MODULE} in ${name}.`);
   return JSON.parse(readFileSync(join(root, 'content', file), 'utf8')) as CheckBank;
@@ -35,19 +35,19 @@ function bankOf({ name, root }: Site): CheckBank {
 /** Times each tap that sends an answer, until its verdict is painted. */
 export async function timeAnswers(browser: Browser, url: string, bank: CheckBank): Promise<readonly number[]> {
   // A service worker would serve the whole bank.
-  const page = await browser.newPage({ ...phoneWindow, serviceWorkers: 'block' });
-  await Promise.all([addStopwatch(page), fixDraws(page.context())]);
+  const page = await browser.newPage({ ...phonePageOptions, serviceWorkers: 'block' });
+  await Promise.all([addStopwatch(page), fixCheckSeed(page.context())]);
   await page.route('**/content/check-*.json', (route) => route.fulfill({ json: bank }));
   await openApp(page, `${url}check/${MODULE}/`);
   await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await expect.poll(() => storedRows(page, 'check')).toHaveLength(1);
-  const drawn = (await storedRows(page, 'check')).flatMap(({ items }) => items);
-  await slowDown(page);
+  await expect.poll(() => readStoredRows(page, 'check')).toHaveLength(1);
+  const drawn = (await readStoredRows(page, 'check')).flatMap(({ items }) => items);
+  await throttleCpu(page);
   const times: number[] = [];
   for (const item of drawn.flatMap((id) => bank.items.filter((each) => each.id === id))) {
     if (times.length > 0) await page.getByRole('button', { name: 'Next', exact: true }).click();
     await page.getByRole('button', { name: 'Think so' }).waitFor();
-    await putTogether(page, item, true);
+    await enterResponse(page, item, true);
     times.push(await page.evaluate(sendInPage));
     await page.getByRole('img', { name: `${times.length} answered` }).waitFor();
   }

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 
 /** In milliseconds since the navigation began. */
-export interface DailyStart {
+export interface DailyStartTimes {
   readonly firstPaint: number;
   /** When Today offers the review. */
   readonly today: number;
@@ -12,17 +12,17 @@ export interface DailyStart {
 }
 
 /** Goes from Today to the first card. The page needs a stopwatch. */
-export async function timeDailyStart(page: Page, base: string): Promise<DailyStart> {
+export async function timeDailyStart(page: Page, base: string): Promise<DailyStartTimes> {
   const script = await page.addInitScript(watchDailyStart);
   await page.goto(base, { waitUntil: 'commit' });
-  const start = await page.evaluate(() => Reflect.get(globalThis, 'dailyStart') as Promise<DailyStart>);
+  const start = await page.evaluate(() => Reflect.get(globalThis, 'dailyStart') as Promise<DailyStartTimes>);
   await script.dispose();
   return start;
 }
 
 /** Runs in the page, before the scripts of the app. */
 function watchDailyStart(): void {
-  const watch = async (): Promise<DailyStart> => {
+  const watch = async (): Promise<DailyStartTimes> => {
     // The order of the scripts that are added to a page is not defined.
     while (typeof stopwatch === 'undefined') await new Promise((resolve) => setTimeout(resolve));
     const { until, painted, usable } = stopwatch;

@@ -1,27 +1,27 @@
 import type { Page } from '@playwright/test';
-import { randomFrom } from '#base/random.ts';
-import { siteBytes } from '#build/site-bytes.ts';
-import { answersFor } from '#simulation/design/answers.ts';
-import type { DesignModel, SettingValues, SetUp } from '#simulation/design/model.ts';
+import { createRandom } from '#base/random.ts';
+import { measureSiteBytes } from '#build/site-bytes.ts';
+import { computeDesignAnswers } from '#simulation/design/answers.ts';
+import type { DesignModel, SettingValues, DesignConfig } from '#simulation/design/model.ts';
 import type { DesignRequest } from '#simulation/design/replies.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
-import { models } from '#tests/simulation/design/configs.ts';
-import { dist } from '#tests/support/built-site.ts';
-import { type Bench, inChromium } from './bench-run.ts';
-import { counted, type Measured, median, milliseconds } from './measure.ts';
-import { processorMsOf } from './cpu-time.ts';
-import { SLOWER } from './throttle.ts';
+import { allDesignModels } from '#tests/simulation/design/configs.ts';
+import { distFolder } from '#tests/support/built-site.ts';
+import { type BenchContext, measureInChromium } from './bench-run.ts';
+import { formatRoundedNumber, type BenchResult, median, formatBenchMs } from './measure.ts';
+import { measureCpuMs } from './cpu-time.ts';
+import { CPU_SLOWDOWN_FACTOR } from './throttle.ts';
 
 const RANDOM_SET_UPS_PER_RUN = 4;
 
 /** Runs the built app's own worker on the defaults, on random set-ups and on the largest set-up of every model. */
-export function benchDesign({ patience: { runs, scale } }: Bench): AsyncIterable<Measured> {
-  const file = siteBytes(dist).files.find((each) => /^assets\/design-search-.*\.js$/.test(each));
-  return inChromium(dist, async function* (browser, url) {
+export function benchDesign({ patience: { runs, scale } }: BenchContext): AsyncIterable<BenchResult> {
+  const file = measureSiteBytes(distFolder).files.find((each) => /^assets\/design-search-.*\.js$/.test(each));
+  return measureInChromium(distFolder, async function* (browser, url) {
     const page = await browser.newPage({ serviceWorkers: 'block' });
     await page.goto(`${url}version.json`);
     const all: number[] = [];
-    for (const model of models) {
+    for (const model of allDesignModels) {
       const random = randomSettings(model, scale === 1 ? runs * RANDOM_SET_UPS_PER_RUN : 0);
       const defaults = setUpOf(model, completeSettings(model));
       const largest = setUpOf(model, scale === 1 ? largestSettings(model, random) : defaults.settings);
@@ -30,7 +30,7 @@ export function benchDesign({ patience: { runs, scale } }: Bench): AsyncIterable
         times.push(await verdictMs(page, `${url}${file}`, setUp));
       }
       all.push(...times);
-      const states = counted(answersFor(model, largest).states);
+      const states = formatRoundedNumber(computeDesignAnswers(model, largest).states);
       yield {
         what: `design, ${model.id}: median · worst (up to ${states} states)`,
         measured: spread(times),
@@ -42,13 +42,13 @@ export function benchDesign({ patience: { runs, scale } }: Bench): AsyncIterable
   });
 }
 
-const setUpOf = ({ id }: DesignModel, settings: SettingValues): SetUp => ({ model: id, settings, ruledOut: [] });
+const setUpOf = ({ id }: DesignModel, settings: SettingValues): DesignConfig => ({ model: id, settings, ruledOut: [] });
 
 const spread = (times: readonly number[]): string =>
-  `${milliseconds(median(times))} · ${milliseconds(Math.max(...times))}`;
+  `${formatBenchMs(median(times))} · ${formatBenchMs(Math.max(...times))}`;
 
 function randomSettings(model: DesignModel, count: number): readonly SettingValues[] {
-  const random = randomFrom(1);
+  const random = createRandom(1);
   const drawn: SettingValues[] = [];
   while (drawn.length < count) {
     const settings: Record<string, string> = {};
@@ -68,7 +68,7 @@ function largestSettings(model: DesignModel, known: readonly SettingValues[]): S
   const sizeOf = (settings: SettingValues): number => {
     const key = JSON.stringify(settings);
     if (!sizes.has(key)) {
-      sizes.set(key, model.refusal?.(settings) ? 0 : answersFor(model, setUpOf(model, settings)).states);
+      sizes.set(key, model.refusal?.(settings) ? 0 : computeDesignAnswers(model, setUpOf(model, settings)).states);
     }
     return sizes.get(key) ?? 0;
   };
@@ -86,7 +86,7 @@ function largestSettings(model: DesignModel, known: readonly SettingValues[]): S
  * The verdict is the worker's first reply, and the alternatives follow while the learner reads it. The time includes
  * starting the worker and loading its code, as it does whenever a learner changes a setting.
  */
-async function verdictMs(page: Page, url: string, setUp: SetUp): Promise<number> {
+async function verdictMs(page: Page, url: string, setUp: DesignConfig): Promise<number> {
   const ask = ([address, asked]: readonly [string, DesignRequest]) =>
     new Promise<void>((resolve, reject) => {
       const worker = new Worker(address, { type: 'module' });
@@ -94,5 +94,7 @@ async function verdictMs(page: Page, url: string, setUp: SetUp): Promise<number>
       worker.addEventListener('message', () => resolve(worker.terminate()));
       worker.postMessage(asked);
     });
-  return SLOWER * (await processorMsOf(page, () => page.evaluate(ask, [url, { setUp, changes: [] }] as const)));
+  return (
+    CPU_SLOWDOWN_FACTOR * (await measureCpuMs(page, () => page.evaluate(ask, [url, { setUp, changes: [] }] as const)))
+  );
 }

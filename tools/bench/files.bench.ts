@@ -1,50 +1,64 @@
 /** Measures how a learner's files come into the app: a sheet, an Anki package and a backup. */
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { ankiPackage, FIRST_DAY } from '#tests/support/anki-packages.ts';
+import { buildAnkiPackage, ANKI_CREATION_DAY } from '#tests/support/anki-packages.ts';
 import { openApp } from '#tests/support/browser.ts';
-import { dist } from '#tests/support/built-site.ts';
-import { largeSheet } from '#tests/support/card-files.ts';
-import type { Bench } from './bench-run.ts';
-import { bulkRows } from './bulk-write.ts';
-import { counted, type Measured, median, milliseconds } from './measure.ts';
-import { processorMsOf } from './cpu-time.ts';
-import { SLOWER } from './throttle.ts';
-import { OWN_CARDS, yearLearner } from './year-learner.ts';
+import { distFolder } from '#tests/support/built-site.ts';
+import { buildLargeSheet } from '#tests/support/card-files.ts';
+import type { BenchContext } from './bench-run.ts';
+import { measureBulkWrite } from './bulk-write.ts';
+import { formatRoundedNumber, type BenchResult, median, formatBenchMs } from './measure.ts';
+import { measureCpuMs } from './cpu-time.ts';
+import { CPU_SLOWDOWN_FACTOR } from './throttle.ts';
+import { OWN_CARD_COUNT, createYearLearnerBackup } from './year-learner.ts';
 
-export function benchImport(bench: Bench): AsyncIterable<Measured> {
-  const cards = OWN_CARDS * bench.patience.scale;
-  return importRows(bench, `a sheet of ${counted(cards)} cards`, 'team.csv', Buffer.from(largeSheet(cards)));
+export function benchImport(bench: BenchContext): AsyncIterable<BenchResult> {
+  const cards = OWN_CARD_COUNT * bench.patience.scale;
+  return importRows(
+    bench,
+    `a sheet of ${formatRoundedNumber(cards)} cards`,
+    'team.csv',
+    Buffer.from(buildLargeSheet(cards)),
+  );
 }
 
 /** The cards are due over a year, and a tenth of them are overdue. */
-export function benchPackages(bench: Bench): AsyncIterable<Measured> {
-  const today = Math.floor(Date.now() / DAY_MS) - FIRST_DAY;
-  const notes = Array.from({ length: OWN_CARDS * bench.patience.scale }, (_, index) => ({
+export function benchPackages(bench: BenchContext): AsyncIterable<BenchResult> {
+  const today = Math.floor(Date.now() / DAY_MS) - ANKI_CREATION_DAY;
+  const notes = Array.from({ length: OWN_CARD_COUNT * bench.patience.scale }, (_, index) => ({
     fields: [
       `What is <b>service ${index}</b> for, and who gets paged when it fails?`,
       'It keeps a part of the state. '.repeat(5),
     ],
     cards: [{ deck: `Topic ${index % 50}`, type: 2, due: today - 36 + (index % 365), ivl: 365, factor: 2500 }],
   }));
-  const what = `a package of ${counted(notes.length)} cards with schedules`;
-  return importRows(bench, what, 'team.colpkg', ankiPackage(notes, 3, {}));
+  const what = `a package of ${formatRoundedNumber(notes.length)} cards with schedules`;
+  return importRows(bench, what, 'team.colpkg', buildAnkiPackage(notes, 3, {}));
 }
 
-async function* importRows(bench: Bench, what: string, name: string, buffer: Buffer): AsyncIterable<Measured> {
+async function* importRows(
+  bench: BenchContext,
+  what: string,
+  name: string,
+  buffer: Buffer,
+): AsyncIterable<BenchResult> {
   const previews: number[] = [];
-  yield* await bulkRows(bench, dist, `${what}: saving`, async (page, url) => {
+  yield* await measureBulkWrite(bench, distFolder, `${what}: saving`, async (page, url) => {
     await openApp(page, `${url}cards/import/`);
     await page.getByRole('button', { name: 'Choose a file', disabled: false }).waitFor();
     previews.push(await processorMsUntil(page, 'Found', () => choose(page, name, buffer)));
     return processorMsUntil(page, 'Added', () => page.getByRole('button', { name: /^Import \d+ cards/ }).click());
   });
-  yield { what: '  its preview, which writes nothing', measured: milliseconds(SLOWER * median(previews)), budget: '' };
+  yield {
+    what: '  its preview, which writes nothing',
+    measured: formatBenchMs(CPU_SLOWDOWN_FACTOR * median(previews)),
+    budget: '',
+  };
 }
 
-export async function benchRestore(bench: Bench): Promise<readonly Measured[]> {
-  const backup = Buffer.from(await yearLearner(bench));
-  return bulkRows(bench, dist, 'restoring the backup of a year', async (page, url) => {
+export async function benchRestore(bench: BenchContext): Promise<readonly BenchResult[]> {
+  const backup = Buffer.from(await createYearLearnerBackup(bench));
+  return measureBulkWrite(bench, distFolder, 'restoring the backup of a year', async (page, url) => {
     await openApp(page, `${url}you/settings/`);
     await choose(page, 'quorum.jsonl', backup);
     const button = page.getByRole('dialog').getByRole('button', { name: 'Restore progress' });
@@ -58,7 +72,7 @@ const choose = (page: Page, name: string, buffer: Buffer): Promise<void> =>
 
 /** The page is watched from inside, because Playwright's own waiting would add much processor time. */
 const processorMsUntil = (page: Page, words: string, act: () => Promise<void>): Promise<number> =>
-  processorMsOf(page, async () => {
+  measureCpuMs(page, async () => {
     await act();
     await page.waitForFunction((wanted) => document.querySelector('main')?.textContent.includes(wanted), words, {
       polling: 20,

@@ -1,11 +1,11 @@
 import { chromium, type Page } from '@playwright/test';
-import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
-import { type Bench, benchBrowser, hosted } from './bench-run.ts';
-import type { Measured } from './measure.ts';
-import { deviceWith, returningLearner } from './returning-learner.ts';
-import { slowDown } from './throttle.ts';
-import { comparedTapRows, inTurns, tapRow } from './turns.ts';
-import { sitesOf } from './versions.ts';
+import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
+import { type BenchContext, getBenchLaunchOptions, withServedFolder } from './bench-run.ts';
+import type { BenchResult } from './measure.ts';
+import { openDeviceWithBackup, createReturningLearnerBackup } from './returning-learner.ts';
+import { throttleCpu } from './throttle.ts';
+import { buildTapComparisonRows, measureInTurns, buildTapRow } from './turns.ts';
+import { prepareBenchSites } from './versions.ts';
 
 /** Every turn restores a backup first, which takes longer than its grades. */
 const MOST_TURNS = 5;
@@ -19,17 +19,19 @@ interface Graded {
 }
 
 /** Measures the time from a tap on Good to the next card, many times, with a slowed-down processor. */
-export async function* benchGrading(bench: Bench): AsyncIterable<Measured> {
-  const backup = await returningLearner(bench.root);
+export async function* benchGrading(bench: BenchContext): AsyncIterable<BenchResult> {
+  const backup = await createReturningLearnerBackup(bench.root);
   const turns = Math.min(bench.patience.loads, MOST_TURNS);
   const count = Math.ceil(bench.patience.grades / turns);
-  const browser = await chromium.launch(await benchBrowser());
+  const browser = await chromium.launch(await getBenchLaunchOptions());
   try {
-    const series = await inTurns(sitesOf(bench), turns, ({ root }) =>
-      hosted(root, async (url) => timeGrades(await deviceWith(browser, url, backup), url, count)),
+    const series = await measureInTurns(prepareBenchSites(bench), turns, ({ root }) =>
+      withServedFolder(root, async (url) => timeGrades(await openDeviceWithBackup(browser, url, backup), url, count)),
     );
-    yield* comparedTapRows('a grade until the next card is painted', series, (taps) => taps.map((tap) => tap.painted));
-    yield tapRow('a grade until it is stored', series[0]?.results.flat().map((tap) => tap.committed) ?? [], 150);
+    yield* buildTapComparisonRows('a grade until the next card is painted', series, (taps) =>
+      taps.map((tap) => tap.painted),
+    );
+    yield buildTapRow('a grade until it is stored', series[0]?.results.flat().map((tap) => tap.committed) ?? [], 150);
   } finally {
     await browser.close();
   }
@@ -38,8 +40,8 @@ export async function* benchGrading(bench: Bench): AsyncIterable<Measured> {
 async function timeGrades(page: Page, url: string, count: number): Promise<readonly Graded[]> {
   await page.goto(`${url}review/`);
   await page.getByRole('button', { name: 'Show answer' }).waitFor();
-  await slowDown(page);
-  const taps = await page.evaluate(gradeInPage, { count, readingMs: SHORTEST_READING_MS });
+  await throttleCpu(page);
+  const taps = await page.evaluate(gradeInPage, { count, readingMs: MIN_READING_MS });
   await page.context().close();
   return taps;
 }

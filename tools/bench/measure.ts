@@ -1,5 +1,5 @@
 /** One line of the results. */
-export interface Measured {
+export interface BenchResult {
   readonly what: string;
   readonly measured: string;
   /** The budget, or an empty text if the figure is only for comparison. */
@@ -7,7 +7,7 @@ export interface Measured {
 }
 
 /** How many runs to make: a few for a first look, and many for figures that will be published. */
-export interface Patience {
+export interface BenchEffort {
   /** For each page. */
   readonly loads: number;
   readonly grades: number;
@@ -25,12 +25,12 @@ export function quantile(values: readonly number[], share: number): number {
 
 export const median = (values: readonly number[]): number => quantile(values, 0.5);
 
-export const milliseconds = (value: number): string => `${value < 10 ? value.toFixed(1) : Math.round(value)} ms`;
+export const formatBenchMs = (value: number): string => `${value < 10 ? value.toFixed(1) : Math.round(value)} ms`;
 
-export const kilobytes = (bytes: number): string => `${(bytes / 1024).toFixed(1)} KB`;
+export const formatKilobytes = (bytes: number): string => `${(bytes / 1024).toFixed(1)} KB`;
 
-export const counted = (count: number): string => Math.round(count).toLocaleString('en');
+export const formatRoundedNumber = (count: number): string => Math.round(count).toLocaleString('en');
 
 /** Formats a result. The columns have fixed widths, because a line is printed before the next ones are known. */
-export const line = ({ what, measured, budget }: Measured): string =>
+export const formatBenchResult = ({ what, measured, budget }: BenchResult): string =>
   `  ${what.padEnd(76)} ${measured.padEnd(18)} ${budget}`.trimEnd();

@@ -2,13 +2,13 @@
 import { type Browser, chromium } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
 import { LAST_RELEASE } from '#tests/support/other-commits.ts';
-import { type Bench, benchBrowser } from './bench-run.ts';
-import { builtPage } from './build-page.ts';
-import type { Measured } from './measure.ts';
-import { phoneWindow, slowDown, slowNetwork } from './throttle.ts';
+import { type BenchContext, getBenchLaunchOptions } from './bench-run.ts';
+import { buildBenchPage } from './build-page.ts';
+import type { BenchResult } from './measure.ts';
+import { phonePageOptions, throttleCpu, throttleNetwork } from './throttle.ts';
 import { addStopwatch } from './stopwatch.ts';
-import { comparedRows, inTurns } from './turns.ts';
-import { sitesOf } from './versions.ts';
+import { buildComparisonRows, measureInTurns } from './turns.ts';
+import { prepareBenchSites } from './versions.ts';
 
 interface Visit {
   readonly paintMs: number;
@@ -25,28 +25,33 @@ const otherPages = {
   'paragraph of an article': 'learn/5.2/operating-etcd/#fsync-decides',
 };
 
-export async function* benchPages(bench: Bench): AsyncIterable<Measured> {
+export async function* benchPages(bench: BenchContext): AsyncIterable<BenchResult> {
   const { loads, scale } = bench.patience;
-  const folders = [...sitesOf(bench), { name: BARE, root: await builtPage(bench.root, bench.folder, 'floor') }];
+  const folders = [
+    ...prepareBenchSites(bench),
+    { name: BARE, root: await buildBenchPage(bench.root, bench.folder, 'floor') },
+  ];
   const sites = await Promise.all(folders.map(async ({ name, root }) => ({ name, ...(await serve({ root })) })));
-  const browser = await chromium.launch(await benchBrowser());
+  const browser = await chromium.launch(await getBenchLaunchOptions());
   try {
     // The first turn does not count, because the browser is still starting and the servers compress their files.
-    if (loads > 1) await inTurns(sites, 1, ({ url }) => visit(browser, url));
-    const all = await inTurns(sites, loads, ({ url }) => visit(browser, url));
+    if (loads > 1) await measureInTurns(sites, 1, ({ url }) => visit(browser, url));
+    const all = await measureInTurns(sites, loads, ({ url }) => visit(browser, url));
     const what = 'first visit, slow 4G, 4× CPU';
     const apps = all.filter(({ name }) => name !== BARE);
-    yield* comparedRows(`${what}: largest paint`, all, ({ paintMs }) => paintMs, { [BARE]: 1 });
-    yield* comparedRows(`${what}: the first question can be answered`, apps, ({ worksMs }) => worksMs, {
+    yield* buildComparisonRows(`${what}: largest paint`, all, ({ paintMs }) => paintMs, { [BARE]: 1 });
+    yield* buildComparisonRows(`${what}: the first question can be answered`, apps, ({ worksMs }) => worksMs, {
       [LAST_RELEASE]: 1,
     });
     yield shiftRow(what, all[0]?.results ?? []);
     const appSites = sites.filter(({ name }) => name !== BARE);
-    const sections = await inTurns(appSites, loads, ({ url }) => visit(browser, url + FIRST_SECTION));
-    yield* comparedRows(`${what}: the first section works`, sections, ({ worksMs }) => worksMs, { [LAST_RELEASE]: 1 });
+    const sections = await measureInTurns(appSites, loads, ({ url }) => visit(browser, url + FIRST_SECTION));
+    yield* buildComparisonRows(`${what}: the first section works`, sections, ({ worksMs }) => worksMs, {
+      [LAST_RELEASE]: 1,
+    });
     for (const [name, path] of scale < 1 ? [] : Object.entries(otherPages)) {
-      const own = await inTurns(sites.slice(0, 1), Math.min(loads, 3), ({ url }) => visit(browser, url + path));
-      yield* comparedRows(`first visit to a ${name}: largest paint`, own, ({ paintMs }) => paintMs);
+      const own = await measureInTurns(sites.slice(0, 1), Math.min(loads, 3), ({ url }) => visit(browser, url + path));
+      yield* buildComparisonRows(`first visit to a ${name}: largest paint`, own, ({ paintMs }) => paintMs);
       yield shiftRow(`first visit to a ${name}`, own[0]?.results ?? []);
     }
   } finally {
@@ -54,16 +59,16 @@ export async function* benchPages(bench: Bench): AsyncIterable<Measured> {
   }
 }
 
-const shiftRow = (what: string, visits: readonly Visit[]): Measured => ({
+const shiftRow = (what: string, visits: readonly Visit[]): BenchResult => ({
   what: `${what}: layout shift, at most`,
   measured: Math.max(...visits.map(({ shift }) => shift)).toFixed(3),
   budget: '≤ 0.01',
 });
 
 async function visit(browser: Browser, url: string): Promise<Visit> {
-  const page = await browser.newPage(phoneWindow);
+  const page = await browser.newPage(phonePageOptions);
   try {
-    await Promise.all([slowDown(page), slowNetwork(page), addStopwatch(page)]);
+    await Promise.all([throttleCpu(page), throttleNetwork(page), addStopwatch(page)]);
     await page.addInitScript(watchVisit);
     await page.goto(url, { waitUntil: 'commit' });
     return await page.evaluate(() => Reflect.get(globalThis, 'visit') as Promise<Visit>);

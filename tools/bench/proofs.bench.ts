@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
-import { contentFromDisk } from '#build/content-from-disk.ts';
-import { openRound, refute } from '#tests/e2e/support/puzzle-player.ts';
-import { dist } from '#tests/support/built-site.ts';
-import { type Bench, inChromium } from './bench-run.ts';
-import { counted, type Measured, milliseconds } from './measure.ts';
+import { loadContentFromDisk } from '#build/content-from-disk.ts';
+import { openRound, winImpossibleRound } from '#tests/e2e/support/puzzle-player.ts';
+import { distFolder } from '#tests/support/built-site.ts';
+import { type BenchContext, measureInChromium } from './bench-run.ts';
+import { formatRoundedNumber, type BenchResult, formatBenchMs } from './measure.ts';
 
 interface Claim {
   readonly puzzle: ProvenPuzzle;
@@ -19,24 +19,24 @@ interface Proven {
 }
 
 /** Measures the longest proofs that a learner's device has to make, on the screen of the puzzle. */
-export async function* benchProofs({ root, patience: { runs, scale } }: Bench): AsyncIterable<Measured> {
+export async function* benchProofs({ root, patience: { runs, scale } }: BenchContext): AsyncIterable<BenchResult> {
   const claims = (await claimsOf(root)).toSorted((one, other) => other.round.truth.states - one.round.truth.states);
   const mostStates = scale * (claims[0]?.round.truth.states ?? 0);
   const longest = claims.filter(({ round }) => round.truth.states <= mostStates).slice(0, runs);
-  yield* inChromium(dist, async function* (browser, url) {
+  yield* measureInChromium(distFolder, async function* (browser, url) {
     for (const claim of longest) {
       const page = await browser.newPage({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
       const { ms, longestTaskMs } = await prove(page, url, claim);
       await page.close();
-      const what = `proof of ${claim.puzzle.id}, round ${claim.index + 1}: ${counted(claim.round.truth.states)} states`;
-      yield { what, measured: milliseconds(ms), budget: '' };
-      yield { what: '  longest task of the page meanwhile', measured: milliseconds(longestTaskMs), budget: '≤ 50 ms' };
+      const what = `proof of ${claim.puzzle.id}, round ${claim.index + 1}: ${formatRoundedNumber(claim.round.truth.states)} states`;
+      yield { what, measured: formatBenchMs(ms), budget: '' };
+      yield { what: '  longest task of the page meanwhile', measured: formatBenchMs(longestTaskMs), budget: '≤ 50 ms' };
     }
   });
 }
 
 async function claimsOf(root: string): Promise<readonly Claim[]> {
-  const { content } = contentFromDisk(root).visit();
+  const { content } = loadContentFromDisk(root).visit();
   const { modules } = await content.track();
   const pages = await Promise.all(modules.map(({ id }) => content.puzzlesOf(id)));
   return pages.flatMap((page) =>
@@ -52,7 +52,7 @@ async function claimsOf(root: string): Promise<readonly Claim[]> {
 async function prove(page: Page, url: string, { puzzle, round, index }: Claim): Promise<Proven> {
   const address = `${url}puzzles/${puzzle.id}/`;
   await openRound(page, address, index);
-  await refute(page, round);
+  await winImpossibleRound(page, round);
   return page.getByRole('button', { name: 'Prove it again' }).evaluate(
     (button: HTMLElement) =>
       new Promise<Proven>((resolve) => {

@@ -1,11 +1,11 @@
-import { randomFrom } from '#base/random.ts';
-import { type Candidates, fillSlots } from '#study/planner/time-budget.ts';
-import { mixedGroups } from '#study/planner/queue-order.ts';
-import type { Bench } from './bench-run.ts';
-import { counted, type Measured, median, milliseconds } from './measure.ts';
+import { createRandom } from '#base/random.ts';
+import { type ReviewCandidates, fillSlots } from '#study/planner/time-budget.ts';
+import { interleaveGroups } from '#study/planner/queue-order.ts';
+import type { BenchContext } from './bench-run.ts';
+import { formatRoundedNumber, type BenchResult, median, formatBenchMs } from './measure.ts';
 
-interface QueueRequest extends Candidates {
-  readonly concepts: Parameters<typeof mixedGroups>[1];
+interface QueueRequest extends ReviewCandidates {
+  readonly concepts: Parameters<typeof interleaveGroups>[1];
   readonly slots: number;
 }
 
@@ -16,12 +16,12 @@ const TODAY = 20_500;
 /**
  * Measures how long it takes to order 100,000 due cards: on a usual day, after a pause, and if all of them are asked.
  */
-export function* benchQueue({ patience: { runs, scale } }: Bench): Iterable<Measured> {
+export function* benchQueue({ patience: { runs, scale } }: BenchContext): Iterable<BenchResult> {
   const cards = CARDS * scale;
   const usual = requestOf(cards);
-  const row = (when: string, request: QueueRequest): Measured => ({
-    what: `due queue, ${counted(cards)} cards${when}, in Node`,
-    measured: milliseconds(medianMs(request, 3 * runs)),
+  const row = (when: string, request: QueueRequest): BenchResult => ({
+    what: `due queue, ${formatRoundedNumber(cards)} cards${when}, in Node`,
+    measured: formatBenchMs(medianMs(request, 3 * runs)),
     budget: '',
   });
   yield row('', usual);
@@ -31,7 +31,7 @@ export function* benchQueue({ patience: { runs, scale } }: Bench): Iterable<Meas
 
 /** A request for a day on which this many cards are due. */
 function requestOf(count: number): QueueRequest {
-  const random = randomFrom(1);
+  const random = createRandom(1);
   const below = (limit: number): number => Math.floor(random() * limit);
   const concepts = Array.from({ length: CONCEPTS }, (_, index) => `concept-${index}`);
   const cards = Array.from({ length: count }, (_, index) => ({
@@ -60,7 +60,7 @@ function requestOf(count: number): QueueRequest {
 function medianMs(request: QueueRequest, runs: number): number {
   const times = Array.from({ length: runs }, () => {
     const start = performance.now();
-    mixedGroups(fillSlots(request, request.slots, TODAY), request.concepts);
+    interleaveGroups(fillSlots(request, request.slots, TODAY), request.concepts);
     return performance.now() - start;
   });
   return median(times);

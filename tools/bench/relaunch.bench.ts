@@ -2,17 +2,17 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
-import { daysRemembered, logCopied, openApp, restoreBackup } from '#tests/support/browser.ts';
+import { waitForRememberedDays, waitForSnapshot, openApp, restoreBackup } from '#tests/support/browser.ts';
 import { LAST_RELEASE } from '#tests/support/other-commits.ts';
-import { type Bench, benchBrowser, hosted } from './bench-run.ts';
-import { type DailyStart, timeDailyStart } from './daily-start.ts';
-import type { Measured } from './measure.ts';
-import { returningLearner } from './returning-learner.ts';
-import { phoneWindow, slowDown } from './throttle.ts';
+import { type BenchContext, getBenchLaunchOptions, withServedFolder } from './bench-run.ts';
+import { type DailyStartTimes, timeDailyStart } from './daily-start.ts';
+import type { BenchResult } from './measure.ts';
+import { createReturningLearnerBackup } from './returning-learner.ts';
+import { phonePageOptions, throttleCpu } from './throttle.ts';
 import { addStopwatch } from './stopwatch.ts';
-import { comparedRows, inTurns } from './turns.ts';
-import { type Site, sitesOf } from './versions.ts';
-import { yearLearner } from './year-learner.ts';
+import { buildComparisonRows, measureInTurns } from './turns.ts';
+import { type BenchSite, prepareBenchSites } from './versions.ts';
+import { createYearLearnerBackup } from './year-learner.ts';
 
 interface Device {
   readonly name: string;
@@ -24,39 +24,48 @@ interface Device {
 const BARE = 'a bare page';
 const goals = { [LAST_RELEASE]: 1 };
 
-export async function* benchRelaunch(bench: Bench): AsyncIterable<Measured> {
+export async function* benchRelaunch(bench: BenchContext): AsyncIterable<BenchResult> {
   const { loads } = bench.patience;
-  const sites = [...sitesOf(bench), { name: BARE, root: join(bench.root, 'tools/bench/bare') }];
-  const devices = await installAll(join(bench.folder, 'usual'), sites, await returningLearner(bench.root));
+  const sites = [...prepareBenchSites(bench), { name: BARE, root: join(bench.root, 'tools/bench/bare') }];
+  const devices = await installAll(join(bench.folder, 'usual'), sites, await createReturningLearnerBackup(bench.root));
   // The first start does not count, because the browser compiles the scripts then and keeps the result.
-  if (loads > 1) await inTurns(devices, 1, relaunch);
-  const starts = await inTurns(devices, loads, relaunch);
-  const rows = (what: string, key: keyof DailyStart, ownGoals = {}) =>
-    comparedRows(`offline relaunch, 4× CPU: ${what}`, starts, (start) => start[key], ownGoals);
+  if (loads > 1) await measureInTurns(devices, 1, relaunch);
+  const starts = await measureInTurns(devices, loads, relaunch);
+  const rows = (what: string, key: keyof DailyStartTimes, ownGoals = {}) =>
+    buildComparisonRows(`offline relaunch, 4× CPU: ${what}`, starts, (start) => start[key], ownGoals);
   yield* rows('first paint', 'firstPaint');
   yield* rows('Today offers the review', 'today', goals);
   yield* rows('tapping at once, the first card works', 'card', goals);
   yield* rows('showing its answer at once, it can be graded', 'grades');
 }
 
-export async function* benchLongLog(bench: Bench): AsyncIterable<Measured> {
+export async function* benchLongLog(bench: BenchContext): AsyncIterable<BenchResult> {
   const turns = Math.min(bench.patience.loads, 5);
-  const devices = await installAll(join(bench.folder, 'year'), sitesOf(bench), await yearLearner(bench));
+  const devices = await installAll(
+    join(bench.folder, 'year'),
+    prepareBenchSites(bench),
+    await createYearLearnerBackup(bench),
+  );
   for (const [what, start] of Object.entries({ 'offline relaunch': relaunch, 'start after an update': startUpdated })) {
     // The first start does not count here either, and it leaves the rows out of date for the first update.
-    if (turns > 1 || start === startUpdated) await inTurns(devices, 1, start);
-    const starts = await inTurns(devices, turns, start);
-    yield* comparedRows(`after a year, ${what}, 4× CPU: Today offers the review`, starts, ({ today }) => today, goals);
-    yield* comparedRows('  tapping at once, the first card works', starts, ({ card }) => card, goals);
+    if (turns > 1 || start === startUpdated) await measureInTurns(devices, 1, start);
+    const starts = await measureInTurns(devices, turns, start);
+    yield* buildComparisonRows(
+      `after a year, ${what}, 4× CPU: Today offers the review`,
+      starts,
+      ({ today }) => today,
+      goals,
+    );
+    yield* buildComparisonRows('  tapping at once, the first card works', starts, ({ card }) => card, goals);
   }
 }
 
 /** Installs every site in a profile of its own, and gives the app this backup. */
-async function installAll(folder: string, sites: readonly Site[], backup: string): Promise<readonly Device[]> {
+async function installAll(folder: string, sites: readonly BenchSite[], backup: string): Promise<readonly Device[]> {
   const devices: Device[] = [];
   for (const { name, root } of sites) {
     const profile = `${folder}-${devices.length}`;
-    const url = await hosted(root, async (base) => {
+    const url = await withServedFolder(root, async (base) => {
       await inBrowser(profile, (page) => (name === BARE ? installBare(page, base) : install(page, root, base, backup)));
       return base;
     });
@@ -66,7 +75,10 @@ async function installAll(folder: string, sites: readonly Site[], backup: string
 }
 
 async function inBrowser<Value>(profile: string, use: (page: Page) => Promise<Value>): Promise<Value> {
-  const context = await chromium.launchPersistentContext(profile, { ...(await benchBrowser()), ...phoneWindow });
+  const context = await chromium.launchPersistentContext(profile, {
+    ...(await getBenchLaunchOptions()),
+    ...phonePageOptions,
+  });
   try {
     const page = context.pages()[0] ?? (await context.newPage());
     page.setDefaultTimeout(240_000);
@@ -86,9 +98,9 @@ async function install(page: Page, site: string, base: string, backup: string): 
     // Otherwise, Today would take this learner for one who carries files between devices.
     localStorage.removeItem('quorum.carries-files');
   });
-  if (readFileSync(join(site, 'boot.js'), 'utf8').includes('quorum.days')) await daysRemembered(page);
+  if (readFileSync(join(site, 'boot.js'), 'utf8').includes('quorum.days')) await waitForRememberedDays(page);
   await timeDailyStart(page, base);
-  if (!isFirstRelease) await logCopied(page);
+  if (!isFirstRelease) await waitForSnapshot(page);
 }
 
 async function installBare(page: Page, base: string): Promise<void> {
@@ -106,17 +118,17 @@ async function restoreInFirstRelease(page: Page, base: string, backup: string): 
   await entries.filter({ hasText: /log\s*[1-9]/ }).waitFor();
 }
 
-async function timeOffline(page: Page, url: string): Promise<DailyStart> {
+async function timeOffline(page: Page, url: string): Promise<DailyStartTimes> {
   await page.context().setOffline(true);
-  await slowDown(page);
+  await throttleCpu(page);
   return timeDailyStart(page, url);
 }
 
-const relaunch = ({ profile, url }: Device): Promise<DailyStart> =>
+const relaunch = ({ profile, url }: Device): Promise<DailyStartTimes> =>
   inBrowser(profile, (page) => timeOffline(page, url));
 
 /** Starts without the remembered days, as a new version does, and then marks the rows as those of an older version. */
-const startUpdated = ({ profile, url }: Device): Promise<DailyStart> =>
+const startUpdated = ({ profile, url }: Device): Promise<DailyStartTimes> =>
   inBrowser(profile, async (page) => {
     await page.addInitScript(() => localStorage.removeItem('quorum.days'));
     const start = await timeOffline(page, url);

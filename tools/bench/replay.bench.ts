@@ -1,14 +1,14 @@
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { advance } from '#study/progress/projections/projections.ts';
-import { replay } from '#study/progress/projections/replay.ts';
+import { applyEventToRow } from '#study/progress/projections/projections.ts';
+import { replayLog } from '#study/progress/projections/replay.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import { hashText, randomFrom } from '#base/random.ts';
-import { dueDay, memoryDigest } from '#study/scheduling/card-schedule.ts';
+import { hashText, createRandom } from '#base/random.ts';
+import { computeDueDay, computeMemoryDigest } from '#study/scheduling/card-schedule.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
-import type { Bench } from './bench-run.ts';
-import { counted, type Measured, milliseconds } from './measure.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
+import type { BenchContext } from './bench-run.ts';
+import { formatRoundedNumber, type BenchResult, formatBenchMs } from './measure.ts';
 
 const DAY_MS = 86_400_000;
 const START_MS = Date.UTC(2026, 0, 1, 12);
@@ -16,7 +16,7 @@ const RETENTION = 0.9;
 
 /** A log of reviews, as the app would have written it. Each due day is computed from the memory at that time. */
 function reviewHistory(reviews: number, cards: number): readonly LogEvent[] {
-  const random = randomFrom(hashText('replay'));
+  const random = createRandom(hashText('replay'));
   const rows = new Map<string, CardRow>();
   return Array.from({ length: reviews }, (_, index) => {
     const card = `card-${index % cards}`;
@@ -36,11 +36,11 @@ function reviewHistory(reviews: number, cards: number): readonly LogEvent[] {
       during: 'review',
       elapsedMs: 5000,
       grade,
-      dueDay: dueDay(fsrs, before, studyDayOf({ at, offset: 60 }), grade, RETENTION),
-      memoryBefore: memoryDigest(before),
+      dueDay: computeDueDay(fsrs, before, toStudyDay({ at, offset: 60 }), grade, RETENTION),
+      memoryBefore: computeMemoryDigest(before),
       retention: RETENTION,
     } as const;
-    rows.set(card, advance('card', card, rows.get(card), event, fsrs));
+    rows.set(card, applyEventToRow('card', card, rows.get(card), event, fsrs));
     return event;
   });
 }
@@ -54,14 +54,14 @@ function replayMs(reviews: number): number {
   const events = storedHistory(reviews);
   const times = Array.from({ length: 3 }, () => {
     const from = performance.now();
-    replay(events, fsrs);
+    replayLog(events, fsrs);
     return performance.now() - from;
   });
   return Math.min(...times);
 }
 
-export function benchReplay({ patience: { scale } }: Bench): readonly Measured[] {
+export function benchReplay({ patience: { scale } }: BenchContext): readonly BenchResult[] {
   const reviews = 100_000 * scale;
-  const what = `replay of ${counted(reviews)} reviews, in Node`;
-  return [{ what, measured: milliseconds(replayMs(reviews)), budget: '' }];
+  const what = `replay of ${formatRoundedNumber(reviews)} reviews, in Node`;
+  return [{ what, measured: formatBenchMs(replayMs(reviews)), budget: '' }];
 }

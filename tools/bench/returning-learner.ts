@@ -1,15 +1,15 @@
 import type { Browser, Page } from '@playwright/test';
-import { contentFromDisk } from '#build/content-from-disk.ts';
+import { loadContentFromDisk } from '#build/content-from-disk.ts';
 import { systemClock } from '#device/services/device/clock.ts';
-import { createLearner } from '#tests/support/scripted-learner.ts';
+import { createScriptedLearner } from '#tests/support/scripted-learner.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
-import { phoneWindow } from './throttle.ts';
+import { phonePageOptions } from './throttle.ts';
 import { addStopwatch } from './stopwatch.ts';
 
 /** The backup of a learner who has read the first module, has reviewed on four days, and has many cards due today. */
-export async function returningLearner(root: string): Promise<string> {
-  const { content } = contentFromDisk(root).visit();
-  const learner = createLearner(content, systemClock.now());
+export async function createReturningLearnerBackup(root: string): Promise<string> {
+  const { content } = loadContentFromDisk(root).visit();
+  const learner = createScriptedLearner(content, systemClock.now());
   const module = await content.module('5.1');
   if (!module) throw new Error('The track has no module 5.1.');
   learner.goTo(40);
@@ -26,8 +26,8 @@ export async function returningLearner(root: string): Promise<string> {
 }
 
 /** A page with a stopwatch, on a device of its own that has the app and this backup. */
-export async function deviceWith(browser: Browser, url: string, backup: string): Promise<Page> {
-  const page = await browser.newPage({ ...phoneWindow, baseURL: url });
+export async function openDeviceWithBackup(browser: Browser, url: string, backup: string): Promise<Page> {
+  const page = await browser.newPage({ ...phonePageOptions, baseURL: url });
   page.setDefaultTimeout(240_000);
   await addStopwatch(page);
   await restoreBackup(page, url, backup);

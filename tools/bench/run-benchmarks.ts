@@ -1,13 +1,13 @@
-import type { Bench, Part } from './bench-run.ts';
-import { line } from './measure.ts';
+import type { BenchContext, Benchmark } from './bench-run.ts';
+import { formatBenchResult } from './measure.ts';
 
 /** A part that has no new result for this long is waiting for something that will not come. */
 const LONGEST_SILENCE_MS = 1_800_000;
 
 /** Runs the parts one after the other, and prints each result when it is ready. Returns the names of those that failed. */
-export async function runParts(
-  parts: readonly (readonly [string, Part])[],
-  bench: Bench,
+export async function runBenchmarks(
+  parts: readonly (readonly [string, Benchmark])[],
+  bench: BenchContext,
   print: (text: string) => void,
 ): Promise<readonly string[]> {
   const failed: string[] = [];
@@ -25,7 +25,7 @@ export async function runParts(
   return failed;
 }
 
-async function runPart(part: Part, bench: Bench, print: (text: string) => void): Promise<void> {
+async function runPart(part: Benchmark, bench: BenchContext, print: (text: string) => void): Promise<void> {
   const results = (async function* () {
     yield* await part(bench);
   })();
@@ -33,7 +33,7 @@ async function runPart(part: Part, bench: Bench, print: (text: string) => void):
     const next = await inTime(results.next());
     if (next.done && count === 0) throw new Error('It measured nothing.');
     if (next.done) return;
-    print(line(next.value));
+    print(formatBenchResult(next.value));
   }
 }
 

@@ -3,17 +3,21 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { build, normalizePath } from 'vite';
-import { randomFrom } from '#base/random.ts';
+import { createRandom } from '#base/random.ts';
 import type * as Raft from '#simulation/protocols/raft/entry.ts';
 import type * as Checker from '#simulation/simulator/checkers/linearizable.ts';
 import type * as Specs from '#simulation/simulator/checkers/specs.ts';
 import type * as Search from '#simulation/simulator/search.ts';
 import type * as Systems from '#simulation/simulator/system.ts';
-import { randomHistory, registerSource, type Shape } from '#tests/simulation/simulator/checkers/random-history.ts';
-import type { Bench } from './bench-run.ts';
-import { counted, type Measured } from './measure.ts';
-import { comparedRows, inTurns } from './turns.ts';
-import { type Version, versionsOf } from './versions.ts';
+import {
+  randomHistory,
+  registerSource,
+  type HistoryOptions,
+} from '#tests/simulation/simulator/checkers/random-history.ts';
+import type { BenchContext } from './bench-run.ts';
+import { formatRoundedNumber, type BenchResult } from './measure.ts';
+import { buildComparisonRows, measureInTurns } from './turns.ts';
+import { type BenchVersion, prepareBenchVersions } from './versions.ts';
 
 type Simulator = typeof Raft & typeof Checker & typeof Specs & typeof Search & typeof Systems;
 
@@ -26,10 +30,10 @@ const filesOfExports = {
   systemOf: ['simulator/system.ts'],
 };
 
-export async function* compareSimulators(bench: Bench): AsyncIterable<Measured> {
+export async function* compareSimulators(bench: BenchContext): AsyncIterable<BenchResult> {
   const { loads, scale } = bench.patience;
   const versions = await Promise.all(
-    versionsOf(bench, '6194620').map(async (version, index) => ({
+    prepareBenchVersions(bench, '6194620').map(async (version, index) => ({
       name: version.name,
       code: await bundled(version, join(bench.folder, `simulator-${index}`)),
     })),
@@ -41,12 +45,12 @@ export async function* compareSimulators(bench: Bench): AsyncIterable<Measured> 
       return performance.now() - start;
     };
     // The first turn does not count, because the code is being compiled then.
-    await inTurns(versions, 1, time);
-    return comparedRows(what, await inTurns(versions, loads, time), (ms) => ms, { '6194620': 1 });
+    await measureInTurns(versions, 1, time);
+    return buildComparisonRows(what, await measureInTurns(versions, loads, time), (ms) => ms, { '6194620': 1 });
   };
 
   const limit = 50_000 * scale;
-  yield* await compare(`search of Raft, ${counted(limit)} states`, ({ search, systemOf, raftConfig }) => {
+  yield* await compare(`search of Raft, ${formatRoundedNumber(limit)} states`, ({ search, systemOf, raftConfig }) => {
     const system = systemOf(raftConfig({ servers: 3 }, { fires: 2 }, ['x']), ({ network }) => network.length <= 5);
     return search(system, () => false, { limit });
   });
@@ -56,22 +60,22 @@ export async function* compareSimulators(bench: Bench): AsyncIterable<Measured> 
     [10, 500, 0.01, 0.01],
   ] as const) {
     const logs = logsOf(Math.ceil(count * scale), { operations, processes: 5, lies, unknown });
-    const what = `linearizability, ${logs.length} logs of ${counted(operations)} operations${lies > 0 ? ' with lies' : ''}`;
+    const what = `linearizability, ${logs.length} logs of ${formatRoundedNumber(operations)} operations${lies > 0 ? ' with lies' : ''}`;
     yield* await compare(what, ({ linearizable, register }) => logs.map((log) => linearizable(register, log)));
   }
 }
 
 /** The first release called `succeeded` by another name, so the operations have both. */
-const logsOf = (count: number, shape: Shape) =>
+const logsOf = (count: number, shape: HistoryOptions) =>
   Array.from({ length: count }, (_, seed) =>
-    randomHistory(registerSource(5), shape, randomFrom(seed)).map(({ op, ...event }) => ({
+    randomHistory(registerSource(5), shape, createRandom(seed)).map(({ op, ...event }) => ({
       ...event,
       op: 'succeeded' in op ? { ...op, isDone: op.succeeded } : op,
     })),
   );
 
 /** Bundles the code as the app does, because calls between modules are slower in the runner that loads the bench. */
-async function bundled({ root }: Version, outDir: string): Promise<Simulator> {
+async function bundled({ root }: BenchVersion, outDir: string): Promise<Simulator> {
   const input = `${outDir}.mjs`;
   const exports = Object.entries(filesOfExports).map(([name, files]) => {
     const file = ['src/simulation', 'src']

@@ -1,24 +1,24 @@
 import { raftEntry, raftConfig } from '#simulation/protocols/raft/entry.ts';
-import { twoPhase } from '#tests/support/two-phase-spec.ts';
+import { createTwoPhaseSpec } from '#tests/support/two-phase-spec.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import { schedule } from '#simulation/simulator/schedule.ts';
 import type { ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { type System, systemOf } from '#simulation/simulator/system.ts';
 import { noFaults, type RunConfig } from '#simulation/simulator/world.ts';
-import type { Bench } from './bench-run.ts';
-import { counted, type Measured, median, type Patience } from './measure.ts';
+import type { BenchContext } from './bench-run.ts';
+import { formatRoundedNumber, type BenchResult, median, type BenchEffort } from './measure.ts';
 import { compareSimulators } from './simulator-versions.ts';
 import { toyConfig } from '#tests/simulation/simulator/toy-protocol.ts';
 
-const rate = (what: string, value: number, unit: string, budget = ''): Measured => ({
+const rate = (what: string, value: number, unit: string, budget = ''): BenchResult => ({
   what,
-  measured: `${counted(value)} ${unit}/s`,
+  measured: `${formatRoundedNumber(value)} ${unit}/s`,
   budget,
 });
 
 /** Measures how many events and states the simulator handles each second. Each figure is the median of several runs. */
-export async function* benchSimulator(bench: Bench): AsyncIterable<Measured> {
+export async function* benchSimulator(bench: BenchContext): AsyncIterable<BenchResult> {
   const { patience } = bench;
   const link = { latency: [1, 5], loss: 0.01, duplication: 0.01 } as const;
   const counter = toyConfig(4, {
@@ -33,15 +33,20 @@ export async function* benchSimulator(bench: Bench): AsyncIterable<Measured> {
   yield rate('timed run of a counter with four clients, with history', counterEvents, 'events');
   yield rate('timed run of Raft', eventsASecond(raft.config, raft.timed, patience), 'events', '≥ 500,000 events/s');
   const searched = <State, Step>(what: string, system: System<State, Step>, limit: number, budget?: string) =>
-    rate(`search, ${what}, up to ${counted(limit)} states`, edgesASecond(system, limit, patience), 'edges', budget);
+    rate(
+      `search, ${what}, up to ${formatRoundedNumber(limit)} states`,
+      edgesASecond(system, limit, patience),
+      'edges',
+      budget,
+    );
   yield searched('Raft at message level', messages, states, '≥ 150,000 edges/s');
   yield searched('counter with faults', faulty, states);
-  yield searched('two-phase commit with 7 managers', twoPhase(7), 3 * states);
+  yield searched('two-phase commit with 7 managers', createTwoPhaseSpec(7), 3 * states);
   yield twoPhaseOfEight(patience);
   yield* compareSimulators(bench);
 }
 
-const middle = ({ runs }: Patience, measure: () => number): number => median(Array.from({ length: runs }, measure));
+const middle = ({ runs }: BenchEffort, measure: () => number): number => median(Array.from({ length: runs }, measure));
 
 function msOf(run: () => void): number {
   const start = performance.now();
@@ -53,7 +58,7 @@ function msOf(run: () => void): number {
 function eventsASecond<P extends AnyProtocol>(
   config: RunConfig<P>,
   options: ScheduleOptions<P>,
-  patience: Patience,
+  patience: BenchEffort,
 ): number {
   const events = 200_000 * patience.scale;
   const run = (): void => {
@@ -65,7 +70,7 @@ function eventsASecond<P extends AnyProtocol>(
   return Math.round(events / (middle(patience, () => msOf(run)) / 1_000));
 }
 
-function edgesASecond<State, Step>(system: System<State, Step>, limit: number, patience: Patience): number {
+function edgesASecond<State, Step>(system: System<State, Step>, limit: number, patience: BenchEffort): number {
   return Math.round(
     middle(patience, () => {
       const start = performance.now();
@@ -75,10 +80,10 @@ function edgesASecond<State, Step>(system: System<State, Step>, limit: number, p
   );
 }
 
-function twoPhaseOfEight({ scale }: Patience): Measured {
+function twoPhaseOfEight({ scale }: BenchEffort): BenchResult {
   const start = performance.now();
-  const { states } = search(twoPhase(8), () => false, { limit: 2_000_000 * scale });
+  const { states } = search(createTwoPhaseSpec(8), () => false, { limit: 2_000_000 * scale });
   const seconds = (performance.now() - start) / 1_000;
-  const what = `search, two-phase commit with 8 managers: ${counted(states)} states of 1,745,408`;
+  const what = `search, two-phase commit with 8 managers: ${formatRoundedNumber(states)} states of 1,745,408`;
   return rate(what, states / seconds, 'states');
 }

@@ -2,38 +2,43 @@ import type { Page } from '@playwright/test';
 import { assert } from '#base/assert.ts';
 import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
 import { newToken } from '#device/storage/new-token.ts';
-import { fileName } from '#device/sync/file-names.ts';
-import { OPEN_FILE_CHARACTERS } from '#device/sync/sync-limits.ts';
+import { formatSyncFileName } from '#device/sync/file-names.ts';
+import { MAX_APPENDABLE_FILE_CHARACTERS } from '#device/sync/sync-limits.ts';
 import type { Pairing } from '#device/sync/pairing.ts';
-import { importKey, seal } from '#device/sync/sealing.ts';
-import { newKey } from '#device/services/sync/sync-code.ts';
+import { importSyncKey, seal } from '#device/sync/sealing.ts';
+import { generateSyncKey } from '#device/services/sync/sync-code.ts';
 import { type FakeGitHub, startFakeGitHub } from '#tests/support/sync/fake-github.ts';
-import { type Bench, inChromium } from './bench-run.ts';
-import { builtPage } from './build-page.ts';
-import { bulkRows } from './bulk-write.ts';
-import { counted, kilobytes, type Measured, median, milliseconds } from './measure.ts';
+import { type BenchContext, measureInChromium } from './bench-run.ts';
+import { buildBenchPage } from './build-page.ts';
+import { measureBulkWrite } from './bulk-write.ts';
+import { formatRoundedNumber, formatKilobytes, type BenchResult, median, formatBenchMs } from './measure.ts';
 import type { PageBenches } from './page/page.ts';
-import { processorMsOf } from './cpu-time.ts';
-import { eventsOf, yearLearner } from './year-learner.ts';
+import { measureCpuMs } from './cpu-time.ts';
+import { parseBackupEvents, createYearLearnerBackup } from './year-learner.ts';
 
 const DAY_MS = 86_400_000;
 const REVIEWS_PER_DAY = 100;
 
 /** Measures sync in Chromium against the fake GitHub, whose base64 makes it the dearest kind of storage. */
-export async function* benchSync(bench: Bench): AsyncIterable<Measured> {
-  const site = await builtPage(bench.root, bench.folder, 'page');
-  const history = eventsOf(await yearLearner(bench));
+export async function* benchSync(bench: BenchContext): AsyncIterable<BenchResult> {
+  const site = await buildBenchPage(bench.root, bench.folder, 'page');
+  const history = parseBackupEvents(await createYearLearnerBackup(bench));
   const github = await startFakeGitHub();
   try {
     const pairing = await storageWith(github, history);
-    yield* await bulkRows(bench, site, `a new device joins ${counted(history.length)} events`, async (page, url) => {
-      await page.goto(url);
-      return processorMsOf(page, async () => {
-        const received = await callIn(page)('runSync', 'quorum', pairing);
-        assert(received === history.length, 'a new device receives the whole log');
-      });
-    });
-    yield* inChromium(site, async function* (browser, url) {
+    yield* await measureBulkWrite(
+      bench,
+      site,
+      `a new device joins ${formatRoundedNumber(history.length)} events`,
+      async (page, url) => {
+        await page.goto(url);
+        return measureCpuMs(page, async () => {
+          const received = await callIn(page)('runSync', 'quorum', pairing);
+          assert(received === history.length, 'a new device receives the whole log');
+        });
+      },
+    );
+    yield* measureInChromium(site, async function* (browser, url) {
       const page = await browser.newPage();
       await page.goto(url);
       const grades = history.filter(({ kind }) => kind === 'cardGraded').map(bodyOf);
@@ -59,7 +64,7 @@ async function* measureDays(
   pairing: Pairing,
   grades: readonly EventBody[],
   days: number,
-): AsyncIterable<Measured> {
+): AsyncIterable<BenchResult> {
   const call = callIn(page);
   const trafficOf = async (device: string) => {
     github.requests.length = 0;
@@ -69,7 +74,11 @@ async function* measureDays(
 
   await trafficOf('phone');
   const { requests } = await trafficOf('phone');
-  yield { what: 'requests when nothing is new, with CORS checks', measured: counted(requests.length), budget: '≤ 2' };
+  yield {
+    what: 'requests when nothing is new, with CORS checks',
+    measured: formatRoundedNumber(requests.length),
+    budget: '≤ 2',
+  };
 
   const end = Date.now();
   const gradesOf = (day: number) => grades.slice(day * REVIEWS_PER_DAY, (day + 1) * REVIEWS_PER_DAY);
@@ -84,15 +93,15 @@ async function* measureDays(
   }
   yield {
     what: `bodies sent and read for a day of ${REVIEWS_PER_DAY} reviews, at most`,
-    measured: kilobytes(Math.max(...sent)),
+    measured: formatKilobytes(Math.max(...sent)),
     budget: '≤ 100 KB',
   };
-  yield { what: '  on the other device', measured: kilobytes(Math.max(...received)), budget: '≤ 100 KB' };
+  yield { what: '  on the other device', measured: formatKilobytes(Math.max(...received)), budget: '≤ 100 KB' };
 
   await call('study', 'phone', gradesOf(0), end + (days + 1) * DAY_MS);
   await trafficOf('phone');
   const duringDay = await call('gradeDuringSync', 'laptop', pairing, grade, end + (days + 2) * DAY_MS);
-  const spread = (times: readonly number[]) => `${milliseconds(median(times))} · ${milliseconds(Math.max(...times))}`;
+  const spread = (times: readonly number[]) => `${formatBenchMs(median(times))} · ${formatBenchMs(Math.max(...times))}`;
   yield {
     what: 'a grade while a day comes in, median · slowest',
     measured: spread(duringDay),
@@ -112,17 +121,17 @@ function bodyOf(event: LogEvent): EventBody {
 
 /** A repository as daily use leaves it, with many small files. */
 async function storageWith(github: FakeGitHub, history: readonly LogEvent[]): Promise<Pairing> {
-  const pairing = { access: (await github.newStorage()).access, key: newKey() };
-  const key = await importKey(pairing.key);
+  const pairing = { access: (await github.newStorage()).access, key: generateSyncKey() };
+  const key = await importSyncKey(pairing.key);
   const device = newToken();
   const files = [...github.repositories.values()].at(-1);
   const texts = [''];
   for (const event of history) {
-    if ((texts.at(-1)?.length ?? 0) >= OPEN_FILE_CHARACTERS) texts.push('');
+    if ((texts.at(-1)?.length ?? 0) >= MAX_APPENDABLE_FILE_CHARACTERS) texts.push('');
     texts[texts.length - 1] += `${JSON.stringify(event)}\n`;
   }
   for (const [index, text] of texts.entries()) {
-    const name = fileName({ keyId: key.id, device, number: index + 1 });
+    const name = formatSyncFileName({ keyId: key.id, device, number: index + 1 });
     files?.set(`quorum/${name}`, Buffer.from(await seal(key, name, text)));
   }
   return pairing;

@@ -1,12 +1,12 @@
 import { type Browser, chromium } from '@playwright/test';
 import { startRound } from '#tests/e2e/support/puzzle-player.ts';
 import { openApp } from '#tests/support/browser.ts';
-import { type Bench, benchBrowser, hosted } from './bench-run.ts';
-import type { Measured } from './measure.ts';
-import { phoneWindow, slowDown } from './throttle.ts';
+import { type BenchContext, getBenchLaunchOptions, withServedFolder } from './bench-run.ts';
+import type { BenchResult } from './measure.ts';
+import { phonePageOptions, throttleCpu } from './throttle.ts';
 import { addStopwatch } from './stopwatch.ts';
-import { comparedTapRows, inTurns } from './turns.ts';
-import { sitesOf } from './versions.ts';
+import { buildTapComparisonRows, measureInTurns } from './turns.ts';
+import { prepareBenchSites } from './versions.ts';
 
 /** Seven Raft servers and their client, which is the fullest board that the lab can show. */
 const fullBoard = 'lab/#protocol=raft&size=7&seed=1&rounds=50&time=900';
@@ -30,15 +30,17 @@ const rows = [
 ] as const;
 
 /** Measures how long the paused lab and the timeline of a puzzle take to answer a tap, with a slowed-down processor. */
-export async function benchBoard(bench: Bench): Promise<readonly Measured[]> {
-  const browser = await chromium.launch(await benchBrowser());
+export async function benchBoard(bench: BenchContext): Promise<readonly BenchResult[]> {
+  const browser = await chromium.launch(await getBenchLaunchOptions());
   try {
     const turns = Math.min(bench.patience.loads, MOST_TURNS);
-    const series = await inTurns(sitesOf(bench), turns, ({ root }) => timeTaps(browser, root));
-    const moves = await inTurns(sitesOf(bench), bench.patience.loads, ({ root }) => timeMoves(browser, root));
+    const series = await measureInTurns(prepareBenchSites(bench), turns, ({ root }) => timeTaps(browser, root));
+    const moves = await measureInTurns(prepareBenchSites(bench), bench.patience.loads, ({ root }) =>
+      timeMoves(browser, root),
+    );
     return [
-      ...rows.flatMap(({ tapped, what }) => comparedTapRows(what, series, (times) => times[tapped])),
-      ...comparedTapRows('a move in a puzzle', moves, (times) => times),
+      ...rows.flatMap(({ tapped, what }) => buildTapComparisonRows(what, series, (times) => times[tapped])),
+      ...buildTapComparisonRows('a move in a puzzle', moves, (times) => times),
     ];
   } finally {
     await browser.close();
@@ -59,15 +61,15 @@ function onPage<Times>(
   { path, button }: Readonly<Record<'path' | 'button', string>>,
   measure: (count: number) => Promise<Times>,
 ): Promise<Times> {
-  return hosted(root, async (base) => {
+  return withServedFolder(root, async (base) => {
     // Otherwise the taps would compete with the download of the whole course.
-    const page = await browser.newPage({ ...phoneWindow, hasTouch: true, serviceWorkers: 'block' });
+    const page = await browser.newPage({ ...phonePageOptions, hasTouch: true, serviceWorkers: 'block' });
     try {
       await addStopwatch(page);
       await openApp(page, `${base}${path}`);
       await page.getByRole('button', { name: button, exact: true }).waitFor();
       if (path.startsWith('puzzles/')) await startRound(page);
-      await slowDown(page);
+      await throttleCpu(page);
       return await page.evaluate(measure, TAPS);
     } finally {
       await page.close();

@@ -3,27 +3,27 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
 import { openApp } from '#tests/support/browser.ts';
-import { dist } from '#tests/support/built-site.ts';
-import { type Bench, hosted, inChromium } from './bench-run.ts';
-import { sharedBank, timeAnswers } from './check-answers.ts';
-import type { Measured } from './measure.ts';
-import { deviceWith, returningLearner } from './returning-learner.ts';
-import { phoneWindow, slowDown } from './throttle.ts';
+import { distFolder } from '#tests/support/built-site.ts';
+import { type BenchContext, withServedFolder, measureInChromium } from './bench-run.ts';
+import { buildSharedBank, timeAnswers } from './check-answers.ts';
+import type { BenchResult } from './measure.ts';
+import { openDeviceWithBackup, createReturningLearnerBackup } from './returning-learner.ts';
+import { phonePageOptions, throttleCpu } from './throttle.ts';
 import { addStopwatch } from './stopwatch.ts';
-import { comparedTapRows, inTurns, tapRow } from './turns.ts';
-import { sitesOf, THIS_VERSION } from './versions.ts';
+import { buildTapComparisonRows, measureInTurns, buildTapRow } from './turns.ts';
+import { prepareBenchSites, THIS_VERSION_NAME } from './versions.ts';
 
 /** Steps differ in their cost, so we take sections that begin with the same steps as in the last release. */
 const sections = ['5.2/what-counts-as-committed', '5.1/why-the-last-tenth-is-slowest'];
 const STEPS_OF_SECTION = 4;
 
-export async function* benchTaps(bench: Bench): AsyncIterable<Measured> {
+export async function* benchTaps(bench: BenchContext): AsyncIterable<BenchResult> {
   const { scale } = bench.patience;
-  const backup = await returningLearner(bench.root);
-  yield* inChromium(dist, async function* (browser, url) {
+  const backup = await createReturningLearnerBackup(bench.root);
+  yield* measureInChromium(distFolder, async function* (browser, url) {
     yield* compareVersions(bench, browser);
-    const page = await deviceWith(browser, url, backup);
-    await slowDown(page);
+    const page = await openDeviceWithBackup(browser, url, backup);
+    await throttleCpu(page);
     await openApp(page, `${url}search/?q=clock`);
     await page
       .getByText(/^\d+ results$/)
@@ -33,8 +33,8 @@ export async function* benchTaps(bench: Bench): AsyncIterable<Measured> {
       (text) => stopwatch.timedKeys(text),
       scale < 1 ? 'le' : 'leader election timeout',
     );
-    yield tapRow('a key in the search', times, 50);
-    yield tapRow('from the last key to the search results', await page.evaluate(timeResults));
+    yield buildTapRow('a key in the search', times, 50);
+    yield buildTapRow('from the last key to the search results', await page.evaluate(timeResults));
   });
 }
 
@@ -51,17 +51,19 @@ async function timeResults(): Promise<readonly number[]> {
   return times;
 }
 
-async function* compareVersions(bench: Bench, browser: Browser): AsyncIterable<Measured> {
+async function* compareVersions(bench: BenchContext, browser: Browser): AsyncIterable<BenchResult> {
   // An early release lacks these sections or has them as texts, so it gets no ratio.
-  const sites = sitesOf(bench).filter(({ root }) => sections.every((section) => isInSteps(root, section)));
-  if (sites[0]?.name !== THIS_VERSION) throw new Error(`The bench needs ${sections.join(' and ')} in steps.`);
+  const sites = prepareBenchSites(bench).filter(({ root }) => sections.every((section) => isInSteps(root, section)));
+  if (sites[0]?.name !== THIS_VERSION_NAME) throw new Error(`The bench needs ${sections.join(' and ')} in steps.`);
   const { loads } = bench.patience;
-  const steps = await inTurns(sites, loads, ({ root }) => hosted(root, (url) => timeSteps(browser, url)));
-  yield* comparedTapRows('a step of a lesson', steps, (times) => times);
-  const answers = await inTurns(sites, loads, (site) =>
-    hosted(site.root, (url) => timeAnswers(browser, url, sharedBank(site, sites))),
+  const steps = await measureInTurns(sites, loads, ({ root }) =>
+    withServedFolder(root, (url) => timeSteps(browser, url)),
   );
-  yield* comparedTapRows('an answer in a check', answers, (times) => times);
+  yield* buildTapComparisonRows('a step of a lesson', steps, (times) => times);
+  const answers = await measureInTurns(sites, loads, (site) =>
+    withServedFolder(site.root, (url) => timeAnswers(browser, url, buildSharedBank(site, sites))),
+  );
+  yield* buildTapComparisonRows('an answer in a check', answers, (times) => times);
 }
 
 function isInSteps(site: string, section: string): boolean {
@@ -71,9 +73,9 @@ function isInSteps(site: string, section: string): boolean {
 
 async function timeSteps(browser: Browser, url: string): Promise<readonly number[]> {
   // Otherwise the taps would compete with the download of the whole course.
-  const page = await browser.newPage({ ...phoneWindow, serviceWorkers: 'block' });
+  const page = await browser.newPage({ ...phonePageOptions, serviceWorkers: 'block' });
   await addStopwatch(page);
-  await slowDown(page);
+  await throttleCpu(page);
   const times: number[] = [];
   for (const section of sections) {
     await openApp(page, `${url}learn/${section}/`);

@@ -1,22 +1,22 @@
 import type { Page } from '@playwright/test';
 
 /** How many times slower than this machine we assume a phone to be. */
-export const SLOWER = 4;
+export const CPU_SLOWDOWN_FACTOR = 4;
 
-export const phoneWindow = { viewport: { width: 360, height: 740 } } as const;
+export const phonePageOptions = { viewport: { width: 360, height: 740 } } as const;
 
 /**
  * Slows the page's main thread down, until the page is closed or the returned function is called. This keeps a core
  * busy even while the page does nothing, so only one page at a time may be slowed down.
  */
-export async function slowDown(page: Page): Promise<() => Promise<unknown>> {
+export async function throttleCpu(page: Page): Promise<() => Promise<unknown>> {
   const devTools = await page.context().newCDPSession(page);
-  await devTools.send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
+  await devTools.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN_FACTOR });
   return () => devTools.send('Emulation.setCPUThrottlingRate', { rate: 1 });
 }
 
 /** Gives the page a slow 4G network: 150 ms for every request, and 1.6 Mbit/s for all downloads together. */
-export async function slowNetwork(page: Page): Promise<void> {
+export async function throttleNetwork(page: Page): Promise<void> {
   const devTools = await page.context().newCDPSession(page);
   await devTools.send('Network.enable');
   await devTools.send('Network.emulateNetworkConditions', {

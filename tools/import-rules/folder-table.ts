@@ -1,18 +1,18 @@
-import { folders, pathOf, pureFolders } from './import-rules.ts';
+import { folderRules, getFolderPath, pureFolders } from './import-rules.ts';
 
-export const ARCHITECTURE = 'docs/architecture.md';
+export const ARCHITECTURE_DOC_PATH = 'docs/architecture.md';
 
 /** The text of the architecture with the current rules in its table. Its layout is up to the formatter. */
-export const withFolderTable = (architecture: string): string =>
+export const updateFolderTable = (architecture: string): string =>
   architecture.replace(
     /(<!-- import rules -->\n).*(\n<!-- end of import rules -->)/s,
     (_old, start: string, end: string) => start + folderTable() + end,
   );
 
 function folderTable(): string {
-  const rows = Object.entries(folders).map(
+  const rows = Object.entries(folderRules).map(
     ([folder, { owns, imports, importsTypes }]) =>
-      `| \`${pathOf(folder)}\` | ${owns} | ${inWords(imports)}${importsTypes ? `; types of ${inWords(importsTypes)}` : ''} |`,
+      `| \`${getFolderPath(folder)}\` | ${owns} | ${inWords(imports)}${importsTypes ? `; types of ${inWords(importsTypes)}` : ''} |`,
   );
   return ['', '| Folder | Owns | May import |', '| --- | --- | --- |', ...rows, ''].join('\n');
 }

@@ -31,14 +31,14 @@ export const pureLayers = ['base', 'content', 'simulation', 'study'] as const;
 export const pureFolders: readonly string[] = pureLayers.flatMap((layer) => layers[layer]);
 
 /** Where a folder lies, for example `src/view/ui`. */
-export function pathOf(folder: string): string {
+export function getFolderPath(folder: string): string {
   const [layer] = Object.entries<readonly string[]>(layers).find(([, inside]) => inside.includes(folder)) ?? [];
   if (layer === undefined) return folder;
   return layer === folder ? `src/${folder}` : `src/${layer}/${folder}`;
 }
 
 /** The folders of `src`, and `authoring`. No other folder may import `authoring`, `build`, `tests` or `tools`. */
-export const folders: Readonly<Record<string, Folder>> = {
+export const folderRules: Readonly<Record<string, Folder>> = {
   base: {
     owns: 'result types, assertions and seeded random numbers',
     imports: [],
@@ -158,7 +158,7 @@ interface OptionalPart {
 }
 
 /** The routes may also load the screens of a part. */
-export const ROUTES = 'src/view/app/routes.ts';
+export const ROUTES_PATH = 'src/view/app/routes.ts';
 
 /** These lie among the files of a part, but belong to the core: the fields of a stored review, and an encoding. */
 export const coreFiles: readonly string[] = [
@@ -167,7 +167,7 @@ export const coreFiles: readonly string[] = [
 ];
 
 /** What a newcomer may skip. Another part is outside like the rest of `src`, but `authoring` may import any file. */
-export const optionalParts: Readonly<Record<string, OptionalPart>> = {
+export const optionalFeatureRules: Readonly<Record<string, OptionalPart>> = {
   'the design tool': {
     paths: [
       'src/simulation/design/',
@@ -217,7 +217,7 @@ const drawing = ['ui', 'services', 'figures', 'features', 'screens', 'app'];
  * The folders that may import each package. The build bundles these packages, so `package.json` lists them under
  * `devDependencies`, unless the `quorum` command imports them too.
  */
-export const packages: Readonly<Record<string, readonly string[]>> = {
+export const packageRules: Readonly<Record<string, readonly string[]>> = {
   preact: drawing,
   '@preact/signals': drawing,
   'preact-render-to-string': ['app'],

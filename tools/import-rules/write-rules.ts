@@ -1,10 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ARCHITECTURE, withFolderTable } from './folder-table.ts';
+import { ARCHITECTURE_DOC_PATH, updateFolderTable } from './folder-table.ts';
 
 /** Copies the import rules into the table of the architecture. */
 export function main(root: string): number {
-  const file = join(root, ARCHITECTURE);
-  writeFileSync(file, withFolderTable(readFileSync(file, 'utf8')));
+  const file = join(root, ARCHITECTURE_DOC_PATH);
+  writeFileSync(file, updateFolderTable(readFileSync(file, 'utf8')));
   return 0;
 }

@@ -2,7 +2,7 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** Writes a page that shows all pictures in a folder. */
-export function album(folder: string): void {
+export function writeAlbumPage(folder: string): void {
   const pictures = readdirSync(folder).filter((name) => name.endsWith('.png'));
   const figures = pictures.map(
     (name) =>

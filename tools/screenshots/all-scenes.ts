@@ -1,5 +1,5 @@
 import { failed, ok, type Result } from '#base/result.ts';
-import type { Scene } from './scene.ts';
+import type { ScreenshotScene } from './scene.ts';
 import { backupScenes } from './backup-scenes.ts';
 import { boardScenes } from './board-scenes.ts';
 import { designScenes } from './design-scenes.ts';
@@ -11,7 +11,7 @@ import { readingScenes } from './reading-scenes.ts';
 import { syncScenes } from './sync-scenes.ts';
 import { tabScenes } from './tab-scenes.ts';
 
-export const scenes: readonly Scene[] = [
+export const allScenes: readonly ScreenshotScene[] = [
   ...tabScenes,
   ...readingScenes,
   ...practiceScenes,
@@ -51,13 +51,13 @@ const formerNames: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The scenes whose names begin with one of the words, or all without a word. Fails with the words that name none. */
-export function chosenScenes(words: readonly string[]): Result<readonly Scene[], readonly string[]> {
+export function selectScenes(words: readonly string[]): Result<readonly ScreenshotScene[], readonly string[]> {
   const unknown = words.filter((word) => namedBy(word).length === 0);
   if (unknown.length > 0) return failed(unknown);
-  return ok(words.length === 0 ? scenes : [...new Set(words.flatMap(namedBy))]);
+  return ok(words.length === 0 ? allScenes : [...new Set(words.flatMap(namedBy))]);
 }
 
-function namedBy(word: string): readonly Scene[] {
-  const successor = scenes.find(({ name }) => name === formerNames.get(word));
-  return successor ? [{ ...successor, name: word }] : scenes.filter(({ name }) => name.startsWith(word));
+function namedBy(word: string): readonly ScreenshotScene[] {
+  const successor = allScenes.find(({ name }) => name === formerNames.get(word));
+  return successor ? [{ ...successor, name: word }] : allScenes.filter(({ name }) => name.startsWith(word));
 }

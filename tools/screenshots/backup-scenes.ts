@@ -1,21 +1,21 @@
 import type { Page } from '@playwright/test';
-import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
-import { writeBackup } from '#device/storage/backup-text.ts';
-import type { Learner } from '#tests/support/scripted-learner.ts';
-import { appStarted, logCopied } from '#tests/support/browser.ts';
+import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
+import { serialiseBackup } from '#device/storage/backup-text.ts';
+import type { ScriptedLearner } from '#tests/support/scripted-learner.ts';
+import { waitForAppStart, waitForSnapshot } from '#tests/support/browser.ts';
 import { refuseSharing } from '#tests/e2e/support/sharing.ts';
-import { asUsual, press, type Scene } from './scene.ts';
+import { noExtraStudy, clickButton, type ScreenshotScene } from './scene.ts';
 
 async function openCopies(page: Page): Promise<void> {
-  await logCopied(page);
+  await waitForSnapshot(page);
   await page.reload();
-  await appStarted(page);
+  await waitForAppStart(page);
   await page.getByText('Earlier copies on this device').click();
 }
 
 /** Deletes the database, like a browser that clears the data of a site, but keeps the copies of the log. */
 async function emptyStorage(page: Page): Promise<void> {
-  await logCopied(page);
+  await waitForSnapshot(page);
   await page.evaluate(() => void indexedDB.deleteDatabase('quorum'));
 }
 
@@ -31,7 +31,7 @@ async function chooseFile(page: Page): Promise<void> {
 async function chooseOtherCourse(page: Page): Promise<void> {
   const head = { id: 'moon-1-n', device: 'moon', seq: 1, at: 1e12, offset: 0, tick: 1e12 };
   const read = { ...head, kind: 'sectionRead', section: 'changing-shape', module: '1.1' };
-  const buffer = Buffer.from(writeBackup([read], 'moon', Date.UTC(2026, 2, 17, 20), 'moon: The Moon'));
+  const buffer = Buffer.from(serialiseBackup([read], 'moon', Date.UTC(2026, 2, 17, 20), 'moon: The Moon'));
   await page.locator('input[type=file]').setInputFiles({ name: 'moon.jsonl', mimeType: 'text/plain', buffer });
 }
 
@@ -40,35 +40,38 @@ const afterOtherCourse =
   (next: (page: Page) => Promise<void>) =>
   async (page: Page): Promise<void> => {
     await chooseOtherCourse(page);
-    await press(page, 'Restore anyway');
+    await clickButton(page, 'Restore anyway');
     await page.locator('main').getByText('Progress restored').waitFor();
     await next(page);
   };
 
 /** Two devices have answered the same question of a design review. */
-async function writeTwoVersions(learner: Learner): Promise<void> {
+async function writeTwoVersions(learner: ScriptedLearner): Promise<void> {
   const answers = { phone: 'We retry three times.', laptop: 'We retry with the same idempotency key.' };
   for (const [device, answer] of Object.entries(answers)) {
-    const edit = editOf('lockers', undefined, { system: 'Parcel lockers', 'what-if-this-call-fails': answer });
-    for (const body of textsWritten('designReview', [edit], device)) await learner.append(body);
+    const edit = buildWritingEdit('lockers', undefined, {
+      system: 'Parcel lockers',
+      'what-if-this-call-fails': answer,
+    });
+    for (const body of buildTextsWrittenEvents('designReview', [edit], device)) await learner.append(body);
   }
 }
 
-export const backupScenes: readonly Scene[] = [
+export const backupScenes: readonly ScreenshotScene[] = [
   {
     name: 'settings-save-or-send',
     path: 'you/settings/#backup',
-    study: asUsual,
+    study: noExtraStudy,
     act: async (page) => {
       await page.evaluate(refuseSharing);
-      await press(page, 'Save a backup');
+      await clickButton(page, 'Save a backup');
     },
     shows: 'Send to another device',
   },
   {
     name: 'settings-bring-in',
     path: 'you/settings/#backup',
-    study: asUsual,
+    study: noExtraStudy,
     act: chooseFile,
     shows: 'Restore this backup?',
   },
@@ -82,11 +85,11 @@ export const backupScenes: readonly Scene[] = [
   {
     name: 'other-course-deleting',
     path: 'you/settings/#backup',
-    act: afterOtherCourse((page) => press(page, 'Delete everything…')),
+    act: afterOtherCourse((page) => clickButton(page, 'Delete everything…')),
     shows: 'Another course has used this URL',
   },
   { name: 'you-versions', path: 'you/', study: writeTwoVersions, shows: 'Which version do you want to keep?' },
-  { name: 'settings-copies', path: 'you/settings/#backup', study: asUsual, act: openCopies, shows: 'Weekly copy' },
-  { name: 'today-emptied', path: '', study: asUsual, act: emptyStorage, shows: 'Quorum still has a copy' },
-  { name: 'review-emptied', path: 'review/', study: asUsual, act: emptyStorage, shows: 'Quorum still has a copy' },
+  { name: 'settings-copies', path: 'you/settings/#backup', study: noExtraStudy, act: openCopies, shows: 'Weekly copy' },
+  { name: 'today-emptied', path: '', study: noExtraStudy, act: emptyStorage, shows: 'Quorum still has a copy' },
+  { name: 'review-emptied', path: 'review/', study: noExtraStudy, act: emptyStorage, shows: 'Quorum still has a copy' },
 ];

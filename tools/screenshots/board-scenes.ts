@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { action, tapMessage } from '#tests/e2e/support/board.ts';
+import { boardAction, tapMessage } from '#tests/e2e/support/board.ts';
 import { startRound } from '#tests/e2e/support/puzzle-player.ts';
-import { press, type Scene } from './scene.ts';
+import { clickButton, type ScreenshotScene } from './scene.ts';
 
 const puzzle = 'puzzles/charged-or-not/';
 const claimed = 'puzzles/one-vote-each/';
@@ -10,7 +10,7 @@ const repaired = 'puzzles/charged-twice/';
 /** Lets the customer ask, so that a message waits for the shop. */
 async function ask(page: Page): Promise<void> {
   await startRound(page);
-  await action(page, 'pays 20').click();
+  await boardAction(page, 'pays 20').click();
 }
 
 const movesOn = (page: Page) => page.getByRole('group', { name: 'Possible moves' });
@@ -25,7 +25,7 @@ async function solve(page: Page): Promise<void> {
 const pressing =
   (...names: readonly string[]) =>
   async (page: Page): Promise<void> => {
-    for (const name of names) await press(page, name);
+    for (const name of names) await clickButton(page, name);
   };
 
 const onBoard =
@@ -38,15 +38,15 @@ const onBoard =
 const openRepair = pressing('Story', 'Fix');
 
 const attack =
-  (...switches: readonly RegExp[]): NonNullable<Scene['act']> =>
+  (...switches: readonly RegExp[]): NonNullable<ScreenshotScene['act']> =>
   async (page) => {
     await openRepair(page);
     for (const name of switches) await page.getByRole('switch', { name }).check();
-    await press(page, 'Test my fix');
+    await clickButton(page, 'Test my fix');
   };
 
 /** A puzzle, with everything that can be opened on it. */
-export const boardScenes: readonly Scene[] = [
+export const boardScenes: readonly ScreenshotScene[] = [
   // One sentence on the board is all the practice that there is, but the name of this scene is released.
   { name: 'puzzle-practice', path: puzzle, act: startRound, shows: 'Tap an action to start.' },
   { name: 'puzzle-on-stage', path: 'puzzles/committed-and-gone/', act: startRound, shows: 'Impossible' },

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { ankiPackage } from '#tests/support/anki-packages.ts';
-import { checksumOf } from '#base/checksum.ts';
-import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
-import type { Learner } from '#tests/support/scripted-learner.ts';
-import { asUsual, press, type Scene } from './scene.ts';
+import { buildAnkiPackage } from '#tests/support/anki-packages.ts';
+import { computeChecksum } from '#base/checksum.ts';
+import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
+import type { ScriptedLearner } from '#tests/support/scripted-learner.ts';
+import { noExtraStudy, clickButton, type ScreenshotScene } from './scene.ts';
 
 const ownTexts = [
   { prompt: 'How long is the lease of our billing job?', answer: '30 seconds, set by `LEASE_TTL`.', tags: 'billing' },
@@ -16,14 +16,14 @@ const FORMATTED_ANSWER = [
   '| Case | Trips | Share |\n|---|---|---|\n| hit | 1 | most |\n| miss | 3 | $1 - h$ |',
 ].join('\n\n');
 
-async function wroteCards(learner: Learner): Promise<void> {
-  const edits = ownTexts.map((texts, index) => editOf(`card${index}`, undefined, { answer: '', ...texts }));
-  await learner.append(...textsWritten('ownCard', edits, 'first'));
+async function wroteCards(learner: ScriptedLearner): Promise<void> {
+  const edits = ownTexts.map((texts, index) => buildWritingEdit(`card${index}`, undefined, { answer: '', ...texts }));
+  await learner.append(...buildTextsWrittenEvents('ownCard', edits, 'first'));
 }
 
 async function selectAll(page: Page): Promise<void> {
-  await press(page, 'Select');
-  await press(page, 'All');
+  await clickButton(page, 'Select');
+  await clickButton(page, 'All');
 }
 
 const teamSheet = [
@@ -37,14 +37,14 @@ const teamSheet = [
 async function pasteSheet(page: Page): Promise<void> {
   await page.getByText('Paste text instead').click();
   await page.getByLabel('paste rows').fill(teamSheet);
-  await press(page, 'Preview rows');
+  await clickButton(page, 'Preview rows');
 }
 
 /** Has imported an earlier version of the sheet, and then edited one of its cards and deleted the other. */
-async function changedImportedCards(learner: Learner): Promise<void> {
+async function changedImportedCards(learner: ScriptedLearner): Promise<void> {
   const lease = 'How long is the lease of our billing job?';
   const gateway = 'Our gateway waits {{c1::2 seconds}} and retries {{c2::once}}.';
-  const [leaseKey = '', gatewayKey = ''] = [lease, gateway].map((prompt) => checksumOf(`0 \n${prompt}`));
+  const [leaseKey = '', gatewayKey = ''] = [lease, gateway].map((prompt) => computeChecksum(`0 \n${prompt}`));
   const imported = [
     { key: leaseKey, texts: { prompt: lease, answer: '20 seconds.', tags: 'billing', import: 'team.csv' } },
     { key: gatewayKey, texts: { prompt: gateway, tags: 'gateway', import: 'team.csv' } },
@@ -52,40 +52,46 @@ async function changedImportedCards(learner: Learner): Promise<void> {
   const replaces = [{ field: 'answer', version: 'first' }];
   const edited = { key: leaseKey, texts: { answer: '20 seconds, and it is renewed every 5.' }, replaces };
   await learner.append(
-    ...textsWritten('ownCard', imported, 'first'),
-    ...textsWritten('ownCard', [edited], 'second'),
-    ...textsWritten('ownCard', [{ key: gatewayKey, deletes: ['first'] }], 'third'),
+    ...buildTextsWrittenEvents('ownCard', imported, 'first'),
+    ...buildTextsWrittenEvents('ownCard', [edited], 'second'),
+    ...buildTextsWrittenEvents('ownCard', [{ key: gatewayKey, deletes: ['first'] }], 'third'),
   );
 }
 
 async function chooseLocks(page: Page, lock: string): Promise<void> {
   const buffer = Buffer.from(`## Why does a ${lock} need a token?\nAn old holder may still write.`);
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(page, 'Choose a file')]);
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), clickButton(page, 'Choose a file')]);
   await chooser.setFiles({ name: 'locks.md', mimeType: 'text/markdown', buffer });
 }
 
 async function importLocks(page: Page): Promise<void> {
   await chooseLocks(page, 'lok');
-  await press(page, 'Import 1 card');
+  await clickButton(page, 'Import 1 card');
   await page.getByRole('link', { name: 'See your cards' }).click();
 }
 
-export const cardScenes: readonly Scene[] = [
-  { name: 'cards-import', path: 'cards/import/', study: asUsual, shows: 'Choose a file' },
-  { name: 'cards-import-preview', path: 'cards/import/', study: asUsual, act: pasteSheet, shows: 'Import 3 cards' },
+export const cardScenes: readonly ScreenshotScene[] = [
+  { name: 'cards-import', path: 'cards/import/', study: noExtraStudy, shows: 'Choose a file' },
+  {
+    name: 'cards-import-preview',
+    path: 'cards/import/',
+    study: noExtraStudy,
+    act: pasteSheet,
+    shows: 'Import 3 cards',
+  },
   {
     name: 'cards-import-package',
     path: 'cards/import/',
-    study: asUsual,
+    study: noExtraStudy,
     act: async (page) => {
-      const buffer = ankiPackage([
+      const buffer = buildAnkiPackage([
         {
           fields: ['What does a <b>fencing token</b> prevent?', 'A late write.'],
           cards: [{ deck: 'Ops::Locks', type: 2, ivl: 30 }],
         },
         { fields: ['Which port does etcd use for clients?', '<code>2379</code>'], cards: [{ deck: 'Ops::etcd' }] },
       ]);
-      const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(page, 'Choose a file')]);
+      const [chooser] = await Promise.all([page.waitForEvent('filechooser'), clickButton(page, 'Choose a file')]);
       await chooser.setFiles({ name: 'on-call.apkg', mimeType: 'application/zip', buffer });
     },
     shows: 'Is it yours?',
@@ -93,12 +99,12 @@ export const cardScenes: readonly Scene[] = [
   {
     name: 'cards-import-markdown',
     path: 'cards/import/',
-    study: asUsual,
+    study: noExtraStudy,
     act: async (page) => {
       const buffer = Buffer.from(
         '## What does a lease add?\nA time limit. <!-- Ask Ana -->\n\n## And a token?\nOrder::by number',
       );
-      const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(page, 'Choose a file')]);
+      const [chooser] = await Promise.all([page.waitForEvent('filechooser'), clickButton(page, 'Choose a file')]);
       await chooser.setFiles({ name: 'locks.md', mimeType: 'text/markdown', buffer });
     },
     shows: 'Card style',
@@ -106,7 +112,7 @@ export const cardScenes: readonly Scene[] = [
   {
     name: 'cards-import-columns',
     path: 'cards/import/',
-    study: asUsual,
+    study: noExtraStudy,
     act: async (page) => {
       await pasteSheet(page);
       await page.getByText('Choose columns').click();
@@ -123,11 +129,17 @@ export const cardScenes: readonly Scene[] = [
     },
     shows: 'Keep mine',
   },
-  { name: 'cards-imported-deck', path: 'cards/import/', study: asUsual, act: importLocks, shows: 'Update from a file' },
+  {
+    name: 'cards-imported-deck',
+    path: 'cards/import/',
+    study: noExtraStudy,
+    act: importLocks,
+    shows: 'Update from a file',
+  },
   {
     name: 'cards-import-pairs',
     path: 'cards/import/',
-    study: asUsual,
+    study: noExtraStudy,
     act: async (page) => {
       await importLocks(page);
       await page.getByRole('link', { name: 'Update from a file' }).click();
@@ -137,15 +149,20 @@ export const cardScenes: readonly Scene[] = [
     shows: 'This is the same card',
   },
   { name: 'cards-decks', path: 'cards/', study: wroteCards, shows: 'Cards you wrote' },
-  { name: 'cards-deck', path: 'cards/?deck=concept:partial-failure', study: asUsual, shows: 'See the concept card' },
+  {
+    name: 'cards-deck',
+    path: 'cards/?deck=concept:partial-failure',
+    study: noExtraStudy,
+    shows: 'See the concept card',
+  },
   {
     name: 'cards-deck-options',
     path: 'cards/import/',
-    study: asUsual,
+    study: noExtraStudy,
     act: async (page) => {
       await importLocks(page);
       await page.getByText('Update from a file').waitFor();
-      await press(page, 'Deck options');
+      await clickButton(page, 'Deck options');
     },
     shows: 'Remove deck',
   },
@@ -164,18 +181,18 @@ export const cardScenes: readonly Scene[] = [
   {
     name: 'cards-figure',
     path: 'cards/cram/?q=fencing+token+first+read',
-    study: asUsual,
-    act: (page) => press(page, 'Show answer'),
+    study: noExtraStudy,
+    act: (page) => clickButton(page, 'Show answer'),
     shows: 'has seen 34',
   },
-  { name: 'cards-selecting', path: 'cards/?module=5.1', study: asUsual, act: selectAll, shows: 'Actions' },
+  { name: 'cards-selecting', path: 'cards/?module=5.1', study: noExtraStudy, act: selectAll, shows: 'Actions' },
   {
     name: 'cards-actions',
     path: 'cards/?all',
     study: wroteCards,
     act: async (page) => {
       await selectAll(page);
-      await press(page, 'Actions');
+      await clickButton(page, 'Actions');
     },
     shows: /^Suspend \(/,
   },
@@ -183,7 +200,7 @@ export const cardScenes: readonly Scene[] = [
   {
     name: 'cards-details',
     path: 'cards/?show=started',
-    study: asUsual,
+    study: noExtraStudy,
     act: async (page) => {
       await page.getByRole('list', { name: 'Cards' }).getByRole('button').first().click();
       await page.getByText('History', { exact: true }).click();
@@ -193,9 +210,9 @@ export const cardScenes: readonly Scene[] = [
   {
     name: 'cards-new',
     path: 'cards/',
-    study: asUsual,
+    study: noExtraStudy,
     act: async (page) => {
-      await press(page, 'New card');
+      await clickButton(page, 'New card');
       await page.getByLabel('Question', { exact: true }).fill('Our gateway waits {{c1::2 seconds}} for `payments`.');
     },
     shows: 'Note (optional)',
@@ -203,9 +220,9 @@ export const cardScenes: readonly Scene[] = [
   {
     name: 'cards-formatted',
     path: 'cards/',
-    study: asUsual,
+    study: noExtraStudy,
     act: async (page) => {
-      await press(page, 'New card');
+      await clickButton(page, 'New card');
       await page.getByLabel('Question', { exact: true }).fill('How does **cache-aside** read?');
       await page.getByRole('textbox', { name: 'Answer' }).fill(FORMATTED_ANSWER);
       await page.getByLabel('Use Markdown').check();
@@ -216,18 +233,18 @@ export const cardScenes: readonly Scene[] = [
   {
     name: 'cards-report',
     path: 'cards/cram/?module=5.2',
-    study: asUsual,
+    study: noExtraStudy,
     act: async (page) => {
-      await press(page, 'Show answer');
-      await press(page, 'Report');
+      await clickButton(page, 'Show answer');
+      await clickButton(page, 'Report');
     },
     shows: 'What’s wrong?',
   },
   {
     name: 'cards-cram',
     path: 'cards/cram/?module=5.1',
-    study: asUsual,
-    act: (page) => press(page, 'Show answer'),
+    study: noExtraStudy,
+    act: (page) => clickButton(page, 'Show answer'),
     shows: 'Got it',
   },
 ];

@@ -1,26 +1,26 @@
 import type { Page } from '@playwright/test';
-import { press, type Scene } from './scene.ts';
+import { clickButton, type ScreenshotScene } from './scene.ts';
 
 const retry = 'design/retry/';
 const run = 'design/retry/run/?question=doneTwice#work=own&retries=3&key=none&v=1';
 
-const showAnswers = (page: Page): Promise<void> => press(page, 'Show the answers');
+const showAnswers = (page: Page): Promise<void> => clickButton(page, 'Show the answers');
 
 /** Steps through a finding until its last step offers the alternatives. */
-export async function watchToEnd(page: Page): Promise<void> {
+export async function stepThroughFinding(page: Page): Promise<void> {
   const main = page.getByRole('button', { name: /^(Next|Compare)$/ });
   while ((await main.textContent()) === 'Next') await main.click();
 }
 
 const atEnd =
-  (name: string): NonNullable<Scene['act']> =>
+  (name: string): NonNullable<ScreenshotScene['act']> =>
   async (page) => {
-    await watchToEnd(page);
-    await press(page, name);
+    await stepThroughFinding(page);
+    await clickButton(page, name);
   };
 
 /** The models, a set-up with its answers, and a finding on the timeline. */
-export const designScenes: readonly Scene[] = [
+export const designScenes: readonly ScreenshotScene[] = [
   { name: 'design-guess', path: retry, shows: /^Guess first if you like/ },
   { name: 'design-answers', path: 'design/postgresql/', act: showAnswers, shows: /isks outside the model$/ },
   { name: 'design-alternative', path: 'design/redis/#v=1', shows: 'Before you change this' },
@@ -29,7 +29,7 @@ export const designScenes: readonly Scene[] = [
     path: retry,
     act: async (page) => {
       await showAnswers(page);
-      await press(page, 'Test this configuration');
+      await clickButton(page, 'Test this configuration');
     },
     shows: 'Undo the change',
   },
@@ -43,18 +43,18 @@ export const designScenes: readonly Scene[] = [
     shows: 'These settings can’t be tested.',
   },
   { name: 'design-damaged-link', path: `${retry}#work=own&retr`, shows: 'This link can’t be opened.' },
-  { name: 'design-share', path: retry, act: (page) => press(page, 'Share'), shows: 'Copy link' },
-  { name: 'design-run', path: run, act: watchToEnd, shows: 'Compare' },
+  { name: 'design-share', path: retry, act: (page) => clickButton(page, 'Share'), shows: 'Copy link' },
+  { name: 'design-run', path: run, act: stepThroughFinding, shows: 'Compare' },
   {
     name: 'design-zones',
     path: 'design/etcd/run/?question=lostWrite&with=zone#members=7&zones=3%2B2%2B2&v=1',
-    act: (page) => press(page, 'Next'),
+    act: (page) => clickButton(page, 'Next'),
     shows: 'Zone 3',
   },
   {
     name: 'design-partition',
     path: 'design/kafka/run/?question=lostWrite&with=cut#replicas=3&acks=1&v=1',
-    act: watchToEnd,
+    act: stepThroughFinding,
     shows: 'Compare',
   },
   { name: 'design-compare', path: run, act: atEnd('Compare'), shows: /^An idempotency key, saved/ },

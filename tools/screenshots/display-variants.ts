@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 
 /** The sizes and themes in which every scene is photographed. */
-export interface Form {
+export interface DisplayVariant {
   readonly name: `${'wide' | 'phone'}-${'light' | 'dark'}`;
   readonly width: number;
   readonly height: number;
@@ -14,7 +14,7 @@ const phone = { width: 360, height: 740, isTouch: true };
 const wide = { width: 1280, height: 800, isTouch: false };
 
 /** Touch screens come last, because Chromium cannot switch back from touch to a mouse. */
-export const forms: readonly Form[] = [
+export const displayVariants: readonly DisplayVariant[] = [
   { name: 'wide-light', ...wide, colorScheme: 'light' },
   { name: 'wide-dark', ...wide, colorScheme: 'dark' },
   { name: 'phone-light', ...phone, colorScheme: 'light' },
@@ -22,7 +22,10 @@ export const forms: readonly Form[] = [
 ];
 
 /** Gives an open page the size, the theme and the input of this form. */
-export async function showAs(page: Page, { width, height, colorScheme, isTouch }: Form): Promise<void> {
+export async function applyDisplayVariant(
+  page: Page,
+  { width, height, colorScheme, isTouch }: DisplayVariant,
+): Promise<void> {
   if (isTouch) {
     const devTools = await page.context().newCDPSession(page);
     await devTools.send('Emulation.setTouchEmulationEnabled', { enabled: true });

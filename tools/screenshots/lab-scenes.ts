@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { tapNode } from '#tests/e2e/support/lab.ts';
-import { press, type Scene } from './scene.ts';
+import { clickButton, type ScreenshotScene } from './scene.ts';
 
 /** A busy cluster, paused in the middle of its work. */
 const lab = 'lab/#protocol=raft&size=5&seed=1&rounds=50&time=905';
@@ -8,11 +8,11 @@ const lab = 'lab/#protocol=raft&size=5&seed=1&rounds=50&time=905';
 const pressing =
   (...names: readonly string[]) =>
   async (page: Page): Promise<void> => {
-    for (const name of names) await press(page, name);
+    for (const name of names) await clickButton(page, name);
   };
 
 /** The lab with each of its pictures, and everything that can be opened on it. */
-export const labScenes: readonly Scene[] = [
+export const labScenes: readonly ScreenshotScene[] = [
   { name: 'lab-intro', path: 'lab/', shows: 'Start your own run' },
   { name: 'lab-protocols', path: lab, act: pressing('Protocol: Raft'), shows: 'Choose a protocol' },
   { name: 'lab', path: lab, shows: /· move \d/ },

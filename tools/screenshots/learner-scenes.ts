@@ -1,56 +1,56 @@
 /** The screens of a learner who skips ahead, goes through a check or takes notes. */
 import type { Page } from '@playwright/test';
-import { drawCheck } from '#study/assessment/check-draw.ts';
-import { majorOf } from '#content/revision.ts';
-import { asUsual, press, type Scene } from './scene.ts';
-import { passedAll } from './tab-scenes.ts';
+import { drawCheckItems } from '#study/assessment/check-draw.ts';
+import { getMajorRevision } from '#content/revision.ts';
+import { noExtraStudy, clickButton, type ScreenshotScene } from './scene.ts';
+import { passAllChecks } from './tab-scenes.ts';
 
 const lesson = 'learn/5.2/agreeing-on-one-value/';
 
 const failed =
-  (page: string): NonNullable<Scene['study']> =>
+  (page: string): NonNullable<ScreenshotScene['study']> =>
   async (learner, { bank }) => {
-    const items = drawCheck(bank, 3);
+    const items = drawCheckItems(bank, 3);
     return `#${await learner.takeCheck(bank, { items, answered: items.length, missed: [0, 2, 5] })}/${page}`;
   };
 
 async function takeNote(page: Page): Promise<void> {
   await page.getByRole('button', { name: /^Go to step 2/ }).click();
-  await press(page, 'Bookmark this step');
+  await clickButton(page, 'Bookmark this step');
   await page.getByRole('textbox', { name: 'Your note' }).fill('Our billing job needs this.');
   await page.getByRole('textbox', { name: 'Your note' }).blur();
   await page.getByText('Saved', { exact: true }).waitFor();
 }
 
-export const learnerScenes: readonly Scene[] = [
+export const learnerScenes: readonly ScreenshotScene[] = [
   { name: 'attempt-answer', path: 'check/5.1/', study: failed('answers'), shows: 'See the lesson' },
   { name: 'attempt-retry', path: 'check/5.1/', study: failed('retry'), shows: 'Retry 1 of 3' },
-  { name: 'today-passed', path: '', study: passedAll, shows: 'See where you stand' },
-  { name: 'course-end', path: 'you/finished/', study: passedAll, shows: 'Next steps' },
+  { name: 'today-passed', path: '', study: passAllChecks, shows: 'See where you stand' },
+  { name: 'course-end', path: 'you/finished/', study: passAllChecks, shows: 'Next steps' },
   {
     name: 'today-finished',
     path: '',
     study: async (learner, course) => {
       learner.goTo(2);
-      await passedAll(learner, course);
+      await passAllChecks(learner, course);
       const later = (await course.content.deck()).cards.filter(({ module, isDeeper }) => module !== '5.1' && !isDeeper);
       for (const card of later.filter((_, index) => index % 14 === 0)) {
-        await learner.grade(card.id, majorOf(card), 'review', 'hard');
+        await learner.grade(card.id, getMajorRevision(card), 'review', 'hard');
       }
       learner.goTo(0);
       await learner.append({ kind: 'settingChanged', name: 'newCardsPerDay', value: 0 });
     },
     shows: /days of study$/,
   },
-  { name: 'course-record', path: 'you/record/', study: asUsual, shows: 'This record is self-assessed' },
+  { name: 'course-record', path: 'you/record/', study: noExtraStudy, shows: 'This record is self-assessed' },
   {
     name: 'reader-known',
     path: lesson,
-    act: (page) => press(page, 'Skip section'),
+    act: (page) => clickButton(page, 'Skip section'),
     shows: 'You marked this section as known',
   },
   { name: 'reader-note', path: lesson, act: takeNote, shows: 'Your note' },
-  { name: 'notes-empty', path: 'you/notes/', study: asUsual, shows: 'No notes yet' },
+  { name: 'notes-empty', path: 'you/notes/', study: noExtraStudy, shows: 'No notes yet' },
   {
     name: 'notes',
     path: lesson,

@@ -1,30 +1,30 @@
 import type { Page } from '@playwright/test';
-import { asUsual, press, type Host, type Scene } from './scene.ts';
+import { noExtraStudy, clickButton, type SceneHost, type ScreenshotScene } from './scene.ts';
 
-async function meetNewVersion(page: Page, { publishNewVersion }: Host): Promise<void> {
+async function meetNewVersion(page: Page, { publishNewVersion }: SceneHost): Promise<void> {
   await page.evaluate(() => navigator.serviceWorker.ready);
   publishNewVersion();
   await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
 }
 
-export const otherScenes: readonly Scene[] = [
-  { name: 'concepts', path: 'concepts/', study: asUsual, shows: 'Partial failure' },
-  { name: 'concept', path: 'concepts/partial-failure/', study: asUsual, shows: 'The catch' },
+export const otherScenes: readonly ScreenshotScene[] = [
+  { name: 'concepts', path: 'concepts/', study: noExtraStudy, shows: 'Partial failure' },
+  { name: 'concept', path: 'concepts/partial-failure/', study: noExtraStudy, shows: 'The catch' },
   {
     name: 'concept-memory',
     path: 'concepts/partial-failure/',
-    study: asUsual,
+    study: noExtraStudy,
     act: (page) => page.getByText('Your flashcards').click(),
     shows: 'Each dot is a review',
   },
   { name: 'concept-first-visit', path: 'concepts/distributed-lock/', shows: /^Read “/ },
   { name: 'concept-without-cards', path: 'concepts/fencing-token/', shows: 'Often confused with' },
   { name: 'reference', path: 'reference/raft/', shows: 'currentTerm' },
-  { name: 'design-reviews', path: 'questions/review/', study: asUsual, shows: 'Checkout of the web shop' },
+  { name: 'design-reviews', path: 'questions/review/', study: noExtraStudy, shows: 'Checkout of the web shop' },
   {
     name: 'design-review',
     path: 'questions/review/',
-    study: asUsual,
+    study: noExtraStudy,
     act: (page) => page.getByRole('button', { name: /^Checkout of the web shop/ }).click(),
     shows: 'Which system?',
   },
@@ -42,11 +42,11 @@ export const otherScenes: readonly Scene[] = [
   { name: 'search-empty', path: 'search/', shows: 'Search the whole course' },
   { name: 'search', path: 'search/?q=why+was+a+customer+charged+twice', shows: /\d+ results/ },
   { name: 'search-nothing', path: 'search/?q=blockchain', shows: /Nothing found/ },
-  { name: 'settings', path: 'you/settings/', study: asUsual, shows: /^Deadline/ },
+  { name: 'settings', path: 'you/settings/', study: noExtraStudy, shows: /^Deadline/ },
   {
     name: 'settings-date-too-soon',
     path: 'you/settings/',
-    study: asUsual,
+    study: noExtraStudy,
     act: async (page) => {
       await page.getByText('Deadline', { exact: true }).click();
       const field = page.getByLabel('Ready by');
@@ -57,12 +57,12 @@ export const otherScenes: readonly Scene[] = [
   {
     name: 'settings-delete',
     path: 'you/settings/',
-    study: asUsual,
+    study: noExtraStudy,
     act: async (page) => {
       // These come late and move the button.
       await page.getByLabel('New cards per day').waitFor();
       await page.getByText(/ready for offline use/).waitFor();
-      await press(page, 'Delete everything…');
+      await clickButton(page, 'Delete everything…');
     },
     shows: 'Delete everything?',
   },
@@ -71,7 +71,7 @@ export const otherScenes: readonly Scene[] = [
   {
     name: 'new-version',
     path: '',
-    study: asUsual,
+    study: noExtraStudy,
     act: meetNewVersion,
     hasServiceWorker: true,
     shows: 'Update now',

@@ -7,22 +7,22 @@ import { cpSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
-import { launchOptions } from '#tests/support/browser.ts';
-import { dist, ensureDist } from '#tests/support/built-site.ts';
-import { album } from './album.ts';
-import { chosenScenes, scenes } from './all-scenes.ts';
-import { forms, showAs } from './display-variants.ts';
-import { publish } from './publish.ts';
-import type { Scene } from './scene.ts';
-import { inScene, type Studio } from './studio.ts';
-import { readCourse } from './studied-weeks.ts';
+import { getLaunchOptions } from '#tests/support/browser.ts';
+import { distFolder, ensureDist } from '#tests/support/built-site.ts';
+import { writeAlbumPage } from './album.ts';
+import { selectScenes, allScenes } from './all-scenes.ts';
+import { displayVariants, applyDisplayVariant } from './display-variants.ts';
+import { publishScreenshots } from './publish.ts';
+import type { ScreenshotScene } from './scene.ts';
+import { withOpenScene, type ScreenshotStudio } from './studio.ts';
+import { readSceneCourse } from './studied-weeks.ts';
 
 export async function main(root: string): Promise<number> {
   const words = process.argv.slice(3);
-  const chosen = chosenScenes(words.filter((word) => word !== '--publish'));
+  const chosen = selectScenes(words.filter((word) => word !== '--publish'));
   if (!chosen.ok) {
     console.error(
-      `No screen is called ${chosen.error.join(' or ')}. There are: ${scenes.map(({ name }) => name).join(', ')}`,
+      `No screen is called ${chosen.error.join(' or ')}. There are: ${allScenes.map(({ name }) => name).join(', ')}`,
     );
     return 1;
   }
@@ -30,13 +30,13 @@ export async function main(root: string): Promise<number> {
   // Serves a copy, because one of the scenes replaces the site by a newer version.
   const site = join(root, 'node_modules/.cache/quorum-pictures');
   rmSync(site, { recursive: true, force: true });
-  cpSync(dist, site, { recursive: true });
+  cpSync(distFolder, site, { recursive: true });
   const { url, close } = await serve({ root: site, noStore: true });
-  const browser = await chromium.launch(await launchOptions());
+  const browser = await chromium.launch(await getLaunchOptions());
   try {
-    const studio: Studio = { root, site, url, browser, course: await readCourse(root) };
+    const studio: ScreenshotStudio = { root, site, url, browser, course: await readSceneCourse(root) };
     if (!words.includes('--publish')) return await takeAll(studio, chosen.value);
-    await publish(studio, scenes);
+    await publishScreenshots(studio, allScenes);
     return 0;
   } finally {
     await browser.close();
@@ -46,20 +46,20 @@ export async function main(root: string): Promise<number> {
 }
 
 /** Photographs the scenes. If one of them fails, it is reported, and the others continue. Returns the exit code. */
-async function takeAll(studio: Studio, chosen: readonly Scene[]): Promise<number> {
+async function takeAll(studio: ScreenshotStudio, chosen: readonly ScreenshotScene[]): Promise<number> {
   const folder = join(studio.root, 'screens');
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder);
   const missing: string[] = [];
   for (const scene of chosen) {
     try {
-      await inScene(studio, scene, (page) => takeForms(page, scene.name, folder));
+      await withOpenScene(studio, scene, (page) => takeForms(page, scene.name, folder));
     } catch (error) {
       missing.push(scene.name);
       console.error(`${scene.name}:`, error);
     }
   }
-  album(folder);
+  writeAlbumPage(folder);
   console.log(`${chosen.length - missing.length} screens, in screens/index.html`);
   if (missing.length > 0) console.error(`Without ${missing.join(', ')}.`);
   return missing.length > 0 ? 1 : 0;
@@ -67,9 +67,9 @@ async function takeAll(studio: Studio, chosen: readonly Scene[]): Promise<number
 
 /** Photographs the visible part, and also the whole page if it is longer. */
 async function takeForms(page: Page, name: string, folder: string): Promise<void> {
-  for (const form of forms) {
+  for (const form of displayVariants) {
     const { width, height } = form;
-    await showAs(page, form);
+    await applyDisplayVariant(page, form);
     const whole = await page.evaluate(wholeSize);
     if (whole.width > width) console.warn(`${name} is ${whole.width} px wide on a screen of ${width} px`);
     const take = (file: string) => page.screenshot({ path: join(folder, file), animations: 'disabled', caret: 'hide' });

@@ -1,34 +1,34 @@
 import type { Page } from '@playwright/test';
-import { drawCheck } from '#study/assessment/check-draw.ts';
+import { drawCheckItems } from '#study/assessment/check-draw.ts';
 import type { Item } from '#content/questions/item.ts';
-import { majorOf } from '#content/revision.ts';
-import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
-import { kinds } from '#tests/study/assessment/sample-items.ts';
+import { getMajorRevision } from '#content/revision.ts';
+import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
+import { allItemKinds } from '#tests/study/assessment/sample-items.ts';
 import { cardScenes } from './card-scenes.ts';
-import { asUsual, choose, press, type Course, type Scene } from './scene.ts';
+import { noExtraStudy, checkRadio, clickButton, type SceneCourse, type ScreenshotScene } from './scene.ts';
 
 const check = 'check/5.1/';
 
 /** Some kinds are only asked in deeper sections, so the check borrows a question from there. */
-async function itemOf(kind: Item['kind'], { bank, content }: Course): Promise<Item> {
+async function itemOf(kind: Item['kind'], { bank, content }: SceneCourse): Promise<Item> {
   const deeper = (await content.deeper('5.3'))?.bank?.items ?? [];
   const item = [...bank.items, ...deeper].find((each) => each.kind === kind);
   if (!item) throw new Error(`The course has no ${kind} question.`);
   return item;
 }
 
-async function serveBankWith(kind: Item['kind'], page: Page, course: Course): Promise<void> {
+async function serveBankWith(kind: Item['kind'], page: Page, course: SceneCourse): Promise<void> {
   const items = [...new Set([...course.bank.items, await itemOf(kind, course)])];
   await page.route('**/content/check-5.1*.json', (route) => route.fulfill({ json: { ...course.bank, items } }));
 }
 
 /** Ten items, beginning with one of this kind. */
-async function beginningWith(kind: Item['kind'], course: Course): Promise<readonly Item[]> {
-  const drawn = drawCheck(course.bank, 2);
+async function beginningWith(kind: Item['kind'], course: SceneCourse): Promise<readonly Item[]> {
+  const drawn = drawCheckItems(course.bank, 2);
   return [...new Set([await itemOf(kind, course), ...drawn])].slice(0, drawn.length);
 }
 
-const itemScenes = kinds.flatMap((kind): readonly Scene[] => [
+const itemScenes = allItemKinds.flatMap((kind): readonly ScreenshotScene[] => [
   {
     name: `check-${kind}`,
     path: check,
@@ -37,7 +37,7 @@ const itemScenes = kinds.flatMap((kind): readonly Scene[] => [
     },
     prepare: (page, course) => serveBankWith(kind, page, course),
     // An attempt without an answer is not mentioned, but the button goes on with it.
-    act: (page) => press(page, 'New attempt'),
+    act: (page) => clickButton(page, 'New attempt'),
     shows: /how sure (you are|are you)/i,
   },
   {
@@ -54,14 +54,14 @@ const itemScenes = kinds.flatMap((kind): readonly Scene[] => [
 ]);
 
 const finished =
-  (missed: readonly number[]): NonNullable<Scene['study']> =>
+  (missed: readonly number[]): NonNullable<ScreenshotScene['study']> =>
   async (learner, { bank }) => {
-    const items = drawCheck(bank, 3);
+    const items = drawCheckItems(bank, 3);
     return `#${await learner.takeCheck(bank, { items, answered: items.length, missed })}`;
   };
 
 /** Grades cards until this text appears, and declines the drills on the way. */
-export async function answerUntil(page: Page, words: string | RegExp): Promise<void> {
+export async function gradeCardsUntil(page: Page, words: string | RegExp): Promise<void> {
   const done = page.getByText(words);
   const decline = page.getByRole('button', { name: 'Show the card instead' });
   const skipQuiz = page.getByRole('button', { name: 'Skip', exact: true });
@@ -75,21 +75,21 @@ export async function answerUntil(page: Page, words: string | RegExp): Promise<v
     }
     if (await decline.isVisible()) await decline.click();
     await show.click();
-    await page.waitForTimeout(SHORTEST_READING_MS);
+    await page.waitForTimeout(MIN_READING_MS);
     await page.locator('button:not([aria-disabled])', { hasText: 'Easy' }).click();
   }
 }
 
 const CARDS_DONE = /^(Today’s cards are done|Done for today)$/;
-const answerAll = (page: Page) => answerUntil(page, CARDS_DONE);
+const answerAll = (page: Page) => gradeCardsUntil(page, CARDS_DONE);
 
 async function answerDrill(page: Page): Promise<void> {
-  await choose(page, 0);
-  await press(page, 'Submit');
+  await checkRadio(page, 0);
+  await clickButton(page, 'Submit');
 }
 
 /** Two days ago, the learner knew a card of each family on the first try. */
-export const knewDrilledCards: NonNullable<Scene['study']> = async (learner, { bank }) => {
+export const studyDrilledCards: NonNullable<ScreenshotScene['study']> = async (learner, { bank }) => {
   learner.goTo(2);
   for (const card of bank.drills.map(({ cards }) => cards[0])) {
     await learner.append({ kind: 'cardReset', card });
@@ -98,13 +98,13 @@ export const knewDrilledCards: NonNullable<Scene['study']> = async (learner, { b
 };
 
 /** Yesterday, the learner missed a question in a check. */
-const missedYesterday: NonNullable<Scene['study']> = async (learner, course) => {
+const missedYesterday: NonNullable<ScreenshotScene['study']> = async (learner, course) => {
   learner.goTo(1);
   await learner.takeCheck(course.bank, { items: await beginningWith('single', course), answered: 1, missed: [0] });
 };
 
 /** The learner has passed the check, and the only due card is one that has a question and that they've known twice. */
-const isReadyForQuiz: NonNullable<Scene['study']> = async (learner, { bank, content }) => {
+const isReadyForQuiz: NonNullable<ScreenshotScene['study']> = async (learner, { bank, content }) => {
   const { cards } = await content.deck();
   const known = cards.find(({ id, paragraph }) =>
     bank.items.some((item) => item.card === id && item.teaches === paragraph),
@@ -117,23 +117,23 @@ const isReadyForQuiz: NonNullable<Scene['study']> = async (learner, { bank, cont
   );
   for (const daysAgo of [60, 59]) {
     learner.goTo(daysAgo);
-    await learner.grade(known.id, majorOf(known), 'review', 'good');
+    await learner.grade(known.id, getMajorRevision(known), 'review', 'good');
   }
 };
 
 /** The learner has begun every card of the core, and has time for 200 of them today. */
-const hasManyCards: NonNullable<Scene['study']> = async (learner, { content }) => {
+const hasManyCards: NonNullable<ScreenshotScene['study']> = async (learner, { content }) => {
   const { cards } = await content.deck();
   learner.goTo(2);
   for (const card of cards.filter(({ isDeeper }) => !isDeeper).slice(0, 200)) {
     await learner.append({ kind: 'cardReset', card: card.id });
-    await learner.grade(card.id, majorOf(card), 'review', 'hard');
+    await learner.grade(card.id, getMajorRevision(card), 'review', 'hard');
   }
   learner.goTo(0);
   await learner.append({ kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 120 });
 };
 
-const reviewedManyCards: NonNullable<Scene['study']> = async (learner, course) => {
+const reviewedManyCards: NonNullable<ScreenshotScene['study']> = async (learner, course) => {
   await hasManyCards(learner, course);
   // A card that was missed would come back when the review opens.
   await learner.review('good');
@@ -142,18 +142,18 @@ const reviewedManyCards: NonNullable<Scene['study']> = async (learner, course) =
 const drills = 'practise/drills/compare-vectors/';
 const standsIn = 'in place of a card you know';
 
-export const practiceScenes: readonly Scene[] = [
+export const practiceScenes: readonly ScreenshotScene[] = [
   ...cardScenes,
   { name: 'drill-start', path: drills, shows: 'Start' },
-  { name: 'drill-open', path: drills, act: (page) => press(page, 'Start'), shows: 'Level 1 of 3' },
+  { name: 'drill-open', path: drills, act: (page) => clickButton(page, 'Start'), shows: 'Level 1 of 3' },
   {
     name: 'drill-pause',
     path: drills,
     act: async (page) => {
-      await press(page, 'Start');
+      await clickButton(page, 'Start');
       for (let answered = 0; answered < 5; answered++) {
         await answerDrill(page);
-        await press(page, 'Next');
+        await clickButton(page, 'Next');
       }
     },
     shows: 'of 5 right',
@@ -161,8 +161,8 @@ export const practiceScenes: readonly Scene[] = [
   {
     name: 'review-drill',
     path: 'review/',
-    study: knewDrilledCards,
-    act: (page) => answerUntil(page, standsIn),
+    study: studyDrilledCards,
+    act: (page) => gradeCardsUntil(page, standsIn),
     shows: standsIn,
   },
   { name: 'review-missed', path: 'review/', study: missedYesterday, shows: 'A question you missed' },
@@ -170,15 +170,15 @@ export const practiceScenes: readonly Scene[] = [
     name: 'review-quiz',
     path: 'review/',
     study: isReadyForQuiz,
-    act: (page) => answerUntil(page, 'an optional question'),
+    act: (page) => gradeCardsUntil(page, 'an optional question'),
     shows: 'an optional question',
   },
-  { name: 'review-front', path: 'review/', study: asUsual, shows: 'Show answer' },
+  { name: 'review-front', path: 'review/', study: noExtraStudy, shows: 'Show answer' },
   {
     name: 'review-back',
     path: 'review/',
-    study: asUsual,
-    act: (page) => press(page, 'Show answer'),
+    study: noExtraStudy,
+    act: (page) => clickButton(page, 'Show answer'),
     shows: 'See the lesson',
   },
   {
@@ -187,11 +187,11 @@ export const practiceScenes: readonly Scene[] = [
     study: async (learner, { content }) => {
       const card = (await content.deck()).cards.find(({ id }) => id === 'raft-does-not-order-the-writes');
       learner.goTo(2);
-      if (card) await learner.grade(card.id, majorOf(card), 'review', 'good');
+      if (card) await learner.grade(card.id, getMajorRevision(card), 'review', 'good');
     },
     act: async (page) => {
-      await answerUntil(page, 'Your lock service uses Raft');
-      await press(page, 'Show answer');
+      await gradeCardsUntil(page, 'Your lock service uses Raft');
+      await clickButton(page, 'Show answer');
       await page.getByRole('group', { name: 'Card' }).getByRole('img').waitFor();
     },
     shows: 'See the lesson',
@@ -199,26 +199,26 @@ export const practiceScenes: readonly Scene[] = [
   {
     name: 'review-card-menu',
     path: 'review/',
-    study: asUsual,
-    act: (page) => press(page, 'Card options'),
+    study: noExtraStudy,
+    act: (page) => clickButton(page, 'Card options'),
     shows: 'Suspend',
   },
   {
     name: 'review-reword',
     path: 'review/',
-    study: asUsual,
+    study: noExtraStudy,
     act: async (page) => {
-      await press(page, 'Card options');
-      await press(page, 'Edit');
+      await clickButton(page, 'Card options');
+      await clickButton(page, 'Edit');
     },
     shows: 'In your words',
   },
-  { name: 'review-done', path: 'review/', study: asUsual, act: answerAll, shows: CARDS_DONE },
+  { name: 'review-done', path: 'review/', study: noExtraStudy, act: answerAll, shows: CARDS_DONE },
   {
     name: 'review-done-one',
     path: 'review/#1',
-    study: asUsual,
-    act: (page) => answerUntil(page, 'You knew it'),
+    study: noExtraStudy,
+    act: (page) => gradeCardsUntil(page, 'You knew it'),
     shows: 'You knew it',
   },
   { name: 'review-many', path: 'review/', study: hasManyCards, shows: 'Show answer' },
@@ -226,7 +226,7 @@ export const practiceScenes: readonly Scene[] = [
   { name: 'review-done-many', path: 'review/', study: reviewedManyCards, shows: CARDS_DONE },
   { name: 'review-nothing-due', path: 'review/', shows: 'Nothing is due' },
   { name: 'check-start-first', path: check, shows: 'Start' },
-  { name: 'check-start', path: check, study: asUsual, shows: 'Your attempts' },
+  { name: 'check-start', path: check, study: noExtraStudy, shows: 'Your attempts' },
   ...itemScenes,
   {
     name: 'check-right',

@@ -1,21 +1,21 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { startRound } from '#tests/e2e/support/puzzle-player.ts';
 import { join } from 'node:path';
-import { courseFolder } from '#authoring/course-folder.ts';
+import { findCourseFolder } from '#authoring/course-folder.ts';
 import type { Page } from '@playwright/test';
-import { action, waitingMessages } from '#tests/e2e/support/board.ts';
-import { forms, showAs } from './display-variants.ts';
-import { palettePng } from './palette-png.ts';
-import type { Scene } from './scene.ts';
-import { inScene, type Studio } from './studio.ts';
+import { boardAction, waitingMessages } from '#tests/e2e/support/board.ts';
+import { displayVariants, applyDisplayVariant } from './display-variants.ts';
+import { toPalettePng } from './palette-png.ts';
+import type { ScreenshotScene } from './scene.ts';
+import { withOpenScene, type ScreenshotStudio } from './studio.ts';
 
 /** The middle of a Raft election, which shows more of the timeline than the first puzzle does. */
-const election: Scene = {
+const election: ScreenshotScene = {
   name: 'puzzle-election',
   path: 'puzzles/one-vote-each/',
   act: async (page) => {
     await startRound(page);
-    for (const server of ['A', 'C']) await action(page, `${server} times out`).click();
+    for (const server of ['A', 'C']) await boardAction(page, `${server} times out`).click();
     await waitingMessages(page).and(page.locator('[data-lane="1"]')).first().click();
   },
   shows: /becomes leader in term 1/,
@@ -33,23 +33,23 @@ const published = [
 ] as const;
 
 /** Renews these pictures, with small files because they are stored in the repository. */
-export async function publish(studio: Studio, scenes: readonly Scene[]): Promise<void> {
-  const folder = join(courseFolder(studio.root), 'screenshots');
+export async function publishScreenshots(studio: ScreenshotStudio, scenes: readonly ScreenshotScene[]): Promise<void> {
+  const folder = join(findCourseFolder(studio.root), 'screenshots');
   mkdirSync(folder, { recursive: true });
   for (const { file, scene: name, form: formName, pixelRatio } of published) {
     const scene = [...scenes, election].find((each) => each.name === name);
-    const form = forms.find((each) => each.name === formName);
+    const form = displayVariants.find((each) => each.name === formName);
     if (!scene || !form) throw new Error(`There is no scene ${name} in the form ${formName}.`);
     const take = async (page: Page) => {
-      await showAs(page, form);
+      await applyDisplayVariant(page, form);
       await page.waitForLoadState('networkidle');
       // Today only loads the course path once the window is wide.
       if (name === 'today' && !form.isTouch) await page.getByRole('navigation', { name: 'Your path' }).waitFor();
       const png = await page.screenshot({ animations: 'disabled', caret: 'hide' });
-      const small = palettePng(png);
+      const small = toPalettePng(png);
       writeFileSync(join(folder, file), small);
       console.log(`${join(folder, file)}: ${(small.length / 1024).toFixed(0)} KB`);
     };
-    await inScene(studio, scene, take, pixelRatio);
+    await withOpenScene(studio, scene, take, pixelRatio);
   }
 }

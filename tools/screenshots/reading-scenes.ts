@@ -1,19 +1,19 @@
-import { situationsOf } from '#study/assessment/twins.ts';
+import { dedupeTwins } from '#study/assessment/twins.ts';
 import type { Page } from '@playwright/test';
-import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
-import type { Ask } from '#content/lessons/step.ts';
-import { sectionIsOpen } from '#tests/e2e/support/learner.ts';
-import { firstAnswer } from '#tests/e2e/support/first-question.ts';
-import { coreSection, goToStep } from '#tests/e2e/support/open-step.ts';
-import { awaitedIn, enterAnswer } from '#tests/e2e/support/steps.ts';
-import { answerTo } from '#tests/support/step-answers.ts';
-import { asUsual, playToEnd, press, type Scene } from './scene.ts';
+import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
+import type { StepAction } from '#content/lessons/step.ts';
+import { waitForSection } from '#tests/e2e/support/learner.ts';
+import { firstQuestionOption } from '#tests/e2e/support/first-question.ts';
+import { readCoreSection, goToStep } from '#tests/e2e/support/open-step.ts';
+import { findAwaitedElement, enterAnswer } from '#tests/e2e/support/steps.ts';
+import { buildStepAnswer } from '#tests/support/step-answers.ts';
+import { noExtraStudy, stepRunToEnd, clickButton, type ScreenshotScene } from './scene.ts';
 
 const section = 'when-the-network-splits';
 const path = `learn/5.1/${section}/`;
 /** The learner has read the section up to a saved place. The recall prompts are at 5. */
 const at =
-  (step: number): NonNullable<Scene['study']> =>
+  (step: number): NonNullable<ScreenshotScene['study']> =>
   async (learner, { module }) =>
     learner.read(module, section, step);
 
@@ -26,16 +26,16 @@ const election = 'learn/5.2/raft-elects-a-leader/';
 
 /** Goes to the first step of the open section that has this action, and answers it if `isRight` is given. */
 const inStep =
-  (kind: Ask['kind'], isRight?: boolean) =>
+  (kind: StepAction['kind'], isRight?: boolean) =>
   async (page: Page): Promise<void> => {
-    const lesson = coreSection(new URL(page.url()).pathname.split('/').at(-2) ?? '');
+    const lesson = readCoreSection(new URL(page.url()).pathname.split('/').at(-2) ?? '');
     const index = lesson.steps.findIndex(({ ask }) => ask?.kind === kind);
     const step = lesson.steps[index];
     if (!step?.ask) throw new Error(`The section has no step of the kind ${kind}.`);
-    await sectionIsOpen(page);
+    await waitForSection(page);
     await goToStep(page, lesson, index);
-    await awaitedIn(page, step)?.waitFor();
-    if (isRight !== undefined) await enterAnswer(page, step.ask, answerTo(step.ask, isRight));
+    await findAwaitedElement(page, step)?.waitFor();
+    if (isRight !== undefined) await enterAnswer(page, step.ask, buildStepAnswer(step.ask, isRight));
   };
 
 const predict = (page: Page): Promise<void> => page.getByRole('button', { name: 'Show answer' }).last().click();
@@ -47,9 +47,9 @@ async function recallAll(page: Page): Promise<void> {
     await end.or(show).first().waitFor();
     if (await end.isVisible()) return;
     await show.click();
-    await page.waitForTimeout(SHORTEST_READING_MS);
+    await page.waitForTimeout(MIN_READING_MS);
     const prompt = await page.getByText(/^From memory/).textContent();
-    await press(page, 'Got it');
+    await clickButton(page, 'Got it');
     await end
       .or(page.getByText(/^From memory/).filter({ hasNotText: prompt ?? '' }))
       .first()
@@ -57,12 +57,12 @@ async function recallAll(page: Page): Promise<void> {
   }
 }
 
-export const readingScenes: readonly Scene[] = [
+export const readingScenes: readonly ScreenshotScene[] = [
   { name: 'today-first-visit', path: '', shows: 'Were you charged?' },
   {
     name: 'today-first-visit-missed',
     path: '',
-    act: (page) => firstAnswer(page, false).click(),
+    act: (page) => firstQuestionOption(page, false).click(),
     shows: 'Show answer',
   },
   { name: 'section-at-work', path: 'learn/5.1/doing-it-twice-safely/#claim-the-key', shows: 'Claim the key' },
@@ -70,12 +70,12 @@ export const readingScenes: readonly Scene[] = [
     name: 'today-first-visit-answered',
     path: '',
     act: async (page) => {
-      await firstAnswer(page, true).click();
-      await playToEnd(page);
+      await firstQuestionOption(page, true).click();
+      await stepRunToEnd(page);
     },
     shows: 'Start the first lesson',
   },
-  { name: 'today', path: '', study: asUsual, shows: /days of study$/ },
+  { name: 'today', path: '', study: noExtraStudy, shows: /days of study$/ },
   {
     name: 'today-reviewed',
     path: '',
@@ -98,7 +98,7 @@ export const readingScenes: readonly Scene[] = [
       learner.goTo(1);
       for (const id of module.module.sections.slice(4)) await learner.read(module, id);
       await learner.takeCheck(bank, {
-        items: situationsOf(bank.items).slice(0, 10),
+        items: dedupeTwins(bank.items).slice(0, 10),
         answered: 10,
         missed: [1, 3, 5, 8],
       });
@@ -108,7 +108,7 @@ export const readingScenes: readonly Scene[] = [
   {
     name: 'today-after-pause',
     path: '',
-    study: asUsual,
+    study: noExtraStudy,
     act: async (page) => {
       await page.clock.setFixedTime(new Date('2026-04-07T09:30:00+02:00'));
       await page.reload();
@@ -134,7 +134,7 @@ export const readingScenes: readonly Scene[] = [
   {
     name: 'reader-guessed',
     path: text,
-    act: (page) => press(page, 'Not yet, because the card may still be charged'),
+    act: (page) => clickButton(page, 'Not yet, because the card may still be charged'),
     shows: /^Why not the other/,
   },
   { name: 'reader-frames', path: 'learn/5.3/splitting-the-data/#range-or-hash', shows: 'hash' },
@@ -156,7 +156,7 @@ export const readingScenes: readonly Scene[] = [
     act: async (page) => {
       await predict(page);
       await page.getByRole('button', { name: 'Replay' }).last().click();
-      await press(page, 'Can the customer be charged twice?');
+      await clickButton(page, 'Can the customer be charged twice?');
     },
     shows: /^No, not in any/,
   },
@@ -169,8 +169,8 @@ export const readingScenes: readonly Scene[] = [
     name: 'reader-ring',
     path: 'learn/5.3/splitting-the-data/#carts-on-a-ring',
     act: async (page) => {
-      await press(page, 'Add D');
-      await press(page, 'Ring');
+      await clickButton(page, 'Add D');
+      await clickButton(page, 'Ring');
     },
     shows: 'A key belongs to the next server clockwise.',
   },
@@ -184,15 +184,20 @@ export const readingScenes: readonly Scene[] = [
   },
   { name: 'reader-table', path: `${text}#errors-and-outcomes`, shows: 'What an error tells you' },
   { name: 'reader-recall', path, study: at(5), shows: 'From memory' },
-  { name: 'reader-recall-shown', path, study: at(5), act: (page) => press(page, 'Show answer'), shows: 'Got it' },
+  { name: 'reader-recall-shown', path, study: at(5), act: (page) => clickButton(page, 'Show answer'), shows: 'Got it' },
   { name: 'reader-end', path, study: at(5), act: recallAll, shows: 'Go deeper' },
   {
     name: 'ending-with-card',
     path: 'learn/5.1/doing-it-twice-safely/',
-    act: (page) => press(page, 'Skip section'),
+    act: (page) => clickButton(page, 'Skip section'),
     shows: 'The catch',
   },
-  { name: 'ending-with-puzzle', path: slowOrDead, act: (page) => press(page, 'Skip section'), shows: /^Puzzle: / },
+  {
+    name: 'ending-with-puzzle',
+    path: slowOrDead,
+    act: (page) => clickButton(page, 'Skip section'),
+    shows: /^Puzzle: /,
+  },
   {
     name: 'reader-end-of-module',
     path,

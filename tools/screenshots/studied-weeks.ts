@@ -1,25 +1,25 @@
-import { drawCheck } from '#study/assessment/check-draw.ts';
-import { contentFromDisk } from '#build/content-from-disk.ts';
-import { createLearner, type Learner } from '#tests/support/scripted-learner.ts';
-import type { Course, Scene } from './scene.ts';
+import { drawCheckItems } from '#study/assessment/check-draw.ts';
+import { loadContentFromDisk } from '#build/content-from-disk.ts';
+import { createScriptedLearner, type ScriptedLearner } from '#tests/support/scripted-learner.ts';
+import type { SceneCourse, ScreenshotScene } from './scene.ts';
 
 /** Half past nine on a Wednesday morning in Berlin. */
-export const now = { at: Date.UTC(2026, 2, 18, 8, 30), offset: 60 } as const;
-export const timezone = 'Europe/Berlin';
+export const sceneTime = { at: Date.UTC(2026, 2, 18, 8, 30), offset: 60 } as const;
+export const sceneTimezone = 'Europe/Berlin';
 
-export async function readCourse(root: string): Promise<Course> {
-  const { content } = contentFromDisk(root).visit();
+export async function readSceneCourse(root: string): Promise<SceneCourse> {
+  const { content } = loadContentFromDisk(root).visit();
   const [module, bank] = await Promise.all([content.module('5.1'), content.check('5.1')]);
   if (!module || !bank) throw new Error('The track has no module 5.1.');
   return { content, module, bank };
 }
 
 /** Returns the learner's log as a backup, and the hash to open. */
-export async function studiedFor(
-  course: Course,
-  study: NonNullable<Scene['study']>,
+export async function simulateSceneStudy(
+  course: SceneCourse,
+  study: NonNullable<ScreenshotScene['study']>,
 ): Promise<{ readonly backup: string; readonly hash: string }> {
-  const learner = createLearner(course.content, now);
+  const learner = createScriptedLearner(course.content, sceneTime);
   await studyThreeWeeks(learner, course);
   learner.goTo(0);
   const hash = (await study(learner, course)) ?? '';
@@ -30,7 +30,7 @@ export async function studiedFor(
  * The learner has read four sections and begun a fifth, has taken a check without passing it, has reviewed on most days, and has
  * answered the six questions once.
  */
-async function studyThreeWeeks(learner: Learner, { module, bank }: Course): Promise<void> {
+async function studyThreeWeeks(learner: ScriptedLearner, { module, bank }: SceneCourse): Promise<void> {
   const readOn: Readonly<Record<number, string>> = {
     20: 'two-machines-is-enough',
     18: 'how-far-is-a-network-call',
@@ -44,7 +44,7 @@ async function studyThreeWeeks(learner: Learner, { module, bank }: Course): Prom
     if (section !== undefined) await learner.read(module, section);
     if (daysAgo === 7) {
       await learner.takeCheck(bank, {
-        items: drawCheck(bank, 1),
+        items: drawCheckItems(bank, 1),
         answered: 10,
         missed: [1, 4, 8],
       });

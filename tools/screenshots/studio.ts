@@ -2,33 +2,33 @@ import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, BrowserContext, Page } from '@playwright/test';
 import { openApp, restoreBackup } from '#tests/support/browser.ts';
-import type { Course, Scene } from './scene.ts';
-import { now, studiedFor, timezone } from './studied-weeks.ts';
+import type { SceneCourse, ScreenshotScene } from './scene.ts';
+import { sceneTime, simulateSceneStudy, sceneTimezone } from './studied-weeks.ts';
 
 /** Everything that is needed to take pictures. */
-export interface Studio {
+export interface ScreenshotStudio {
   readonly root: string;
   /** The folder that is served at `url`. */
   readonly site: string;
   readonly url: string;
   readonly browser: Browser;
-  readonly course: Course;
+  readonly course: SceneCourse;
 }
 
 /** Prepares a scene in a new browser, and keeps it open for as long as `use` takes. */
-export async function inScene(
-  studio: Studio,
-  scene: Scene,
+export async function withOpenScene(
+  studio: ScreenshotStudio,
+  scene: ScreenshotScene,
   use: (page: Page) => Promise<void>,
   pixelRatio = 1,
 ): Promise<void> {
-  const studied = scene.study && (await studiedFor(studio.course, scene.study));
+  const studied = scene.study && (await simulateSceneStudy(studio.course, scene.study));
   const known = devices.get(deviceName(studio, studied));
   const context = await studio.browser.newContext({
     viewport: { width: 360, height: 740 },
     deviceScaleFactor: pixelRatio,
     locale: 'en-GB',
-    timezoneId: timezone,
+    timezoneId: sceneTimezone,
     reducedMotion: 'reduce',
     // Storing the whole app on the device would take longer than most scenes.
     serviceWorkers: scene.hasServiceWorker ? 'allow' : 'block',
@@ -37,7 +37,7 @@ export async function inScene(
   try {
     const page = await context.newPage();
     page.setDefaultTimeout(60_000);
-    await page.clock.setFixedTime(now.at);
+    await page.clock.setFixedTime(sceneTime.at);
     if (studied && !known) {
       await restoreBackup(page, studio.url, studied.backup);
       devices.set(deviceName(studio, studied), await context.storageState({ indexedDB: true }));
@@ -56,10 +56,15 @@ export async function inScene(
  */
 const devices = new Map<string, Awaited<ReturnType<BrowserContext['storageState']>>>();
 
-const deviceName = ({ url }: Studio, studied: { readonly backup: string } | undefined): string =>
+const deviceName = ({ url }: ScreenshotStudio, studied: { readonly backup: string } | undefined): string =>
   `${url} ${studied?.backup ?? ''}`;
 
-async function setScene({ site, url }: Studio, scene: Scene, page: Page, hash: string): Promise<void> {
+async function setScene(
+  { site, url }: ScreenshotStudio,
+  scene: ScreenshotScene,
+  page: Page,
+  hash: string,
+): Promise<void> {
   await openApp(page, url + scene.path + hash);
   await scene.act?.(page, { publishNewVersion: () => appendFileSync(join(site, 'sw.js'), '\n// newer') });
   await page.getByText(scene.shows).filter({ visible: true }).first().waitFor();

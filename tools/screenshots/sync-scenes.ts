@@ -1,29 +1,29 @@
 import type { Page } from '@playwright/test';
-import { codeOf } from '#device/services/sync/sync-code.ts';
+import { encodeSyncCode } from '#device/services/sync/sync-code.ts';
 import type { SyncStatus } from '#device/services/sync/sync-service.ts';
-import { appStarted } from '#tests/support/browser.ts';
-import { asUsual, press, type Scene } from './scene.ts';
-import { now } from './studied-weeks.ts';
+import { waitForAppStart } from '#tests/support/browser.ts';
+import { noExtraStudy, clickButton, type ScreenshotScene } from './scene.ts';
+import { sceneTime } from './studied-weeks.ts';
 
-const code = codeOf({
+const code = encodeSyncCode({
   access: { kind: 'gitea', api: 'http://localhost/api/v1', repository: 'you/quorum-progress', token: '0'.repeat(40) },
   key: btoa('k'.repeat(32)),
 });
 
 /** After a token was refused twice, the app sends no request for a day, so these scenes need no storage. */
 const expired: SyncStatus = {
-  worked: { at: now.at - 40_000_000, build: '', received: 0, sent: 24, stored: 0, troubles: [] },
-  failed: { at: now.at, problem: { kind: 'bad-token' }, isRepeated: true },
+  worked: { at: sceneTime.at - 40_000_000, build: '', received: 0, sent: 24, stored: 0, troubles: [] },
+  failed: { at: sceneTime.at, problem: { kind: 'bad-token' }, isRepeated: true },
 };
 
 async function switchOn(page: Page): Promise<void> {
   const kept = { 'quorum.sync-code': code, 'quorum.sync-status': JSON.stringify(expired) };
   await page.evaluate((texts) => void Object.assign(localStorage, texts), kept);
   await page.reload();
-  await appStarted(page);
+  await waitForAppStart(page);
 }
 
-export const syncScenes: readonly Scene[] = [
+export const syncScenes: readonly ScreenshotScene[] = [
   { name: 'sync', path: 'you/sync/', shows: 'Create a fine-grained token' },
   {
     name: 'sync-bucket',
@@ -31,20 +31,20 @@ export const syncScenes: readonly Scene[] = [
     act: async (page) => {
       await page.getByRole('radio', { name: 'S3-compatible bucket' }).check();
       await page.getByLabel('Bucket URL').fill('http://storage.example/my-bucket');
-      await press(page, 'Test and enable');
+      await clickButton(page, 'Test and enable');
     },
     shows: /^Quorum syncs only over HTTPS/,
   },
-  { name: 'sync-expired', path: 'you/sync/', study: asUsual, act: switchOn, shows: /rejected the token/ },
+  { name: 'sync-expired', path: 'you/sync/', study: noExtraStudy, act: switchOn, shows: /rejected the token/ },
   {
     name: 'sync-code',
     path: 'you/sync/',
-    study: asUsual,
+    study: noExtraStudy,
     act: async (page) => {
       await switchOn(page);
-      await press(page, 'Show code');
+      await clickButton(page, 'Show code');
     },
     shows: /^Scan it in Quorum/,
   },
-  { name: 'sync-today', path: '', study: asUsual, act: switchOn, shows: /needs a new token$/ },
+  { name: 'sync-today', path: '', study: noExtraStudy, act: switchOn, shows: /needs a new token$/ },
 ];

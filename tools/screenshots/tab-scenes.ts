@@ -1,28 +1,28 @@
 /** The tabs Learn, Practise and You with the lists behind them: on the first day, after some weeks, and at the end. */
 import type { Page } from '@playwright/test';
-import { drawCheck } from '#study/assessment/check-draw.ts';
-import { outagePrompt } from '#study/progress/course/outages.ts';
+import { drawCheckItems } from '#study/assessment/check-draw.ts';
+import { outagePromptKey } from '#study/progress/course/outages.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { asUsual, press, type Scene } from './scene.ts';
-import { now } from './studied-weeks.ts';
+import { noExtraStudy, clickButton, type ScreenshotScene } from './scene.ts';
+import { sceneTime } from './studied-weeks.ts';
 
-type Study = NonNullable<Scene['study']>;
+type Study = NonNullable<ScreenshotScene['study']>;
 
 const passed =
   (count: number): Study =>
   async (learner, { content }) => {
     for (const { id } of (await content.track()).modules.slice(0, count)) {
       const bank = await content.check(id);
-      const items = bank ? drawCheck(bank, 3) : [];
+      const items = bank ? drawCheckItems(bank, 3) : [];
       if (bank) await learner.takeCheck(bank, { items, answered: 10, missed: count === 1 ? [4] : [] });
     }
   };
 
-export const passedAll = passed(Infinity);
+export const passAllChecks = passed(Infinity);
 
 /** The learner has also read the closing section, so the week's outage is next. */
-export const closedCourse: Study = async (learner, course) => {
-  await passedAll(learner, course);
+export const finishCourse: Study = async (learner, course) => {
+  await passAllChecks(learner, course);
   for (const { id: module, deeper } of (await course.content.track()).modules) {
     for (const { id: section } of deeper.filter(({ isClosing }) => isClosing)) {
       await learner.append({ kind: 'sectionRead', module, section });
@@ -40,7 +40,7 @@ const halfWay: Study = async (learner, course) => {
   for (const { id: puzzle, rounds } of (await course.content.puzzles()).puzzles.slice(0, 3)) {
     for (const { id: round } of rounds) await learner.append({ ...solved, puzzle, round, isClean: true, cards: [] });
   }
-  await learner.append({ kind: 'promptAnswered', prompt: outagePrompt('github-2018'), choice: '1', isRight: true });
+  await learner.append({ kind: 'promptAnswered', prompt: outagePromptKey('github-2018'), choice: '1', isRight: true });
 };
 
 async function unfold(page: Page): Promise<void> {
@@ -49,15 +49,15 @@ async function unfold(page: Page): Promise<void> {
 }
 
 async function returnAfterBreak(page: Page): Promise<void> {
-  await page.clock.setFixedTime(now.at + 40 * DAY_MS);
+  await page.clock.setFixedTime(sceneTime.at + 40 * DAY_MS);
   await page.reload();
 }
 
 const outage = 'outages/zalando-2019/';
 
-const lookAround = (page: Page): Promise<void> => press(page, 'Look at CoreDNS');
+const lookAround = (page: Page): Promise<void> => clickButton(page, 'Look at CoreDNS');
 
-const send = (page: Page): Promise<void> => press(page, 'Send this to a colleague');
+const send = (page: Page): Promise<void> => clickButton(page, 'Send this to a colleague');
 
 async function diagnose(page: Page): Promise<void> {
   await lookAround(page);
@@ -66,25 +66,30 @@ async function diagnose(page: Page): Promise<void> {
 
 async function reachCard(page: Page): Promise<void> {
   await diagnose(page);
-  await press(page, 'Next');
+  await clickButton(page, 'Next');
   await page.getByRole('button', { name: /more memory/ }).click();
-  while (await page.getByRole('button', { name: 'Next', exact: true }).isVisible()) await press(page, 'Next');
-  await press(page, 'Show answer');
+  while (await page.getByRole('button', { name: 'Next', exact: true }).isVisible()) await clickButton(page, 'Next');
+  await clickButton(page, 'Show answer');
 }
 
-export const tabScenes: readonly Scene[] = [
+export const tabScenes: readonly ScreenshotScene[] = [
   { name: 'learn-first-visit', path: 'learn/', shows: 'The numbering starts at 5.1' },
   { name: 'learn', path: 'learn/', study: halfWay, shows: 'min left' },
-  { name: 'learn-complete', path: 'learn/', study: passedAll, shows: 'You’ve passed every check' },
+  { name: 'learn-complete', path: 'learn/', study: passAllChecks, shows: 'You’ve passed every check' },
   { name: 'learn-unfolded', path: 'learn/', act: unfold, shows: 'START HERE' },
-  { name: 'module', path: 'learn/5.1/', study: asUsual, shows: /^(Start|Continue): Clocks and the order of events/ },
+  {
+    name: 'module',
+    path: 'learn/5.1/',
+    study: noExtraStudy,
+    shows: /^(Start|Continue): Clocks and the order of events/,
+  },
   { name: 'module-unfolded', path: 'learn/5.2/', act: unfold, shows: 'Print this module' },
-  { name: 'module-passed', path: 'learn/5.2/', study: passedAll, shows: 'You passed this module' },
+  { name: 'module-passed', path: 'learn/5.2/', study: passAllChecks, shows: 'You passed this module' },
   { name: 'practise-first', path: 'practise/', shows: ' total' },
   { name: 'practise', path: 'practise/', study: halfWay, shows: '1 of 12 finished' },
   { name: 'practise-questions', path: 'practise/questions/', study: halfWay, shows: 'passed, 9 of 10' },
   { name: 'outages', path: 'outages/', study: halfWay, shows: '✓ finished' },
-  { name: 'outage-of-the-week', path: '', study: closedCourse, shows: 'This week’s real outage' },
+  { name: 'outage-of-the-week', path: '', study: finishCourse, shows: 'This week’s real outage' },
   { name: 'outage-alert', path: outage, shows: 'You are on call' },
   { name: 'outage-evidence', path: outage, act: lookAround, shows: 'You look at CoreDNS' },
   { name: 'outage-verdict', path: outage, act: diagnose, shows: 'Not quite.' },
@@ -93,7 +98,7 @@ export const tabScenes: readonly Scene[] = [
   { name: 'outage-card', path: outage, act: reachCard, shows: 'Got it' },
   { name: 'list-of-puzzles-first-visit', path: 'puzzles/', shows: 'Start here' },
   { name: 'list-of-puzzles', path: 'puzzles/', study: halfWay, shows: 'Up next' },
-  { name: 'your-system', path: 'questions/', study: asUsual, shows: '1 design review' },
+  { name: 'your-system', path: 'questions/', study: noExtraStudy, shows: '1 design review' },
   {
     name: 'your-system-unfolded',
     path: 'questions/#what-if-it-is-slow',
@@ -104,10 +109,10 @@ export const tabScenes: readonly Scene[] = [
   {
     name: 'you-after-a-break',
     path: 'you/',
-    study: asUsual,
+    study: noExtraStudy,
     act: returnAfterBreak,
     shows: /concepts? (is|are) fading/,
   },
-  { name: 'you-finished', path: 'you/', study: passedAll, shows: 'Course record' },
-  { name: 'you-unfolded', path: 'you/', study: asUsual, act: unfold, shows: 'Your next review is' },
+  { name: 'you-finished', path: 'you/', study: passAllChecks, shows: 'Course record' },
+  { name: 'you-unfolded', path: 'you/', study: noExtraStudy, act: unfold, shows: 'Your next review is' },
 ];

@@ -1,7 +1,7 @@
 import type { FieldProgram } from '../systems.ts';
 
 /** How to run one code block of a section exactly as it is printed. */
-export interface BlockRun {
+export interface CodeBlockRun {
   /** As `section-id#block-id`. */
   readonly block: string;
   /** The programs whose versions the block will name. */

@@ -1,6 +1,6 @@
-import type { BlockRun } from './block-run.ts';
+import type { CodeBlockRun } from './block-run.ts';
 
-const onPostgres = (block: string, tables: string, script: string, shows: RegExp): BlockRun => ({
+const onPostgres = (block: string, tables: string, script: string, shows: RegExp): CodeBlockRun => ({
   block,
   on: ['PostgreSQL'],
   script: `start_postgresql -c shared_preload_libraries=pg_stat_statements; psql -q -c "${tables}"\n${script}`,
@@ -12,7 +12,7 @@ const payments = `create table payments
 const outbox = 'create table outbox (id uuid primary key, payload jsonb, created_at timestamptz default now())';
 const customers = "create table customers as select n as id, 'name ' || n as name from generate_series(1, 100) n";
 
-export const fundamentalsQueries: readonly BlockRun[] = [
+export const fundamentalsQueries: readonly CodeBlockRun[] = [
   onPostgres(
     'doing-it-twice-safely#claim-the-key',
     payments,

@@ -1,4 +1,4 @@
-import type { BlockRun } from './block-run.ts';
+import type { CodeBlockRun } from './block-run.ts';
 import { fundamentalsQueries } from './module-5-1-queries.ts';
 
 const scene = (name: string): string => `. "$ROOT/authoring/field/blocks/scenes/${name}.sh"`;
@@ -10,7 +10,7 @@ section = json.load(open(sys.argv[1]))
 print(*next(b for s in section["screens"] for b in s["blocks"] if b["id"] == "the-small-shop")["lines"], sep="\\n")
 ' "$ROOT/content/distributed-systems/modules/5.1/sections/what-a-design-assumes.json" > shop.py`;
 
-export const fundamentalsBlocks: readonly BlockRun[] = [
+export const fundamentalsBlocks: readonly CodeBlockRun[] = [
   ...fundamentalsQueries,
   {
     block: 'two-machines-is-enough#list-connections',

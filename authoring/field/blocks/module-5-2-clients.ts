@@ -1,7 +1,7 @@
 /** The code of module 5.2 that belongs into a program. */
-import type { BlockRun } from './block-run.ts';
+import type { CodeBlockRun } from './block-run.ts';
 
-export const clientBlocks: readonly BlockRun[] = [
+export const clientBlocks: readonly CodeBlockRun[] = [
   {
     block: 'what-counts-as-committed#sell-one-pair',
     on: ['etcd'],

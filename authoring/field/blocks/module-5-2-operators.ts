@@ -1,7 +1,7 @@
 /** The commands and queries with which module 5.2 looks at etcd. */
-import type { BlockRun } from './block-run.ts';
+import type { CodeBlockRun } from './block-run.ts';
 
-export const operatorBlocks: readonly BlockRun[] = [
+export const operatorBlocks: readonly CodeBlockRun[] = [
   {
     block: 'agreeing-on-one-value#two-alerts',
     on: ['etcd', 'Prometheus'],

@@ -1,11 +1,11 @@
 /** The code blocks about writes that collide: version checks, transactions and CRDTs. */
-import type { BlockRun } from './block-run.ts';
+import type { CodeBlockRun } from './block-run.ts';
 
 const shop = `start_postgresql
   psql -qc "create table product as select 42 id, 50 price, 'old' as text, 7 as version;
     create table coupon (product int, amount int)"`;
 
-export const conflictBlocks: readonly BlockRun[] = [
+export const conflictBlocks: readonly CodeBlockRun[] = [
   {
     block: 'when-writes-collide#update-if-version',
     on: ['PostgreSQL'],

@@ -1,11 +1,11 @@
 /** The code blocks about caches, read models and followers. */
-import type { BlockRun } from './block-run.ts';
+import type { CodeBlockRun } from './block-run.ts';
 
 const shop = `start_postgresql
   psql -qc 'create table product (id int primary key, price int, listed bool, version int);
     create table bargains (like product including all); create table outbox (event jsonb)'`;
 
-export const copyBlocks: readonly BlockRun[] = [
+export const replicaBlocks: readonly CodeBlockRun[] = [
   {
     block: 'copies-that-disagree#expire-after-a-minute',
     on: ['Python', 'Redis'],

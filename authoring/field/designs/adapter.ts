@@ -1,5 +1,5 @@
 /** What a product needs so that the counterexamples of its design model can be played on real servers. */
-import type { Scope } from '#simulation/design/harm-finder.ts';
+import type { FaultScope } from '#simulation/design/harm-finder.ts';
 import type { FaultKind } from '#simulation/design/faults.ts';
 import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
 import type { Recorder } from '../recorder.ts';
@@ -18,10 +18,10 @@ export interface LiveCluster<Move> {
    */
   readonly play: (move: Move) => Promise<void>;
   /** Judges by what the servers have answered, and never by the model or by which pass it is. */
-  readonly observe: (question: string) => Promise<Observation>;
+  readonly observe: (question: string) => Promise<HarmObservation>;
 }
 
-export interface Observation {
+export interface HarmObservation {
   readonly isHarmed: boolean;
   /** What was seen, as a whole sentence that is the same in every recording. */
   readonly text: string;
@@ -33,7 +33,7 @@ export interface DesignCase {
   /** All of them, apart from added settings that have their default. */
   readonly settings: SettingValues;
   readonly ruledOut?: readonly FaultKind[];
-  readonly scope?: Scope;
+  readonly scope?: FaultScope;
   /** The settings that differ in the second pass, including those that only apply then. */
   readonly change: SettingValues;
   /** How the record names the change, if not with today's labels of the form. */

@@ -3,12 +3,15 @@ import { existsSync, readFileSync } from 'node:fs';
 import type { RecordedRun } from '#content/figures/record.ts';
 import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
-import type { Recorder, Runs } from '../recorder.ts';
-import type { DesignAdapter, DesignCase, Observation } from './adapter.ts';
-import { faultsInReplay, namedSettings, predictionFor } from './prediction.ts';
+import type { Recorder, RunScripts } from '../recorder.ts';
+import type { DesignAdapter, DesignCase, HarmObservation } from './adapter.ts';
+import { countFaultsInReplay, requireExplicitSettings, predictCounterexample } from './prediction.ts';
 
 /** A run fails, and so is never kept, unless the servers show the harm before the change and not after it. */
-export function designRuns<Move>(adapter: DesignAdapter<Move>, cases: Readonly<Record<string, DesignCase>>): Runs {
+export function createDesignRuns<Move>(
+  adapter: DesignAdapter<Move>,
+  cases: Readonly<Record<string, DesignCase>>,
+): RunScripts {
   return Object.fromEntries(
     Object.entries(cases).map(([id, asked]) => [id, (recorder: Recorder) => playCase(recorder, adapter, id, asked)]),
   );
@@ -22,7 +25,7 @@ async function playCase<Move>(
 ): Promise<void> {
   const { model } = adapter;
   const { question, ruledOut = [], scope = 'servers' } = asked;
-  const settings = namedSettings(model, asked.settings);
+  const settings = requireExplicitSettings(model, asked.settings);
   const change = changedSettings(model, settings, asked.change);
   const moves = movesFor(model, id, asked);
 
@@ -44,15 +47,16 @@ async function playCase<Move>(
 function changedSettings(model: DesignModel, settings: SettingValues, change: SettingValues): SettingValues {
   const applying = completeSettings(model, { ...settings, ...change });
   const kept = Object.entries(settings).filter(([id]) => id in applying);
-  return namedSettings(model, { ...Object.fromEntries(kept), ...change });
+  return requireExplicitSettings(model, { ...Object.fromEntries(kept), ...change });
 }
 
 /** A record keeps its moves for as long as the model agrees with them, even if the search now prefers others. */
 function movesFor(model: DesignModel, id: string, asked: DesignCase): readonly string[] {
   const file = `content/distributed-systems/records/${id}.json`;
   const kept = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as RecordedRun).design?.moves : undefined;
-  if (kept && faultsInReplay(model, namedSettings(model, asked.settings), asked.question, kept) !== null) return kept;
-  return predictionFor(model, asked).steps.map(({ move }) => JSON.stringify(move));
+  if (kept && countFaultsInReplay(model, requireExplicitSettings(model, asked.settings), asked.question, kept) !== null)
+    return kept;
+  return predictCounterexample(model, asked).steps.map(({ move }) => JSON.stringify(move));
 }
 
 const inWords = (model: DesignModel, before: SettingValues, after: SettingValues): string =>
@@ -70,7 +74,7 @@ async function playPass<Move>(
   settings: SettingValues,
   moves: readonly string[],
   question: string,
-): Promise<Observation> {
+): Promise<HarmObservation> {
   const cluster = await adapter.start(recorder, settings);
   for (const move of moves) await cluster.play(JSON.parse(move) as Move);
   return cluster.observe(question);

@@ -1,16 +1,16 @@
 /** The counterexamples of the etcd model that are played on real servers. */
 import { etcdModel } from '#simulation/design/models/etcd/model.ts';
 import type { Move } from '#simulation/design/models/etcd/moves.ts';
-import { configOf } from '#simulation/design/models/etcd/settings.ts';
+import { toEtcdConfig } from '#simulation/design/models/etcd/settings.ts';
 import { startEtcd } from '../etcd.ts';
 import type { DesignAdapter } from './adapter.ts';
-import { designRuns } from './design-runs.ts';
+import { createDesignRuns } from './design-runs.ts';
 import { LiveEtcd } from './etcd-cluster.ts';
 
 const adapter: DesignAdapter<Move> = {
   model: etcdModel,
   start: async (recorder, settings) => {
-    const config = configOf(settings);
+    const config = toEtcdConfig(settings);
     if (config.zones.length > config.voters || !config.hasFsync) {
       throw new Error('Learners and --unsafe-no-fsync are not played on etcd.');
     }
@@ -39,7 +39,7 @@ const toFive = {
   changeInWords: 'five voting members in three zones (2 + 2 + 1)',
 };
 
-export const etcdDesigns = designRuns(adapter, {
+export const etcdDesignRuns = createDesignRuns(adapter, {
   'etcd-two-disks': { question: 'lostWrite', settings: three, ...toFive },
   'etcd-empty-member': { question: 'lostWrite', settings: { ...three, repair: 'rejoin' }, ...toFive },
   'etcd-old-leader-read': {

@@ -1,14 +1,14 @@
 /** Plays the moves of the etcd model on real members. Elections are left to them. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import type { Move } from '#simulation/design/models/etcd/moves.ts';
 import type { Config } from '#simulation/design/models/etcd/settings.ts';
 import { memberName } from '#simulation/design/models/etcd/state.ts';
 import type { EtcdCluster } from '../etcd.ts';
-import { openLink } from '../proxy-link.ts';
-import type { Answer, Recorder } from '../recorder.ts';
-import type { LiveCluster, Observation } from './adapter.ts';
+import { openProxyLink } from '../proxy-link.ts';
+import type { CommandResult, Recorder } from '../recorder.ts';
+import type { LiveCluster, HarmObservation } from './adapter.ts';
 
 type Member = EtcdCluster['A'];
 
@@ -27,7 +27,7 @@ export class LiveEtcd implements LiveCluster<Move> {
   #isLagging = false;
   #isConfirmed = false;
   #isAbandoned = false;
-  #read: Answer | null = null;
+  #read: CommandResult | null = null;
 
   constructor(recorder: Recorder, config: Config, etcd: EtcdCluster) {
     this.#recorder = recorder;
@@ -75,7 +75,7 @@ export class LiveEtcd implements LiveCluster<Move> {
     }
   }
 
-  async observe(question: string): Promise<Observation> {
+  async observe(question: string): Promise<HarmObservation> {
     if (question === 'writesStop') {
       const isHarmed = !(await this.#canWrite('client', 'x'));
       return { isHarmed, text: isHarmed ? 'The next write failed.' : 'The next write was acknowledged.' };
@@ -101,7 +101,7 @@ export class LiveEtcd implements LiveCluster<Move> {
   #present = (): readonly Member[] => this.#byName().filter((one) => !this.#away.has(one));
   #hasMajority = (): boolean => this.#present().length >= this.#config.majority;
 
-  #get = (at: Member, isLinearizable: boolean): Promise<Answer> =>
+  #get = (at: Member, isLinearizable: boolean): Promise<CommandResult> =>
     this.#recorder.type('reader', `etcdctl get x${isLinearizable ? '' : ' --consistency=s'} --print-value-only`, {
       at,
     });
@@ -111,7 +111,7 @@ export class LiveEtcd implements LiveCluster<Move> {
     const others = this.#present().filter((one) => one !== leader);
     const lagging = others.slice(this.#config.majority - 1);
     if (lagging.length > 0 && this.#away.size === 0) {
-      const names = listed(lagging.map(({ name }) => name));
+      const names = formatList(lagging.map(({ name }) => name));
       this.#recorder.event('network', `imitates replication lag by cutting off ${names} for a moment`);
       for (const one of lagging) this.#etcd.isolate(one);
       this.#isLagging = true;
@@ -171,7 +171,7 @@ export class LiveEtcd implements LiveCluster<Move> {
   }
 
   async #writeWithoutAnswer(leader: Member): Promise<void> {
-    const link = await openLink(this.#recorder, CLIENT_LINK_PORT, leader.port);
+    const link = await openProxyLink(this.#recorder, CLIENT_LINK_PORT, leader.port);
     link.loseAnswerTo(PUT_BYTES);
     const at = {
       ...leader,

@@ -3,10 +3,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { waitFor, type Recorder } from '../recorder.ts';
 
-export const MEMBERS: readonly number[] = [2579, 2479, 2379];
+export const PATRONI_ETCD_PORTS: readonly number[] = [2579, 2479, 2379];
 
-export async function startStore(recorder: Recorder): Promise<void> {
-  for (const port of MEMBERS) {
+export async function startPatroniEtcd(recorder: Recorder): Promise<void> {
+  for (const port of PATRONI_ETCD_PORTS) {
     recorder.start(['etcd', '--config-file', writeMemberFile(recorder, port)], {}, { logFile: `e${port}.log` });
   }
   await waitFor('etcd', async () => (await recorder.run('ETCDCTL_API=3 etcdctl endpoint health --cluster')).ok);
@@ -24,7 +24,7 @@ function writeMemberFile(recorder: Recorder, port: number): string {
     'advertise-client-urls': `http://127.0.0.1:${port}`,
     'listen-peer-urls': peerUrl(port),
     'initial-advertise-peer-urls': peerUrl(port),
-    'initial-cluster': MEMBERS.map((member) => `e${member}=${peerUrl(member)}`).join(),
+    'initial-cluster': PATRONI_ETCD_PORTS.map((member) => `e${member}=${peerUrl(member)}`).join(),
     'initial-cluster-state': 'new',
     // Patroni talks to this gateway, which a configuration file leaves off unless it says so.
     'enable-grpc-gateway': true,

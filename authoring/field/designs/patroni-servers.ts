@@ -2,10 +2,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Config } from '#simulation/design/models/postgresql/settings.ts';
-import { asPostgres, findPostgresFolder, type Database, type PostgreSql } from '../postgresql.ts';
+import { postgresUserPrefix, findPostgresFolder, type PostgresServer, type PostgresCluster } from '../postgresql.ts';
 import { waitFor, type Recorder } from '../recorder.ts';
-import { MEMBERS, startStore } from './patroni-etcd.ts';
-import { databasesFor, type ReplicatedServers } from './postgresql-servers.ts';
+import { PATRONI_ETCD_PORTS, startPatroniEtcd } from './patroni-etcd.ts';
+import { createPostgresServers, type ReplicatedServers } from './postgresql-servers.ts';
 
 const PATIENCE = { timeoutMs: 120_000, everyMs: 500 };
 /** Three times as long as the leader key lives. */
@@ -13,15 +13,15 @@ const FAILOVER_MS = 60_000;
 
 export async function startPatroniServers(
   recorder: Recorder,
-  sql: PostgreSql,
+  sql: PostgresCluster,
   config: Config,
 ): Promise<ReplicatedServers> {
   if ((config.isManaged && config.isQuorum) || config.dcs === 'servers' || config.isFenced) {
     throw new Error('Quorum mode, an etcd on the database servers and a watchdog cannot be played.');
   }
-  const servers = databasesFor(recorder, config);
-  const first = servers[0] as Database;
-  await startStore(recorder);
+  const servers = createPostgresServers(recorder, config);
+  const first = servers[0] as PostgresServer;
+  await startPatroniEtcd(recorder);
   for (const [index, server] of servers.entries()) {
     writePatroniFile(recorder, config, server);
     startPatroni(recorder, sql, server);
@@ -71,27 +71,27 @@ export async function startPatroniServers(
   };
 }
 
-const patroniFile = ({ name }: Database): string => `${name}.yml`;
+const patroniFile = ({ name }: PostgresServer): string => `${name}.yml`;
 
-function writePatroniFile(recorder: Recorder, config: Config, server: Database): void {
+function writePatroniFile(recorder: Recorder, config: Config, server: PostgresServer): void {
   writeFileSync(join(recorder.folder, patroniFile(server)), JSON.stringify(configuration(config, server)));
 }
 
-function startPatroni(recorder: Recorder, sql: PostgreSql, server: Database): void {
-  server.process = recorder.start([...asPostgres, 'patroni', patroniFile(server)], server.environment, {
+function startPatroni(recorder: Recorder, sql: PostgresCluster, server: PostgresServer): void {
+  server.process = recorder.start([...postgresUserPrefix, 'patroni', patroniFile(server)], server.environment, {
     logFile: `${server.name}.log`,
   });
   recorder.atTheEnd(() => sql.kill(server));
 }
 
-function configuration(config: Config, { name, port, folder }: Database): object {
+function configuration(config: Config, { name, port, folder }: PostgresServer): object {
   const address = `127.0.0.1:${port}`;
   const api = `127.0.0.1:${port + 3000}`;
   return {
     scope: 'shop',
     name,
     restapi: { listen: api, connect_address: api },
-    etcd3: { hosts: MEMBERS.map((member) => `127.0.0.1:${member}`) },
+    etcd3: { hosts: PATRONI_ETCD_PORTS.map((member) => `127.0.0.1:${member}`) },
     watchdog: { mode: 'off' },
     bootstrap: {
       initdb: [{ auth: 'trust' }, { locale: 'C' }, 'no-sync'],

@@ -3,12 +3,17 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { postgresqlModel } from '#simulation/design/models/postgresql/model.ts';
 import type { Move } from '#simulation/design/models/postgresql/moves.ts';
-import { configOf, standbyNamesText, type Config } from '#simulation/design/models/postgresql/settings.ts';
-import { PostgreSql, type Database } from '../postgresql.ts';
-import { waitFor, type Answer, type Recorder } from '../recorder.ts';
-import type { DesignAdapter, LiveCluster, Observation } from './adapter.ts';
+import { toPostgresConfig, formatStandbyNames, type Config } from '#simulation/design/models/postgresql/settings.ts';
+import { PostgresCluster, type PostgresServer } from '../postgresql.ts';
+import { waitFor, type CommandResult, type Recorder } from '../recorder.ts';
+import type { DesignAdapter, LiveCluster, HarmObservation } from './adapter.ts';
 import { startPatroniServers } from './patroni-servers.ts';
-import { startLine, startPlainServers, startWith, type ReplicatedServers } from './postgresql-servers.ts';
+import {
+  buildPostgresStartCommand,
+  startServersWithoutPatroni,
+  startPostgresWithCommand,
+  type ReplicatedServers,
+} from './postgresql-servers.ts';
 
 const WRITE = 'insert into paid values (20)';
 const READ = 'select count(*) from paid where n = 20';
@@ -19,12 +24,12 @@ const STALL_MS = 30_000;
 export const postgresqlAdapter: DesignAdapter<Move> = {
   model: postgresqlModel,
   async start(recorder: Recorder, settings: SettingValues) {
-    const config = configOf(settings);
-    const sql = new PostgreSql(recorder);
+    const config = toPostgresConfig(settings);
+    const sql = new PostgresCluster(recorder);
     const cluster = await (config.failover === 'patroni'
       ? startPatroniServers(recorder, sql, config)
-      : startPlainServers(recorder, sql, config, standbyNamesText(settings['names'] ?? 'none')));
-    const [primary, ...standbys] = cluster.servers as [Database, ...Database[]];
+      : startServersWithoutPatroni(recorder, sql, config, formatStandbyNames(settings['names'] ?? 'none')));
+    const [primary, ...standbys] = cluster.servers as [PostgresServer, ...PostgresServer[]];
     await sql.query(primary, 'create table paid (n int)');
     // A standby that restarts goes back to its last checkpoint, which should at least have the table.
     for (const server of cluster.servers) {
@@ -39,24 +44,24 @@ export const postgresqlAdapter: DesignAdapter<Move> = {
 
 class LivePostgres implements LiveCluster<Move> {
   readonly #recorder: Recorder;
-  readonly #sql: PostgreSql;
+  readonly #sql: PostgresCluster;
   readonly #config: Config;
   readonly #cluster: ReplicatedServers;
   /** The servers that have crashed or are cut off. */
-  readonly #failed = new Set<Database>();
+  readonly #failed = new Set<PostgresServer>();
   /** The process id of each paused WAL sender, by the name of its standby. */
   readonly #senders = new Map<string, number>();
-  #primary: Database;
+  #primary: PostgresServer;
   #hasWaited = false;
-  #commit: Answer | null = null;
-  #read: { readonly at: Database; readonly answer: Answer } | null = null;
+  #commit: CommandResult | null = null;
+  #read: { readonly at: PostgresServer; readonly answer: CommandResult } | null = null;
 
-  constructor(recorder: Recorder, sql: PostgreSql, config: Config, cluster: ReplicatedServers) {
+  constructor(recorder: Recorder, sql: PostgresCluster, config: Config, cluster: ReplicatedServers) {
     this.#recorder = recorder;
     this.#sql = sql;
     this.#config = config;
     this.#cluster = cluster;
-    this.#primary = cluster.servers[0] as Database;
+    this.#primary = cluster.servers[0] as PostgresServer;
   }
 
   async play(move: Move): Promise<void> {
@@ -64,7 +69,7 @@ class LivePostgres implements LiveCluster<Move> {
       throw new Error(`The move ${JSON.stringify(move)} cannot be played on these servers.`);
     };
     if (!('server' in move)) return unplayable();
-    const server = this.#cluster.servers[move.server] as Database;
+    const server = this.#cluster.servers[move.server] as PostgresServer;
     const { crash, cut = unplayable, hang = unplayable, restart = unplayable } = this.#cluster;
     if (move.kind === 'crash' || move.kind === 'cut' || move.kind === 'lostDisk') this.#failed.add(server);
     switch (move.kind) {
@@ -104,7 +109,7 @@ class LivePostgres implements LiveCluster<Move> {
     }
   }
 
-  async observe(question: string): Promise<Observation> {
+  async observe(question: string): Promise<HarmObservation> {
     const commit = this.#commit;
     const hasWarning = commit?.output.includes('canceling wait for synchronous replication') ?? false;
     const isSaved = commit?.ok === true && (this.#config.trustsCancelled || !hasWarning);
@@ -137,7 +142,7 @@ class LivePostgres implements LiveCluster<Move> {
   }
 
   /** Starts the commit while everything that it need not wait for is held back. */
-  async #write(at: Database): Promise<void> {
+  async #write(at: PostgresServer): Promise<void> {
     await this.#pauseSenders(at);
     for (const standby of this.#config.reads === 'primary' ? [] : this.#standbys) {
       await this.#sql.type('operator', standby, 'select pg_wal_replay_pause()');
@@ -156,7 +161,7 @@ class LivePostgres implements LiveCluster<Move> {
     this.#hasWaited = true;
   }
 
-  async #pauseSenders(at: Database): Promise<void> {
+  async #pauseSenders(at: PostgresServer): Promise<void> {
     const senders = await this.#sql.query(at, 'select application_name, pid from pg_stat_replication');
     for (const [, name = '', pid] of senders.matchAll(/^(\w)\|(\d+)$/gm)) this.#senders.set(name, Number(pid));
     for (const pid of this.#senders.values()) process.kill(pid, 'SIGSTOP');
@@ -177,9 +182,14 @@ class LivePostgres implements LiveCluster<Move> {
   }
 
   /** A server that refuses to start is replaced like any other that has failed. */
-  async #startEmpty(server: Database): Promise<void> {
+  async #startEmpty(server: PostgresServer): Promise<void> {
     const { startsEmpty } = this.#config;
-    const isUp = await startWith(this.#recorder, this.#sql, server, startLine(server.folder, startsEmpty));
+    const isUp = await startPostgresWithCommand(
+      this.#recorder,
+      this.#sql,
+      server,
+      buildPostgresStartCommand(server.folder, startsEmpty),
+    );
     const how = startsEmpty
       ? 'by a script that first runs `initdb`, as the Docker image does'
       : 'with `postgres` alone';
@@ -188,7 +198,7 @@ class LivePostgres implements LiveCluster<Move> {
   }
 
   /** An answer that comes after other steps is recorded after them. */
-  async #commitAt(at: Database): Promise<void> {
+  async #commitAt(at: PostgresServer): Promise<void> {
     const command = `psql -Atc "${WRITE}"`;
     const step = this.#recorder.step({ who: 'client', at: at.name, command });
     const answer = await this.#recorder.run(command, { at, timeoutMs: 120_000 });
@@ -208,7 +218,7 @@ class LivePostgres implements LiveCluster<Move> {
   }
 
   /** If the settings make the commit wait, it is given what it waits for, one thing at a time. */
-  async #confirm(at: Database): Promise<void> {
+  async #confirm(at: PostgresServer): Promise<void> {
     const voters = `select application_name from pg_stat_replication where sync_state in ('sync', 'quorum') order by 1`;
     const names = (await this.#sql.query(at, voters)).split('\n').filter((name) => this.#senders.has(name));
     const helps = [
@@ -224,7 +234,7 @@ class LivePostgres implements LiveCluster<Move> {
     await waitFor('the commit to return', () => this.#commit);
   }
 
-  async #readAt(wanted: Database): Promise<void> {
+  async #readAt(wanted: PostgresServer): Promise<void> {
     const at = this.#config.reads === 'primary' ? await this.#orPrimary(wanted) : wanted;
     this.#read = { at, answer: await this.#sql.type('client', at, READ) };
   }
@@ -234,18 +244,18 @@ class LivePostgres implements LiveCluster<Move> {
     this.#commit = await this.#sql.type('client', this.#primary, WRITE, STALL_MS);
   }
 
-  async #failOver(wanted?: Database): Promise<void> {
+  async #failOver(wanted?: PostgresServer): Promise<void> {
     this.#primary = await this.#cluster.failOver(this.#primary, this.#standbys, wanted);
   }
 
   /** A client that looks for a primary stays with any server that says it is one. */
-  async #orPrimary(server: Database): Promise<Database> {
+  async #orPrimary(server: PostgresServer): Promise<PostgresServer> {
     return (await this.#sql.query(server, 'select pg_is_in_recovery()')) === 'f' ? server : this.#primary;
   }
 
-  #isUp = async (server: Database): Promise<boolean> => (await this.#sql.query(server, 'select 1')) === '1';
+  #isUp = async (server: PostgresServer): Promise<boolean> => (await this.#sql.query(server, 'select 1')) === '1';
 
-  get #standbys(): readonly Database[] {
+  get #standbys(): readonly PostgresServer[] {
     return this.#cluster.servers.filter((one) => one !== this.#primary && !this.#failed.has(one));
   }
 }

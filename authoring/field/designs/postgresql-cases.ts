@@ -1,6 +1,6 @@
-import { onNewer } from '../newer-servers.ts';
-import type { Runs } from '../recorder.ts';
-import { designRuns } from './design-runs.ts';
+import { withNewerServers } from '../newer-servers.ts';
+import type { RunScripts } from '../recorder.ts';
+import { createDesignRuns } from './design-runs.ts';
 import { postgresqlAdapter } from './postgresql-adapter.ts';
 
 const plain = {
@@ -25,7 +25,7 @@ const patroni = {
   reads: 'primary',
 };
 
-const onDebian = designRuns(postgresqlAdapter, {
+const onDebian = createDesignRuns(postgresqlAdapter, {
   'pg-default-failover': { question: 'lostWrite', settings: plain, change: waiting },
   'pg-commit-off': {
     question: 'lostWrite',
@@ -84,7 +84,7 @@ const onDebian = designRuns(postgresqlAdapter, {
   },
 });
 
-const onNewest = designRuns(postgresqlAdapter, {
+const onNewest = createDesignRuns(postgresqlAdapter, {
   'pg-empty-volume': {
     question: 'lostWrite',
     settings: pair,
@@ -93,4 +93,4 @@ const onNewest = designRuns(postgresqlAdapter, {
   },
 });
 
-export const postgresqlDesigns: Runs = { ...onDebian, ...onNewer('postgresql', onNewest) };
+export const postgresqlDesignRuns: RunScripts = { ...onDebian, ...withNewerServers('postgresql', onNewest) };

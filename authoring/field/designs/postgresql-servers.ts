@@ -1,27 +1,36 @@
 /** The servers A, B, C … of a PostgreSQL set-up, and the faults that differ with who runs them. */
-import { nameOf, type Config } from '#simulation/design/models/postgresql/settings.ts';
-import { openLink, type Link } from '../proxy-link.ts';
-import { asPostgres, newDatabase, type Database, type PostgreSql } from '../postgresql.ts';
+import { postgresServerName, type Config } from '#simulation/design/models/postgresql/settings.ts';
+import { openProxyLink, type ProxyLink } from '../proxy-link.ts';
+import { postgresUserPrefix, createPostgresServer, type PostgresServer, type PostgresCluster } from '../postgresql.ts';
 import { waitFor, type Recorder } from '../recorder.ts';
 
 export interface ReplicatedServers {
-  readonly servers: readonly Database[];
-  readonly crash: (server: Database) => Promise<void>;
+  readonly servers: readonly PostgresServer[];
+  readonly crash: (server: PostgresServer) => Promise<void>;
   /** Replaces the primary in the way that the settings say, and returns the new one. Only an operator takes `wanted`. */
-  readonly failOver: (old: Database, standbys: readonly Database[], wanted?: Database) => Promise<Database>;
+  readonly failOver: (
+    old: PostgresServer,
+    standbys: readonly PostgresServer[],
+    wanted?: PostgresServer,
+  ) => Promise<PostgresServer>;
   /** These are absent where the fault cannot be played. */
-  readonly cut?: (server: Database) => void;
-  readonly hang?: (server: Database) => void;
-  readonly restart?: (server: Database) => Promise<void>;
+  readonly cut?: (server: PostgresServer) => void;
+  readonly hang?: (server: PostgresServer) => void;
+  readonly restart?: (server: PostgresServer) => Promise<void>;
 }
 
 /** The shell command that starts a server. With `startsEmpty`, it does what the entry point of the Docker image does. */
-export const startLine = (folder: string, startsEmpty: boolean): string =>
+export const buildPostgresStartCommand = (folder: string, startsEmpty: boolean): string =>
   `${startsEmpty ? `test -s ${folder}/PG_VERSION || initdb -D ${folder} -U postgres -A trust -N --locale=C; ` : ''}exec postgres -D ${folder} -k ''`;
 
 /** Returns whether the server came up. */
-export async function startWith(recorder: Recorder, sql: PostgreSql, server: Database, line: string): Promise<boolean> {
-  server.process = recorder.start([...asPostgres, 'bash', '-c', line], server.environment, {
+export async function startPostgresWithCommand(
+  recorder: Recorder,
+  sql: PostgresCluster,
+  server: PostgresServer,
+  line: string,
+): Promise<boolean> {
+  server.process = recorder.start([...postgresUserPrefix, 'bash', '-c', line], server.environment, {
     logFile: `${server.name}.log`,
   });
   recorder.atTheEnd(() => sql.kill(server));
@@ -31,39 +40,39 @@ export async function startWith(recorder: Recorder, sql: PostgreSql, server: Dat
   return !hasEnded;
 }
 
-export const databasesFor = (recorder: Recorder, { zones }: Config): readonly Database[] =>
-  zones.map((_, id) => newDatabase(recorder, nameOf(id), 5432 + id));
+export const createPostgresServers = (recorder: Recorder, { zones }: Config): readonly PostgresServer[] =>
+  zones.map((_, id) => createPostgresServer(recorder, postgresServerName(id), 5432 + id));
 
 /** Servers without Patroni. Where the settings name a failover tool, this code stands in for it. */
-export async function startPlainServers(
+export async function startServersWithoutPatroni(
   recorder: Recorder,
-  sql: PostgreSql,
+  sql: PostgresCluster,
   config: Config,
   standbyNames: string,
 ): Promise<ReplicatedServers> {
-  const servers = databasesFor(recorder, config);
-  const [first, ...others] = servers as [Database, ...Database[]];
-  const links: { readonly ends: readonly Database[]; readonly link: Link }[] = [];
-  const isCrashed = new Set<Database>();
+  const servers = createPostgresServers(recorder, config);
+  const [first, ...others] = servers as [PostgresServer, ...PostgresServer[]];
+  const links: { readonly ends: readonly PostgresServer[]; readonly link: ProxyLink }[] = [];
+  const isCrashed = new Set<PostgresServer>();
 
-  async function connectionFrom(standby: Database, primary: Database): Promise<string> {
+  async function connectionFrom(standby: PostgresServer, primary: PostgresServer): Promise<string> {
     const port = 6000 + links.length;
-    links.push({ ends: [standby, primary], link: await openLink(recorder, port, primary.port) });
+    links.push({ ends: [standby, primary], link: await openProxyLink(recorder, port, primary.port) });
     return `host=127.0.0.1 port=${port} user=postgres application_name=${standby.name}`;
   }
 
-  async function crash(server: Database): Promise<void> {
+  async function crash(server: PostgresServer): Promise<void> {
     isCrashed.add(server);
     await sql.crash(server);
   }
 
-  async function furthestOf(standbys: readonly Database[]): Promise<Database> {
+  async function furthestOf(standbys: readonly PostgresServer[]): Promise<PostgresServer> {
     const positions: number[] = [];
     for (const standby of standbys) {
       const { output } = await sql.type('failover tool', standby, `select pg_last_wal_receive_lsn() - '0/0'`);
       positions.push(Number(output));
     }
-    return standbys[positions.indexOf(Math.max(...positions))] as Database;
+    return standbys[positions.indexOf(Math.max(...positions))] as PostgresServer;
   }
 
   await sql.startPrimary(

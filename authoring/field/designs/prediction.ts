@@ -1,15 +1,19 @@
 /** What a design model says about a case, and about the moves that were played earlier. */
-import { answersFor, type Finding } from '#simulation/design/answers.ts';
+import { computeDesignAnswers, type Finding } from '#simulation/design/answers.ts';
 import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
-import { checkedSettings } from '#simulation/design/model-settings.ts';
+import { validateDesignSettings } from '#simulation/design/model-settings.ts';
 import { createStateGraph } from '#simulation/design/state-graph.ts';
 import type { DesignCase } from './adapter.ts';
 
 /** The shortest harmful run, as the app would show it. Throws without one. */
-export function predictionFor(model: DesignModel, asked: Omit<DesignCase, 'change'>): Finding {
+export function predictCounterexample(model: DesignModel, asked: Omit<DesignCase, 'change'>): Finding {
   const { question, ruledOut = [], scope = 'servers' } = asked;
   const alone = { ...model, questions: model.questions.filter(({ id }) => id === question) };
-  const { answers } = answersFor(alone, { model: model.id, settings: namedSettings(model, asked.settings), ruledOut });
+  const { answers } = computeDesignAnswers(alone, {
+    model: model.id,
+    settings: requireExplicitSettings(model, asked.settings),
+    ruledOut,
+  });
   const finding = answers[0]?.[scope];
   if (!finding) throw new Error(`The model ${model.id} finds no run for ${question} in this set-up.`);
   return finding;
@@ -19,8 +23,8 @@ export function predictionFor(model: DesignModel, asked: Omit<DesignCase, 'chang
  * Throws unless every setting is named, so that a new default of the form changes no case. Only a setting that was added
  * later may be left out, because its default never changes.
  */
-export function namedSettings(model: DesignModel, named: SettingValues): SettingValues {
-  const settings = checkedSettings(model, named);
+export function requireExplicitSettings(model: DesignModel, named: SettingValues): SettingValues {
+  const settings = validateDesignSettings(model, named);
   if (!settings.ok) throw new Error(settings.error);
   const unnamed = model.settings.find(({ id, isAdded }) => !isAdded && id in settings.value && !(id in named));
   if (unnamed) throw new Error(`The case does not name the setting ${unnamed.id}.`);
@@ -28,7 +32,7 @@ export function namedSettings(model: DesignModel, named: SettingValues): Setting
 }
 
 /** How many faults the moves hold, or `null` unless the model allows them and they end in the harm. Each move is JSON. */
-export function faultsInReplay(
+export function countFaultsInReplay(
   model: DesignModel,
   settings: SettingValues,
   question: string,

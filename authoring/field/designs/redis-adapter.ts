@@ -1,19 +1,19 @@
 /** The counterexamples of the Redis model that are played on real servers. */
 import { redisModel } from '#simulation/design/models/redis/model.ts';
 import type { Move } from '#simulation/design/models/redis/moves.ts';
-import { configOf, type Config } from '#simulation/design/models/redis/settings.ts';
-import { onNewer } from '../newer-servers.ts';
-import type { Runs } from '../recorder.ts';
+import { toRedisConfig, type Config } from '#simulation/design/models/redis/settings.ts';
+import { withNewerServers } from '../newer-servers.ts';
+import type { RunScripts } from '../recorder.ts';
 import type { DesignAdapter } from './adapter.ts';
-import { designRuns } from './design-runs.ts';
+import { createDesignRuns } from './design-runs.ts';
 import { openMachineNetwork } from './machine-network.ts';
 import { LiveRedis } from './redis-cluster.ts';
-import { realTimers, shortTimers, startRedisServers, type Timers } from './redis-servers.ts';
+import { getRealisticRedisTimers, shortRedisTimers, startRedisServers, type RedisTimers } from './redis-servers.ts';
 
-const adapterWith = (timersFor: (config: Config) => Timers): DesignAdapter<Move> => ({
+const adapterWith = (timersFor: (config: Config) => RedisTimers): DesignAdapter<Move> => ({
   model: redisModel,
   start: async (recorder, settings) => {
-    const config = configOf(settings);
+    const config = toRedisConfig(settings);
     const network = await openMachineNetwork(recorder);
     return new LiveRedis(recorder, config, network, await startRedisServers(recorder, config, timersFor(config)));
   },
@@ -32,8 +32,8 @@ const three = {
 };
 const pair = { ...three, replicas: '1', zones: '1+1' };
 
-const older = designRuns(
-  adapterWith(() => shortTimers),
+const older = createDesignRuns(
+  adapterWith(() => shortRedisTimers),
   {
     'sentinel-loses-write': {
       question: 'lostWrite',
@@ -56,7 +56,7 @@ const older = designRuns(
   },
 );
 
-const newer = designRuns(adapterWith(realTimers), {
+const newer = createDesignRuns(adapterWith(getRealisticRedisTimers), {
   'redis-empty-volume': {
     question: 'lostData',
     settings: { ...three, persistence: 'always' },
@@ -70,4 +70,4 @@ const newer = designRuns(adapterWith(realTimers), {
   },
 });
 
-export const redisDesigns: Runs = { ...older, ...onNewer('redis-server', newer) };
+export const redisDesignRuns: RunScripts = { ...older, ...withNewerServers('redis-server', newer) };

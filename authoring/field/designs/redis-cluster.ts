@@ -3,9 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Move } from '#simulation/design/models/redis/moves.ts';
 import type { Config } from '#simulation/design/models/redis/settings.ts';
 import { waitFor, type Recorder } from '../recorder.ts';
-import type { LiveCluster, Observation } from './adapter.ts';
+import type { LiveCluster, HarmObservation } from './adapter.ts';
 import type { MachineNetwork } from './machine-network.ts';
-import { loseVolume, type RedisProcess, type RedisServers } from './redis-servers.ts';
+import { simulateVolumeLoss, type RedisProcess, type RedisServers } from './redis-servers.ts';
 
 type Undo = () => Promise<void>;
 
@@ -78,12 +78,12 @@ export class LiveRedis implements LiveCluster<Move> {
         return this.#kill(move.node, move.kind === 'powerLoss');
       case 'lostDisk':
         this.#away.add(server);
-        return loseVolume(this.#recorder, server);
+        return simulateVolumeLoss(this.#recorder, server);
     }
   }
 
-  async observe(question: string): Promise<Observation> {
-    const seen = (isHarmed: boolean, harm: string, none: string): Observation => ({
+  async observe(question: string): Promise<HarmObservation> {
+    const seen = (isHarmed: boolean, harm: string, none: string): HarmObservation => ({
       isHarmed,
       text: isHarmed ? harm : none,
     });

@@ -2,9 +2,9 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Config } from '#simulation/design/models/redis/settings.ts';
-import { notStarted, waitFor, type Recorder, type Server } from '../recorder.ts';
+import { unstartedProcess, waitFor, type Recorder, type FieldServer } from '../recorder.ts';
 
-export interface RedisProcess extends Server {
+export interface RedisProcess extends FieldServer {
   readonly address: string;
   /** Holds its data. The configuration file is elsewhere. */
   readonly folder: string;
@@ -17,19 +17,19 @@ export interface RedisServers {
   readonly servers: readonly RedisProcess[];
   /** By the number of the machine in the model. */
   readonly sentinels: ReadonlyMap<number, RedisProcess>;
-  readonly timers: Timers;
+  readonly timers: RedisTimers;
 }
 
-export interface Timers {
+export interface RedisTimers {
   readonly downAfterMs: number;
   readonly maxLagMs: number;
 }
 
 /** The defaults are 30 and 10 seconds. Both are shortened, and keep their order. */
-export const shortTimers: Timers = { downAfterMs: 4000, maxLagMs: 2000 };
+export const shortRedisTimers: RedisTimers = { downAfterMs: 4000, maxLagMs: 2000 };
 
 /** Values that the form's choice stands for, with the default of `min-replicas-max-lag`. */
-export const realTimers = ({ failsOverEarly }: Config): Timers => ({
+export const getRealisticRedisTimers = ({ failsOverEarly }: Config): RedisTimers => ({
   downAfterMs: failsOverEarly ? 5000 : 15_000,
   maxLagMs: 10_000,
 });
@@ -37,7 +37,11 @@ export const realTimers = ({ failsOverEarly }: Config): Timers => ({
 const FIRST_MASTER = '127.0.0.11';
 
 /** When it returns, x is 1 in the memory of every server, and on its disk if it has persistence. */
-export async function startRedisServers(recorder: Recorder, config: Config, timers: Timers): Promise<RedisServers> {
+export async function startRedisServers(
+  recorder: Recorder,
+  config: Config,
+  timers: RedisTimers,
+): Promise<RedisServers> {
   const servers = config.machines
     .slice(0, config.servers)
     .map(({ name }, node) =>
@@ -67,14 +71,14 @@ export async function startRedisServers(recorder: Recorder, config: Config, time
   return { servers, sentinels, timers };
 }
 
-const serverLines = (config: Config, { maxLagMs }: Timers): readonly string[] => [
+const serverLines = (config: Config, { maxLagMs }: RedisTimers): readonly string[] => [
   ...persistenceLines(config),
   `min-replicas-to-write ${config.minReplicas}`,
   `min-replicas-max-lag ${maxLagMs / 1000}`,
   'repl-diskless-sync-delay 0',
 ];
 
-const sentinelLines = ({ sentinelMajority }: Config, { downAfterMs }: Timers): readonly string[] => [
+const sentinelLines = ({ sentinelMajority }: Config, { downAfterMs }: RedisTimers): readonly string[] => [
   `sentinel monitor main ${FIRST_MASTER} 6379 ${sentinelMajority}`,
   `sentinel down-after-milliseconds main ${downAfterMs}`,
   'sentinel failover-timeout main 6000',
@@ -105,7 +109,7 @@ function newProcess(recorder: Recorder, name: string, address: string, lines: re
     address,
     folder,
     environment: { 'BASH_FUNC_redis-cli%%': `() { command redis-cli --no-raw -h ${address} "$@"; }` },
-    process: notStarted,
+    process: unstartedProcess,
     ask: async (command) => (await recorder.run(`redis-cli -h ${address} -p ${port} ${command}`)).output,
     start: async () => {
       const command = ['redis-server', file, ...(isSentinel ? ['--sentinel'] : [])];
@@ -117,7 +121,7 @@ function newProcess(recorder: Recorder, name: string, address: string, lines: re
 }
 
 /** Kills the server and leaves it an empty volume. */
-export async function loseVolume(recorder: Recorder, server: RedisProcess): Promise<void> {
+export async function simulateVolumeLoss(recorder: Recorder, server: RedisProcess): Promise<void> {
   await recorder.kill(server);
   rmSync(server.folder, { recursive: true });
   mkdirSync(server.folder);

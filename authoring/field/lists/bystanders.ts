@@ -6,9 +6,9 @@ import { createServer, type Server } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { findPostgresFolder } from '../postgresql.ts';
-import { asReader, newFolder } from './terminal.ts';
+import { unprivilegedUser, createTempFolder } from './terminal.ts';
 
-export interface Ports {
+export interface BystanderPorts {
   readonly etcd: number;
   readonly etcdPeers: number;
   readonly redis: number;
@@ -23,7 +23,7 @@ export interface Bystanders {
   readonly stop: () => Promise<void>;
 }
 
-export async function startBystanders(ports: Ports): Promise<Bystanders> {
+export async function startBystanders(ports: BystanderPorts): Promise<Bystanders> {
   // Listening fails if a port is taken, so nothing below can reach a server that is not ours.
   for (const port of [ports.etcd, ports.etcdPeers, ports.redis, ports.postgresql]) {
     await once((await listen(port)).close(), 'close');
@@ -34,8 +34,8 @@ export async function startBystanders(ports: Ports): Promise<Bystanders> {
     listener.on('connection', (socket) => socket.on('data', (sent) => (bytes += sent.length)).on('error', () => {}));
   }
 
-  const folder = newFolder();
-  const options = { ...asReader, cwd: folder, env: { PATH: `${findPostgresFolder()}:${process.env['PATH']}` } };
+  const folder = createTempFolder();
+  const options = { ...unprivilegedUser, cwd: folder, env: { PATH: `${findPostgresFolder()}:${process.env['PATH']}` } };
   const run = async (command: string) => (await promisify(execFile)('bash', ['-ec', command], options)).stdout;
   const [clients, peers] = [ports.etcd, ports.etcdPeers].map((port) => `http://127.0.0.1:${port}`);
   const etcdctl = `etcdctl --endpoints=${clients}`;

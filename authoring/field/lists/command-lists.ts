@@ -3,28 +3,28 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RecordedRun } from '#content/figures/record.ts';
 
-export interface PrintedList {
+export interface CommandList {
   /** The id of the record or of the block. */
   readonly id: string;
   readonly lines: readonly string[];
 }
 
-interface CodeBlock extends PrintedList {
+interface CodeBlock extends CommandList {
   readonly language: string;
 }
 
 /** The first line of a list that brings its own servers. Whatever shell it is pasted into, bash runs the rest. */
-export const ownShell = `env -i PATH="$PATH" LC_ALL=C bash <<'END'`;
+export const ISOLATED_SHELL_LINE = `env -i PATH="$PATH" LC_ALL=C bash <<'END'`;
 
-export const hasOwnShell = ({ lines }: PrintedList): boolean => lines[0] === ownShell;
+export const usesIsolatedShell = ({ lines }: CommandList): boolean => lines[0] === ISOLATED_SHELL_LINE;
 
-export const listsOfRecords = (root: string): readonly PrintedList[] =>
+export const readRecordCommandLists = (root: string): readonly CommandList[] =>
   filesIn(root, /^records\/.*\.json$/).map((text) => {
     const { id, tryIt } = JSON.parse(text) as RecordedRun;
     return { id, lines: tryIt };
   });
 
-export const codeBlocks = (root: string): readonly CodeBlock[] =>
+export const readCodeBlocks = (root: string): readonly CodeBlock[] =>
   filesIn(root, /^(modules\/.*\/sections|concepts)\/.*\.json$/).flatMap((text) => codeIn(JSON.parse(text)));
 
 function codeIn(value: unknown): readonly CodeBlock[] {

@@ -1,5 +1,5 @@
 /** What each list has to show, so that it still makes the point of its record or section. */
-export const outcomes: Readonly<Record<string, RegExp>> = {
+export const expectedListOutputs: Readonly<Record<string, RegExp>> = {
   'answer-lost': /INSERT 0 1\nINSERT 0 0/,
   'async-loses': /promoted.* 20\n\(1 row\)/s,
   'commit-levels': /\non: SET INSERT.*remote_apply: [^\n]*no answer.*local: SET INSERT.*remote_write: [^\n]*no answer/s,

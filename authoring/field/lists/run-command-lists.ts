@@ -1,17 +1,23 @@
 /** Pastes the printed lists into a terminal, one after another, beside servers that must stay untouched. */
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startBystanders, type Ports } from './bystanders.ts';
-import { outcomes } from './expected-outputs.ts';
-import { codeBlocks, hasOwnShell, listsOfRecords, type PrintedList } from './command-lists.ts';
-import { newFolder, paste, unharmed, type Terminal } from './terminal.ts';
+import { startBystanders, type BystanderPorts } from './bystanders.ts';
+import { expectedListOutputs } from './expected-outputs.ts';
+import { readCodeBlocks, usesIsolatedShell, readRecordCommandLists, type CommandList } from './command-lists.ts';
+import { createTempFolder, pasteIntoTerminal, TERMINAL_INTACT_MESSAGE, type Terminal } from './terminal.ts';
 
-const usualPorts: Ports = { etcd: 2379, etcdPeers: 2380, redis: 6379, postgresql: 5432, others: [2181, 8080] };
-const portsOfLists: Ports = { etcd: 27411, etcdPeers: 27421, redis: 27431, postgresql: 27441, others: [27451, 27461] };
+const usualPorts: BystanderPorts = { etcd: 2379, etcdPeers: 2380, redis: 6379, postgresql: 5432, others: [2181, 8080] };
+const portsOfLists: BystanderPorts = {
+  etcd: 27411,
+  etcdPeers: 27421,
+  redis: 27431,
+  postgresql: 27441,
+  others: [27451, 27461],
+};
 
 interface Conditions {
   readonly name: string;
-  readonly ports: Ports;
+  readonly ports: BystanderPorts;
   /** Programs that fail as soon as they are started. */
   readonly broken?: readonly string[];
   /** The last words of a list that must not go on. */
@@ -29,28 +35,33 @@ const allConditions: readonly Conditions[] = [
   },
 ];
 
-export const runnableLists = (root: string): readonly PrintedList[] =>
-  [...listsOfRecords(root), ...codeBlocks(root)].filter(hasOwnShell);
+export const readRunnableCommandLists = (root: string): readonly CommandList[] =>
+  [...readRecordCommandLists(root), ...readCodeBlocks(root)].filter(usesIsolatedShell);
 
 /** Returns how many attempts went wrong. */
-export async function tryLists(root: string, lists: readonly PrintedList[], shell: Terminal['shell']): Promise<number> {
+export async function runCommandLists(
+  root: string,
+  lists: readonly CommandList[],
+  shell: Terminal['shell'],
+): Promise<number> {
   if (lists.length === 0) return 0;
   let failed = 0;
   for (const { name, ports, broken = [], stop } of allConditions) {
     const bystanders = await startBystanders(ports);
-    const folder = newFolder();
+    const folder = createTempFolder();
     for (const program of broken) writeFileSync(join(folder, program), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
-    const shop = codeBlocks(root).find(({ id }) => id === 'the-small-shop');
+    const shop = readCodeBlocks(root).find(({ id }) => id === 'the-small-shop');
     writeFileSync(join(folder, 'shop.py'), shop?.lines.join('\n') ?? '');
     const terminal = { shell, folder, environment: pointingAt(ports, folder) };
     for (const { id, lines } of lists) {
       const state = await bystanders.state();
       const traces = tracesIn(folder);
-      const shown = await paste(lines, terminal);
+      const shown = await pasteIntoTerminal(lines, terminal);
       const errors = [
-        (stop ?? outcomes[id])?.test(shown) !== true && `it does not show ${stop ?? outcomes[id]}`,
+        (stop ?? expectedListOutputs[id])?.test(shown) !== true &&
+          `it does not show ${stop ?? expectedListOutputs[id]}`,
         state !== (await bystanders.state()) && 'IT CHANGED A BYSTANDER',
-        !shown.includes(unharmed) && 'it harmed the terminal',
+        !shown.includes(TERMINAL_INTACT_MESSAGE) && 'it harmed the terminal',
         traces !== tracesIn(folder) && 'it left files behind',
       ].filter(Boolean);
       console.log(`${id.padEnd(28)} ${name}: ${errors.join(', and ') || 'as it should be'}`);
@@ -65,7 +76,7 @@ export async function tryLists(root: string, lists: readonly PrintedList[], shel
 }
 
 /** The settings of somebody who works with the bystanders every day. */
-const pointingAt = (ports: Ports, folder: string): Terminal['environment'] => ({
+const pointingAt = (ports: BystanderPorts, folder: string): Terminal['environment'] => ({
   PATH: `${folder}:${process.env['PATH']}`,
   HOME: folder,
   ETCDCTL_ENDPOINTS: `127.0.0.1:${ports.etcd}`,

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startEtcd } from '../etcd.ts';
-import { waitFor, type Recorder, type Running, type Runs, type Server } from '../recorder.ts';
+import { waitFor, type Recorder, type RunningProcess, type RunScripts, type FieldServer } from '../recorder.ts';
 
-export const elections: Runs = {
+export const etcdElectionRuns: RunScripts = {
   election: async (recorder) => {
     const etcd = await startEtcd(recorder);
     const { A } = etcd;
@@ -159,7 +159,7 @@ export const elections: Runs = {
 };
 
 /** Ending the process that is returned makes the disk fast again. */
-async function slowDownDisk(recorder: Recorder, member: Server, seconds: number): Promise<Running> {
+async function slowDownDisk(recorder: Recorder, member: FieldServer, seconds: number): Promise<RunningProcess> {
   const slow = `strace -qq -f -o /dev/null -e trace=fdatasync -e inject=fdatasync:delay_enter=${seconds * 1e6}`;
   const disk = recorder.start([...slow.split(' '), '-p', `${member.process.pid}`]);
   await sleep(1000);

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startEtcd } from '../etcd.ts';
-import { waitFor, type Recorder, type Runs } from '../recorder.ts';
+import { waitFor, type Recorder, type RunScripts } from '../recorder.ts';
 
-export const locks: Runs = {
+export const etcdLockRuns: RunScripts = {
   /** The work that is done under the lock does not look whether the lock is still held. */
   'lock-late-write': (recorder) => pausedHolder(recorder, ['etcdctl put result $1']),
 

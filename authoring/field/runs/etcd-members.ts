@@ -1,14 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startEtcd, type EtcdCluster } from '../etcd.ts';
-import { waitFor, type Answer, type Runs } from '../recorder.ts';
+import { waitFor, type CommandResult, type RunScripts } from '../recorder.ts';
 
 /** etcd only accepts a new member once the others have been connected for 5 seconds. */
 const untilHealthy = 6000;
 /** `etcdctl member add` also prints the settings for the new member, which would fill the transcript. */
 const firstLine = { shorten: (output: string) => output.split('\n')[0] as string };
-const idIn = ({ output }: Answer): string => /Member\s+(\w+)/.exec(output)?.[1] ?? '';
+const idIn = ({ output }: CommandResult): string => /Member\s+(\w+)/.exec(output)?.[1] ?? '';
 
-export const members: Runs = {
+export const etcdMemberRuns: RunScripts = {
   'mistyped-member': async (recorder) => {
     const etcd = await startEtcd(recorder);
     const { A, C } = etcd;
@@ -68,7 +68,7 @@ export const members: Runs = {
   },
 };
 
-const stops = ({ ok }: Answer): string => (ok ? 'does not stop the writes' : 'stops all writes');
+const stops = ({ ok }: CommandResult): string => (ok ? 'does not stop the writes' : 'stops all writes');
 
 /** Each write becomes an entry of its own in the log. The last one has the number of writes as its value. */
 async function writeOften(etcd: EtcdCluster, writes: number): Promise<void> {

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RecordedMessage } from '#content/figures/record.ts';
 import { startEtcd } from '../etcd.ts';
-import { waitFor, type Runs } from '../recorder.ts';
+import { waitFor, type RunScripts } from '../recorder.ts';
 
-export const reads: Runs = {
+export const etcdReadRuns: RunScripts = {
   'no-quorum': async (recorder) => {
     const etcd = await startEtcd(recorder);
     const { A, B, C } = etcd;

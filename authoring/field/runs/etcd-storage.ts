@@ -2,12 +2,12 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startEtcd, type EtcdCluster } from '../etcd.ts';
-import { waitFor, type Recorder, type Runs } from '../recorder.ts';
+import { waitFor, type Recorder, type RunScripts } from '../recorder.ts';
 
 /** The options of a watch that a reader would end with Ctrl+C. */
 const aSecond = { timeoutMs: 1500 };
 
-export const storage: Runs = {
+export const etcdStorageRuns: RunScripts = {
   silence: async (recorder) => {
     const etcd = await startEtcd(recorder);
     const { A } = etcd;

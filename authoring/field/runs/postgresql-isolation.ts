@@ -2,11 +2,11 @@
  * Ann and Ben change the price of the same shoes, each in a transaction of their own. The runs show what PostgreSQL does
  * about it at each isolation level.
  */
-import { PostgreSql } from '../postgresql.ts';
+import { PostgresCluster } from '../postgresql.ts';
 import { PsqlSession } from '../psql-session.ts';
-import type { Recorder, Runs } from '../recorder.ts';
+import type { Recorder, RunScripts } from '../recorder.ts';
 
-export const isolation: Runs = {
+export const postgresqlIsolationRuns: RunScripts = {
   'write-skew': async (recorder) => {
     const { ann, ben, customer } = await openPriceList(recorder);
     await checkBoth('repeatable read', ann, ben);
@@ -88,7 +88,7 @@ export const isolation: Runs = {
 
 /** The shoes cost the shop 30, so nobody may get them for less. They are sold for 50, and there is no coupon yet. */
 async function openPriceList(recorder: Recorder) {
-  const database = new PostgreSql(recorder);
+  const database = new PostgresCluster(recorder);
   const primary = await database.startPrimary();
   await database.query(
     primary,

@@ -1,11 +1,11 @@
-import type { Link } from '../proxy-link.ts';
-import { PostgreSql } from '../postgresql.ts';
-import type { Recorder, Runs } from '../recorder.ts';
+import type { ProxyLink } from '../proxy-link.ts';
+import { PostgresCluster } from '../postgresql.ts';
+import type { Recorder, RunScripts } from '../recorder.ts';
 
 const payments = 'select n from paid order by n';
 const inOneLine = (output: string): string => output.replaceAll('\n', ', ');
 
-export const postgresql: Runs = {
+export const postgresqlRuns: RunScripts = {
   'async-loses': async (recorder) => {
     const { database, link } = await startPair(recorder);
     const { primary, standby } = database;
@@ -101,7 +101,7 @@ export const postgresql: Runs = {
   },
 
   'answer-lost': async (recorder) => {
-    const database = new PostgreSql(recorder);
+    const database = new PostgresCluster(recorder);
     const primary = await database.startPrimary();
     await database.query(
       primary,
@@ -135,7 +135,7 @@ export const postgresql: Runs = {
   },
 
   'in-doubt': async (recorder) => {
-    const database = new PostgreSql(recorder);
+    const database = new PostgresCluster(recorder);
     const primary = await database.startPrimary();
     await database.query(
       primary,
@@ -168,8 +168,8 @@ const timesIn = (count: string): string => (count === '1' ? 'once' : count === '
 async function startPair(
   recorder: Recorder,
   { isSynchronous = false } = {},
-): Promise<{ readonly database: PostgreSql; readonly link: Link }> {
-  const database = new PostgreSql(recorder);
+): Promise<{ readonly database: PostgresCluster; readonly link: ProxyLink }> {
+  const database = new PostgresCluster(recorder);
   const primary = await database.startPrimary();
   const link = await database.startStandby();
   await database.query(primary, 'create table paid (n int)');

@@ -1,8 +1,8 @@
-import { openLink } from '../proxy-link.ts';
-import { waitFor, type Recorder, type Runs } from '../recorder.ts';
-import { hasCopied, moveClock, startRedis, type RedisServer } from '../redis.ts';
+import { openProxyLink } from '../proxy-link.ts';
+import { waitFor, type Recorder, type RunScripts } from '../recorder.ts';
+import { waitForReplicaSync, advanceRedisClock, startRedis, type RedisServer } from '../redis.ts';
 
-export const redis: Runs = {
+export const redisRuns: RunScripts = {
   'lock-expires': async (recorder) => {
     const at = await startRedis(recorder, 'A');
     const type = (who: string, command: string) => recorder.type(who, `redis-cli ${command}`, { at });
@@ -40,7 +40,7 @@ export const redis: Runs = {
       return granted;
     };
     const first = await lock('client 1', 'client-1', servers.slice(0, 2));
-    moveClock(recorder, B, 60);
+    advanceRedisClock(recorder, B, 60);
     const second = await lock('client 2', 'client-2', servers);
     recorder.fact('client-1', `Client 1 has the lock on ${first} of 3 servers.`);
     recorder.fact('client-2', `After one clock has jumped, client 2 has the same lock on ${second} of 3 servers.`);
@@ -48,7 +48,7 @@ export const redis: Runs = {
 
   'failover-loses': async (recorder) => {
     const A = await startRedis(recorder, 'A');
-    const link = await openLink(recorder, 7000, A.port);
+    const link = await openProxyLink(recorder, 7000, A.port);
     const B = await startRedis(recorder, 'B', { follows: 7000 });
     await recorder.type('shop', 'redis-cli RPUSH paid 10', { at: A });
     await waitForOutput(recorder, B, 'LLEN paid', '(integer) 1');
@@ -66,7 +66,7 @@ export const redis: Runs = {
     recorder.event('network', 'the link works again');
     await recorder.run(`redis-cli REPLICAOF 127.0.0.1 ${B.port}`, { at: A });
     recorder.event('operator', 'makes A a follower of B');
-    await hasCopied(recorder, A);
+    await waitForReplicaSync(recorder, A);
     const list = await recorder.type('shop', 'redis-cli LRANGE paid 0 -1', { at: A });
     recorder.fact(
       'lost',
@@ -76,7 +76,7 @@ export const redis: Runs = {
 
   wait: async (recorder) => {
     const A = await startRedis(recorder, 'A');
-    const link = await openLink(recorder, 7000, A.port);
+    const link = await openProxyLink(recorder, 7000, A.port);
     const B = await startRedis(recorder, 'B', { follows: A.port });
     const C = await startRedis(recorder, 'C', { follows: 7000 });
     link.cut();
@@ -91,7 +91,7 @@ export const redis: Runs = {
     await recorder.type('operator', 'redis-cli REPLICAOF NO ONE', { at: C });
     await recorder.run(`redis-cli REPLICAOF 127.0.0.1 ${C.port}`, { at: B });
     recorder.event('operator', 'makes B a follower of C');
-    await hasCopied(recorder, B);
+    await waitForReplicaSync(recorder, B);
     const { output } = await recorder.type('reader', 'redis-cli GET x', { at: B });
     recorder.fact(
       'lost',

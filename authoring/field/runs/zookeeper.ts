@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { waitFor, type Recorder, type Runs } from '../recorder.ts';
+import { waitFor, type Recorder, type RunScripts } from '../recorder.ts';
 import { startZooKeeper, ZooKeeperClient } from '../zookeeper.ts';
 
-export const zookeeper: Runs = {
+export const zookeeperRuns: RunScripts = {
   herd: async (recorder) => {
     const [server] = await startZooKeeper(recorder);
     const clients = [1, 2, 3, 4, 5, 6].map((number) => new ZooKeeperClient(recorder, `client ${number}`, server));

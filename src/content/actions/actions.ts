@@ -6,10 +6,12 @@ import { moveRules } from './move.ts';
 import { ownWordsRules } from './own-words.ts';
 import { pointRules } from './point.ts';
 import { predictRules } from './predict.ts';
-import type { ActionKind, Ask, AskOf } from '#content/lessons/step.ts';
+import type { ActionKind, StepAction, StepActionOf } from '#content/lessons/step.ts';
 
 /** The rules of an action, whatever its answer is. */
-type RulesFor<Asked extends Ask> = Omit<ActionRules<Asked, never>, 'marking'> & { readonly marking: object | null };
+type RulesFor<Asked extends StepAction> = Omit<ActionRules<Asked, never>, 'marking'> & {
+  readonly marking: object | null;
+};
 
 const actionRules = {
   choose: chooseRules,
@@ -18,11 +20,11 @@ const actionRules = {
   predict: predictRules,
   move: moveRules,
   'own-words': ownWordsRules,
-} satisfies { readonly [Kind in ActionKind]: RulesFor<AskOf<Kind>> };
+} satisfies { readonly [Kind in ActionKind]: RulesFor<StepActionOf<Kind>> };
 
 /** What a reader answers in a step of this kind. */
-export type AnswerTo<Kind extends ActionKind> = ReturnType<
+export type ActionAnswer<Kind extends ActionKind> = ReturnType<
   NonNullable<(typeof actionRules)[Kind & keyof typeof actionRules]['marking']>['solution']
 >;
 
-export const rulesOf = ({ kind }: Ask) => actionRules[kind] as ActionRules<Ask, unknown>;
+export const getActionRules = ({ kind }: StepAction) => actionRules[kind] as ActionRules<StepAction, unknown>;

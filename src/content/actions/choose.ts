@@ -1,12 +1,12 @@
 import type { ActionRules } from './action-rules.ts';
-import type { AskOf } from '#content/lessons/step.ts';
-import { changesOfOptions, markingOfOptions, type Picked, rightOptionsInWords } from './options.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import { listOptionPictureChanges, createOptionMarking, type PickedIds, describeCorrectOptions } from './options.ts';
 
-export const chooseRules: ActionRules<AskOf<'choose'>, Picked> = {
-  marking: markingOfOptions(
+export const chooseRules: ActionRules<StepActionOf<'choose'>, PickedIds> = {
+  marking: createOptionMarking(
     ({ options }) => options,
     ({ isSeveral }) => isSeveral === true,
   ),
-  changes: ({ options }) => changesOfOptions(options),
-  told: ({ options }) => ({ answer: rightOptionsInWords(options, 'and') }),
+  changes: ({ options }) => listOptionPictureChanges(options),
+  told: ({ options }) => ({ answer: describeCorrectOptions(options, 'and') }),
 };

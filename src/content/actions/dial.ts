@@ -1,22 +1,22 @@
 import type { ActionRules, StepOption } from './action-rules.ts';
 import type { PictureChange } from '#content/figures/picture.ts';
-import type { AskOf } from '#content/lessons/step.ts';
-import { changesOfOptions, markingOfOptions, type Picked, rightOptionsInWords } from './options.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import { listOptionPictureChanges, createOptionMarking, type PickedIds, describeCorrectOptions } from './options.ts';
 
-type Dial = AskOf<'dial'>;
+type Dial = StepActionOf<'dial'>;
 
 /** A dial may be right in several places. */
-export const dialRules: ActionRules<Dial, Picked> = {
-  marking: markingOfOptions(positionsAsOptions),
-  changes: (ask) => changesOfOptions(positionsAsOptions(ask)),
+export const dialRules: ActionRules<Dial, PickedIds> = {
+  marking: createOptionMarking(dialPositionsToOptions),
+  changes: (ask) => listOptionPictureChanges(dialPositionsToOptions(ask)),
   told: (ask) => ({
-    answer: rightOptionsInWords(positionsAsOptions(ask), 'or'),
-    change: positionsAsOptions(ask).find(({ isRight }) => isRight)?.picture,
+    answer: describeCorrectOptions(dialPositionsToOptions(ask), 'or'),
+    change: dialPositionsToOptions(ask).find(({ isRight }) => isRight)?.picture,
   }),
 };
 
 /** A wrong position without a reason of its own has that of its side. */
-export function positionsAsOptions(ask: Dial): readonly StepOption[] {
+export function dialPositionsToOptions(ask: Dial): readonly StepOption[] {
   const firstRight = ask.positions.findIndex(({ isRight }) => isRight);
   return ask.positions.map((position, index) => ({
     ...position,

@@ -1,7 +1,7 @@
 import type { ActionRules } from './action-rules.ts';
-import type { AskOf } from '#content/lessons/step.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
 
-export interface MadeMoves {
+export interface MoveAnswer {
   /** The number of each move among all that were possible. */
   readonly moves: readonly number[];
   /** The stage asks the simulator and says so here, because these rules are loaded with every lesson. */
@@ -10,9 +10,9 @@ export interface MadeMoves {
   readonly reply?: string | undefined;
 }
 
-export const moveRules: ActionRules<AskOf<'move'>, MadeMoves> = {
+export const moveRules: ActionRules<StepActionOf<'move'>, MoveAnswer> = {
   marking: {
-    solution: (ask) => ({ moves: movesOfSolution(ask), hasReachedGoal: true }),
+    solution: (ask) => ({ moves: getSolutionMoveIndexes(ask), hasReachedGoal: true }),
     isRight: (_ask, { hasReachedGoal }) => hasReachedGoal,
     mistake: ({ missed }, { reply }) => ({ why: reply ?? missed }),
     toLog: ({ moves }) => moves.join(' '),
@@ -21,5 +21,5 @@ export const moveRules: ActionRules<AskOf<'move'>, MadeMoves> = {
   told: ({ solution = [] }) => ({ answer: solution.map(({ sentence }) => `${sentence}.`).join(' ') }),
 };
 
-export const movesOfSolution = ({ solution = [] }: AskOf<'move'>): readonly number[] =>
+export const getSolutionMoveIndexes = ({ solution = [] }: StepActionOf<'move'>): readonly number[] =>
   solution.map(({ index }) => index);

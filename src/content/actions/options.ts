@@ -1,25 +1,25 @@
 /** What the actions share whose answer is picked from options, targets or positions. */
 import type { Marking, StepOption } from './action-rules.ts';
 import type { PictureChange } from '#content/figures/picture.ts';
-import type { Ask } from '#content/lessons/step.ts';
+import type { StepAction } from '#content/lessons/step.ts';
 
 /** The ids of what the reader has picked. */
-export type Picked = readonly string[];
+export type PickedIds = readonly string[];
 
 /** If `needsAll`, an answer has to hold every right option and no other. Otherwise any one right option will do. */
-export function markingOfOptions<Asked extends Ask>(
+export function createOptionMarking<Asked extends StepAction>(
   optionsOf: (ask: Asked) => readonly StepOption[],
   needsAll: (ask: Asked) => boolean = () => false,
-): Marking<Asked, Picked> {
-  const rightIds = (ask: Asked): Picked => optionsOf(ask).flatMap(({ id, isRight }) => (isRight ? id : []));
-  const solution = (ask: Asked): Picked => (needsAll(ask) ? rightIds(ask) : rightIds(ask).slice(0, 1));
+): Marking<Asked, PickedIds> {
+  const rightIds = (ask: Asked): PickedIds => optionsOf(ask).flatMap(({ id, isRight }) => (isRight ? id : []));
+  const solution = (ask: Asked): PickedIds => (needsAll(ask) ? rightIds(ask) : rightIds(ask).slice(0, 1));
   return {
     options: optionsOf,
     solution,
     isRight: (ask, picked) =>
       picked.length === solution(ask).length && picked.every((id) => rightIds(ask).includes(id)),
     mistake: (ask, picked) => {
-      const blamed = blamedOption(optionsOf(ask), picked, needsAll(ask));
+      const blamed = findFeedbackOption(optionsOf(ask), picked, needsAll(ask));
       return { why: blamed?.why, change: blamed?.picture };
     },
     hasOneTry: (ask) => !needsAll(ask) && optionsOf(ask).length === 2,
@@ -29,9 +29,9 @@ export function markingOfOptions<Asked extends Ask>(
 }
 
 /** The option whose reason answers a miss: one that was wrongly picked, or else a right one that was left out. */
-export function blamedOption(
+export function findFeedbackOption(
   options: readonly StepOption[],
-  picked: Picked,
+  picked: PickedIds,
   needsAll: boolean,
 ): StepOption | undefined {
   const wrong = options.filter(({ id, isRight }) => !isRight && picked.includes(id));
@@ -39,11 +39,11 @@ export function blamedOption(
   return [...wrong, ...missed].find(({ why }) => why) ?? wrong[0] ?? missed[0];
 }
 
-export const changesOfOptions = (options: readonly StepOption[]): readonly PictureChange[] =>
+export const listOptionPictureChanges = (options: readonly StepOption[]): readonly PictureChange[] =>
   options.flatMap(({ picture }) => picture ?? []);
 
 /** The right options as a sentence with one full stop. */
-export function rightOptionsInWords(options: readonly StepOption[], joinedBy: 'and' | 'or'): string {
+export function describeCorrectOptions(options: readonly StepOption[], joinedBy: 'and' | 'or'): string {
   const texts = options.flatMap(({ text, isRight }) => (isRight ? text : []));
   // Several phrases would run together into a broken sentence.
   const needsQuotes = texts.length > 1 && texts.some((text) => text.split(' ').length > 2 && !text.includes('“'));

@@ -1,14 +1,14 @@
 import type { ActionRules, StepOption } from './action-rules.ts';
-import type { AskOf } from '#content/lessons/step.ts';
-import { changesOfOptions, markingOfOptions, type Picked, rightOptionsInWords } from './options.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import { listOptionPictureChanges, createOptionMarking, type PickedIds, describeCorrectOptions } from './options.ts';
 
-export const pointRules: ActionRules<AskOf<'point'>, Picked> = {
-  marking: markingOfOptions(targetsAsOptions, ({ isSeveral }) => isSeveral === true),
-  changes: (ask) => changesOfOptions(targetsAsOptions(ask)),
+export const pointRules: ActionRules<StepActionOf<'point'>, PickedIds> = {
+  marking: createOptionMarking(targetsToOptions, ({ isSeveral }) => isSeveral === true),
+  changes: (ask) => listOptionPictureChanges(targetsToOptions(ask)),
   targets: ({ targets }) => targets,
-  told: (ask) => ({ answer: rightOptionsInWords(targetsAsOptions(ask), 'and') }),
+  told: (ask) => ({ answer: describeCorrectOptions(targetsToOptions(ask), 'and') }),
 };
 
-export function targetsAsOptions({ targets }: AskOf<'point'>): readonly StepOption[] {
+export function targetsToOptions({ targets }: StepActionOf<'point'>): readonly StepOption[] {
   return targets.map((target) => ({ ...target, text: target.name }));
 }

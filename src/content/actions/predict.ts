@@ -1,8 +1,8 @@
 import type { ActionRules } from './action-rules.ts';
-import type { AskOf } from '#content/lessons/step.ts';
-import { markingOfOptions, type Picked, rightOptionsInWords } from './options.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import { createOptionMarking, type PickedIds, describeCorrectOptions } from './options.ts';
 
-export const predictRules: ActionRules<AskOf<'predict'>, Picked> = {
-  marking: markingOfOptions(({ options }) => options),
-  told: ({ options, title, run }) => ({ answer: rightOptionsInWords(options, 'and'), diagram: { title, run } }),
+export const predictRules: ActionRules<StepActionOf<'predict'>, PickedIds> = {
+  marking: createOptionMarking(({ options }) => options),
+  told: ({ options, title, run }) => ({ answer: describeCorrectOptions(options, 'and'), diagram: { title, run } }),
 };

@@ -1,13 +1,13 @@
 /** The language in which a course describes its covers, thumbnails and frames. `ui/drawing` draws it. */
 import * as z from 'zod';
 import { slug } from '../ids.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 
 /** Across and down, on a canvas that is 100 high and 160 wide, or 320 if the drawing is wide. */
 const point = z.tuple([z.number().min(0).max(320), z.number().min(0).max(100)]);
 
-export const drawnNode = z.strictObject({
-  id: shared.id,
+export const drawingNode = z.strictObject({
+  id: sharedKeys.id,
   at: point.describe('The position of its centre, as x and y from the top left corner.'),
   label: z
     .string()
@@ -31,7 +31,7 @@ export const drawnNode = z.strictObject({
 /** The id of a node, or a point. */
 const end = z.union([slug, point]);
 
-export const drawnWire = z.strictObject({
+export const drawingWire = z.strictObject({
   from: end.describe('The id of a node, or a point.'),
   to: end.describe('The id of a node, or a point.'),
   state: z
@@ -59,8 +59,8 @@ export const drawing = z
   .strictObject({
     meaning: z.string().describe('What the drawing shows, in a sentence for people who can’t see it.'),
     isWide: z.literal(true).optional().describe('Makes the canvas 320 wide instead of 160. It is always 100 high.'),
-    nodes: z.array(drawnNode).describe('The circles of the drawing, such as servers, clients or entries.'),
-    wires: z.array(drawnWire).optional().describe('The lines between nodes or points.'),
+    nodes: z.array(drawingNode).describe('The circles of the drawing, such as servers, clients or entries.'),
+    wires: z.array(drawingWire).optional().describe('The lines between nodes or points.'),
     notes: z
       .array(
         z.strictObject({
@@ -74,6 +74,6 @@ export const drawing = z
   .describe('A small drawing of nodes, wires and messages that shows the main idea.');
 
 export type Drawing = z.infer<typeof drawing>;
-export type DrawnNode = z.infer<typeof drawnNode>;
-export type DrawnWire = z.infer<typeof drawnWire>;
+export type DrawingNode = z.infer<typeof drawingNode>;
+export type DrawingWire = z.infer<typeof drawingWire>;
 export type Point = Readonly<z.infer<typeof point>>;

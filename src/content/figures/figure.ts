@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { markup, slug } from '../ids.ts';
 import { simulation } from '#content/simulations/simulation.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 
 export const runTime = z.int().min(0).max(400);
 export const runCells = z.array(
@@ -62,7 +62,7 @@ const runEvent = z.discriminatedUnion('kind', [
 export const run = z
   .strictObject({
     nodes: z
-      .array(z.strictObject({ id: shared.id, name: z.string().max(14).describe('Its name, without markup.') }))
+      .array(z.strictObject({ id: sharedKeys.id, name: z.string().max(14).describe('Its name, without markup.') }))
       .min(2)
       .max(5),
     events: z.array(runEvent).min(2),
@@ -84,9 +84,9 @@ export const run = z
   .describe('The run that the diagram shows. Write either its lanes and events, or a simulation.');
 
 export const prediction = z.strictObject({
-  prompt: shared.prompt,
+  prompt: sharedKeys.prompt,
   options: z
-    .array(z.strictObject({ id: shared.id, text: shared.text, why: shared.why }))
+    .array(z.strictObject({ id: sharedKeys.id, text: sharedKeys.text, why: sharedKeys.why }))
     .min(2)
     .max(4)
     .describe('The answers to choose from.'),
@@ -98,13 +98,13 @@ export const prediction = z.strictObject({
  */
 export const figure = z.strictObject({
   kind: z.literal('figure'),
-  id: shared.id,
-  title: shared.title,
+  id: sharedKeys.id,
+  title: sharedKeys.title,
   ...run.shape,
   shownBefore: z.int().min(0).describe('How many events or steps learners see before the question.'),
   prediction: prediction.describe('The question that learners answer before they see the result.'),
   again: z
-    .strictObject({ title: shared.title, ...run.shape })
+    .strictObject({ title: sharedKeys.title, ...run.shape })
     .optional()
     .describe(
       'The same story with one thing changed, which is shown after the first run. The prediction is about both runs.',
@@ -114,9 +114,9 @@ export const figure = z.strictObject({
 });
 
 export type RunEvent = z.infer<typeof runEvent>;
-export type DrawnCell = NonNullable<Extract<RunEvent, { kind: 'local' }>['cells']>[number];
+export type RunCell = NonNullable<Extract<RunEvent, { kind: 'local' }>['cells']>[number];
 export type Run = z.infer<typeof run>;
 export type Figure = z.infer<typeof figure>;
 
 /** The figure's run, followed by its second one if it has one. */
-export const runsOf = (figure: Figure): readonly Run[] => (figure.again ? [figure, figure.again] : [figure]);
+export const getFigureRuns = (figure: Figure): readonly Run[] => (figure.again ? [figure, figure.again] : [figure]);

@@ -1,11 +1,11 @@
 import * as z from 'zod';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 
 /** A ring of hashed keys, on which readers add and remove the servers A to E and see which keys move. */
 export const hashRingBlock = z.strictObject({
   kind: z.literal('hash-ring'),
-  id: shared.id,
-  title: shared.title,
+  id: sharedKeys.id,
+  title: sharedKeys.title,
   keyPrefix: z.string().min(1).describe('The keys on the ring are this text followed by a number.'),
   serverPrefix: z
     .string()

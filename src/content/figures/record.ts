@@ -4,7 +4,7 @@
  */
 import * as z from 'zod';
 import { markup, schemaKey, slug } from '../ids.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 
 const milliseconds = z.int().min(0);
 const index = z.int().min(0);
@@ -113,7 +113,7 @@ const design = z.strictObject({
 
 export const recordFile = z.strictObject({
   ...schemaKey,
-  id: shared.id,
+  id: sharedKeys.id,
   title: z.string().min(1).describe('The heading that learners see, without markup.'),
   system: z.enum(['etcd', 'PostgreSQL', 'Redis', 'ZooKeeper']).describe('The server that the run was recorded on.'),
   version: z.string().min(1).describe('The version of the server that the run was recorded on, such as “3.4.23”.'),
@@ -132,7 +132,7 @@ export const recordFile = z.strictObject({
   facts: z
     .array(
       z.strictObject({
-        id: shared.id,
+        id: sharedKeys.id,
         text: z.string().min(1).describe('The text that learners read, without markup.'),
       }),
     )
@@ -144,7 +144,7 @@ export const recordFile = z.strictObject({
     .array(
       z
         .strictObject({
-          id: shared.id,
+          id: sharedKeys.id,
           text: z.string().min(1).describe('The text that learners read, without markup.'),
           leastMs: milliseconds.describe('The shortest time of all passes.'),
           mostMs: milliseconds.describe('The longest time of all passes.'),
@@ -180,7 +180,7 @@ export const recordFile = z.strictObject({
     .array(
       z.strictObject({
         version: z.string().min(1).describe('The first version that behaves differently.'),
-        text: shared.text,
+        text: sharedKeys.text,
       }),
     )
     .optional()

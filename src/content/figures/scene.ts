@@ -1,6 +1,6 @@
 /** A picture in pixels, which is a taller drawing with a few more parts. The other kinds of picture are laid out as one. */
 import * as z from 'zod';
-import { drawnNode, drawnWire } from './drawing.ts';
+import { drawingNode, drawingWire } from './drawing.ts';
 import { slug } from '../ids.ts';
 
 const point = z.tuple([z.number().min(0).max(320), z.number().min(0).max(240)]);
@@ -68,11 +68,11 @@ export const sceneChange = z.strictObject({
   meaning: z.string().describe('What the picture shows now, in a sentence or two for people who can’t see it.'),
   without: z.array(slug).optional().describe('The ids of the parts to remove.'),
   nodes: z
-    .array(drawnNode.extend({ at: centre, tone }))
+    .array(drawingNode.extend({ at: centre, tone }))
     .optional()
     .describe('The circles, such as servers and clients.'),
   wires: z
-    .array(drawnWire.extend({ id, from: end, to: end, tone }))
+    .array(drawingWire.extend({ id, from: end, to: end, tone }))
     .optional()
     .describe('The lines between nodes or points.'),
   notes: z.array(note).optional().describe('Short standalone labels.'),

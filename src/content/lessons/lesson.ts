@@ -1,8 +1,8 @@
 /** A section as the app gets it, which is always a row of steps. The build makes one of each screen of a text. */
 import type { Drawing } from '#content/figures/drawing.ts';
-import { blockOfStep, blocksOfScreen } from './blocks.ts';
+import { stepToBlock, getScreenBlocks } from './blocks.ts';
 import type { Block, Section, SectionScreen } from './section.ts';
-import { stepNamed } from './step-answers.ts';
+import { findStepById } from './step-answers.ts';
 import type { Step } from './step.ts';
 
 export interface LessonStep extends Step {
@@ -27,15 +27,15 @@ export interface Lesson extends Omit<Section, 'steps' | 'extra' | 'guess' | 'scr
 /** Whether the section was written as prose, so that all its steps are shown on one page. */
 export const isArticle = ({ steps }: Lesson): boolean => steps.some(({ page }) => page);
 
-export const blocksOfStep = (step: LessonStep): readonly Block[] =>
-  step.page ? blocksOfScreen(step.page) : [blockOfStep(step)];
+export const getStepBlocks = (step: LessonStep): readonly Block[] =>
+  step.page ? getScreenBlocks(step.page) : [stepToBlock(step)];
 
 /** Every block of a section, folded or not. */
-export const blocksOfLesson = ({ steps, atWork = [] }: Lesson): readonly Block[] => [
-  ...steps.flatMap(blocksOfStep),
+export const getLessonBlocks = ({ steps, atWork = [] }: Lesson): readonly Block[] => [
+  ...steps.flatMap(getStepBlocks),
   ...atWork,
 ];
 
 /** The step that holds a block, has this id, or stands for a released block with it. */
-export const stepWithBlock = ({ steps }: Lesson, id: string): LessonStep | undefined =>
-  steps.find((step) => blocksOfStep(step).some((block) => block.id === id)) ?? stepNamed(steps, id);
+export const findStepByBlockId = ({ steps }: Lesson, id: string): LessonStep | undefined =>
+  steps.find((step) => getStepBlocks(step).some((block) => block.id === id)) ?? findStepById(steps, id);

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { slug } from '../ids.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 
 /**
  * A question that readers answer in their own words. They compare their answer with the points of a good one, and how
@@ -8,10 +8,10 @@ import { shared } from '../shared-keys.ts';
  */
 export const ownWords = z.strictObject({
   kind: z.literal('own-words'),
-  id: shared.id,
-  prompt: shared.prompt,
+  id: sharedKeys.id,
+  prompt: sharedKeys.prompt,
   points: z
-    .array(z.strictObject({ id: shared.id, text: shared.text }))
+    .array(z.strictObject({ id: sharedKeys.id, text: sharedKeys.text }))
     .min(2)
     .max(5)
     .describe(

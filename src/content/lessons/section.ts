@@ -2,11 +2,11 @@ import * as z from 'zod';
 import { drawing } from '#content/figures/drawing.ts';
 import { figure, prediction } from '#content/figures/figure.ts';
 import { hashRingBlock } from '#content/figures/hash-ring.ts';
-import { markup, recordIds, revised, schemaKey, slug } from '../ids.ts';
+import { markup, recordIds, revisionKeys, schemaKey, slug } from '../ids.ts';
 import { modelsBlock } from '#content/reference/models.ts';
 import { ownWords } from './own-words.ts';
 import { stepPicture } from '#content/figures/picture.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 import { step, type Step } from './step.ts';
 
 const codeLine = z.string().regex(/^[^\t\n]*$/, 'write each line on its own, and indent with spaces');
@@ -41,7 +41,7 @@ const checked = z.discriminatedUnion('how', [
  */
 export const code = z.strictObject({
   kind: z.literal('code'),
-  id: shared.id,
+  id: sharedKeys.id,
   checked: checked.optional().describe('How we know that the code is right. Learners see this below the code.'),
   language: z
     .enum(['sql', 'go', 'python', 'shell', 'yaml', 'json', 'http', 'text'])
@@ -62,24 +62,24 @@ export const frames = z
   .max(5);
 
 const textBlocks = [
-  z.strictObject({ kind: z.literal('paragraph'), id: shared.id, text: shared.text, records: recordIds }),
+  z.strictObject({ kind: z.literal('paragraph'), id: sharedKeys.id, text: sharedKeys.text, records: recordIds }),
   z.strictObject({
     kind: z.literal('list'),
-    id: shared.id,
+    id: sharedKeys.id,
     isOrdered: z.boolean().optional().describe('Whether the list is numbered.'),
     items: z.array(markup).min(2).describe('The entries of the list.'),
   }),
   /** Something that really happened, with its source. */
-  z.strictObject({ kind: z.literal('incident'), id: shared.id, title: shared.title, text: shared.text }),
+  z.strictObject({ kind: z.literal('incident'), id: sharedKeys.id, title: sharedKeys.title, text: sharedKeys.text }),
   z.strictObject({
     kind: z.literal('table'),
-    id: shared.id,
+    id: sharedKeys.id,
     head: z.array(markup).min(2).describe('The headings of the columns.'),
     rows: z.array(z.array(markup).min(2)).min(2).describe('The rows of the table, each with a text for every column.'),
   }),
   z.strictObject({
     kind: z.literal('frames'),
-    id: shared.id,
+    id: sharedKeys.id,
     frames: frames.describe('A story in two to five pictures, each with a caption.'),
   }),
   code,
@@ -119,9 +119,11 @@ export const block = z.discriminatedUnion('kind', [
 
 /** A question before the text, which the text then answers. It is never scored. */
 export const guess = z.strictObject({
-  prompt: shared.prompt,
+  prompt: sharedKeys.prompt,
   options: z
-    .array(z.strictObject({ id: shared.id, text: shared.text, why: shared.why, isRight: shared.isRight }))
+    .array(
+      z.strictObject({ id: sharedKeys.id, text: sharedKeys.text, why: sharedKeys.why, isRight: sharedKeys.isRight }),
+    )
     .min(2)
     .max(4)
     .describe('The answers to choose from.'),
@@ -129,8 +131,8 @@ export const guess = z.strictObject({
 });
 
 const screen = z.strictObject({
-  id: shared.id,
-  title: shared.title,
+  id: sharedKeys.id,
+  title: sharedKeys.title,
   isInserted: z
     .literal(true)
     .optional()
@@ -162,10 +164,10 @@ const screen = z.strictObject({
 
 const sectionKeys = z.strictObject({
   ...schemaKey,
-  id: shared.id,
-  ...revised,
-  module: shared.module,
-  title: shared.title.describe('The heading that learners see, without markup. It must not give away an answer.'),
+  id: sharedKeys.id,
+  ...revisionKeys,
+  module: sharedKeys.module,
+  title: sharedKeys.title.describe('The heading that learners see, without markup. It must not give away an answer.'),
   added: z.iso
     .date()
     .optional()
@@ -178,7 +180,7 @@ const sectionKeys = z.strictObject({
     .array(slug)
     .default([])
     .describe('The ids of the objectives in module.json that this section contributes to.'),
-  concepts: shared.concepts,
+  concepts: sharedKeys.concepts,
   words: z
     .array(z.string().min(1))
     .min(1)
@@ -253,14 +255,14 @@ const sectionKeys = z.strictObject({
     .min(1)
     .describe('The ids of the cards that are asked at the end, usually two or three. This section has to teach them.'),
   furtherReading: z
-    .array(z.strictObject({ source: shared.source, text: shared.text }))
+    .array(z.strictObject({ source: sharedKeys.source, text: sharedKeys.text }))
     .min(1)
     .optional()
     .describe(
       'The chapters of books that go further, which are collapsed at the end of the section. Check each against the book’s table of contents.',
     ),
   ask: z
-    .strictObject({ question: slug.describe('The id of a question in questions.json.'), text: shared.text })
+    .strictObject({ question: slug.describe('The id of a question in questions.json.'), text: sharedKeys.text })
     .optional()
     .describe('Invites learners to apply one of the questions to ask to their own system.'),
 });
@@ -280,7 +282,7 @@ export const section = sectionKeys.superRefine(({ steps, extra, guess, screens, 
 
 export type Guess = z.infer<typeof guess>;
 export type Frames = z.infer<typeof frames>;
-export type Code = z.infer<typeof code>;
+export type CodeSnippetBlock = z.infer<typeof code>;
 export type ScreenBlock = z.infer<typeof block>;
 /** Whatever a card, a note or a link can point at in a section. */
 export type Block = ScreenBlock | (Step & { readonly kind: 'step' });

@@ -5,14 +5,14 @@ import { markup, recordIds, slug } from '../ids.ts';
 import { ownWords } from './own-words.ts';
 import { pictureChange, stepPicture } from '#content/figures/picture.ts';
 import { condition, moveNames, puzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { shared } from '../shared-keys.ts';
-import { decidedBy, decidedKeys } from '#content/simulations/simulation.ts';
+import { sharedKeys } from '../shared-keys.ts';
+import { decidedBy, runDecidedKeys } from '#content/simulations/simulation.ts';
 import { runTimeline } from '#content/simulations/run-timeline.ts';
 
 const answer = {
-  id: shared.id,
-  isRight: shared.isRight,
-  ...decidedKeys,
+  id: sharedKeys.id,
+  isRight: sharedKeys.isRight,
+  ...runDecidedKeys,
   claims: z
     .array(z.string())
     .min(1)
@@ -29,7 +29,7 @@ const answer = {
 };
 
 const options = z
-  .array(z.strictObject({ ...answer, text: shared.text }))
+  .array(z.strictObject({ ...answer, text: sharedKeys.text }))
   .min(2)
   .max(4)
   .describe('The answers to choose from.');
@@ -71,17 +71,17 @@ const position = z.strictObject({
 
 /** docs/how-to/add-a-step-action.md says how to add an action. */
 const ask = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.literal('choose'), prompt: shared.prompt, options, isOrdered, isSeveral, decidedBy }),
+  z.strictObject({ kind: z.literal('choose'), prompt: sharedKeys.prompt, options, isOrdered, isSeveral, decidedBy }),
   z.strictObject({
     kind: z.literal('point'),
-    prompt: shared.prompt,
+    prompt: sharedKeys.prompt,
     targets: z.array(target).min(2).max(8).describe('The things in the picture that can be tapped.'),
     isSeveral,
     decidedBy,
   }),
   z.strictObject({
     kind: z.literal('dial'),
-    prompt: shared.prompt,
+    prompt: sharedKeys.prompt,
     name: z.string().describe('What the dial sets, such as Timeout.'),
     varies: z
       .string()
@@ -104,16 +104,16 @@ const ask = z.discriminatedUnion('kind', [
   }),
   z.strictObject({
     kind: z.literal('predict'),
-    prompt: shared.prompt,
+    prompt: sharedKeys.prompt,
     options,
     isOrdered,
-    title: shared.title,
+    title: sharedKeys.title,
     run,
     shownBefore: z.int().min(0).describe('How many events learners see before the question.'),
   }),
   z.strictObject({
     kind: z.literal('move'),
-    prompt: shared.prompt,
+    prompt: sharedKeys.prompt,
     system: puzzleSystem.describe('The cluster on the stage, and the kinds of move available to the learner.'),
     start: z.array(z.string()).optional().describe('The moves that are already made, as sentences of the game.'),
     goal: condition.describe('What the learner has to achieve.'),
@@ -154,7 +154,7 @@ const ask = z.discriminatedUnion('kind', [
 ]);
 
 export const step = z.strictObject({
-  id: shared.id,
+  id: sharedKeys.id,
   screen: z
     .int()
     .min(0)
@@ -180,7 +180,7 @@ export const step = z.strictObject({
 });
 
 export type Step = z.infer<typeof step>;
-export type Ask = z.infer<typeof ask>;
-export type ActionKind = Ask['kind'];
-export type AskOf<Kind extends ActionKind> = Extract<Ask, { readonly kind: Kind }>;
-export type Target = z.infer<typeof target>;
+export type StepAction = z.infer<typeof ask>;
+export type ActionKind = StepAction['kind'];
+export type StepActionOf<Kind extends ActionKind> = Extract<StepAction, { readonly kind: Kind }>;
+export type PointTarget = z.infer<typeof target>;

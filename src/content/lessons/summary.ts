@@ -4,11 +4,11 @@ import type { Section } from './section.ts';
 export const SUMMARY_ID = 'summary';
 
 /** The takeaway and the points, or nothing if the section has no summary. */
-export const textsOfSummary = ({ takeaway, summary }: Pick<Section, 'takeaway' | 'summary'>): readonly string[] =>
+export const getSummaryTexts = ({ takeaway, summary }: Pick<Section, 'takeaway' | 'summary'>): readonly string[] =>
   summary ? [...(takeaway === undefined ? [] : [takeaway]), ...summary.points] : [];
 
 /** The points that add something to the concept card that the section ends with. */
-export const pointsBesideCard = ({ points, repeatsCard }: NonNullable<Section['summary']>): readonly string[] =>
+export const omitPointsRepeatingCard = ({ points, repeatsCard }: NonNullable<Section['summary']>): readonly string[] =>
   points.filter((_, index) => !repeatsCard?.includes(index + 1));
 
 /** The summaries of a module's core make its revision sheet, but only if none is missing. */

@@ -6,7 +6,7 @@ import { frames, guess } from '#content/lessons/section.ts';
 
 const question = guess.omit({ answeredBy: true });
 
-export const framedOutage = z.strictObject({
+export const legacyOutage = z.strictObject({
   ...schemaKey,
   id: slug.describe('The last segment of the outage page’s URL.'),
   title: z
@@ -34,4 +34,4 @@ export const framedOutage = z.strictObject({
   card: slug.describe('The id of the card that is asked at the end. Its paragraph is outage/<id>#lesson.'),
 });
 
-export type FramedOutage = z.infer<typeof framedOutage>;
+export type LegacyOutage = z.infer<typeof legacyOutage>;

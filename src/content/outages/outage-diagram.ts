@@ -3,4 +3,5 @@
 export const DIAGRAM_SIZE = { width: 280, height: 156 } as const;
 
 /** The name under which a moment changes a wire. */
-export const wireName = ({ from, to }: { readonly from: string; readonly to: string }): string => `${from}>${to}`;
+export const getOutageWireKey = ({ from, to }: { readonly from: string; readonly to: string }): string =>
+  `${from}>${to}`;

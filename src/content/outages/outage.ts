@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { drawing } from '#content/figures/drawing.ts';
 import { DIAGRAM_SIZE } from './outage-diagram.ts';
 import { markup, schemaKey, slug } from '../ids.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 
 const point = z.tuple([z.number().min(0).max(DIAGRAM_SIZE.width), z.number().min(0).max(DIAGRAM_SIZE.height)]);
 
@@ -11,7 +11,7 @@ const diagram = z.strictObject({
   parts: z
     .array(
       z.strictObject({
-        id: shared.id,
+        id: sharedKeys.id,
         name: z.string().describe('What the report calls it. The name appears inside the part.'),
         at: point.describe('The position of its centre, on a canvas that is 280 wide and 156 high.'),
       }),
@@ -24,7 +24,7 @@ const diagram = z.strictObject({
   areas: z
     .array(
       z.strictObject({
-        name: shared.name,
+        name: sharedKeys.name,
         from: point.describe('Its top left corner.'),
         to: point.describe('Its bottom right corner.'),
       }),
@@ -63,28 +63,28 @@ const look = z.strictObject({
 const moment = z.strictObject({
   time: z.string().describe('What the clock shows. Use words, such as “Soon after”, if the report has no time.'),
   date: z.string().describe('The day and the time zone, which appear below the time.'),
-  text: shared.text,
+  text: sharedKeys.text,
   meaning: z.string().describe('What the diagram shows now, in a sentence for people who can’t see it.'),
   graphUpTo: z.int().min(0).optional().describe('The index of the graph level that this moment corresponds to.'),
   ...look.shape,
 });
 
-const option = { id: shared.id, text: shared.text, isRight: shared.isRight };
+const option = { id: sharedKeys.id, text: sharedKeys.text, isRight: sharedKeys.isRight };
 
 const questionId = slug.describe('Answers are stored under this id, so choose a new one if you change the question.');
 
 const diagnosis = z.strictObject({
   id: questionId,
   evidence: z
-    .array(z.strictObject({ part: slug.describe('The id of the part to tap.'), text: shared.text, ...partLook }))
+    .array(z.strictObject({ part: slug.describe('The id of the part to tap.'), text: sharedKeys.text, ...partLook }))
     .min(2)
     .describe('What the learner finds at each part. The part keeps the state and the note afterwards.'),
-  prompt: shared.prompt,
+  prompt: sharedKeys.prompt,
   options: z
     .array(
       z.strictObject({
         ...option,
-        why: shared.why,
+        why: sharedKeys.why,
         seenAt: slug.describe('The id of the part whose evidence proves this option, or rules it out.'),
       }),
     )
@@ -96,7 +96,7 @@ const diagnosis = z.strictObject({
 const remedy = z.strictObject({
   id: questionId,
   ...moment.shape,
-  prompt: shared.prompt,
+  prompt: sharedKeys.prompt,
   options: z
     .array(
       z.strictObject({
@@ -155,6 +155,6 @@ export const outage = z.strictObject({
 
 export type Outage = z.infer<typeof outage>;
 export type OutageDiagram = z.infer<typeof diagram>;
-export type DiagramLook = z.infer<typeof look>;
+export type DiagramOverrides = z.infer<typeof look>;
 export type OutageMoment = z.infer<typeof moment>;
 export type Evidence = z.infer<typeof diagnosis>['evidence'][number];

@@ -2,7 +2,7 @@
  * The plain words of a side, for lists and for the search. Those go through 20,000 cards at once, for which the parser
  * is too slow and too large, so this only takes the usual signs out. It may drop a star that a card shows.
  */
-import { hasMarkdownSigns } from './markdown-escapes.ts';
+import { hasMarkdownSyntax } from './markdown-escapes.ts';
 import type { CardText } from './own-card.ts';
 
 const LABEL = String.raw`(?:\\.|[^[\]\\])*`;
@@ -29,8 +29,8 @@ const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>',
 /** A side that has nothing but the markers of lists, quotations or headings shows them as text. */
 const ONLY_MARKERS = /^[-+*>#\s]*$/;
 
-export function plainWordsOf(side: string, markup: CardText['markup']): string {
-  if (markup !== 'markdown' || !hasMarkdownSigns(side)) return side;
+export function cardSideToPlainText(side: string, markup: CardText['markup']): string {
+  if (markup !== 'markdown' || !hasMarkdownSyntax(side)) return side;
   const words = ONLY_MARKERS.test(side) ? side : withoutSigns(side);
   return words.replaceAll(/\s+/g, ' ').trim();
 }

@@ -39,7 +39,7 @@ function clozeOf(marker: string, nodes: readonly ClozeNode[]): Cloze {
 }
 
 /** The numbers of a text's gaps, in ascending order. Each gives one card, except that `c0` gives none. */
-export function clozeNumbers(text: string): readonly number[] {
+export function findClozeNumbers(text: string): readonly number[] {
   if (!text.includes('{{c')) return [];
   const within = (nodes: readonly ClozeNode[]): number[] =>
     nodes.flatMap((node) => (typeof node === 'string' ? [] : [...node.numbers, ...within(node.children)]));
@@ -47,5 +47,5 @@ export function clozeNumbers(text: string): readonly number[] {
 }
 
 /** The words of these nodes, with every gap filled in. */
-export const filledIn = (nodes: readonly ClozeNode[]): string =>
-  nodes.map((node) => (typeof node === 'string' ? node : filledIn(node.children))).join('');
+export const fillClozes = (nodes: readonly ClozeNode[]): string =>
+  nodes.map((node) => (typeof node === 'string' ? node : fillClozes(node.children))).join('');

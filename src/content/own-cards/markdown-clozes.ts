@@ -2,23 +2,23 @@
  * Carries the gaps of a side through the Markdown parser, as two rare signs. They are punctuation, so that emphasis
  * works on either side of them. The words of a hidden gap never reach the parser, so nothing can give them away.
  */
-import type { WordRun } from './own-card-sides.ts';
+import type { TextRun } from './own-card-sides.ts';
 
 const OPEN = '\u2e20';
 const CLOSE = '\u2e21';
 
-export interface MarkedGaps {
+export interface MarkedClozes {
   readonly source: string;
   /** Splits a text that the parser has found. A gap may go on in the next text, so pass them in their order. */
-  readonly runsIn: (text: string) => readonly WordRun[];
+  readonly runsIn: (text: string) => readonly TextRun[];
   /** Whether a gap begins or ends in this encoded address. */
   readonly hasMark: (address: string) => boolean;
 }
 
-export function markGaps(runs: readonly WordRun[], isShown: boolean): MarkedGaps {
+export function markClozes(runs: readonly TextRun[], isShown: boolean): MarkedClozes {
   const hints: string[] = [];
   let isAtLineStart = true;
-  const pieceOf = (run: WordRun): string => {
+  const pieceOf = (run: TextRun): string => {
     const text = run.text.replaceAll(OPEN, '⊢').replaceAll(CLOSE, '⊣');
     if (!run.isGap) return text;
     return isShown ? marked(text, isAtLineStart) : `${OPEN}${hints.push(text) - 1}${CLOSE}`;

@@ -34,13 +34,13 @@ export const escapeMarkdown = (words: string): string =>
     .replaceAll(/^[ \t]/gm, (space) => `&#${space.charCodeAt(0)};`);
 
 /** In plain text, a fenced block may name its language on the first line. The line breaks around a block belong to it. */
-export const PLAIN_CODE = /(?<fence>\n?```[\w+#-]*\n)(?<block>[^]*?)\n?```\n?|`(?<code>[^`\n]+)`/g;
+export const PLAIN_TEXT_CODE_PATTERN = /(?<fence>\n?```[\w+#-]*\n)(?<block>[^]*?)\n?```\n?|`(?<code>[^`\n]+)`/g;
 
 /** The Markdown that shows the same as the text of a plain card, with the same gaps. */
-export function markdownOfPlain(text: string): string {
+export function plainTextToMarkdown(text: string): string {
   let markdown = '';
   let done = 0;
-  for (const { 0: all, groups, index } of text.matchAll(PLAIN_CODE)) {
+  for (const { 0: all, groups, index } of text.matchAll(PLAIN_TEXT_CODE_PATTERN)) {
     const { fence, block } = groups ?? {};
     markdown += escapeMarkdown(text.slice(done, index));
     done = index + all.length;
@@ -64,7 +64,7 @@ const MARKDOWN_SIGNS = anyOf(
 );
 
 /** Whether a text could look different in Markdown than as plain text. If not, it can be shown without the parser. */
-export const hasMarkdownSigns = (text: string): boolean => MARKDOWN_SIGNS.test(text);
+export const hasMarkdownSyntax = (text: string): boolean => MARKDOWN_SIGNS.test(text);
 
 export const hasFormatting = ({ markup, prompt, answer }: Pick<CardText, 'markup' | 'prompt' | 'answer'>): boolean =>
-  markup === 'markdown' && (hasMarkdownSigns(prompt) || hasMarkdownSigns(answer));
+  markup === 'markdown' && (hasMarkdownSyntax(prompt) || hasMarkdownSyntax(answer));

@@ -3,10 +3,10 @@
  * here, and only links to `http` and `https`.
  */
 import type { Token } from 'markdown-it';
-import { imageIdOf } from './card-images.ts';
-import { type MarkedGaps, markGaps } from './markdown-clozes.ts';
-import { parseInline, tokensOf } from './markdown-parser.ts';
-import type { WordRun } from './own-card-sides.ts';
+import { parseImageUrl } from './card-images.ts';
+import { type MarkedClozes, markClozes } from './markdown-clozes.ts';
+import { parseInline, tokeniseMarkdown } from './markdown-parser.ts';
+import type { TextRun } from './own-card-sides.ts';
 
 const tags = [
   ...(['p', 'heading', 'blockquote', 'ul', 'ol', 'li', 'pre', 'hr', 'br'] as const),
@@ -28,16 +28,16 @@ export interface CardElement {
 
 export type CardNode =
   | CardElement
-  | ({ readonly kind: 'words' } & WordRun)
+  | ({ readonly kind: 'words' } & TextRun)
   | { readonly kind: 'image'; readonly id: string; readonly description: string }
-  | { readonly kind: 'formula'; readonly runs: readonly WordRun[]; readonly isBlock: boolean };
+  | { readonly kind: 'formula'; readonly runs: readonly TextRun[]; readonly isBlock: boolean };
 
 /** Elements that lie deeper keep only their words, because a browser cannot lay out thousands of levels. */
 const DEEPEST = 40;
 
-export function markdownNodes(runs: readonly WordRun[], isShown: boolean): readonly CardNode[] {
-  const gaps = markGaps(runs, isShown);
-  const tokens = tokensOf(gaps.source);
+export function parseCardMarkdown(runs: readonly TextRun[], isShown: boolean): readonly CardNode[] {
+  const gaps = markClozes(runs, isShown);
+  const tokens = tokeniseMarkdown(gaps.source);
   const lines = gaps.source.split(/\r\n?|\n/);
   // Each block at the top level starts with one such token, and becomes one node.
   const lineRanges = tokens.filter(({ level, nesting }) => level === 0 && nesting >= 0).map(({ map }) => map ?? []);
@@ -57,7 +57,7 @@ function isBlank(node: CardNode): boolean {
   return node.kind === 'element' && node.tag !== 'hr' && node.marker === undefined && node.children.every(isBlank);
 }
 
-function treeOf(tokens: readonly Token[], gaps: MarkedGaps): readonly CardNode[] {
+function treeOf(tokens: readonly Token[], gaps: MarkedClozes): readonly CardNode[] {
   pairMarks(tokens);
   const open: { readonly token: Token; readonly outer: CardNode[] }[] = [];
   let nodes: CardNode[] = [];
@@ -97,10 +97,10 @@ const element = (tag: CardElement['tag'], children: readonly CardNode[] = []): C
   children,
 });
 
-const wordsOf = (text: string, gaps: MarkedGaps): readonly CardNode[] =>
+const wordsOf = (text: string, gaps: MarkedClozes): readonly CardNode[] =>
   gaps.runsIn(text).map((run) => ({ kind: 'words', ...run }));
 
-function leavesOf(token: Token, gaps: MarkedGaps): readonly CardNode[] {
+function leavesOf(token: Token, gaps: MarkedClozes): readonly CardNode[] {
   const { type, content } = token;
   if (type === 'inline') return treeOf(token.children ?? [], gaps);
   if (type === 'softbreak' || type === 'hardbreak') return [element('br')];
@@ -114,7 +114,7 @@ function leavesOf(token: Token, gaps: MarkedGaps): readonly CardNode[] {
   return [element('pre', wordsOf(content.replace(/\n$/, ''), gaps))];
 }
 
-function elementOf(token: Token, children: readonly CardNode[], gaps: MarkedGaps): CardElement {
+function elementOf(token: Token, children: readonly CardNode[], gaps: MarkedClozes): CardElement {
   const tag = /^h\d$/.test(token.tag) ? 'heading' : (tags.find((known) => known === token.tag) ?? 'span');
   if (tag === 'a') return linkOf(String(token.attrGet('href')), children, gaps);
   if (tag === 'ol') return { ...element(tag, children), start: Number(token.attrGet('start') ?? 1) };
@@ -158,7 +158,7 @@ const isEmptyHead = (node: CardNode): boolean => node.kind === 'element' && node
 const takesTaps = (node: CardNode): boolean =>
   node.kind === 'image' || (node.kind === 'element' && (node.tag === 'a' || node.children.some(takesTaps)));
 
-function linkOf(href: string, children: readonly CardNode[], gaps: MarkedGaps): CardElement {
+function linkOf(href: string, children: readonly CardNode[], gaps: MarkedClozes): CardElement {
   if (!/^https?:\/\/[^/]/i.test(href) || gaps.hasMark(href) || children.some(takesTaps)) {
     return element('span', children);
   }
@@ -166,11 +166,11 @@ function linkOf(href: string, children: readonly CardNode[], gaps: MarkedGaps): 
 }
 
 /** An image that is only an address is never fetched, because that would tell its host when somebody studies. */
-function imageNodes(token: Token, gaps: MarkedGaps): readonly CardNode[] {
+function imageNodes(token: Token, gaps: MarkedClozes): readonly CardNode[] {
   const address = String(token.attrGet('src'));
   const runs = gaps.runsIn((token.children ?? []).map(({ content }) => content).join(''));
   const description = runs.map(({ text }) => text).join('');
-  const id = imageIdOf(address);
+  const id = parseImageUrl(address);
   if (id !== undefined) return [{ kind: 'image', id, description }];
   const host = /^https?:\/\/(?:[^/?#]*@)?([^/?#]+)/i.exec(address)?.[1];
   const name = description || (/^[^:]*$/.test(address) ? address.replaceAll('%20', ' ') : '');

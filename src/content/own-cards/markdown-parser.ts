@@ -25,7 +25,7 @@ parser.inline.State = class extends parser.inline.State {
   }
 };
 
-export function tokensOf(source: string): readonly Token[] {
+export function tokeniseMarkdown(source: string): readonly Token[] {
   if (hasSparseTable(source)) parser.disable('table');
   else parser.enable('table');
   return parser.parse(source, {});

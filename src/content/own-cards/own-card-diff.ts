@@ -1,7 +1,7 @@
 /** Finds the words in which a side of a card differs from another version, so that they can be marked where they stand. */
-import { filledIn, parseClozes } from './clozes.ts';
-import { markdownOfPlain } from './markdown-escapes.ts';
-import type { WordRun } from './own-card-sides.ts';
+import { fillClozes, parseClozes } from './clozes.ts';
+import { plainTextToMarkdown } from './markdown-escapes.ts';
+import type { TextRun } from './own-card-sides.ts';
 import type { CardText } from './own-card.ts';
 
 export interface SideVersion {
@@ -10,14 +10,14 @@ export interface SideVersion {
 }
 
 /** In both lists of runs, the gaps are what differs. */
-export interface Difference {
+export interface CardSideDiffRuns {
   /** The side in Markdown, with its own gaps filled in. */
-  readonly shown: readonly WordRun[];
+  readonly shown: readonly TextRun[];
   /** The side as it is typed. It is only given if no word differs, but formatting, a gap, a link or a picture does. */
-  readonly typed?: readonly WordRun[];
+  readonly typed?: readonly TextRun[];
 }
 
-export function differenceOf(side: SideVersion, other: SideVersion): Difference {
+export function diffCardSides(side: SideVersion, other: SideVersion): CardSideDiffRuns {
   const ours = tokensOf(markdownOf(side));
   const theirs = tokensOf(markdownOf(other));
   const shown = runsOf(ours, theirs);
@@ -44,8 +44,8 @@ const TOKENS = new RegExp(
 );
 
 function markdownOf({ text, markup }: SideVersion): string {
-  const filled = filledIn(parseClozes(text));
-  return markup === 'markdown' ? filled : markdownOfPlain(filled);
+  const filled = fillClozes(parseClozes(text));
+  return markup === 'markdown' ? filled : plainTextToMarkdown(filled);
 }
 
 const tokensOf = (markdown: string): readonly Token[] =>
@@ -58,14 +58,14 @@ const typedTokensOf = ({ text }: SideVersion): readonly Token[] =>
   Array.from(text.matchAll(/[\p{L}\p{N}]+|[^]/gu), ([token]) => ({ text: token, isWord: true }));
 
 /** Changed words that follow each other make one mark, together with the spaces between them. */
-function runsOf(tokens: readonly Token[], others: readonly Token[]): readonly WordRun[] {
+function runsOf(tokens: readonly Token[], others: readonly Token[]): readonly TextRun[] {
   const words = tokens.filter(({ isWord }) => isWord);
   const changed = changedAmong(
     words,
     others.filter(({ isWord }) => isWord),
   );
   const isMarked = (at: number): boolean => changed.has(tokens[at] as Token);
-  const runs: WordRun[] = [];
+  const runs: TextRun[] = [];
   for (const [at, { text }] of tokens.entries()) {
     const isGap = isMarked(at) || (text === ' ' && isMarked(at - 1) && isMarked(at + 1));
     const before = runs.at(-1)?.isGap === isGap ? runs.pop() : undefined;

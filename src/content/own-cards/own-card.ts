@@ -2,8 +2,8 @@
  * The cards that learners write or import. One text gives one card, or two if it is also asked in reverse, or one for
  * each number of its gaps. Each of these cards has its own schedule.
  */
-import { clozeNumbers } from './clozes.ts';
-import type { CardPart } from './own-card-id.ts';
+import { findClozeNumbers } from './clozes.ts';
+import type { CardVariant } from './own-card-id.ts';
 
 export interface CardText {
   /**
@@ -42,10 +42,10 @@ export const emptyCardText: CardText = {
 };
 
 /** The cards that a prompt gives by itself, without the one that asks in reverse. */
-export function partsOfPrompt(prompt: string): readonly CardPart[] {
-  const numbers = clozeNumbers(prompt);
+export function listPromptVariants(prompt: string): readonly CardVariant[] {
+  const numbers = findClozeNumbers(prompt);
   return numbers.length > 0 ? numbers : ['front'];
 }
 
-export const partsOfText = ({ prompt, isReversed }: CardText): readonly CardPart[] =>
-  isReversed ? [...partsOfPrompt(prompt), 'back'] : partsOfPrompt(prompt);
+export const listCardVariants = ({ prompt, isReversed }: CardText): readonly CardVariant[] =>
+  isReversed ? [...listPromptVariants(prompt), 'back'] : listPromptVariants(prompt);

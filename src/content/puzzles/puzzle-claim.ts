@@ -1,14 +1,14 @@
 /** What a round asks of a player who says that it is impossible. */
 import * as z from 'zod';
 import { markup } from '../ids.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 
 /** How many reasons there are to choose from for somebody who says that a round is impossible. */
 const REASONS = 4;
 
 /** A statement that would explain why a round cannot be solved. */
 const reason = z.strictObject({
-  text: shared.text,
+  text: sharedKeys.text,
   why: markup.optional().describe('What is wrong with this reason. Only the true reason has none.'),
 });
 

@@ -103,7 +103,7 @@ export const guideProof = z.strictObject({
 
 export type Guide = z.infer<typeof guide>;
 export type GuideProof = z.infer<typeof guideProof>;
-export type Chain = z.infer<typeof chain>;
+export type MoveChain = z.infer<typeof chain>;
 export type NamedAction = z.infer<typeof namedAction>;
-export type Mistake = z.infer<typeof mistake>;
-export type PositionTest = Pick<Mistake, keyof typeof positionKeys>;
+export type GuideMistake = z.infer<typeof mistake>;
+export type PositionTest = Pick<GuideMistake, keyof typeof positionKeys>;

@@ -2,14 +2,14 @@
 import * as z from 'zod';
 import { runTimeline } from '#content/simulations/run-timeline.ts';
 import { markup, slug } from '../ids.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 import { condition, textFragments, puzzleSystem } from './puzzle-system.ts';
 import { truth } from './puzzle-truth.ts';
 
 /** A repair that a colleague might propose. */
 const repairChoice = z.strictObject({
-  id: shared.id,
-  text: shared.text,
+  id: sharedKeys.id,
+  text: sharedKeys.text,
   system: puzzleSystem
     .partial()
     .describe('What the fix changes. Each key replaces the same key in the repair round’s system.'),
@@ -21,8 +21,8 @@ const repairChoice = z.strictObject({
 
 /** One part of a repair, which the player switches on or off independently of the others. */
 const repairSwitch = z.strictObject({
-  id: shared.id,
-  text: shared.text,
+  id: sharedKeys.id,
+  text: sharedKeys.text,
   cost: z.int().min(1).describe('Its share of the budget.'),
   price: markup.describe('What a real system pays for it, in a sentence.'),
   system: puzzleSystem
@@ -40,7 +40,7 @@ const repairExplanation = z.strictObject({
   verdict: z
     .enum(['breaks', 'stalls', 'holds'])
     .describe('The verdict that the text explains. The build fails if the solver reaches a different verdict.'),
-  text: shared.text,
+  text: sharedKeys.text,
 });
 
 /** The switches from which a repair is built. */

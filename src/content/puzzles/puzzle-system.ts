@@ -45,7 +45,7 @@ const anyCondition = z.union([
 export const moveNames = z.array(z.string().min(1)).min(1);
 
 /** Why the board refuses a move: because it would break a limit, or because the player does not have it in this round. */
-export const refusal = z.strictObject({
+export const moveRejection = z.strictObject({
   moves: moveNames
     .optional()
     .describe('The moves that this applies to. The default is every move that would break a limit.'),

@@ -1,13 +1,13 @@
 import * as z from 'zod';
 import { drawing } from '#content/figures/drawing.ts';
 import { prediction } from '#content/figures/figure.ts';
-import { markup, revised, schemaKey, slug } from '../ids.ts';
+import { markup, revisionKeys, schemaKey, slug } from '../ids.ts';
 import { claim, reasons } from './puzzle-claim.ts';
 import { guide, guideProof } from './puzzle-guide.ts';
 import { repair } from './puzzle-repair.ts';
-import { condition, moveNames, textFragments, puzzleSystem, refusal } from './puzzle-system.ts';
+import { condition, moveNames, textFragments, puzzleSystem, moveRejection } from './puzzle-system.ts';
 import { truth } from './puzzle-truth.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 import { runTimeline } from '#content/simulations/run-timeline.ts';
 
 /**
@@ -16,7 +16,7 @@ import { runTimeline } from '#content/simulations/run-timeline.ts';
  */
 const trap = z
   .strictObject({
-    id: shared.id,
+    id: sharedKeys.id,
     text: markup.describe('An explanation of why the strategy fails.'),
     moves: moveNames.optional().describe('The strategy only makes these moves.'),
     without: condition.optional().describe('The strategy never enters a state that meets this condition.'),
@@ -35,7 +35,7 @@ const goalPart = z.strictObject({
 });
 
 export const round = z.strictObject({
-  id: shared.id,
+  id: sharedKeys.id,
   rules: markup
     .optional()
     .describe(
@@ -97,7 +97,7 @@ export const round = z.strictObject({
     'The question that learners answer before they see the result. The player may answer it before the first move, so no option may mention a move from the solution. Aim for a prompt of at most 72 characters.',
   ),
   refusals: z
-    .array(refusal)
+    .array(moveRejection)
     .optional()
     .describe(
       'Why the board rejects moves. The first matching entry is shown beside the move. Write one for each limit in within, and for each message whose delivery isn’t allowed by moves.',
@@ -163,7 +163,7 @@ export const round = z.strictObject({
     .array(
       z.strictObject({
         of: z.string().min(1).describe('The simulator’s own sentence for the step.'),
-        text: shared.text,
+        text: sharedKeys.text,
       }),
     )
     .optional()
@@ -176,10 +176,10 @@ export const round = z.strictObject({
 
 export const puzzle = z.strictObject({
   ...schemaKey,
-  id: shared.id,
-  ...revised,
+  id: sharedKeys.id,
+  ...revisionKeys,
   number: z.int().min(1).describe('Orders the puzzles within a section. Give a new puzzle the next unused number.'),
-  title: shared.title,
+  title: sharedKeys.title,
   drawing: drawing.optional().describe('The thumbnail. It shows only how the first round begins.'),
   isEasy: z
     .literal(true)
@@ -197,8 +197,8 @@ export const puzzle = z.strictObject({
     .describe(
       'Orders the core puzzles in the list, lowest first. Puzzles without it follow in the course’s order. Once any puzzle has it, a strict course enforces the lengths of each round’s situation, goal and guess.',
     ),
-  module: shared.module,
-  concept: shared.concept,
+  module: sharedKeys.module,
+  concept: sharedKeys.concept,
   section: slug.describe('The id of the section that teaches what the puzzle is about.'),
   story: z
     .array(markup)
@@ -241,7 +241,7 @@ export const puzzle = z.strictObject({
 });
 
 export type { Claim, Reason } from './puzzle-claim.ts';
-export type Trap = z.infer<typeof trap>;
+export type PuzzleTrap = z.infer<typeof trap>;
 export type { Repair, RepairChoice, RepairKit, RepairSwitch } from './puzzle-repair.ts';
 export type { Truth } from './puzzle-truth.ts';
 export type Round = z.infer<typeof round>;

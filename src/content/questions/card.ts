@@ -1,8 +1,8 @@
 import * as z from 'zod';
 import { drawing } from '#content/figures/drawing.ts';
-import { markup, paragraphRef, recordIds, revised, schemaKey, slug } from '../ids.ts';
+import { markup, paragraphRef, recordIds, revisionKeys, schemaKey, slug } from '../ids.ts';
 import { logs, sequence, table } from '#content/figures/picture.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 
 export const cardFigure = z.discriminatedUnion('kind', [
   sequence,
@@ -13,9 +13,9 @@ export const cardFigure = z.discriminatedUnion('kind', [
 
 /** One fact to remember. The prompt of a cloze card contains the answer once, as {{hidden words}}. */
 export const card = z.strictObject({
-  id: shared.id,
-  ...revised,
-  concept: shared.concept,
+  id: sharedKeys.id,
+  ...revisionKeys,
+  concept: sharedKeys.concept,
   paragraph: paragraphRef.describe(
     'The paragraph that teaches the card, as section-id#block-id, concept/concept-id#paragraph-id or outage/outage-id#lesson. A card is never shown before its paragraph.',
   ),
@@ -42,7 +42,7 @@ export const card = z.strictObject({
 
 export const cardsFile = z.strictObject({
   ...schemaKey,
-  module: shared.module,
+  module: sharedKeys.module,
   cards: z.array(card).describe('The flashcards in this file. Each asks for one fact.'),
 });
 

@@ -1,10 +1,10 @@
 /** Questions as authors write them. The build turns each of them into one item, or into two if it has a twin. */
 import * as z from 'zod';
-import { markup, revised, schemaKey, slug } from '../ids.ts';
+import { markup, revisionKeys, schemaKey, slug } from '../ids.ts';
 import { item, kindsWithTwins } from './item.ts';
 import { picture, pictureChange } from '#content/figures/picture.ts';
-import { shared } from '../shared-keys.ts';
-import { decidedBy, decidedKeys } from '#content/simulations/simulation.ts';
+import { sharedKeys } from '../shared-keys.ts';
+import { decidedBy, runDecidedKeys } from '#content/simulations/simulation.ts';
 
 const { single, numeric } = kindsWithTwins;
 
@@ -26,8 +26,8 @@ const solution = single.shape.solution
   .describe('How to work out the answer, which is shown afterwards.');
 
 const changedFact = {
-  id: shared.id,
-  ...revised,
+  id: sharedKeys.id,
+  ...revisionKeys,
   fact: markup
     .optional()
     .describe(
@@ -39,7 +39,7 @@ const changedFact = {
     .describe(
       'A change to the question’s picture, or a complete picture. If you set this, you can omit fact and instead.',
     ),
-  idea: shared.idea,
+  idea: sharedKeys.idea,
   teaches: single.shape.teaches
     .optional()
     .describe('The block that teaches the twin’s answer, if it differs from the question’s.'),
@@ -50,7 +50,7 @@ const TWIN_MEANING = 'The same question with one changed fact and another answer
 
 const writtenSingle = single.extend({
   options: z
-    .array(single.shape.options.element.extend(decidedKeys))
+    .array(single.shape.options.element.extend(runDecidedKeys))
     .min(2)
     .max(4)
     .describe('The answers to choose from.'),
@@ -70,7 +70,7 @@ const writtenSingle = single.extend({
 const writtenNumeric = numeric.extend({
   solution,
   twin: z
-    .strictObject({ ...changedFact, answer: numeric.shape.answer, why: shared.why, traps: numeric.shape.traps })
+    .strictObject({ ...changedFact, answer: numeric.shape.answer, why: sharedKeys.why, traps: numeric.shape.traps })
     .optional()
     .describe(TWIN_MEANING),
 });
@@ -84,12 +84,12 @@ const writtenItem = z.discriminatedUnion('kind', [writtenSingle, writtenNumeric,
 
 export const checkFile = z.strictObject({
   ...schemaKey,
-  module: shared.module,
+  module: sharedKeys.module,
   items: z
     .array(writtenItem)
     .describe('The questions in this file, for the module’s check or for the end of a deeper section.'),
 });
 
-export type WrittenSingle = z.infer<typeof writtenSingle>;
-export type WrittenNumeric = z.infer<typeof writtenNumeric>;
-export type WrittenItem = z.infer<typeof writtenItem>;
+export type SourceSingleItem = z.infer<typeof writtenSingle>;
+export type SourceNumericItem = z.infer<typeof writtenNumeric>;
+export type SourceItem = z.infer<typeof writtenItem>;

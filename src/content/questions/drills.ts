@@ -1,17 +1,17 @@
 import * as z from 'zod';
 import { paragraphRef, schemaKey, slug } from '../ids.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 
 /** Gives a family of drills, which is written in code, its place in a course. */
 const placedFamily = z.strictObject({
   id: slug.describe('The id of a family in src/study/drills/catalog.ts.'),
-  module: shared.module,
+  module: sharedKeys.module,
   objective: slug.describe('The id of the objective in module.json that this tests.'),
-  concept: shared.concept,
+  concept: sharedKeys.concept,
   teaches: paragraphRef.describe(
     'The block that teaches the answer, as section-id#block-id or concept/concept-id#paragraph-id.',
   ),
-  idea: shared.idea,
+  idea: sharedKeys.idea,
   cards: z
     .tuple([slug], slug)
     .describe(

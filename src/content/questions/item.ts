@@ -1,14 +1,14 @@
 import * as z from 'zod';
 import { run } from '#content/figures/figure.ts';
-import { markup, paragraphRef, recordIds, revised, slug } from '../ids.ts';
+import { markup, paragraphRef, recordIds, revisionKeys, slug } from '../ids.ts';
 import { picture, type Picture } from '#content/figures/picture.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 
 const option = z.strictObject({
-  id: shared.id,
-  text: shared.text,
-  isRight: shared.isRight,
-  why: shared.why,
+  id: sharedKeys.id,
+  text: sharedKeys.text,
+  isRight: sharedKeys.isRight,
+  why: sharedKeys.why,
 });
 
 /** What some servers hold, with a row for each of them: their logs, their counters, or their distances. */
@@ -18,7 +18,7 @@ export const grid = z.strictObject({
   rows: z
     .array(
       z.strictObject({
-        name: shared.name,
+        name: sharedKeys.name,
         note: z.string().optional().describe('A few words beside the name, such as “leader”.'),
         cells: z
           .array(
@@ -34,13 +34,13 @@ export const grid = z.strictObject({
 });
 
 /** The objective of a question that names none, because every stored answer has one. */
-export const WHOLE_MODULE = 'whole-module';
+export const WHOLE_MODULE_OBJECTIVE = 'whole-module';
 
 const base = {
-  id: shared.id,
-  ...revised,
-  objective: slug.default(WHOLE_MODULE).describe('The id of the objective in module.json that this tests.'),
-  concept: shared.concept,
+  id: sharedKeys.id,
+  ...revisionKeys,
+  objective: slug.default(WHOLE_MODULE_OBJECTIVE).describe('The id of the objective in module.json that this tests.'),
+  concept: sharedKeys.concept,
   card: slug.describe('The id of the card with the same fact. It comes back the next day after a wrong answer.'),
   teaches: paragraphRef.describe(
     'The block that teaches the answer, as section-id#block-id or concept/concept-id#paragraph-id.',
@@ -51,10 +51,10 @@ const base = {
     .describe(
       'Whether the question asks the learner to recall a fact, to apply it to a scenario, to predict a run, or to decide what to do.',
     ),
-  idea: shared.idea,
+  idea: sharedKeys.idea,
   picture: picture.optional().describe('The picture above the text. It shows the facts but never the answer.'),
   text: markup.optional().describe('The facts, which appear between the picture and the question.'),
-  prompt: shared.prompt,
+  prompt: sharedKeys.prompt,
   grid: grid
     .optional()
     .describe('A table of what some servers hold, with a row for each of them. The build turns it into the picture.'),
@@ -87,7 +87,7 @@ const ordering = z.strictObject({
   kind: z.literal('ordering'),
   ...base,
   steps: z
-    .array(z.strictObject({ id: shared.id, text: shared.text, why: shared.why }))
+    .array(z.strictObject({ id: sharedKeys.id, text: sharedKeys.text, why: sharedKeys.why }))
     .min(3)
     .max(6)
     .describe('The steps in the right order. The screen shuffles them.'),
@@ -99,17 +99,17 @@ const matching = z.strictObject({
   pairs: z
     .array(
       z.strictObject({
-        id: shared.id,
+        id: sharedKeys.id,
         left: markup.describe('The left side of the pair.'),
         right: markup.describe('The right side.'),
-        why: shared.why,
+        why: sharedKeys.why,
       }),
     )
     .min(3)
     .max(5)
     .describe('The matching pairs.'),
   spares: z
-    .array(z.strictObject({ id: shared.id, right: markup.describe('The right side.'), why: shared.why }))
+    .array(z.strictObject({ id: sharedKeys.id, right: markup.describe('The right side.'), why: sharedKeys.why }))
     .min(1)
     .max(2)
     .optional()
@@ -126,9 +126,9 @@ const numeric = z.strictObject({
     .default(0)
     .describe('The largest difference from answer that still counts as right, as an absolute number.'),
   unit: z.string().describe('The unit that is shown beside the field.'),
-  why: shared.why,
+  why: sharedKeys.why,
   traps: z
-    .array(z.strictObject({ value: z.number().describe('The wrong number.'), why: shared.why }))
+    .array(z.strictObject({ value: z.number().describe('The wrong number.'), why: sharedKeys.why }))
     .default([])
     .describe('Likely wrong numbers outside the tolerance, each with an explanation of the mistake.'),
 });
@@ -139,7 +139,10 @@ const cloze = z.strictObject({
   ...base,
   blanks: z
     .array(
-      z.strictObject({ id: shared.id, options: z.array(option).min(2).max(4).describe('The answers to choose from.') }),
+      z.strictObject({
+        id: sharedKeys.id,
+        options: z.array(option).min(2).max(4).describe('The answers to choose from.'),
+      }),
     )
     .min(1)
     .max(3)
@@ -187,10 +190,10 @@ export const item = z.discriminatedUnion('kind', [
 ]);
 
 export type Grid = z.infer<typeof grid>;
-export type Option = z.infer<typeof option>;
+export type ItemOption = z.infer<typeof option>;
 export type Item = z.infer<typeof item> & { readonly twin?: Twin };
 /** Where an item belongs in the course. That is enough to choose a drill, before its question has been made. */
-export type ItemHead = Pick<Item, 'id' | 'objective' | 'concept' | 'card' | 'teaches' | 'idea' | 'twin'>;
+export type ItemMetadata = Pick<Item, 'id' | 'objective' | 'concept' | 'card' | 'teaches' | 'idea' | 'twin'>;
 export type ItemOf<Kind extends Item['kind']> = Extract<Item, { kind: Kind }>;
 
 /** What an item knows of its twin. The build adds it, and the texts are markup. */

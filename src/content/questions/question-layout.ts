@@ -1,15 +1,15 @@
 /** Drills, and the questions of earlier releases, are written as one paragraph and a grid. Screens know only the layout of a step. */
 import type { Grid, Item } from './item.ts';
 import type { PictureOf } from '#content/figures/picture.ts';
-import { huesOfTerms } from '#content/figures/term-hues.ts';
-import { factsAndQuestion } from './question-text.ts';
+import { assignTermHues } from '#content/figures/term-hues.ts';
+import { splitFactsAndQuestion } from './question-text.ts';
 
-export function laidOut({ grid, solution, ...item }: Item, boundary: RegExp): Item {
+export function normaliseItemLayout({ grid, solution, ...item }: Item, boundary: RegExp): Item {
   const isOneParagraph = item.text === undefined && item.picture === undefined && item.kind !== 'cloze';
   return {
     ...item,
     ...(grid && !item.picture && { picture: pictureOfGrid(grid) }),
-    ...(isOneParagraph && factsAndQuestion(item.prompt, boundary)),
+    ...(isOneParagraph && splitFactsAndQuestion(item.prompt, boundary)),
     ...(solution && {
       solution: { text: solution.text, picture: solution.picture ?? (solution.grid && pictureOfGrid(solution.grid)) },
     }),
@@ -17,11 +17,11 @@ export function laidOut({ grid, solution, ...item }: Item, boundary: RegExp): It
 }
 
 /** A grid whose caption starts like this is drawn as Raft logs. */
-export const TERMS_CAPTION = 'The term of each log entry';
+export const RAFT_TERMS_CAPTION = 'The term of each log entry';
 
 const TONES = { current: 'strong', committed: 'good', removed: 'struck' } as const;
 
-export const rowsOfGrid = ({ rows }: Grid): PictureOf<'table'>['rows'] =>
+export const gridToTableRows = ({ rows }: Grid): PictureOf<'table'>['rows'] =>
   rows.map(({ name, note, cells }, index) => ({
     id: `row-${index}`,
     label: name,
@@ -42,15 +42,15 @@ function pictureOfGrid(grid: Grid): PictureOf<'table' | 'logs'> {
     caption,
     servers: areServers ? 'rows' : 'none',
     columns: columns.map((label, index) => ({ id: `column-${index}`, label })),
-    rows: rowsOfGrid(grid),
-    ...(isLogs && caption.startsWith(TERMS_CAPTION) && raftLogsOf(grid)),
+    rows: gridToTableRows(grid),
+    ...(isLogs && caption.startsWith(RAFT_TERMS_CAPTION) && raftLogsOf(grid)),
   };
 }
 
 /** As in the lessons, each term has a colour and committed entries are filled. */
 const raftLogsOf = (grid: Grid): Pick<PictureOf<'logs'>, 'hues' | 'rows'> => ({
-  hues: huesOfTerms(grid.rows.flatMap(({ cells }) => cells.map(({ text }) => Number(text)))),
-  rows: rowsOfGrid(grid).map((row, index) => ({
+  hues: assignTermHues(grid.rows.flatMap(({ cells }) => cells.map(({ text }) => Number(text)))),
+  rows: gridToTableRows(grid).map((row, index) => ({
     ...row,
     committed: 1 + (grid.rows[index]?.cells.findLastIndex(({ mark }) => mark === 'committed') ?? -1),
     cells: row.cells.map((cell) => (typeof cell === 'object' && cell.tone === TONES.committed ? cell.label : cell)),

@@ -1,16 +1,17 @@
 /** The words of a question are its facts, and then the question itself. */
 import type { Item } from './item.ts';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 
 type Words = Pick<Item, 'text' | 'prompt'>;
 
-export const wholeQuestion = ({ text, prompt }: Words): string => (text === undefined ? prompt : `${text} ${prompt}`);
+export const getFullQuestionText = ({ text, prompt }: Words): string =>
+  text === undefined ? prompt : `${text} ${prompt}`;
 
 /** For words that are known to have no abbreviations, such as those of drills. */
-export const BEFORE_ANY_SENTENCE = /[.?!]”? (?=[\p{Lu}\d`*[“])/gu;
+export const SIMPLE_SENTENCE_BOUNDARY = /[.?!]”? (?=[\p{Lu}\d`*[“])/gu;
 
 /** Divides a paragraph before its first question or its task, but never inside markup or quotes. */
-export function factsAndQuestion(paragraph: string, boundary: RegExp): Words {
+export function splitFactsAndQuestion(paragraph: string, boundary: RegExp): Words {
   const masked = paragraph.replaceAll(/`.*?`|(\*+).+?\1|\[.*?\]|“.*?(?=[.?!]?”)/g, (span) => 'X'.repeat(span.length));
   const beforeQuestion = masked.split(/\?(?!”)/)[0] ?? '';
   const end = [...paragraph.matchAll(boundary)].findLast(({ index }) => beforeQuestion[index] === paragraph[index]);
@@ -20,5 +21,7 @@ export function factsAndQuestion(paragraph: string, boundary: RegExp): Words {
 }
 
 /** Names a question in a list, without markup: by the idea that it tests, or else by its own words. */
-export const nameOfQuestion = (item: Words & Pick<Item, 'idea'>): string =>
-  item.idea === undefined ? plainText(wholeQuestion(item).replaceAll(/\{\{.*?\}\}/g, '[…]')) : `${item.idea}.`;
+export const getQuestionLabel = (item: Words & Pick<Item, 'idea'>): string =>
+  item.idea === undefined
+    ? markupToPlainText(getFullQuestionText(item).replaceAll(/\{\{.*?\}\}/g, '[…]'))
+    : `${item.idea}.`;

@@ -1,14 +1,14 @@
 import * as z from 'zod';
 import { drawing } from '#content/figures/drawing.ts';
-import { markup, recordIds, revised, schemaKey, slug } from '../ids.ts';
-import { shared } from '../shared-keys.ts';
+import { markup, recordIds, revisionKeys, schemaKey, slug } from '../ids.ts';
+import { sharedKeys } from '../shared-keys.ts';
 
 export const concept = z.strictObject({
-  id: shared.id,
-  ...revised,
-  name: shared.name,
+  id: sharedKeys.id,
+  ...revisionKeys,
+  name: sharedKeys.name,
   isKey: z.boolean().describe('Whether this is one of the key concepts, whose progress the course shows.'),
-  module: shared.module,
+  module: sharedKeys.module,
   meaning: markup.describe('The definition in the table of concepts and in the glossary.'),
   drawing: drawing.optional().describe('The picture on the card of a key concept, which lists also show.'),
   summary: z
@@ -34,7 +34,7 @@ export const concept = z.strictObject({
       'Sections whose cards all count towards this key concept. Any other card counts towards the key concept that its own concept belongs to.',
     ),
   explanation: z
-    .array(z.strictObject({ id: shared.id, text: shared.text }))
+    .array(z.strictObject({ id: sharedKeys.id, text: sharedKeys.text }))
     .default([])
     .describe('Paragraphs that make the meaning precise. A card may refer to one of them.'),
   lookAlikes: z

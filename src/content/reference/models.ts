@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { markup, slug } from '../ids.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 
 const time = z.int().min(0).max(40);
 
@@ -36,8 +36,8 @@ const history = z.strictObject({
 });
 
 const model = z.strictObject({
-  id: shared.id,
-  name: shared.name,
+  id: sharedKeys.id,
+  name: sharedKeys.name,
   meaning: markup.describe('What the model guarantees.'),
   implies: z
     .array(slug)
@@ -52,8 +52,8 @@ const model = z.strictObject({
  */
 export const modelsBlock = z.strictObject({
   kind: z.literal('models'),
-  id: shared.id,
-  title: shared.title,
+  id: sharedKeys.id,
+  title: sharedKeys.title,
   models: z
     .array(model)
     .min(2)
@@ -61,6 +61,6 @@ export const modelsBlock = z.strictObject({
     .describe('The consistency models on the map. A new one needs a checker in tests/authoring/model-truth.test.ts.'),
 });
 
-export type Model = z.infer<typeof model>;
+export type ConsistencyModel = z.infer<typeof model>;
 export type ModelsBlock = z.infer<typeof modelsBlock>;
 export type HistoryOperation = z.infer<typeof operation>;

@@ -1,11 +1,11 @@
 /** A page to look up a protocol: what each node keeps, what the messages contain, and what a node does when. */
 import * as z from 'zod';
 import { markup, schemaKey, slug } from '../ids.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 
 /** What goes wrong without a rule, or if a node forgets something. */
 const harm = z.strictObject({
-  text: shared.text,
+  text: sharedKeys.text,
   broken: z.string().min(1).optional().describe('The rule to disable, by its name in the protocol’s catalog entry.'),
 });
 
@@ -14,25 +14,25 @@ const kept = z.strictObject({
   isOnDisk: z
     .boolean()
     .describe('Whether it has to be on disk before the node responds. Everything else may be in memory only.'),
-  text: shared.text,
+  text: sharedKeys.text,
   ifLost: harm.describe('What goes wrong if the node forgets it.'),
 });
 
 const message = z.strictObject({
-  name: shared.name,
-  text: shared.text,
+  name: sharedKeys.name,
+  text: sharedKeys.text,
   fields: z
-    .array(z.strictObject({ name: shared.name, text: shared.text }))
+    .array(z.strictObject({ name: sharedKeys.name, text: sharedKeys.text }))
     .min(1)
     .describe('What the message contains.'),
 });
 
 const rule = z.strictObject({
-  id: shared.id,
+  id: sharedKeys.id,
   text: markup.describe('A whole sentence that says when the node does what.'),
   from: z
     .strictObject({
-      source: shared.source,
+      source: sharedKeys.source,
       place: z.string().optional().describe('The place in the source, such as §5.2.'),
     })
     .describe('Where the rule is written, such as “§5.2” of a paper.'),
@@ -42,10 +42,10 @@ const rule = z.strictObject({
 export const referencePage = z.strictObject({
   ...schemaKey,
   protocol: slug.describe('The id of the protocol in the catalog. It’s part of the page’s URL.'),
-  name: shared.name,
+  name: sharedKeys.name,
   summary: markup.describe('What the protocol achieves, and whose names the page uses.'),
   sections: z.array(slug).min(1).describe('The ids of the sections that teach the protocol.'),
-  concepts: shared.concepts,
+  concepts: sharedKeys.concepts,
   state: z
     .array(
       z.strictObject({

@@ -1,10 +1,10 @@
 import * as z from 'zod';
 import { schemaKey } from '../ids.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 
 export const source = z.strictObject({
-  id: shared.id,
-  title: shared.title,
+  id: sharedKeys.id,
+  title: sharedKeys.title,
   author: z.string().describe('Who wrote it.'),
   year: z.int().describe('The year in which it was published.'),
   kind: z

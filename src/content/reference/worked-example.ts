@@ -1,16 +1,18 @@
 import * as z from 'zod';
 import { markup, schemaKey, slug } from '../ids.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 
 /** A finished design review: the questions to ask, answered for a common kind of system. */
 export const workedExample = z.strictObject({
-  id: shared.id,
-  title: shared.title,
+  id: sharedKeys.id,
+  title: sharedKeys.title,
   system: markup.describe(
     'What the system does and what it depends on, in two or three sentences. Describe a kind of system, and never a company.',
   ),
   answers: z
-    .array(z.strictObject({ question: slug.describe('The id of a question in questions.json.'), text: shared.text }))
+    .array(
+      z.strictObject({ question: slug.describe('The id of a question in questions.json.'), text: sharedKeys.text }),
+    )
     .min(1)
     .describe(
       'At most one answer to each of the questions to ask, in their order and with 40 to 70 words. Each mentions something concrete, such as a key, a timeout or a limit. The app skips a question that has no answer.',

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { drawing } from '#content/figures/drawing.ts';
 import { markup, schemaKey, slug } from '../ids.ts';
-import { shared } from '../shared-keys.ts';
+import { sharedKeys } from '../shared-keys.ts';
 
 /** The values of a model's settings, by their ids. */
 const settings = z.record(z.string().min(1), z.string().min(1));
@@ -10,7 +10,7 @@ const settings = z.record(z.string().min(1), z.string().min(1));
 /** An outage as a set-up of the model, as earlier releases told it. The build converts it into the form of `outage.ts`. */
 const incident = z.strictObject({
   id: slug.describe('The last segment of the incident page’s URL.'),
-  title: shared.title,
+  title: sharedKeys.title,
   drawing: drawing.optional().describe('How the incident began. Like the story, it does not give away the ending.'),
   summary: markup.describe('How the incident began, in one sentence.'),
   words: z
@@ -45,7 +45,7 @@ const incident = z.strictObject({
   leavesOut: z.array(markup).min(1).describe('The aspects of this incident that the model leaves out.'),
 });
 
-export type Incident = z.infer<typeof incident>;
+export type LegacyIncident = z.infer<typeof incident>;
 
 /** Holds if each setting that it names has one of the listed values. An empty text stands for a setting that does not apply. */
 const condition = z.record(z.string().min(1), z.array(z.string()).min(1));
@@ -62,7 +62,7 @@ const assumption = z.strictObject({
   when: condition
     .optional()
     .describe('The values that each named setting may have. An empty string means that the setting doesn’t apply.'),
-  text: shared.text,
+  text: sharedKeys.text,
   fewestFaults: z
     .literal([0, 1])
     .optional()
@@ -80,7 +80,7 @@ export type Assumption = z.infer<typeof assumption>;
 
 /** Another setting or placement. The search works out how the verdict of a set-up differs with it. */
 const change = z.strictObject({
-  id: shared.id,
+  id: sharedKeys.id,
   title: z.string().min(1).describe('What the other configuration has, such as “The append-only file”.'),
   against: z
     .array(z.string().min(1))
@@ -111,18 +111,18 @@ const change = z.strictObject({
     .describe('Where the product’s vendor documents how to make the change.'),
   requires: markup.optional().describe('The conditions under which a change to the learner’s own code works.'),
   steps: z
-    .array(z.strictObject({ text: shared.text, command: z.string().min(1).optional().describe('What was typed.') }))
+    .array(z.strictObject({ text: sharedKeys.text, command: z.string().min(1).optional().describe('What was typed.') }))
     .optional()
     .describe('Accepted from courses for earlier releases, and never shown. Link to the procedure instead.'),
   untriedWhen: condition.optional().describe('Accepted from courses for earlier releases, and ignored.'),
 });
 
-export type Change = z.infer<typeof change>;
+export type DesignAdvice = z.infer<typeof change>;
 
 export const designText = z.strictObject({
   ...schemaKey,
   id: slug.describe('The id of the model in src/simulation/design/catalog.ts. It’s part of the page’s URL.'),
-  title: shared.title,
+  title: sharedKeys.title,
   question: z.string().optional().describe('Accepted for older courses, and not shown.'),
   summary: markup.describe('What the model is about, in one sentence.'),
   drawing: drawing.optional(),

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { clusterKeys, shared, timedKeys } from '../shared-keys.ts';
+import { clusterKeys, sharedKeys, timedRunKeys } from '../shared-keys.ts';
 
 const range = z.tuple([z.number().min(0), z.number().min(0)]);
 const share = z.number().min(0).max(1);
@@ -12,7 +12,7 @@ const link = z.strictObject({
 /** How to produce a run: either from a list of moves, or from a seed in virtual time. */
 export const simulation = z
   .strictObject({
-    protocol: shared.protocol,
+    protocol: sharedKeys.protocol,
     ...clusterKeys,
     moves: z
       .array(z.string())
@@ -23,7 +23,7 @@ export const simulation = z
       ),
     timed: z
       .strictObject({
-        seed: timedKeys.seed,
+        seed: timedRunKeys.seed,
         until: z.number().positive().describe('The end of the drawing, in units of virtual time.'),
         link: link.optional().describe('How messages travel.'),
         links: z
@@ -35,7 +35,7 @@ export const simulation = z
           )
           .optional()
           .describe('Links that behave differently from the others.'),
-        faults: timedKeys.faults.optional().describe('What goes wrong, and when.'),
+        faults: timedRunKeys.faults.optional().describe('What goes wrong, and when.'),
         thinkTime: range
           .optional()
           .describe('The minimum and maximum time that a client waits before its next request.'),
@@ -78,7 +78,7 @@ export const simulation = z
       .array(
         z.strictObject({
           of: z.string().describe('The simulator’s own sentence for the step.'),
-          text: shared.text,
+          text: sharedKeys.text,
           nth: z
             .int()
             .min(1)
@@ -96,7 +96,7 @@ export const decidedBy = simulation
   .describe('A run that is not shown, from which the build computes the answer.');
 
 /** What an option has if a run decides whether it is right. */
-export const decidedKeys = {
+export const runDecidedKeys = {
   said: z
     .array(z.string().min(1))
     .optional()

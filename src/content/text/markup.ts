@@ -111,15 +111,15 @@ function closingIn(text: string, marker: RegExp): (from: number) => RegExpExecAr
 }
 
 /** Every node, parents before their children. */
-export function markupNodes(text: string): readonly MarkupNode[] {
+export function listMarkupNodes(text: string): readonly MarkupNode[] {
   const flat = (nodes: readonly MarkupNode[]): readonly MarkupNode[] =>
     nodes.flatMap((node) => ('children' in node ? [node, ...flat(node.children)] : [node]));
   return flat(parseMarkup(text));
 }
 
 /** Only the words: without markers and citations, but with the hidden words of a card's gap. */
-export function plainText(text: string): string {
-  const words = markupNodes(text).map((node) => ('text' in node ? node.text : ''));
+export function markupToPlainText(text: string): string {
+  const words = listMarkupNodes(text).map((node) => ('text' in node ? node.text : ''));
   return words
     .join('')
     .replaceAll(/\s+(?=[.,;:?)])/g, '')
@@ -128,13 +128,13 @@ export function plainText(text: string): string {
 }
 
 export function countWords(text: string): number {
-  return plainText(text)
+  return markupToPlainText(text)
     .split(' ')
     .filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
 }
 
 /** The ids of all sources that a text cites, in order and without duplicates. */
-export function citationsIn(text: string): readonly string[] {
-  const cited = markupNodes(text).flatMap((node) => (node.kind === 'citation' ? [node.source] : []));
+export function findCitations(text: string): readonly string[] {
+  const cited = listMarkupNodes(text).flatMap((node) => (node.kind === 'citation' ? [node.source] : []));
   return [...new Set(cited)];
 }

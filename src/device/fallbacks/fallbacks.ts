@@ -7,7 +7,7 @@ import 'core-js/modules/es.array.to-sorted.js';
 import 'core-js/modules/es.array.to-spliced.js';
 import 'core-js/modules/es.array.with.js';
 import { Deflate, Gunzip, Gzip, Inflate, Unzlib, Zlib } from 'fflate';
-import { runProgram, startWorkersThrough } from './workers.ts';
+import { runWorkerScript, routeWorkersThroughScript } from './workers.ts';
 
 type Codec = new (onData: (chunk: Uint8Array) => void) => { push: (chunk: Uint8Array, isLast?: boolean) => void };
 
@@ -31,5 +31,5 @@ const compressionStreams = {
 
 if (typeof CompressionStream === 'undefined') Object.assign(self, compressionStreams);
 
-if (typeof document === 'undefined') void runProgram(self.name);
-else startWorkersThrough(import.meta.url);
+if (typeof document === 'undefined') void runWorkerScript(self.name);
+else routeWorkersThroughScript(import.meta.url);

@@ -1,7 +1,7 @@
 /** A worker has built-ins of its own, so it has to begin with the fallbacks too, and load its program after them. */
 
 /** Makes every new worker of this page start with the script at `url`. The worker's name says which program follows. */
-export function startWorkersThrough(url: string): void {
+export function routeWorkersThroughScript(url: string): void {
   self.Worker = class extends Worker {
     constructor(program: string | URL) {
       super(url, { type: 'module', name: new URL(program, location.href).href });
@@ -10,7 +10,7 @@ export function startWorkersThrough(url: string): void {
 }
 
 /** Runs the program of this worker, and then gives it the messages that have arrived meanwhile. */
-export async function runProgram(url: string): Promise<void> {
+export async function runWorkerScript(url: string): Promise<void> {
   const early: unknown[] = [];
   const keep = ({ data }: MessageEvent) => early.push(data);
   addEventListener('message', keep);

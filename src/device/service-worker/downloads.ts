@@ -12,7 +12,7 @@ const running = new Set<AbortController>();
 let isStopping = false;
 
 /** The same request, but it is aborted when the learner accepts a new version, or else after `limitMs`. */
-export function abortable(request: Request, limitMs = FILE_MS): Request {
+export function makeAbortable(request: Request, limitMs = FILE_MS): Request {
   const controller = new AbortController();
   running.add(controller);
   const end = (): void => {

@@ -8,11 +8,11 @@
  */
 import { PrecacheController } from 'workbox-precaching/PrecacheController.js';
 import type { PrecacheEntry } from 'workbox-precaching/_types.js';
-import { abortable, areDownloadsStopped } from './downloads.ts';
-import { isFallback, isOptional, onDemandName } from './file-groups.ts';
-import { isEarlierWorkerIdle } from './handover.ts';
-import { ofThisVersion, waitingForSettings } from './page-version.ts';
-import { forgetRefusedFile, noteRefusedFile } from './refused-file.ts';
+import { makeAbortable, areDownloadsStopped } from './downloads.ts';
+import { isFallbackScript, isOptionalFile, getOnDemandFileName } from './file-groups.ts';
+import { isLegacyWorkerIdle } from './handover.ts';
+import { requireThisVersion, makeBootScriptBlocking } from './page-version.ts';
+import { clearRefusedFile, recordRefusedFile } from './refused-file.ts';
 
 declare const self: ServiceWorkerGlobalScope & {
   readonly __WB_MANIFEST: PrecacheEntry[];
@@ -29,9 +29,9 @@ const precache = new PrecacheController({
     {
       // Bypass the browser's own cache, because an old file in it would fail the check at every attempt. The server
       // must not answer "not modified" either, because Safari then compares the hash with an empty body.
-      requestWillFetch: ({ request }) => Promise.resolve(abortable(new Request(request, { cache: 'reload' }))),
+      requestWillFetch: ({ request }) => Promise.resolve(makeAbortable(new Request(request, { cache: 'reload' }))),
       fetchDidSucceed: async ({ request, response }) =>
-        waitingForSettings(request, await ofThisVersion(request, response)),
+        makeBootScriptBlocking(request, await requireThisVersion(request, response)),
       fetchDidFail: ({ request }) => {
         lastFailure = request;
         return Promise.resolve();
@@ -41,16 +41,16 @@ const precache = new PrecacheController({
 });
 const optional = new PrecacheController({
   cacheName: `quorum-optional ${self.registration.scope}`,
-  plugins: [{ requestWillFetch: ({ request }) => Promise.resolve(abortable(request)) }],
+  plugins: [{ requestWillFetch: ({ request }) => Promise.resolve(makeAbortable(request)) }],
 });
 const onDemand = new PrecacheController({
   cacheName: `quorum-on-demand ${self.registration.scope}`,
-  plugins: [{ requestWillFetch: ({ request }) => Promise.resolve(abortable(request, PAGE_REQUEST_MS)) }],
+  plugins: [{ requestWillFetch: ({ request }) => Promise.resolve(makeAbortable(request, PAGE_REQUEST_MS)) }],
 });
 
 function cacheOf(url: string): PrecacheController {
-  if (onDemandName(url)) return onDemand;
-  return isOptional(url) ? optional : precache;
+  if (getOnDemandFileName(url)) return onDemand;
+  return isOptionalFile(url) ? optional : precache;
 }
 
 for (const entry of self.__WB_MANIFEST) cacheOf(entry.url).addToCacheList([entry]);
@@ -61,23 +61,23 @@ for (const entry of self.__WB_MANIFEST) cacheOf(entry.url).addToCacheList([entry
  */
 export async function installFiles(event: ExtendableEvent): Promise<void> {
   // From now on no worker begins to delete files, but one may be at it, and delete a file that this version relies on.
-  await Promise.all([withTidyLock(() => {}), isEarlierWorkerIdle()]);
+  await Promise.all([withTidyLock(() => {}), isLegacyWorkerIdle()]);
   try {
     await precache.install(event);
     // An old browser cannot start the app without the fallbacks, so they cannot wait until a page is idle.
-    if (needsFallbacks) await downloadMissing(optional, event, isFallback);
+    if (needsFallbacks) await downloadMissing(optional, event, isFallbackScript);
   } catch (error) {
-    if (lastFailure !== undefined) await noteRefusedFile(lastFailure);
+    if (lastFailure !== undefined) await recordRefusedFile(lastFailure);
     throw error;
   }
-  await forgetRefusedFile();
+  await clearRefusedFile();
 }
 
 /**
  * Deletes the files of other versions if `isAlone` resolves with true. While a newer version is being installed or
  * waits, nothing is deleted, because its files are in the same cache.
  */
-export function tidyFiles(event: ExtendableEvent, isAlone: () => Promise<boolean>): Promise<void> {
+export function deleteOutdatedFiles(event: ExtendableEvent, isAlone: () => Promise<boolean>): Promise<void> {
   return withTidyLock(async () => {
     const { registration } = self;
     if ((await isAlone()) && registration.installing === null && registration.waiting === null) {
@@ -93,8 +93,8 @@ const keptOnDemand = async (): Promise<readonly string[]> =>
 async function tidyOnDemand(): Promise<void> {
   const [cache, kept] = await Promise.all([caches.open(onDemand.strategy.cacheName), keptOnDemand()]);
   const listed = onDemand.getCachedURLs();
-  const missing = new Set(listed.filter((url) => !kept.includes(url)).map(onDemandName));
-  const replaced = kept.filter((url) => !listed.includes(url) && !missing.has(onDemandName(url)));
+  const missing = new Set(listed.filter((url) => !kept.includes(url)).map(getOnDemandFileName));
+  const replaced = kept.filter((url) => !listed.includes(url) && !missing.has(getOnDemandFileName(url)));
   await Promise.all(replaced.map((url) => cache.delete(url)));
 }
 
@@ -104,12 +104,14 @@ let completing: Promise<unknown> | undefined;
  * Downloads the optional content, this version of whatever was once needed on demand, and any other file of this version
  * that was lost. If that fails, the next page tries again.
  */
-export async function completeFiles(event: ExtendableEvent): Promise<void> {
+export async function downloadRemainingFiles(event: ExtendableEvent): Promise<void> {
   completing ??= Promise.allSettled([
     downloadMissing(precache, event),
     downloadMissing(optional, event, isNeededHere),
     keptOnDemand().then((kept) =>
-      downloadMissing(onDemand, event, (url) => kept.some((old) => onDemandName(old) === onDemandName(url))),
+      downloadMissing(onDemand, event, (url) =>
+        kept.some((old) => getOnDemandFileName(old) === getOnDemandFileName(url)),
+      ),
     ),
   ]);
   await completing;
@@ -122,7 +124,7 @@ export async function hasAllFiles(): Promise<boolean> {
   return missing.flat().length === 0;
 }
 
-const isNeededHere = (url: string): boolean => !isFallback(url) || needsFallbacks;
+const isNeededHere = (url: string): boolean => !isFallbackScript(url) || needsFallbacks;
 
 async function missingFiles(
   controller: PrecacheController,
@@ -153,7 +155,7 @@ async function downloadMissing(
 const PAGE_REQUEST_MS = 5 * 60_000;
 
 /** Answers from the device, or from the network if the file is not there or the cache cannot be read. */
-export async function keptFile(url: string, event: FetchEvent): Promise<Response> {
+export async function serveCachedFile(url: string, event: FetchEvent): Promise<Response> {
   const response = await keptOrFetched(url, event);
   // The host has lost a file of this version, so it probably has a newer one, which the learner should be offered now.
   if (!response.ok && cacheOf(url).getCacheKeyForURL(url) !== undefined) self.registration.update().catch(() => {});
@@ -167,13 +169,13 @@ async function keptOrFetched(url: string, event: FetchEvent): Promise<Response> 
   const key = cacheOf(url).getCacheKeyForURL(url) ?? url;
   const kept = await caches.match(key, { cacheName }).catch(() => undefined);
   if (kept) return kept;
-  const fromNetwork = (): Promise<Response> => fetch(abortable(request, PAGE_REQUEST_MS));
+  const fromNetwork = (): Promise<Response> => fetch(makeAbortable(request, PAGE_REQUEST_MS));
   if (onDemand.getCacheKeyForURL(url) === undefined) return fromNetwork();
   const params = { cacheKey: key, integrity: onDemand.getIntegrityForCacheKey(key) };
   return onDemand.strategy.handle({ event, request: new Request(url), params }).catch(fromNetwork);
 }
 
-export const isListed = (url: string): boolean => precache.getCacheKeyForURL(url) !== undefined;
+export const isPrecached = (url: string): boolean => precache.getCacheKeyForURL(url) !== undefined;
 
 /** Nothing may be downloaded under this lock, because the install of a newer version waits for it. */
 const withTidyLock = (work: () => Promise<void> | void): Promise<void> =>

@@ -31,7 +31,7 @@ export async function prepareHandover(): Promise<void> {
  * its button stays, and the learner can tap again.
  */
 export async function takeOver(isPrepared: boolean): Promise<void> {
-  if (isPrepared || (await isEarlierWorkerIdle())) await self.skipWaiting();
+  if (isPrepared || (await isLegacyWorkerIdle())) await self.skipWaiting();
 }
 
 const EARLIER_WORKER_MS = 3_000;
@@ -40,7 +40,7 @@ const EARLIER_WORKER_MS = 3_000;
  * Waits briefly for a worker of 1.0.0c or earlier, which holds this lock while it deletes or downloads files, and
  * cannot be told to stop. Resolves with true at once if there is no such worker.
  */
-export function isEarlierWorkerIdle(): Promise<boolean> {
+export function isLegacyWorkerIdle(): Promise<boolean> {
   const patience = new AbortController();
   setTimeout(() => patience.abort(), EARLIER_WORKER_MS);
   return navigator.locks

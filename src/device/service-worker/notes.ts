@@ -1,7 +1,7 @@
 /** A cache for what the service worker has to remember, because it cannot use `localStorage`. */
 declare const self: ServiceWorkerGlobalScope;
 
-export const openNotes = (): Promise<Cache> => caches.open(`quorum-notes ${self.registration.scope}`);
+export const openNotesCache = (): Promise<Cache> => caches.open(`quorum-notes ${self.registration.scope}`);
 
 /** Pages find a note by its address, which no file of the site uses. */
-export const noteAddress = (name: string): string => self.registration.scope + name;
+export const getNoteUrl = (name: string): string => self.registration.scope + name;

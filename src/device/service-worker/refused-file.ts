@@ -2,11 +2,11 @@
  * Remembers which file has made an install fail. Some hosts change files on the way, so that every install fails, and
  * the page can then say which file it was (`src/device/services/updates/refused-file.ts`).
  */
-import { abortable } from './downloads.ts';
-import { noteAddress, openNotes } from './notes.ts';
-import { ofThisVersion } from './page-version.ts';
+import { makeAbortable } from './downloads.ts';
+import { getNoteUrl, openNotesCache } from './notes.ts';
+import { requireThisVersion } from './page-version.ts';
 
-const address = noteAddress('refused-file');
+const address = getNoteUrl('refused-file');
 
 interface RefusedFile {
   readonly url: string;
@@ -18,11 +18,11 @@ interface RefusedFile {
  * Remembers the file of a failed request if it can be downloaded but fails its check. Otherwise, only the network has
  * failed.
  */
-export async function noteRefusedFile(request: Request): Promise<void> {
+export async function recordRefusedFile(request: Request): Promise<void> {
   const { url } = request;
-  if (!(await isOk(fetch(abortable(new Request(url, { cache: 'reload' })))))) return;
-  if (await isOk(fetch(abortable(request)).then((response) => ofThisVersion(request, response)))) return;
-  const notes = await openNotes();
+  if (!(await isOk(fetch(makeAbortable(new Request(url, { cache: 'reload' })))))) return;
+  if (await isOk(fetch(makeAbortable(request)).then((response) => requireThisVersion(request, response)))) return;
+  const notes = await openNotesCache();
   const earlier = (await (await notes.match(address))?.json()) as RefusedFile | undefined;
   const note: RefusedFile = { url, failures: (earlier?.failures ?? 0) + 1 };
   await notes.put(address, new Response(JSON.stringify(note)));
@@ -34,6 +34,6 @@ const isOk = (response: Promise<Response>): Promise<boolean> =>
     () => false,
   );
 
-export async function forgetRefusedFile(): Promise<void> {
-  await (await openNotes()).delete(address);
+export async function clearRefusedFile(): Promise<void> {
+  await (await openNotesCache()).delete(address);
 }

@@ -3,9 +3,16 @@
  * a learner has done.
  */
 import { countRequest, prepareHandover, takeOver } from './handover.ts';
-import { completeFiles, hasAllFiles, installFiles, isListed, keptFile, tidyFiles } from './file-cache.ts';
-import { namesThisVersion } from './page-version.ts';
-import { answerAboutReceivedFile } from './received-file.ts';
+import {
+  downloadRemainingFiles,
+  hasAllFiles,
+  installFiles,
+  isPrecached,
+  serveCachedFile,
+  deleteOutdatedFiles,
+} from './file-cache.ts';
+import { referencesThisVersion } from './page-version.ts';
+import { handleReceivedFileRequest } from './received-file.ts';
 
 declare const self: ServiceWorkerGlobalScope & {
   /** The names of all files and folders at the top level of the site, which the build fills in. */
@@ -32,15 +39,15 @@ self.addEventListener('message', (event: ExtendableMessageEvent) => {
   if (type === 'PREPARE_HANDOVER') event.waitUntil(prepareHandover().then(() => reply(true)));
   if (type === 'SKIP_WAITING') void takeOver(isPrepared === true);
   if (type === 'HAS_ALL_FILES') event.waitUntil(hasAllFiles().then(reply, () => reply(false)));
-  if (type === 'COMPLETE_FILES') event.waitUntil(completeFiles(event).then(() => reply(true)));
+  if (type === 'COMPLETE_FILES') event.waitUntil(downloadRemainingFiles(event).then(() => reply(true)));
   if (type === 'PAGE_RUNS') {
-    const isThisVersion = namesThisVersion(String(startScript));
+    const isThisVersion = referencesThisVersion(String(startScript));
     reply(isThisVersion);
     // Service workers usually delete the files of older versions when they are activated. This one waits until a page
     // of its own version is the only one, because a page of an older version still needs its chunks.
     if (isThisVersion) {
-      event.waitUntil(tidyFiles(event, () => isOnlyPage(event.source)));
-      event.waitUntil(completeFiles(event));
+      event.waitUntil(deleteOutdatedFiles(event, () => isOnlyPage(event.source)));
+      event.waitUntil(downloadRemainingFiles(event));
     }
   }
 });
@@ -53,7 +60,7 @@ async function isOnlyPage(page: ExtendableMessageEvent['source']): Promise<boole
 self.addEventListener('fetch', (event) => {
   countRequest();
   const { request } = event;
-  const answer = request.method === 'GET' ? answerFromDevice(event) : answerAboutReceivedFile(request);
+  const answer = request.method === 'GET' ? answerFromDevice(event) : handleReceivedFileRequest(request);
   if (answer !== undefined) event.respondWith(answer);
 });
 
@@ -63,9 +70,9 @@ function answerFromDevice(event: FetchEvent): Promise<Response> | undefined {
   const isPage = request.mode === 'navigate';
   const file = isPage ? pageFor(url) : url.href;
   if (file === undefined) return undefined;
-  if (isOurs(url)) return keptFile(file, event);
+  if (isOurs(url)) return serveCachedFile(file, event);
   // Only the host knows whether this is another project or a mistyped address, so the request goes there unchanged.
-  return isPage ? fetch(request).catch(() => keptFile(file, event)) : undefined;
+  return isPage ? fetch(request).catch(() => serveCachedFile(file, event)) : undefined;
 }
 
 /**
@@ -87,5 +94,5 @@ function pageFor({ origin, pathname }: URL): string | undefined {
   // too, but only before a digit.
   if (/\.(?!html$)[a-z]\w*$/i.test(pathname)) return undefined;
   const page = `${origin}${pathname.replace(/\/?(index\.html)?$/, '/')}index.html`;
-  return isListed(page) ? page : `${self.registration.scope}shell.html`;
+  return isPrecached(page) ? page : `${self.registration.scope}shell.html`;
 }

@@ -1,6 +1,6 @@
-import { onFreeze, pageIsBack } from '#device/storage/frozen-page.ts';
+import { onFreeze, waitForPageResume } from '#device/storage/frozen-page.ts';
 import { isInterrupted } from '#device/storage/interruptible.ts';
-import { askWorker, type WorkerFor } from './ask-worker.ts';
+import { askWorker, type TypedWorker } from './ask-worker.ts';
 
 const FROZEN = Symbol('frozen');
 
@@ -9,8 +9,8 @@ const FROZEN = Symbol('frozen');
  * terminated instead, and `ask` gets a new worker if the page comes back. An interrupted action gets `null` instead.
  */
 export async function askStorageWorker<Request, Reply, Answer>(
-  start: (() => WorkerFor<Request, Reply>) | null,
-  ask: (worker: WorkerFor<Request, Reply>, resolve: (answer: Answer) => void) => void,
+  start: (() => TypedWorker<Request, Reply>) | null,
+  ask: (worker: TypedWorker<Request, Reply>, resolve: (answer: Answer) => void) => void,
 ): Promise<Answer | null> {
   while (!isInterrupted()) {
     let stop = (): void => {};
@@ -19,7 +19,7 @@ export async function askStorageWorker<Request, Reply, Answer>(
       ask(worker, resolve);
     }).finally(() => stop());
     if (answer !== FROZEN) return answer;
-    await pageIsBack();
+    await waitForPageResume();
   }
   return null;
 }

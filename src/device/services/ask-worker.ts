@@ -1,5 +1,5 @@
 /** The part of a `Worker` that we use, so that tests can run the worker's program on their own thread. */
-export interface WorkerFor<Request, Reply> {
+export interface TypedWorker<Request, Reply> {
   postMessage(request: Request): void;
   addEventListener(type: 'message', listener: (event: { readonly data: Reply }) => void): void;
   addEventListener(type: 'error' | 'messageerror', listener: () => void): void;
@@ -11,8 +11,8 @@ export interface WorkerFor<Request, Reply> {
  * it fails, so that the caller can do the work itself.
  */
 export async function askWorker<Request, Reply, Answer>(
-  start: (() => WorkerFor<Request, Reply>) | null,
-  ask: (worker: WorkerFor<Request, Reply>, resolve: (answer: Answer) => void) => void,
+  start: (() => TypedWorker<Request, Reply>) | null,
+  ask: (worker: TypedWorker<Request, Reply>, resolve: (answer: Answer) => void) => void,
 ): Promise<Answer | null> {
   const worker = tryToStart(start);
   if (worker === null) return null;

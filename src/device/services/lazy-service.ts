@@ -4,7 +4,7 @@ type Method = (...parameters: never[]) => Promise<unknown>;
  * A service that is seldom needed, so its code is loaded at the first call. Every member has to be a function that
  * returns a promise.
  */
-export function lazyService<Service extends { readonly [Name in keyof Service]: Method }>(
+export function createLazyService<Service extends { readonly [Name in keyof Service]: Method }>(
   load: () => Promise<Service>,
 ): Service {
   return new Proxy({} as Service, {

@@ -15,7 +15,7 @@ export interface SyncControls {
 }
 
 /** All that a page knows of sync until it is used, so that nobody else loads its code. */
-export interface SyncSwitch {
+export interface LazySync {
   readonly isOn: () => boolean;
   readonly open: () => Promise<SyncControls>;
 }

@@ -11,7 +11,7 @@ import type { Journal } from './journal/journal.ts';
 import type { NavigationService } from './device/navigation-service.ts';
 import type { SearchService } from './simulation/search-service.ts';
 import type { SnapshotService } from './snapshots/snapshot-service.ts';
-import type { SyncSwitch } from './lazy-sync.ts';
+import type { LazySync } from './lazy-sync.ts';
 
 /** Everything that a screen may use from the world outside it. Tests pass in fakes. */
 export interface Services {
@@ -29,7 +29,7 @@ export interface Services {
   readonly pageAgeMs: () => number;
   readonly backup: BackupService;
   readonly snapshots: SnapshotService;
-  readonly sync: SyncSwitch;
+  readonly sync: LazySync;
   readonly device: DeviceService;
   readonly navigation: NavigationService;
   readonly searches: SearchService;

@@ -1,5 +1,5 @@
 /** Aborts a transaction, unless it is committing or has ended, for example because a request has failed. */
-export function abort(transaction: Pick<IDBTransaction, 'abort'>): void {
+export function abortTransaction(transaction: Pick<IDBTransaction, 'abort'>): void {
   try {
     transaction.abort();
   } catch (error) {

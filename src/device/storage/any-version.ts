@@ -6,8 +6,8 @@
 import { openDB, type IDBPDatabase } from 'idb';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import type { Connection, ProgressSchema } from './schema.ts';
-import { withoutFrozenLocks } from './frozen-page.ts';
-import { eventsIn } from './log-batches.ts';
+import { withFreezeRetry } from './frozen-page.ts';
+import { unpackBatches } from './log-batches.ts';
 
 /**
  * Runs `read` on the database, whatever version it has. Returns `undefined` if that fails, most likely because that
@@ -19,7 +19,7 @@ export async function readAnyVersion<Value>(
 ): Promise<Value | undefined> {
   const connection = await openDB<ProgressSchema>(name);
   try {
-    return await withoutFrozenLocks(connection, read);
+    return await withFreezeRetry(connection, read);
   } catch {
     return undefined;
   } finally {
@@ -28,8 +28,8 @@ export async function readAnyVersion<Value>(
 }
 
 /** Reads the log in the way that the database's version stores it. Schema 1 stored each event by itself. */
-export async function eventsAtAnyVersion(connection: Connection): Promise<readonly LogEvent[]> {
-  if (connection.objectStoreNames.contains('log')) return eventsIn(await connection.getAll('log'));
+export async function readEventsAtAnyVersion(connection: Connection): Promise<readonly LogEvent[]> {
+  if (connection.objectStoreNames.contains('log')) return unpackBatches(await connection.getAll('log'));
   const stored: readonly { readonly event: LogEvent }[] = await (connection as unknown as IDBPDatabase).getAll(
     'events',
   );

@@ -5,21 +5,21 @@
 import { assert } from '#base/assert.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { EventBody, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
-import { unfitReason } from '#study/progress/log/log-limits.ts';
-import { clockCorrections, isAheadOfClock, newEvents } from '#study/progress/log/log-end.ts';
+import { checkEventLimits } from '#study/progress/log/log-limits.ts';
+import { buildClockCorrectionEvents, isAheadOfClock, stampEvents } from '#study/progress/log/log-end.ts';
 import { projectionVersion } from '#study/progress/projections/projection-version.ts';
 import type { SubjectKind } from '#study/progress/projections/rows.ts';
-import { subjectsOf } from '#study/progress/projections/subjects.ts';
+import { getEventSubjects } from '#study/progress/projections/subjects.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import { loadMemoryModel } from './memory-model.ts';
 import type { Connection } from './schema.ts';
-import { eventsIn } from './log-batches.ts';
-import { packBatches, slicesOf } from './packing.ts';
-import { groupBySubject, updateRow, updateSortedRows, kindsOf } from './update-rows.ts';
+import { unpackBatches } from './log-batches.ts';
+import { packBatches, splitIntoChunks } from './packing.ts';
+import { groupBySubject, updateRow, updateSortedRows, collectSubjectKinds } from './update-rows.ts';
 import type { StorageError } from './progress-store.ts';
 import { requestEach, inWriteTransaction, type WriteTransaction } from './transaction.ts';
 
-export interface Appended {
+export interface AppendResult {
   readonly events: readonly ProgressEvent[];
   /** The kinds of subjects whose rows have changed. */
   readonly kinds: ReadonlySet<SubjectKind>;
@@ -28,15 +28,15 @@ export interface Appended {
 /** An import changes thousands of rows. The page can respond between two slices of this many. */
 const ROWS_PER_SLICE = 250;
 
-export async function append(
+export async function appendEvents(
   connection: Connection,
   bodies: readonly EventBody[],
   time: Instant,
   token: string,
   onProgress?: (fraction: number) => void,
-): Promise<Result<Appended, StorageError>> {
+): Promise<Result<AppendResult, StorageError>> {
   assert(Number.isSafeInteger(time.at) && time.at >= 0 && Number.isFinite(time.offset), 'an event needs a real time');
-  const reason = bodies.map(unfitReason).find((unfit) => unfit !== null);
+  const reason = bodies.map(checkEventLimits).find((unfit) => unfit !== null);
   if (reason !== undefined) return failed({ kind: 'unknown', message: reason });
   // A transaction ends as soon as no request is pending, so everything that has to be loaded is loaded before it
   // begins.
@@ -49,26 +49,26 @@ export async function append(
     assert(head?.projection === projectionVersion, 'the rows were made by another version of the reducers');
     if (written.length > 0) return ok({ events: written, kinds: new Set<SubjectKind>() });
     const needsCorrection = isAheadOfClock(head, time.at, bodies.length);
-    const corrections = needsCorrection ? clockCorrections(await eventsAheadOf(transaction, time.at)) : [];
-    const { events, end } = newEvents(head, corrections, bodies, time, token);
+    const corrections = needsCorrection ? buildClockCorrectionEvents(await eventsAheadOf(transaction, time.at)) : [];
+    const { events, end } = stampEvents(head, corrections, bodies, time, token);
     for (const packed of packBatches(events)) await transaction.objectStore('log').add(packed);
     const touched = groupBySubject(events);
     const isBulk = touched.size > ROWS_PER_SLICE && bodies.every(({ kind }) => kind !== 'gradeUndone');
     const sorted = [...touched].sort(([one], [other]) => (one < other ? -1 : 1));
-    for (const [index, slice] of slicesOf(sorted, ROWS_PER_SLICE).entries()) {
+    for (const [index, slice] of splitIntoChunks(sorted, ROWS_PER_SLICE).entries()) {
       onProgress?.((index * ROWS_PER_SLICE) / touched.size);
       if (isBulk) await updateSortedRows(transaction, slice, memory);
       else await requestEach(slice, ([subject, added]) => updateRow(transaction, subject, added, memory));
     }
     await transaction.objectStore('meta').put({ ...head, ...end, events: head.events + events.length }, 'head');
-    return ok({ events: events.slice(corrections.length), kinds: kindsOf(touched.keys()) });
+    return ok({ events: events.slice(corrections.length), kinds: collectSubjectKinds(touched.keys()) });
   });
 }
 
 /** The events whose tick is later than the time `at`. */
 async function eventsAheadOf(transaction: WriteTransaction, at: number): Promise<readonly LogEvent[]> {
   const batches = await transaction.objectStore('log').getAll(IDBKeyRange.lowerBound([at]));
-  return eventsIn(batches).filter(({ tick }) => tick > at);
+  return unpackBatches(batches).filter(({ tick }) => tick > at);
 }
 
 /**
@@ -84,12 +84,14 @@ async function writtenByEarlierCall(
 ): Promise<readonly ProgressEvent[]> {
   const store = transaction.objectStore('log');
   // The first subject of an event is never a day, so it is always in the index.
-  const subjects = new Set(bodies.flatMap((body) => subjectsOf({ ...body, ...time } as ProgressEvent).slice(0, 1)));
+  const subjects = new Set(
+    bodies.flatMap((body) => getEventSubjects({ ...body, ...time } as ProgressEvent).slice(0, 1)),
+  );
   const keys = await Promise.all(Array.from(subjects, (subject) => store.index('subjects').getAllKeys(subject)));
   // An event's tick is never before its time, so batches that end before that time can be skipped.
   const candidates = new Map(keys.flat().flatMap((key) => (key[0] < time.at ? [] : [[key.join(' '), key]])));
   const batches = await Promise.all(Array.from(candidates.values(), (key) => store.get(key)));
-  const events = eventsIn(batches.filter((batch) => batch !== undefined)) as readonly ProgressEvent[];
+  const events = unpackBatches(batches.filter((batch) => batch !== undefined)) as readonly ProgressEvent[];
   return events
     .filter(({ id, kind }) => id.endsWith(`-${token}`) && kind !== 'clockCorrected')
     .sort((one, other) => one.seq - other.seq);

@@ -1,12 +1,12 @@
 /** Turns a file that a learner has chosen into text. A file that cannot be a backup is refused before it is read. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { LARGEST_BACKUP_BYTES, type TooManyEvents } from '#study/progress/log/log-limits.ts';
+import { MAX_BACKUP_BYTES, type TooManyEventsError } from '#study/progress/log/log-limits.ts';
 
 /** Why a file cannot be read at all. */
 export type BackupFileError =
   | { readonly kind: 'not-a-backup'; readonly reason: string }
   | { readonly kind: 'too-large'; readonly bytes: number }
-  | TooManyEvents
+  | TooManyEventsError
   /** Written by a newer version of the app, in a format that this one does not know. */
   | { readonly kind: 'newer-backup'; readonly found: number; readonly known: number }
   /** The file is gone, or may not be read. */
@@ -17,9 +17,9 @@ const FIRST_BYTES = 16_384;
 /** One of these stands near the start of every backup, even if a tool has sorted its keys or one of them is damaged. */
 const signOfBackup = /quorum(?:-|\\u002d)backup|"checksums"\s*:\s*"[0-9a-z]{11}[ "]/i;
 
-export async function textOfBackup(file: Blob | string): Promise<Result<string, BackupFileError>> {
+export async function readBackupText(file: Blob | string): Promise<Result<string, BackupFileError>> {
   if (typeof file === 'string') return ok(file);
-  if (file.size > LARGEST_BACKUP_BYTES) return failed({ kind: 'too-large', bytes: file.size });
+  if (file.size > MAX_BACKUP_BYTES) return failed({ kind: 'too-large', bytes: file.size });
   try {
     const first = new Uint8Array(await file.slice(0, FIRST_BYTES).arrayBuffer());
     const decoder = new TextDecoder(encodingOf(first));

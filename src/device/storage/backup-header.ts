@@ -1,7 +1,7 @@
 /** The first line of a backup. It describes the file, and holds a checksum of every other line. */
-import { checksumOf } from '#base/checksum.ts';
+import { computeChecksum } from '#base/checksum.ts';
 import { failed, ok, type Result } from '#base/result.ts';
-import { MOST_EVENTS } from '#study/progress/log/log-limits.ts';
+import { MAX_LOG_EVENTS } from '#study/progress/log/log-limits.ts';
 import type { BackupFileError } from './backup-file.ts';
 
 const FORMAT = 'quorum-backup';
@@ -32,21 +32,21 @@ const fieldsOfOlderHeader: readonly string[] = ['format', 'version', 'exportedAt
 const fieldsInOrder: readonly string[] = [...fieldsOfOlderHeader, 'checksums', 'keys'];
 
 /** `at` is UTC ms. */
-export function writeHeader(lines: readonly string[], device: string, at: number, course?: string): string {
+export function serialiseBackupHeader(lines: readonly string[], device: string, at: number, course?: string): string {
   const header: Header = {
     format: FORMAT,
     version: VERSION,
     exportedAt: new Date(at).toISOString(),
     device,
     events: lines.length,
-    checksums: lines.map(checksumOf).join(' '),
+    checksums: lines.map(computeChecksum).join(' '),
     keys: 'sorted',
     ...(course !== undefined && { course }),
   };
-  return JSON.stringify({ ...header, digest: checksumOf(JSON.stringify(header)) });
+  return JSON.stringify({ ...header, digest: computeChecksum(JSON.stringify(header)) });
 }
 
-export interface Description {
+export interface BackupHeaderInfo {
   readonly events: number;
   /** UTC ms; `null` if the first line is damaged and does not say. */
   readonly savedAt: number | null;
@@ -60,14 +60,14 @@ export interface Description {
 
 const notABackup = (reason: string): Result<never, BackupFileError> => failed({ kind: 'not-a-backup', reason });
 
-export function readHeader(line: string, others: readonly string[]): Result<Description, BackupFileError> {
-  if (others.length > MOST_EVENTS) return failed({ kind: 'too-many-events' });
+export function parseBackupHeader(line: string, others: readonly string[]): Result<BackupHeaderInfo, BackupFileError> {
+  if (others.length > MAX_LOG_EVENTS) return failed({ kind: 'too-many-events' });
   const header = headerIn(line);
   if (header !== null && (isOlder(header) || isIntact(header))) return versionErrorOf(header) ?? describe(header);
   // A damaged first line can still be used if it contains the checksum of any other line, because that shows that the
   // two belong together.
   const checksums = checksumsIn(line);
-  if (others.some((other) => checksums.has(checksumOf(other)))) {
+  if (others.some((other) => checksums.has(computeChecksum(other)))) {
     return ok({ checksums, events: others.length, savedAt: null, course: null, isOrderUnknown: false });
   }
   if (header === null) return notABackup(whyNoHeader(line, others));
@@ -75,7 +75,7 @@ export function readHeader(line: string, others: readonly string[]): Result<Desc
 }
 
 function headerIn(line: string): Partial<Header> | null {
-  const header = parseJson(line) as Partial<Header> | null | undefined;
+  const header = tryParseJson(line) as Partial<Header> | null | undefined;
   return header?.format === FORMAT ? header : null;
 }
 
@@ -105,9 +105,9 @@ function versionErrorOf({ version }: Partial<Header>): Result<never, BackupFileE
   return version > VERSION ? failed({ kind: 'newer-backup', found: version, known: VERSION }) : null;
 }
 
-function describe(header: Partial<Header>): Result<Description, BackupFileError> {
+function describe(header: Partial<Header>): Result<BackupHeaderInfo, BackupFileError> {
   if (!isCount(header.events)) return notABackup('its first line doesn’t say how many lines follow');
-  if (header.events > MOST_EVENTS) return failed({ kind: 'too-many-events' });
+  if (header.events > MAX_LOG_EVENTS) return failed({ kind: 'too-many-events' });
   const savedAt = Date.parse(header.exportedAt ?? '');
   return ok({
     checksums: isOlder(header) ? null : checksumsIn(String(header.checksums)),
@@ -121,11 +121,11 @@ function describe(header: Partial<Header>): Result<Description, BackupFileError>
 function isIntact({ digest, ...header }: Partial<Header>): boolean {
   const isFlat = Object.values(header).every((value) => typeof value !== 'object');
   const orders = [Object.keys(header), [...fieldsInOrder, ...Object.keys(header).sort()]];
-  return isFlat && orders.some((order) => digest === checksumOf(JSON.stringify(header, order)));
+  return isFlat && orders.some((order) => digest === computeChecksum(JSON.stringify(header, order)));
 }
 
 /** Returns `undefined` if the text is not JSON. */
-export function parseJson(line: string): unknown {
+export function tryParseJson(line: string): unknown {
   try {
     return JSON.parse(line);
   } catch (error) {

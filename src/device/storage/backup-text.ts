@@ -3,21 +3,21 @@
  * The first line also holds a checksum of every other line, so that we can recognise a damaged line and still trust the
  * rest. Older versions of the app can read the file too, because they ignore what they do not know in the first line.
  */
-import { checksumOf } from '#base/checksum.ts';
+import { computeChecksum } from '#base/checksum.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { LONGEST_EVENT_CHARACTERS } from '#study/progress/log/log-limits.ts';
+import { MAX_EVENT_CHARACTERS } from '#study/progress/log/log-limits.ts';
 import type { BackupFileError } from './backup-file.ts';
-import { parseJson, readHeader, writeHeader, type Description } from './backup-header.ts';
+import { tryParseJson, parseBackupHeader, serialiseBackupHeader, type BackupHeaderInfo } from './backup-header.ts';
 
 /**
  * Twice the longest event, which leaves more than enough room for its head, if a tool has written each of its characters
  * as an escape of six.
  */
-const LONGEST_LINE_CHARACTERS = 12 * LONGEST_EVENT_CHARACTERS;
+const LONGEST_LINE_CHARACTERS = 12 * MAX_EVENT_CHARACTERS;
 
 /** A line of a backup that does not enter the log, because it is damaged or contradicts another event. */
-export interface LeftOutLine {
+export interface SkippedBackupLine {
   /** Its position in the file, counted from 1. */
   readonly line: number;
   /** Why, as the end of a sentence that begins with "Line 7 was left out:". */
@@ -34,7 +34,7 @@ export interface BackupLine {
 
 export interface BackupContents {
   readonly lines: readonly BackupLine[];
-  readonly leftOut: readonly LeftOutLine[];
+  readonly leftOut: readonly SkippedBackupLine[];
   /**
    * How many events are missing because the end of the file was cut off. The first line says how many there should be.
    */
@@ -42,7 +42,7 @@ export interface BackupContents {
 }
 
 /** What a file says about itself. */
-export interface BackupSummary extends Pick<Description, 'events' | 'savedAt' | 'course'> {
+export interface BackupSummary extends Pick<BackupHeaderInfo, 'events' | 'savedAt' | 'course'> {
   /** How many different sections and cards its events are about. */
   readonly sections: number;
   readonly cards: number;
@@ -52,9 +52,9 @@ export interface BackupSummary extends Pick<Description, 'events' | 'savedAt' | 
 }
 
 /** `at` is UTC ms. */
-export function writeBackup(log: readonly LogEvent[], device: string, at: number, course?: string): string {
+export function serialiseBackup(log: readonly LogEvent[], device: string, at: number, course?: string): string {
   const lines = log.map(canonicalLine);
-  return [writeHeader(lines, device, at, course), ...lines, ''].join('\n');
+  return [serialiseBackupHeader(lines, device, at, course), ...lines, ''].join('\n');
 }
 
 const headFields: readonly string[] = ['id', 'device', 'seq', 'at', 'offset', 'tick'];
@@ -73,15 +73,15 @@ function sorted(value: unknown): unknown {
 }
 
 /** Parses only the first line and scans the rest for ids, so that a large file does not block the page. */
-export function describeBackup(text: string): Result<BackupSummary, BackupFileError> {
+export function summariseBackup(text: string): Result<BackupSummary, BackupFileError> {
   const [first = '', ...others] = linesOf(text).map((line) => line.text);
-  const described = readHeader(first, others);
+  const described = parseBackupHeader(first, others);
   if (!described.ok) return described;
   const { events, savedAt, course } = described.value;
   const idsIn = (field: string): readonly string[] => {
     const quoted = Array.from(text.matchAll(new RegExp(`"${field}": ?("[^"]+")`, 'g')), ([, id = '']) => id);
     // A tool may have written some characters as escapes.
-    return [...new Set(quoted)].map((id) => (parseJson(id) as string | undefined) ?? id);
+    return [...new Set(quoted)].map((id) => (tryParseJson(id) as string | undefined) ?? id);
   };
   const sections = idsIn('section');
   return ok({
@@ -103,19 +103,19 @@ type Validate = (value: unknown) => Result<LogEvent, string>;
  * Reads every undamaged line. `validateEvent` returns the event, or the reason why a value is not an event. `onSlice`
  * is called now and then with the fraction that has been read, 0 to 1, and reading continues when its promise resolves.
  */
-export async function readBackup(
+export async function parseBackup(
   whole: string,
   validateEvent: Validate,
   onSlice: (fraction: number) => Promise<void>,
 ): Promise<Result<BackupContents, BackupFileError>> {
   const [first, ...others] = linesOf(whole);
-  const described = readHeader(
+  const described = parseBackupHeader(
     first?.text ?? '',
     others.map(({ text }) => text),
   );
   if (!described.ok) return described;
   const lines: BackupLine[] = [];
-  const leftOut: LeftOutLine[] = [];
+  const leftOut: SkippedBackupLine[] = [];
   let sinceSlice = 0;
   for (const [index, { line, text }] of others.entries()) {
     const event = readEvent(text, described.value, validateEvent);
@@ -139,16 +139,16 @@ function linesOf(whole: string): readonly { readonly line: number; readonly text
 
 function readEvent(
   line: string,
-  { checksums, isOrderUnknown }: Description,
+  { checksums, isOrderUnknown }: BackupHeaderInfo,
   validate: Validate,
 ): Result<LogEvent, string> {
   const read = parseEvent(line, validate);
-  if (checksums === null || checksums.has(checksumOf(line))) return read;
+  if (checksums === null || checksums.has(computeChecksum(line))) return read;
   if (read.ok) {
     // Tools change spaces, escapes and the order of keys, and some write an accent as a character of its own.
     const spellings = [canonicalLine(read.value), JSON.stringify(read.value)];
     const saved = [...spellings, ...spellings.map((one) => one.normalize())].find((one) =>
-      checksums.has(checksumOf(one)),
+      checksums.has(computeChecksum(one)),
     );
     if (saved !== undefined) return parseEvent(saved, validate);
     // No damage moves keys around, so a tool has done it. The line is then checked like one without a checksum.
@@ -159,9 +159,9 @@ function readEvent(
 }
 
 function parseEvent(line: string, validate: Validate): Result<LogEvent, string> {
-  const value = line.length > LONGEST_LINE_CHARACTERS ? null : parseJson(line);
+  const value = line.length > LONGEST_LINE_CHARACTERS ? null : tryParseJson(line);
   const read = value === undefined ? failed('it’s truncated or corrupted') : validate(value);
-  const longest = 2 * LONGEST_EVENT_CHARACTERS;
+  const longest = 2 * MAX_EVENT_CHARACTERS;
   const isTooLong = line.length > longest && (!read.ok || JSON.stringify(read.value).length > longest);
   return isTooLong ? failed('it’s longer than anything Quorum saves') : read;
 }

@@ -2,8 +2,8 @@
 import { failed, type Result } from '#base/result.ts';
 import { openDatabase, type DatabaseDependencies, type OnClosed } from './database.ts';
 import type { Connection } from './schema.ts';
-import { storageErrorOf } from './errors.ts';
-import { withoutFrozenLocks } from './frozen-page.ts';
+import { toStorageError } from './errors.ts';
+import { withFreezeRetry } from './frozen-page.ts';
 import type { StorageError } from './progress-store.ts';
 
 export interface SharedConnection {
@@ -30,7 +30,7 @@ const MOST_REPLACE_TRIES = 3;
  * `prepare` runs on every new connection before anything else may use it. If the browser drops the connection, we open
  * a new one even if nobody needs it yet, because `prepare` then notices whether the log was deleted too.
  */
-export function shareConnection(
+export function createSharedConnection(
   name: string,
   dependencies: DatabaseDependencies,
   prepare: (connection: Connection) => Promise<void>,
@@ -74,9 +74,9 @@ export function shareConnection(
         const opened = await attempt;
         if (!opened.ok) return opened;
         try {
-          return await withoutFrozenLocks(opened.value, work);
+          return await withFreezeRetry(opened.value, work);
         } catch (error) {
-          const storageError = storageErrorOf(error);
+          const storageError = toStorageError(error);
           if (storageError.kind !== 'lost' || isRetry) return failed(storageError);
           opened.value.close();
           forget(attempt);
@@ -99,10 +99,10 @@ async function openPrepared(
   const opened = await openDatabase(name, dependencies, onClosed);
   if (!opened.ok) return opened;
   try {
-    await withoutFrozenLocks(opened.value, prepare);
+    await withFreezeRetry(opened.value, prepare);
     return opened;
   } catch (error) {
     opened.value.close();
-    return failed(storageErrorOf(error));
+    return failed(toStorageError(error));
   }
 }

@@ -5,10 +5,10 @@
 import { openDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
 import { projectionVersion } from '#study/progress/projections/projection-version.ts';
-import { abort } from './abort.ts';
-import { storageErrorOf } from './errors.ts';
+import { abortTransaction } from './abort.ts';
+import { toStorageError } from './errors.ts';
 import type { StorageError } from './progress-store.ts';
-import type { Connection, LogHead, ProgressSchema, Upgrade } from './schema.ts';
+import type { Connection, LogHead, ProgressSchema, UpgradeTransaction } from './schema.ts';
 
 export interface UpgradeRequest {
   readonly name: string;
@@ -34,7 +34,7 @@ export interface DatabaseDependencies {
   readonly upgradeInWorker?: (request: UpgradeRequest) => Promise<UpgradeReply | null>;
 }
 
-export const newHead = (newToken: () => string): LogHead => ({
+export const createLogHead = (newToken: () => string): LogHead => ({
   device: newToken(),
   nextSeq: 1,
   nextTick: 0,
@@ -43,12 +43,12 @@ export const newHead = (newToken: () => string): LogHead => ({
 });
 
 /** Creates the stores of a new database. An older database is upgraded step by step in `migrations.ts`. */
-function createStores({ db }: Upgrade, newToken: () => string): void {
+function createStores({ db }: UpgradeTransaction, newToken: () => string): void {
   db.createObjectStore('log', { keyPath: ['lastTick', 'firstId'] }).createIndex('subjects', 'subjects', {
     multiEntry: true,
   });
   db.createObjectStore('rows', { keyPath: 'subject' }).createIndex('due', 'due');
-  void db.createObjectStore('meta').put(newHead(newToken), 'head');
+  void db.createObjectStore('meta').put(createLogHead(newToken), 'head');
 }
 
 /** Increase this number with every change to the stores, and add a step to `migrations.ts`. */
@@ -107,7 +107,7 @@ export async function openOrUpgrade(
   name: string,
   { setTimer, onPageLeave }: DatabaseDependencies,
   onClosed: OnClosed,
-  upgradeStores?: (upgrade: Upgrade) => Promise<void>,
+  upgradeStores?: (upgrade: UpgradeTransaction) => Promise<void>,
 ): Promise<Result<Connection, StorageError>> {
   let stopTimer = (): void => {};
   let stopListening = (): void => {};
@@ -120,13 +120,13 @@ export async function openOrUpgrade(
         stopTimer();
         // If a page is closed during an upgrade, Safari refuses to open the database until the browser restarts, so
         // abort the upgrade before the page goes.
-        stopListening = onPageLeave(() => abort(upgrade));
+        stopListening = onPageLeave(() => abortTransaction(upgrade));
         upgrade.done.catch((error: unknown) => {
           reason ??= error;
         });
         upgradeStores?.(upgrade).catch((error: unknown) => {
           reason = error;
-          abort(upgrade);
+          abortTransaction(upgrade);
         });
       },
       blocking: (_current, wanted, event) => {
@@ -155,7 +155,7 @@ export async function openOrUpgrade(
 function openingError(error: unknown): StorageError {
   // If the browser offers no IndexedDB, `indexedDB` is undefined or not an object, and using it throws a plain error.
   if (!(error instanceof DOMException) && typeof globalThis.indexedDB?.open !== 'function') return { kind: 'denied' };
-  const storageError = storageErrorOf(error);
+  const storageError = toStorageError(error);
   // Firefox reports `InvalidStateError` in private windows that store nothing.
   return error instanceof DOMException && error.name === 'InvalidStateError' ? { kind: 'denied' } : storageError;
 }

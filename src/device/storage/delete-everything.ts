@@ -1,4 +1,4 @@
-import { newHead } from './database.ts';
+import { createLogHead } from './database.ts';
 import type { Connection } from './schema.ts';
 import { inWriteTransaction } from './transaction.ts';
 
@@ -7,6 +7,6 @@ export function deleteEverything(connection: Connection, newToken: () => string)
   return inWriteTransaction(connection, async (transaction) => {
     await transaction.objectStore('log').clear();
     await transaction.objectStore('rows').clear();
-    await transaction.objectStore('meta').put(newHead(newToken), 'head');
+    await transaction.objectStore('meta').put(createLogHead(newToken), 'head');
   });
 }

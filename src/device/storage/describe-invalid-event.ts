@@ -1,7 +1,7 @@
 /** Says in a learner's words what is wrong with a line of a backup. Each reason follows "Line 7 was left out:". */
 import type { core } from 'zod/mini';
 
-export const NO_PROGRESS = 'it doesn’t contain anything saved by Quorum';
+export const NOT_AN_EVENT_MESSAGE = 'it doesn’t contain anything saved by Quorum';
 
 /** By how the kind of an event starts, so that a new kind of a known family needs no words of its own. */
 const subjects: readonly (readonly [RegExp, string])[] = [
@@ -35,7 +35,7 @@ const wordsIn = (table: typeof parts, key: unknown): string | undefined =>
   typeof key === 'string' ? table.find(([pattern]) => pattern.test(key))?.[1] : undefined;
 
 /** As in "it holds a review of a card, but a date is impossible". */
-export function damageWords(event: unknown, field: string, fault: string): string {
+export function describeInvalidField(event: unknown, field: string, fault: string): string {
   return sentenceOf(event, [`${wordsIn(parts, field)} ${fault}`]);
 }
 
@@ -46,8 +46,8 @@ function sentenceOf(event: unknown, faults: readonly string[]): string {
 
 const MOST_FAULTS = 2;
 
-export function wordsOfIssues(event: unknown, issues: readonly core.$ZodIssue[]): string {
-  if (['id', 'kind'].every((field) => valueAt(event, [field]) === undefined)) return NO_PROGRESS;
+export function describeEventIssues(event: unknown, issues: readonly core.$ZodIssue[]): string {
+  if (['id', 'kind'].every((field) => valueAt(event, [field]) === undefined)) return NOT_AN_EVENT_MESSAGE;
   const faults = issues.map((issue) => {
     const part = issue.path.map((key) => wordsIn(parts, key)).findLast(Boolean) ?? 'a detail';
     return `${part} ${faultOf(issue, valueAt(event, issue.path))}`;

@@ -4,7 +4,7 @@ import type { StorageError } from './progress-store.ts';
  * Translates an exception from IndexedDB into a `StorageError`. Any other exception is a bug, so it is thrown again. Safari reports
  * a lost connection as `UnknownError`, other browsers as `InvalidStateError` or `AbortError`.
  */
-export function storageErrorOf(error: unknown): StorageError {
+export function toStorageError(error: unknown): StorageError {
   if (!(error instanceof DOMException)) throw error;
   switch (error.name) {
     case 'QuotaExceededError':

@@ -3,23 +3,23 @@
  * event is passed on as it was read, and not as zod parsed it, so that fields which a newer version added are kept.
  */
 import * as z from 'zod/mini';
-import type { Response } from '#study/assessment/item-kinds.ts';
+import type { ItemResponse } from '#study/assessment/item-kinds.ts';
 import type { AnswerForms } from '#study/assessment/response.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { EventKind, EventOf, LogEvent } from '#study/progress/log/event.ts';
 import {
-  FURTHEST_OFFSET_MINUTES,
-  LARGEST_SEQ,
-  LONGEST_EVENT_CHARACTERS,
-  LONGEST_NAME_CHARACTERS,
+  MAX_UTC_OFFSET_MINUTES,
+  MAX_SEQ,
+  MAX_EVENT_CHARACTERS,
+  MAX_IDENTIFIER_CHARACTERS,
 } from '#study/progress/log/log-limits.ts';
-import { latestTick, parseEventId } from '#study/progress/log/event-order.ts';
-import { isKnown } from '#study/progress/projections/subjects.ts';
-import { MOST_EDITS } from '#study/progress/writing/writing-edits.ts';
+import { getMaxTick, parseEventId } from '#study/progress/log/event-order.ts';
+import { isKnownEvent } from '#study/progress/projections/subjects.ts';
+import { MAX_EDITS_PER_EVENT } from '#study/progress/writing/writing-edits.ts';
 import { writingKinds } from '#study/progress/writing/writing.ts';
-import { LONGEST_INTERVAL_DAYS } from '#study/scheduling/fuzz.ts';
+import { MAX_INTERVAL_DAYS } from '#study/scheduling/fuzz.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { damageWords, NO_PROGRESS, wordsOfIssues } from './describe-invalid-event.ts';
+import { describeInvalidField, NOT_AN_EVENT_MESSAGE, describeEventIssues } from './describe-invalid-event.ts';
 
 /** The latest time that a `Date` can hold, 275760-09-13. */
 const LAST_MS = 8.64e15;
@@ -27,22 +27,22 @@ const LAST_MS = 8.64e15;
 /** Unknown fields are kept, so this limits how deeply a file can nest values in them. */
 const DEEPEST_NESTING = 16;
 
-const shortText = z.string().check(z.minLength(1), z.maxLength(LONGEST_NAME_CHARACTERS));
-const text = z.string().check(z.maxLength(LONGEST_EVENT_CHARACTERS));
+const shortText = z.string().check(z.minLength(1), z.maxLength(MAX_IDENTIFIER_CHARACTERS));
+const text = z.string().check(z.maxLength(MAX_EVENT_CHARACTERS));
 const count = z.int().check(z.minimum(0), z.maximum(1_000_000));
 const fraction = z.number().check(z.minimum(0), z.maximum(1));
 /** The earliest study day is −1, because the first moment of 1970 was still in 1969 west of Greenwich. */
 const studyDay = z.int().check(z.minimum(-1), z.maximum(LAST_MS / DAY_MS));
 const shortTexts = z.array(shortText).check(z.maxLength(1000));
 
-const seq = z.int().check(z.minimum(1), z.maximum(LARGEST_SEQ));
+const seq = z.int().check(z.minimum(1), z.maximum(MAX_SEQ));
 
 const head = {
   id: z.string(),
   device: z.string(),
   seq,
   at: z.int().check(z.minimum(0), z.maximum(LAST_MS)),
-  offset: z.number().check(z.minimum(-FURTHEST_OFFSET_MINUTES), z.maximum(FURTHEST_OFFSET_MINUTES)),
+  offset: z.number().check(z.minimum(-MAX_UTC_OFFSET_MINUTES), z.maximum(MAX_UTC_OFFSET_MINUTES)),
   tick: z.int(),
 };
 const anyEvent = z.looseObject({ ...head, kind: shortText });
@@ -101,7 +101,7 @@ const importedSchedule = z.looseObject({
   ...card,
   memory: z.nullable(
     z.looseObject({
-      stability: z.number().check(z.minimum(0.01), z.maximum(LONGEST_INTERVAL_DAYS)),
+      stability: z.number().check(z.minimum(0.01), z.maximum(MAX_INTERVAL_DAYS)),
       difficulty: z.number().check(z.minimum(1), z.maximum(10)),
       lastDay: studyDay,
       dueDay: studyDay,
@@ -142,7 +142,7 @@ const schemas = acceptingEveryEvent({
     ...revision,
     item: shortText,
     objective: shortText,
-    response: response as unknown as z.ZodMiniType<Response>,
+    response: response as unknown as z.ZodMiniType<ItemResponse>,
     isRight: z.boolean(),
     score: fraction,
     confidence,
@@ -173,11 +173,11 @@ const schemas = acceptingEveryEvent({
   textsWritten: event('textsWritten', {
     of: z.enum(writingKinds),
     version: shortText,
-    edits: z.array(writingEdit).check(z.minLength(1), z.maxLength(MOST_EDITS)),
+    edits: z.array(writingEdit).check(z.minLength(1), z.maxLength(MAX_EDITS_PER_EVENT)),
   }),
   rowsImported: event('rowsImported', {
     version: shortText,
-    rows: z.array(importedRow).check(z.maxLength(MOST_EDITS)),
+    rows: z.array(importedRow).check(z.maxLength(MAX_EDITS_PER_EVENT)),
   }),
   importChanged: event('importChanged', {
     version: shortText,
@@ -188,9 +188,11 @@ const schemas = acceptingEveryEvent({
   }),
   cardsPaired: event('cardsPaired', {
     version: shortText,
-    pairs: z.array(z.looseObject({ row: shortText, key: shortText })).check(z.maxLength(MOST_EDITS)),
+    pairs: z.array(z.looseObject({ row: shortText, key: shortText })).check(z.maxLength(MAX_EDITS_PER_EVENT)),
   }),
-  schedulesImported: event('schedulesImported', { cards: z.array(importedSchedule).check(z.maxLength(MOST_EDITS)) }),
+  schedulesImported: event('schedulesImported', {
+    cards: z.array(importedSchedule).check(z.maxLength(MAX_EDITS_PER_EVENT)),
+  }),
   deckNamed: event('deckNamed', { version: shortText, import: shortText, name: shortText, replaces: shortTexts }),
   importUndone: event('importUndone', { version: shortText }),
   designReviewSaved: event('designReviewSaved', {
@@ -241,16 +243,16 @@ function acceptingEveryEvent<Given extends Schemas>(
  * event, only its head is checked.
  */
 export function validateEvent(value: unknown): Result<LogEvent, string> {
-  if (isDeeperThan(value, DEEPEST_NESTING)) return failed(NO_PROGRESS);
+  if (isDeeperThan(value, DEEPEST_NESTING)) return failed(NOT_AN_EVENT_MESSAGE);
   const event = value as LogEvent;
   // The schema of a known kind checks the head too, so we do not lose time by checking the head separately as well.
   const isObject = typeof value === 'object' && value !== null;
-  const parsed = (isObject && isKnown(event) ? schemas[event.kind] : anyEvent).safeParse(value);
-  if (!parsed.success) return failed(wordsOfIssues(value, parsed.error.issues));
+  const parsed = (isObject && isKnownEvent(event) ? schemas[event.kind] : anyEvent).safeParse(value);
+  if (!parsed.success) return failed(describeEventIssues(value, parsed.error.issues));
   const { id, device, seq, at, tick } = event;
   const named = parseEventId(id);
-  if (named?.device !== device || named.seq !== seq) return failed(damageWords(event, 'id', 'cannot be read'));
-  if (tick < at || tick > latestTick(at)) return failed(damageWords(event, 'tick', 'is impossible'));
+  if (named?.device !== device || named.seq !== seq) return failed(describeInvalidField(event, 'id', 'cannot be read'));
+  if (tick < at || tick > getMaxTick(at)) return failed(describeInvalidField(event, 'tick', 'is impossible'));
   return ok(event);
 }
 

@@ -1,5 +1,5 @@
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { logInSlices } from './log-slices.ts';
+import { readLogInSlices } from './log-slices.ts';
 import type { Connection } from './schema.ts';
 
 /** How many of the newest events are looked at one batch at a time, before the whole log is read. */
@@ -15,7 +15,8 @@ export async function findEvents(
   const newest = enough <= NEWEST_EVENTS ? await findNewest(connection, isWanted, enough) : [];
   if (newest.length >= enough) return newest;
   const found: LogEvent[] = [];
-  for await (const slice of logInSlices(connection)) for (const event of slice) if (isWanted(event)) found.push(event);
+  for await (const slice of readLogInSlices(connection))
+    for (const event of slice) if (isWanted(event)) found.push(event);
   return found;
 }
 

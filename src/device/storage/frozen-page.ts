@@ -4,7 +4,7 @@
  * connection does not release them, so we abort the transactions, and repeat the work if the page comes back.
  */
 import { type IDBPDatabase, unwrap, wrap } from 'idb';
-import { abort } from './abort.ts';
+import { abortTransaction } from './abort.ts';
 
 const listeners = new Set<() => void>();
 const watched = new WeakSet<IDBDatabase>();
@@ -27,10 +27,10 @@ export function onFreeze(listener: () => void): () => void {
 }
 
 /** Resolves when the page has come back, or at once if it was not left. */
-export const pageIsBack = (): Promise<unknown> => returning ?? Promise.resolve();
+export const waitForPageResume = (): Promise<unknown> => returning ?? Promise.resolve();
 
 /** Runs `work`, which uses `database` and must be safe to repeat, so that a frozen page holds none of its locks. */
-export async function withoutFrozenLocks<Schema, Value>(
+export async function withFreezeRetry<Schema, Value>(
   database: IDBPDatabase<Schema>,
   work: (database: IDBPDatabase<Schema>) => Promise<Value>,
 ): Promise<Value> {
@@ -55,7 +55,7 @@ function watchTransactions(database: IDBDatabase): void {
   watched.add(database);
   database.transaction = (...given): IDBTransaction => {
     const transaction = IDBDatabase.prototype.transaction.apply(database, given);
-    const stop = onFreeze(() => abort(transaction));
+    const stop = onFreeze(() => abortTransaction(transaction));
     wrap(transaction).done.then(stop, stop);
     return transaction;
   };

@@ -13,9 +13,9 @@ import {
   ZipWriter,
 } from '@zip.js/zip.js/lib/zip-core-native.js';
 import { failed, ok, type Result } from '#base/result.ts';
-import { LARGEST_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
-import { LARGEST_BACKUP_BYTES } from '#study/progress/log/log-limits.ts';
-import { type CardImage, imageFileName, imageOf } from './image-file.ts';
+import { MAX_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
+import { MAX_BACKUP_BYTES } from '#study/progress/log/log-limits.ts';
+import { type CardImage, imageFileName, parseImageFile } from './image-file.ts';
 import type { ImageSizes } from './image-store.ts';
 
 configure({ useWebWorkers: false });
@@ -68,10 +68,10 @@ export async function openImageArchive(file: Blob, textName: RegExp): Promise<Re
   const [entry] = texts;
   if (entry === undefined) return failed({ kind: 'archive-without-text', names: entries.map(pathOf) });
   if (texts.length > 1) return failed({ kind: 'archive-with-several', names: texts.map(pathOf) });
-  if (entry.uncompressedSize > LARGEST_BACKUP_BYTES) {
+  if (entry.uncompressedSize > MAX_BACKUP_BYTES) {
     return failed({ kind: 'too-large', bytes: entry.uncompressedSize });
   }
-  const text = await read(entry, LARGEST_BACKUP_BYTES);
+  const text = await read(entry, MAX_BACKUP_BYTES);
   if (text === undefined) return failed({ kind: 'archive-damaged' });
   const images = new Map(
     entries.flatMap((image) => {
@@ -84,8 +84,8 @@ export async function openImageArchive(file: Blob, textName: RegExp): Promise<Re
     sizes: new Map(Array.from(images, ([id, { uncompressedSize }]) => [id, uncompressedSize])),
     image: async (id) => {
       const wanted = images.get(id);
-      const blob = wanted && (await read(wanted, LARGEST_IMAGE_BYTES));
-      const image = blob && (await imageOf(new Uint8Array(await blob.arrayBuffer())));
+      const blob = wanted && (await read(wanted, MAX_IMAGE_BYTES));
+      const image = blob && (await parseImageFile(new Uint8Array(await blob.arrayBuffer())));
       return image?.ok && image.value.id === id ? image.value : undefined;
     },
   });

@@ -1,7 +1,7 @@
 /** Recognises an image by its first bytes, whatever its file is called, and gives it its id. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { failed, ok, type Result } from '#base/result.ts';
-import { LARGEST_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
+import { MAX_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
 
 export interface CardImage {
   /** The first half of the SHA-256 of the bytes, in hexadecimal. */
@@ -26,11 +26,11 @@ const signatures: readonly (readonly [type: string, start: RegExp])[] = [
 /** An SVG file may begin with a long comment. */
 const SIGNATURE_BYTES = 2048;
 
-export async function imageOf(bytes: Uint8Array): Promise<Result<CardImage, ImageFileError>> {
+export async function parseImageFile(bytes: Uint8Array): Promise<Result<CardImage, ImageFileError>> {
   const start = String.fromCharCode(...bytes.subarray(0, SIGNATURE_BYTES));
   const type = signatures.find(([, signature]) => signature.test(start))?.[0];
   if (type === undefined) return failed({ kind: 'not-an-image' });
-  if (bytes.length > LARGEST_IMAGE_BYTES) return failed({ kind: 'image-too-large' });
+  if (bytes.length > MAX_IMAGE_BYTES) return failed({ kind: 'image-too-large' });
   // The database would store the whole buffer of which these bytes are a part.
   const own = bytes.length === bytes.buffer.byteLength ? (bytes as CardImage['bytes']) : new Uint8Array(bytes);
   // A page that came over plain HTTP has no `crypto.subtle`.

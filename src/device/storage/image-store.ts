@@ -4,9 +4,9 @@
  */
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
-import { MOST_IMAGE_BYTES, MOST_IMAGES } from '#content/own-cards/card-images.ts';
-import { storageErrorOf } from './errors.ts';
-import { withoutFrozenLocks } from './frozen-page.ts';
+import { MAX_TOTAL_IMAGE_BYTES, MAX_IMAGE_COUNT } from '#content/own-cards/card-images.ts';
+import { toStorageError } from './errors.ts';
+import { withFreezeRetry } from './frozen-page.ts';
 import type { CardImage } from './image-file.ts';
 import { throwIfInterrupted } from './interruptible.ts';
 import type { StorageError } from './progress-store.ts';
@@ -53,9 +53,9 @@ export function openImageStore(name: string): ImageStore {
           created.createObjectStore('sizes');
         },
       });
-      return ok(await withoutFrozenLocks(database, work));
+      return ok(await withFreezeRetry(database, work));
     } catch (error) {
-      return failed(storageErrorOf(error));
+      return failed(toStorageError(error));
     } finally {
       database?.close();
     }
@@ -135,4 +135,6 @@ export function openImageStore(name: string): ImageStore {
 const totalOf = (sizes: ImageSizes): number => [...sizes.values()].reduce((sum, bytes) => sum + bytes, 0);
 
 const withinLimits = (count: number, bytes: number): Result<void, ImageError> =>
-  count > MOST_IMAGES || bytes > MOST_IMAGE_BYTES ? failed({ kind: 'too-many-images', count, bytes }) : ok(undefined);
+  count > MAX_IMAGE_COUNT || bytes > MAX_TOTAL_IMAGE_BYTES
+    ? failed({ kind: 'too-many-images', count, bytes })
+    : ok(undefined);

@@ -5,16 +5,16 @@
 import { assert } from '#base/assert.ts';
 import { ok } from '#base/result.ts';
 import { projectionVersion } from '#study/progress/projections/projection-version.ts';
-import type { Rows, SubjectKind } from '#study/progress/projections/rows.ts';
+import type { RowsByKind, SubjectKind } from '#study/progress/projections/rows.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { createChangeNotifier, type ChangeChannel } from './change-notifier.ts';
-import { shareConnection } from './connection.ts';
+import { createSharedConnection } from './connection.ts';
 import type { DatabaseDependencies } from './database.ts';
 import type { Connection, StoredRow } from './schema.ts';
-import { eventsIn } from './log-batches.ts';
+import { unpackBatches } from './log-batches.ts';
 import type { ProgressStore, StoreSummary } from './progress-store.ts';
 import type { ReplayInWorker } from './rebuild.ts';
-import { rowsOfKind } from './rows-of-kind.ts';
+import { readRowsOfKind } from './rows-of-kind.ts';
 import { allSubjectKinds } from './subject-kinds.ts';
 
 export interface IndexedDbOptions extends DatabaseDependencies {
@@ -44,7 +44,7 @@ const MOST_EVENTS_ON_PAGE = 4;
 export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
   const changes = createChangeNotifier(options.channel);
   let knownDevice: string | undefined;
-  const { run, close } = shareConnection(options.name, options, async (connection) => {
+  const { run, close } = createSharedConnection(options.name, options, async (connection) => {
     const head = await connection.get('meta', 'head');
     if (head) options.onOpened?.(head);
     // If the device id is new, the browser emptied the storage while the app was open, so everything on screen is out
@@ -52,8 +52,8 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
     if (knownDevice !== undefined && knownDevice !== head?.device) changes.announce(allSubjectKinds);
     knownDevice = head?.device;
     if (head?.projection === projectionVersion) return;
-    const { rebuild } = await import('./rebuild.ts');
-    await rebuild(connection, options);
+    const { rebuildProjections } = await import('./rebuild.ts');
+    await rebuildProjections(connection, options);
   });
 
   /** Reads the log. That does not need the rows, so it also works if a newer version has upgraded the database. */
@@ -70,46 +70,48 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
       const isLarge = onProgress && options.channel && bodies.length > MOST_EVENTS_ON_PAGE;
       const written = isLarge && (await options.appendInWorker?.(bodies, time, token, onProgress));
       if (written) return written;
-      const { append } = await import('./append-events.ts');
-      const appended = await run((connection) => append(connection, bodies, time, token, onProgress));
+      const { appendEvents } = await import('./append-events.ts');
+      const appended = await run((connection) => appendEvents(connection, bodies, time, token, onProgress));
       if (!appended.ok) return appended;
       changes.announce(appended.value.kinds);
       return ok(appended.value.events);
     },
     merge: async (events, onProgress) => {
-      const { merge } = await import('./merge-events.ts');
-      const merged = await run((connection) => merge(connection, events, { newToken: options.newToken, onProgress }));
+      const { mergeEvents } = await import('./merge-events.ts');
+      const merged = await run((connection) =>
+        mergeEvents(connection, events, { newToken: options.newToken, onProgress }),
+      );
       if (!merged.ok) return merged;
       changes.announce(merged.value.kinds);
       return ok(merged.value.report);
     },
     row: (kind, key) => run(async (connection) => ok(rowIn(kind, await connection.get('rows', `${kind}:${key}`)))),
-    rows: (kind) => run(async (connection) => ok(await rowsOfKind(connection, kind))),
+    rows: (kind) => run(async (connection) => ok(await readRowsOfKind(connection, kind))),
     touchedCards: () =>
       run(async (connection) => {
         const stored = await connection.getAllFromIndex('rows', 'due', IDBKeyRange.upperBound([2], true));
-        return ok(stored.map(({ row }) => row as Rows['card']));
+        return ok(stored.map(({ row }) => row as RowsByKind['card']));
       }),
     dueCounts: (from, to) => run(async (connection) => ok(await dueCounts(connection, from, to))),
     countOpenChoices: () => run(async (connection) => ok(await connection.countFromIndex('rows', 'due', [2]))),
     cardHistories: async (cards) => {
       if (cards.length === 0) return ok(new Map());
-      const { cardHistories } = await import('./card-histories.ts');
-      return run(async (connection) => ok(await cardHistories(connection, cards)));
+      const { readCardHistories } = await import('./card-histories.ts');
+      return run(async (connection) => ok(await readCardHistories(connection, cards)));
     },
     takeBack: async (addedIds) => {
-      const { takeBack } = await import('./undo-merge.ts');
-      const taken = await run(async (connection) => ok(await takeBack(connection, addedIds)));
+      const { undoMerge } = await import('./undo-merge.ts');
+      const taken = await run(async (connection) => ok(await undoMerge(connection, addedIds)));
       if (taken.ok) changes.announce(allSubjectKinds);
       return taken;
     },
     events: () =>
       readLog(async (connection) => {
-        const [{ inOrder }, batches] = await Promise.all([
+        const [{ sortEvents }, batches] = await Promise.all([
           import('#study/progress/log/event-order.ts'),
           connection.getAll('log'),
         ]);
-        return inOrder(eventsIn(batches));
+        return sortEvents(unpackBatches(batches));
       }),
     summary: () =>
       readLog(async (connection) => {
@@ -132,8 +134,8 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
 }
 
 /** The kind in a row's key decides the type of the row, but TypeScript cannot infer that from a string. */
-function rowIn<Kind extends SubjectKind>(_kind: Kind, stored: StoredRow | undefined): Rows[Kind] | undefined {
-  return stored?.row as Rows[Kind] | undefined;
+function rowIn<Kind extends SubjectKind>(_kind: Kind, stored: StoredRow | undefined): RowsByKind[Kind] | undefined {
+  return stored?.row as RowsByKind[Kind] | undefined;
 }
 
 /** `dueCounts` counts at most this many days at once. No forecast looks further ahead than a year and a month. */

@@ -13,7 +13,7 @@ const interrupted = new Set<symbol>();
  * Runs an action that must not continue once its page has been frozen. From then until the action ends, storage rejects
  * every write, so the action's steps don't need checks of their own. What it had already written stays.
  */
-export async function interruptibly<Value, ExpectedError>(
+export async function runInterruptibleAction<Value, ExpectedError>(
   action: () => Promise<Result<Value, ExpectedError>>,
 ): Promise<Result<Value, ExpectedError | StorageError>> {
   const id = Symbol();

@@ -1,6 +1,6 @@
 /** Older apps kept the lab's set-ups in a database of their own. They are in the log now, so this only empties it. */
 import { deleteDB, openDB } from 'idb';
-import { withoutFrozenLocks } from './frozen-page.ts';
+import { withFreezeRetry } from './frozen-page.ts';
 
 interface SavedSetUp {
   readonly name: string;
@@ -8,7 +8,7 @@ interface SavedSetUp {
   readonly link: string;
 }
 
-export async function oldSetUps(database: string): Promise<readonly SavedSetUp[]> {
+export async function readLegacyLabConfigs(database: string): Promise<readonly SavedSetUp[]> {
   // Opening a database creates it, so we look first wherever the browser lets us.
   const existing = await indexedDB.databases?.();
   if (existing?.every(({ name }) => name !== database)) return [];
@@ -16,10 +16,10 @@ export async function oldSetUps(database: string): Promise<readonly SavedSetUp[]
     upgrade: (created) => void created.createObjectStore('setUps', { keyPath: 'name' }),
   });
   try {
-    return (await withoutFrozenLocks(connection, () => connection.getAll('setUps'))) as SavedSetUp[];
+    return (await withFreezeRetry(connection, () => connection.getAll('setUps'))) as SavedSetUp[];
   } finally {
     connection.close();
   }
 }
 
-export const deleteOldSetUps = (database: string): Promise<void> => deleteDB(database);
+export const deleteLegacyLabDatabase = (database: string): Promise<void> => deleteDB(database);

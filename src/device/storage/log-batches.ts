@@ -14,4 +14,5 @@ export interface LogBatch {
   readonly subjects: readonly (Subject | 'clockCorrected')[];
 }
 
-export const eventsIn = (batches: readonly LogBatch[]): readonly LogEvent[] => batches.flatMap(({ events }) => events);
+export const unpackBatches = (batches: readonly LogBatch[]): readonly LogEvent[] =>
+  batches.flatMap(({ events }) => events);

@@ -1,27 +1,27 @@
 /** Lets a worker read the log without the code that writes, upgrades or rebuilds it. */
 import { openDB } from 'idb';
 import { failed, ok } from '#base/result.ts';
-import { inOrder } from '#study/progress/log/event-order.ts';
-import { storageErrorOf } from './errors.ts';
-import { eventsIn } from './log-batches.ts';
+import { sortEvents } from '#study/progress/log/event-order.ts';
+import { toStorageError } from './errors.ts';
+import { unpackBatches } from './log-batches.ts';
 import type { ProgressStore } from './progress-store.ts';
-import { rowsOfKind } from './rows-of-kind.ts';
+import { readRowsOfKind } from './rows-of-kind.ts';
 import type { Connection, ProgressSchema } from './schema.ts';
 
 export type LogReader = Pick<ProgressStore, 'rows' | 'events'>;
 
 /** The page must have read from its own store before, so that the database is of this version and has its rows. */
-export function logReader(database: string): LogReader {
+export function createLogReader(database: string): LogReader {
   const read = async <Value>(use: (connection: Connection) => Promise<Value>) => {
     try {
       const connection = await openDB<ProgressSchema>(database);
       return ok(await use(connection).finally(() => connection.close()));
     } catch (error) {
-      return failed(storageErrorOf(error));
+      return failed(toStorageError(error));
     }
   };
   return {
-    rows: (kind) => read((connection) => rowsOfKind(connection, kind)),
-    events: () => read(async (connection) => inOrder(eventsIn(await connection.getAll('log')))),
+    rows: (kind) => read((connection) => readRowsOfKind(connection, kind)),
+    events: () => read(async (connection) => sortEvents(unpackBatches(await connection.getAll('log')))),
   };
 }

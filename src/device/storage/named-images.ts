@@ -1,9 +1,9 @@
 /** Finds the pictures that the cards of an import name, among the files that came with them. It keeps none in memory. */
-import { LARGEST_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
-import { type CardImage, imageOf } from './image-file.ts';
+import { MAX_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
+import { type CardImage, parseImageFile } from './image-file.ts';
 
 /** Resolves with `undefined` if there is no such file, and with `null` if it has more than `mostBytes`. */
-export type ReadMedium = (name: string, mostBytes: number) => Promise<Uint8Array | null | undefined>;
+export type ReadMediaFile = (name: string, mostBytes: number) => Promise<Uint8Array | null | undefined>;
 
 export interface NamedImage {
   readonly name: string;
@@ -12,8 +12,8 @@ export interface NamedImage {
 }
 
 /** `known` are the pictures of an earlier reading of the same files, which are not read again. */
-export function imageFinder(
-  read: ReadMedium,
+export function createImageFinder(
+  read: ReadMediaFile,
   known: readonly NamedImage[] = [],
 ): {
   readonly find: (name: string) => Promise<string | undefined>;
@@ -26,7 +26,7 @@ export function imageFinder(
     tooLarge: () => [...tooLarge],
     find: async (name) => {
       if (!byName.has(name)) {
-        const image = await imageNamed(name, async (path, mostBytes) => {
+        const image = await readNamedImage(name, async (path, mostBytes) => {
           const bytes = await read(path, mostBytes);
           if (bytes === null) tooLarge.add(name);
           return bytes;
@@ -40,13 +40,13 @@ export function imageFinder(
 }
 
 /** Reads these pictures again, one after the other. Throws if one is no longer what it was. */
-export async function* imagesNamed(
+export async function* readNamedImages(
   images: readonly NamedImage[],
-  read: ReadMedium,
+  read: ReadMediaFile,
   onProgress: (fraction: number) => void,
 ): AsyncGenerator<CardImage> {
   for (const [index, { name, id }] of images.entries()) {
-    const image = await imageNamed(name, read);
+    const image = await readNamedImage(name, read);
     if (image?.id !== id) throw new Error('An image has changed since the preview.');
     onProgress(index / images.length);
     yield image;
@@ -54,12 +54,12 @@ export async function* imagesNamed(
 }
 
 /** A name may be escaped like an address, or be the picture itself in base64. */
-export async function imageNamed(name: string, read: ReadMedium): Promise<CardImage | undefined> {
+export async function readNamedImage(name: string, read: ReadMediaFile): Promise<CardImage | undefined> {
   const bytes = name.startsWith('data:')
     ? bytesOfDataUrl(name)
-    : ((await read(name, LARGEST_IMAGE_BYTES)) ??
-      (name.includes('%') ? await read(unescaped(name), LARGEST_IMAGE_BYTES) : null));
-  const image = bytes && (await imageOf(bytes));
+    : ((await read(name, MAX_IMAGE_BYTES)) ??
+      (name.includes('%') ? await read(unescaped(name), MAX_IMAGE_BYTES) : null));
+  const image = bytes && (await parseImageFile(bytes));
   return image?.ok ? image.value : undefined;
 }
 

@@ -3,12 +3,12 @@
  * has.
  */
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { FURTHEST_OFFSET_MINUTES } from '#study/progress/log/log-limits.ts';
-import { compareText, type Correction, correctionsIn } from '#study/progress/log/event-order.ts';
+import { MAX_UTC_OFFSET_MINUTES } from '#study/progress/log/log-limits.ts';
+import { compareText, type ClockCorrection, findClockCorrections } from '#study/progress/log/event-order.ts';
 import type { Subject } from '#study/progress/projections/rows.ts';
-import { isKnown, partsOf, subjectsOf } from '#study/progress/projections/subjects.ts';
+import { isKnownEvent, parseSubject, getEventSubjects } from '#study/progress/projections/subjects.ts';
 import { dayStartMs } from '#study/scheduling/study-day.ts';
-import { eventsIn, type LogBatch } from './log-batches.ts';
+import { unpackBatches, type LogBatch } from './log-batches.ts';
 import type { Transaction } from './transaction.ts';
 
 /**
@@ -27,8 +27,10 @@ export function packBatches(events: readonly LogEvent[]): readonly LogBatch[] {
   const byTick = [...events].sort((one, other) => one.tick - other.tick);
   const small = byTick.filter((event) => !isBatch(event));
   return [
-    ...slicesOf(small, EVENTS_PER_STRETCH).flatMap((stretch) => slicesOf(sortedBySubject(stretch), EVENTS_PER_BATCH)),
-    ...slicesOf(byTick.filter(isBatch), 1),
+    ...splitIntoChunks(small, EVENTS_PER_STRETCH).flatMap((stretch) =>
+      splitIntoChunks(sortedBySubject(stretch), EVENTS_PER_BATCH),
+    ),
+    ...splitIntoChunks(byTick.filter(isBatch), 1),
   ].map(packBatch);
 }
 
@@ -36,7 +38,7 @@ const MOST_CHANGES_OF_SMALL_EVENT = 10;
 
 /** An event that changes many texts or cards, as in an import, is large enough to fill a batch by itself. */
 function isBatch(event: LogEvent): boolean {
-  if (!isKnown(event)) return false;
+  if (!isKnownEvent(event)) return false;
   if (event.kind === 'textsWritten') return event.edits.length > MOST_CHANGES_OF_SMALL_EVENT;
   if (event.kind === 'schedulesImported') return event.cards.length > MOST_CHANGES_OF_SMALL_EVENT;
   return false;
@@ -60,27 +62,29 @@ export function packBatch(events: readonly LogEvent[]): LogBatch {
  */
 function indexEntriesOf(event: LogEvent): LogBatch['subjects'] {
   if (event.kind === 'clockCorrected') return [event.kind];
-  const subjects = subjectsOf(event);
+  const subjects = getEventSubjects(event);
   return event.kind === 'gradeUndone' ? subjects : subjects.filter((subject) => !subject.startsWith('day:'));
 }
 
 /** All events of a subject. */
-export async function eventsAbout(transaction: Transaction, subject: Subject): Promise<readonly LogEvent[]> {
+export async function readSubjectEvents(transaction: Transaction, subject: Subject): Promise<readonly LogEvent[]> {
   const log = transaction.objectStore('log');
-  const { kind, key } = partsOf(subject);
+  const { kind, key } = parseSubject(subject);
   const batches = await log.index('subjects').getAll(subject);
   if (kind === 'day') {
     // An event's tick is never before its time, so batches that end before the day began can be skipped.
-    const earliest = dayStartMs(Number(key), FURTHEST_OFFSET_MINUTES);
+    const earliest = dayStartMs(Number(key), MAX_UTC_OFFSET_MINUTES);
     batches.push(...(await log.getAll(IDBKeyRange.lowerBound([earliest]))));
   }
-  const events = new Map(eventsIn(batches).map((event) => [event.id, event]));
-  return [...events.values()].filter((event) => subjectsOf(event).includes(subject));
+  const events = new Map(unpackBatches(batches).map((event) => [event.id, event]));
+  return [...events.values()].filter((event) => getEventSubjects(event).includes(subject));
 }
 
 /** All clock corrections of the log, which are needed to put any of its events in order. */
-export async function clockCorrectionsOf(transaction: Transaction): Promise<readonly Correction[]> {
-  return correctionsIn(eventsIn(await transaction.objectStore('log').index('subjects').getAll('clockCorrected')));
+export async function readClockCorrections(transaction: Transaction): Promise<readonly ClockCorrection[]> {
+  return findClockCorrections(
+    unpackBatches(await transaction.objectStore('log').index('subjects').getAll('clockCorrected')),
+  );
 }
 
 function sortedBySubject(events: readonly LogEvent[]): readonly LogEvent[] {
@@ -88,7 +92,7 @@ function sortedBySubject(events: readonly LogEvent[]): readonly LogEvent[] {
   return [...events].sort((one, other) => compareText(subjects.get(one) ?? '', subjects.get(other) ?? ''));
 }
 
-export function slicesOf<Value>(values: readonly Value[], size: number): readonly (readonly Value[])[] {
+export function splitIntoChunks<Value>(values: readonly Value[], size: number): readonly (readonly Value[])[] {
   return Array.from({ length: Math.ceil(values.length / size) }, (_, index) =>
     values.slice(index * size, (index + 1) * size),
   );

@@ -4,9 +4,9 @@
  */
 import type { Result } from '#base/result.ts';
 import type { EventBody, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
-import type { TooManyEvents } from '#study/progress/log/log-limits.ts';
+import type { TooManyEventsError } from '#study/progress/log/log-limits.ts';
 import type { LogConflict } from '#study/progress/log/merge.ts';
-import type { Rows, SubjectKind } from '#study/progress/projections/rows.ts';
+import type { RowsByKind, SubjectKind } from '#study/progress/projections/rows.ts';
 import type { CardHistory } from '#study/scheduling/card-history.ts';
 import type { Instant, StudyDay } from '#study/scheduling/study-day.ts';
 
@@ -24,7 +24,7 @@ export type StorageError =
   | { readonly kind: 'interrupted' }
   | { readonly kind: 'unknown'; readonly message: string };
 
-export type MergeError = StorageError | LogConflict | TooManyEvents;
+export type MergeError = StorageError | LogConflict | TooManyEventsError;
 
 export interface MergeReport {
   readonly added: number;
@@ -58,11 +58,11 @@ export interface ProgressStore {
   readonly row: <Kind extends SubjectKind>(
     kind: Kind,
     key: string,
-  ) => Promise<Result<Rows[Kind] | undefined, StorageError>>;
+  ) => Promise<Result<RowsByKind[Kind] | undefined, StorageError>>;
   /** Every row of a kind, in no particular order. */
-  readonly rows: <Kind extends SubjectKind>(kind: Kind) => Promise<Result<readonly Rows[Kind][], StorageError>>;
+  readonly rows: <Kind extends SubjectKind>(kind: Kind) => Promise<Result<readonly RowsByKind[Kind][], StorageError>>;
   /** The rows of all cards but those that only imports have changed, of which there can be tens of thousands. */
-  readonly touchedCards: () => Promise<Result<readonly Rows['card'][], StorageError>>;
+  readonly touchedCards: () => Promise<Result<readonly RowsByKind['card'][], StorageError>>;
   /**
    * How many of those are due on each day from `from` to `to`, both included, for at most 400 days. Days without due cards
    * are left out.

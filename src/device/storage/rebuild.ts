@@ -4,23 +4,23 @@
  */
 import { assert } from '#base/assert.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { correctionsIn, tickAfter } from '#study/progress/log/event-order.ts';
+import { findClockCorrections, computeNextTick } from '#study/progress/log/event-order.ts';
 import { projectionVersion } from '#study/progress/projections/projection-version.ts';
-import { type Replayed, replayInSlices } from '#study/progress/projections/replay.ts';
+import { type ReplayedRows, replayInSlices } from '#study/progress/projections/replay.ts';
 import type { Subject } from '#study/progress/projections/rows.ts';
 import { loadMemoryModel } from './memory-model.ts';
 import type { DatabaseDependencies } from './database.ts';
 import type { Connection, StoredRow } from './schema.ts';
 import type { LogBatch } from './log-batches.ts';
 import { packBatch } from './packing.ts';
-import { storedRow } from './update-rows.ts';
+import { toStoredRow } from './update-rows.ts';
 import { requestEach, inWriteTransaction } from './transaction.ts';
 
 /** Replays a log in a worker. Resolves with `null` if that is not possible. */
 export type ReplayInWorker = (
   events: readonly LogEvent[],
   onProgress: (fraction: number) => void,
-) => Promise<Replayed | null>;
+) => Promise<ReplayedRows | null>;
 
 export interface RebuildOptions extends Pick<DatabaseDependencies, 'setTimer'> {
   readonly replayInWorker?: ReplayInWorker;
@@ -34,7 +34,7 @@ const EVENTS_PER_SLICE = 5000;
 const READING_ENDS_AT = 0.4;
 const REPLAY_ENDS_AT = 0.8;
 
-export async function rebuild(connection: Connection, options: RebuildOptions): Promise<void> {
+export async function rebuildProjections(connection: Connection, options: RebuildOptions): Promise<void> {
   const onProgress = options.onRebuild ?? ((): void => {});
   for (;;) {
     const { events, reindexed } = await readLog(connection, (fraction) => onProgress(fraction * READING_ENDS_AT));
@@ -86,7 +86,7 @@ async function replayOnThisThread(
   events: readonly LogEvent[],
   { setTimer }: Pick<DatabaseDependencies, 'setTimer'>,
   onProgress: (fraction: number) => void,
-): Promise<Replayed> {
+): Promise<ReplayedRows> {
   const replaying = replayInSlices(events, await loadMemoryModel(), EVENTS_PER_SLICE);
   for (;;) {
     const step = replaying.next();
@@ -100,13 +100,13 @@ async function replayOnThisThread(
 function replaceRows(
   connection: Connection,
   old: ReadonlyMap<Subject, StoredRow> | null,
-  rebuilt: Replayed,
+  rebuilt: ReplayedRows,
   reindexed: readonly LogBatch[],
   eventsRead: readonly LogEvent[],
 ): Promise<boolean> {
-  const nextTick = tickAfter(eventsRead, correctionsIn(eventsRead));
+  const nextTick = computeNextTick(eventsRead, findClockCorrections(eventsRead));
   const gone = [...(old?.keys() ?? [])].filter((subject) => !rebuilt.has(subject));
-  const changed = Array.from(rebuilt, ([subject, row]) => storedRow(subject, row)).filter(
+  const changed = Array.from(rebuilt, ([subject, row]) => toStoredRow(subject, row)).filter(
     (stored) => !isSameValue(stored, old?.get(stored.subject)),
   );
   return inWriteTransaction(connection, async (transaction) => {

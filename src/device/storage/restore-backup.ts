@@ -3,14 +3,14 @@
  * was left out.
  */
 import { failed, ok, type Result } from '#base/result.ts';
-import { textOfBackup, type BackupFileError } from './backup-file.ts';
-import { readBackup, type LeftOutLine } from './backup-text.ts';
+import { readBackupText, type BackupFileError } from './backup-file.ts';
+import { parseBackup, type SkippedBackupLine } from './backup-text.ts';
 import { validateEvent } from './event-schema.ts';
 import type { MergeReport, ProgressStore, StorageError } from './progress-store.ts';
 
 export interface RestoreReport extends MergeReport {
   /** The lines that were left out, in the order of the file. */
-  readonly leftOut: readonly LeftOutLine[];
+  readonly leftOut: readonly SkippedBackupLine[];
   /** How many events are missing because the end of the file was cut off. */
   readonly missing: number;
 }
@@ -25,9 +25,9 @@ export async function restoreBackup(
   file: Blob | string,
   onProgress: (fraction: number) => void,
 ): Promise<Result<RestoreReport, RestoreError>> {
-  const text = await textOfBackup(file);
+  const text = await readBackupText(file);
   if (!text.ok) return text;
-  const backup = await readBackup(text.value, validateEvent, async (fraction) => {
+  const backup = await parseBackup(text.value, validateEvent, async (fraction) => {
     onProgress(fraction * READING_ENDS_AT);
     // Pause, so that the page can paint and respond to taps if this does not run in a worker.
     await new Promise((resolve) => void setTimeout(resolve));

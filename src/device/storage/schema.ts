@@ -1,13 +1,13 @@
 /** What the stores of the database hold. */
 import type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames } from 'idb';
 import type { LogEnd } from '#study/progress/log/log-end.ts';
-import type { Rows, Subject, SubjectKind } from '#study/progress/projections/rows.ts';
+import type { RowsByKind, Subject, SubjectKind } from '#study/progress/projections/rows.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { LogBatch } from './log-batches.ts';
 
 export interface StoredRow {
   readonly subject: Subject;
-  readonly row: Rows[SubjectKind];
+  readonly row: RowsByKind[SubjectKind];
   /**
    * The key in the index `due`. A card with a due day has the rank 0 if the learner was sure of a wrong answer, and
    * otherwise 1. A card without one is under `[-1]`, and a card that only imports have changed is not in the index. A
@@ -23,10 +23,10 @@ export interface LogHead extends LogEnd {
   /** The version of the projection that made all the rows in `rows`. */
   readonly projection: number;
   /** Missing until a merge has looked at the whole log. */
-  readonly merges?: Merges;
+  readonly merges?: MergeMarks;
 }
 
-export interface Merges {
+export interface MergeMarks {
   /** How many merges have added events. */
   readonly count: number;
   /** No event of another device has a larger seq than this says. It is `null` if there are too many devices. */
@@ -40,4 +40,4 @@ export interface ProgressSchema extends DBSchema {
 }
 
 export type Connection = IDBPDatabase<ProgressSchema>;
-export type Upgrade = IDBPTransaction<ProgressSchema, StoreNames<ProgressSchema>[], 'versionchange'>;
+export type UpgradeTransaction = IDBPTransaction<ProgressSchema, StoreNames<ProgressSchema>[], 'versionchange'>;

@@ -1,5 +1,5 @@
 import { unwrap, type IDBPTransaction } from 'idb';
-import { abort } from './abort.ts';
+import { abortTransaction } from './abort.ts';
 import { throwIfInterrupted } from './interruptible.ts';
 import type { Connection, ProgressSchema } from './schema.ts';
 
@@ -8,7 +8,7 @@ export type Transaction = IDBPTransaction<ProgressSchema, Stores, 'readonly' | '
 export type WriteTransaction = IDBPTransaction<ProgressSchema, Stores, 'readwrite'>;
 
 /** The browser's own object store. Unlike idb's, it does not create a promise for each request. */
-export const unwrappedStore = (transaction: WriteTransaction, name: 'log' | 'rows'): IDBObjectStore =>
+export const getNativeStore = (transaction: WriteTransaction, name: 'log' | 'rows'): IDBObjectStore =>
   unwrap(transaction).objectStore(name);
 
 /**
@@ -72,7 +72,7 @@ async function abortingOnError<Value>(
   try {
     return await work(transaction);
   } catch (error) {
-    abort(transaction);
+    abortTransaction(transaction);
     throw error;
   }
 }

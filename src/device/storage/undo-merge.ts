@@ -1,16 +1,16 @@
 /** Undoes a merge: removes the events that it added, and keeps everything else. */
 import { assert } from '#base/assert.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { correctionsIn, tickAfter } from '#study/progress/log/event-order.ts';
+import { findClockCorrections, computeNextTick } from '#study/progress/log/event-order.ts';
 import { loadMemoryModel } from './memory-model.ts';
 import type { Connection } from './schema.ts';
-import { eventsIn, type LogBatch } from './log-batches.ts';
+import { unpackBatches, type LogBatch } from './log-batches.ts';
 import { packBatch } from './packing.ts';
 import { rebuildAllRows } from './update-rows.ts';
 import { requestEach, inWriteTransaction, type WriteTransaction } from './transaction.ts';
 
 /** `ids` are the `addedIds` of a merge report. Ids of events that are no longer in the log are ignored. */
-export async function takeBack(connection: Connection, ids: readonly string[]): Promise<void> {
+export async function undoMerge(connection: Connection, ids: readonly string[]): Promise<void> {
   const memory = await loadMemoryModel();
   const removed = new Set(ids);
   return inWriteTransaction(connection, async (transaction) => {
@@ -23,10 +23,10 @@ export async function takeBack(connection: Connection, ids: readonly string[]): 
       batches.filter(({ events }) => events.some(isRemoved)),
       (batch) => removeFromBatch(transaction, batch, isRemoved),
     );
-    const log = eventsIn(batches).filter((event) => !isRemoved(event));
+    const log = unpackBatches(batches).filter((event) => !isRemoved(event));
     await rebuildAllRows(transaction, log, memory);
     // If an event from the future was removed, new events no longer need to sort after it.
-    await meta.put({ ...head, nextTick: tickAfter(log, correctionsIn(log)), events: log.length }, 'head');
+    await meta.put({ ...head, nextTick: computeNextTick(log, findClockCorrections(log)), events: log.length }, 'head');
   });
 }
 

@@ -3,7 +3,7 @@
  * because a browser writes it to the disk seconds later, and a kill in between would lose the note.
  */
 import { deleteDB, type IDBPDatabase, openDB } from 'idb';
-import { withoutFrozenLocks } from './frozen-page.ts';
+import { withFreezeRetry } from './frozen-page.ts';
 
 export interface UnfinishedWork {
   readonly kind: 'import' | 'restore';
@@ -19,18 +19,18 @@ const KEY = 'latest';
 async function inDatabase<Value>(name: string, use: (database: IDBPDatabase) => Promise<Value>): Promise<Value> {
   const database = await openDB(name, 1, { upgrade: (created) => void created.createObjectStore(STORE) });
   try {
-    return await withoutFrozenLocks(database, use);
+    return await withFreezeRetry(database, use);
   } finally {
     database.close();
   }
 }
 
-export const noteUnfinishedWork = (name: string, work: UnfinishedWork): Promise<unknown> =>
+export const saveUnfinishedWork = (name: string, work: UnfinishedWork): Promise<unknown> =>
   inDatabase(name, (database) => database.put(STORE, work, KEY));
 
 export const readUnfinishedWork = (name: string): Promise<UnfinishedWork | undefined> =>
   inDatabase(name, (database) => database.get(STORE, KEY));
 
-export async function forgetUnfinishedWork(name: string): Promise<void> {
+export async function clearUnfinishedWork(name: string): Promise<void> {
   await deleteDB(name);
 }

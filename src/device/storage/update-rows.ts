@@ -1,18 +1,18 @@
 /** Updates the rows in the same transaction that changes the log. */
 import { assert } from '#base/assert.ts';
 import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
-import { advance } from '#study/progress/projections/projections.ts';
-import { replay, replaySubject } from '#study/progress/projections/replay.ts';
-import type { CardRow, Rows, Subject, SubjectKind } from '#study/progress/projections/rows.ts';
-import { isKnown, partsOf, subjectsOf } from '#study/progress/projections/subjects.ts';
-import { needsChoice, writingKinds, type WritingRow } from '#study/progress/writing/writing.ts';
-import type { Memory } from '#study/scheduling/memory.ts';
+import { applyEventToRow } from '#study/progress/projections/projections.ts';
+import { replayLog, replaySubject } from '#study/progress/projections/replay.ts';
+import type { CardRow, RowsByKind, Subject, SubjectKind } from '#study/progress/projections/rows.ts';
+import { isKnownEvent, parseSubject, getEventSubjects } from '#study/progress/projections/subjects.ts';
+import { hasWritingConflict, writingKinds, type WritingRow } from '#study/progress/writing/writing.ts';
+import type { MemoryModel } from '#study/scheduling/memory.ts';
 import type { StoredRow } from './schema.ts';
-import { clockCorrectionsOf, eventsAbout } from './packing.ts';
-import { unwrappedStore, writeMany, type WriteTransaction } from './transaction.ts';
+import { readClockCorrections, readSubjectEvents } from './packing.ts';
+import { getNativeStore, writeMany, type WriteTransaction } from './transaction.ts';
 
-export function storedRow(subject: Subject, row: Rows[SubjectKind]): StoredRow {
-  if (isWriting(subject)) return needsChoice(row as WritingRow) ? { subject, row, due: [2] } : { subject, row };
+export function toStoredRow(subject: Subject, row: RowsByKind[SubjectKind]): StoredRow {
+  if (isWriting(subject)) return hasWritingConflict(row as WritingRow) ? { subject, row, due: [2] } : { subject, row };
   if (!subject.startsWith('card:')) return { subject, row };
   const { dueDay, isSureAndWrong, isOnlyImported } = row as CardRow;
   if (isOnlyImported) return { subject, row };
@@ -24,8 +24,8 @@ const isWriting = (subject: Subject): boolean => writingKinds.some((kind) => sub
 /** Groups events by the subjects that they touch, without changing their order. */
 export function groupBySubject(events: readonly LogEvent[]): ReadonlyMap<Subject, readonly ProgressEvent[]> {
   const touched = new Map<Subject, ProgressEvent[]>();
-  for (const event of events.filter(isKnown)) {
-    for (const subject of subjectsOf(event)) {
+  for (const event of events.filter(isKnownEvent)) {
+    for (const subject of getEventSubjects(event)) {
       const known = touched.get(subject);
       if (known === undefined) touched.set(subject, [event]);
       else known.push(event);
@@ -34,8 +34,8 @@ export function groupBySubject(events: readonly LogEvent[]): ReadonlyMap<Subject
   return touched;
 }
 
-export function kindsOf(subjects: Iterable<Subject>): ReadonlySet<SubjectKind> {
-  return new Set(Array.from(subjects, (subject) => partsOf(subject).kind));
+export function collectSubjectKinds(subjects: Iterable<Subject>): ReadonlySet<SubjectKind> {
+  return new Set(Array.from(subjects, (subject) => parseSubject(subject).kind));
 }
 
 /**
@@ -47,12 +47,12 @@ export async function updateRow(
   transaction: WriteTransaction,
   subject: Subject,
   added: readonly ProgressEvent[],
-  memory: Memory,
+  memory: MemoryModel,
 ): Promise<void> {
-  const { kind, key } = partsOf(subject);
+  const { kind, key } = parseSubject(subject);
   if (added.some((event) => event.kind === 'gradeUndone')) {
-    const corrections = await clockCorrectionsOf(transaction);
-    const events = await eventsAbout(transaction, subject);
+    const corrections = await readClockCorrections(transaction);
+    const events = await readSubjectEvents(transaction, subject);
     await putRow(transaction, subject, replaySubject(kind, key, events, corrections, memory));
     return;
   }
@@ -67,26 +67,26 @@ export async function updateRow(
 export async function updateSortedRows(
   transaction: WriteTransaction,
   touched: readonly (readonly [Subject, readonly ProgressEvent[]])[],
-  memory: Memory,
+  memory: MemoryModel,
 ): Promise<void> {
   const range = IDBKeyRange.bound(touched[0]?.[0], touched.at(-1)?.[0]);
   const stored = new Map(
     (await transaction.objectStore('rows').getAll(range)).map(({ subject, row }) => [subject, row]),
   );
-  const rows = unwrappedStore(transaction, 'rows');
+  const rows = getNativeStore(transaction, 'rows');
   writeMany(touched, ([subject, added]) =>
-    rows.put(storedRow(subject, advanced(subject, stored.get(subject), added, memory))),
+    rows.put(toStoredRow(subject, advanced(subject, stored.get(subject), added, memory))),
   );
 }
 
 function advanced(
   subject: Subject,
-  stored: Rows[SubjectKind] | undefined,
+  stored: RowsByKind[SubjectKind] | undefined,
   added: readonly ProgressEvent[],
-  memory: Memory,
-): Rows[SubjectKind] {
-  const { kind, key } = partsOf(subject);
-  const row = added.reduce((row, event) => advance(kind, key, row, event, memory), stored);
+  memory: MemoryModel,
+): RowsByKind[SubjectKind] {
+  const { kind, key } = parseSubject(subject);
+  const row = added.reduce((row, event) => applyEventToRow(kind, key, row, event, memory), stored);
   assert(row !== undefined, 'a subject was touched by no event');
   return row;
 }
@@ -95,19 +95,19 @@ function advanced(
 export async function rebuildAllRows(
   transaction: WriteTransaction,
   log: readonly LogEvent[],
-  memory: Memory,
+  memory: MemoryModel,
 ): Promise<void> {
   await transaction.objectStore('rows').clear();
-  const rows = unwrappedStore(transaction, 'rows');
-  writeMany([...replay(log, memory)], ([subject, row]) => rows.put(storedRow(subject, row)));
+  const rows = getNativeStore(transaction, 'rows');
+  writeMany([...replayLog(log, memory)], ([subject, row]) => rows.put(toStoredRow(subject, row)));
 }
 
 /** Deletes the row if it is `undefined`. */
 export function putRow(
   transaction: WriteTransaction,
   subject: Subject,
-  row: Rows[SubjectKind] | undefined,
+  row: RowsByKind[SubjectKind] | undefined,
 ): Promise<unknown> {
   const rows = transaction.objectStore('rows');
-  return row === undefined ? rows.delete(subject) : rows.put(storedRow(subject, row));
+  return row === undefined ? rows.delete(subject) : rows.put(toStoredRow(subject, row));
 }

@@ -2,11 +2,11 @@
 import { AwsV4Signer } from 'aws4fetch';
 import { failed, ok } from '#base/result.ts';
 import type { Bytes } from './base64.ts';
-import { elementIn, type SyncNetwork, type Reply, sendRequest, textIn } from './http.ts';
-import { MOST_FILES } from './sync-limits.ts';
-import { addressOf, type RemoteAccess } from './pairing.ts';
-import { causeOfRefusal } from './error-responses.ts';
-import { type RemoteResult, FOLDER, type Remote, type RemoteError, type RemoteFile } from './remote.ts';
+import { findXmlElementText, type SyncNetwork, type HttpResponse, sendRequest, decodeResponseText } from './http.ts';
+import { MAX_REMOTE_FILES } from './sync-limits.ts';
+import { getRemoteUrl, type RemoteAccess } from './pairing.ts';
+import { classifyErrorResponse } from './error-responses.ts';
+import { type RemoteResult, REMOTE_FOLDER, type Remote, type RemoteError, type RemoteFile } from './remote.ts';
 
 type Bucket = Extract<RemoteAccess, { kind: 's3' }>;
 
@@ -29,7 +29,7 @@ export function openBucket(given: Bucket, network: SyncNetwork): Remote {
   /** The region that the server has named in place of ours. */
   let region: string | undefined;
 
-  async function ask(address: string, body?: Bytes): Promise<RemoteResult<Reply>> {
+  async function ask(address: string, body?: Bytes): Promise<RemoteResult<HttpResponse>> {
     // The signer reads a plus as a space, and servers do not, so the signature would be refused.
     const url = address.replaceAll('+', '%2B');
     const method = body ? 'PUT' : 'GET';
@@ -44,14 +44,17 @@ export function openBucket(given: Bucket, network: SyncNetwork): Remote {
     }).sign();
     const reply = await sendRequest(network, url, { method, headers, ...(body && { body }) });
     if (!reply.ok || reply.value.status < 400) return reply;
-    const xml = textIn(reply.value);
-    const cause = causeOfRefusal(reply.value, access, network.nowMs());
-    const serverMs = Date.parse(elementIn(xml, 'ServerTime') ?? reply.value.headers.get('date') ?? '');
+    const xml = decodeResponseText(reply.value);
+    const cause = classifyErrorResponse(reply.value, access, network.nowMs());
+    const serverMs = Date.parse(findXmlElementText(xml, 'ServerTime') ?? reply.value.headers.get('date') ?? '');
     if (cause.kind === 'wrong-clock' && skewMs === null && !Number.isNaN(serverMs)) {
       skewMs = serverMs - network.nowMs();
       return ask(url, body);
     }
-    const named = elementIn(xml, 'Region') ?? /expecting '([^']+)'/.exec(elementIn(xml, 'Message') ?? '')?.[1] ?? '';
+    const named =
+      findXmlElementText(xml, 'Region') ??
+      /expecting '([^']+)'/.exec(findXmlElementText(xml, 'Message') ?? '')?.[1] ??
+      '';
     if (cause.kind === 'wrong-region' && region === undefined && /^[\w-]{1,64}$/.test(named)) {
       region = named;
       return ask(url, body);
@@ -60,18 +63,19 @@ export function openBucket(given: Bucket, network: SyncNetwork): Remote {
   }
 
   async function list(): Promise<RemoteResult<readonly RemoteFile[]>> {
-    const prefix = access.folder === undefined ? FOLDER : `${decodeURIComponent(access.folder)}/${FOLDER}`;
+    const prefix =
+      access.folder === undefined ? REMOTE_FOLDER : `${decodeURIComponent(access.folder)}/${REMOTE_FOLDER}`;
     const files: RemoteFile[] = [];
     let next = '';
-    for (let page = 0; page < MOST_PAGES && files.length <= MOST_FILES; page++) {
+    for (let page = 0; page < MOST_PAGES && files.length <= MAX_REMOTE_FILES; page++) {
       const reply = await ask(`${access.address}?list-type=2&prefix=${encodeURIComponent(prefix)}${next}`);
       if (!reply.ok) return reply;
-      const xml = textIn(reply.value);
+      const xml = decodeResponseText(reply.value);
       // An answer that is not a whole list must not pass for an empty bucket.
       if (!xml.includes('</ListBucketResult>')) return failed({ kind: 'unexpected', status: reply.value.status });
       files.push(...filesIn(xml, prefix));
-      if (elementIn(xml, 'IsTruncated') !== 'true') return ok(files);
-      next = `&continuation-token=${encodeURIComponent(elementIn(xml, 'NextContinuationToken') ?? '')}`;
+      if (findXmlElementText(xml, 'IsTruncated') !== 'true') return ok(files);
+      next = `&continuation-token=${encodeURIComponent(findXmlElementText(xml, 'NextContinuationToken') ?? '')}`;
     }
     return failed({ kind: 'too-large' });
   }
@@ -89,14 +93,14 @@ export function openBucket(given: Bucket, network: SyncNetwork): Remote {
     },
     list,
     read: async ({ name, version }) => {
-      const reply = await ask(`${addressOf(access)}/${FOLDER}${name}`);
+      const reply = await ask(`${getRemoteUrl(access)}/${REMOTE_FOLDER}${name}`);
       if (reply.ok) return ok({ content: reply.value.body, version: versionOf(reply.value) ?? version });
       // The file was deleted after we had listed it.
       return reply.error.kind === 'not-found' ? failed({ ...reply.error, kind: 'busy', status: 404 }) : reply;
     },
     // Not every server has conditional writes. We do without them, since the next list shows what a file has become.
     write: async (name, content) => {
-      const reply = await ask(`${addressOf(access)}/${FOLDER}${name}`, content);
+      const reply = await ask(`${getRemoteUrl(access)}/${REMOTE_FOLDER}${name}`, content);
       return reply.ok ? ok(versionOf(reply.value)) : reply;
     },
   };
@@ -115,7 +119,7 @@ function otherReadingsOf(access: Bucket): readonly Bucket[] {
   const parts = pathname.split('/').filter(Boolean);
   const ends = Array.from({ length: Math.min(parts.length, MOST_PARTS_TO_BUCKET + 1) }, (_, end) => end);
   return ends.toReversed().map((end) => {
-    const folders = parts.slice(end, `${parts.at(-1)}/` === FOLDER ? -1 : undefined);
+    const folders = parts.slice(end, `${parts.at(-1)}/` === REMOTE_FOLDER ? -1 : undefined);
     const folder = folders.map((name) => encodeURIComponent(decodeURIComponent(name))).join('/');
     return { ...access, address: [origin, ...parts.slice(0, end)].join('/'), ...(folder !== '' && { folder }) };
   });
@@ -124,7 +128,7 @@ function otherReadingsOf(access: Bucket): readonly Bucket[] {
 const bare = (tag: string): string => tag.replace(/^W\/|"/g, '');
 
 /** `null` if the CORS rule does not expose the header. */
-function versionOf({ headers }: Reply): string | null {
+function versionOf({ headers }: HttpResponse): string | null {
   const tag = headers.get('etag');
   return tag === null ? null : bare(tag);
 }
@@ -134,9 +138,9 @@ function filesIn(xml: string, prefix: string): readonly RemoteFile[] {
     .split('<Contents>')
     .slice(1)
     .map((entry) => ({
-      name: (elementIn(entry, 'Key') ?? '').slice(prefix.length),
-      version: bare(elementIn(entry, 'ETag') ?? ''),
-      bytes: Number(elementIn(entry, 'Size')),
+      name: (findXmlElementText(entry, 'Key') ?? '').slice(prefix.length),
+      version: bare(findXmlElementText(entry, 'ETag') ?? ''),
+      bytes: Number(findXmlElementText(entry, 'Size')),
     }))
     .filter(({ name }) => name !== '' && !name.includes('/'));
 }

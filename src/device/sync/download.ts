@@ -2,12 +2,18 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { validateEvent } from '#device/storage/event-schema.ts';
-import { parseFileName } from './file-names.ts';
-import { CHARACTERS_PER_MERGE, LARGEST_DOWNLOAD_BYTES, OPEN_FILE_CHARACTERS } from './sync-limits.ts';
-import { readAndOpen } from './download-and-unseal.ts';
+import { parseSyncFileName } from './file-names.ts';
+import { CHARACTERS_PER_MERGE, MAX_SYNC_DOWNLOAD_BYTES, MAX_APPENDABLE_FILE_CHARACTERS } from './sync-limits.ts';
+import { downloadAndUnseal } from './download-and-unseal.ts';
 import type { RemoteResult, RemoteFile } from './remote.ts';
 import { unseal } from './sealing.ts';
-import { idsIn, type KnownFile, onDevice, type SyncError, type SyncParts } from './sync-types.ts';
+import {
+  getKnownFileIds,
+  type KnownFile,
+  toDeviceSyncError,
+  type SyncError,
+  type SyncDependencies,
+} from './sync-types.ts';
 
 /** A year of daily use leaves about a hundred files, and a new device should not wait for each of them in turn. */
 const DOWNLOADS_AT_ONCE = 8;
@@ -19,8 +25,8 @@ interface Downloaded {
 }
 
 /** Resolves with what is now known about each of the `listed` files. */
-export async function download(
-  parts: SyncParts,
+export async function downloadEvents(
+  parts: SyncDependencies,
   device: string,
   listed: readonly RemoteFile[],
   remembered: readonly KnownFile[],
@@ -32,10 +38,10 @@ export async function download(
   );
   const gone = remembered.map(({ name }) => name).filter((name) => !versions.has(name));
   const forgotten = await parts.knownFiles.change([], gone);
-  if (!forgotten.ok) return failed(onDevice(forgotten.error));
+  if (!forgotten.ok) return failed(toDeviceSyncError(forgotten.error));
 
   const changed = listed.filter(({ name }) => !known.has(name));
-  const inLog = new Set(changed.length === 0 ? [] : remembered.flatMap(idsIn));
+  const inLog = new Set(changed.length === 0 ? [] : remembered.flatMap(getKnownFileIds));
   const atOnce = parts.remote.isSerial ? 1 : DOWNLOADS_AT_ONCE;
   let batch: Downloaded[] = [];
   for (let from = 0; from < changed.length; from += atOnce) {
@@ -57,15 +63,15 @@ export async function download(
 }
 
 async function readFile(
-  { remote, key }: SyncParts,
+  { remote, key }: SyncDependencies,
   device: string,
   listed: RemoteFile,
 ): Promise<RemoteResult<Downloaded>> {
   const { name } = listed;
   const unreadable = (version: string, trouble: NonNullable<KnownFile['trouble']>) =>
     ok({ file: { name, version, ids: '', trouble }, events: [], characters: 0 });
-  if (listed.bytes > LARGEST_DOWNLOAD_BYTES) return unreadable(listed.version, 'too-large');
-  const read = await readAndOpen(remote, listed, (content) => unseal(key, name, content));
+  if (listed.bytes > MAX_SYNC_DOWNLOAD_BYTES) return unreadable(listed.version, 'too-large');
+  const read = await downloadAndUnseal(remote, listed, (content) => unseal(key, name, content));
   if (!read.ok) return read;
   const { opened, version } = read.value;
   if (!opened.ok) return unreadable(version, opened.error);
@@ -73,7 +79,7 @@ async function readFile(
   const lines = text.split('\n').filter((line) => line !== '');
   const events = lines.flatMap(eventIn);
   const isWhole = events.length === lines.length;
-  const isOpen = isWhole && text.length < OPEN_FILE_CHARACTERS && parseFileName(name)?.device === device;
+  const isOpen = isWhole && text.length < MAX_APPENDABLE_FILE_CHARACTERS && parseSyncFileName(name)?.device === device;
   const file: KnownFile = {
     name,
     version,
@@ -98,7 +104,7 @@ function eventIn(line: string): readonly LogEvent[] {
 
 /** The files are noted only after their events are in the log, so a sync that is cut off in between loses nothing. */
 async function mergeFiles(
-  { log, knownFiles, onProgress }: SyncParts,
+  { log, knownFiles, onProgress }: SyncDependencies,
   batch: readonly Downloaded[],
   inLog: ReadonlySet<string>,
   onAdded: (count: number) => void,
@@ -116,10 +122,10 @@ async function mergeFiles(
       break;
     }
     if (merged.error.kind === 'too-many-events') return failed(merged.error);
-    if (merged.error.kind !== 'conflict') return failed(onDevice(merged.error));
+    if (merged.error.kind !== 'conflict') return failed(toDeviceSyncError(merged.error));
     // The log keeps its own event of that id.
     for (const id of merged.error.ids) byId.delete(id);
   }
   const noted = await knownFiles.change(batch.map(({ file }) => file));
-  return noted.ok ? noted : failed(onDevice(noted.error));
+  return noted.ok ? noted : failed(toDeviceSyncError(noted.error));
 }

@@ -2,14 +2,15 @@
  * Finds the cause of a server's refusal. A status alone often names the wrong one, so we also read the server's message.
  * `tests/device/sync/error-responses.test.ts` lists the answers that these rules come from.
  */
-import { elementIn, jsonIn, type Reply, textIn } from './http.ts';
+import { findXmlElementText, parseResponseJson, type HttpResponse, decodeResponseText } from './http.ts';
 import type { RemoteAccess } from './pairing.ts';
 import type { RemoteError } from './remote.ts';
 
 /** `reply` has a status of 400 or more. */
-export function causeOfRefusal(reply: Reply, access: RemoteAccess, nowMs: number): RemoteError {
+export function classifyErrorResponse(reply: HttpResponse, access: RemoteAccess, nowMs: number): RemoteError {
   const isBucket = access.kind === 's3';
-  const message = (isBucket ? elementIn(textIn(reply), 'Message') : messageIn(jsonIn(reply))) ?? '';
+  const message =
+    (isBucket ? findXmlElementText(decodeResponseText(reply), 'Message') : messageIn(parseResponseJson(reply))) ?? '';
   const cause =
     (isBucket ? causeInBucket : causeInRepository)(reply, message, nowMs) ?? causeOfStatus(reply, message, nowMs);
   const secrets = isBucket ? [access.secret, access.accessKeyId] : [access.token];
@@ -34,8 +35,8 @@ const causesByCode = new Map<string, RemoteError>([
   ['RequestTimeout', { kind: 'busy', status: 400 }],
 ]);
 
-function causeInBucket(reply: Reply, message: string, nowMs: number): RemoteError | undefined {
-  const code = elementIn(textIn(reply), 'Code') ?? '';
+function causeInBucket(reply: HttpResponse, message: string, nowMs: number): RemoteError | undefined {
+  const code = findXmlElementText(decodeResponseText(reply), 'Code') ?? '';
   if (code === 'SlowDown') return rateLimit(reply, nowMs);
   // Garage and Backblaze use general codes for these.
   if (/invalid signature|no such key:/i.test(message)) return { kind: 'bad-token' };
@@ -49,17 +50,18 @@ const PROTECTED = /protected[ -]branch|rule violations|pull request|status check
 /** Another write came first, so the file is not in the version that we named. */
 const OUTDATED = /does not match|already exists|wasn't supplied|object does not exist/i;
 
-function causeInRepository(reply: Reply, message: string, nowMs: number): RemoteError | undefined {
+function causeInRepository(reply: HttpResponse, message: string, nowMs: number): RemoteError | undefined {
   const { status, headers } = reply;
   const isLimited = headers.get('x-ratelimit-remaining') === '0' || headers.has('retry-after');
   if (status === 403 && (isLimited || /rate limit/i.test(message))) return rateLimit(reply, nowMs);
   if (status === 423 || (status === 403 && /was archived/i.test(message))) return { kind: 'archived' };
-  if ([403, 409, 422].includes(status) && PROTECTED.test(textIn(reply))) return { kind: 'protected-branch' };
+  if ([403, 409, 422].includes(status) && PROTECTED.test(decodeResponseText(reply)))
+    return { kind: 'protected-branch' };
   return [404, 422].includes(status) && OUTDATED.test(message) ? { kind: 'busy', status } : undefined;
 }
 
 /** What a status means on every server. */
-function causeOfStatus(reply: Reply, message: string, nowMs: number): RemoteError {
+function causeOfStatus(reply: HttpResponse, message: string, nowMs: number): RemoteError {
   const { status } = reply;
   if (status === 401) return { kind: 'bad-token' };
   if (status === 403) return { kind: 'forbidden' };
@@ -77,7 +79,7 @@ const SHORTEST_WAIT_MS = 60_000;
 const LONGEST_WAIT_MS = 3_600_000;
 
 /** A browser can read these headers only if the server exposes them. */
-function rateLimit({ headers }: Reply, nowMs: number): RemoteError {
+function rateLimit({ headers }: HttpResponse, nowMs: number): RemoteError {
   const isUsedUp = headers.get('x-ratelimit-remaining') === '0';
   const untilResetMs = isUsedUp ? Number(headers.get('x-ratelimit-reset')) * 1000 - nowMs : 0;
   const askedMs = Number(headers.get('retry-after')) * 1000 || untilResetMs || 0;

@@ -1,8 +1,8 @@
 /** Sends a request to the learner's storage. This is the only place in the app that contacts another host. */
 import { failed, ok } from '#base/result.ts';
 import type { Bytes } from './base64.ts';
-import { LARGEST_RESPONSE_BYTES } from './sync-limits.ts';
-import { isPrivateChannel } from './pairing.ts';
+import { MAX_RESPONSE_BYTES } from './sync-limits.ts';
+import { isHttpsOrLoopback } from './pairing.ts';
 import { readAtMost } from './read-at-most.ts';
 import type { RemoteResult } from './remote.ts';
 
@@ -16,13 +16,13 @@ export interface SyncNetwork {
   readonly random: () => number;
 }
 
-export interface Reply {
+export interface HttpResponse {
   readonly status: number;
   readonly headers: Headers;
   readonly body: Bytes;
 }
 
-export interface Outgoing {
+export interface HttpRequest {
   readonly method: 'GET' | 'PUT' | 'POST';
   readonly headers: HeadersInit;
   readonly body?: Bytes | string;
@@ -39,8 +39,12 @@ const SLOWEST_BYTES_PER_MS = 5;
 const discreet: RequestInit = { cache: 'no-store', credentials: 'omit', referrerPolicy: 'no-referrer' };
 
 /** Resolves with the reply, whatever its status, unless it is a redirect. */
-export async function sendRequest(network: SyncNetwork, url: string, asked: Outgoing): Promise<RemoteResult<Reply>> {
-  if (!isPrivateChannel(new URL(url))) return failed({ kind: 'insecure' });
+export async function sendRequest(
+  network: SyncNetwork,
+  url: string,
+  asked: HttpRequest,
+): Promise<RemoteResult<HttpResponse>> {
+  if (!isHttpsOrLoopback(new URL(url))) return failed({ kind: 'insecure' });
   const abort = new AbortController();
   let timer = setTimeout(() => abort.abort(), SILENCE_MS + (asked.body?.length ?? 0) / SLOWEST_BYTES_PER_MS);
   const heard = (): void => {
@@ -52,7 +56,7 @@ export async function sendRequest(network: SyncNetwork, url: string, asked: Outg
     response = await network.fetch(url, { ...asked, ...discreet, redirect: 'manual', signal: abort.signal });
     const { type, status, headers } = response;
     if (type === 'opaqueredirect' || (status >= 300 && status < 400)) return failed({ kind: 'moved' });
-    const body = response.body ? await readAtMost(response.body, LARGEST_RESPONSE_BYTES, heard) : new Uint8Array();
+    const body = response.body ? await readAtMost(response.body, MAX_RESPONSE_BYTES, heard) : new Uint8Array();
     return body === null ? failed({ kind: 'too-large' }) : ok({ status, headers, body });
   } catch {
     if (!network.isOnline()) return failed({ kind: 'offline' });
@@ -74,11 +78,11 @@ const answers = (network: SyncNetwork, url: string, signal: AbortSignal): Promis
     () => false,
   );
 
-export const textIn = ({ body }: Reply): string => new TextDecoder().decode(body);
+export const decodeResponseText = ({ body }: HttpResponse): string => new TextDecoder().decode(body);
 
-export function jsonIn(reply: Reply): unknown {
+export function parseResponseJson(reply: HttpResponse): unknown {
   try {
-    return JSON.parse(textIn(reply));
+    return JSON.parse(decodeResponseText(reply));
   } catch {
     return undefined;
   }
@@ -87,7 +91,7 @@ export function jsonIn(reply: Reply): unknown {
 const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
 
 /** The text of the first element with this name. Workers have no XML parser, and these elements hold only text. */
-export function elementIn(xml: string, name: string): string | undefined {
+export function findXmlElementText(xml: string, name: string): string | undefined {
   return new RegExp(`<${name}>([^<]*)</${name}>`)
     .exec(xml)?.[1]
     ?.replace(/&(?:#(\d{1,5}|x[\da-f]{1,4})|(amp|lt|gt|quot|apos));/gi, (whole, code?: string, entity?: string) =>

@@ -1,11 +1,18 @@
 /** What one sync knows about images, which its downloads and its uploads both bring up to date. */
 import { failed, type Result } from '#base/result.ts';
-import { idsIn, type ImageReport, type KnownFile, onDevice, type SyncError, type SyncParts } from './sync-types.ts';
+import {
+  getKnownFileIds,
+  type ImageSyncReport,
+  type KnownFile,
+  toDeviceSyncError,
+  type SyncError,
+  type SyncDependencies,
+} from './sync-types.ts';
 
-export interface ImageSync {
-  readonly parts: SyncParts;
+export interface ImageSyncState {
+  readonly parts: SyncDependencies;
   readonly mostBundles: number;
-  readonly onTransfer: (fraction: number, soFar: ImageReport) => void;
+  readonly onTransfer: (fraction: number, soFar: ImageSyncReport) => void;
   /** The bytes of each image on this device, by its id. */
   readonly sizes: Map<string, number>;
   /** The bundles of the storage that this device has read or written, by name. */
@@ -16,14 +23,14 @@ export interface ImageSync {
   readonly wasRefused: boolean;
   readonly nowMs: number;
   transfers: number;
-  readonly report: { -readonly [Field in keyof ImageReport]: ImageReport[Field] };
+  readonly report: { -readonly [Field in keyof ImageSyncReport]: ImageSyncReport[Field] };
 }
 
-export const imagesInStorage = ({ bundles }: ImageSync): ReadonlySet<string> =>
-  new Set([...bundles.values()].flatMap(idsIn));
+export const getRemoteImageIds = ({ bundles }: ImageSyncState): ReadonlySet<string> =>
+  new Set([...bundles.values()].flatMap(getKnownFileIds));
 
 /** Returns false if this sync has transferred its share of bundles, so that the rest waits for the next one. */
-export function beginTransfer(state: ImageSync): boolean {
+export function tryStartTransfer(state: ImageSyncState): boolean {
   if (state.transfers >= state.mostBundles) {
     state.report.hasMore = true;
     return false;
@@ -32,8 +39,8 @@ export function beginTransfer(state: ImageSync): boolean {
   return true;
 }
 
-export async function noteBundle(state: ImageSync, bundle: KnownFile): Promise<Result<void, SyncError>> {
+export async function recordBundle(state: ImageSyncState, bundle: KnownFile): Promise<Result<void, SyncError>> {
   state.bundles.set(bundle.name, bundle);
   const noted = await state.parts.knownBundles.change([bundle]);
-  return noted.ok ? noted : failed(onDevice(noted.error));
+  return noted.ok ? noted : failed(toDeviceSyncError(noted.error));
 }

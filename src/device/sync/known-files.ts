@@ -1,10 +1,10 @@
 /** Keeps what this device knows about the files of the storage in a database of its own, so no grade waits for it. */
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
-import { storageErrorOf } from '#device/storage/errors.ts';
-import { withoutFrozenLocks } from '#device/storage/frozen-page.ts';
+import { toStorageError } from '#device/storage/errors.ts';
+import { withFreezeRetry } from '#device/storage/frozen-page.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
-import { idsIn, type KnownFile, type KnownFiles } from './sync-types.ts';
+import { getKnownFileIds, type KnownFile, type KnownFiles } from './sync-types.ts';
 
 interface Schema extends DBSchema {
   files: { key: string; value: KnownFile };
@@ -29,9 +29,9 @@ export function openKnownFiles(name: string): StoredKnownFiles {
           created.createObjectStore('meta');
         },
       });
-      return ok(await withoutFrozenLocks(database, work));
+      return ok(await withFreezeRetry(database, work));
     } catch (error) {
-      return failed(storageErrorOf(error));
+      return failed(toStorageError(error));
     } finally {
       database?.close();
     }
@@ -56,7 +56,7 @@ export function openKnownFiles(name: string): StoredKnownFiles {
     },
     holdsAny: (ids) =>
       run(async (database) => {
-        const stored = new Set((await database.getAll('files')).flatMap(idsIn));
+        const stored = new Set((await database.getAll('files')).flatMap(getKnownFileIds));
         return ids.some((id) => stored.has(id));
       }),
     countStored: () => run(async (database) => new Set((await database.getAll('files')).flatMap(confirmedIdsIn)).size),
@@ -65,7 +65,7 @@ export function openKnownFiles(name: string): StoredKnownFiles {
 }
 
 function confirmedIdsIn(file: KnownFile): readonly string[] {
-  const ids = idsIn(file);
+  const ids = getKnownFileIds(file);
   // The release before this field noted only that an upload had begun.
   const { unconfirmed = file.version === null ? ids.length : 0 } = file;
   return ids.slice(0, ids.length - unconfirmed);

@@ -26,11 +26,11 @@ export interface Pairing {
 }
 
 /** The address below which all files are. It holds no secret. */
-export function addressOf(access: RemoteAccess): string {
+export function getRemoteUrl(access: RemoteAccess): string {
   if (access.kind !== 's3') return `${access.api}/repos/${access.repository}`;
   return access.folder === undefined ? access.address : `${access.address}/${access.folder}`;
 }
 
 /** Tokens travel only over HTTPS, or to a server on this device. */
-export const isPrivateChannel = ({ protocol, hostname }: URL): boolean =>
+export const isHttpsOrLoopback = ({ protocol, hostname }: URL): boolean =>
   protocol === 'https:' || (protocol === 'http:' && /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname));

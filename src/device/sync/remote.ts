@@ -4,7 +4,7 @@ import type { Bytes } from './base64.ts';
 import type { RemoteAccess } from './pairing.ts';
 
 /** All files of Quorum are in this folder, and nothing outside it is touched. */
-export const FOLDER = 'quorum/';
+export const REMOTE_FOLDER = 'quorum/';
 
 export interface RemoteFile {
   /** Without the folder. */

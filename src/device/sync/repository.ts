@@ -5,11 +5,11 @@
 import * as z from 'zod/mini';
 import { failed, ok } from '#base/result.ts';
 import { fromBase64, toBase64 } from './base64.ts';
-import { type Outgoing, jsonIn, type SyncNetwork, sendRequest } from './http.ts';
-import { MOST_FILES } from './sync-limits.ts';
-import { addressOf, type RemoteAccess } from './pairing.ts';
-import { causeOfRefusal } from './error-responses.ts';
-import { type RemoteResult, FOLDER, type Remote, type RemoteError, type RemoteFile } from './remote.ts';
+import { type HttpRequest, parseResponseJson, type SyncNetwork, sendRequest } from './http.ts';
+import { MAX_REMOTE_FILES } from './sync-limits.ts';
+import { getRemoteUrl, type RemoteAccess } from './pairing.ts';
+import { classifyErrorResponse } from './error-responses.ts';
+import { type RemoteResult, REMOTE_FOLDER, type Remote, type RemoteError, type RemoteFile } from './remote.ts';
 
 const about = z.object({ private: z.boolean(), default_branch: z.string(), empty: z.optional(z.boolean()) });
 const tree = z.object({
@@ -41,7 +41,7 @@ export function openRepository(
   async function ask<Value>(
     path: string,
     schema: z.ZodMiniType<Value>,
-    sent?: Omit<Outgoing, 'headers'>,
+    sent?: Omit<HttpRequest, 'headers'>,
   ): Promise<RemoteResult<Value>> {
     // `X-GitHub-Api-Version` is left out, because it has failed GitHub's own CORS check.
     const headers = {
@@ -49,10 +49,10 @@ export function openRepository(
       accept: isGitHub ? 'application/vnd.github+json' : 'application/json',
       ...(sent && { 'content-type': 'application/json' }),
     };
-    const reply = await sendRequest(network, addressOf(access) + path, { method: 'GET', ...sent, headers });
+    const reply = await sendRequest(network, getRemoteUrl(access) + path, { method: 'GET', ...sent, headers });
     if (!reply.ok) return reply;
-    if (reply.value.status >= 400) return failed(causeOfRefusal(reply.value, access, network.nowMs()));
-    const parsed = schema.safeParse(jsonIn(reply.value));
+    if (reply.value.status >= 400) return failed(classifyErrorResponse(reply.value, access, network.nowMs()));
+    const parsed = schema.safeParse(parseResponseJson(reply.value));
     return parsed.success ? ok(parsed.data) : failed({ kind: 'unexpected', status: reply.value.status });
   }
 
@@ -66,12 +66,12 @@ export function openRepository(
       const entries = listed.value.tree ?? [];
       seen += entries.length;
       for (const { path, type, sha, size = 0 } of entries) {
-        const name = path.slice(FOLDER.length);
-        if (type === 'blob' && path === FOLDER + name && !name.includes('/')) {
+        const name = path.slice(REMOTE_FOLDER.length);
+        if (type === 'blob' && path === REMOTE_FOLDER + name && !name.includes('/')) {
           files.push({ name, version: sha, bytes: size });
         }
       }
-      if (seen > MOST_FILES || (truncated && total === undefined)) return failed({ kind: 'too-large' });
+      if (seen > MAX_REMOTE_FILES || (truncated && total === undefined)) return failed({ kind: 'too-large' });
       if (seen >= (total ?? 0) || entries.length === 0) return ok(files);
     }
   }
@@ -79,7 +79,7 @@ export function openRepository(
   return {
     isSerial: isGitHub,
     // A company's own GitHub may stand behind a proxy.
-    hasReadableRefusals: new URL(addressOf(access)).host === 'api.github.com',
+    hasReadableRefusals: new URL(getRemoteUrl(access)).host === 'api.github.com',
     ...(isGitHub && { bundleLimits: GITHUB_BUNDLES }),
     check: async () => {
       const repository = await ask('', about);
@@ -107,7 +107,7 @@ export function openRepository(
       hasWritten = true;
       const body = JSON.stringify({ message: 'Sync', content: toBase64(content), sha: replaced ?? undefined });
       const method = isGitHub || replaced !== null ? 'PUT' : 'POST';
-      const put = await ask(`/contents/${FOLDER}${name}`, written, { method, body });
+      const put = await ask(`/contents/${REMOTE_FOLDER}${name}`, written, { method, body });
       if (put.ok) return ok(put.value.content.sha);
       // We could list the repository, so it exists. GitHub answers 404 to a token that may only read it.
       return put.error.kind === 'not-found' ? failed({ ...put.error, kind: 'forbidden' }) : put;

@@ -1,12 +1,12 @@
 import type { Result } from '#base/result.ts';
-import type { SyncError, SyncParts } from './sync-types.ts';
+import type { SyncError, SyncDependencies } from './sync-types.ts';
 
 /** Two devices that write at the same moment collide in a repository, so the pauses vary at random around these. */
 const PAUSES_MS = [500, 1500, 4000];
 
 /** Begins `work` again after an error that usually passes within seconds, and once after one that `isDoubted`. */
 export async function withRetries<Value>(
-  network: SyncParts['network'],
+  network: SyncDependencies['network'],
   work: (tries: number) => Promise<Result<Value, SyncError>>,
   isDoubted: (error: SyncError) => boolean = () => false,
 ): Promise<Result<Value, SyncError>> {

@@ -2,7 +2,7 @@
 import { assert } from '#base/assert.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import { type Bytes, fromBase64 } from './base64.ts';
-import { LARGEST_TEXT_BYTES } from './sync-limits.ts';
+import { MAX_DECOMPRESSED_FILE_BYTES } from './sync-limits.ts';
 import { readAtMost } from './read-at-most.ts';
 
 const MAGIC = 'QSYN';
@@ -10,16 +10,16 @@ const FORMAT = 1;
 const NONCE_AT = MAGIC.length + 1;
 const CIPHERTEXT_AT = NONCE_AT + 12;
 
-export interface Key {
+export interface SyncKey {
   /** Tells keys apart in the names of files, without giving the key away. */
   readonly id: string;
   readonly secret: CryptoKey;
 }
 
 /** Why a file cannot be read. */
-export type Unreadable = 'damaged' | 'too-large' | 'newer-format';
+export type UnsealError = 'damaged' | 'too-large' | 'newer-format';
 
-export async function importKey(base64: string): Promise<Key> {
+export async function importSyncKey(base64: string): Promise<SyncKey> {
   const bytes = fromBase64(base64);
   assert(bytes?.length === 32, 'a key has 256 bits');
   const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', bytes), 0, 4);
@@ -46,7 +46,7 @@ const streamOf = (bytes: Bytes): ReadableStream<Bytes> =>
   });
 
 /** `magic` has four letters, and says what kind of file this is. */
-export async function encrypt({ secret }: Key, magic: string, name: string, content: BufferSource): Promise<Bytes> {
+export async function encrypt({ secret }: SyncKey, magic: string, name: string, content: BufferSource): Promise<Bytes> {
   const nonce = crypto.getRandomValues(new Uint8Array(CIPHERTEXT_AT - NONCE_AT));
   const ciphertext = new Uint8Array(await crypto.subtle.encrypt(cipher(name, nonce), secret, content));
   const file = new Uint8Array(CIPHERTEXT_AT + ciphertext.length);
@@ -56,11 +56,11 @@ export async function encrypt({ secret }: Key, magic: string, name: string, cont
 }
 
 export async function decrypt(
-  { secret }: Key,
+  { secret }: SyncKey,
   magic: string,
   name: string,
   file: Bytes,
-): Promise<Result<Bytes, Unreadable>> {
+): Promise<Result<Bytes, UnsealError>> {
   const format = file[magic.length] ?? 0;
   if (new TextDecoder().decode(file.subarray(0, magic.length)) !== magic || format < FORMAT) return failed('damaged');
   if (format > FORMAT) return failed('newer-format');
@@ -71,18 +71,18 @@ export async function decrypt(
   );
 }
 
-export async function seal(key: Key, name: string, text: string): Promise<Bytes> {
+export async function seal(key: SyncKey, name: string, text: string): Promise<Bytes> {
   const packing = streamOf(new TextEncoder().encode(text)).pipeThrough(new CompressionStream('gzip'));
   return encrypt(key, MAGIC, name, await new Response(packing).arrayBuffer());
 }
 
-export async function unseal(key: Key, name: string, file: Bytes): Promise<Result<string, Unreadable>> {
+export async function unseal(key: SyncKey, name: string, file: Bytes): Promise<Result<string, UnsealError>> {
   const packed = await decrypt(key, MAGIC, name, file);
   if (!packed.ok) return packed;
   try {
     const text = await readAtMost(
       streamOf(packed.value).pipeThrough(new DecompressionStream('gzip')),
-      LARGEST_TEXT_BYTES,
+      MAX_DECOMPRESSED_FILE_BYTES,
     );
     return text === null ? failed('too-large') : ok(new TextDecoder().decode(text));
   } catch {

@@ -2,18 +2,25 @@
  * Syncs the images of own cards, after the log. A device downloads those that its cards name and that it lacks, and uploads
  * those that its cards name and that no bundle holds. As with the log, that also repairs whatever was lost or damaged.
  */
-import { checksumOf } from '#base/checksum.ts';
+import { computeChecksum } from '#base/checksum.ts';
 import { failed, ok, type Result } from '#base/result.ts';
-import { imagesNamedBy } from '#study/progress/decks/images-in-use.ts';
-import { isPresent } from '#study/progress/writing/writing.ts';
-import { isBundleOf, openBundle } from './bundles.ts';
-import { beginTransfer, type ImageSync, imagesInStorage, noteBundle } from './image-sync-state.ts';
-import { LARGEST_DOWNLOAD_BYTES } from './sync-limits.ts';
-import { readAndOpen } from './download-and-unseal.ts';
+import { collectCardImageIds } from '#study/progress/decks/images-in-use.ts';
+import { hasWritingContent } from '#study/progress/writing/writing.ts';
+import { isBundleForKey, unsealBundle } from './bundles.ts';
+import { tryStartTransfer, type ImageSyncState, getRemoteImageIds, recordBundle } from './image-sync-state.ts';
+import { MAX_SYNC_DOWNLOAD_BYTES } from './sync-limits.ts';
+import { downloadAndUnseal } from './download-and-unseal.ts';
 import type { RemoteFile } from './remote.ts';
-import { idsIn, type ImageReport, type KnownFile, onDevice, type SyncError, type SyncParts } from './sync-types.ts';
+import {
+  getKnownFileIds,
+  type ImageSyncReport,
+  type KnownFile,
+  toDeviceSyncError,
+  type SyncError,
+  type SyncDependencies,
+} from './sync-types.ts';
 import { uploadImages } from './upload-images.ts';
-import { limitHolds, REFUSED_NOTE, wasRefused } from './upload-limit.ts';
+import { isUploadLimitActive, UPLOAD_LIMIT_NOTE, wasUploadRecentlyRejected } from './upload-limit.ts';
 
 interface ImageOptions {
   readonly isThorough: boolean;
@@ -21,7 +28,7 @@ interface ImageOptions {
   /** How many bundles may be transferred. The report says whether more are waiting. */
   readonly mostBundles: number;
   /** Called before each transfer, with what has been done so far. */
-  readonly onTransfer: ImageSync['onTransfer'];
+  readonly onTransfer: ImageSyncState['onTransfer'];
 }
 
 type Outcome<Value> = Promise<Result<Value, SyncError>>;
@@ -30,31 +37,31 @@ type Outcome<Value> = Promise<Result<Value, SyncError>>;
 const SETTLED_NOTE = 'settled';
 
 export async function syncImages(
-  parts: SyncParts,
+  parts: SyncDependencies,
   listed: readonly RemoteFile[],
   { isThorough, ...options }: ImageOptions,
-): Outcome<{ readonly report: ImageReport; readonly bundles: readonly KnownFile[] } | null> {
+): Outcome<{ readonly report: ImageSyncReport; readonly bundles: readonly KnownFile[] } | null> {
   const { log, images, knownBundles, key, address } = parts;
-  const files = listed.filter(({ name }) => isBundleOf(key, name));
+  const files = listed.filter(({ name }) => isBundleForKey(key, name));
   const sizes = await images.sizes();
-  if (!sizes.ok) return failed(onDevice(sizes.error));
+  if (!sizes.ok) return failed(toDeviceSyncError(sizes.error));
   if (files.length === 0 && sizes.value.size === 0) return ok(null);
   const [remembered, deck] = await Promise.all([knownBundles.load(`${address} ${key.id}`), log.row('ownDeck', 'all')]);
-  if (!remembered.ok) return failed(onDevice(remembered.error));
-  if (!deck.ok) return failed(onDevice(deck.error));
+  if (!remembered.ok) return failed(toDeviceSyncError(remembered.error));
+  if (!deck.ok) return failed(toDeviceSyncError(deck.error));
   const current = stillValid(remembered.value, files, isThorough, options.nowMs);
   const outdated = remembered.value.filter(({ name }) => !current.has(name)).map(({ name }) => name);
   const forgotten = await knownBundles.change([], outdated);
-  if (!forgotten.ok) return failed(onDevice(forgotten.error));
+  if (!forgotten.ok) return failed(toDeviceSyncError(forgotten.error));
 
-  const state: ImageSync = {
+  const state: ImageSyncState = {
     ...options,
     parts,
     sizes: new Map(sizes.value),
-    bundles: new Map([...current].filter(([name]) => isBundleOf(key, name))),
-    refusedBytes: Number(current.get(REFUSED_NOTE)?.version ?? Number.POSITIVE_INFINITY),
-    wasRefused: wasRefused(
-      remembered.value.find(({ name }) => name === REFUSED_NOTE),
+    bundles: new Map([...current].filter(([name]) => isBundleForKey(key, name))),
+    refusedBytes: Number(current.get(UPLOAD_LIMIT_NOTE)?.version ?? Number.POSITIVE_INFINITY),
+    wasRefused: wasUploadRecentlyRejected(
+      remembered.value.find(({ name }) => name === UPLOAD_LIMIT_NOTE),
       options.nowMs,
     ),
     transfers: 0,
@@ -80,31 +87,31 @@ function stillValid(
   const isValid = (bundle: KnownFile): boolean => {
     const { name, version, trouble } = bundle;
     if (name === SETTLED_NOTE) return !isThorough;
-    if (name === REFUSED_NOTE) return !isThorough && limitHolds(bundle, nowMs);
+    if (name === UPLOAD_LIMIT_NOTE) return !isThorough && isUploadLimitActive(bundle, nowMs);
     return versions.get(name) === version && !(isThorough && trouble);
   };
   return new Map(remembered.filter(isValid).map((bundle) => [bundle.name, bundle]));
 }
 
-function stateOf(state: ImageSync, deck: unknown): string {
-  const onlyInStorage = [...imagesInStorage(state)].filter((id) => !state.sizes.has(id));
-  return checksumOf(JSON.stringify([deck, onlyInStorage.sort()]));
+function stateOf(state: ImageSyncState, deck: unknown): string {
+  const onlyInStorage = [...getRemoteImageIds(state)].filter((id) => !state.sizes.has(id));
+  return computeChecksum(JSON.stringify([deck, onlyInStorage.sort()]));
 }
 
-function hasUnstoredImages(state: ImageSync): boolean {
-  const stored = imagesInStorage(state);
+function hasUnstoredImages(state: ImageSyncState): boolean {
+  const stored = getRemoteImageIds(state);
   return [...state.sizes.keys()].some((id) => !stored.has(id));
 }
 
-async function transfer(state: ImageSync, files: readonly RemoteFile[], deck: unknown): Outcome<void> {
+async function transfer(state: ImageSyncState, files: readonly RemoteFile[], deck: unknown): Outcome<void> {
   const { log, knownBundles } = state.parts;
   const rows = await log.rows('ownCard');
-  if (!rows.ok) return failed(onDevice(rows.error));
-  const shown = imagesNamedBy(rows.value.filter(isPresent));
+  if (!rows.ok) return failed(toDeviceSyncError(rows.error));
+  const shown = collectCardImageIds(rows.value.filter(hasWritingContent));
   // A deleted card can be restored on any device, so its images are sent too.
-  const named = imagesNamedBy(rows.value);
+  const named = collectCardImageIds(rows.value);
   const unsent = (): readonly string[] => {
-    const stored = imagesInStorage(state);
+    const stored = getRemoteImageIds(state);
     return [...named].filter((id) => state.sizes.has(id) && !stored.has(id));
   };
   state.report.unsent = unsent().length;
@@ -121,41 +128,47 @@ async function transfer(state: ImageSync, files: readonly RemoteFile[], deck: un
 
   const settled = state.report.hasMore ? [] : [{ name: SETTLED_NOTE, version: stateOf(state, deck), ids: '' }];
   const noted = await knownBundles.change(settled, [SETTLED_NOTE]);
-  return noted.ok ? noted : failed(onDevice(noted.error));
+  return noted.ok ? noted : failed(toDeviceSyncError(noted.error));
 }
 
 async function downloadImages(
-  state: ImageSync,
+  state: ImageSyncState,
   files: readonly RemoteFile[],
   wanted: ReadonlySet<string>,
 ): Outcome<void> {
   const isLacking = (id: string): boolean => wanted.has(id) && !state.sizes.has(id);
   for (const file of files) {
     const known = state.bundles.get(file.name);
-    if (known && !idsIn(known).some(isLacking)) continue;
-    if (!beginTransfer(state)) break;
+    if (known && !getKnownFileIds(known).some(isLacking)) continue;
+    if (!tryStartTransfer(state)) break;
     const read = await downloadBundle(state, file, isLacking);
     if (!read.ok) return read;
   }
   return ok(undefined);
 }
 
-async function downloadBundle(state: ImageSync, file: RemoteFile, isLacking: (id: string) => boolean): Outcome<void> {
+async function downloadBundle(
+  state: ImageSyncState,
+  file: RemoteFile,
+  isLacking: (id: string) => boolean,
+): Outcome<void> {
   const { remote, key, images } = state.parts;
   const { name } = file;
-  if (file.bytes > LARGEST_DOWNLOAD_BYTES) {
-    return noteBundle(state, { name, version: file.version, ids: '', trouble: 'too-large' });
+  if (file.bytes > MAX_SYNC_DOWNLOAD_BYTES) {
+    return recordBundle(state, { name, version: file.version, ids: '', trouble: 'too-large' });
   }
-  const read = await readAndOpen(remote, file, (content) => openBundle(key, name, content));
+  const read = await downloadAndUnseal(remote, file, (content) => unsealBundle(key, name, content));
   if (!read.ok) return read;
   const { opened, version } = read.value;
-  if (!opened.ok) return noteBundle(state, { name, version, ids: '', trouble: opened.error });
+  if (!opened.ok) return recordBundle(state, { name, version, ids: '', trouble: opened.error });
   const received = opened.value.filter(({ id }) => isLacking(id));
   const added = await images.add(received);
   if (!added.ok) {
-    return failed(added.error.kind === 'too-many-images' ? { kind: 'too-many-images' } : onDevice(added.error));
+    return failed(
+      added.error.kind === 'too-many-images' ? { kind: 'too-many-images' } : toDeviceSyncError(added.error),
+    );
   }
   for (const { id, bytes } of received) state.sizes.set(id, bytes.length);
   state.report.received += received.length;
-  return noteBundle(state, { name, version, ids: opened.value.map(({ id }) => id).join(' ') });
+  return recordBundle(state, { name, version, ids: opened.value.map(({ id }) => id).join(' ') });
 }

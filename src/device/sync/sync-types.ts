@@ -1,12 +1,12 @@
 /** What one sync works with, and what comes of it. */
 import type { Result } from '#base/result.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import type { TooManyEvents } from '#study/progress/log/log-limits.ts';
+import type { TooManyEventsError } from '#study/progress/log/log-limits.ts';
 import type { ImageStore } from '#device/storage/image-store.ts';
 import type { MergeError, ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 import type { SyncNetwork } from './http.ts';
 import type { Remote, RemoteError } from './remote.ts';
-import type { Key, Unreadable } from './sealing.ts';
+import type { SyncKey, UnsealError } from './sealing.ts';
 
 /** What this device knows about one version of a file in the storage. */
 export interface KnownFile {
@@ -24,7 +24,7 @@ export interface KnownFile {
   /** Only in the note of a refused upload: when that was, and whether an earlier sync was refused too. */
   readonly refusal?: { readonly at: number; readonly isRepeated: boolean };
   /** `partly` means that some lines are no valid events for this version of the app. */
-  readonly trouble?: Unreadable | 'partly';
+  readonly trouble?: UnsealError | 'partly';
 }
 
 /** It is only a cache: without it, every file is downloaded once more. */
@@ -55,7 +55,7 @@ export interface SyncProgress {
   readonly soFar?: SyncReport;
 }
 
-export interface SyncParts {
+export interface SyncDependencies {
   readonly log: SyncedLog;
   readonly knownFiles: KnownFiles;
   readonly images: ImageStore;
@@ -64,12 +64,12 @@ export interface SyncParts {
   readonly remote: Remote;
   /** The address of the storage. */
   readonly address: string;
-  readonly key: Key;
+  readonly key: SyncKey;
   readonly network: Pick<SyncNetwork, 'wait' | 'random'>;
   readonly onProgress: (progress: SyncProgress) => void;
 }
 
-export interface ImageReport {
+export interface ImageSyncReport {
   readonly received: number;
   readonly sent: number;
   /** How many images of this device the storage still lacks. */
@@ -91,7 +91,7 @@ export interface SyncReport {
   /** How many events of the log the storage is known to hold. */
   readonly stored: number;
   /** Missing if neither the device nor the storage has any. */
-  readonly images?: ImageReport;
+  readonly images?: ImageSyncReport;
   /** The files that could not be read, or only in part. Everything else was synced. */
   readonly troubles: readonly {
     readonly name: string;
@@ -105,11 +105,11 @@ export type SyncError =
   | { readonly kind: 'wrong-key' }
   /** The cards name more images than one device keeps. */
   | { readonly kind: 'too-many-images' }
-  | TooManyEvents
+  | TooManyEventsError
   /** This device's own storage failed. */
   /** The status of sync is stored in this form, so the field keeps the name that it was released with. */
   | { readonly kind: 'device'; readonly fault: StorageError };
 
-export const onDevice = (error: StorageError): SyncError => ({ kind: 'device', fault: error });
+export const toDeviceSyncError = (error: StorageError): SyncError => ({ kind: 'device', fault: error });
 
-export const idsIn = ({ ids }: KnownFile): readonly string[] => (ids === '' ? [] : ids.split(' '));
+export const getKnownFileIds = ({ ids }: KnownFile): readonly string[] => (ids === '' ? [] : ids.split(' '));

@@ -5,12 +5,19 @@
  * cut off and repeated.
  */
 import { failed, ok, type Result } from '#base/result.ts';
-import { download } from './download.ts';
-import { keyedFiles } from './file-names.ts';
+import { downloadEvents } from './download.ts';
+import { partitionFilesByKey } from './file-names.ts';
 import { withRetries } from './retries.ts';
 import { syncImages } from './sync-images.ts';
-import { idsIn, type KnownFile, onDevice, type SyncError, type SyncParts, type SyncReport } from './sync-types.ts';
-import { upload } from './upload.ts';
+import {
+  getKnownFileIds,
+  type KnownFile,
+  toDeviceSyncError,
+  type SyncError,
+  type SyncDependencies,
+  type SyncReport,
+} from './sync-types.ts';
+import { uploadEvents } from './upload.ts';
 
 export interface SyncOptions {
   /**
@@ -25,7 +32,10 @@ export interface SyncOptions {
 /** A large collection of images takes several syncs, so that new answers wait only for this many bundles. */
 const BUNDLES_PER_SYNC = 10;
 
-export function sync(parts: SyncParts, { isThorough, nowMs }: SyncOptions): Promise<Result<SyncReport, SyncError>> {
+export function sync(
+  parts: SyncDependencies,
+  { isThorough, nowMs }: SyncOptions,
+): Promise<Result<SyncReport, SyncError>> {
   const counts = { received: 0, sent: 0 };
   return withRetries(parts.network, (tries) =>
     syncOnce(parts, { isThorough: isThorough && tries === 0, nowMs }, counts),
@@ -33,29 +43,29 @@ export function sync(parts: SyncParts, { isThorough, nowMs }: SyncOptions): Prom
 }
 
 async function syncOnce(
-  parts: SyncParts,
+  parts: SyncDependencies,
   { isThorough, nowMs }: SyncOptions,
   counts: { received: number; sent: number },
 ): Promise<Result<SyncReport, SyncError>> {
   const { log, knownFiles, remote, address, key } = parts;
   const summary = await log.summary();
-  if (!summary.ok) return failed(onDevice(summary.error));
+  if (!summary.ok) return failed(toDeviceSyncError(summary.error));
   const { device } = summary.value;
   // An emptied log has a new device id, so what was known about the old one is forgotten.
   const loaded = await knownFiles.load(`${address} ${key.id} ${device}`);
-  if (!loaded.ok) return failed(onDevice(loaded.error));
+  if (!loaded.ok) return failed(toDeviceSyncError(loaded.error));
   const remembered = isThorough ? await verified(parts, loaded.value) : loaded;
-  if (!remembered.ok) return failed(onDevice(remembered.error));
+  if (!remembered.ok) return failed(toDeviceSyncError(remembered.error));
 
   const listed = await remote.list();
   if (!listed.ok) return listed;
-  const files = keyedFiles(listed.value, key.id);
+  const files = partitionFilesByKey(listed.value, key.id);
   if (!files.ok) return files;
   const { ours, others } = files.value;
 
-  const known = await download(parts, device, ours, remembered.value, (added) => (counts.received += added));
+  const known = await downloadEvents(parts, device, ours, remembered.value, (added) => (counts.received += added));
   if (!known.ok) return known;
-  const uploaded = await upload(parts, device, known.value, (sent) => (counts.sent += sent));
+  const uploaded = await uploadEvents(parts, device, known.value, (sent) => (counts.sent += sent));
   if (!uploaded.ok) return uploaded;
   const logReport: SyncReport = {
     ...counts,
@@ -84,14 +94,15 @@ const troublesOf = (files: readonly KnownFile[]): SyncReport['troubles'] =>
 
 /** Forgets the files that gave trouble, and those with an event that the log does not have after all. */
 async function verified(
-  { log, knownFiles }: SyncParts,
+  { log, knownFiles }: SyncDependencies,
   files: readonly KnownFile[],
-): ReturnType<SyncParts['knownFiles']['load']> {
+): ReturnType<SyncDependencies['knownFiles']['load']> {
   if (files.length === 0) return ok(files);
   const events = await log.find(() => true, Number.POSITIVE_INFINITY);
   if (!events.ok) return events;
   const inLog = new Set(events.value.map(({ id }) => id));
-  const isSound = (file: KnownFile): boolean => file.trouble === undefined && idsIn(file).every((id) => inLog.has(id));
+  const isSound = (file: KnownFile): boolean =>
+    file.trouble === undefined && getKnownFileIds(file).every((id) => inLog.has(id));
   const doubtful = new Set(files.filter((file) => !isSound(file)).map(({ name }) => name));
   const changed = await knownFiles.change([], [...doubtful]);
   return changed.ok ? ok(files.filter(({ name }) => !doubtful.has(name))) : changed;

@@ -1,6 +1,6 @@
 import { ok } from '#base/result.ts';
 import { createChangeNotifier } from '#device/storage/change-notifier.ts';
-import { shareConnection } from '#device/storage/connection.ts';
+import { createSharedConnection } from '#device/storage/connection.ts';
 import { findEvents } from '#device/storage/find-events.ts';
 import { createIndexedDbStore, type IndexedDbOptions } from '#device/storage/indexeddb-store.ts';
 import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
@@ -15,7 +15,7 @@ const MOST_MERGED_AT_ONCE = 500;
  */
 export function openSyncedLog(options: IndexedDbOptions): SyncedLog & { readonly close: () => void } {
   const store = createIndexedDbStore(options);
-  const { run, close } = shareConnection(options.name, options, async () => {});
+  const { run, close } = createSharedConnection(options.name, options, async () => {});
   const changes = createChangeNotifier(options.channel);
   const hasCards = async (): Promise<boolean> => {
     const first = await run(async (connection) =>

@@ -1,17 +1,17 @@
 import { failed, ok, type Result } from '#base/result.ts';
-import { fileName, keyedFiles } from './file-names.ts';
+import { formatSyncFileName, partitionFilesByKey } from './file-names.ts';
 import type { RemoteAccess } from './pairing.ts';
 import { withRetries } from './retries.ts';
 import { seal } from './sealing.ts';
-import { onDevice, type SyncError, type SyncParts } from './sync-types.ts';
+import { toDeviceSyncError, type SyncError, type SyncDependencies } from './sync-types.ts';
 
-export interface Tested {
+export interface ConnectionTestResult {
   /** The access as the server has corrected it, if it can do that. */
   readonly located: RemoteAccess | undefined;
 }
 
 /** Finds out, before sync is switched on, whether this device can list the storage, has its key, and may write to it. */
-export const testConnection = (parts: SyncParts): Promise<Result<Tested, SyncError>> =>
+export const testConnection = (parts: SyncDependencies): Promise<Result<ConnectionTestResult, SyncError>> =>
   withRetries(parts.network, () => testOnce(parts), isDoubted);
 
 /**
@@ -20,7 +20,7 @@ export const testConnection = (parts: SyncParts): Promise<Result<Tested, SyncErr
  */
 const isDoubted = ({ kind }: SyncError): boolean => !['offline', 'unreachable', 'rate-limit'].includes(kind);
 
-async function testOnce({ log, remote, key }: SyncParts): Promise<Result<Tested, SyncError>> {
+async function testOnce({ log, remote, key }: SyncDependencies): Promise<Result<ConnectionTestResult, SyncError>> {
   const located = await remote.locate?.();
   if (located?.ok === false) return located;
   const tested = ok({ located: located?.value });
@@ -28,12 +28,12 @@ async function testOnce({ log, remote, key }: SyncParts): Promise<Result<Tested,
   if (checked?.ok === false) return checked;
   const listed = await remote.list();
   if (!listed.ok) return listed;
-  const files = keyedFiles(listed.value, key.id);
+  const files = partitionFilesByKey(listed.value, key.id);
   if (!files.ok) return files;
   const summary = await log.summary();
-  if (!summary.ok) return failed(onDevice(summary.error));
+  if (!summary.ok) return failed(toDeviceSyncError(summary.error));
   // The device's first file begins empty. If it exists, the device has been here before, and it is left as it is.
-  const name = fileName({ keyId: key.id, device: summary.value.device, number: 1 });
+  const name = formatSyncFileName({ keyId: key.id, device: summary.value.device, number: 1 });
   if (listed.value.some((file) => file.name === name)) return tested;
   const written = await remote.write(name, await seal(key, name, ''), null);
   return written.ok ? tested : written;

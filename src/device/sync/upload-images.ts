@@ -2,12 +2,18 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import type { CardImage } from '#device/storage/image-file.ts';
 import type { Bytes } from './base64.ts';
-import { bundleBytes, newBundleName, sealBundle } from './bundles.ts';
-import { beginTransfer, type ImageSync, noteBundle } from './image-sync-state.ts';
-import { LARGEST_DOWNLOAD_BYTES, MOST_FILES, OPEN_BUNDLE_BYTES } from './sync-limits.ts';
+import { estimateBundleBytes, newBundleName, sealBundle } from './bundles.ts';
+import { tryStartTransfer, type ImageSyncState, recordBundle } from './image-sync-state.ts';
+import { MAX_SYNC_DOWNLOAD_BYTES, MAX_REMOTE_FILES, MAX_APPENDABLE_BUNDLE_BYTES } from './sync-limits.ts';
 import type { Remote, RemoteResult } from './remote.ts';
-import { idsIn, type KnownFile, onDevice, type SyncError, type TooLargeImage } from './sync-types.ts';
-import { REFUSED_NOTE } from './upload-limit.ts';
+import {
+  getKnownFileIds,
+  type KnownFile,
+  toDeviceSyncError,
+  type SyncError,
+  type TooLargeImage,
+} from './sync-types.ts';
+import { UPLOAD_LIMIT_NOTE } from './upload-limit.ts';
 
 type Outcome<Value> = Promise<Result<Value, SyncError>>;
 
@@ -21,18 +27,21 @@ interface Draft {
 }
 
 /** The rest of the files that a device lists is kept free for the log. */
-const MOST_BUNDLES = 0.7 * MOST_FILES;
+const MOST_BUNDLES = 0.7 * MAX_REMOTE_FILES;
 
 /** Resolves with the images that the storage refuses even in a bundle of their own. */
-export async function uploadImages(state: ImageSync, unsent: readonly string[]): Outcome<readonly TooLargeImage[]> {
+export async function uploadImages(
+  state: ImageSyncState,
+  unsent: readonly string[],
+): Outcome<readonly TooLargeImage[]> {
   const { remote, network, knownBundles } = state.parts;
   // The small images go first, so that they do not wait behind a large one that stalls.
   let waiting = unsent
     .map((id) => ({ id, bytes: state.sizes.get(id) ?? 0 }))
     .sort((one, other) => one.bytes - other.bytes);
-  const isTooLarge = ({ bytes }: TooLargeImage): boolean => bundleBytes([bytes]) >= state.refusedBytes;
+  const isTooLarge = ({ bytes }: TooLargeImage): boolean => estimateBundleBytes([bytes]) >= state.refusedBytes;
   state.report.unsent = waiting.length;
-  for (let isFirst = true; !waiting.every(isTooLarge) && beginTransfer(state); isFirst = false) {
+  for (let isFirst = true; !waiting.every(isTooLarge) && tryStartTransfer(state); isFirst = false) {
     // A repository may have been made public since sync was set up.
     const checked = isFirst ? await remote.check?.() : undefined;
     if (checked?.ok === false) return checked;
@@ -48,31 +57,32 @@ export async function uploadImages(state: ImageSync, unsent: readonly string[]):
     if (sent.error.kind !== 'upload-too-large') return sent;
     state.refusedBytes = draft.bytes;
     const refusal = { at: state.nowMs, isRepeated: state.wasRefused };
-    const noted = await knownBundles.change([{ name: REFUSED_NOTE, version: `${draft.bytes}`, ids: '', refusal }]);
-    if (!noted.ok) return failed(onDevice(noted.error));
+    const noted = await knownBundles.change([{ name: UPLOAD_LIMIT_NOTE, version: `${draft.bytes}`, ids: '', refusal }]);
+    if (!noted.ok) return failed(toDeviceSyncError(noted.error));
   }
   return ok(waiting.filter(isTooLarge));
 }
 
 /** Takes at least the first waiting image. It replaces a damaged bundle, or else adds to a small one of this device. */
-function nextDraft(state: ImageSync, waiting: readonly TooLargeImage[]): Draft {
+function nextDraft(state: ImageSyncState, waiting: readonly TooLargeImage[]): Draft {
   const { sizes, parts, refusedBytes } = state;
-  const mostBytes = Math.min(parts.remote.bundleLimits?.bytes ?? LARGEST_DOWNLOAD_BYTES, refusedBytes / 2);
+  const mostBytes = Math.min(parts.remote.bundleLimits?.bytes ?? MAX_SYNC_DOWNLOAD_BYTES, refusedBytes / 2);
   // An image that was removed from this device cannot be written again, so its bundle counts as full.
-  const bytesOf = (ids: readonly string[]): number => bundleBytes(ids.map((id) => sizes.get(id) ?? Infinity));
+  const bytesOf = (ids: readonly string[]): number => estimateBundleBytes(ids.map((id) => sizes.get(id) ?? Infinity));
   const firstId = waiting.slice(0, 1).map(({ id }) => id);
   const hasRoom = (bundle: KnownFile): boolean =>
-    bytesOf(idsIn(bundle)) < OPEN_BUNDLE_BYTES && bytesOf([...idsIn(bundle), ...firstId]) <= mostBytes;
+    bytesOf(getKnownFileIds(bundle)) < MAX_APPENDABLE_BUNDLE_BYTES &&
+    bytesOf([...getKnownFileIds(bundle), ...firstId]) <= mostBytes;
   const bundles = [...state.bundles.values()];
   const replaced =
     bundles.find(({ trouble }) => trouble === 'damaged') ??
     bundles.find((bundle) => bundle.isWrittenHere && hasRoom(bundle));
 
-  const ids = replaced ? [...idsIn(replaced)] : [];
+  const ids = replaced ? [...getKnownFileIds(replaced)] : [];
   let added = 0;
   let bytes = bytesOf(ids);
   for (const image of waiting) {
-    const grownBytes = bytes + bundleBytes([image.bytes]) - bundleBytes([]);
+    const grownBytes = bytes + estimateBundleBytes([image.bytes]) - estimateBundleBytes([]);
     if (added > 0 && grownBytes > mostBytes) break;
     ids.push(image.id);
     added++;
@@ -81,20 +91,20 @@ function nextDraft(state: ImageSync, waiting: readonly TooLargeImage[]): Draft {
   return { replaced, ids, added, bytes };
 }
 
-async function uploadBundle(state: ImageSync, { ids, replaced }: Draft): Outcome<void> {
+async function uploadBundle(state: ImageSyncState, { ids, replaced }: Draft): Outcome<void> {
   const { images, key, remote } = state.parts;
   if (!replaced && state.bundles.size >= MOST_BUNDLES) return failed({ kind: 'storage-full' });
   const found: CardImage[] = [];
   for (const id of ids) {
     const image = await images.get(id);
-    if (!image.ok) return failed(onDevice(image.error));
+    if (!image.ok) return failed(toDeviceSyncError(image.error));
     if (image.value) found.push(image.value);
   }
   const name = replaced?.name ?? newBundleName(key);
   const written = await writeBundle(remote, name, await sealBundle(key, name, found), replaced?.version ?? null);
   if (!written.ok) return written;
   const storedIds = found.map(({ id }) => id).join(' ');
-  return noteBundle(state, { name, version: written.value, ids: storedIds, isWrittenHere: true });
+  return recordBundle(state, { name, version: written.value, ids: storedIds, isWrittenHere: true });
 }
 
 /** We assume that no server refuses less than this for its size, because the files of the log are often that large. */

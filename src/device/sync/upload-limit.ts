@@ -5,16 +5,17 @@
 import type { KnownFile } from './sync-types.ts';
 
 /** Among the known bundles, this note has the size of the last refused bundle as its version. */
-export const REFUSED_NOTE = 'refused';
+export const UPLOAD_LIMIT_NOTE = 'refused';
 
 const HOLDS_MS = 86_400_000;
 /** This is longer, so that the daily attempt renews a real limit in one sync. */
 const CONFIRMS_MS = 2 * HOLDS_MS;
 
 /** Whether an earlier sync has been refused so recently that another refusal confirms it. */
-export const wasRefused = (note: KnownFile | undefined, nowMs: number): boolean => isYounger(note, CONFIRMS_MS, nowMs);
+export const wasUploadRecentlyRejected = (note: KnownFile | undefined, nowMs: number): boolean =>
+  isYounger(note, CONFIRMS_MS, nowMs);
 
-export const limitHolds = (note: KnownFile, nowMs: number): boolean =>
+export const isUploadLimitActive = (note: KnownFile, nowMs: number): boolean =>
   note.refusal?.isRepeated === true && isYounger(note, HOLDS_MS, nowMs);
 
 /** The note of an earlier release has no time, and one from the future was written under a wrong clock. */

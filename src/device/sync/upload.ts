@@ -1,10 +1,16 @@
 /** Writes the events that no file holds into this device's own files. */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { fileName, parseFileName } from './file-names.ts';
-import { FULL_FILE_CHARACTERS, OPEN_FILE_CHARACTERS } from './sync-limits.ts';
+import { formatSyncFileName, parseSyncFileName } from './file-names.ts';
+import { MAX_SYNC_FILE_CHARACTERS, MAX_APPENDABLE_FILE_CHARACTERS } from './sync-limits.ts';
 import { seal } from './sealing.ts';
-import { idsIn, type KnownFile, onDevice, type SyncError, type SyncParts } from './sync-types.ts';
+import {
+  getKnownFileIds,
+  type KnownFile,
+  toDeviceSyncError,
+  type SyncError,
+  type SyncDependencies,
+} from './sync-types.ts';
 
 interface Uploaded {
   readonly files: readonly KnownFile[];
@@ -22,20 +28,20 @@ interface Draft {
 }
 
 /** `known` are all files of the storage, as they have just been listed and read. */
-export async function upload(
-  parts: SyncParts,
+export async function uploadEvents(
+  parts: SyncDependencies,
   device: string,
   known: readonly KnownFile[],
   onSent: (count: number) => void,
 ): Promise<Result<Uploaded, SyncError>> {
   const { log, knownFiles, remote, key, onProgress } = parts;
   const summary = await log.summary();
-  if (!summary.ok) return failed(onDevice(summary.error));
-  const stored = new Set(known.flatMap(idsIn));
+  if (!summary.ok) return failed(toDeviceSyncError(summary.error));
+  const stored = new Set(known.flatMap(getKnownFileIds));
   // The log has every stored event, so the difference says how many to look for, and usually they are the newest.
   const lacking = summary.value.events - stored.size;
   const missing = lacking > 0 ? await log.find(({ id }) => !stored.has(id), lacking) : ok([]);
-  if (!missing.ok) return failed(onDevice(missing.error));
+  if (!missing.ok) return failed(toDeviceSyncError(missing.error));
 
   const files = new Map(known.map((file) => [file.name, file]));
   const drafts = draftsFor(missing.value, known, key.id, device);
@@ -49,18 +55,18 @@ export async function upload(
       version: null,
       ids: ids.join(' '),
       unconfirmed: added,
-      ...(text.length < OPEN_FILE_CHARACTERS && { openText: text }),
+      ...(text.length < MAX_APPENDABLE_FILE_CHARACTERS && { openText: text }),
     };
     // From now on these events may be in the storage, even if we never hear so, and a restore cannot be taken back.
     const announced = await knownFiles.change([file]);
-    if (!announced.ok) return failed(onDevice(announced.error));
+    if (!announced.ok) return failed(toDeviceSyncError(announced.error));
     const written = await remote.write(name, await seal(key, name, text), replaced);
     if (!written.ok) return written;
     onSent(added);
     const confirmed = { ...file, version: written.value, unconfirmed: 0 };
     files.set(name, confirmed);
     const noted = await knownFiles.change([confirmed]);
-    if (!noted.ok) return failed(onDevice(noted.error));
+    if (!noted.ok) return failed(toDeviceSyncError(noted.error));
   }
   return ok({ files: [...files.values()], stored: stored.size + missing.value.length });
 }
@@ -72,17 +78,21 @@ function draftsFor(
   keyId: string,
   device: string,
 ): readonly Draft[] {
-  const numberOf = ({ name }: KnownFile): number => parseFileName(name)?.number ?? 0;
+  const numberOf = ({ name }: KnownFile): number => parseSyncFileName(name)?.number ?? 0;
   const own = known
-    .filter(({ name }) => parseFileName(name)?.device === device)
+    .filter(({ name }) => parseSyncFileName(name)?.device === device)
     .sort((one, other) => numberOf(one) - numberOf(other));
   const last = own.at(-1);
   let number = last === undefined ? 0 : numberOf(last);
-  const next = (): KnownFile => ({ name: fileName({ keyId, device, number: ++number }), version: null, ids: '' });
+  const next = (): KnownFile => ({
+    name: formatSyncFileName({ keyId, device, number: ++number }),
+    version: null,
+    ids: '',
+  });
   const draftOf = (file: KnownFile): Draft => ({
     name: file.name,
     replaced: file.version,
-    ids: [...idsIn(file)],
+    ids: [...getKnownFileIds(file)],
     text: file.openText ?? '',
     added: 0,
   });
@@ -95,7 +105,7 @@ function draftsFor(
   let filling = 0;
   for (const event of events.toSorted((one, other) => one.tick - other.tick)) {
     const line = `${JSON.stringify(event)}\n`;
-    if ((drafts[filling]?.text.length ?? 0) + line.length > FULL_FILE_CHARACTERS) filling++;
+    if ((drafts[filling]?.text.length ?? 0) + line.length > MAX_SYNC_FILE_CHARACTERS) filling++;
     const draft = (drafts[filling] ??= draftOf(next()));
     draft.text += line;
     draft.ids.push(event.id);

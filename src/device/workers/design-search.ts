@@ -1,7 +1,7 @@
-import { designReplies, type DesignRequest } from '#simulation/design/replies.ts';
+import { generateDesignReplies, type DesignRequest } from '#simulation/design/replies.ts';
 
 async function answer(request: DesignRequest): Promise<void> {
-  for await (const reply of designReplies(request)) postMessage(reply);
+  for await (const reply of generateDesignReplies(request)) postMessage(reply);
 }
 
 // A rejected promise in a worker does not reach the page, but an error that is reported like this does.

@@ -2,24 +2,24 @@
  * Makes the preview of a table or of Markdown files off the main thread. It reads the log itself, and asks the page for
  * each picture that a card names.
  */
-import { logReader } from '#device/storage/log-reader.ts';
-import type { ReadMedium } from '#device/storage/named-images.ts';
-import { type PreviewPart, sendInParts } from './import/preview-chunks.ts';
-import type { Previewed } from './import/cards-preview.ts';
-import type { TextError } from './import/text-cards.ts';
-import { previewText, type TextRequest } from './import/text-preview.ts';
+import { createLogReader } from '#device/storage/log-reader.ts';
+import type { ReadMediaFile } from '#device/storage/named-images.ts';
+import { type PreviewChunk, sendPreviewChunks } from './import/preview-chunks.ts';
+import type { PreviewResult } from './import/cards-preview.ts';
+import type { TextImportError } from './import/text-cards.ts';
+import { previewText, type TextPreviewRequest } from './import/text-preview.ts';
 
-type Medium = Awaited<ReturnType<ReadMedium>>;
+type Medium = Awaited<ReturnType<ReadMediaFile>>;
 
 export type ImportRequest =
-  | ({ readonly kind: 'preview'; readonly database: string } & TextRequest)
+  | ({ readonly kind: 'preview'; readonly database: string } & TextPreviewRequest)
   | { readonly kind: 'medium'; readonly bytes: Medium };
 
 export type ImportReply =
   | { readonly kind: 'progress'; readonly fraction: number }
   | { readonly kind: 'medium'; readonly name: string; readonly mostBytes: number }
-  | PreviewPart
-  | { readonly kind: 'done'; readonly answer: Previewed<TextError> };
+  | PreviewChunk
+  | { readonly kind: 'done'; readonly answer: PreviewResult<TextImportError> };
 
 const reply = (message: ImportReply): void => postMessage(message);
 
@@ -30,7 +30,7 @@ async function report(fraction: number): Promise<void> {
 
 /** The page answers in the order of the questions. */
 const waiting: ((bytes: Medium) => void)[] = [];
-const medium: ReadMedium = (name, mostBytes) =>
+const medium: ReadMediaFile = (name, mostBytes) =>
   new Promise((resolve) => {
     waiting.push(resolve);
     reply({ kind: 'medium', name, mostBytes });
@@ -39,7 +39,7 @@ const medium: ReadMedium = (name, mostBytes) =>
 // A rejected promise in a worker does not reach the page, but an error that is reported like this does.
 addEventListener('message', ({ data }: MessageEvent<ImportRequest>) => {
   if (data.kind === 'medium') return waiting.shift()?.(data.bytes);
-  previewText(data, medium, logReader(data.database), report)
-    .then((previewed) => reply({ kind: 'done', answer: sendInParts(previewed, reply) }))
+  previewText(data, medium, createLogReader(data.database), report)
+    .then((previewed) => reply({ kind: 'done', answer: sendPreviewChunks(previewed, reply) }))
     .catch(reportError);
 });

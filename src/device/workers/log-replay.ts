@@ -3,7 +3,7 @@
  * then the rows. This code does not open the database.
  */
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { type Replayed, replayInSlices } from '#study/progress/projections/replay.ts';
+import { type ReplayedRows, replayInSlices } from '#study/progress/projections/replay.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 
 export type RebuildRequest =
@@ -15,7 +15,7 @@ export type RebuildReply =
   /** A slice has arrived; the next one may be sent. */
   | { readonly kind: 'eventsAdded' }
   | { readonly kind: 'replayed'; readonly events: number }
-  | { readonly kind: 'rows'; readonly rows: Replayed };
+  | { readonly kind: 'rows'; readonly rows: ReplayedRows };
 
 const EVENTS_PER_REPLY = 5000;
 

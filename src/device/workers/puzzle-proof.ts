@@ -4,11 +4,11 @@
  */
 import type { Condition, PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
-import { moveSentences, proveInSlices } from '#simulation/puzzles/prove.ts';
+import { describeMovePath, proveInSlices } from '#simulation/puzzles/prove.ts';
 import { pathToGoalInSlices, type PathToGoal } from '#simulation/puzzles/path-to-goal.ts';
 import type { SearchProgress } from '#simulation/simulator/search.ts';
 
-export interface ProofQuestion {
+export interface ProofRequest {
   readonly system: PuzzleSystem;
   readonly goal: Condition;
   /** The number of states after which the proof gives up. */
@@ -16,7 +16,7 @@ export interface ProofQuestion {
 }
 
 /** Whether a player can still reach the goal, and how. */
-export interface PathQuestion extends ProofQuestion {
+export interface PathRequest extends ProofRequest {
   /** The moves made so far. */
   readonly made: readonly number[];
 }
@@ -26,12 +26,14 @@ interface NotStarted {
   readonly kind: 'failed';
   readonly why: string;
 }
-export type PathAnswer = PathToGoal | NotStarted;
+export type PathSearchResult = PathToGoal | NotStarted;
 
 /** Why there is no answer. */
-export type Unanswered = { readonly kind: 'unknown'; readonly states: number; readonly limit: number } | NotStarted;
+export type InconclusiveResult =
+  | { readonly kind: 'unknown'; readonly states: number; readonly limit: number }
+  | NotStarted;
 
-export type ProofAnswer =
+export type RoundProofResult =
   | {
       readonly kind: 'possible';
       /** The moves of a shortest solution, as sentences. */
@@ -45,20 +47,20 @@ export type ProofAnswer =
       readonly digest: string;
       readonly bounds: readonly string[];
     }
-  | Unanswered;
+  | InconclusiveResult;
 
 /** Yields its progress each time it has expanded `slice` states. The caller can stop at any yield. */
-export async function* provingRound(
-  { system, goal, limit }: ProofQuestion,
+export async function* proveRoundInSlices(
+  { system, goal, limit }: ProofRequest,
   slice?: number,
-): AsyncGenerator<SearchProgress, ProofAnswer> {
+): AsyncGenerator<SearchProgress, RoundProofResult> {
   const loaded = await loadGame(system);
   if (!loaded.ok) return { kind: 'failed', why: `The puzzle cannot be set up: ${loaded.error.reason}.` };
   const game = loaded.value;
   const proof = yield* proveInSlices(game, goal, { limit, ...(slice !== undefined && { slice }) });
   switch (proof.kind) {
     case 'possible':
-      return { kind: 'possible', moves: moveSentences(game, proof.path), states: proof.states };
+      return { kind: 'possible', moves: describeMovePath(game, proof.path), states: proof.states };
     case 'impossible': {
       const { states, depth, digest = '' } = proof;
       return { kind: 'impossible', states, depth, digest, bounds: game.bounds };
@@ -69,10 +71,10 @@ export async function* provingRound(
 }
 
 /** Yields its progress like `provingRound`. */
-export async function* searchingPath(
-  { system, goal, limit, made }: PathQuestion,
+export async function* searchPathToGoal(
+  { system, goal, limit, made }: PathRequest,
   slice?: number,
-): AsyncGenerator<SearchProgress, PathAnswer> {
+): AsyncGenerator<SearchProgress, PathSearchResult> {
   const loaded = await loadGame(system);
   if (!loaded.ok) return { kind: 'failed', why: `The puzzle cannot be set up: ${loaded.error.reason}.` };
   return yield* pathToGoalInSlices(loaded.value, goal, made, { limit, ...(slice !== undefined && { slice }) });

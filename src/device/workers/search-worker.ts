@@ -1,8 +1,8 @@
-import { createSearcher, type WorkerQuestion } from './protocol-search.ts';
+import { createSearcher, type SearchWorkerRequest } from './protocol-search.ts';
 
 const answerQuestion = createSearcher((reply) => postMessage(reply));
 // A rejected promise in a worker does not reach the page, but an error that is reported like this does.
 addEventListener(
   'message',
-  (event: MessageEvent<WorkerQuestion>) => void answerQuestion(event.data).catch(reportError),
+  (event: MessageEvent<SearchWorkerRequest>) => void answerQuestion(event.data).catch(reportError),
 );

@@ -8,12 +8,12 @@ import { openImageStore } from '#device/storage/image-store.ts';
 import type { SyncNetwork } from '#device/sync/http.ts';
 import { openKnownFiles } from '#device/sync/known-files.ts';
 import { openRemote } from '#device/sync/open-remote.ts';
-import { addressOf, type Pairing } from '#device/sync/pairing.ts';
-import { importKey } from '#device/sync/sealing.ts';
+import { getRemoteUrl, type Pairing } from '#device/sync/pairing.ts';
+import { importSyncKey } from '#device/sync/sealing.ts';
 import type { SyncError, SyncProgress, SyncReport } from '#device/sync/sync-types.ts';
 import { sync, type SyncOptions } from '#device/sync/sync.ts';
 import { openSyncedLog } from '#device/sync/synced-log.ts';
-import { testConnection, type Tested } from '#device/sync/test-connection.ts';
+import { testConnection, type ConnectionTestResult } from '#device/sync/test-connection.ts';
 
 export interface SyncRequest {
   readonly pairing: Pairing;
@@ -25,7 +25,7 @@ export interface SyncRequest {
   >;
 }
 
-export type SyncResult = Result<SyncReport | Tested, SyncError>;
+export type SyncResult = Result<SyncReport | ConnectionTestResult, SyncError>;
 
 export type SyncReply =
   | { readonly kind: 'progress'; readonly progress: SyncProgress }
@@ -49,8 +49,8 @@ async function run({ pairing, task, names }: SyncRequest): Promise<void> {
     images: openImageStore(names.imageDatabase),
     knownBundles: openKnownFiles(names.bundleDatabase),
     remote: openRemote(pairing.access, network),
-    address: addressOf(pairing.access),
-    key: await importKey(pairing.key),
+    address: getRemoteUrl(pairing.access),
+    key: await importSyncKey(pairing.key),
     network,
     onProgress: (progress: SyncProgress) => reply({ kind: 'progress', progress }),
   };

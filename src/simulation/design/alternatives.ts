@@ -2,12 +2,19 @@
  * Compares a set-up with its alternatives, which are the set-ups that the changes of a written list lead to. It never
  * invents or ranks a change, never changes how a team operates, and leaves out whatever makes it easier to lose data.
  */
-import { answersFor, answerWithin, pairsOnlyIn, singleFaults, type DesignAnswer, type FindingId } from './answers.ts';
-import { settingsAfter, type ChangeRule } from './change-rules.ts';
-import { criticalServers } from './critical-servers.ts';
-import { createHarmFinder, type HarmFinder, type Scope } from './harm-finder.ts';
-import type { AnyHarmSearch, DesignModel, SettingValues, SetUp } from './model.ts';
-import { countOf, easiestFinding, openFindings, ranked } from './risks.ts';
+import {
+  computeDesignAnswers,
+  computeAnswer,
+  subtractFaultPairs,
+  listSingleFaults,
+  type DesignAnswer,
+  type FindingId,
+} from './answers.ts';
+import { applyChangeRule, type ChangeRule } from './change-rules.ts';
+import { findCriticalServers } from './critical-servers.ts';
+import { createHarmFinder, type HarmFinder, type FaultScope } from './harm-finder.ts';
+import type { AnyHarmSearch, DesignModel, SettingValues, DesignConfig } from './model.ts';
+import { countFindingFaults, getEasiestFinding, listFindingIds, rankAnswers } from './risks.ts';
 
 /** How the verdict differs with other settings. */
 export interface VerdictEffect {
@@ -39,16 +46,16 @@ export interface Setback {
 }
 
 /** The alternatives that are one change away and do better, in the order of the list. `answers` are those of `setUp`. */
-export function alternativesFor(
+export function findAlternatives(
   model: DesignModel,
-  setUp: SetUp,
+  setUp: DesignConfig,
   answers: readonly DesignAnswer[],
   rules: readonly ChangeRule[],
 ): readonly Alternative[] {
-  const open = openFindings(answers);
+  const open = listFindingIds(answers);
   const effectOf = createEffectFinder(model, setUp, answers);
   return rules.flatMap((rule) => {
-    const settings = settingsAfter(model, setUp.settings, rule);
+    const settings = applyChangeRule(model, setUp.settings, rule);
     if (settings === null) return [];
     const findings = open.filter(({ question }) => rule.against.includes(question));
     const effect = effectOf(settings, findings);
@@ -60,18 +67,22 @@ export function alternativesFor(
 export type EffectFinder = (settings: SettingValues, findings: readonly FindingId[]) => VerdictEffect | null;
 
 /** Compares other settings with those of `setUp`, whose answers are `answers`. */
-export function createEffectFinder(model: DesignModel, setUp: SetUp, answers: readonly DesignAnswer[]): EffectFinder {
+export function createEffectFinder(
+  model: DesignModel,
+  setUp: DesignConfig,
+  answers: readonly DesignAnswer[],
+): EffectFinder {
   // A fault that the learner has ruled out can still strike, so the price is worked out with all kinds.
   const isWhole = setUp.ruledOut.length === 0;
   let wholeAnswers = isWhole ? answers : undefined;
   return (settings, findings) => {
     const finder = createHarmFinder(model, { ...setUp, settings });
-    const gains = ranked(answers).flatMap((answer) => {
+    const gains = rankAnswers(answers).flatMap((answer) => {
       const scopes = findings.filter(({ question }) => question === answer.question.id).map(({ scope }) => scope);
       return gainsOf(answer, scopes, finder);
     });
     if (gains.length === 0) return null;
-    wholeAnswers ??= answersFor(model, { ...setUp, ruledOut: [] }).answers;
+    wholeAnswers ??= computeDesignAnswers(model, { ...setUp, ruledOut: [] }).answers;
     const wholeFinder = isWhole ? finder : createHarmFinder(model, { ...setUp, settings, ruledOut: [] });
     const setbacks = setbacksOf(model, setUp.settings, wholeAnswers, wholeFinder);
     const endangersData = setbacks.some(({ after }) => after.question.severity === 'loss');
@@ -79,25 +90,25 @@ export function createEffectFinder(model: DesignModel, setUp: SetUp, answers: re
   };
 }
 
-function gainsOf(before: DesignAnswer, scopes: readonly Scope[], finder: HarmFinder): readonly Gain[] {
+function gainsOf(before: DesignAnswer, scopes: readonly FaultScope[], finder: HarmFinder): readonly Gain[] {
   const { question } = before;
   if (scopes.length === 0) return [];
-  const counts = scopes.map((scope) => countOf(before[scope]));
+  const counts = scopes.map((scope) => countFindingFaults(before[scope]));
   const after = Object.hasOwn(finder.searches, question.id)
-    ? answerWithin(finder, question, Math.max(1, ...counts))
+    ? computeAnswer(finder, question, Math.max(1, ...counts))
     : { question, servers: null, others: [], pairs: [], zone: null };
   const hasFewerCauses =
-    singleFaults(before).some((kind) => !singleFaults(after).includes(kind)) ||
-    (pairsOnlyIn(before, after).length > 0 && pairsOnlyIn(after, before).length === 0);
+    listSingleFaults(before).some((kind) => !listSingleFaults(after).includes(kind)) ||
+    (subtractFaultPairs(before, after).length > 0 && subtractFaultPairs(after, before).length === 0);
   const isBetter = {
     servers:
-      countOf(after.servers) > countOf(before.servers) ||
-      (countOf(after.servers) === countOf(before.servers) && hasFewerCauses),
+      countFindingFaults(after.servers) > countFindingFaults(before.servers) ||
+      (countFindingFaults(after.servers) === countFindingFaults(before.servers) && hasFewerCauses),
     // An answer leaves out a lost zone where the faults of servers are as good, which is no gain.
     zone:
-      countOf(after.zone) > countOf(before.zone) &&
-      countOf(after.servers) >= countOf(before.servers) &&
-      (countOf(before.zone) === 1 || countOf(after.servers) > countOf(before.zone)),
+      countFindingFaults(after.zone) > countFindingFaults(before.zone) &&
+      countFindingFaults(after.servers) >= countFindingFaults(before.servers) &&
+      (countFindingFaults(before.zone) === 1 || countFindingFaults(after.servers) > countFindingFaults(before.zone)),
   };
   return scopes.filter((scope) => isBetter[scope]).map((scope) => ({ question: question.id, scope, before, after }));
 }
@@ -113,9 +124,9 @@ function setbacksOf(
     .filter(({ id }) => Object.hasOwn(finder.searches, id))
     .flatMap((question) => {
       const before = answers.find((answer) => answer.question.id === question.id);
-      const after = answerWithin(finder, question, Math.max(1, countOf(before?.servers ?? null) - 1));
+      const after = computeAnswer(finder, question, Math.max(1, countFindingFaults(before?.servers ?? null) - 1));
       const criticalIn = (search: AnyHarmSearch | undefined): readonly string[] =>
-        search && question.severity === 'outage' ? criticalServers(search) : [];
+        search && question.severity === 'outage' ? findCriticalServers(search) : [];
       const known = criticalIn(searches[question.id]);
       const critical = criticalIn(finder.searches[question.id]).filter((name) => !known.includes(name));
       return critical.length > 0 || isEasier(after, before) ? [{ before, after, criticalServers: critical }] : [];
@@ -124,12 +135,12 @@ function setbacksOf(
 
 /** Whether the harm takes fewer faults, or a further kind of fault is enough by itself. */
 function isEasier(after: DesignAnswer, before: DesignAnswer | undefined): boolean {
-  if (before === undefined) return easiestFinding(after) !== null;
-  if (countOf(before.servers) === 0) return false;
+  if (before === undefined) return getEasiestFinding(after) !== null;
+  if (countFindingFaults(before.servers) === 0) return false;
   return (
-    countOf(after.servers) < countOf(before.servers) ||
-    countOf(easiestFinding(after)) < countOf(easiestFinding(before)) ||
-    (countOf(after.zone) === 1 && countOf(before.zone) > 1) ||
-    singleFaults(after).some((kind) => !singleFaults(before).includes(kind))
+    countFindingFaults(after.servers) < countFindingFaults(before.servers) ||
+    countFindingFaults(getEasiestFinding(after)) < countFindingFaults(getEasiestFinding(before)) ||
+    (countFindingFaults(after.zone) === 1 && countFindingFaults(before.zone) > 1) ||
+    listSingleFaults(after).some((kind) => !listSingleFaults(before).includes(kind))
   );
 }

@@ -1,8 +1,8 @@
 /** Answers the questions of a model for one set-up, with the fewest faults that do each harm. All results are plain data. */
 import type { BoardState } from '#simulation/simulator/board.ts';
-import { MOST_FAULTS, type FaultKind } from './faults.ts';
-import { createHarmFinder, type FaultPair, type HarmFinder, type Scope } from './harm-finder.ts';
-import type { AnyHarmSearch, DesignModel, DesignQuestion, SetUp } from './model.ts';
+import { MAX_SEARCH_FAULTS, type FaultKind } from './faults.ts';
+import { createHarmFinder, type FaultPair, type HarmFinder, type FaultScope } from './harm-finder.ts';
+import type { AnyHarmSearch, DesignModel, DesignQuestion, DesignConfig } from './model.ts';
 import type { StepEvent } from './step-events.ts';
 
 export interface DesignAnswer {
@@ -23,7 +23,7 @@ export interface DesignAnswer {
 /** Names one finding among the answers of a set-up. */
 export interface FindingId {
   readonly question: string;
-  readonly scope: Scope;
+  readonly scope: FaultScope;
 }
 
 export const isSameFinding = (one: FindingId, other: FindingId): boolean =>
@@ -52,16 +52,16 @@ export interface DesignAnswers {
 }
 
 /** The settings must be complete and not refused (`checkedSettings`). */
-export function answersFor(model: DesignModel, setUp: SetUp): DesignAnswers {
+export function computeDesignAnswers(model: DesignModel, setUp: DesignConfig): DesignAnswers {
   const finder = createHarmFinder(model, setUp);
   const answers = model.questions
     .filter(({ id }) => Object.hasOwn(finder.searches, id))
-    .map((question) => answerWithin(finder, question, MOST_FAULTS));
+    .map((question) => computeAnswer(finder, question, MAX_SEARCH_FAULTS));
   return { answers, states: finder.states() };
 }
 
 /** The answer if at most `most` faults strike, which must be at least one. Each further fault multiplies the work. */
-export function answerWithin(finder: HarmFinder, question: DesignQuestion, most: number): DesignAnswer {
+export function computeAnswer(finder: HarmFinder, question: DesignQuestion, most: number): DesignAnswer {
   const servers = withFewestFaults(finder, question.id, 'servers', 0, most);
   const count = servers?.faults.length ?? most + 1;
   const mostWithZone = finder.faults.includes('lostZone') && count > 0 ? Math.max(1, count - 1) : 0;
@@ -71,19 +71,19 @@ export function answerWithin(finder: HarmFinder, question: DesignQuestion, most:
 }
 
 /** The pairs of faults that do the harm in one answer, and not in the other. */
-export const pairsOnlyIn = (one: DesignAnswer, other: DesignAnswer): readonly FaultPair[] =>
+export const subtractFaultPairs = (one: DesignAnswer, other: DesignAnswer): readonly FaultPair[] =>
   one.pairs.filter((pair) => other.pairs.every((each) => each.join() !== pair.join()));
 
 /** The kinds of fault that do the harm all by themselves, apart from a lost zone. */
-export const singleFaults = ({ servers, others }: DesignAnswer): readonly FaultKind[] =>
+export const listSingleFaults = ({ servers, others }: DesignAnswer): readonly FaultKind[] =>
   [servers, ...others].flatMap((finding) => (finding?.faults.length === 1 ? finding.faults : []));
 
 /**
  * How many faults the harm takes at least, to compare answers. It is one more than the limit if the search found
  * nothing. A lost zone that is not worth telling counts like the faults of servers, but as more than the zone alone.
  */
-export function faultsNeeded({ servers, zone }: DesignAnswer, scope: Scope): number {
-  const count = servers?.faults.length ?? MOST_FAULTS + 1;
+export function countFaultsNeeded({ servers, zone }: DesignAnswer, scope: FaultScope): number {
+  const count = servers?.faults.length ?? MAX_SEARCH_FAULTS + 1;
   if (scope === 'servers' || count === 0) return count;
   return zone?.faults.length ?? Math.max(count, 2);
 }
@@ -91,13 +91,13 @@ export function faultsNeeded({ servers, zone }: DesignAnswer, scope: Scope): num
 function withFewestFaults(
   finder: HarmFinder,
   question: string,
-  scope: Scope,
+  scope: FaultScope,
   least: number,
   most: number,
 ): Finding | null {
   for (let faults = least; faults <= most; faults++) {
     const moves = finder.find(question, scope, faults);
-    if (moves !== null) return findingOf(finder.searches[question] as AnyHarmSearch, moves);
+    if (moves !== null) return buildFinding(finder.searches[question] as AnyHarmSearch, moves);
   }
   return null;
 }
@@ -105,11 +105,11 @@ function withFewestFaults(
 function withOtherFaults(finder: HarmFinder, question: string, known?: FaultKind): readonly Finding[] {
   return finder.faults.flatMap((kind) => {
     const moves = kind === known ? null : finder.find(question, 'servers', 1, kind);
-    return moves === null ? [] : [findingOf(finder.searches[question] as AnyHarmSearch, moves)];
+    return moves === null ? [] : [buildFinding(finder.searches[question] as AnyHarmSearch, moves)];
   });
 }
 
-export function findingOf({ system, outcome }: AnyHarmSearch, moves: readonly unknown[]): Finding {
+export function buildFinding({ system, outcome }: AnyHarmSearch, moves: readonly unknown[]): Finding {
   let state: unknown = system.init();
   const start = system.board(state);
   const steps = moves.map((move) => {

@@ -4,9 +4,9 @@
  */
 import { createEffectFinder, type Alternative, type EffectFinder } from './alternatives.ts';
 import { isSameFinding, type DesignAnswer, type FindingId } from './answers.ts';
-import { changedSettings, settingsAfter, type ChangeRule } from './change-rules.ts';
-import type { DesignModel, SettingValues, SetUp } from './model.ts';
-import { countOf, isRemote, openFindings } from './risks.ts';
+import { applySettingChanges, applyChangeRule, type ChangeRule } from './change-rules.ts';
+import type { DesignModel, SettingValues, DesignConfig } from './model.ts';
+import { countFindingFaults, isRemoteRisk, listFindingIds } from './risks.ts';
 
 export interface Combinations {
   /**
@@ -27,16 +27,16 @@ export interface UnlistedChange {
 type Changes = Pick<Alternative, 'changes' | 'settings'>;
 
 /** `singles` are the alternatives that one change leads to. */
-export function combinationsFor(
+export function findCombinations(
   model: DesignModel,
-  setUp: SetUp,
+  setUp: DesignConfig,
   answers: readonly DesignAnswer[],
   rules: readonly ChangeRule[],
   singles: readonly Alternative[],
 ): Combinations {
   const effectOf = createEffectFinder(model, setUp, answers);
   const alternatives: Alternative[] = [];
-  let left = openFindings(answers).filter((finding) => !helpsAgainst(singles, finding));
+  let left = listFindingIds(answers).filter((finding) => !helpsAgainst(singles, finding));
   for (const { changes, settings } of reachableChanges(model, setUp.settings, rules)) {
     if (left.length === 0) break;
     const effect = effectOf(settings, left);
@@ -46,7 +46,7 @@ export function combinationsFor(
   }
   // Each further fault multiplies the work, and the form has far more choices than the list has changes.
   const quick = left.filter(({ question, scope }) =>
-    answers.some((answer) => answer.question.id === question && !isRemote(answer.question, answer[scope])),
+    answers.some((answer) => answer.question.id === question && !isRemoteRisk(answer.question, answer[scope])),
   );
   return { alternatives, unlisted: unlistedChanges(model, setUp.settings, quick, effectOf) };
 }
@@ -62,11 +62,13 @@ function unlistedChanges(
     let left = findings;
     for (const { value } of choices(start)) {
       if (left.length === 0) break;
-      const settings = changedSettings(model, start, { [id]: value });
+      const settings = applySettingChanges(model, start, { [id]: value });
       const effect = settings && effectOf(settings, left);
       if (effect === null) continue;
       // Merely losing one of several causes does not count, or removing all standbys would help against a cut.
-      const gains = effect.gains.filter(({ scope, before, after }) => countOf(after[scope]) > countOf(before[scope]));
+      const gains = effect.gains.filter(
+        ({ scope, before, after }) => countFindingFaults(after[scope]) > countFindingFaults(before[scope]),
+      );
       found.push(...gains.map(({ question, scope }) => ({ label, against: { question, scope } })));
       left = left.filter((finding) => !gains.some((gain) => isSameFinding(gain, finding)));
     }
@@ -83,7 +85,7 @@ function reachableChanges(model: DesignModel, start: SettingValues, rules: reado
   // The loop also visits the entries that it adds.
   for (const before of reached.values()) {
     for (const rule of rules) {
-      const settings = settingsAfter(model, before.settings, rule);
+      const settings = applyChangeRule(model, before.settings, rule);
       const key = JSON.stringify(settings);
       if (settings === null || reached.has(key)) continue;
       reached.set(key, { changes: [...new Set([...before.changes, rule.id])], settings });

@@ -5,13 +5,13 @@
  */
 import { failed, ok, type Result } from '#base/result.ts';
 import { faultKinds } from './faults.ts';
-import type { DesignModel, SetUp } from './model.ts';
-import { checkedSettings } from './model-settings.ts';
+import type { DesignModel, DesignConfig } from './model.ts';
+import { validateDesignSettings } from './model-settings.ts';
 
 const VERSION = 1;
 const DAMAGED = 'This link is incomplete or damaged. Ask for it again, and copy all of it.';
 
-export function setUpFragment(model: DesignModel, { settings, ruledOut }: SetUp): string {
+export function toConfigFragment(model: DesignModel, { settings, ruledOut }: DesignConfig): string {
   return [
     ...model.settings.flatMap(({ id, isAdded, initial }) => {
       const value = settings[id];
@@ -25,7 +25,7 @@ export function setUpFragment(model: DesignModel, { settings, ruledOut }: SetUp)
 }
 
 /** Takes the fragment, without its `#`, whole, or says in a sentence why not. */
-export function setUpOfFragment(model: DesignModel, fragment: string): Result<SetUp, string> {
+export function parseConfigFragment(model: DesignModel, fragment: string): Result<DesignConfig, string> {
   const pairs = pairsOf(fragment);
   if (pairs === null) return failed(DAMAGED);
   const { v: version = '', without, ...wanted } = pairs;
@@ -34,7 +34,7 @@ export function setUpOfFragment(model: DesignModel, fragment: string): Result<Se
   const named = without?.split(',') ?? [];
   const ruledOut = faultKinds.filter((kind) => named.includes(kind));
   if (ruledOut.length !== named.length) return failed(DAMAGED);
-  const settings = checkedSettings(model, wanted);
+  const settings = validateDesignSettings(model, wanted);
   return settings.ok ? ok({ model: model.id, settings: settings.value, ruledOut }) : settings;
 }
 

@@ -1,11 +1,11 @@
 import type { AnyHarmSearch } from './model.ts';
-import { createStateGraph, withoutFurtherFault } from './state-graph.ts';
+import { createStateGraph, findReachableWithoutFault } from './state-graph.ts';
 
 /**
  * The names of the servers whose crash is enough for the harm. The usual search cannot tell, because it treats servers
  * that are alike as one. Only a crash that the system offers in its first state is tried.
  */
-export function criticalServers({ system, isHarmed }: AnyHarmSearch): readonly string[] {
+export function findCriticalServers({ system, isHarmed }: AnyHarmSearch): readonly string[] {
   const first: unknown = system.init();
   const names = system
     .moves(first)
@@ -13,7 +13,7 @@ export function criticalServers({ system, isHarmed }: AnyHarmSearch): readonly s
     .flatMap((move) => {
       const crashed: unknown = system.apply(first, move);
       const graph = createStateGraph({ ...system, init: () => crashed });
-      const isEnough = [...withoutFurtherFault(graph, [graph.start])].some((node) =>
+      const isEnough = [...findReachableWithoutFault(graph, [graph.start])].some((node) =>
         isHarmed(node.state, (goal) => graph.canReach(node, goal)),
       );
       const { nodes } = system.board(crashed);

@@ -15,7 +15,7 @@ export const faultKinds = [
 export type FaultKind = (typeof faultKinds)[number];
 
 /** Every search allows this many faults, of which at most one is a lost zone. */
-export const MOST_FAULTS = 3;
+export const MAX_SEARCH_FAULTS = 3;
 
 export const faultNames: Readonly<Record<FaultKind, string>> = {
   crash: 'a crash',

@@ -3,11 +3,11 @@ import { assert } from '#base/assert.ts';
 import { search } from '#simulation/simulator/search.ts';
 import type { System } from '#simulation/simulator/system.ts';
 import type { FaultKind } from './faults.ts';
-import type { AnyHarmSearch, DesignModel, DesignSystem, SetUp } from './model.ts';
+import type { AnyHarmSearch, DesignModel, DesignSystem, DesignConfig } from './model.ts';
 import {
   createStateGraph,
-  following,
-  withoutFurtherFault,
+  followFaultEdges,
+  findReachableWithoutFault,
   type GraphEdge,
   type GraphNode,
   type StateGraph,
@@ -17,7 +17,7 @@ import {
  * Lost zones are asked about separately. Otherwise, with all servers in one zone, "the zone is lost" would be the answer
  * to everything, and would hide what the settings do. In the scope `zone`, exactly one of the faults is a lost zone.
  */
-export type Scope = 'servers' | 'zone';
+export type FaultScope = 'servers' | 'zone';
 
 export type FaultPair = readonly [FaultKind, FaultKind];
 
@@ -26,7 +26,12 @@ export interface HarmFinder {
   /** The kinds of fault that it tries. */
   readonly faults: readonly FaultKind[];
   /** The moves of a shortest run with at most this many faults, or `null` if there is none. `only` allows one kind. */
-  readonly find: (question: string, scope: Scope, mostFaults: number, only?: FaultKind) => readonly unknown[] | null;
+  readonly find: (
+    question: string,
+    scope: FaultScope,
+    mostFaults: number,
+    only?: FaultKind,
+  ) => readonly unknown[] | null;
   /** Every combination of two kinds of fault, apart from a lost zone, that does the harm. The mildest come first. */
   readonly pairs: (question: string) => readonly FaultPair[];
   /** How many different states all searches so far have met. */
@@ -46,13 +51,13 @@ interface Position {
 /** Far more than any set-up needs. It only stops a model whose states have no end. */
 const MOST_POSITIONS = 1_000_000;
 
-export function createHarmFinder(model: DesignModel, { settings, ruledOut }: SetUp): HarmFinder {
+export function createHarmFinder(model: DesignModel, { settings, ruledOut }: DesignConfig): HarmFinder {
   const searches = model.searches(settings);
   const graphs = new Map<unknown, Graph>();
 
   const faults = model.faults.filter((kind) => !ruledOut.includes(kind));
 
-  function graphOf(question: string, scope: Scope) {
+  function graphOf(question: string, scope: FaultScope) {
     const { system: given, isHarmed } = searches[question] as AnyHarmSearch;
     const key = scope === 'servers' ? given.keyWithoutZones : undefined;
     const system = key ? { ...given, key } : given;
@@ -65,8 +70,8 @@ export function createHarmFinder(model: DesignModel, { settings, ruledOut }: Set
     const { graph, isHarmed } = graphOf(question, 'servers');
     const kinds: readonly FaultKind[] = faults.filter((kind) => kind !== 'lostZone');
     const after = (nodes: ReadonlySet<Node>, kind: FaultKind): ReadonlySet<Node> =>
-      withoutFurtherFault(graph, following(graph, nodes, kind));
-    const calm = withoutFurtherFault(graph, [graph.start]);
+      findReachableWithoutFault(graph, followFaultEdges(graph, nodes, kind));
+    const calm = findReachableWithoutFault(graph, [graph.start]);
     const struck = new Map(kinds.map((kind) => [kind, after(calm, kind)]));
     const harms = (first: FaultKind, second: FaultKind): boolean =>
       [...after(struck.get(first) ?? new Set(), second)].some((node) =>
@@ -80,7 +85,7 @@ export function createHarmFinder(model: DesignModel, { settings, ruledOut }: Set
     );
   }
 
-  function find(question: string, scope: Scope, mostFaults: number, only?: FaultKind): readonly unknown[] | null {
+  function find(question: string, scope: FaultScope, mostFaults: number, only?: FaultKind): readonly unknown[] | null {
     const { system, graph, isHarmed } = graphOf(question, scope);
     const result = search(
       withFaults(graph, scope, mostFaults, (fault) => !ruledOut.includes(fault) && (only ?? fault) === fault),
@@ -103,7 +108,7 @@ export function createHarmFinder(model: DesignModel, { settings, ruledOut }: Set
 
 function withFaults(
   graph: Graph,
-  scope: Scope,
+  scope: FaultScope,
   mostFaults: number,
   isAllowed: (fault: FaultKind) => boolean,
 ): System<Position, Edge> {

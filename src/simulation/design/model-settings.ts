@@ -1,6 +1,6 @@
 /** Keeps the settings of a model consistent while they are changed one by one, and checks those that come from outside. */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { DesignModel, Setting, SettingValues } from './model.ts';
+import type { DesignModel, DesignSetting, SettingValues } from './model.ts';
 
 /**
  * Gives every setting that applies a value: the wanted one if it is on offer, and otherwise the default. Without
@@ -17,7 +17,7 @@ export function completeSettings(model: DesignModel, wanted: SettingValues = {})
 }
 
 /** Like `completeSettings`, but says in a sentence why a wanted value cannot be had, or why the model refuses them. */
-export function checkedSettings(model: DesignModel, wanted: SettingValues): Result<SettingValues, string> {
+export function validateDesignSettings(model: DesignModel, wanted: SettingValues): Result<SettingValues, string> {
   const settings = completeSettings(model, wanted);
   for (const [id, value] of Object.entries(wanted)) {
     const setting = model.settings.find((one) => one.id === id);
@@ -32,11 +32,11 @@ export function checkedSettings(model: DesignModel, wanted: SettingValues): Resu
 
 /** A setting whose choices are always the same. Each is a value, and its label if that differs. */
 export function fixedSetting(
-  head: Omit<Setting, 'choices' | 'initial'>,
+  head: Omit<DesignSetting, 'choices' | 'initial'>,
   initial: string,
   choices: readonly (readonly [value: string, label?: string])[],
   applies: (earlier: SettingValues) => boolean = () => true,
-): Setting {
+): DesignSetting {
   const offered = choices.map(([value, label = value]) => ({ value, label }));
   return { ...head, choices: (earlier) => (applies(earlier) ? offered : []), initial: () => initial };
 }

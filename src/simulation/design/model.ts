@@ -14,7 +14,7 @@ export type SettingValues = Readonly<Record<string, string>>;
 export interface DesignModel {
   readonly id: string;
   /** In the order of the form. The choices of a setting may depend on the settings before it. */
-  readonly settings: readonly Setting[];
+  readonly settings: readonly DesignSetting[];
   /** The kinds of fault that occur in the model, which the learner may rule out. */
   readonly faults: readonly FaultKind[];
   readonly questions: readonly DesignQuestion[];
@@ -27,7 +27,7 @@ export interface DesignModel {
   readonly searches: (settings: SettingValues) => Readonly<Record<string, AnyHarmSearch>>;
 }
 
-export interface Setting {
+export interface DesignSetting {
   /** Links hold the id and the values of the choices, so neither may change after a release. */
   readonly id: string;
   readonly label: string;
@@ -124,7 +124,7 @@ export interface HarmSearch<State, Move> {
 export type AnyHarmSearch = HarmSearch<any, any>;
 
 /** What a learner has entered. */
-export interface SetUp {
+export interface DesignConfig {
   readonly model: string;
   readonly settings: SettingValues;
   /** The kinds of fault that the search leaves out. */

@@ -75,7 +75,7 @@ export function createStateGraph<State, Move>(system: DesignSystem<State, Move>)
 }
 
 /** The states that one move of this kind leads to from any of these. */
-export function following<State, Move>(
+export function followFaultEdges<State, Move>(
   graph: StateGraph<State, Move>,
   nodes: Iterable<GraphNode<State, Move>>,
   kind: FaultKind,
@@ -88,7 +88,7 @@ export function following<State, Move>(
 }
 
 /** These states, and all that can follow from them without a fault. */
-export function withoutFurtherFault<State, Move>(
+export function findReachableWithoutFault<State, Move>(
   graph: StateGraph<State, Move>,
   nodes: Iterable<GraphNode<State, Move>>,
 ): ReadonlySet<GraphNode<State, Move>> {

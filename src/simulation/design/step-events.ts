@@ -73,18 +73,18 @@ export const failureLabels = { crash: 'crashes', powerLoss: 'loses power', lostD
 export const when = (condition: boolean, ...events: readonly StepEvent[]): readonly StepEvent[] =>
   condition ? events : [];
 
-export const indicesWhere = <Item>(
+export const findIndices = <Item>(
   items: readonly Item[],
   test: (item: Item, index: number) => boolean,
 ): readonly number[] => items.flatMap((item, index) => (test(item, index) ? index : []));
 
-export const briefOutage = (node: number, label: string = failureLabels.crash): readonly StepEvent[] => [
+export const briefOutageEvents = (node: number, label: string = failureLabels.crash): readonly StepEvent[] => [
   mark('stop', node, label),
   mark('recovery', node, 'restarts'),
 ];
 
 /** The `source` sends a write to the `replicas`, which then hold it as `held` says, and acknowledge it. */
-export const replication = (
+export const replicationEvents = (
   source: number,
   replicas: readonly number[],
   write: string,

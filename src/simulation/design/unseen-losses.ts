@@ -3,7 +3,7 @@
  * apart from the models and the course, because a saved review and a course for an earlier release have to name them too.
  * Wherever a careful answer has an entry, each riskier answer has one as well, so that it never looks calmer.
  */
-import { holds, type SettingCondition } from './condition.ts';
+import { matchesCondition, type SettingCondition } from './condition.ts';
 import type { SettingValues } from './model.ts';
 
 interface UnseenLoss {
@@ -135,12 +135,12 @@ const lossesByModel: Readonly<Record<string, readonly UnseenLoss[]>> = {
   ],
 };
 
-export const UNSEEN_LOSSES = 'Data loss outside the model';
+export const UNSEEN_LOSSES_HEADING = 'Data loss outside the model';
 
 /** The question whose harm a model's unseen losses cause. */
-export const unseenQuestionOf = (model: string): string => (model === 'retry' ? 'doneTwice' : 'lostWrite');
+export const getUnseenLossQuestionId = (model: string): string => (model === 'retry' ? 'doneTwice' : 'lostWrite');
 
-export const unseenLossesOf = (model: string, settings: SettingValues): readonly string[] =>
+export const listUnseenLosses = (model: string, settings: SettingValues): readonly string[] =>
   Object.hasOwn(lossesByModel, model)
-    ? (lossesByModel[model] ?? []).filter(({ when }) => holds(when, settings)).map(({ text }) => text)
+    ? (lossesByModel[model] ?? []).filter(({ when }) => matchesCondition(when, settings)).map(({ text }) => text)
     : [];

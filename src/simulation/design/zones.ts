@@ -1,6 +1,6 @@
 /** Where the servers stand. A placement such as "1+2" counts the servers in each of up to three zones. */
-import type { Setting, SettingValues } from './model.ts';
-import { alert, indicesWhere, mark, type StepEvent } from './step-events.ts';
+import type { DesignSetting, SettingValues } from './model.ts';
+import { alert, findIndices, mark, type StepEvent } from './step-events.ts';
 
 const MOST_ZONES = 3;
 
@@ -8,7 +8,7 @@ const MOST_ZONES = 3;
  * The setting `zones`. With `firstServer`, such as "The primary", the first server has a part of its own, so "1+2"
  * differs from "2+1". It starts with one zone, which flatters nobody, and keeps the number of zones when servers are added.
  */
-export function zonesSetting(serverCount: (earlier: SettingValues) => number, firstServer?: string): Setting {
+export function zonesSetting(serverCount: (earlier: SettingValues) => number, firstServer?: string): DesignSetting {
   return {
     id: 'zones',
     label: 'Where are the servers?',
@@ -30,7 +30,7 @@ export function zonesSetting(serverCount: (earlier: SettingValues) => number, fi
 }
 
 /** Like `zonesSetting`, for a product that spreads its replicas evenly over the zones by itself. */
-export function evenZonesSetting(serverCount: (earlier: SettingValues) => number): Setting {
+export function evenZonesSetting(serverCount: (earlier: SettingValues) => number): DesignSetting {
   const setting = zonesSetting(serverCount);
   const isEven = (counts: readonly number[]): boolean => Math.max(...counts) - Math.min(...counts) <= 1;
   return {
@@ -50,17 +50,17 @@ export function keyByZone(servers: readonly string[], zones?: readonly number[])
 }
 
 /** The zone of each server, counted from 0: "1+2" gives 0, 1, 1. */
-export const zoneOfEachServer = (placement: string): readonly number[] =>
+export const parseZonePlacement = (placement: string): readonly number[] =>
   placement.split('+').flatMap((count, zone) => Array.from({ length: Number(count) }, () => zone));
 
 export const zoneName = (zone: number): string => `Zone ${zone + 1}`;
 
 /** What a lost zone draws. `zones` has the zone of each node. */
-export const zoneLoss = (zones: readonly number[], zone: number, name = zoneName(zone)): readonly StepEvent[] => [
+export const zoneLossEvents = (zones: readonly number[], zone: number, name = zoneName(zone)): readonly StepEvent[] => [
   alert(`${name} is lost`),
   mark(
     'stop',
-    indicesWhere(zones, (each) => each === zone),
+    findIndices(zones, (each) => each === zone),
     'lost',
   ),
 ];

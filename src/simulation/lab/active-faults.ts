@@ -3,9 +3,9 @@ import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import type { NetworkFault } from '#simulation/simulator/schedule-options.ts';
 import type { World } from '#simulation/simulator/world.ts';
-import { healing, nodesCutOff, reconnecting, splitsAmong } from './cut-links.ts';
-import type { LabSetUp } from './lab-config.ts';
-import type { Past } from './lab-settings.ts';
+import { toHealMoves, findCutOffNodes, findLinksToReconnect, findNetworkSplits } from './cut-links.ts';
+import type { LabConfig } from './lab-config.ts';
+import type { RunPath } from './lab-settings.ts';
 
 export interface ActiveFault {
   /** Such as "B is down". For a cut, what stands on each side of it. */
@@ -18,13 +18,13 @@ export interface ActiveFault {
 }
 
 /** `past` is what has led to this world, because the reader may have repaired the network on the way. */
-export function activeFaults(
-  { names, order, timed }: LabSetUp,
+export function listActiveFaults(
+  { names, order, timed }: LabConfig,
   world: World<AnyProtocol>,
-  { made }: Past,
+  { made }: RunPath,
 ): readonly ActiveFault[] {
   const list = (nodes: readonly NodeId[]): string => nodes.map((node) => names[node]).join(', ');
-  const cutOff = nodesCutOff(world, order);
+  const cutOff = findCutOffNodes(world, order);
   const connected = order.filter((node) => !cutOff.includes(node));
   return [
     ...order.flatMap((node): ActiveFault[] => {
@@ -40,12 +40,12 @@ export function activeFaults(
     ...cutOff.map((node) => ({
       text: `${names[node]} is cut off`,
       repair: `Reconnect ${names[node]}`,
-      moves: healing(reconnecting(world, node, order)),
+      moves: toHealMoves(findLinksToReconnect(world, node, order)),
     })),
-    ...splitsAmong(world, connected).map(({ sides: [ones, others], links }) => ({
+    ...findNetworkSplits(world, connected).map(({ sides: [ones, others], links }) => ({
       text: [list(ones), list(others)] as const,
       repair: `Repair the network between ${list(ones)} and ${list(others)}`,
-      moves: healing(links),
+      moves: toHealMoves(links),
     })),
     ...networkFault(
       (['loss', 'duplication'] as const).filter(

@@ -3,27 +3,27 @@
  * network that treats every link and every server alike hardly ever meets them. So each run has moods of its own: some
  * links are slow in it, some timers fire often, and some kinds of faults do not happen at all.
  */
-import { randomFrom, type Random } from '#base/random.ts';
-import type { Example } from '#simulation/protocols/kit/catalog-entry.ts';
-import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { createRandom, type Random } from '#base/random.ts';
+import type { ProtocolExample } from '#simulation/protocols/kit/catalog-entry.ts';
+import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
 import { brokenInvariant } from '#simulation/simulator/checkers/invariants.ts';
 import type { Move } from '#simulation/simulator/move.ts';
-import { moves } from '#simulation/simulator/moves.ts';
+import { listPossibleMoves } from '#simulation/simulator/moves.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { World } from '#simulation/simulator/world.ts';
 
 type AnyMove = Move<AnyProtocol>;
 type AnyWorld = World<AnyProtocol>;
-type AnyExample = Example<AnyProtocol>;
+type AnyExample = ProtocolExample<AnyProtocol>;
 type Goal = (world: AnyWorld) => boolean;
 
 /** A short run in which a missing rule does harm. `null` if this seed leads to none. */
-export const harmfulRun = (example: AnyExample, seed: number): readonly AnyMove[] | null =>
-  runTo(example, (world) => brokenInvariant(example.invariants, world) !== null, seed);
+export const fuzzForViolation = (example: AnyExample, seed: number): readonly AnyMove[] | null =>
+  fuzzForGoal(example, (world) => brokenInvariant(example.invariants, world) !== null, seed);
 
 /** A short run that reaches a goal within the bounds of the example. `null` if this seed leads to none. */
-export function runTo(example: AnyExample, isGoal: Goal, seed: number): readonly AnyMove[] | null {
-  const found = unluckyRun(example, isGoal, randomFrom(seed));
+export function fuzzForGoal(example: AnyExample, isGoal: Goal, seed: number): readonly AnyMove[] | null {
+  const found = unluckyRun(example, isGoal, createRandom(seed));
   return found && shortened(example, isGoal, found);
 }
 
@@ -31,8 +31,11 @@ export function runTo(example: AnyExample, isGoal: Goal, seed: number): readonly
  * The moves that a search would try in a world. There are none outside the bounds of the example, where even the correct
  * protocol may break, because the bounds include what it assumes.
  */
-export const movesWithin = ({ config, within, withoutIdlePackets }: AnyExample, world: AnyWorld): readonly AnyMove[] =>
-  (within?.(withoutIdlePackets?.(world) ?? world) ?? true) ? moves(config, world) : [];
+export const listMovesWithinBounds = (
+  { config, within, withoutIdlePackets }: AnyExample,
+  world: AnyWorld,
+): readonly AnyMove[] =>
+  (within?.(withoutIdlePackets?.(world) ?? world) ?? true) ? listPossibleMoves(config, world) : [];
 
 /** A run that has not reached its goal within this many moves is given up. */
 const MOST_MOVES = 80;
@@ -47,16 +50,16 @@ function unluckyRun(example: AnyExample, isGoal: Goal, random: Random): readonly
   };
   const made: AnyMove[] = [];
   let world = initialWorld(example.config);
-  let possible = movesWithin(example, world);
+  let possible = listMovesWithinBounds(example, world);
   while (made.length < MOST_MOVES) {
     const weights = possible.map((move) => moodOf(move.kind) * moodOf(subjectOf(move)));
     let left = random() * weights.reduce((sum, weight) => sum + weight, 0);
     const index = weights.findIndex((weight) => (left -= weight) <= 0);
     const move = possible[index];
     if (move === undefined) return null;
-    const after = apply(example.config, world, move);
+    const after = applyMove(example.config, world, move);
     if (isGoal(after)) return [...made, move];
-    const next = movesWithin(example, after);
+    const next = listMovesWithinBounds(example, after);
     // A move that leaves the bounds would end the run, so another one is chosen in its place.
     if (next.length === 0) possible = possible.toSpliced(index, 1);
     else {
@@ -81,10 +84,10 @@ function partToGoal(example: AnyExample, isGoal: Goal, wanted: readonly AnyMove[
   const made: AnyMove[] = [];
   let world = initialWorld(example.config);
   for (const each of wanted) {
-    const move = movesWithin(example, world).find((possible) => isSameMove(possible, each));
+    const move = listMovesWithinBounds(example, world).find((possible) => isSameMove(possible, each));
     if (move === undefined) return null;
     made.push(move);
-    world = apply(example.config, world, move);
+    world = applyMove(example.config, world, move);
     if (isGoal(world)) return made;
   }
   return null;

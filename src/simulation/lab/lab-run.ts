@@ -3,26 +3,26 @@
  * happened lately, and checks each world. It knows no clock and no screen.
  */
 import type { Move } from '#simulation/simulator/move.ts';
-import { moves } from '#simulation/simulator/moves.ts';
+import { listPossibleMoves } from '#simulation/simulator/moves.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { NetworkFault } from '#simulation/simulator/schedule-options.ts';
-import { startRun, type Happening } from '#simulation/simulator/schedule.ts';
+import { startTimedRun, type TimedMove } from '#simulation/simulator/schedule.ts';
 import type { World } from '#simulation/simulator/world.ts';
-import type { LabSetUp } from './lab-config.ts';
-import { isFault } from './narration/fault-events.ts';
+import type { LabConfig } from './lab-config.ts';
+import { isFaultMove } from './narration/fault-events.ts';
 import type { LabEvent } from './narration/lab-event.ts';
-import { createNarrator } from './narration/narrator.ts';
-import type { Past, Span } from './lab-settings.ts';
-import { violationIn, type Violation } from './violations.ts';
+import { createLabNarrator } from './narration/narrator.ts';
+import type { RunPath, NumericRange } from './lab-settings.ts';
+import { findLabViolation, type LabViolation } from './violations.ts';
 
 /** How many happenings can be looked at again. */
-export const KEPT = 2_000;
+export const RUN_HISTORY_SIZE = 2_000;
 
-export const nothingYet: Past = { steps: 0, made: [] };
+export const emptyRunPath: RunPath = { steps: 0, made: [] };
 
 /** A happening, and the past that leads to it. */
-export interface Kept extends Happening<AnyProtocol> {
-  readonly past: Past;
+export interface RunHistoryEntry extends TimedMove<AnyProtocol> {
+  readonly past: RunPath;
   /** `null` if the move did not matter. */
   readonly event: LabEvent | null;
 }
@@ -35,19 +35,19 @@ export interface LabRun {
   /** How many moves have been made, without the ticks of clocks. */
   readonly count: () => number;
   /** The latest happenings, the oldest first. */
-  readonly kept: () => readonly Kept[];
+  readonly kept: () => readonly RunHistoryEntry[];
   /** The world before the first happening that is kept. */
   readonly before: () => World<AnyProtocol>;
   readonly world: () => World<AnyProtocol>;
-  readonly past: () => Past;
+  readonly past: () => RunPath;
   /** How many events of this kind there have been, or of any kind. */
   readonly events: (kind?: LabEvent['kind']) => number;
   /** When a packet was sent and when it arrives, or when a timer was set and when it fires. */
-  readonly spanOf: (thing: object) => Span | undefined;
+  readonly spanOf: (thing: object) => NumericRange | undefined;
   /** Whether a move is planned until that time. */
   readonly isDue: (until: number) => boolean;
   /** The first violation. The run stops there once, and can then be continued. */
-  readonly violation: () => Violation | null;
+  readonly violation: () => LabViolation | null;
   readonly hasEnded: () => boolean;
   /**
    * Lets time pass up to `until`, as long as `mayGoOn` allows it. Returns false if it did not get there, also because of
@@ -72,34 +72,34 @@ const UNWATCHED = 2;
 
 /** Starts a run, and takes it to the position that `past` leads to. `onHappening` hears of all, also of those not kept. */
 export function createLabRun(
-  setUp: LabSetUp,
-  past: Past = nothingYet,
-  onHappening?: (happening: Kept, isByHand: boolean) => void,
+  setUp: LabConfig,
+  past: RunPath = emptyRunPath,
+  onHappening?: (happening: RunHistoryEntry, isByHand: boolean) => void,
 ): LabRun {
   const { config, settings, timed, start, invariants } = setUp;
-  const spans = new WeakMap<object, Span>();
+  const spans = new WeakMap<object, NumericRange>();
   const onPlanned = (thing: object | null, from: number, until: number): void => {
     // A packet that waited for a paused node is planned again, but it has arrived already.
     if (thing && (until > from || !spans.has(thing))) spans.set(thing, [from, until]);
   };
   const options = { ...timed, onPlanned };
   const run =
-    setUp.follow?.(options, (fault) => repairNetwork(fault)) ?? startRun(config, settings.seed, options, start);
-  const narrate = createNarrator(setUp);
+    setUp.follow?.(options, (fault) => repairNetwork(fault)) ?? startTimedRun(config, settings.seed, options, start);
+  const narrate = createLabNarrator(setUp);
   const events = new Map<LabEvent['kind'] | undefined, number>();
-  let kept: Kept[] = [];
+  let kept: RunHistoryEntry[] = [];
   let before = start;
   let world = start;
   let steps = 0;
-  let made: Past['made'] = [];
+  let made: RunPath['made'] = [];
   let count = 0;
   let now = 0;
   let movedAt = 0;
   let isIdle = false;
-  let violation = violationIn(invariants, start, 0, 0);
+  let violation = findLabViolation(invariants, start, 0, 0);
 
   /** Returns true if this happening has broken an invariant. */
-  const take = (happening: Happening<AnyProtocol>, isByHand = false): boolean => {
+  const take = (happening: TimedMove<AnyProtocol>, isByHand = false): boolean => {
     const earlier = world;
     now = movedAt = happening.at;
     world = happening.world;
@@ -108,27 +108,27 @@ export function createLabRun(
     else {
       count++;
       const { event, replacesLast } = narrate(earlier, happening, isByHand);
-      if (replacesLast) kept.push({ ...(kept.pop() as Kept), event: null });
+      if (replacesLast) kept.push({ ...(kept.pop() as RunHistoryEntry), event: null });
       else if (event) for (const kind of [event.kind, undefined]) events.set(kind, (events.get(kind) ?? 0) + 1);
       const latest = { ...happening, past: { steps, made }, event };
       kept.push(latest);
       onHappening?.(latest, isByHand);
-      if (kept.length >= 2 * KEPT) {
-        before = kept[kept.length - KEPT - 1]?.world ?? before;
-        kept = kept.slice(-KEPT);
+      if (kept.length >= 2 * RUN_HISTORY_SIZE) {
+        before = kept[kept.length - RUN_HISTORY_SIZE - 1]?.world ?? before;
+        kept = kept.slice(-RUN_HISTORY_SIZE);
       }
     }
     if (violation !== null) return false;
-    violation = violationIn(invariants, world, happening.at, count);
+    violation = findLabViolation(invariants, world, happening.at, count);
     return violation !== null;
   };
-  const next = (until: number): Happening<AnyProtocol> | undefined => {
+  const next = (until: number): TimedMove<AnyProtocol> | undefined => {
     const happening = run.next(until);
     if (happening) steps++;
     return happening;
   };
   const makeAt = (index: number): void => {
-    const move = moves(config, world)[index];
+    const move = listPossibleMoves(config, world)[index];
     if (move === undefined) return;
     made = [...made, { after: steps, index }];
     isIdle = false;
@@ -185,7 +185,7 @@ export function createLabRun(
         const { kind } = happening.move;
         const hasBroken = take(happening);
         // The links of a server that is cut off fail one by one, but at the same moment.
-        const goesOn = isFault(happening.move) && run.isDue(now, kind);
+        const goesOn = isFaultMove(happening.move) && run.isDue(now, kind);
         if (hasBroken || (kind !== 'tick' && kept.at(-1)?.event && !goesOn)) return true;
         ticks = kind === 'tick' ? ticks + 1 : 0;
         if (ticks >= IDLE_TICKS) isIdle = true;
@@ -204,7 +204,7 @@ export function createLabRun(
       isIdle = true;
       return false;
     },
-    make: (move) => makeAt(moves(config, world).findIndex((possible) => isSame(possible, move))),
+    make: (move) => makeAt(listPossibleMoves(config, world).findIndex((possible) => isSame(possible, move))),
     repairNetwork,
   };
 }

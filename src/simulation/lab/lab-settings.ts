@@ -14,7 +14,7 @@ export interface LabFault {
   readonly other?: number;
 }
 
-export type Span = readonly [least: number, most: number];
+export type NumericRange = readonly [least: number, most: number];
 
 export interface LabSettings {
   /** An id of the catalog. */
@@ -27,13 +27,13 @@ export interface LabSettings {
   readonly options?: Readonly<Record<string, unknown>> | undefined;
   readonly seed: number;
   /** In units of virtual time. */
-  readonly latency?: Span | undefined;
+  readonly latency?: NumericRange | undefined;
   /** The share of messages that are lost, 0 to 1. */
   readonly loss?: number | undefined;
   /** The share of messages that arrive twice, 0 to 1. */
   readonly duplication?: number | undefined;
   /** How long a client waits before it asks. */
-  readonly thinkTime?: Span | undefined;
+  readonly thinkTime?: NumericRange | undefined;
   /** How many of the nodes that ask do so. */
   readonly clients?: number | undefined;
   /** How often each client makes its requests. */
@@ -57,10 +57,10 @@ export interface LabSettings {
   /** Compares the run that the other settings lead to with a changed one. */
   readonly change?: ChosenChange | undefined;
   /** Where the changed run stands, if it is the one on the board. */
-  readonly changed?: RunPlace | undefined;
+  readonly changed?: RunLocation | undefined;
 }
 
-export type RunPlace = Pick<LabSettings, 'position' | 'time'>;
+export type RunLocation = Pick<LabSettings, 'position' | 'time'>;
 
 export interface ChosenChange {
   /** Such as `preVote~true` or `size~5`. Links hold it, so it must not change. */
@@ -70,7 +70,7 @@ export interface ChosenChange {
 }
 
 /** What leads to a position: how many moves the schedule has made, and what the reader has done in between. */
-export interface Past {
+export interface RunPath {
   readonly steps: number;
   readonly made: readonly Intervention[];
 }
@@ -81,13 +81,13 @@ export type Intervention = { readonly after: number } & (
   | { readonly repaired: NetworkFault }
 );
 
-export interface SharedPosition extends Past {
+export interface SharedPosition extends RunPath {
   /** The first digits of a digest of the world there, which shows whether the lab has changed since. */
   readonly end: string;
 }
 
 /** What may be chosen: enough to see anything, and never so much that a phone runs out of memory. */
-export const limits = {
+export const labLimits = {
   seed: [0, 4_294_967_295],
   latency: [0, 10_000],
   share: [0, 0.9],
@@ -96,16 +96,16 @@ export const limits = {
   rounds: [1, 50],
   clockRate: [0.1, 10],
   at: [0, 1_000_000],
-} as const satisfies Readonly<Record<string, Span>>;
+} as const satisfies Readonly<Record<string, NumericRange>>;
 
 /** How many faults a set-up may have. */
-export const MOST_LAB_FAULTS = 60;
+export const MAX_LAB_FAULTS = 60;
 
 /** A network that loses and repeats nothing. A link that says neither gets the network of the protocol's example. */
 export const healthyNetwork = { loss: 0, duplication: 0 } as const;
 
 /** Five Raft servers, and a client that keeps writing. */
-export const firstSettings: LabSettings = { protocol: 'raft', size: 5, seed: 1, rounds: 50, ...healthyNetwork };
+export const initialLabSettings: LabSettings = { protocol: 'raft', size: 5, seed: 1, rounds: 50, ...healthyNetwork };
 
-export const defaultSettings = (protocol: string): LabSettings =>
-  protocol === firstSettings.protocol ? firstSettings : { protocol, seed: 1, ...healthyNetwork };
+export const getDefaultLabSettings = (protocol: string): LabSettings =>
+  protocol === initialLabSettings.protocol ? initialLabSettings : { protocol, seed: 1, ...healthyNetwork };

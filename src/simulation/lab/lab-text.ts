@@ -1,22 +1,22 @@
 /** What the lab says. */
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
-import type { Operation } from '#simulation/simulator/checkers/history.ts';
+import type { RecordedOperation } from '#simulation/simulator/checkers/history.ts';
 import type { RegisterOp } from '#simulation/simulator/checkers/specs.ts';
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { RunConfig, World } from '#simulation/simulator/world.ts';
-import type { LabSetUp } from './lab-config.ts';
-import type { Moment } from './moment.ts';
+import type { LabConfig } from './lab-config.ts';
+import type { LabMoment } from './moment.ts';
 import type { LabFault, LabFaultKind } from './lab-settings.ts';
 
 /** A moment or a length of virtual time, with the unit of its protocol: "1,204 ms", "2.5 s". */
-export function timeText(at: number, { timeUnit = 'ms' }: Pick<CatalogEntry, 'timeUnit'>): string {
+export function formatVirtualTime(at: number, { timeUnit = 'ms' }: Pick<CatalogEntry, 'timeUnit'>): string {
   const number = at.toLocaleString('en', at < 100 ? { maximumSignificantDigits: 3 } : { maximumFractionDigits: 0 });
   return `${number} ${timeUnit}`;
 }
 
 /** The label of a field that takes a time. */
-export const timeLabel = (label: string, { timeUnit }: Pick<CatalogEntry, 'timeUnit'>): string =>
+export const formatTimeFieldLabel = (label: string, { timeUnit }: Pick<CatalogEntry, 'timeUnit'>): string =>
   `${label}, in ${timeUnit === 's' ? 'seconds' : 'ms'}`;
 
 export interface MomentText {
@@ -27,13 +27,16 @@ export interface MomentText {
 }
 
 /** The moment that is looked at. */
-export function momentText({ setUp, run, cursor, at }: Moment): MomentText {
+export function formatLabMoment({ setUp, run, cursor, at }: LabMoment): MomentText {
   const move = run.count() - run.kept().length + cursor + 1;
-  return { time: at === 0 && move > 0 ? null : timeText(at, setUp.entry), move: `move ${move.toLocaleString('en')}` };
+  return {
+    time: at === 0 && move > 0 ? null : formatVirtualTime(at, setUp.entry),
+    move: `move ${move.toLocaleString('en')}`,
+  };
 }
 
 /** What a node holds, such as "holds x, version 2 by A". Of a long row, it names only the last cells. */
-export function holdingsText({ facts = [], row }: NodeSummary): string {
+export function formatNodeState({ facts = [], row }: NodeSummary): string {
   const cells = (row?.cells ?? []).filter(({ mark }) => mark !== 'removed').map(({ text }) => text);
   const shown = cells.length > 4 ? ['…', ...cells.slice(-4)] : cells;
   return [
@@ -42,7 +45,7 @@ export function holdingsText({ facts = [], row }: NodeSummary): string {
   ].join(', ');
 }
 
-export const faultWords: Readonly<Record<LabFaultKind, string>> = {
+export const labFaultVerbs: Readonly<Record<LabFaultKind, string>> = {
   crash: 'crashes',
   restart: 'restarts',
   pause: 'pauses',
@@ -52,11 +55,11 @@ export const faultWords: Readonly<Record<LabFaultKind, string>> = {
 };
 
 /** "At 400 ms: B crashes", "At 800 ms: the link between A and B is cut". */
-export function faultText({ at, kind, node, other }: LabFault, { names, entry }: LabSetUp): string {
+export function describeLabFault({ at, kind, node, other }: LabFault, { names, entry }: LabConfig): string {
   const name = names[node] ?? '';
   return other === undefined
-    ? `At ${timeText(at, entry)}: ${name} ${faultWords[kind]}`
-    : `At ${timeText(at, entry)}: the link between ${name} and ${names[other] ?? ''} ${kind === 'cut' ? 'is cut' : 'is restored'}`;
+    ? `At ${formatVirtualTime(at, entry)}: ${name} ${labFaultVerbs[kind]}`
+    : `At ${formatVirtualTime(at, entry)}: the link between ${name} and ${names[other] ?? ''} ${kind === 'cut' ? 'is cut' : 'is restored'}`;
 }
 
 export interface OperationLine {
@@ -68,7 +71,7 @@ export interface OperationLine {
 }
 
 /** What clients asked and were told up to a world, the latest first. */
-export function operationLines(
+export function listOperationLines(
   config: RunConfig<AnyProtocol>,
   names: readonly string[],
   { history }: World<AnyProtocol>,
@@ -94,12 +97,12 @@ export function operationLines(
 }
 
 /** As short as it fits beside a bar. */
-export const operationLabel = ({ op, returnedAt }: Operation<RegisterOp>): string => {
+export const formatOperationLabel = ({ op, returnedAt }: RecordedOperation<RegisterOp>): string => {
   if (op.kind === 'write') return `write ${op.value ?? 'nothing'}`;
   if (op.kind === 'read') return returnedAt === null ? 'read' : `read ${op.value ?? 'nothing'}`;
   return 'swap';
 };
 
 /** Makes a sentence of the reason that an invariant gives. Names such as etcd and db-0 and values such as x keep their small letter. */
-export const sentenceOf = (why: string): string =>
+export const formatViolationReason = (why: string): string =>
   `${why.replace(/\.$/, '').replace(/^(?!etcd|\w+-\d|[b-z]\d* )./, (letter) => letter.toUpperCase())}.`;

@@ -1,11 +1,11 @@
 /** One moment of a run, and what moves at that moment: the messages on their way and the timers that run down. */
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import type { Packet, World } from '#simulation/simulator/world.ts';
-import { optionsOf } from './assessment.ts';
-import { kindOf, type ShownKind } from './guides/guide.ts';
+import { resolveProtocolOptions } from './assessment.ts';
+import { classifyMessage, type MessageDisplayKind } from './guides/guide.ts';
 import type { StartedRun } from './start-run.ts';
 
-export interface Moment extends StartedRun {
+export interface LabMoment extends StartedRun {
   /** The position among the kept happenings of the last one so far. -1 is before the first. */
   readonly cursor: number;
   readonly world: World<AnyProtocol>;
@@ -14,24 +14,24 @@ export interface Moment extends StartedRun {
 }
 
 /** `looked` is `null` for the latest moment. */
-export function momentOf({ setUp, run }: StartedRun, looked: number | null, at?: number): Moment {
+export function getLabMoment({ setUp, run }: StartedRun, looked: number | null, at?: number): LabMoment {
   if (looked === null) return { setUp, run, cursor: run.kept().length - 1, world: run.world(), at: run.now() };
   const happening = run.kept()[looked];
   return { setUp, run, cursor: looked, world: happening?.world ?? run.before(), at: at ?? happening?.at ?? 0 };
 }
 
-export interface Flight {
+export interface InFlightMessage {
   readonly packet: Packet<AnyProtocol>;
-  readonly kind: ShownKind;
+  readonly kind: MessageDisplayKind;
   /** How much of its way it has come, from 0 to 1. */
   readonly way: number;
 }
 
-export const flightsAt = ({ setUp, run, world, at }: Moment): readonly Flight[] =>
+export const listInFlightMessages = ({ setUp, run, world, at }: LabMoment): readonly InFlightMessage[] =>
   world.network.map((packet) => {
     const [sent, arrives] = run.spanOf(packet) ?? [at, at];
     const way = arrives > sent ? share((at - sent) / (arrives - sent)) : 1;
-    return { packet, kind: kindOf(setUp, world, packet), way };
+    return { packet, kind: classifyMessage(setUp, world, packet), way };
   });
 
 export interface Countdown {
@@ -43,11 +43,11 @@ export interface Countdown {
 }
 
 /** The deadline of a node, or else its longest timer, because short timers only repeat or poll. */
-export function countdownAt({ setUp, run, world, at }: Moment, self: NodeId): Countdown | null {
+export function getNodeCountdown({ setUp, run, world, at }: LabMoment, self: NodeId): Countdown | null {
   const { config, guide, entry, settings, timed } = setUp;
   const node = world.nodes[self];
   if (node === undefined || node.status === 'down') return null;
-  const deadline = guide.deadline?.(node, optionsOf(entry, settings));
+  const deadline = guide.deadline?.(node, resolveProtocolOptions(entry, settings));
   if (deadline) {
     const left = Math.max(0, deadline.left) / (timed.clockRates?.[self] ?? 1);
     return { name: deadline.name, left, share: share(deadline.left / deadline.of) };

@@ -1,6 +1,6 @@
 /** How fast a run plays: quickly through routine, slowly while a message matters, and hardly at all while an event is read. */
-import { kindOf } from './guides/guide.ts';
-import type { Moment } from './moment.ts';
+import { classifyMessage } from './guides/guide.ts';
+import type { LabMoment } from './moment.ts';
 import type { LabEvent } from './narration/lab-event.ts';
 
 /** How long a message travels, whatever the units of its protocol are. */
@@ -13,11 +13,11 @@ const MESSAGES_PER_TIMER = 30;
 const LEAST_LATENCY = 0.001;
 
 /** Units of virtual time that pass in a millisecond. */
-export function paceAt({ setUp, world }: Moment, isReading: boolean): number {
+export function computePlaybackRate({ setUp, world }: LabMoment, isReading: boolean): number {
   const [least, most] = setUp.timed.link.latency;
   // Messages that wait for a paused node do not move, so they must not slow the run down.
   const matters = world.network.some(
-    (packet) => world.nodes[packet.to]?.status === 'up' && kindOf(setUp, world, packet) !== 'routine',
+    (packet) => world.nodes[packet.to]?.status === 'up' && classifyMessage(setUp, world, packet) !== 'routine',
   );
   const playingMs = matters ? MESSAGE_MS : ROUTINE_MESSAGE_MS;
   const messageMs = isReading ? MESSAGE_WHILE_READING_MS : playingMs;
@@ -28,4 +28,5 @@ export function paceAt({ setUp, world }: Moment, isReading: boolean): number {
 }
 
 /** How long the run waits at an event. */
-export const readingMs = (event: LabEvent | null | undefined): number => (event ? 600 + 25 * event.text.length : 0);
+export const estimateEventReadingMs = (event: LabEvent | null | undefined): number =>
+  event ? 600 + 25 * event.text.length : 0;

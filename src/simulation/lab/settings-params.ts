@@ -2,19 +2,19 @@
 import type { NetworkFault } from '#simulation/simulator/schedule-options.ts';
 import {
   labFaultKinds,
-  limits,
-  MOST_LAB_FAULTS,
+  labLimits,
+  MAX_LAB_FAULTS,
   type Intervention,
   type LabFault,
   type LabSettings,
   type SharedPosition,
-  type Span,
+  type NumericRange,
 } from './lab-settings.ts';
 
 /** A script has no more moves. */
 const MOST_LISTED = 300;
 
-export function linkText(settings: LabSettings): string {
+export function serialiseLabSettings(settings: LabSettings): string {
   const { protocol, broken, size, options, seed, latency, loss, duplication, thinkTime } = settings;
   const { clients, rounds, clockRates, faults, requests, names, ask, time, position, change, changed } = settings;
   const parts: readonly (readonly [name: string, value: string | number | undefined])[] = [
@@ -47,7 +47,7 @@ export function linkText(settings: LabSettings): string {
 }
 
 /** `undefined` where the parts of the link name no protocol. What they say and is no setting is left out. */
-export function settingsOf(parts: { get(name: string): string | null }): LabSettings | undefined {
+export function parseLabSettings(parts: { get(name: string): string | null }): LabSettings | undefined {
   const read = <Value>(name: string, parse: (value: string) => Value | undefined): Value | undefined => {
     const value = parts.get(name);
     return value === null ? undefined : parse(value);
@@ -60,22 +60,22 @@ export function settingsOf(parts: { get(name: string): string | null }): LabSett
     broken: read('without', (value) => value || undefined),
     size: read('size', whole([1, 99])),
     options: read('options', jsonObject),
-    seed: read('seed', whole(limits.seed)) ?? 1,
-    latency: read('latency', span(limits.latency)),
-    loss: read('loss', number(limits.share)),
-    duplication: read('copies', number(limits.share)),
-    thinkTime: read('think', span(limits.thinkTime)),
-    clients: read('clients', whole(limits.clients)),
+    seed: read('seed', whole(labLimits.seed)) ?? 1,
+    latency: read('latency', span(labLimits.latency)),
+    loss: read('loss', number(labLimits.share)),
+    duplication: read('copies', number(labLimits.share)),
+    thinkTime: read('think', span(labLimits.thinkTime)),
+    clients: read('clients', whole(labLimits.clients)),
     // When links had `hand`, clients made their requests only once unless the link said otherwise.
-    rounds: read('rounds', whole(limits.rounds)) ?? (byHand ? 1 : undefined),
-    clockRates: read('clocks', (value) => allOf(value.split('-'), number(limits.clockRate))),
+    rounds: read('rounds', whole(labLimits.rounds)) ?? (byHand ? 1 : undefined),
+    clockRates: read('clocks', (value) => allOf(value.split('-'), number(labLimits.clockRate))),
     faults: read('faults', (value) =>
-      value === '' ? [] : allOf(value.split('_').slice(0, MOST_LAB_FAULTS), (each) => faultIn(each)),
+      value === '' ? [] : allOf(value.split('_').slice(0, MAX_LAB_FAULTS), (each) => faultIn(each)),
     ),
     requests: read('requests', jsonList(Array.isArray)),
     names: read('names', jsonList(isText)),
     ask: parts.get('ask') ?? undefined,
-    time: read('time', number(limits.at)),
+    time: read('time', number(labLimits.at)),
     position: byHand ? (handPositionIn(byHand) ?? unreadable) : read('at', (value) => positionIn(value) ?? unreadable),
     change: read('change', (id) => ({
       id,
@@ -83,7 +83,7 @@ export function settingsOf(parts: { get(name: string): string | null }): LabSett
     })),
     changed: read('changed-at', (value) => ({
       position: positionIn(value) ?? unreadable,
-      time: read('changed-time', number(limits.at)),
+      time: read('changed-time', number(labLimits.at)),
     })),
     script: read('script', jsonList(isText)),
     told: read('told', jsonList(isToldFault)),
@@ -140,7 +140,7 @@ const faultText = ({ at, kind, node, other }: LabFault): string =>
 
 function faultIn(text: string): LabFault | undefined {
   const [atText = '', kindText, nodeText = '', otherText] = text.split('~');
-  const at = number(limits.at)(atText);
+  const at = number(labLimits.at)(atText);
   const kind = labFaultKinds.find((each) => each === kindText);
   const node = whole([0, 99])(nodeText);
   if (at === undefined || kind === undefined || node === undefined) return undefined;
@@ -151,22 +151,22 @@ function faultIn(text: string): LabFault | undefined {
 
 /** A number between two others. */
 const number =
-  ([least, most]: Span) =>
+  ([least, most]: NumericRange) =>
   (text: string): number | undefined => {
     const value = /^\d+(\.\d+)?$/.test(text) ? Number(text) : Number.NaN;
     return value >= least && value <= most ? value : undefined;
   };
 
 const whole =
-  (range: Span) =>
+  (range: NumericRange) =>
   (text: string): number | undefined => {
     const value = number(range)(text);
     return value !== undefined && Number.isInteger(value) ? value : undefined;
   };
 
 const span =
-  (range: Span) =>
-  (text: string): Span | undefined => {
+  (range: NumericRange) =>
+  (text: string): NumericRange | undefined => {
     const [least, most, ...rest] = text.split('-').map(number(range));
     return least === undefined || most === undefined || rest.length > 0 || least > most ? undefined : [least, most];
   };
@@ -197,7 +197,7 @@ const isText = (value: unknown): boolean => typeof value === 'string';
 const isToldFault = (value: unknown): boolean =>
   isObject(value) &&
   'at' in value &&
-  number(limits.at)(String(value.at)) !== undefined &&
+  number(labLimits.at)(String(value.at)) !== undefined &&
   'move' in value &&
   isText(value.move);
 

@@ -1,19 +1,19 @@
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
-import { hasDigest } from '#simulation/protocols/legacy-digests.ts';
+import { matchesStateDigest } from '#simulation/protocols/legacy-digests.ts';
 import { shortDigest } from '#simulation/simulator/digest.ts';
-import { moves } from '#simulation/simulator/moves.ts';
-import { scriptLine } from '#simulation/simulator/script-line.ts';
+import { listPossibleMoves } from '#simulation/simulator/moves.ts';
+import { formatScriptLine } from '#simulation/simulator/script-line.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
-import { createLabRun, type LabRun, nothingYet } from './lab-run.ts';
-import { labSetUp, type LabSetUp } from './lab-config.ts';
-import type { LabSettings, RunPlace } from './lab-settings.ts';
+import { createLabRun, type LabRun, emptyRunPath } from './lab-run.ts';
+import { buildLabConfig, type LabConfig } from './lab-config.ts';
+import type { LabSettings, RunLocation } from './lab-settings.ts';
 
 export interface StartedRun {
-  readonly setUp: LabSetUp;
+  readonly setUp: LabConfig;
   readonly run: LabRun;
 }
 
-export interface Start {
+export interface LabStartResult {
   /** The settings without those that only said where the run should stand. */
   readonly settings: LabSettings;
   /** `null` if the settings make no cluster. */
@@ -23,7 +23,7 @@ export interface Start {
 }
 
 /** Starts a run from the settings, and stops it where they say. */
-export function startLabRun(entries: readonly CatalogEntry[], wanted: LabSettings): Start {
+export function startLabRun(entries: readonly CatalogEntry[], wanted: LabSettings): LabStartResult {
   const {
     position: _position,
     script: _script,
@@ -35,22 +35,22 @@ export function startLabRun(entries: readonly CatalogEntry[], wanted: LabSetting
   } = wanted;
   const entry = entries.find(({ id }) => id === wanted.protocol);
   if (entry === undefined) return { settings, started: null, error: `There is no protocol “${wanted.protocol}”.` };
-  const made = labSetUp(entry, wanted);
+  const made = buildLabConfig(entry, wanted);
   if (!made.ok) return { settings, started: null, error: made.error };
 
   const setUp = made.value;
-  const { run, error } = runAt(setUp, wanted);
+  const { run, error } = restoreLabRun(setUp, wanted);
   return { settings: told ? { ...settings, faults: setUp.faults } : settings, started: { setUp, run }, error };
 }
 
 /** The run at the place that a link names. If it cannot get there, the error says why. */
-export function runAt(
-  setUp: LabSetUp,
-  { position, script, time }: RunPlace & Pick<LabSettings, 'script'>,
+export function restoreLabRun(
+  setUp: LabConfig,
+  { position, script, time }: RunLocation & Pick<LabSettings, 'script'>,
 ): { readonly run: LabRun; readonly error: string | null } {
   let run = createLabRun(setUp, position);
   let error: string | null = null;
-  if (position && !hasDigest(systemOf(setUp.config), run.world(), position.end)) {
+  if (position && !matchesStateDigest(systemOf(setUp.config), run.world(), position.end)) {
     const cause =
       position.end === ''
         ? 'The moves in this link are invalid or incomplete'
@@ -61,14 +61,14 @@ export function runAt(
   if (script && !playScript(setUp, run, script)) {
     error = 'The lab has changed since this link was made, so some of its moves couldn’t be replayed.';
   }
-  if (time !== undefined && !(position && error)) takeTo(run, time);
+  if (time !== undefined && !(position && error)) advanceRunTo(run, time);
   return { run, error };
 }
 
 /** What a link needs to lead to a kept happening, or with `null` to the latest moment. */
-export function placeOf({ setUp, run }: StartedRun, index: number | null): RunPlace {
+export function getRunLocation({ setUp, run }: StartedRun, index: number | null): RunLocation {
   const world = index === null ? run.world() : (run.kept()[index]?.world ?? run.before());
-  const past = (index === null ? run.past() : run.kept()[index]?.past) ?? nothingYet;
+  const past = (index === null ? run.past() : run.kept()[index]?.past) ?? emptyRunPath;
   const position = { ...past, end: shortDigest(systemOf(setUp.config), world) };
   // A run that was paused between two moves shows a later time than its last move has.
   const hasWaited = run.hasWaited() && (index === null || index === run.kept().length - 1);
@@ -76,14 +76,16 @@ export function placeOf({ setUp, run }: StartedRun, index: number | null): RunPl
 }
 
 /** Takes the run to a time. It stops once on the way if a rule is broken, and then goes on. */
-export function takeTo(run: LabRun, time: number): void {
+export function advanceRunTo(run: LabRun, time: number): void {
   if (!run.advance(time, () => true)) run.advance(time, () => true);
 }
 
 /** Makes the moves of a script, and returns whether all of them were possible. */
-function playScript({ config }: LabSetUp, run: LabRun, script: readonly string[]): boolean {
+function playScript({ config }: LabConfig, run: LabRun, script: readonly string[]): boolean {
   return script.every((line) => {
-    const move = moves(config, run.world()).find((possible) => scriptLine(config, run.world(), possible) === line);
+    const move = listPossibleMoves(config, run.world()).find(
+      (possible) => formatScriptLine(config, run.world(), possible) === line,
+    );
     if (move) run.make(move);
     return move !== undefined;
   });

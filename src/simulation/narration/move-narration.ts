@@ -15,11 +15,11 @@ import type {
 } from '#simulation/simulator/protocol.ts';
 import type { World } from '#simulation/simulator/world.ts';
 
-export interface ProtocolWords<P extends AnyProtocol = AnyProtocol> {
-  readonly message: (step: NodeMove<P>, message: MessageOf<P>) => Telling;
+export interface ProtocolNarration<P extends AnyProtocol = AnyProtocol> {
+  readonly message: (step: NodeMove<P>, message: MessageOf<P>) => MoveNarration;
   /** These two return `null` if the sentence of the move says all that there is to say. */
-  readonly timer?: (step: NodeMove<P>, timer: TimerOf<P>) => Telling | null;
-  readonly request?: (step: NodeMove<P>, request: RequestOf<P>) => Telling | null;
+  readonly timer?: (step: NodeMove<P>, timer: TimerOf<P>) => MoveNarration | null;
+  readonly request?: (step: NodeMove<P>, request: RequestOf<P>) => MoveNarration | null;
 }
 
 /** A move in which one node has handled a message, a timer or a request. All names are as within a sentence: "the shop". */
@@ -52,9 +52,9 @@ export interface RunningNode<P extends AnyProtocol> {
 }
 
 /** A sentence without its full stop. One that is given as plain text is news. */
-export type Telling = string | Told;
+export type MoveNarration = string | NarrationSentence;
 
-export interface Told {
+export interface NarrationSentence {
   readonly text: string;
   /** The lab leaves it out, unless the reader has made the move. */
   readonly isRoutine?: boolean;
@@ -62,13 +62,15 @@ export interface Told {
   readonly topic?: string;
 }
 
-export const routine = (text: string): Told => ({ text, isRoutine: true });
+export const markRoutine = (text: string): NarrationSentence => ({ text, isRoutine: true });
 
-export const recurring = (text: string, topic: string = text): Told => ({ text, topic });
+export const markRecurring = (text: string, topic: string = text): NarrationSentence => ({ text, topic });
 
-export const ignores = ({ name, mail }: Pick<NodeMove, 'name' | 'mail'>, reason: string): Told =>
-  routine(`${name} ignores ${mail}, because ${reason}`);
+export const describeIgnoredMessage = (
+  { name, mail }: Pick<NodeMove, 'name' | 'mail'>,
+  reason: string,
+): NarrationSentence => markRoutine(`${name} ignores ${mail}, because ${reason}`);
 
 /** For an answer that comes too late, or for a second time. */
-export const ignoresLateAnswer = (step: Pick<NodeMove, 'name' | 'mail'>): Told =>
-  ignores(step, 'it’s no longer needed');
+export const describeLateReply = (step: Pick<NodeMove, 'name' | 'mail'>): NarrationSentence =>
+  describeIgnoredMessage(step, 'it’s no longer needed');

@@ -1,21 +1,21 @@
 /** The one narrator of the lab and the puzzles. It knows single moves, and nothing about time or screens. */
 import type { ExampleOptions } from '#simulation/protocols/kit/catalog-entry.ts';
-import { transition } from '#simulation/simulator/apply.ts';
+import { computeTransition } from '#simulation/simulator/apply.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import { nodeName } from '#simulation/simulator/node-name.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
-import { moveSentence, packetNoun } from '#simulation/simulator/sentence.ts';
+import { moveSentence, describePacket } from '#simulation/simulator/sentence.ts';
 import type { NodeState, RunConfig, World } from '#simulation/simulator/world.ts';
-import { nodeFaultWords } from './node-fault-phrases.ts';
-import type { NodeMove, ProtocolWords, Telling, Told } from './move-narration.ts';
-import { protocolWords } from './protocol-narrations.ts';
+import { nodeFaultPhrases } from './node-fault-phrases.ts';
+import type { NodeMove, ProtocolNarration, MoveNarration, NarrationSentence } from './move-narration.ts';
+import { protocolNarrations } from './protocol-narrations.ts';
 
 type AnyConfig = RunConfig<AnyProtocol>;
 type AnyWorld = World<AnyProtocol>;
 type AnyMove = Move<AnyProtocol>;
 
 /** Which protocol of the catalog runs, and how it is varied. */
-export interface Variant {
+export interface ProtocolVariant {
   readonly protocol: string;
   readonly broken?: string | undefined;
   readonly options?: ExampleOptions | undefined;
@@ -27,38 +27,43 @@ export interface Narrator {
   /** The move itself, as in "The customer pays 20". */
   readonly sentence: (before: AnyWorld, move: AnyMove) => string;
   /** What the node that handles the move decides, and why. `null` if `sentence` says all. */
-  readonly decision: (before: AnyWorld, move: AnyMove) => Told | null;
+  readonly decision: (before: AnyWorld, move: AnyMove) => NarrationSentence | null;
 }
 
-export function narratorOf(config: AnyConfig, variant: Variant): Narrator {
+export function createMoveNarrator(config: AnyConfig, variant: ProtocolVariant): Narrator {
   const { labels } = config.protocol;
   const { size } = config;
   const names = Array.from({ length: size }, (_, node) => labels.nodeNoun?.(node, size) ?? nodeName(config, node));
   const node = (self: NodeId): string => names[self] ?? '';
   const named: AnyConfig = { ...config, protocol: { ...config.protocol, labels: { ...labels, node } } };
-  const words = protocolWords[variant.protocol];
+  const words = protocolNarrations[variant.protocol];
   return {
     names,
-    sentence: (before, move) => opening(moveSentence(named, before, move)),
+    sentence: (before, move) => capitaliseLeadingThe(moveSentence(named, before, move)),
     decision: (before, move) => {
       if (move.kind === 'crash' || move.kind === 'restart' || move.kind === 'pause' || move.kind === 'resume') {
-        const { verbs, meanings } = nodeFaultWords[move.kind];
-        return { text: opening(`${node(move.node)} ${verbs[0]}${meanings[0]}`) };
+        const { verbs, meanings } = nodeFaultPhrases[move.kind];
+        return { text: capitaliseLeadingThe(`${node(move.node)} ${verbs[0]}${meanings[0]}`) };
       }
       const step = words && stepOf(named, variant, names, before, move);
       const telling =
         step && tell(words, step, move, config.requests[step.self]?.[before.requestsMade[step.self] ?? 0]);
       if (!telling) return null;
       const told = typeof telling === 'string' ? { text: telling } : telling;
-      return { ...told, text: opening(told.text) };
+      return { ...told, text: capitaliseLeadingThe(told.text) };
     },
   };
 }
 
 /** Only an article gets a capital letter at the start of a sentence, because "etcd" keeps its small one. */
-export const opening = (text: string): string => text.replace(/^the /, 'The ');
+export const capitaliseLeadingThe = (text: string): string => text.replace(/^the /, 'The ');
 
-function tell(words: ProtocolWords, step: NodeMove, move: AnyMove, request: unknown): Telling | null | undefined {
+function tell(
+  words: ProtocolNarration,
+  step: NodeMove,
+  move: AnyMove,
+  request: unknown,
+): MoveNarration | null | undefined {
   if ('packet' in move) return words.message(step, move.packet.message);
   if (move.kind === 'fire') return words.timer?.(step, move.timer);
   return move.kind === 'request' ? words.request?.(step, request) : null;
@@ -66,12 +71,12 @@ function tell(words: ProtocolWords, step: NodeMove, move: AnyMove, request: unkn
 
 function stepOf(
   config: AnyConfig,
-  { broken, options = {} }: Variant,
+  { broken, options = {} }: ProtocolVariant,
   names: readonly string[],
   before: AnyWorld,
   move: AnyMove,
 ): NodeMove | null {
-  const { node: self, after, effects } = transition(config, before, move);
+  const { node: self, after, effects } = computeTransition(config, before, move);
   if (self === null) return null;
   const from = 'packet' in move ? move.packet.from : self;
   return {
@@ -80,7 +85,7 @@ function stepOf(
     from,
     sender: names[from] ?? '',
     names,
-    mail: 'packet' in move ? packetNoun(config, move.packet) : '',
+    mail: 'packet' in move ? describePacket(config, move.packet) : '',
     sentence: moveSentence(config, before, move),
     was: before.nodes[self] as NodeState<AnyProtocol>,
     is: after.nodes[self] as NodeState<AnyProtocol>,

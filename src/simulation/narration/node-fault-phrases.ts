@@ -1,5 +1,5 @@
 /** A fault of nodes and what it means, which is the same in all protocols: first for one node, and then for several. */
-export const nodeFaultWords = {
+export const nodeFaultPhrases = {
   crash: {
     verbs: ['crashes', 'crash'],
     meanings: [', and keeps only what’s on disk', ', and keep only what’s on disk'],

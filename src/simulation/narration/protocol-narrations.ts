@@ -1,65 +1,65 @@
-import type { ProtocolWords } from './move-narration.ts';
-import { busyServerWords } from './protocols/busy-server.ts';
-import { clocksWords } from './protocols/clocks.ts';
+import type { ProtocolNarration } from './move-narration.ts';
+import { busyServerNarration } from './protocols/busy-server.ts';
+import { clocksNarration } from './protocols/clocks.ts';
 import {
-  gCounterWords,
-  operationCounterWords,
-  orSetWords,
-  pnCounterWords,
-  sharedTextWords,
-  twoPhaseSetWords,
+  gCounterNarration,
+  operationCounterNarration,
+  orSetNarration,
+  pnCounterNarration,
+  sharedTextNarration,
+  twoPhaseSetNarration,
 } from './protocols/crdts.ts';
-import { etcdLeaseWords } from './protocols/etcd-lease.ts';
-import { etcdWatchWords } from './protocols/etcd-watch.ts';
-import { gossipWords } from './protocols/gossip.ts';
-import { heartbeatsWords } from './protocols/heartbeats.ts';
-import { leaseElectionWords } from './protocols/kubernetes-lease.ts';
-import { replicaSetWords } from './protocols/kubernetes-replica-set.ts';
-import { statefulSetWords } from './protocols/kubernetes-stateful-set.ts';
-import { lastWriterWinsWords } from './protocols/last-writer-wins.ts';
-import { leaseLockWords } from './protocols/lease-lock.ts';
-import { outboxWords } from './protocols/outbox.ts';
-import { paxosWords } from './protocols/paxos.ts';
-import { primaryBackupWords } from './protocols/primary-backup.ts';
-import { quorumRegisterWords } from './protocols/quorum-register.ts';
-import { raftWords } from './protocols/raft.ts';
-import { requestResponseWords } from './protocols/request-response.ts';
-import { sessionReadsWords } from './protocols/session-reads.ts';
-import { splitLinkWords } from './protocols/split-link.ts';
-import { twoPhaseCommitWords } from './protocols/two-phase-commit.ts';
-import { twoVersionsWords } from './protocols/two-versions.ts';
-import { versionVectorsWords } from './protocols/version-vectors.ts';
-import { zooKeeperWords } from './protocols/zookeeper.ts';
+import { etcdLeaseNarration } from './protocols/etcd-lease.ts';
+import { etcdWatchNarration } from './protocols/etcd-watch.ts';
+import { gossipNarration } from './protocols/gossip.ts';
+import { heartbeatsNarration } from './protocols/heartbeats.ts';
+import { leaseElectionNarration } from './protocols/kubernetes-lease.ts';
+import { replicaSetNarration } from './protocols/kubernetes-replica-set.ts';
+import { statefulSetNarration } from './protocols/kubernetes-stateful-set.ts';
+import { lastWriterWinsNarration } from './protocols/last-writer-wins.ts';
+import { leaseLockNarration } from './protocols/lease-lock.ts';
+import { outboxNarration } from './protocols/outbox.ts';
+import { paxosNarration } from './protocols/paxos.ts';
+import { primaryBackupNarration } from './protocols/primary-backup.ts';
+import { quorumRegisterNarration } from './protocols/quorum-register.ts';
+import { raftNarration } from './protocols/raft.ts';
+import { requestResponseNarration } from './protocols/request-response.ts';
+import { sessionReadsNarration } from './protocols/session-reads.ts';
+import { splitLinkNarration } from './protocols/split-link.ts';
+import { twoPhaseCommitNarration } from './protocols/two-phase-commit.ts';
+import { twoVersionsNarration } from './protocols/two-versions.ts';
+import { versionVectorsNarration } from './protocols/version-vectors.ts';
+import { zooKeeperNarration } from './protocols/zookeeper.ts';
 
 /** The words of each protocol, by its id in the catalog. A protocol without any is told by the sentences of its moves. */
-export const protocolWords: Readonly<Record<string, ProtocolWords>> = {
-  'request-response': requestResponseWords,
-  outbox: outboxWords,
-  'two-versions': twoVersionsWords,
-  'busy-server': busyServerWords,
-  heartbeats: heartbeatsWords,
-  clocks: clocksWords,
-  'split-link': splitLinkWords,
-  'quorum-register': quorumRegisterWords,
-  'primary-backup': primaryBackupWords,
-  raft: raftWords,
-  paxos: paxosWords,
-  'two-phase-commit': twoPhaseCommitWords,
-  'lease-lock': leaseLockWords,
-  'etcd-watch': etcdWatchWords,
-  'etcd-lease': etcdLeaseWords,
-  zookeeper: zooKeeperWords,
-  'kubernetes-replica-set': replicaSetWords,
-  'kubernetes-stateful-set': statefulSetWords,
-  'kubernetes-lease': leaseElectionWords,
-  'last-writer-wins': lastWriterWinsWords,
-  'session-reads': sessionReadsWords,
-  'version-vectors': versionVectorsWords,
-  gossip: gossipWords,
-  'g-counter': gCounterWords,
-  'pn-counter': pnCounterWords,
-  'two-phase-set': twoPhaseSetWords,
-  'or-set': orSetWords,
-  'shared-text': sharedTextWords,
-  'operation-counter': operationCounterWords,
+export const protocolNarrations: Readonly<Record<string, ProtocolNarration>> = {
+  'request-response': requestResponseNarration,
+  outbox: outboxNarration,
+  'two-versions': twoVersionsNarration,
+  'busy-server': busyServerNarration,
+  heartbeats: heartbeatsNarration,
+  clocks: clocksNarration,
+  'split-link': splitLinkNarration,
+  'quorum-register': quorumRegisterNarration,
+  'primary-backup': primaryBackupNarration,
+  raft: raftNarration,
+  paxos: paxosNarration,
+  'two-phase-commit': twoPhaseCommitNarration,
+  'lease-lock': leaseLockNarration,
+  'etcd-watch': etcdWatchNarration,
+  'etcd-lease': etcdLeaseNarration,
+  zookeeper: zooKeeperNarration,
+  'kubernetes-replica-set': replicaSetNarration,
+  'kubernetes-stateful-set': statefulSetNarration,
+  'kubernetes-lease': leaseElectionNarration,
+  'last-writer-wins': lastWriterWinsNarration,
+  'session-reads': sessionReadsNarration,
+  'version-vectors': versionVectorsNarration,
+  gossip: gossipNarration,
+  'g-counter': gCounterNarration,
+  'pn-counter': pnCounterNarration,
+  'two-phase-set': twoPhaseSetNarration,
+  'or-set': orSetNarration,
+  'shared-text': sharedTextNarration,
+  'operation-counter': operationCounterNarration,
 };

@@ -1,7 +1,7 @@
 /** Every protocol in the app, by id. The code of a protocol is only loaded when somebody asks for it. */
 import type { CatalogEntry } from './kit/catalog-entry.ts';
 
-export const catalog: Readonly<Record<string, () => Promise<CatalogEntry>>> = {
+export const protocolCatalog: Readonly<Record<string, () => Promise<CatalogEntry>>> = {
   'request-response': async () => (await import('./request-response/entry.ts')).requestResponseEntry,
   outbox: async () => (await import('./outbox/entry.ts')).outboxEntry,
   'two-versions': async () => (await import('./two-versions/entry.ts')).twoVersionsEntry,

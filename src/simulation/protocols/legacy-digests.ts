@@ -7,7 +7,11 @@ import { shortDigest } from '#simulation/simulator/digest.ts';
 import type { System } from '#simulation/simulator/system.ts';
 
 /** Whether `end` is the digest of this state, in this release or an earlier one. */
-export function hasDigest<State>(system: Pick<System<State, never>, 'toJson'>, state: State, end: string): boolean {
+export function matchesStateDigest<State>(
+  system: Pick<System<State, never>, 'toJson'>,
+  state: State,
+  end: string,
+): boolean {
   if (shortDigest(system, state) === end) return true;
   const json = system.toJson?.(state) ?? state;
   return isEtcdWatch(json) && shortDigest({}, firstEtcdWatch(json)) === end;

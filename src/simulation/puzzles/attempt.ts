@@ -3,24 +3,24 @@
  * the log.
  */
 import type { ProvenRound } from '#content/compiled.ts';
-import type { Mistake } from '#content/puzzles/puzzle-guide.ts';
+import type { GuideMistake } from '#content/puzzles/puzzle-guide.ts';
 import type { Reason } from '#content/puzzles/puzzle.ts';
-import { beginPlay, follow, goBack, makeMove, type Play, type MovePath } from './play.ts';
-import { exampleMistake } from './guide/mistakes.ts';
-import { tapOf, tapsIn, type Choice, type Tap } from './guide/taps.ts';
+import { startPlay, followPath, rewindPlay, playMove, type PlayState, type MovePath } from './play.ts';
+import { findExampleMistake } from './guide/mistakes.ts';
+import { resolveTap, groupMovesIntoTaps, type TapChoice, type Tap } from './guide/taps.ts';
 import type { RoundInPlay } from './round-in-play.ts';
-import { testOf } from './game-condition.ts';
-import { isClaimRight } from './judge.ts';
+import { compileCondition } from './game-condition.ts';
+import { isRoundImpossible } from './judge.ts';
 import { lastState, type Replay } from '#simulation/simulator/replay.ts';
 
 interface LostRun {
-  readonly mistake: Mistake;
+  readonly mistake: GuideMistake;
   readonly run: Replay<unknown, unknown>;
 }
 
-export interface CurrentAttempt {
+export interface RoundAttempt {
   readonly isSolved: boolean;
-  readonly play: Play;
+  readonly play: PlayState;
   /** All moves on the board, grouped as the player made them. */
   readonly taps: readonly Tap[];
   /** The runs of this visit that ended in a mistake, played out, with the latest last. */
@@ -35,8 +35,8 @@ export interface CurrentAttempt {
   readonly isClaimed: boolean;
 }
 
-export type Action =
-  | Choice
+export type AttemptAction =
+  | TapChoice
   | { readonly kind: 'goBack'; readonly length: number }
   | { readonly kind: 'follow'; readonly path: MovePath }
   | { readonly kind: 'readHint' | 'useHelp' }
@@ -46,22 +46,22 @@ export type Action =
   | { readonly kind: 'claim'; readonly reason?: Pick<Reason, 'why'> | undefined };
 
 /** The part of an earlier attempt that is in the log. */
-export interface Kept {
+export interface SavedRoundAttempt {
   readonly path: MovePath;
   /** All help together. */
   readonly hints: number;
   readonly wrongClaims: number;
 }
 
-export function beginAttempt(
+export function startRoundAttempt(
   roundInPlay: RoundInPlay,
-  kept: Kept = { path: roundInPlay.start, hints: 0, wrongClaims: 0 },
+  kept: SavedRoundAttempt = { path: roundInPlay.start, hints: 0, wrongClaims: 0 },
 ) {
-  const play = beginPlay(roundInPlay.game.system, kept.path);
-  const attempt: CurrentAttempt = {
+  const play = startPlay(roundInPlay.game.system, kept.path);
+  const attempt: RoundAttempt = {
     isSolved: false,
     play,
-    taps: tapsIn(roundInPlay, play.replay),
+    taps: groupMovesIntoTaps(roundInPlay, play.replay),
     lostRuns: [],
     // The log doesn't say which kind of help was used, so a hint only opens on a tap.
     hints: 0,
@@ -76,39 +76,48 @@ export function beginAttempt(
  * An attempt that begins with the moves from a shared link. If they solve the round, it begins at the start instead, because
  * there would be nothing left to play.
  */
-export function sharedAttempt(roundInPlay: RoundInPlay, path: MovePath): CurrentAttempt {
+export function startSharedAttempt(roundInPlay: RoundInPlay, path: MovePath): RoundAttempt {
   const { round, game } = roundInPlay;
-  const attempt = beginAttempt(roundInPlay, { path, hints: 0, wrongClaims: 0 });
-  const isSolution = testOf(round.goal, game)(lastState(attempt.play.replay));
-  return path.length === 0 || isSolution || isAtStart(roundInPlay, attempt)
-    ? beginAttempt(roundInPlay)
+  const attempt = startRoundAttempt(roundInPlay, { path, hints: 0, wrongClaims: 0 });
+  const isSolution = compileCondition(round.goal, game)(lastState(attempt.play.replay));
+  return path.length === 0 || isSolution || isAtRoundStart(roundInPlay, attempt)
+    ? startRoundAttempt(roundInPlay)
     : { ...attempt, otherHelp: 1 };
 }
 
-export const solutionPathOf = ({ truth }: ProvenRound): MovePath => (truth.kind === 'possible' ? truth.path : []);
+export const getSolutionPath = ({ truth }: ProvenRound): MovePath => (truth.kind === 'possible' ? truth.path : []);
 
-export function applyAction(roundInPlay: RoundInPlay, attempt: CurrentAttempt, action: Action): CurrentAttempt {
+export function applyAttemptAction(
+  roundInPlay: RoundInPlay,
+  attempt: RoundAttempt,
+  action: AttemptAction,
+): RoundAttempt {
   const { round, game } = roundInPlay;
   if (attempt.isSolved) return attempt;
-  const after = (play: Play, taps: readonly Tap[]): CurrentAttempt =>
-    withLostRun(roundInPlay, { ...attempt, play, taps, isSolved: testOf(round.goal, game)(lastState(play.replay)) });
+  const after = (play: PlayState, taps: readonly Tap[]): RoundAttempt =>
+    withLostRun(roundInPlay, {
+      ...attempt,
+      play,
+      taps,
+      isSolved: compileCondition(round.goal, game)(lastState(play.replay)),
+    });
   switch (action.kind) {
     case 'move':
     case 'singleMoves':
     case 'action': {
-      const tap = tapOf(roundInPlay, attempt.play.replay, action, lossIn(attempt) !== undefined);
+      const tap = resolveTap(roundInPlay, attempt.play.replay, action, findLosingTap(attempt) !== undefined);
       if (tap.moves.length === 0) return attempt;
-      const play = tap.moves.reduce((before, index) => makeMove(game.system, before, index), attempt.play);
+      const play = tap.moves.reduce((before, index) => playMove(game.system, before, index), attempt.play);
       return after(play, [...attempt.taps, tap]);
     }
     case 'goBack': {
-      const play = goBack(attempt.play, action.length);
+      const play = rewindPlay(attempt.play, action.length);
       const kept = attempt.taps.filter(({ from, moves }) => from + moves.length <= action.length);
-      return after(play, tapsIn(roundInPlay, play.replay, kept));
+      return after(play, groupMovesIntoTaps(roundInPlay, play.replay, kept));
     }
     case 'follow': {
-      const play = follow(game.system, attempt.play, action.path);
-      return after(play, tapsIn(roundInPlay, play.replay));
+      const play = followPath(game.system, attempt.play, action.path);
+      return after(play, groupMovesIntoTaps(roundInPlay, play.replay));
     }
     case 'readHint':
       return { ...attempt, hints: Math.min(round.hints.length, attempt.hints + 1) };
@@ -116,45 +125,45 @@ export function applyAction(roundInPlay: RoundInPlay, attempt: CurrentAttempt, a
       return { ...attempt, otherHelp: attempt.otherHelp + 1 };
     // This counts before any answer, because otherwise one could study the try for free and then back out.
     case 'openClaim':
-      return { ...attempt, wrongClaims: attempt.wrongClaims + (isClaimRight(round) ? 0 : 1) };
+      return { ...attempt, wrongClaims: attempt.wrongClaims + (isRoundImpossible(round) ? 0 : 1) };
     case 'claim':
-      return isClaimRight(round) && action.reason?.why === undefined
+      return isRoundImpossible(round) && action.reason?.why === undefined
         ? { ...attempt, isSolved: true, isClaimed: true }
         : { ...attempt, wrongClaims: attempt.wrongClaims + 1 };
   }
 }
 
 /** The tap that made the first mistake. Later ones don't count, because the attempt was already lost. */
-export const lossIn = ({ taps }: CurrentAttempt): Tap | undefined => taps.find(({ mistake }) => mistake);
+export const findLosingTap = ({ taps }: RoundAttempt): Tap | undefined => taps.find(({ mistake }) => mistake);
 
 /** The run with the moves that play out the mistake of its last tap. */
-export const playedOut = ({ game }: RoundInPlay, { play, taps }: CurrentAttempt): Replay<unknown, unknown> =>
-  (taps.at(-1)?.mistake?.playsOut ?? []).reduce((before, index) => makeMove(game.system, before, index), play).replay;
+export const playOutMistake = ({ game }: RoundInPlay, { play, taps }: RoundAttempt): Replay<unknown, unknown> =>
+  (taps.at(-1)?.mistake?.playsOut ?? []).reduce((before, index) => playMove(game.system, before, index), play).replay;
 
-function withLostRun(roundInPlay: RoundInPlay, attempt: CurrentAttempt): CurrentAttempt {
+function withLostRun(roundInPlay: RoundInPlay, attempt: RoundAttempt): RoundAttempt {
   const mistake = attempt.taps.at(-1)?.mistake?.written;
   if (!mistake) return attempt;
   const others = attempt.lostRuns.filter((lost) => lost.mistake !== mistake);
-  return { ...attempt, lostRuns: [...others, { mistake, run: playedOut(roundInPlay, attempt) }] };
+  return { ...attempt, lostRuns: [...others, { mistake, run: playOutMistake(roundInPlay, attempt) }] };
 }
 
 /** The player's latest run that hit the same obstacle as the round's example attempt. */
-export function blockedRun(
+export function findBlockedRun(
   roundInPlay: RoundInPlay,
-  { lostRuns }: CurrentAttempt,
+  { lostRuns }: RoundAttempt,
 ): Replay<unknown, unknown> | undefined {
-  const obstacle = lostRuns.length > 0 && exampleMistake(roundInPlay)?.written.why;
+  const obstacle = lostRuns.length > 0 && findExampleMistake(roundInPlay)?.written.why;
   return lostRuns.findLast(({ mistake }) => mistake.why === obstacle)?.run;
 }
 
 /** Whether the board is in the position in which the round opens. */
-export const isAtStart = ({ start }: RoundInPlay, { play }: CurrentAttempt): boolean =>
+export const isAtRoundStart = ({ start }: RoundInPlay, { play }: RoundAttempt): boolean =>
   play.replay.indexes.join() === start.join();
 
 /** How many of the moves on the board are those that the round opened with, and that the player has not taken back. */
-export function givenMoves({ start }: RoundInPlay, { play }: CurrentAttempt): number {
+export function countOpeningMoves({ start }: RoundInPlay, { play }: RoundAttempt): number {
   const parting = start.findIndex((index, position) => play.replay.indexes[position] !== index);
   return parting < 0 ? start.length : parting;
 }
 
-export const helpIn = ({ hints, otherHelp }: CurrentAttempt): number => hints + otherHelp;
+export const countHelpUsed = ({ hints, otherHelp }: RoundAttempt): number => hints + otherHelp;

@@ -1,4 +1,4 @@
-import type { Handle } from '#simulation/simulator/board.ts';
+import type { MoveHandle } from '#simulation/simulator/board.ts';
 import type { Game } from './game.ts';
 
 /** A move that is possible now, and the things on the board on which it can be made. */
@@ -6,7 +6,7 @@ export interface BoardMove {
   /** The index of the move among all that are possible now. */
   readonly index: number;
   readonly sentence: string;
-  readonly handles: readonly Handle[];
+  readonly handles: readonly MoveHandle[];
 }
 
 /**
@@ -14,7 +14,7 @@ export interface BoardMove {
  * follow it, except if it reaches the goal. If several moves would have the same sentence, they are numbered in the
  * order of their messages.
  */
-export function boardMoves(
+export function listBoardMoves(
   game: Game,
   state: unknown,
   isGoal: (state: unknown) => boolean = () => false,

@@ -1,7 +1,7 @@
 /** Conditions that the content puts on the states of a game: goals, bounds, and the states that a strategy avoids. */
 import { assert } from '#base/assert.ts';
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
-import type { Observations, Observed } from '#simulation/protocols/kit/catalog-entry.ts';
+import type { Observations, ObservedValue } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 
 /** What a condition can refer to by name. */
@@ -14,17 +14,17 @@ export interface ConditionScope<State> {
  * Turns a condition into a test of states. Check the condition with `conditionErrors` first, because this expects all
  * names to be known.
  */
-export function testOf<State>(condition: Condition, scope: ConditionScope<State>): (state: State) => boolean {
+export function compileCondition<State>(condition: Condition, scope: ConditionScope<State>): (state: State) => boolean {
   if ('all' in condition) {
-    const tests = condition.all.map((each) => testOf(each, scope));
+    const tests = condition.all.map((each) => compileCondition(each, scope));
     return (state) => tests.every((test) => test(state));
   }
   if ('any' in condition) {
-    const tests = condition.any.map((each) => testOf(each, scope));
+    const tests = condition.any.map((each) => compileCondition(each, scope));
     return (state) => tests.some((test) => test(state));
   }
   if ('not' in condition) {
-    const test = testOf(condition.not, scope);
+    const test = compileCondition(condition.not, scope);
     return (state) => !test(state);
   }
   if ('breaks' in condition) {
@@ -43,14 +43,14 @@ export function testOf<State>(condition: Condition, scope: ConditionScope<State>
  * Finds names that the game does not know, and values that an observation can never have. `state` can be any state of
  * the game.
  */
-export function conditionErrors<State>(
+export function findConditionErrors<State>(
   condition: Condition,
   scope: ConditionScope<State>,
   state: State,
 ): readonly string[] {
-  if ('all' in condition) return condition.all.flatMap((each) => conditionErrors(each, scope, state));
-  if ('any' in condition) return condition.any.flatMap((each) => conditionErrors(each, scope, state));
-  if ('not' in condition) return conditionErrors(condition.not, scope, state);
+  if ('all' in condition) return condition.all.flatMap((each) => findConditionErrors(each, scope, state));
+  if ('any' in condition) return condition.any.flatMap((each) => findConditionErrors(each, scope, state));
+  if ('not' in condition) return findConditionErrors(condition.not, scope, state);
   if ('breaks' in condition) {
     const names = scope.invariants.map(({ name }) => name);
     return names.includes(condition.breaks)
@@ -74,19 +74,23 @@ const gap = /\{(?<name>[^{}:]+)(?::(?<one>[^{}|]*)\|(?<other>[^{}|]*))?\}/g;
  * Fills the current values into a sentence. `{charges}` becomes the value itself, and `{charges: charge|charges}`
  * becomes the first word if the value is 1 or true, and otherwise the second.
  */
-export const liveText = <State>(live: string, { observations }: ConditionScope<State>, state: State): string =>
+export const interpolateObservations = <State>(
+  live: string,
+  { observations }: ConditionScope<State>,
+  state: State,
+): string =>
   live.replaceAll(gap, (_, name: string, one?: string, other?: string) => {
     const value = observations[name]?.(state) ?? '';
     if (one === undefined || other === undefined) return valueText(value);
     return (value === 1 || value === true ? one : other).trim();
   });
 
-function valueText(value: Observed): string {
+function valueText(value: ObservedValue): string {
   if (typeof value !== 'boolean') return String(value);
   return value ? 'yes' : 'no';
 }
 
-export const liveErrors = <State>(live: string, scope: ConditionScope<State>): readonly string[] =>
+export const findUnknownObservations = <State>(live: string, scope: ConditionScope<State>): readonly string[] =>
   [...live.matchAll(gap)].flatMap(([, name = '']) =>
     Object.hasOwn(scope.observations, name) ? [] : [unknownObservation(name, scope)],
   );

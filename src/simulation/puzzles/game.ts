@@ -4,13 +4,14 @@
  */
 import type { Result } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import type { DrawnEvent, GameTelling } from './games/game-entry.ts';
+import type { GameDiagramEvent, GamePresentation } from './games/game-entry.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { System } from '#simulation/simulator/system.ts';
 import type { RunConfig } from '#simulation/simulator/world.ts';
 import type { ConditionScope } from './game-condition.ts';
 
-export interface Game<State = unknown, GameMove = unknown> extends ConditionScope<State>, GameTelling<State, GameMove> {
+export interface Game<State = unknown, GameMove = unknown>
+  extends ConditionScope<State>, GamePresentation<State, GameMove> {
   /** The system that is played, with only the moves that the player has. */
   readonly system: System<State, GameMove>;
   /**
@@ -31,7 +32,10 @@ export interface Game<State = unknown, GameMove = unknown> extends ConditionScop
   /** How to draw a run: either from its worlds, or from what each step draws. */
   readonly picture:
     | { readonly kind: 'worlds'; readonly config: RunConfig<AnyProtocol>; readonly variant: PuzzleSystem }
-    | { readonly kind: 'steps'; readonly draw: (before: State, step: GameMove, after: State) => readonly DrawnEvent[] };
+    | {
+        readonly kind: 'steps';
+        readonly draw: (before: State, step: GameMove, after: State) => readonly GameDiagramEvent[];
+      };
 }
 
 /** Why a puzzle's system cannot be set up. */

@@ -6,41 +6,41 @@ import type { ProvenRound } from '#content/compiled.ts';
 import type { Claim, Reason, Round } from '#content/puzzles/puzzle.ts';
 import { lastState, type Replay } from '#simulation/simulator/replay.ts';
 import type { Game } from './game.ts';
-import { liveText, testOf } from './game-condition.ts';
+import { interpolateObservations, compileCondition } from './game-condition.ts';
 
-export interface GoalPart {
+export interface GoalPartStatus {
   /** With its current value. */
   readonly text: string;
   readonly isReached: boolean;
 }
 
 /** How far a player has come with each part of the goal after some moves. */
-export function goalParts(
+export function evaluateGoalParts(
   game: Game,
   { parts }: Pick<Round, 'parts'>,
   replay: Replay<unknown, unknown>,
-): readonly GoalPart[] {
+): readonly GoalPartStatus[] {
   const state = lastState(replay);
   return parts.map(({ text, when }) => ({
     // A value that can't be measured yet is left out.
-    text: liveText(text, game, state).replace(' (now ?)', ''),
-    isReached: testOf(when, game)(state),
+    text: interpolateObservations(text, game, state).replace(' (now ?)', ''),
+    isReached: compileCondition(when, game)(state),
   }));
 }
 
 /** Whether the claim "this cannot be done" is true. A screen that says so must show the proof beside it. */
-export const isClaimRight = ({ truth }: Pick<ProvenRound, 'truth'>): boolean => truth.kind === 'impossible';
+export const isRoundImpossible = ({ truth }: Pick<ProvenRound, 'truth'>): boolean => truth.kind === 'impossible';
 
 /** The entry of a claim that answers a tap on the target with these words. */
-export const entryFor = ({ facts }: Claim, words: string): Pick<Reason, 'why'> | undefined =>
+export const findClaimFact = ({ facts }: Claim, words: string): Pick<Reason, 'why'> | undefined =>
   facts?.find(({ says }) => words.includes(says));
 
 /** What is wrong with a tap on the rule or fact with these words. It has no `why` if the tap is right. */
-export const reasonFor = (claim: Claim, words: string): Pick<Reason, 'why'> =>
-  claim.rules.find(({ text }) => text === words) ?? entryFor(claim, words) ?? { why: claim.otherFacts };
+export const judgeClaimAnswer = (claim: Claim, words: string): Pick<Reason, 'why'> =>
+  claim.rules.find(({ text }) => text === words) ?? findClaimFact(claim, words) ?? { why: claim.otherFacts };
 
 /** How a round was solved. */
-export interface Solve {
+export interface SolveStats {
   readonly hints: number;
   /** How often the player wrongly claimed that it cannot be done. */
   readonly wrongClaims: number;
@@ -50,4 +50,4 @@ export interface Solve {
  * A clean solve uses no hints and makes no wrong claim. Wrong moves and stepping back are fine, because they are part
  * of playing.
  */
-export const isClean = ({ hints, wrongClaims }: Solve): boolean => hints === 0 && wrongClaims === 0;
+export const isCleanSolve = ({ hints, wrongClaims }: SolveStats): boolean => hints === 0 && wrongClaims === 0;

@@ -1,28 +1,28 @@
 import { failed, ok } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { variationError, variationErrorPath, variationErrorText } from '#simulation/protocols/kit/variation.ts';
+import { findVariationError, variationErrorPath, describeVariationError } from '#simulation/protocols/kit/variation.ts';
 import type { GameEntry } from './games/game-entry.ts';
-import { games } from './games/game-catalog.ts';
+import { gameCatalog } from './games/game-catalog.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
-import { catalog } from '#simulation/protocols/catalog.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import type { GameResult } from './game.ts';
-import { boundOf, limited, movesBound } from './puzzle-restrictions.ts';
-import { worldGame } from './world-game.ts';
+import { compileSearchBound, restrictMoves, describeMoveRestriction } from './puzzle-restrictions.ts';
+import { createWorldGame } from './world-game.ts';
 
-export function gameOf(entry: CatalogEntry | GameEntry, puzzle: PuzzleSystem): GameResult {
-  return 'game' in entry ? handGame(entry, puzzle) : (worldGame(entry, puzzle) as GameResult);
+export function createGame(entry: CatalogEntry | GameEntry, puzzle: PuzzleSystem): GameResult {
+  return 'game' in entry ? handGame(entry, puzzle) : (createWorldGame(entry, puzzle) as GameResult);
 }
 
 /** Loads the code of a round's protocol, and makes its game. */
 export async function loadGame(puzzle: PuzzleSystem): Promise<GameResult> {
   const { protocol } = puzzle;
-  if (Object.hasOwn(catalog, protocol)) {
-    const load = catalog[protocol];
-    if (load) return gameOf(await load(), puzzle);
+  if (Object.hasOwn(protocolCatalog, protocol)) {
+    const load = protocolCatalog[protocol];
+    if (load) return createGame(await load(), puzzle);
   }
-  const load = Object.hasOwn(games, protocol) ? games[protocol] : undefined;
-  if (load) return gameOf(await load(), puzzle);
-  const known = [...Object.keys(catalog), ...Object.keys(games)];
+  const load = Object.hasOwn(gameCatalog, protocol) ? gameCatalog[protocol] : undefined;
+  if (load) return createGame(await load(), puzzle);
+  const known = [...Object.keys(protocolCatalog), ...Object.keys(gameCatalog)];
   return failed({ path: 'protocol', reason: `there is no protocol ${protocol}; there are ${known.join(', ')}` });
 }
 
@@ -42,23 +42,23 @@ const ofClusters = [
 function handGame(entry: GameEntry, puzzle: PuzzleSystem): GameResult {
   const alien = ofClusters.find((part) => puzzle[part] !== undefined);
   if (alien !== undefined) return failed({ path: alien, reason: `${entry.id} is no cluster and has no ${alien}` });
-  const error = variationError(entry, puzzle);
-  if (error) return failed({ path: variationErrorPath(error), reason: variationErrorText(error) });
+  const error = findVariationError(entry, puzzle);
+  if (error) return failed({ path: variationErrorPath(error), reason: describeVariationError(error) });
   const { system, nodes, bounds, draw, ...rest } = entry.game(puzzle.broken, puzzle.size, puzzle.options);
-  const within = boundOf(puzzle, rest, system.init(), () => true);
+  const within = compileSearchBound(puzzle, rest, system.init(), () => true);
   if (!within.ok) return within;
   const bounded = {
     ...system,
     moves: (state: unknown) => (within.value(state) ? system.moves(state) : []),
   };
-  const played = limited(bounded, puzzle.moves, rest.namesOf);
+  const played = restrictMoves(bounded, puzzle.moves, rest.namesOf);
   return ok({
     ...rest,
     system: played,
     searched: played,
     isWithin: within.value,
     names: nodes,
-    bounds: [...bounds, ...(puzzle.bounds ?? []), ...movesBound(puzzle)],
+    bounds: [...bounds, ...(puzzle.bounds ?? []), ...describeMoveRestriction(puzzle)],
     picture: { kind: 'steps', draw },
   });
 }

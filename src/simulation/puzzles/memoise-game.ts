@@ -4,7 +4,7 @@ import type { Game } from './game.ts';
  * The same game, which remembers what it has worked out for each state. The board asks the same questions several times
  * per tap, and again for every earlier move. A search must not use it, because it would keep every state alive.
  */
-export function cachedGame(game: Game): Game {
+export function memoiseGame(game: Game): Game {
   if (game.picture.kind !== 'worlds') return game;
   const { system } = game;
   return {

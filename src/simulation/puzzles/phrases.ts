@@ -4,13 +4,13 @@
  */
 import type { RunTimeline } from '#content/simulations/run-timeline.ts';
 
-export type Values = Readonly<Record<string, string>>;
+export type PhraseValues = Readonly<Record<string, string>>;
 
 const PLACEHOLDER = /\{(\w+)\}/g;
 
 /** The `known` values together with those that `text` supplies, or `undefined` if it does not fit the phrase. */
-export function valuesIn(text: string, phrase: string, known: Values = {}): Values | undefined {
-  const { pattern, names } = compiled(Object.keys(known).length === 0 ? phrase : filledIn(phrase, known));
+export function matchPhrase(text: string, phrase: string, known: PhraseValues = {}): PhraseValues | undefined {
+  const { pattern, names } = compiled(Object.keys(known).length === 0 ? phrase : fillPhrase(phrase, known));
   const found = pattern.exec(text);
   if (!found) return undefined;
   const values = { ...known, ...Object.fromEntries(names.map((name, index) => [name, found[index + 1] ?? ''])) };
@@ -18,14 +18,14 @@ export function valuesIn(text: string, phrase: string, known: Values = {}): Valu
   return new Set(distinct).size === distinct.length ? values : undefined;
 }
 
-export const filledIn = (phrase: string, values: Values): string =>
+export const fillPhrase = (phrase: string, values: PhraseValues): string =>
   phrase.replaceAll(PLACEHOLDER, (placeholder, name: string) => values[name] ?? placeholder);
 
 /** The label in the words of the course. It is empty if the course leaves it out. */
-export function labelOf(text: string, { words = {} }: RunTimeline): string {
+export function rewordLabel(text: string, { words = {} }: RunTimeline): string {
   for (const [phrase, label] of Object.entries(words)) {
-    const values = valuesIn(text, phrase);
-    if (values) return filledIn(label, values);
+    const values = matchPhrase(text, phrase);
+    if (values) return fillPhrase(label, values);
   }
   return text;
 }

@@ -4,21 +4,28 @@
  */
 import { assert } from '#base/assert.ts';
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
-import type { Trap } from '#content/puzzles/puzzle.ts';
-import { indexesOf, replayAll, lastState } from '#simulation/simulator/replay.ts';
-import { searchInSlices, type Impossible, type SearchProgress, type Unknown } from '#simulation/simulator/search.ts';
+import type { PuzzleTrap } from '#content/puzzles/puzzle.ts';
+import { findMoveIndexes, replayAll, lastState } from '#simulation/simulator/replay.ts';
+import {
+  searchInSlices,
+  type ImpossibleResult,
+  type SearchProgress,
+  type UnknownResult,
+} from '#simulation/simulator/search.ts';
 import type { Game } from './game.ts';
-import { testOf } from './game-condition.ts';
-import { allowing } from './puzzle-restrictions.ts';
+import { compileCondition } from './game-condition.ts';
+import { createMoveFilter } from './puzzle-restrictions.ts';
 
 /** How many states a proof may have, because the learner's own device repeats it. */
-export const MOST_STATES = 50_000;
+export const MAX_PROOF_STATES = 50_000;
 
 export type ProofResult =
   /**
    * `path` is a shortest solution. It gives each move as its index among the moves that were possible at that point.
    */
-  { readonly kind: 'possible'; readonly path: readonly number[]; readonly states: number } | Impossible | Unknown;
+  | { readonly kind: 'possible'; readonly path: readonly number[]; readonly states: number }
+  | ImpossibleResult
+  | UnknownResult;
 
 export interface ProofOptions {
   /** How many states the search may find before it gives up. */
@@ -35,19 +42,19 @@ export function* proveInSlices(
   goal: Condition,
   options: ProofOptions,
 ): Generator<SearchProgress, ProofResult> {
-  return yield* searchGame(game, testOf(goal, game), { withDigest: true, ...options });
+  return yield* searchGame(game, compileCondition(goal, game), { withDigest: true, ...options });
 }
 
 /** Searches for the goal using only the moves and states that one strategy allows. */
 export function* proveTrapInSlices(
   game: Game,
   goal: Condition,
-  { moves, without }: Pick<Trap, 'moves' | 'without'>,
+  { moves, without }: Pick<PuzzleTrap, 'moves' | 'without'>,
   options: ProofOptions,
 ): Generator<SearchProgress, ProofResult> {
-  const isKept = moves === undefined ? () => true : allowing(moves, game.namesOf);
-  const isLeft = without === undefined ? () => false : testOf(without, game);
-  const isGoal = testOf(goal, game);
+  const isKept = moves === undefined ? () => true : createMoveFilter(moves, game.namesOf);
+  const isLeft = without === undefined ? () => false : compileCondition(without, game);
+  const isGoal = compileCondition(goal, game);
   // A strategy may name a node that the game treats as interchangeable with others, so search the system itself.
   // States that the strategy avoids are still found, but the search does not continue from them.
   const named = moves === undefined ? game : { ...game, searched: game.system };
@@ -73,19 +80,19 @@ function* searchGame(
   if (result.kind !== 'found') return result;
   // The search may have dropped packets that make no difference. The real game keeps them, so find the index of each
   // move there.
-  const path = indexesOf(system, result.path);
+  const path = findMoveIndexes(system, result.path);
   assert(path, 'what was found can be played');
   return { kind: 'possible', path, states: result.states };
 }
 
 /** Whether a path of move indexes can be played and ends in a state that meets the goal. */
-export function reaches(game: Game, goal: Condition, path: readonly number[]): boolean {
+export function pathReachesGoal(game: Game, goal: Condition, path: readonly number[]): boolean {
   const played = replayAll(game.system, path);
-  return played.ok && testOf(goal, game)(lastState(played.replay));
+  return played.ok && compileCondition(goal, game)(lastState(played.replay));
 }
 
 /** The moves of a path as sentences, up to the first move that cannot be played. */
-export function moveSentences(game: Game, path: readonly number[]): readonly string[] {
+export function describeMovePath(game: Game, path: readonly number[]): readonly string[] {
   const { states, moves } = replayAll(game.system, path).replay;
   return moves.map((step, index) => game.say(states[index], step));
 }

@@ -3,35 +3,35 @@ import { failed, ok, type Result } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { System } from '#simulation/simulator/system.ts';
 import type { GameError } from './game.ts';
-import { conditionErrors, testOf, type ConditionScope } from './game-condition.ts';
+import { findConditionErrors, compileCondition, type ConditionScope } from './game-condition.ts';
 
 /**
  * The bound set by the puzzle's `within`, or else the example's own. `start` can be any state, and is only used to
  * check the condition.
  */
-export function boundOf<State>(
+export function compileSearchBound<State>(
   { within }: PuzzleSystem,
   scope: ConditionScope<State>,
   start: State,
   own: (state: State) => boolean,
 ): Result<(state: State) => boolean, GameError> {
   if (within === undefined) return ok(own);
-  const [reason] = conditionErrors(within, scope, start);
-  return reason === undefined ? ok(testOf(within, scope)) : failed({ path: 'within', reason });
+  const [reason] = findConditionErrors(within, scope, start);
+  return reason === undefined ? ok(compileCondition(within, scope)) : failed({ path: 'within', reason });
 }
 
 /** The system, with only those moves that have one of the given names. */
-export function limited<State, GameMove>(
+export function restrictMoves<State, GameMove>(
   system: System<State, GameMove>,
   names: readonly string[] | undefined,
   namesOf: (step: GameMove) => readonly string[],
 ): System<State, GameMove> {
   if (names === undefined) return system;
-  const isAllowed = allowing(names, namesOf);
+  const isAllowed = createMoveFilter(names, namesOf);
   return { ...system, moves: (state) => system.moves(state).filter(isAllowed) };
 }
 
-export function allowing<GameMove>(
+export function createMoveFilter<GameMove>(
   names: readonly string[],
   namesOf: (step: GameMove) => readonly string[],
 ): (step: GameMove) => boolean {
@@ -55,7 +55,7 @@ const kindWords: Readonly<Record<string, string>> = {
 };
 
 /** Missing moves also limit a proof, so they are listed among its bounds. */
-export function movesBound({ moves }: PuzzleSystem): readonly string[] {
+export function describeMoveRestriction({ moves }: PuzzleSystem): readonly string[] {
   if (moves === undefined) return [];
   const kinds = moves.map((name) => name.replace(/[: ].*/, '')).map((kind) => kindWords[kind] ?? kind);
   return [`no moves except this round’s ${new Intl.ListFormat('en-GB').format(new Set(kinds))}`];

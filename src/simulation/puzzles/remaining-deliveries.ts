@@ -13,7 +13,11 @@ interface Delivery {
  * The indexes of moves, or none if something is left to decide. Nothing is if every order of the waiting messages reaches the
  * goal, and then these are the fewest that do. Nor is there for as long as a single delivery is the only move.
  */
-export function restOf(game: Game, state: unknown, isGoal: (state: unknown) => boolean): readonly number[] {
+export function findRemainingDeliveries(
+  game: Game,
+  state: unknown,
+  isGoal: (state: unknown) => boolean,
+): readonly number[] {
   const rest = wayInEveryOrder(game, state, isGoal) ?? forcedWay(game, state, isGoal);
   // One delivery takes one tap anyway.
   return rest.length > 1 ? rest : [];

@@ -2,10 +2,11 @@ import type { Round } from '#content/puzzles/puzzle.ts';
 import type { Game } from './game.ts';
 
 /** The moves that are already made when a round opens, as indexes. */
-export const startOf = (game: Game, { start = [] }: Pick<Round, 'start'>): readonly number[] => pathSaying(game, start);
+export const resolveOpeningPath = (game: Game, { start = [] }: Pick<Round, 'start'>): readonly number[] =>
+  pathSaying(game, start);
 
 /** The good try that a claim shows, from the very first move on. */
-export const nearMissOf = (game: Game, { start = [], nearMiss = [] }: Round): readonly number[] =>
+export const resolveNearMissPath = (game: Game, { start = [], nearMiss = [] }: Round): readonly number[] =>
   pathSaying(game, [...start, ...nearMiss]);
 
 /** It stops at a sentence that names no possible move. */

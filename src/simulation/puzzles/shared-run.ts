@@ -6,7 +6,7 @@ import { failed, ok, type Result } from '#base/result.ts';
 import { shortDigest } from '#simulation/simulator/digest.ts';
 import { replayAll, lastState, type Replay } from '#simulation/simulator/replay.ts';
 import type { System } from '#simulation/simulator/system.ts';
-import { hasDigest } from '#simulation/protocols/legacy-digests.ts';
+import { matchesStateDigest } from '#simulation/protocols/legacy-digests.ts';
 
 export interface SharedRun {
   readonly puzzle: string;
@@ -21,21 +21,21 @@ export interface SharedRun {
 const MOST_MOVES = 500;
 
 /** The text at the end of a link, such as `charged-or-not.keep-it-uncertain.0-3-1.9f86d081`. */
-export const sharedText = ({ puzzle, round, moves, end }: SharedRun): string =>
+export const encodeSharedRun = ({ puzzle, round, moves, end }: SharedRun): string =>
   [puzzle, round, moves.join('-'), end].join('.');
 
 const SHARED_TEXT =
   /^(?<puzzle>[a-z0-9-]+)\.(?<round>[a-z0-9-]+)\.(?<list>(?:\d{1,4}(?:-\d{1,4})*)?)\.(?<end>[0-9a-f]{8})$/;
 
 /** Returns `undefined` if the text is not a shared run. */
-export function readShared(text: string): SharedRun | undefined {
+export function parseSharedRun(text: string): SharedRun | undefined {
   const { puzzle, round, list, end } = SHARED_TEXT.exec(text)?.groups ?? {};
   if (puzzle === undefined || round === undefined || list === undefined || end === undefined) return undefined;
   const moves = list === '' ? [] : list.split('-').map(Number);
   return moves.length > MOST_MOVES ? undefined : { puzzle, round, moves, end };
 }
 
-export function shareRun<State, GameMove>(
+export function createSharedRun<State, GameMove>(
   system: System<State, GameMove>,
   where: Pick<SharedRun, 'puzzle' | 'round'>,
   replay: Replay<State, GameMove>,
@@ -44,19 +44,19 @@ export function shareRun<State, GameMove>(
 }
 
 /** The puzzle has changed since the link was made. `at` is how many of its moves can still be made. */
-export interface StaleLink {
+export interface StaleLinkError {
   readonly kind: 'stale';
   readonly at: number;
 }
 
 /** Replays a shared run. */
-export function openShared<State, GameMove>(
+export function replaySharedRun<State, GameMove>(
   system: System<State, GameMove>,
   { moves, end }: Pick<SharedRun, 'moves' | 'end'>,
-): Result<Replay<State, GameMove>, StaleLink> {
+): Result<Replay<State, GameMove>, StaleLinkError> {
   const played = replayAll(system, moves);
   if (!played.ok) return failed({ kind: 'stale', at: played.at });
-  return hasDigest(system, lastState(played.replay), end)
+  return matchesStateDigest(system, lastState(played.replay), end)
     ? ok(played.replay)
     : failed({ kind: 'stale', at: moves.length });
 }

@@ -5,7 +5,7 @@ import type { Game } from './game.ts';
 
 type Words = PuzzleSystem['words'];
 
-export function inStoryWords<State, Move>(game: Game<State, Move>, system: PuzzleSystem): Game<State, Move> {
+export function applyStoryWording<State, Move>(game: Game<State, Move>, system: PuzzleSystem): Game<State, Move> {
   const { words, withoutCrown = false } = system;
   if (!words && !withoutCrown) return game;
   const shownNode = ({ summary, ...node }: BoardNode): BoardNode => ({
@@ -23,10 +23,10 @@ export function inStoryWords<State, Move>(game: Game<State, Move>, system: Puzzl
   });
   return {
     ...game,
-    bounds: reworded(game.bounds, words),
-    say: (state, move) => reworded(game.say(state, move), words),
-    handles: (state, move) => reworded(game.handles(state, move), words),
-    board: (state) => shownBoard(reworded(game.board(state), words)),
+    bounds: replacePhrasesDeep(game.bounds, words),
+    say: (state, move) => replacePhrasesDeep(game.say(state, move), words),
+    handles: (state, move) => replacePhrasesDeep(game.handles(state, move), words),
+    board: (state) => shownBoard(replacePhrasesDeep(game.board(state), words)),
   };
 }
 
@@ -37,7 +37,7 @@ const IDENTIFIERS = new Set(['id', 'key', 'kind', 'on', 'status', 'mark', 'colum
 const patterns = new WeakMap<NonNullable<Words>, RegExp>();
 
 /** Replaces the words in a text, or in all texts of a board or a run. What has been put in is not replaced again. */
-export function reworded<Shown>(shown: Shown, words: Words): Shown {
+export function replacePhrasesDeep<Shown>(shown: Shown, words: Words): Shown {
   if (!words) return shown;
   const pattern = patterns.get(words) ?? patternOf(words);
   patterns.set(words, pattern);

@@ -1,6 +1,6 @@
 /** The board of a cluster as a puzzle shows it: with what a player needs to decide, and without what the round never uses. */
-import type { Example } from '#simulation/protocols/kit/catalog-entry.ts';
-import { boardOf, isClient, type BoardNode, type BoardState } from '#simulation/simulator/board.ts';
+import type { ProtocolExample } from '#simulation/protocols/kit/catalog-entry.ts';
+import { buildBoardState, isClientNode, type BoardNode, type BoardState } from '#simulation/simulator/board.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import { nodeName } from '#simulation/simulator/node-name.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
@@ -9,13 +9,13 @@ import type { RunConfig, World } from '#simulation/simulator/world.ts';
 type AnyWorld = World<AnyProtocol>;
 
 /** `isGiven` says whether the player has a move in this round, and `usual` is the protocol’s cluster outside of puzzles. */
-export function worldBoard(
-  { config, withoutIdlePackets }: Example<AnyProtocol>,
+export function buildPuzzleBoard(
+  { config, withoutIdlePackets }: ProtocolExample<AnyProtocol>,
   world: AnyWorld,
   isGiven: (move: Move<AnyProtocol>) => boolean,
   usual: RunConfig<AnyProtocol>,
 ): BoardState {
-  const board = boardOf(config, world, config.budget.ticks > 0);
+  const board = buildBoardState(config, world, config.budget.ticks > 0);
   const live = (withoutIdlePackets?.(world) ?? world).network;
   const hasRequests = config.requests.some((own, node) => own.length > 0 && isGiven({ kind: 'request', node }));
   const shownNode = ({ clock, summary: { row, ...summary }, ...shown }: BoardNode, node: NodeId): BoardNode => {
@@ -24,7 +24,7 @@ export function worldBoard(
       ...shown,
       role: summary.role ?? shown.role,
       // A client that has nothing to do in this round still stands among the clients.
-      ...(isClient(usual, node) && nodeName(usual, node) === shown.name && { isClient: true }),
+      ...(isClientNode(usual, node) && nodeName(usual, node) === shown.name && { isClient: true }),
       // Without requests, a log stays empty for the whole round.
       summary: { ...summary, ...(row && (hasRequests || row.cells.length > 0) && { row }) },
       ...(timing !== undefined && { timing }),

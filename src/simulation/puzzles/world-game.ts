@@ -1,9 +1,9 @@
 /** Turns the cluster of a protocol into a game. */
 import { failed, ok } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { boundsOf } from '#simulation/protocols/kit/bounds.ts';
-import type { CatalogEntry, Example, Observations } from '#simulation/protocols/kit/catalog-entry.ts';
-import { exampleOf, variationErrorPath, variationErrorText } from '#simulation/protocols/kit/variation.ts';
+import { describeSearchBounds } from '#simulation/protocols/kit/bounds.ts';
+import type { CatalogEntry, ProtocolExample, Observations } from '#simulation/protocols/kit/catalog-entry.ts';
+import { buildExample, variationErrorPath, describeVariationError } from '#simulation/protocols/kit/variation.ts';
 import { initialWorld } from '#simulation/simulator/apply.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
@@ -11,12 +11,12 @@ import { nodeName } from '#simulation/simulator/node-name.ts';
 import { moveSentence } from '#simulation/simulator/sentence.ts';
 import { withSymmetry } from '#simulation/simulator/symmetry.ts';
 import { systemOf, type System } from '#simulation/simulator/system.ts';
-import { handlesOf } from '#simulation/simulator/board.ts';
-import type { Budget, RunConfig, World } from '#simulation/simulator/world.ts';
+import { listMoveHandles } from '#simulation/simulator/board.ts';
+import type { FaultBudget, RunConfig, World } from '#simulation/simulator/world.ts';
 import type { Game, GameResult } from './game.ts';
-import { allowing, boundOf, limited, movesBound } from './puzzle-restrictions.ts';
-import { inStoryWords } from './story-wording.ts';
-import { worldBoard } from './world-board.ts';
+import { createMoveFilter, compileSearchBound, restrictMoves, describeMoveRestriction } from './puzzle-restrictions.ts';
+import { applyStoryWording } from './story-wording.ts';
+import { buildPuzzleBoard } from './world-board.ts';
 
 type AnyWorld = World<AnyProtocol>;
 type AnyMove = Move<AnyProtocol>;
@@ -24,23 +24,24 @@ type AnyMove = Move<AnyProtocol>;
 /** So many notes fit below the nodes on a phone. */
 const MOST_NOTES = 2;
 
-export function worldGame(entry: CatalogEntry, puzzle: PuzzleSystem): GameResult<AnyWorld, AnyMove> {
-  const varied = exampleOf(entry, { ...puzzle, budget: { ...puzzle.budget, ...withoutMoves(puzzle) } });
-  if (!varied.ok) return failed({ path: variationErrorPath(varied.error), reason: variationErrorText(varied.error) });
+export function createWorldGame(entry: CatalogEntry, puzzle: PuzzleSystem): GameResult<AnyWorld, AnyMove> {
+  const varied = buildExample(entry, { ...puzzle, budget: { ...puzzle.budget, ...withoutMoves(puzzle) } });
+  if (!varied.ok)
+    return failed({ path: variationErrorPath(varied.error), reason: describeVariationError(varied.error) });
   const example = varied.value;
   const { config, invariants } = example;
   const missing = reductionError(example, puzzle);
   if (missing !== null) return failed(missing);
   const scope = {
-    observations: { ...worldObservations(config), ...entry.observations, ...example.observations },
+    observations: { ...createWorldObservations(config), ...entry.observations, ...example.observations },
     invariants,
   };
-  const within = boundOf(puzzle, scope, initialWorld(config), example.within ?? (() => true));
+  const within = compileSearchBound(puzzle, scope, initialWorld(config), example.within ?? (() => true));
   if (!within.ok) return within;
   const namesOf = (move: AnyMove): readonly string[] => namesOfMove(config, move);
   const whole = systemOf(config, within.value);
-  const system = limited(whole, puzzle.moves, namesOf);
-  const isGiven = puzzle.moves === undefined ? () => true : allowing(puzzle.moves, namesOf);
+  const system = restrictMoves(whole, puzzle.moves, namesOf);
+  const isGiven = puzzle.moves === undefined ? () => true : createMoveFilter(puzzle.moves, namesOf);
   const usual = entry.example().config;
   const names = Array.from({ length: config.size }, (_, node) => nodeName(config, node));
   const game: Game<AnyWorld, AnyMove> = {
@@ -50,21 +51,24 @@ export function worldGame(entry: CatalogEntry, puzzle: PuzzleSystem): GameResult
     representative: puzzle.withoutIdle ? example.withoutIdlePackets : undefined,
     isWithin: within.value,
     names,
-    bounds: [...boundsOf({ config, bounds: puzzle.bounds ?? example.bounds ?? [] }), ...movesBound(puzzle)],
+    bounds: [
+      ...describeSearchBounds({ config, bounds: puzzle.bounds ?? example.bounds ?? [] }),
+      ...describeMoveRestriction(puzzle),
+    ],
     say: (world, move) => moveSentence(config, world, move),
     board: (world) => ({
-      ...worldBoard(example, world, isGiven, usual),
+      ...buildPuzzleBoard(example, world, isGiven, usual),
       notes: entry.notes?.(world, names).slice(0, MOST_NOTES) ?? [],
     }),
     withheld: (world) => whole.moves(world).filter((move) => !isGiven(move)),
-    handles: (world, move) => handlesOf(config, world, move),
+    handles: (world, move) => listMoveHandles(config, world, move),
     namesOf,
     picture: { kind: 'worlds', config, variant: puzzle },
   };
-  return ok(inStoryWords(game, puzzle));
+  return ok(applyStoryWording(game, puzzle));
 }
 
-const budgetOf: readonly (readonly [kind: AnyMove['kind'], budget: keyof Budget])[] = [
+const budgetOf: readonly (readonly [kind: AnyMove['kind'], budget: keyof FaultBudget])[] = [
   ['crash', 'crashes'],
   ['drop', 'drops'],
   ['duplicate', 'duplicates'],
@@ -77,14 +81,14 @@ const budgetOf: readonly (readonly [kind: AnyMove['kind'], budget: keyof Budget]
 /**
  * Sets the budget to zero for faults that the player cannot cause, so that the bounds of a proof do not mention them.
  */
-const withoutMoves = ({ moves }: PuzzleSystem): Partial<Budget> =>
+const withoutMoves = ({ moves }: PuzzleSystem): Partial<FaultBudget> =>
   Object.fromEntries(
     budgetOf
       .filter(([kind]) => moves?.every((name) => !new RegExp(`^${kind}\\b`).test(name)))
       .map(([, budget]) => [budget, 0]),
   );
 
-function reductionError({ config, symmetry, withoutIdlePackets }: Example<AnyProtocol>, puzzle: PuzzleSystem) {
+function reductionError({ config, symmetry, withoutIdlePackets }: ProtocolExample<AnyProtocol>, puzzle: PuzzleSystem) {
   if (puzzle.symmetric && !symmetry) return { path: 'symmetric', reason: 'the protocol’s example names no like nodes' };
   const alike = symmetry?.groups.flat().map((node) => nodeName(config, node)) ?? [];
   if (puzzle.symmetric && puzzle.moves?.some((move) => alike.some((name) => move.endsWith(` ${name}`)))) {
@@ -98,7 +102,7 @@ function reductionError({ config, symmetry, withoutIdlePackets }: Example<AnyPro
 
 const searchedSystem = (
   system: System<AnyWorld, AnyMove>,
-  { config, symmetry }: Example<AnyProtocol>,
+  { config, symmetry }: ProtocolExample<AnyProtocol>,
   puzzle: PuzzleSystem,
 ): System<AnyWorld, AnyMove> =>
   puzzle.symmetric && symmetry ? withSymmetry(system, config, symmetry.groups, symmetry.renaming) : system;
@@ -123,7 +127,7 @@ function namesOfMove(config: RunConfig<AnyProtocol>, move: AnyMove): readonly st
 }
 
 /** What can be observed about every world, whatever its protocol. */
-export function worldObservations({ budget }: RunConfig<AnyProtocol>): Observations<World<AnyProtocol>> {
+export function createWorldObservations({ budget }: RunConfig<AnyProtocol>): Observations<World<AnyProtocol>> {
   const requestsMade = (world: World<AnyProtocol>): number => world.requestsMade.reduce((sum, count) => sum + count, 0);
   const waiting = (world: World<AnyProtocol>): number => world.waiting.filter((operation) => operation !== null).length;
   return {

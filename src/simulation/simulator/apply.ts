@@ -2,17 +2,26 @@
 import { assert, unreachable } from '#base/assert.ts';
 import { WorldDraft } from './world-draft.ts';
 import type { Move } from './move.ts';
-import type { AnyProtocol, Effect, NodeEvent, NodeId, MessageOf, RequestOf, ResponseOf, TimerOf } from './protocol.ts';
+import type {
+  AnyProtocol,
+  NodeEffect,
+  NodeEvent,
+  NodeId,
+  MessageOf,
+  RequestOf,
+  ResponseOf,
+  TimerOf,
+} from './protocol.ts';
 import type { ArmedTimer, NodeState, Packet, RunConfig, World } from './world.ts';
 
-type EffectOf<P extends AnyProtocol> = Effect<MessageOf<P>, TimerOf<P>, ResponseOf<P>>;
+type EffectOf<P extends AnyProtocol> = NodeEffect<MessageOf<P>, TimerOf<P>, ResponseOf<P>>;
 type EventOf<P extends AnyProtocol> = NodeEvent<MessageOf<P>, TimerOf<P>, RequestOf<P>>;
 
 /**
  * The outcome of a move, with the effects that the affected node asked for. The timed driver plans its next moves from
  * them.
  */
-export interface Transition<P extends AnyProtocol> {
+export interface WorldTransition<P extends AnyProtocol> {
   readonly before: World<P>;
   readonly after: World<P>;
   /** The node whose protocol handled the move, or `null` if none had to. */
@@ -44,15 +53,15 @@ export function initialWorld<P extends AnyProtocol>(config: RunConfig<P>): World
   return world;
 }
 
-export const apply = <P extends AnyProtocol>(config: RunConfig<P>, world: World<P>, move: Move<P>): World<P> =>
-  transition(config, world, move).after;
+export const applyMove = <P extends AnyProtocol>(config: RunConfig<P>, world: World<P>, move: Move<P>): World<P> =>
+  computeTransition(config, world, move).after;
 
 /** `move` must be one of `moves(setup, world)`. */
-export function transition<P extends AnyProtocol>(
+export function computeTransition<P extends AnyProtocol>(
   config: RunConfig<P>,
   before: World<P>,
   move: Move<P>,
-): Transition<P> {
+): WorldTransition<P> {
   const after = new WorldDraft(before);
   const effects = makeMove(config, after, move);
   return { before, after, node: effects ? nodeOfMove(move) : null, effects: effects ?? [] };

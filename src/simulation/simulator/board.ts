@@ -6,8 +6,8 @@ import type { Move } from './move.ts';
 import { nodeName } from './node-name.ts';
 import type { NodeSummary } from './node-summary.ts';
 import type { AnyProtocol, MessageKind, NodeId } from './protocol.ts';
-import { moveSentence, packetNoun } from './sentence.ts';
-import { isCut, type RunConfig, type World } from './world.ts';
+import { moveSentence, describePacket } from './sentence.ts';
+import { isLinkCut, type RunConfig, type World } from './world.ts';
 
 export interface BoardNode {
   readonly name: string;
@@ -20,7 +20,7 @@ export interface BoardNode {
    */
   readonly role: string | null;
   /** What is wrong with the node. Empty if it works and reaches every other node. */
-  readonly troubles: readonly Trouble[];
+  readonly troubles: readonly NodeProblem[];
   readonly summary: NodeSummary;
   /** How a client’s request lies in time, such as "began after “write x”". No machine knows this, but a goal may ask for it. */
   readonly timing?: string;
@@ -30,7 +30,7 @@ export interface BoardNode {
   readonly zone?: string;
 }
 
-export interface Trouble {
+export interface NodeProblem {
   /** Such as "down" or "cut off from B". */
   readonly text: string;
   /** The same where there is little room. Absent if it can be left out there. */
@@ -70,11 +70,11 @@ export interface BoardState {
   /** What is true of the whole system, but no node knows, such as "x chosen by A and B". */
   readonly notes?: readonly string[];
   /** Absent if it makes no difference how far the nodes are from each other. */
-  readonly distances?: Distances;
+  readonly distances?: NodeDistances;
 }
 
 /** How far each node is from every other one. */
-export interface Distances {
+export interface NodeDistances {
   /** What the numbers are, for screen readers. */
   readonly title: string;
   readonly unit: string;
@@ -83,11 +83,11 @@ export interface Distances {
   /** A row for each node, with a number for each node. */
   readonly rows: readonly (readonly number[])[];
   /** What follows from the distances for the customers. It stands below them. */
-  readonly waits?: readonly Waits[];
+  readonly waits?: readonly CustomerLatencies[];
 }
 
 /** How long the customer at each node waits for one kind of request. */
-export interface Waits {
+export interface CustomerLatencies {
   readonly name: string;
   readonly times: readonly number[];
   /** The node whose customer has the median time. */
@@ -97,7 +97,7 @@ export interface Waits {
 }
 
 /** The thing on the board on which a move is made, and the word on its button there. */
-export type Handle =
+export type MoveHandle =
   | { readonly on: 'message'; readonly key: string; readonly verb: string; readonly kind: keyof typeof messageVerbs }
   /** In a game that is written by hand, the move of a node has no kind. */
   | { readonly on: 'node'; readonly node: NodeId; readonly verb: string; readonly kind?: Move<AnyProtocol>['kind'] }
@@ -106,13 +106,13 @@ export type Handle =
 
 /** A move that a rule forbids at the moment. The board shows it with that rule, because the refusal is often the lesson. */
 export interface ForbiddenMove {
-  readonly handle: Handle;
+  readonly handle: MoveHandle;
   /** A whole sentence with its full stop. */
   readonly rule: string;
 }
 
 /** `showsClocks` says whether the clocks of the nodes matter. */
-export function boardOf<P extends AnyProtocol>(
+export function buildBoardState<P extends AnyProtocol>(
   config: RunConfig<P>,
   world: World<P>,
   showsClocks: boolean,
@@ -122,7 +122,7 @@ export function boardOf<P extends AnyProtocol>(
     nodes: world.nodes.map(({ clock }, node) => ({
       ...boardNode(config, world, node),
       ...(showsClocks && { clock }),
-      isClient: isClient(config, node),
+      isClient: isClientNode(config, node),
     })),
     cuts: world.cuts,
     messages: world.network.map((packet) => ({
@@ -131,13 +131,13 @@ export function boardOf<P extends AnyProtocol>(
       to: packet.to,
       kind: labels.messageKind?.(packet.message) ?? 'data',
       brief: labels.messageOnBoard?.(packet.message) ?? labels.messageWords(packet.message).brief,
-      noun: packetNoun(config, packet),
+      noun: describePacket(config, packet),
     })),
   };
 }
 
 /** Where all nodes are peers that take requests themselves, such as proposers, the protocol gives them no names. */
-export const isClient = ({ protocol, requests }: RunConfig<AnyProtocol>, node: NodeId): boolean =>
+export const isClientNode = ({ protocol, requests }: RunConfig<AnyProtocol>, node: NodeId): boolean =>
   protocol.labels.node !== undefined && (requests[node]?.length ?? 0) > 0;
 
 function boardNode<P extends AnyProtocol>(
@@ -148,13 +148,13 @@ function boardNode<P extends AnyProtocol>(
   const { status, durable, volatile, clock } = world.nodes[node] as World<P>['nodes'][number];
   const { labels } = config.protocol;
   const others = world.nodes.flatMap((_, other) => (other === node ? [] : [other]));
-  const unreachable = others.filter((other) => isCut(world, node, other));
+  const unreachable = others.filter((other) => isLinkCut(world, node, other));
   return {
     name: nodeName(config, node),
     status,
     role: status === 'down' ? null : (labels.role(durable, volatile, node) ?? lastOperation(config, world, node)),
     troubles: [
-      ...(status === 'up' ? [] : [troubleOfStatus(status)]),
+      ...(status === 'up' ? [] : [statusToNodeProblem(status)]),
       ...(unreachable.length === 0
         ? []
         : [
@@ -163,7 +163,7 @@ function boardNode<P extends AnyProtocol>(
               others.filter((other) => !unreachable.includes(other)),
               unreachable,
               unreachable.filter((other) =>
-                world.nodes.some((_, third) => third !== other && !isCut(world, other, third)),
+                world.nodes.some((_, third) => third !== other && !isLinkCut(world, other, third)),
               ),
             ),
           ]),
@@ -172,7 +172,7 @@ function boardNode<P extends AnyProtocol>(
   };
 }
 
-export const troubleOfStatus = (status: 'paused' | 'down'): Trouble => ({
+export const statusToNodeProblem = (status: 'paused' | 'down'): NodeProblem => ({
   text: status,
   brief: status === 'down' ? 'crashed' : status,
 });
@@ -186,7 +186,7 @@ function cutTrouble<P extends AnyProtocol>(
   reached: readonly NodeId[],
   unreachable: readonly NodeId[],
   single: readonly NodeId[],
-): Trouble {
+): NodeProblem {
   const named = (nodes: readonly NodeId[]): string => nodes.map((node) => nodeName(config, node)).join(' and ');
   if (reached.length === 0) return { text: 'cut off', brief: 'cut off' };
   if (unreachable.length <= reached.length) {
@@ -213,11 +213,11 @@ function lastOperation<P extends AnyProtocol>(
 }
 
 /** Where the move is made. A link has two ends, so cutting or healing it can be done at either of them. */
-export function handlesOf<P extends AnyProtocol>(
+export function listMoveHandles<P extends AnyProtocol>(
   config: RunConfig<P>,
   world: World<P>,
   move: Move<P>,
-): readonly Handle[] {
+): readonly MoveHandle[] {
   switch (move.kind) {
     case 'deliver':
     case 'drop':

@@ -19,7 +19,7 @@ export const canonicalJson = (value: unknown): string => writeJson(value, canoni
  * Returns a function like `canonicalJson` that remembers the text of every object, so that parts which several values
  * share are written only once. The values must never change.
  */
-export function cachedCanonicalJson(): (value: unknown) => string {
+export function createCachedCanonicalJson(): (value: unknown) => string {
   const texts = new WeakMap<object, string>();
   const textOf = (value: unknown): string => {
     if (value === null || typeof value !== 'object') return writeJson(value, textOf);
@@ -72,11 +72,11 @@ export function addDigests(one: Digest, other: Digest): Digest {
   return { high: (one.high + other.high + carry) >>> 0, low: low >>> 0 };
 }
 
-export const digestText = ({ high, low }: Digest): string =>
+export const formatDigest = ({ high, low }: Digest): string =>
   high.toString(16).padStart(8, '0') + low.toString(16).padStart(8, '0');
 
 /** Eight digits that change with the state. */
 export const shortDigest = <State>(
   system: { readonly toJson?: ((state: State) => unknown) | undefined },
   state: State,
-): string => digestText(hash64(canonicalJson(system.toJson?.(state) ?? state))).slice(0, 8);
+): string => formatDigest(hash64(canonicalJson(system.toJson?.(state) ?? state))).slice(0, 8);

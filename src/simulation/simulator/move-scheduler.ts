@@ -3,12 +3,12 @@
  * happen.
  */
 import type { Random } from '#base/random.ts';
-import type { Transition } from './apply.ts';
+import type { WorldTransition } from './apply.ts';
 import { Heap } from './heap.ts';
 import type { Move } from './move.ts';
 import type { AnyProtocol, NodeId, TimerOf } from './protocol.ts';
-import type { Draw, Link, NetworkFault, ScheduleOptions } from './schedule-options.ts';
-import { type ArmedTimer, isCut, type Packet, type RunConfig, type World } from './world.ts';
+import type { RandomDraw, LinkConfig, NetworkFault, ScheduleOptions } from './schedule-options.ts';
+import { type ArmedTimer, isLinkCut, type Packet, type RunConfig, type World } from './world.ts';
 
 export interface PlannedMove<P extends AnyProtocol> {
   readonly at: number;
@@ -22,7 +22,7 @@ export interface PlannedMove<P extends AnyProtocol> {
   readonly armed: ArmedTimer<TimerOf<P>> | null;
 }
 
-export interface Plan<P extends AnyProtocol> {
+export interface MoveScheduler<P extends AnyProtocol> {
   /** Plans the faults, and what the first world leads to. */
   readonly planFirstMoves: (world: World<P>) => void;
   /**
@@ -35,16 +35,16 @@ export interface Plan<P extends AnyProtocol> {
   /** Whether nothing is planned any more that can still happen. */
   readonly isEmpty: (world: World<P>) => boolean;
   /** Plans what a move leads to, such as the arrival of a packet that was sent. */
-  readonly planConsequences: (done: Pick<PlannedMove<P>, 'move' | 'at'>, transition: Transition<P>) => void;
+  readonly planConsequences: (done: Pick<PlannedMove<P>, 'move' | 'at'>, transition: WorldTransition<P>) => void;
   /** Ends a fault of the network for all packets that are sent from now on. */
   readonly repairNetwork: (fault: NetworkFault) => void;
 }
 
-export function createPlan<P extends AnyProtocol>(
+export function createMoveScheduler<P extends AnyProtocol>(
   config: RunConfig<P>,
   random: Random,
   options: ScheduleOptions<P>,
-): Plan<P> {
+): MoveScheduler<P> {
   const heap = new Heap<PlannedMove<P>>(isBefore);
   let order = 0;
   let now = 0;
@@ -53,7 +53,8 @@ export function createPlan<P extends AnyProtocol>(
     heap.push({ at, order: order++, move, armed });
     options.onPlanned?.('packet' in move ? move.packet : armed, now, at);
   };
-  const drawFor = (move: Move<P>, least: number): Draw => options.chance?.({ move, at: now, least }, random) ?? random;
+  const drawFor = (move: Move<P>, least: number): RandomDraw =>
+    options.chance?.({ move, at: now, least }, random) ?? random;
   const rateOf = (node: NodeId): number => options.clockRates?.[node] ?? 1;
 
   const repaired = new Set<NetworkFault>();
@@ -126,7 +127,7 @@ export function createPlan<P extends AnyProtocol>(
     const status = world.nodes[node]?.status;
     if (status === 'paused' || (status === 'down' && move.kind === 'request')) return undefined;
     if (move.kind !== 'deliver' && move.kind !== 'duplicate') return planned;
-    const isLost = status === 'down' || isCut(world, move.packet.from, move.packet.to);
+    const isLost = status === 'down' || isLinkCut(world, move.packet.from, move.packet.to);
     return isLost ? { ...planned, move: { kind: 'drop', packet: move.packet } } : planned;
   };
 
@@ -193,15 +194,15 @@ function isPossible<P extends AnyProtocol>(move: Move<P>, world: World<P>): bool
     case 'resume':
       return world.nodes[move.node]?.status === 'paused';
     case 'cut':
-      return !isCut(world, ...move.between);
+      return !isLinkCut(world, ...move.between);
     case 'heal':
-      return isCut(world, ...move.between);
+      return isLinkCut(world, ...move.between);
     default:
       return true;
   }
 }
 
-function linkOf<P extends AnyProtocol>({ link, links }: ScheduleOptions<P>, from: NodeId, to: NodeId): Link {
+function linkOf<P extends AnyProtocol>({ link, links }: ScheduleOptions<P>, from: NodeId, to: NodeId): LinkConfig {
   const own = links?.find(
     ({ between: [one, other] }) => (one === from && other === to) || (one === to && other === from),
   );

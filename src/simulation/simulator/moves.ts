@@ -1,13 +1,13 @@
 import type { Move } from './move.ts';
 import type { AnyProtocol, NodeId } from './protocol.ts';
-import { isCut, type RunConfig, type World } from './world.ts';
+import { isLinkCut, type RunConfig, type World } from './world.ts';
 
 /**
  * Every move that is possible now, in a fixed order: deliver, duplicate and drop for each packet, then timers and
  * requests, then faults and repairs by node and by link. Shared links identify a move by its index in this list, so the
  * order must not change.
  */
-export function moves<P extends AnyProtocol>(config: RunConfig<P>, world: World<P>): readonly Move<P>[] {
+export function listPossibleMoves<P extends AnyProtocol>(config: RunConfig<P>, world: World<P>): readonly Move<P>[] {
   const result: Move<P>[] = [];
   const { budget } = world;
   for (const packet of world.network) {
@@ -31,7 +31,7 @@ export function moves<P extends AnyProtocol>(config: RunConfig<P>, world: World<
 
 /** A packet waits while its receiver is down or paused, or while its link is cut. */
 const canReceive = <P extends AnyProtocol>(world: World<P>, from: NodeId, to: NodeId): boolean =>
-  world.nodes[to]?.status === 'up' && !isCut(world, from, to);
+  world.nodes[to]?.status === 'up' && !isLinkCut(world, from, to);
 
 const isSheltered = <P extends AnyProtocol>(config: RunConfig<P>, node: NodeId): boolean =>
   config.sheltered?.includes(node) === true;
@@ -57,7 +57,7 @@ function pushLinkFaults<P extends AnyProtocol>(config: RunConfig<P>, world: Worl
   if (world.budget.cuts <= 0) return;
   for (let low = 0; low < config.size; low++) {
     for (let high = low + 1; high < config.size; high++) {
-      if (!isCut(world, low, high)) result.push({ kind: 'cut', between: [low, high] });
+      if (!isLinkCut(world, low, high)) result.push({ kind: 'cut', between: [low, high] });
     }
   }
 }

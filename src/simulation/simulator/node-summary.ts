@@ -9,14 +9,14 @@ export interface NodeSummary {
   /** Replaces the node’s role on a puzzle’s board, if its clock has made that role untrue, or if its facts already say it. */
   readonly role?: string;
   /** At most three, the most important first. */
-  readonly facts?: readonly Fact[];
+  readonly facts?: readonly NodeFact[];
   readonly row?: CellRow;
   /** At a candidate: how many votes it has, and how many make it the leader. */
   readonly tally?: { readonly votes: number; readonly needed: number };
 }
 
 /** A name and a value that read as one phrase, such as "voted for" and "B", or "promised" and "ballot 3". */
-export interface Fact {
+export interface NodeFact {
   readonly name: string;
   readonly value: string;
   /** Whether it survives a crash. */
@@ -36,7 +36,7 @@ export type FactColumn = 'value' | 'state' | 'detail';
 export interface CellRow {
   /** What the cells are, such as "log". */
   readonly name: string;
-  readonly cells: readonly Cell[];
+  readonly cells: readonly SummaryCell[];
   /** A sentence on how to read a cell, for the menu of the node. */
   readonly legend?: string;
   /** What a tag is, if it is a bare number, such as "term". */
@@ -46,7 +46,7 @@ export interface CellRow {
   readonly isOnDisk?: boolean;
 }
 
-export interface Cell {
+export interface SummaryCell {
   /** The value itself, such as "x". */
   readonly text: string;
   /** What tells this cell from others with the same text: a term, a version or a tag. */

@@ -14,14 +14,14 @@ export type NodeEvent<Message, Timer, Request> =
   | { readonly kind: 'timer'; readonly timer: Timer }
   | { readonly kind: 'request'; readonly operation: OperationId; readonly request: Request };
 
-export type Effect<Message, Timer, Response> =
+export type NodeEffect<Message, Timer, Response> =
   | { readonly kind: 'send'; readonly to: NodeId; readonly message: Message }
   /** Fires once, after `least` to `most` units of the node's own clock. Setting the timer again restarts it. */
   | { readonly kind: 'setTimer'; readonly timer: Timer; readonly least: number; readonly most: number }
   | { readonly kind: 'clearTimer'; readonly timer: Timer }
   | { readonly kind: 'respond'; readonly operation: OperationId; readonly response: Response };
 
-export interface Context {
+export interface NodeContext {
   readonly self: NodeId;
   /** How many nodes the cluster has. */
   readonly size: number;
@@ -32,7 +32,7 @@ export interface Context {
 interface Reaction<Durable, Volatile, Message, Timer, Response> {
   readonly durable: Durable;
   readonly volatile: Volatile;
-  readonly effects: readonly Effect<Message, Timer, Response>[];
+  readonly effects: readonly NodeEffect<Message, Timer, Response>[];
 }
 
 /**
@@ -47,23 +47,23 @@ export interface Protocol<Durable, Volatile, Message, Timer extends string, Requ
   /** Called at the first start and at each restart. Returns what the node then has in memory, and its first effects. */
   readonly boot: (
     durable: Durable,
-    context: Context,
+    context: NodeContext,
   ) => Pick<Reaction<Durable, Volatile, Message, Timer, Response>, 'volatile' | 'effects'>;
   /** One atomic step. Whatever it makes durable is on disk before any of its messages leave. */
   readonly step: (
     durable: Durable,
     volatile: Volatile,
     event: NodeEvent<Message, Timer, Request>,
-    context: Context,
+    context: NodeContext,
   ) => Reaction<Durable, Volatile, Message, Timer, Response>;
-  readonly labels: Labels<Durable, Volatile, Message, Timer, Request, Response>;
+  readonly labels: ProtocolLabels<Durable, Volatile, Message, Timer, Request, Response>;
 }
 
 /** `data` tells the receiver something or changes it, and a `question` asks for an `answer` or a `refusal`. */
 export type MessageKind = 'data' | 'question' | 'answer' | 'refusal';
 
 /** What to call the parts of a protocol on the diagram, on the board and in sentences. */
-export interface Labels<Durable, Volatile, Message, Timer, Request, Response> {
+export interface ProtocolLabels<Durable, Volatile, Message, Timer, Request, Response> {
   /** The label on the diagram, such as "RequestVote(term 2)". Like all labels there, it has room for 22 characters. */
   readonly message: (message: Message) => string;
   /**

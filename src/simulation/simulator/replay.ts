@@ -19,7 +19,7 @@ export function startReplay<State, Move>(system: System<State, Move>): Replay<St
 export const lastState = <State, Move>({ states }: Replay<State, Move>): State => states.at(-1) as State;
 
 /** Makes one more move, the one at `index`, or returns `undefined` if there is no such move. */
-export function play<State, Move>(
+export function extendReplay<State, Move>(
   system: System<State, Move>,
   replay: Replay<State, Move>,
   index: number,
@@ -43,7 +43,7 @@ export function replayAll<State, Move>(
   | { readonly ok: false; readonly at: number; readonly replay: Replay<State, Move> } {
   let replay = startReplay(system);
   for (const [at, index] of indexes.entries()) {
-    const next = play(system, replay, index);
+    const next = extendReplay(system, replay, index);
     if (next === undefined) return { ok: false, at, replay };
     replay = next;
   }
@@ -51,7 +51,7 @@ export function replayAll<State, Move>(
 }
 
 /** The first `length` moves of the run. Used to step back, and to start a branch. */
-export function backTo<State, Move>(
+export function truncateReplay<State, Move>(
   { states, moves, indexes }: Replay<State, Move>,
   length: number,
 ): Replay<State, Move> {
@@ -59,7 +59,7 @@ export function backTo<State, Move>(
 }
 
 /** Finds each of the given moves by its content, and returns their indexes, or `undefined` if one is not possible. */
-export function indexesOf<State, Move>(
+export function findMoveIndexes<State, Move>(
   system: System<State, Move>,
   moves: readonly Move[],
 ): readonly number[] | undefined {
@@ -67,7 +67,7 @@ export function indexesOf<State, Move>(
   for (const move of moves) {
     const wanted = JSON.stringify(move);
     const index = system.moves(lastState(replay)).findIndex((possible) => JSON.stringify(possible) === wanted);
-    const next = play(system, replay, index);
+    const next = extendReplay(system, replay, index);
     if (next === undefined) return undefined;
     replay = next;
   }

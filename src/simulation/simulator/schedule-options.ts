@@ -2,7 +2,7 @@ import type { Random } from '#base/random.ts';
 import type { Move } from './move.ts';
 import type { AnyProtocol, NodeId } from './protocol.ts';
 
-export interface Link {
+export interface LinkConfig {
   /** The shortest and longest time that a packet travels. */
   readonly latency: readonly [least: number, most: number];
   /** The share of packets that are lost, from 0 to 1. */
@@ -15,20 +15,20 @@ export interface Link {
 export type NetworkFault = 'loss' | 'duplication';
 
 /** What a random number decides. `mishap` is the time at which a packet is lost, or at which its copy arrives. */
-export type Purpose = 'delay' | 'mishap' | NetworkFault;
-export type Draw = (purpose: Purpose) => number;
+export type RandomPurpose = 'delay' | 'mishap' | NetworkFault;
+export type RandomDraw = (purpose: RandomPurpose) => number;
 
 /** A delivery, a timer or a request that is being planned at the time `at`, and that takes `least` or longer. */
-export interface Planning<P extends AnyProtocol> {
+export interface MovePlanningContext<P extends AnyProtocol> {
   readonly move: Move<P>;
   readonly at: number;
   readonly least: number;
 }
 
 export interface ScheduleOptions<P extends AnyProtocol> {
-  readonly link: Link;
+  readonly link: LinkConfig;
   /** Links that behave differently from `link`. */
-  readonly links?: readonly { readonly between: readonly [NodeId, NodeId]; readonly link: Link }[];
+  readonly links?: readonly { readonly between: readonly [NodeId, NodeId]; readonly link: LinkConfig }[];
   /** Moves that happen at fixed times, whatever else is going on. */
   readonly faults?: readonly { readonly at: number; readonly move: Move<P> }[];
   /** How long each client waits before its next request, counted from the start or from its last answer. */
@@ -39,7 +39,7 @@ export interface ScheduleOptions<P extends AnyProtocol> {
    */
   readonly clockRates?: readonly number[];
   /** Supplies the random numbers for one planned move, which otherwise are the next ones of the seed. */
-  readonly chance?: (planning: Planning<P>, seeded: Random) => Draw;
+  readonly chance?: (planning: MovePlanningContext<P>, seeded: Random) => RandomDraw;
   /** Tells whoever draws the run when a packet will arrive or a timer will fire. `thing` is `null` for other moves. */
   readonly onPlanned?: (thing: object | null, from: number, until: number) => void;
 }

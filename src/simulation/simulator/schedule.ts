@@ -2,16 +2,16 @@
  * The timed driver. A seed decides how long each packet travels, which packets are lost, and when each timer fires.
  * Time is virtual, and the same seed always gives the same run.
  */
-import { randomFrom } from '#base/random.ts';
-import { initialWorld, transition } from './apply.ts';
+import { createRandom } from '#base/random.ts';
+import { initialWorld, computeTransition } from './apply.ts';
 import type { Move } from './move.ts';
-import { createPlan } from './move-scheduler.ts';
+import { createMoveScheduler } from './move-scheduler.ts';
 import type { AnyProtocol } from './protocol.ts';
 import type { NetworkFault, ScheduleOptions } from './schedule-options.ts';
 import type { RunConfig, World } from './world.ts';
 
 /** A move, the time at which it happens, and the world after it. */
-export interface Happening<P extends AnyProtocol> {
+export interface TimedMove<P extends AnyProtocol> {
   readonly at: number;
   readonly move: Move<P>;
   readonly world: World<P>;
@@ -20,12 +20,12 @@ export interface Happening<P extends AnyProtocol> {
 /** A run that somebody can interfere with. */
 export interface TimedRun<P extends AnyProtocol> {
   /** Makes the next planned move, if it happens until the given time. */
-  readonly next: (until: number) => Happening<P> | undefined;
+  readonly next: (until: number) => TimedMove<P> | undefined;
   /**
    * Makes a move that was not planned, at the time of the last one unless `at` is later. The same moves at the same
    * places give the same run.
    */
-  readonly make: (move: Move<P>, at?: number) => Happening<P>;
+  readonly make: (move: Move<P>, at?: number) => TimedMove<P>;
   /** From now on, no packet that is sent is lost, or none arrives twice. */
   readonly repairNetwork: (fault: NetworkFault) => void;
   /** Whether a move is planned until the given time, and of the given kind if there is one. */
@@ -34,19 +34,19 @@ export interface TimedRun<P extends AnyProtocol> {
   readonly hasEnded: () => boolean;
 }
 
-export function startRun<P extends AnyProtocol>(
+export function startTimedRun<P extends AnyProtocol>(
   config: RunConfig<P>,
   seed: number,
   options: ScheduleOptions<P>,
   start: World<P> = initialWorld(config),
 ): TimedRun<P> {
-  const plan = createPlan(config, randomFrom(seed), options);
+  const plan = createMoveScheduler(config, createRandom(seed), options);
   let world = start;
   let now = 0;
   plan.planFirstMoves(world);
-  const make = (move: Move<P>, at = now): Happening<P> => {
+  const make = (move: Move<P>, at = now): TimedMove<P> => {
     now = Math.max(now, at);
-    const result = transition(config, world, move);
+    const result = computeTransition(config, world, move);
     world = result.after;
     plan.planConsequences({ move, at: now }, result);
     return { at: now, move, world };
@@ -68,8 +68,8 @@ export function startRun<P extends AnyProtocol>(
  * caller may stop earlier.
  */
 export function* schedule<P extends AnyProtocol>(
-  ...run: Parameters<typeof startRun<P>>
-): Generator<Happening<P>, void> {
-  const { next } = startRun(...run);
+  ...run: Parameters<typeof startTimedRun<P>>
+): Generator<TimedMove<P>, void> {
+  const { next } = startTimedRun(...run);
   for (let happening = next(Infinity); happening; happening = next(Infinity)) yield happening;
 }

@@ -9,7 +9,7 @@ import type { AnyProtocol, NodeId } from './protocol.ts';
 import type { Packet, RunConfig, World } from './world.ts';
 
 /** How the line of each kind of fault begins, for whoever writes or reads a script. */
-export const faultBeginnings = {
+export const faultLinePrefixes = {
   crashes: 'Crash ',
   pauses: 'Pause ',
   drops: 'Lose ',
@@ -18,7 +18,7 @@ export const faultBeginnings = {
 } as const;
 
 /** Such as "Deliver RequestVote(term 2) from A to B", without a full stop. `world` is the world before the move. */
-export function scriptLine<P extends AnyProtocol>(
+export function formatScriptLine<P extends AnyProtocol>(
   config: RunConfig<P>,
   world: Pick<World<P>, 'requestsMade'>,
   move: Move<P>,
@@ -29,9 +29,9 @@ export function scriptLine<P extends AnyProtocol>(
     case 'deliver':
       return `Deliver ${packetText(config, move.packet)}`;
     case 'duplicate':
-      return `${faultBeginnings.duplicates}${packetText(config, move.packet)}`;
+      return `${faultLinePrefixes.duplicates}${packetText(config, move.packet)}`;
     case 'drop':
-      return `${faultBeginnings.drops}${packetText(config, move.packet)}`;
+      return `${faultLinePrefixes.drops}${packetText(config, move.packet)}`;
     case 'fire':
       return `${name(move.node)}’s ${labels.timer(move.timer)} fires`;
     case 'request': {
@@ -41,15 +41,15 @@ export function scriptLine<P extends AnyProtocol>(
     case 'tick':
       return `${name(move.node)}’s clock ticks`;
     case 'crash':
-      return `${faultBeginnings.crashes}${name(move.node)}`;
+      return `${faultLinePrefixes.crashes}${name(move.node)}`;
     case 'restart':
       return `Restart ${name(move.node)}`;
     case 'pause':
-      return `${faultBeginnings.pauses}${name(move.node)}`;
+      return `${faultLinePrefixes.pauses}${name(move.node)}`;
     case 'resume':
       return `Resume ${name(move.node)}`;
     case 'cut':
-      return `${faultBeginnings.cuts}between ${name(move.between[0])} and ${name(move.between[1])}`;
+      return `${faultLinePrefixes.cuts}between ${name(move.between[0])} and ${name(move.between[1])}`;
     case 'heal':
       return `Heal the link between ${name(move.between[0])} and ${name(move.between[1])}`;
     default:

@@ -1,10 +1,10 @@
 import type { Move } from './move.ts';
 import type { AnyProtocol } from './protocol.ts';
-import { scriptLine } from './script-line.ts';
-import type { Budget, RunConfig } from './world.ts';
+import { formatScriptLine } from './script-line.ts';
+import type { FaultBudget, RunConfig } from './world.ts';
 
 /** A script may use any fault any number of times. */
-export const anyFault: Budget = {
+export const unlimitedFaults: FaultBudget = {
   crashes: Infinity,
   drops: Infinity,
   duplicates: Infinity,
@@ -15,7 +15,7 @@ export const anyFault: Budget = {
 };
 
 /** Finds the fault or repair that a sentence describes, even if it is not possible at the moment. */
-export function faultSaid(config: RunConfig<AnyProtocol>, wanted: string): Move<AnyProtocol> | undefined {
+export function parseFaultLine(config: RunConfig<AnyProtocol>, wanted: string): Move<AnyProtocol> | undefined {
   const nodes = Array.from({ length: config.size }, (_, node) => node);
   const ofNodes = nodes.flatMap((node) =>
     (['crash', 'restart', 'pause', 'resume', 'tick'] as const).map((kind): Move<AnyProtocol> => ({ kind, node })),
@@ -25,5 +25,5 @@ export function faultSaid(config: RunConfig<AnyProtocol>, wanted: string): Move<
       .slice(low + 1)
       .flatMap((high) => (['cut', 'heal'] as const).map((kind): Move<AnyProtocol> => ({ kind, between: [low, high] }))),
   );
-  return [...ofNodes, ...ofLinks].find((move) => scriptLine(config, { requestsMade: [] }, move) === wanted);
+  return [...ofNodes, ...ofLinks].find((move) => formatScriptLine(config, { requestsMade: [] }, move) === wanted);
 }

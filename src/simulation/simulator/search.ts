@@ -2,7 +2,7 @@
  * Tries all possible moves. It finds the shortest path to a goal, or proves that the goal cannot be reached within the
  * bounds.
  */
-import { addDigests, cachedCanonicalJson, digestText, hash64, zeroDigest } from './digest.ts';
+import { addDigests, createCachedCanonicalJson, formatDigest, hash64, zeroDigest } from './digest.ts';
 import type { System } from './system.ts';
 
 interface SearchOptions<State, Move> {
@@ -23,13 +23,13 @@ interface SearchOptions<State, Move> {
   readonly slice?: number;
 }
 
-export type Found<Move> = {
+export type FoundResult<Move> = {
   readonly kind: 'found';
   /** A shortest path from the initial state. */
   readonly path: readonly Move[];
   readonly states: number;
 };
-export type Impossible = {
+export type ImpossibleResult = {
   readonly kind: 'impossible';
   /** The number of reachable states, and of the moves between them. */
   readonly states: number;
@@ -39,13 +39,13 @@ export type Impossible = {
   /** Sixteen hexadecimal digits, if `withDigest` is set. */
   readonly digest?: string;
 };
-export type Unknown = {
+export type UnknownResult = {
   readonly kind: 'unknown';
   readonly states: number;
   readonly edges: number;
   readonly depth: number;
 };
-export type SearchResult<Move> = Found<Move> | Impossible | Unknown;
+export type SearchResult<Move> = FoundResult<Move> | ImpossibleResult | UnknownResult;
 
 export interface SearchProgress {
   readonly states: number;
@@ -85,7 +85,7 @@ export function* searchInSlices<State, Move>(
   /** For each state, the move that led to it. */
   const lastMoves: (Move | undefined)[] = [undefined];
   const keys = new Set([system.key(init)]);
-  const textOf = cachedCanonicalJson();
+  const textOf = createCachedCanonicalJson();
   let digest = zeroDigest;
   let edges = 0;
   let depth = 0;
@@ -115,7 +115,13 @@ export function* searchInSlices<State, Move>(
     }
     if ((index + 1) % slice === 0) yield { states: states.length, edges, depth };
   }
-  return { kind: 'impossible', states: states.length, edges, depth, ...(withDigest && { digest: digestText(digest) }) };
+  return {
+    kind: 'impossible',
+    states: states.length,
+    edges,
+    depth,
+    ...(withDigest && { digest: formatDigest(digest) }),
+  };
 }
 
 /** Follows the parents back to the first state, and returns the moves that lead from there to the state `end`. */

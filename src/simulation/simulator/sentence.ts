@@ -15,11 +15,11 @@ export function moveSentence<P extends AnyProtocol>(
   const name = (node: NodeId): string => nodeName(config, node);
   switch (move.kind) {
     case 'deliver':
-      return `${packetNoun(config, move.packet)} reaches ${name(move.packet.to)}`;
+      return `${describePacket(config, move.packet)} reaches ${name(move.packet.to)}`;
     case 'duplicate':
-      return `A copy of ${packetNoun(config, move.packet)} reaches ${name(move.packet.to)}`;
+      return `A copy of ${describePacket(config, move.packet)} reaches ${name(move.packet.to)}`;
     case 'drop':
-      return `${packetNoun(config, move.packet)} is lost on its way to ${name(move.packet.to)}`;
+      return `${describePacket(config, move.packet)} is lost on its way to ${name(move.packet.to)}`;
     case 'fire':
       return (
         labels.timerSentence?.(move.timer, name(move.node)) ??
@@ -49,7 +49,7 @@ export function moveSentence<P extends AnyProtocol>(
 }
 
 /** Such as "A’s request for a vote in term 1". */
-export const packetNoun = <P extends AnyProtocol>(config: RunConfig<P>, { from, message }: Packet<P>): string =>
+export const describePacket = <P extends AnyProtocol>(config: RunConfig<P>, { from, message }: Packet<P>): string =>
   `${possessive(nodeName(config, from))} ${config.protocol.labels.messageWords(message).noun}`;
 
 /** "Shop’s", but "Orders’". */

@@ -4,7 +4,7 @@
  * and messages. This is sound if the protocol treats those nodes alike, and if goals and bounds cannot tell them apart.
  */
 import { assert } from '#base/assert.ts';
-import { canonicalJson, cachedCanonicalJson } from './digest.ts';
+import { canonicalJson, createCachedCanonicalJson } from './digest.ts';
 import type { AnyProtocol, DurableOf, MessageOf, NodeId, RequestOf, ResponseOf, VolatileOf } from './protocol.ts';
 import type { System } from './system.ts';
 import type { Move } from './move.ts';
@@ -17,7 +17,7 @@ export type RenameNode = (old: NodeId) => NodeId;
  * How to rename nodes inside each part of a world. Leave a function out if that part contains no ids of nodes. Sorted
  * lists of ids must stay sorted.
  */
-export interface Renaming<P extends AnyProtocol> {
+export interface NodeRenaming<P extends AnyProtocol> {
   readonly durable?: (durable: DurableOf<P>, rename: RenameNode) => DurableOf<P>;
   readonly volatile?: (volatile: VolatileOf<P>, rename: RenameNode) => VolatileOf<P>;
   readonly message?: (message: MessageOf<P>, rename: RenameNode) => MessageOf<P>;
@@ -33,11 +33,11 @@ export function withSymmetry<P extends AnyProtocol>(
   system: System<World<P>, Move<P>>,
   config: RunConfig<P>,
   groups: readonly (readonly NodeId[])[],
-  renaming: Renaming<P> = {},
+  renaming: NodeRenaming<P> = {},
 ): System<World<P>, Move<P>> {
   for (const group of groups) assertInterchangeable(config, group);
   const renameFunctions = permutations(config.size, groups).map((ids) => createWorldRename(renaming, ids));
-  const textOf = cachedCanonicalJson();
+  const textOf = createCachedCanonicalJson();
   return {
     ...system,
     // Rename the world in every allowed way and take the smallest key, so that all equivalent worlds get the same one.
@@ -88,7 +88,7 @@ const orders = (nodes: readonly NodeId[]): NodeId[][] =>
  * only once.
  */
 function createWorldRename<P extends AnyProtocol>(
-  renaming: Renaming<P>,
+  renaming: NodeRenaming<P>,
   ids: readonly NodeId[],
 ): (world: World<P>) => World<P> {
   const renameNode: RenameNode = (old) => ids[old] ?? old;

@@ -2,10 +2,10 @@
  * A system is anything that can be searched and replayed. Most systems consist of the worlds of a protocol, and a few
  * are written by hand.
  */
-import { apply, initialWorld } from './apply.ts';
-import { createKeys } from './world-keys.ts';
+import { applyMove, initialWorld } from './apply.ts';
+import { createWorldKeyFunction } from './world-keys.ts';
 import type { Move } from './move.ts';
-import { moves } from './moves.ts';
+import { listPossibleMoves } from './moves.ts';
 import type { AnyProtocol } from './protocol.ts';
 import type { RunConfig, World } from './world.ts';
 
@@ -33,9 +33,9 @@ export function systemOf<P extends AnyProtocol>(
 ): System<World<P>, Move<P>> {
   return {
     init: () => initialWorld(config),
-    moves: (world) => (within(world) ? moves(config, world) : []),
-    apply: (world, move) => apply(config, world, move),
-    key: createKeys(config),
+    moves: (world) => (within(world) ? listPossibleMoves(config, world) : []),
+    apply: (world, move) => applyMove(config, world, move),
+    key: createWorldKeyFunction(config),
     toJson: (world) => worldToJson(config, world),
   };
 }

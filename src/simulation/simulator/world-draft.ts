@@ -1,5 +1,5 @@
 import type { AnyProtocol, NodeId } from './protocol.ts';
-import type { Budget, NodeState, Packet, World } from './world.ts';
+import type { FaultBudget, NodeState, Packet, World } from './world.ts';
 
 type Writable<Value> = { -readonly [Key in keyof Value]: Value[Key] };
 
@@ -11,7 +11,7 @@ export class WorldDraft<P extends AnyProtocol> implements World<P> {
   nodes: World<P>['nodes'];
   network: readonly Packet<P>[];
   cuts: World<P>['cuts'];
-  budget: Budget;
+  budget: FaultBudget;
   requestsMade: readonly number[];
   waiting: World<P>['waiting'];
   history: World<P>['history'];
@@ -30,7 +30,7 @@ export class WorldDraft<P extends AnyProtocol> implements World<P> {
    * Takes one from a budget. An infinite budget stays infinite, and one that is used up stays at 0, because the timed
    * driver does not keep to budgets.
    */
-  spend(what: keyof Budget): void {
+  spend(what: keyof FaultBudget): void {
     const left = this.budget[what];
     if (left > 0 && left < Infinity) this.budget = { ...this.budget, [what]: left - 1 };
   }

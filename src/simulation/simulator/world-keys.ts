@@ -10,7 +10,7 @@ const MOST_KNOWN_TIMERS = 16;
  * when its content is first seen, and the key consists of the ids of the parts. A move leaves most parts untouched, so
  * computing a key takes little more work than reading the parts that have changed.
  */
-export function createKeys<P extends AnyProtocol>(config: RunConfig<P>): (world: World<P>) => string {
+export function createWorldKeyFunction<P extends AnyProtocol>(config: RunConfig<P>): (world: World<P>) => string {
   const idByContent = new Map<string, number>();
   // This is only a cache, because the id depends on the content alone. Emptying it when it is full is faster than a
   // WeakMap.

@@ -18,7 +18,7 @@ import type {
  * How many more times each kind of move may be made. The budget is part of the state, so two worlds with different
  * budgets are different.
  */
-export interface Budget {
+export interface FaultBudget {
   readonly crashes: number;
   readonly drops: number;
   readonly duplicates: number;
@@ -30,7 +30,15 @@ export interface Budget {
   readonly fires: number;
 }
 
-export const noFaults: Budget = { crashes: 0, drops: 0, duplicates: 0, pauses: 0, cuts: 0, ticks: 0, fires: Infinity };
+export const noFaults: FaultBudget = {
+  crashes: 0,
+  drops: 0,
+  duplicates: 0,
+  pauses: 0,
+  cuts: 0,
+  ticks: 0,
+  fires: Infinity,
+};
 
 /**
  * Everything needed to start a run: a protocol, the number of nodes, the clients' requests, and the faults that may
@@ -40,7 +48,7 @@ export interface RunConfig<P extends AnyProtocol> {
   readonly protocol: P;
   /** How many nodes the cluster has. */
   readonly size: number;
-  readonly budget: Budget;
+  readonly budget: FaultBudget;
   /**
    * For each node, the requests that it gets from outside the cluster, in order. Whoever makes them, here called the
    * node's client, waits for an answer before the next request. In some protocols, such as Raft, the clients are nodes
@@ -102,7 +110,7 @@ export interface World<P extends AnyProtocol> {
   readonly network: readonly Packet<P>[];
   /** The cut links, sorted, with the smaller node of each first. */
   readonly cuts: readonly (readonly [NodeId, NodeId])[];
-  readonly budget: Budget;
+  readonly budget: FaultBudget;
   /** How many of its requests each node's client has made. */
   readonly requestsMade: readonly number[];
   /** The operation that each node's client is waiting for, or `null`. */
@@ -110,5 +118,5 @@ export interface World<P extends AnyProtocol> {
   readonly history: readonly HistoryEvent<P>[];
 }
 
-export const isCut = ({ cuts }: Pick<World<AnyProtocol>, 'cuts'>, one: NodeId, other: NodeId): boolean =>
+export const isLinkCut = ({ cuts }: Pick<World<AnyProtocol>, 'cuts'>, one: NodeId, other: NodeId): boolean =>
   cuts.some(([low, high]) => (low === one && high === other) || (low === other && high === one));

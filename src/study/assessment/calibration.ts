@@ -33,7 +33,7 @@ export interface Calibration {
 }
 
 /** Compares a learner's confidence with the results, from the least to the most confident answers. */
-export function calibration(
+export function computeCalibration(
   counts: Readonly<Record<Confidence, { readonly right: number; readonly of: number }>>,
 ): readonly Calibration[] {
   return confidences.map((confidence) => {

@@ -2,23 +2,23 @@
  * The rules for one attempt at a check: which questions it has, and which one comes next.
  * All functions are pure.
  */
-import { asksTheSame, drawCheck, variantOf } from './check-draw.ts';
-import { checkResult, type CheckResult } from './check-result.ts';
-import { itemsOnMainSteps } from './main-items.ts';
-import { withOpeningsApart } from './openings.ts';
+import { testsSameFact, drawCheckItems, findRelatedItem } from './check-draw.ts';
+import { computeCheckResult, type CheckResult } from './check-result.ts';
+import { selectMainStepItems } from './main-items.ts';
+import { separateSameOpenings } from './openings.ts';
 import type { Confidence } from './response.ts';
-import { oneOfEachTwin, withoutTwinsOf, withTwinIds } from './twins.ts';
-import { hashText, randomFrom, shuffled } from '#base/random.ts';
+import { pickOnePerTwinPair, excludeTwinsOf, addTwinIds } from './twins.ts';
+import { hashText, createRandom, shuffle } from '#base/random.ts';
 import type { CheckBank } from '#content/compiled.ts';
-import type { Item, ItemHead } from '#content/questions/item.ts';
-import { wholeQuestion } from '#content/questions/question-text.ts';
-import type { Response } from './item-kinds.ts';
-import { drillAfterMiss, drillHead, parseDrillId, type DrillOf } from './drill-metadata.ts';
+import type { Item, ItemMetadata } from '#content/questions/item.ts';
+import { getFullQuestionText } from '#content/questions/question-text.ts';
+import type { ItemResponse } from './item-kinds.ts';
+import { findDrillAfterMiss, buildDrillMetadata, parseDrillId, type DrillFactory } from './drill-metadata.ts';
 
 export interface CheckAnswer {
   readonly item: string;
   readonly objective: string;
-  readonly response: Response;
+  readonly response: ItemResponse;
   readonly isRight: boolean;
   readonly score: number;
   readonly confidence: Confidence;
@@ -47,7 +47,7 @@ const DRILL_LEVEL = 2;
  * `attempts` are those of one module, newest first. An unfinished attempt is left once a later one has started. Nothing is
  * stored for that, because an older release would show a failure. If such a release finishes it after all, its result counts.
  */
-export const openAttempt = ([latest]: readonly CheckAttempt[]): CheckAttempt | undefined =>
+export const findOpenAttempt = ([latest]: readonly CheckAttempt[]): CheckAttempt | undefined =>
   latest?.result === null ? latest : undefined;
 
 /**
@@ -60,17 +60,17 @@ export function startAttempt(
   attempts: readonly CheckAttempt[],
   seed: number,
   startedAt: number,
-  drillOf: DrillOf | null = null,
+  drillOf: DrillFactory | null = null,
 ): CheckAttempt {
   const seen = new Set(attempts.slice(0, ATTEMPTS_REMEMBERED).flatMap(({ items }) => items));
   const drills = bank.drills
     .filter(({ isPracticeOnly }) => !isPracticeOnly)
-    .map((family) => drillHead(family, DRILL_LEVEL, seed >>> 0));
-  const questionOf = (head: ItemHead): Item | undefined =>
+    .map((family) => buildDrillMetadata(family, DRILL_LEVEL, seed >>> 0));
+  const questionOf = (head: ItemMetadata): Item | undefined =>
     bank.items.find((item) => item === head) ?? drillOf?.(head, { isFresh: true });
-  const promptOf = (head: ItemHead): string => wholeQuestion(questionOf(head) ?? { prompt: head.id });
-  const offered = { ...bank, items: withoutTwinsOf(stillMissed(attempts), bank.items) };
-  const items = withOpeningsApart(drawCheck(offered, seed, seen, drills), promptOf).map(
+  const promptOf = (head: ItemMetadata): string => getFullQuestionText(questionOf(head) ?? { prompt: head.id });
+  const offered = { ...bank, items: excludeTwinsOf(stillMissed(attempts), bank.items) };
+  const items = separateSameOpenings(drawCheckItems(offered, seed, seen, drills), promptOf).map(
     (head) => (questionOf(head) ?? head).id,
   );
   const attempt = `${bank.module.id}-${startedAt.toString(36)}-${(seed >>> 0).toString(36)}`;
@@ -86,9 +86,9 @@ function stillMissed(attempts: readonly CheckAttempt[]): readonly string[] {
 }
 
 /** Finds a written item or a drill by its id, unless the item or the family has been removed from the bank. */
-export function headOf(id: string, { items, drills }: CheckBank): ItemHead | undefined {
+export function findItemMetadata(id: string, { items, drills }: CheckBank): ItemMetadata | undefined {
   const drill = parseDrillId(id, drills);
-  return drill ? drillHead(drill.family, drill.level, drill.seed) : items.find((item) => item.id === id);
+  return drill ? buildDrillMetadata(drill.family, drill.level, drill.seed) : items.find((item) => item.id === id);
 }
 
 /**
@@ -96,19 +96,21 @@ export function headOf(id: string, { items, drills }: CheckBank): ItemHead | und
  * ten. A draw gives every objective the same number of places, so those with the fewest items are the ones that have lost
  * some, and a substitute keeps the objective of the item that it replaces. The log only learns of a substitute when it is answered, so the choice depends on nothing but the attempt.
  */
-export function withSubstitutes(attempt: CheckAttempt, bank: CheckBank): CheckAttempt {
+export function replaceRemovedItems(attempt: CheckAttempt, bank: CheckBank): CheckAttempt {
   if (attempt.result !== null) return attempt;
   const answered = attempt.answers.map(({ item }) => item);
   const left = attempt.items
     .filter((id) => !answered.includes(id))
-    .flatMap((id) => headOf(id, bank) ?? [])
+    .flatMap((id) => findItemMetadata(id, bank) ?? [])
     // A device with another release may have asked substitutes for items that this one has.
     .slice(0, Math.max(0, attempt.items.length - answered.length));
   const kept = [...answered, ...left.map(({ id }) => id)];
   const asked = [...attempt.answers, ...left].map(({ objective }) => objective);
-  const random = randomFrom(hashText(attempt.attempt));
-  const taken = withTwinIds(kept, bank.items);
-  const spare = shuffled(oneOfEachTwin(itemsOnMainSteps(bank), random), random).filter(({ id }) => !taken.has(id));
+  const random = createRandom(hashText(attempt.attempt));
+  const taken = addTwinIds(kept, bank.items);
+  const spare = shuffle(pickOnePerTwinPair(selectMainStepItems(bank), random), random).filter(
+    ({ id }) => !taken.has(id),
+  );
   return { ...attempt, items: [...kept, ...evenlyAdded(asked, spare, attempt.items.length - kept.length)] };
 }
 
@@ -128,33 +130,34 @@ function evenlyAdded(asked: readonly string[], spare: readonly Item[], count: nu
 }
 
 /** The first item that has no answer yet. Items that were removed from the bank since the attempt began are skipped. */
-export function nextItem({ items, answers }: CheckAttempt, bank: CheckBank): ItemHead | undefined {
+export function findNextItem({ items, answers }: CheckAttempt, bank: CheckBank): ItemMetadata | undefined {
   const answered = new Set(answers.map(({ item }) => item));
   const left = items.filter((id) => !answered.has(id));
-  return left.map((id) => headOf(id, bank)).find((item) => item !== undefined);
+  return left.map((id) => findItemMetadata(id, bank)).find((item) => item !== undefined);
 }
 
 /**
  * An extra question about a missed item. A drill is preferred, unless only a written item asks for the same fact. A
  * written item is never one of this attempt or of `seen`, nor the twin of one, so there may be none left.
  */
-export function variantAfter(
+export function findFollowUpItem(
   missed: Item,
   attempt: CheckAttempt,
   bank: CheckBank,
   seen: ReadonlySet<string>,
-): ItemHead | undefined {
+): ItemMetadata | undefined {
   const seed = hashText(`${attempt.attempt} ${missed.id}`);
   const offers = [
-    drillAfterMiss(missed, bank.drills, seed),
-    variantOf(missed, itemsOnMainSteps(bank), seed, withTwinIds([...attempt.items, ...seen], bank.items)),
+    findDrillAfterMiss(missed, bank.drills, seed),
+    findRelatedItem(missed, selectMainStepItems(bank), seed, addTwinIds([...attempt.items, ...seen], bank.items)),
   ].filter((offer) => offer !== undefined);
-  return offers.find((offer) => asksTheSame(missed, offer)) ?? offers[0];
+  return offers.find((offer) => testsSameFact(missed, offer)) ?? offers[0];
 }
 
-export function withAnswer(attempt: CheckAttempt, answer: CheckAnswer): CheckAttempt {
+export function addCheckAnswer(attempt: CheckAttempt, answer: CheckAnswer): CheckAttempt {
   return { ...attempt, answers: [...attempt.answers, answer] };
 }
 
 /** A finished attempt keeps its score and its verdict, whatever has changed in the course since. */
-export const resultOf = ({ answers, result }: CheckAttempt): CheckResult => result ?? checkResult(answers);
+export const getAttemptResult = ({ answers, result }: CheckAttempt): CheckResult =>
+  result ?? computeCheckResult(answers);

@@ -2,13 +2,13 @@
  * Chooses the questions of the check at the end of a module. Each attempt gets a new selection, which depends only on
  * its seed.
  */
-import { randomFrom, shuffled, type Random } from '#base/random.ts';
+import { createRandom, shuffle, type Random } from '#base/random.ts';
 import type { CheckBank } from '#content/compiled.ts';
-import type { Item, ItemHead } from '#content/questions/item.ts';
-import { CHECK_ITEMS, PER_OBJECTIVE } from './check-size.ts';
-import { itemsOnMainSteps } from './main-items.ts';
-import { sectionOfItem } from './mixed-draw.ts';
-import { oneOfEachTwin, withTwinIds } from './twins.ts';
+import type { Item, ItemMetadata } from '#content/questions/item.ts';
+import { ITEMS_PER_CHECK, CHECK_ITEMS_PER_OBJECTIVE } from './check-size.ts';
+import { selectMainStepItems } from './main-items.ts';
+import { getItemSectionId } from './mixed-draw.ts';
+import { pickOnePerTwinPair, addTwinIds } from './twins.ts';
 
 const MOST_DRILLS = 2;
 /** The drills can take all the places in which a key concept could be asked, and then we draw again. */
@@ -29,24 +29,24 @@ interface Bank<Drawn> {
  * if there are not enough others, and neither are their twins, whose answers a miss has shown. It never has both of two
  * twins. It asks nothing that an extra step teaches. If the bank is too small, the check is shorter.
  */
-export function drawCheck<Drawn extends ItemHead>(
+export function drawCheckItems<Drawn extends ItemMetadata>(
   bank: Bank<Drawn>,
   seed: number,
   seenItemIds: ReadonlySet<string> = new Set(),
   drills: readonly Drawn[] = [],
 ): readonly Drawn[] {
-  const random = randomFrom(seed);
-  const offered = { ...bank, items: oneOfEachTwin(itemsOnMainSteps(bank), random, seenItemIds) };
-  const seen = withTwinIds(seenItemIds, bank.items);
+  const random = createRandom(seed);
+  const offered = { ...bank, items: pickOnePerTwinPair(selectMainStepItems(bank), random, seenItemIds) };
+  const seen = addTwinIds(seenItemIds, bank.items);
   const drawOnce = () => filled(drawDrills(drills, random), offered, seen, random);
   let check = drawOnce();
   for (let draw = 1; draw < MOST_DRAWS && !check.hasKeyConcepts; draw++) check = drawOnce();
-  return shuffled(check.drawn, random);
+  return shuffle(check.drawn, random);
 }
 
 /** Any families, though two for the same objective are less likely, because they leave no place for its written items. */
-function drawDrills<Drawn extends ItemHead>(drills: readonly Drawn[], random: Random): readonly Drawn[] {
-  const order = shuffled(drills, random);
+function drawDrills<Drawn extends ItemMetadata>(drills: readonly Drawn[], random: Random): readonly Drawn[] {
+  const order = shuffle(drills, random);
   return order
     .map((drill) => ({ drill, before: order.filter(({ objective }) => objective === drill.objective).indexOf(drill) }))
     .map(({ drill, before }) => ({ drill, lot: lotAfter(before, random) }))
@@ -62,7 +62,7 @@ function drawDrills<Drawn extends ItemHead>(drills: readonly Drawn[], random: Ra
 const lotAfter = (alike: number, random: Random): number => -Math.log(1 - random()) * LESS_LIKELY ** alike;
 
 /** Adds written items to the drills: first for the key concepts, then for the objectives, and then any others. */
-function filled<Drawn extends ItemHead>(
+function filled<Drawn extends ItemMetadata>(
   drills: readonly Drawn[],
   { items, objectives, keyConcepts }: Bank<Drawn>,
   seenItemIds: ReadonlySet<string>,
@@ -70,7 +70,7 @@ function filled<Drawn extends ItemHead>(
 ): { readonly drawn: readonly Drawn[]; readonly hasKeyConcepts: boolean } {
   const drawn = [...drills];
   const countOf = (isAlike: (other: Drawn) => boolean) => drawn.filter(isAlike).length;
-  const hasRoom = (item: Drawn) => countOf(({ objective }) => objective === item.objective) < PER_OBJECTIVE;
+  const hasRoom = (item: Drawn) => countOf(({ objective }) => objective === item.objective) < CHECK_ITEMS_PER_OBJECTIVE;
   const isKey = (concept: string) => keyConcepts.some(({ id }) => id === concept);
   const isAsked = ({ id, drilled }: Bank<Drawn>['keyConcepts'][number]) =>
     drawn.some(({ concept }) => concept === id) || drills.some(({ concept }) => drilled.includes(concept));
@@ -96,20 +96,21 @@ function filled<Drawn extends ItemHead>(
       .sort((one, other) => one.seen - other.seen || one.repeated - other.repeated || one.lot - other.lot);
     if (best) drawn.push(best.item);
   };
-  for (const key of shuffled(keyConcepts, random)) {
+  for (const key of shuffle(keyConcepts, random)) {
     if (!isAsked(key)) addOneOf((item) => item.concept === key.id && hasRoom(item));
   }
-  for (let place = 0; place < PER_OBJECTIVE; place++) {
-    for (const { id } of shuffled(objectives, random)) addOneOf((item) => item.objective === id && hasRoom(item));
+  for (let place = 0; place < CHECK_ITEMS_PER_OBJECTIVE; place++) {
+    for (const { id } of shuffle(objectives, random)) addOneOf((item) => item.objective === id && hasRoom(item));
   }
-  for (let count = drawn.length; count < CHECK_ITEMS; count++) addOneOf(() => true);
-  return { drawn: drawn.slice(0, CHECK_ITEMS), hasKeyConcepts: keyConcepts.every(isAsked) };
+  for (let count = drawn.length; count < ITEMS_PER_CHECK; count++) addOneOf(() => true);
+  return { drawn: drawn.slice(0, ITEMS_PER_CHECK), hasKeyConcepts: keyConcepts.every(isAsked) };
 }
 
-const inOneSection = (one: ItemHead, other: ItemHead): boolean => sectionOfItem(one) === sectionOfItem(other);
+const inOneSection = (one: ItemMetadata, other: ItemMetadata): boolean =>
+  getItemSectionId(one) === getItemSectionId(other);
 
 /** Whether two items ask for the same fact, because they share a card or a paragraph. */
-export const asksTheSame = (one: ItemHead, other: ItemHead): boolean =>
+export const testsSameFact = (one: ItemMetadata, other: ItemMetadata): boolean =>
   one.card === other.card || one.teaches === other.teaches;
 
 /**
@@ -117,14 +118,14 @@ export const asksTheSame = (one: ItemHead, other: ItemHead): boolean =>
  * on the same paragraph, then on the same concept. An objective would be too broad: one of them covers both vector
  * clocks and the caches of Kubernetes.
  */
-export function variantOf(
+export function findRelatedItem(
   item: Item,
   bank: readonly Item[],
   seed: number,
   exclude: ReadonlySet<string>,
 ): Item | undefined {
   const others = bank.filter(({ id }) => id !== item.id && !exclude.has(id));
-  const order = shuffled(others, randomFrom(seed));
+  const order = shuffle(others, createRandom(seed));
   return (
     order.find(({ card }) => card === item.card) ??
     order.find(({ teaches }) => teaches === item.teaches) ??

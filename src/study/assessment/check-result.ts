@@ -1,8 +1,8 @@
 import type { Confidence } from './response.ts';
-import { CHECK_ITEMS } from './check-size.ts';
+import { ITEMS_PER_CHECK } from './check-size.ts';
 
 /** How many of the ten items must be right to pass a check. */
-export const PASS_RIGHT = 8;
+export const MIN_CORRECT_TO_PASS = 8;
 
 export interface CheckResult {
   readonly right: number;
@@ -10,9 +10,9 @@ export interface CheckResult {
   readonly passed: boolean;
 }
 
-export function checkResult(answers: readonly { readonly isRight: boolean }[]): CheckResult {
+export function computeCheckResult(answers: readonly { readonly isRight: boolean }[]): CheckResult {
   const right = answers.filter(({ isRight }) => isRight).length;
-  return { right, of: answers.length, passed: right >= PASS_RIGHT };
+  return { right, of: answers.length, passed: right >= MIN_CORRECT_TO_PASS };
 }
 
 /**
@@ -20,7 +20,7 @@ export function checkResult(answers: readonly { readonly isRight: boolean }[]): 
  * the card if it is new. A right answer counts as a review only if the card was due and the learner did not guess.
  * Otherwise we would lengthen the interval without evidence.
  */
-export function checkOutcome(answer: {
+export function getGradeForCheckAnswer(answer: {
   readonly isRight: boolean;
   readonly confidence: Confidence;
   readonly isIntroduced: boolean;
@@ -31,4 +31,4 @@ export function checkOutcome(answer: {
 }
 
 export const canStillPass = ({ answers }: { readonly answers: readonly { readonly isRight: boolean }[] }): boolean =>
-  answers.filter(({ isRight }) => !isRight).length <= CHECK_ITEMS - PASS_RIGHT;
+  answers.filter(({ isRight }) => !isRight).length <= ITEMS_PER_CHECK - MIN_CORRECT_TO_PASS;

@@ -1,13 +1,13 @@
 /** Names and chooses drills without the code of the families, which screens load late because it is large. */
-import type { FamilySummary } from '#content/compiled.ts';
-import type { Item, ItemHead } from '#content/questions/item.ts';
+import type { DrillFamilySummary } from '#content/compiled.ts';
+import type { Item, ItemMetadata } from '#content/questions/item.ts';
 
 /** The first level applies a rule once, and the last one has the case that experienced engineers get wrong. */
-export const levels = [1, 2, 3] as const;
-export type Level = (typeof levels)[number];
+export const drillLevels = [1, 2, 3] as const;
+export type DrillLevel = (typeof drillLevels)[number];
 
 /** Makes the whole drill from its id and its place in the course. */
-export type DrillOf = (head: ItemHead, options?: DrillOptions) => Item;
+export type DrillFactory = (head: ItemMetadata, options?: DrillOptions) => Item;
 
 export interface DrillOptions {
   /**
@@ -18,19 +18,19 @@ export interface DrillOptions {
 }
 
 /** The id says everything that is needed to make the drill again. */
-export const drillId = ({ id }: Pick<FamilySummary, 'id'>, level: Level, seed: number): string =>
+export const formatDrillId = ({ id }: Pick<DrillFamilySummary, 'id'>, level: DrillLevel, seed: number): string =>
   `${id}/${level}/${seed}`;
 
-export function drillHead(family: FamilySummary, level: Level, seed: number): ItemHead {
+export function buildDrillMetadata(family: DrillFamilySummary, level: DrillLevel, seed: number): ItemMetadata {
   const { objective, concept, teaches, idea, cards } = family;
-  return { id: drillId(family, level, seed), objective, concept, teaches, idea, card: cards[0] };
+  return { id: formatDrillId(family, level, seed), objective, concept, teaches, idea, card: cards[0] };
 }
 
 /** Returns `undefined` if the id does not name a drill of one of these families. */
 export function parseDrillId<Known extends { readonly id: string }>(id: string, families: readonly Known[]) {
   const [, name, digit, seed] = /^(.+)\/(\d)\/(0|[1-9]\d{0,9})$/.exec(id) ?? [];
   const family = families.find((each) => each.id === name);
-  const level = levels.find((each) => each === Number(digit));
+  const level = drillLevels.find((each) => each === Number(digit));
   return family && level && { family, level, seed: Number(seed) };
 }
 
@@ -38,12 +38,16 @@ export function parseDrillId<Known extends { readonly id: string }>(id: string, 
  * An easy drill about what a learner has missed: of the same family, or else on the same card, paragraph or concept.
  * It needs no extra step that the missed question did not need.
  */
-export function drillAfterMiss(missed: ItemHead, all: readonly FamilySummary[], seed: number): ItemHead | undefined {
+export function findDrillAfterMiss(
+  missed: ItemMetadata,
+  all: readonly DrillFamilySummary[],
+  seed: number,
+): ItemMetadata | undefined {
   const families = all.filter(({ extraStep, teaches }) => extraStep === undefined || teaches === missed.teaches);
   const onCard = parseDrillId(missed.id, families)?.family ?? families.find(({ cards }) => cards.includes(missed.card));
-  if (onCard) return { ...drillHead(onCard, 1, seed), card: missed.card };
+  if (onCard) return { ...buildDrillMetadata(onCard, 1, seed), card: missed.card };
   const related =
     families.find(({ teaches }) => teaches === missed.teaches) ??
     families.find(({ concept }) => concept === missed.concept);
-  return related && drillHead(related, 1, seed);
+  return related && buildDrillMetadata(related, 1, seed);
 }

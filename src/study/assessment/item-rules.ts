@@ -5,28 +5,28 @@ import type { AnswerForm } from './response.ts';
 export type ItemKind = Item['kind'];
 
 /** A part of an item as the learner sees it, with nothing that tells whether it is right. */
-export interface ShownPart {
+export interface ItemChoice {
   readonly id: string;
   readonly text: string;
 }
 
-export interface ShownParts {
+export interface ArrangedChoices {
   /** The options, the steps to put in order, or the right sides to match, in the order in which they are shown. */
-  readonly parts: readonly ShownPart[];
+  readonly parts: readonly ItemChoice[];
   /** The options of each blank, by its id, if the item has blanks. */
-  readonly blanks: Readonly<Record<string, readonly ShownPart[]>>;
+  readonly blanks: Readonly<Record<string, readonly ItemChoice[]>>;
 }
 
 /** How items of one kind are shuffled and marked. */
 export interface ItemRules<OfKind extends Item, Answer extends AnswerForm> {
   /** Leave this out if the item has no parts to choose from. */
-  readonly arrange?: (item: OfKind, random: Random) => Partial<ShownParts>;
+  readonly arrange?: (item: OfKind, random: Random) => Partial<ArrangedChoices>;
   /** How much of the answer is right, from 0 to 1. */
   readonly score: (item: OfKind, answer: Answer) => number;
 }
 
 /** What authors and tests need to know about one kind. It is not part of the rules, so that no page downloads it. */
-export interface ForAuthors<OfKind extends Item, Answer extends AnswerForm> {
+export interface ItemAuthoring<OfKind extends Item, Answer extends AnswerForm> {
   /** An item for the tests, without the fields that all kinds have. */
   readonly sample: Omit<OfKind, keyof Item>;
   /** A right or a wrong answer to any item of this kind. */

@@ -16,8 +16,8 @@ const referring = [
 ];
 
 /** The wording decides, so that it also holds for drills and for courses that were written earlier. */
-export const refersToOthers = ({ text }: Worded): boolean => referring.some((pattern) => pattern.test(text));
+export const refersToOtherOptions = ({ text }: Worded): boolean => referring.some((pattern) => pattern.test(text));
 
 /** Moves the options that refer to the others to the end, and keeps the order otherwise. */
-export const withReferringLast = <Option extends Worded>(options: readonly Option[]): Option[] =>
-  options.toSorted((one, other) => Number(refersToOthers(one)) - Number(refersToOthers(other)));
+export const moveReferringOptionsLast = <Option extends Worded>(options: readonly Option[]): Option[] =>
+  options.toSorted((one, other) => Number(refersToOtherOptions(one)) - Number(refersToOtherOptions(other)));

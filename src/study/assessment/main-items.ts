@@ -1,5 +1,5 @@
 import type { CheckBank } from '#content/compiled.ts';
-import type { ItemHead } from '#content/questions/item.ts';
+import type { ItemMetadata } from '#content/questions/item.ts';
 
 interface Bank<Asked> {
   readonly items: readonly Asked[];
@@ -7,5 +7,7 @@ interface Bank<Asked> {
 }
 
 /** The items that somebody can answer who has played no extra step. */
-export const itemsOnMainSteps = <Asked extends ItemHead>({ items, extraSteps = {} }: Bank<Asked>): readonly Asked[] =>
-  items.filter(({ teaches }) => !(teaches in extraSteps));
+export const selectMainStepItems = <Asked extends ItemMetadata>({
+  items,
+  extraSteps = {},
+}: Bank<Asked>): readonly Asked[] => items.filter(({ teaches }) => !(teaches in extraSteps));

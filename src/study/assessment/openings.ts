@@ -1,14 +1,14 @@
 /** Two questions in a row that open with the same words look like one question that is asked twice. */
 const OPENING_WORDS = 5;
 
-export const openingOf = (prompt: string): string => prompt.split(' ', OPENING_WORDS).join(' ');
+export const getOpeningWords = (prompt: string): string => prompt.split(' ', OPENING_WORDS).join(' ');
 
 /** Reorders questions as little as needed to keep those apart that open alike. That works unless most of them do. */
-export function withOpeningsApart<Question>(
+export function separateSameOpenings<Question>(
   questions: readonly Question[],
   promptOf: (question: Question) => string,
 ): readonly Question[] {
-  const left = questions.map((question) => ({ question, opening: openingOf(promptOf(question)) }));
+  const left = questions.map((question) => ({ question, opening: getOpeningWords(promptOf(question)) }));
   const ordered: typeof left = [];
   while (left.length > 0) {
     const fitting = left.filter(({ opening }) => opening !== ordered.at(-1)?.opening);

@@ -1,8 +1,8 @@
 /** What a check says about the sections that the learner has not read. */
 import type { CheckBank } from '#content/compiled.ts';
-import { headOf, resultOf, type CheckAttempt } from './check-attempt.ts';
-import { PASS_RIGHT } from './check-result.ts';
-import { sectionOfItem } from './mixed-draw.ts';
+import { findItemMetadata, getAttemptResult, type CheckAttempt } from './check-attempt.ts';
+import { MIN_CORRECT_TO_PASS } from './check-result.ts';
+import { getItemSectionId } from './mixed-draw.ts';
 
 export interface ReadingList {
   /** In the order of the course, each with the number of its questions that were missed. */
@@ -11,13 +11,13 @@ export interface ReadingList {
   readonly toSkip: readonly string[];
 }
 
-const NEAR_MISS_RIGHT = PASS_RIGHT - 2;
+const NEAR_MISS_RIGHT = MIN_CORRECT_TO_PASS - 2;
 
 /**
  * After a near miss, a section can be skipped if it was asked about and every answer was right, and all others are to be
  * read. After any other result, or once the module is passed, the list has the sections with a miss.
  */
-export function readingListAfter(
+export function buildReadingList(
   attempt: CheckAttempt,
   bank: CheckBank,
   unread: readonly { readonly id: string; readonly title: string }[],
@@ -29,7 +29,7 @@ export function readingListAfter(
     title,
     missed: answers.filter(({ section, isRight }) => section === id && !isRight).length,
   }));
-  const { right, passed } = resultOf(attempt);
+  const { right, passed } = getAttemptResult(attempt);
   if (passed || isModulePassed || right < NEAR_MISS_RIGHT) {
     return { toRead: sections.filter(({ missed }) => missed > 0), toSkip: [] };
   }
@@ -45,7 +45,7 @@ export function listAnswersBySection(
   bank: CheckBank,
 ): readonly { readonly section: string; readonly isRight: boolean }[] {
   return attempt.answers.flatMap(({ item, isRight }) => {
-    const head = headOf(item, bank);
-    return head && !(head.teaches in bank.extraSteps) ? { section: sectionOfItem(head), isRight } : [];
+    const head = findItemMetadata(item, bank);
+    return head && !(head.teaches in bank.extraSteps) ? { section: getItemSectionId(head), isRight } : [];
   });
 }

@@ -31,7 +31,7 @@ export type Confidence = 'guess' | 'think' | 'sure';
 export const confidences: readonly Confidence[] = ['guess', 'think', 'sure'];
 
 /** Only a completely right answer counts. `score`, from 0 to 1, is shown as partial credit. */
-export interface Marked {
+export interface MarkResult {
   readonly isRight: boolean;
   readonly score: number;
 }

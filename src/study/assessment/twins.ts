@@ -1,9 +1,9 @@
 /** Twins are two items with the same options, one changed fact and different answers. Together they are one situation. */
 import type { Random } from '#base/random.ts';
-import type { ItemHead } from '#content/questions/item.ts';
+import type { ItemMetadata } from '#content/questions/item.ts';
 
 /** One item of each situation. Of two twins, it prefers the one that is not in `seenItemIds`, and otherwise draws lots. */
-export function oneOfEachTwin<Asked extends ItemHead>(
+export function pickOnePerTwinPair<Asked extends ItemMetadata>(
   items: readonly Asked[],
   random: Random,
   seenItemIds: ReadonlySet<string> = new Set(),
@@ -19,17 +19,17 @@ export function oneOfEachTwin<Asked extends ItemHead>(
 }
 
 /** The same one item of each situation every time, for counting. */
-export const situationsOf = <Asked extends ItemHead>(items: readonly Asked[]): readonly Asked[] =>
-  oneOfEachTwin(items, () => 0);
+export const dedupeTwins = <Asked extends ItemMetadata>(items: readonly Asked[]): readonly Asked[] =>
+  pickOnePerTwinPair(items, () => 0);
 
 /** These ids, and those of their twins. */
-export function withTwinIds(ids: Iterable<string>, items: readonly ItemHead[]): ReadonlySet<string> {
+export function addTwinIds(ids: Iterable<string>, items: readonly ItemMetadata[]): ReadonlySet<string> {
   const own = new Set(ids);
   return new Set([...own, ...items.flatMap(({ id, twin }) => (twin && own.has(id) ? twin.id : []))]);
 }
 
 /** A missed question returns as itself, because the key of its twin is often the very answer that was wrong. */
-export const withoutTwinsOf = <Asked extends ItemHead>(
+export const excludeTwinsOf = <Asked extends ItemMetadata>(
   missedIds: readonly string[],
   items: readonly Asked[],
 ): readonly Asked[] => items.filter(({ id, twin }) => !twin || !missedIds.includes(twin.id) || missedIds.includes(id));

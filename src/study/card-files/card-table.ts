@@ -3,19 +3,33 @@
  * knows neither files nor the log. `columns.ts` chooses the columns, and `row-cards.ts` makes the cards.
  */
 import { failed, ok, type Result } from '#base/result.ts';
-import { holdsNames, looksLikeNames, namesBothSides } from './column-names.ts';
-import { fittingSeparators } from './custom-separator.ts';
-import { columnOf, headerOf, type Headers, readHeaders, separatorOf } from './file-headers.ts';
+import { isHeaderRow, looksLikeColumnNames, hasBothSideNames } from './column-names.ts';
+import { rankSeparators } from './custom-separator.ts';
+import {
+  getDeclaredColumn,
+  getHeaderValue,
+  type FileHeaders,
+  readHeaders,
+  getDeclaredSeparator,
+} from './file-headers.ts';
 import { looksLikeHtml } from './html-text.ts';
-import { LONGEST_HEADER_CHARACTERS, MOST_COLUMNS, MOST_ROWS, type Pause } from './limits.ts';
-import { withSimilarSeparators } from './mixed-separators.ts';
-import type { Notation } from './quiz/correct-options.ts';
-import { quizItemParser } from './quiz/quiz-parser.ts';
-import { namesQuiz } from './quiz/quiz-names.ts';
-import type { Remark } from './import-warning.ts';
-import { commonest, filledCells, hasGap, markdownRowsIn, type Row, rowsIn, fractionWhere } from './source-rows.ts';
+import { MAX_HEADER_CHARACTERS, MAX_IMPORT_COLUMNS, MAX_IMPORT_ROWS, type YieldWithProgress } from './limits.ts';
+import { splitAtSimilarSeparators } from './mixed-separators.ts';
+import type { AnswerKeyNotation } from './quiz/correct-options.ts';
+import { createQuizItemParser } from './quiz/quiz-parser.ts';
+import { hasQuizNames } from './quiz/quiz-names.ts';
+import type { ImportWarning } from './import-warning.ts';
+import {
+  findMostCommon,
+  dropBlankCells,
+  containsCloze,
+  parseMarkdownRows,
+  type SourceRow,
+  parseDelimitedRows,
+  fractionWhere,
+} from './source-rows.ts';
 import { guessSeparator } from './separator.ts';
-import { type SideColumns, sideColumnsIn } from './side-names.ts';
+import { type SideColumns, findSideColumns } from './side-names.ts';
 
 /** What the learner may decide instead of our guesses. */
 export interface TableChoices {
@@ -23,11 +37,11 @@ export interface TableChoices {
   readonly hasNames?: boolean;
   readonly isHtml?: boolean;
   /** How to read an answer key that could mean several options. */
-  readonly notation?: Notation | undefined;
+  readonly notation?: AnswerKeyNotation | undefined;
 }
 
 export interface CardTable extends Required<Omit<TableChoices, 'notation'>>, Pick<TableChoices, 'notation'> {
-  readonly headers: Headers;
+  readonly headers: FileHeaders;
   /** The separators that fit the file, whichever the learner has chosen. JSON has none, and its `separator` is empty. */
   readonly separators: readonly string[];
   /** Whether the names of its columns are the keys of JSON objects. */
@@ -50,8 +64,8 @@ export interface CardTable extends Required<Omit<TableChoices, 'notation'>>, Pic
   readonly usualWidth: number;
   /** Whether there is text beyond the last column that is read. */
   readonly hasMoreColumns: boolean;
-  readonly rows: readonly Row[];
-  readonly remarks: readonly Remark[];
+  readonly rows: readonly SourceRow[];
+  readonly remarks: readonly ImportWarning[];
 }
 
 /** The names of the columns are looked for in this many rows. */
@@ -65,48 +79,48 @@ export type TableError = 'tooManyRows' | 'longHeader';
 export async function readTable(
   text: string,
   choices: TableChoices,
-  pause: Pause,
+  pause: YieldWithProgress,
 ): Promise<Result<CardTable, TableError>> {
   const lines = linesOf(text);
   const headers = readHeaders(lines);
   for (const [key, value] of headers.values) {
-    if (key !== 'columns' && value.length > LONGEST_HEADER_CHARACTERS) return failed('longHeader');
+    if (key !== 'columns' && value.length > MAX_HEADER_CHARACTERS) return failed('longHeader');
   }
   const standard = separatorIn(lines, headers);
   const isDeclared = headers.lines > 0 || isMarkdownTable(lines, standard, headers);
-  const separators = isDeclared ? [standard] : fittingSeparators(lines, headers.lines, standard);
+  const separators = isDeclared ? [standard] : rankSeparators(lines, headers.lines, standard);
   const separator = choices.separator ?? separators[0] ?? standard;
   const isMarkdown = isMarkdownTable(lines, separator, headers);
   const found = await filledRows(lines, separator, headers, pause);
   if (found === null) return failed('tooManyRows');
-  const all = !isDeclared && separator === separators[0] ? withSimilarSeparators(found.all, separator) : found.all;
-  return ok(tableOf({ ...found, all, headers, separator, separators, isMarkdown }, choices));
+  const all = !isDeclared && separator === separators[0] ? splitAtSimilarSeparators(found.all, separator) : found.all;
+  return ok(buildCardTable({ ...found, all, headers, separator, separators, isMarkdown }, choices));
 }
 
 /** The separator at which releases up to 1.4.0 split this text. */
-export function standardSeparatorOf(text: string): string {
+export function detectStandardSeparator(text: string): string {
   const lines = linesOf(text);
   return separatorIn(lines, readHeaders(lines));
 }
 
 interface FileRows extends Pick<CardTable, 'headers' | 'separator' | 'separators' | 'isMarkdown' | 'remarks'> {
   /** Including any title and the names of the columns. */
-  readonly all: readonly Row[];
+  readonly all: readonly SourceRow[];
   /** The names of the columns, if the rows are JSON objects. */
   readonly keys?: readonly string[];
 }
 
-export function tableOf(file: FileRows, choices: TableChoices): CardTable {
+export function buildCardTable(file: FileRows, choices: TableChoices): CardTable {
   const { all, keys, headers, separator, separators, isMarkdown } = file;
   const declared = keys ?? headers.values.get('columns')?.split(separator);
   const { first, hasNames, sideColumns } = headerRowOf(file, choices.hasNames);
   const nameRow = hasNames && !keys ? all[first] : undefined;
-  const remarks = [...file.remarks, ...all.slice(0, first).map((row): Remark => ({ row, kind: 'title' }))];
+  const remarks = [...file.remarks, ...all.slice(0, first).map((row): ImportWarning => ({ row, kind: 'title' }))];
   const named = nameRow?.cells ?? declared ?? [];
   const rows = keys ? all : withOptions(all.slice(nameRow ? first + 1 : first), named);
   const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), named.length);
   const widths = rows.map(({ cells }) => cells.length).filter((length) => length > 1);
-  const html = headerOf(headers, 'html').toLowerCase();
+  const html = getHeaderValue(headers, 'html').toLowerCase();
   const isHtmlGuessed =
     html !== 'true' &&
     html !== 'false' &&
@@ -124,11 +138,13 @@ export function tableOf(file: FileRows, choices: TableChoices): CardTable {
     isHtmlGuessed: isHtmlGuessed && !isMarkdown,
     isPlainText: !(choices.isHtml ?? html !== 'false'),
     notation: choices.notation,
-    names: Array.from({ length: Math.min(width, MOST_COLUMNS) }, (_, index) => named[index]?.trim() ?? ''),
-    usualWidth: (sideColumns ? declared?.length : named.length) || (commonest(widths) ?? 1),
+    names: Array.from({ length: Math.min(width, MAX_IMPORT_COLUMNS) }, (_, index) => named[index]?.trim() ?? ''),
+    usualWidth: (sideColumns ? declared?.length : named.length) || (findMostCommon(widths) ?? 1),
     rows,
     remarks,
-    hasMoreColumns: width > MOST_COLUMNS && rows.some(({ cells }) => filledCells(cells.slice(MOST_COLUMNS)).length > 0),
+    hasMoreColumns:
+      width > MAX_IMPORT_COLUMNS &&
+      rows.some(({ cells }) => dropBlankCells(cells.slice(MAX_IMPORT_COLUMNS)).length > 0),
   };
 }
 
@@ -142,15 +158,17 @@ function headerRowOf({ all, keys, headers }: FileRows, chosen: boolean | undefin
   return { ...startOf(all, headers, sideColumns ? true : chosen), sideColumns };
 }
 
-function sideColumnsOf(rows: readonly Row[], headers: Headers): SideColumns | undefined {
+function sideColumnsOf(rows: readonly SourceRow[], headers: FileHeaders): SideColumns | undefined {
   const { first, hasNames } = startOf(rows, headers, undefined);
   // Anki's own exports have such columns, and never a row of names.
-  const isExport = (['guid', 'notetype', 'deck', 'tags'] as const).some((role) => columnOf(headers, role) >= 0);
-  return hasNames || isExport ? undefined : sideColumnsIn(rows[first]?.cells.slice(0, MOST_COLUMNS) ?? []);
+  const isExport = (['guid', 'notetype', 'deck', 'tags'] as const).some(
+    (role) => getDeclaredColumn(headers, role) >= 0,
+  );
+  return hasNames || isExport ? undefined : findSideColumns(rows[first]?.cells.slice(0, MAX_IMPORT_COLUMNS) ?? []);
 }
 
-function withOptions(rows: readonly Row[], names: readonly string[]): readonly Row[] {
-  const parse = quizItemParser(names.slice(0, MOST_COLUMNS));
+function withOptions(rows: readonly SourceRow[], names: readonly string[]): readonly SourceRow[] {
+  const parse = createQuizItemParser(names.slice(0, MAX_IMPORT_COLUMNS));
   return rows.map((row) => {
     const quiz = parse(row.cells);
     return quiz ? { ...row, quiz } : row;
@@ -161,36 +179,36 @@ function withOptions(rows: readonly Row[], names: readonly string[]): readonly R
 async function filledRows(
   lines: readonly string[],
   separator: string,
-  headers: Headers,
-  pause: Pause,
-): Promise<{ readonly all: readonly Row[]; readonly remarks: Remark[] } | null> {
-  const all: Row[] = [];
-  const remarks: Remark[] = [];
+  headers: FileHeaders,
+  pause: YieldWithProgress,
+): Promise<{ readonly all: readonly SourceRow[]; readonly remarks: ImportWarning[] } | null> {
+  const all: SourceRow[] = [];
+  const remarks: ImportWarning[] = [];
   const rows = isMarkdownTable(lines, separator, headers)
-    ? markdownRowsIn(lines, headers.lines)
-    : rowsIn(lines, separator, headers.lines, headers.isAnki);
+    ? parseMarkdownRows(lines, headers.lines)
+    : parseDelimitedRows(lines, separator, headers.lines, headers.isAnki);
   for (const row of rows) {
     if (row.number % 100 === 0) await pause(row.line / lines.length);
-    const filled = filledCells(row.cells);
+    const filled = dropBlankCells(row.cells);
     // A table in Markdown has a row of dashes below its names.
     if (filled.length === 0 || (separator === '|' && filled.every((cell) => /^\s*:?-+:?\s*$/.test(cell)))) continue;
     if (!headers.isAnki || !lines[row.line]?.startsWith('#')) all.push(row);
     else if (filled.length > 1) remarks.push({ row, kind: 'comment' });
-    if (all.length > MOST_ROWS) return null;
+    if (all.length > MAX_IMPORT_ROWS) return null;
   }
   return { all, remarks };
 }
 
-const isMarkdownTable = (lines: readonly string[], separator: string, { isAnki }: Headers): boolean =>
+const isMarkdownTable = (lines: readonly string[], separator: string, { isAnki }: FileHeaders): boolean =>
   separator === '|' &&
   !isAnki &&
   lines.slice(0, 50).some((line) => /^[\s|:]*-[\s|:-]*\|[\s:-]*$/.test(line.slice(0, 300)));
 
-function doubtfulRowOf(rows: readonly Row[], first: number, headers: Headers): readonly string[] | undefined {
+function doubtfulRowOf(rows: readonly SourceRow[], first: number, headers: FileHeaders): readonly string[] | undefined {
   const cells = rows[first]?.cells ?? [];
-  if (headers.isAnki || namesBothSides(cells)) return undefined;
-  return looksLikeNames(cells) ||
-    sideColumnsIn(cells.slice(0, MOST_COLUMNS)) ||
+  if (headers.isAnki || hasBothSideNames(cells)) return undefined;
+  return looksLikeColumnNames(cells) ||
+    findSideColumns(cells.slice(0, MAX_IMPORT_COLUMNS)) ||
     startOf(rows, headers, undefined).hasNames
     ? cells
     : undefined;
@@ -208,35 +226,35 @@ function linesOf(text: string): readonly string[] {
 }
 
 /** A spreadsheet that saves a file again keeps its headers, but may change its separator. */
-function separatorIn(lines: readonly string[], headers: Headers): string {
-  const declared = separatorOf(headers);
+function separatorIn(lines: readonly string[], headers: FileHeaders): string {
+  const declared = getDeclaredSeparator(headers);
   const isUsed = declared !== undefined && lines.some((line, at) => at >= headers.lines && line.includes(declared));
   return isUsed ? declared : guessSeparator(lines, headers.lines);
 }
 
 /** Finds the first row below any title, and whether it holds the names of the columns. */
-function startOf(rows: readonly Row[], headers: Headers, chosen: boolean | undefined) {
-  const top = rows.slice(0, MOST_TITLE_ROWS).map(({ cells }) => cells.slice(0, MOST_COLUMNS));
-  const hasGuid = top[0]?.[columnOf(headers, 'guid')]?.startsWith('quorum-') === true;
+function startOf(rows: readonly SourceRow[], headers: FileHeaders, chosen: boolean | undefined) {
+  const top = rows.slice(0, MOST_TITLE_ROWS).map(({ cells }) => cells.slice(0, MAX_IMPORT_COLUMNS));
+  const hasGuid = top[0]?.[getDeclaredColumn(headers, 'guid')]?.startsWith('quorum-') === true;
   // A note of the type "Cloze" in the deck "Definitions" is no row of names.
-  const taken = (['notetype', 'deck', 'tags'] as const).map((role) => columnOf(headers, role));
+  const taken = (['notetype', 'deck', 'tags'] as const).map((role) => getDeclaredColumn(headers, role));
   const fields = top[0]?.filter((_, column) => !taken.includes(column)) ?? [];
-  if (headers.isAnki) return { first: 0, hasNames: chosen ?? (!hasGuid && namesBothSides(fields)) };
-  const named = top.findIndex((cells) => namesBothSides(cells) || namesQuiz(cells));
+  if (headers.isAnki) return { first: 0, hasNames: chosen ?? (!hasGuid && hasBothSideNames(fields)) };
+  const named = top.findIndex((cells) => hasBothSideNames(cells) || hasQuizNames(cells));
   const isCard = (cells: readonly string[]) =>
-    filledCells(cells).length > 1 && cells.some((cell) => /[?？]/.test(cell));
+    dropBlankCells(cells).length > 1 && cells.some((cell) => /[?？]/.test(cell));
   if (named >= 0 && chosen !== false && !top.slice(0, named).some(isCard)) return { first: named, hasNames: true };
   const first = Math.max(
     0,
-    top.findIndex((cells) => filledCells(cells).length > 1 || cells.some(hasGap)),
+    top.findIndex((cells) => dropBlankCells(cells).length > 1 || cells.some(containsCloze)),
   );
   const cells = top[first] ?? [];
   const below = rows.slice(first + 1, first + 1 + COMPARED_ROWS).map((row) => row.cells);
-  return { first, hasNames: chosen ?? (!cells.some(hasGap) && holdsNames(cells, below)) };
+  return { first, hasNames: chosen ?? (!cells.some(containsCloze) && isHeaderRow(cells, below)) };
 }
 
 /** Old exports of Anki do not declare their HTML. In a spreadsheet, an occasional tag is more likely meant as text. */
-function guessHtml(rows: readonly Row[], headers: Headers, mayBeExport: boolean): boolean {
+function guessHtml(rows: readonly SourceRow[], headers: FileHeaders, mayBeExport: boolean): boolean {
   const sample = rows.slice(0, 1000);
   const share = fractionWhere(sample, ({ cells }) => cells.some(looksLikeHtml));
   return headers.isAnki || mayBeExport ? share > 0 : share >= 0.3 && share * sample.length > 2;

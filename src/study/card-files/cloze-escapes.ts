@@ -11,23 +11,25 @@ const SEAM = '\0';
 const ESCAPE = '{{c0::}}';
 
 /** What has to stand between two pieces of text that were apart in the HTML. */
-export function seamBetween(before: string, after: string): string {
+export function getClozeBreak(before: string, after: string): string {
   if (!/^[:{}c]/.test(after)) return '';
   const meeting = `${before.slice(-2)}${SEAM}${after.slice(0, 2)}`;
   return [':\0:', '}\0}', '{\0{', '{{\0c'].some((signs) => meeting.includes(signs)) ? SEAM : '';
 }
 
 /** Keeps all colons and braces of a text apart, also from those that may follow it. */
-export const withSeams = (text: string): string => text.replaceAll(/([:}])(?=\1|$)/g, `$1${SEAM}`);
+export const insertClozeBreaks = (text: string): string => text.replaceAll(/([:}])(?=\1|$)/g, `$1${SEAM}`);
 
-export const withoutSeams = (text: string): string => text.replaceAll(SEAM, '');
+export const stripClozeBreaks = (text: string): string => text.replaceAll(SEAM, '');
 
 /** Turns the seams into escapes, unless the text has the same gaps without them. */
-export function withEscapes(seamed: string): string {
+export function escapeClozeBreaks(seamed: string): string {
   if (!seamed.includes(SEAM)) return seamed;
   const nodes = parseClozes(seamed);
-  const plain = withoutSeams(seamed);
-  const meant = JSON.stringify(nodes, (_, value: unknown) => (typeof value === 'string' ? withoutSeams(value) : value));
+  const plain = stripClozeBreaks(seamed);
+  const meant = JSON.stringify(nodes, (_, value: unknown) =>
+    typeof value === 'string' ? stripClozeBreaks(value) : value,
+  );
   return meant === JSON.stringify(parseClozes(plain)) ? plain : written(nodes);
 }
 
@@ -35,7 +37,7 @@ function written(nodes: readonly ClozeNode[]): string {
   const pieces = nodes.map((node) => {
     if (typeof node === 'string') return node.replaceAll(SEAM, ESCAPE);
     // A hint cannot contain a gap, so a space keeps its braces apart.
-    const hint = withoutSeams(node.hint.replaceAll(`}${SEAM}`, '} ').replaceAll(`{${SEAM}`, '{ '));
+    const hint = stripClozeBreaks(node.hint.replaceAll(`}${SEAM}`, '} ').replaceAll(`{${SEAM}`, '{ '));
     return `{{c${node.numbers.join(',')}::${written(node.children)}${hint && `::${hint}`}}}`;
   });
   return pieces.join('');

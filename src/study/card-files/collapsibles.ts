@@ -1,9 +1,9 @@
 /** Finds the closed `<details>` elements of a side. It works on the source text, so it serves both HTML and Markdown. */
-import { OF_TEMPLATE } from './html-visibility.ts';
+import { TEMPLATE_ATTRIBUTE } from './html-visibility.ts';
 import { type HtmlElement, parseHtml } from './html-tree.ts';
-import { hasGap } from './source-rows.ts';
+import { containsCloze } from './source-rows.ts';
 
-export interface SplitSide {
+export interface CollapsibleSplit {
   /** The side without the contents of its folds. */
   readonly shown: string;
   readonly folded: readonly string[];
@@ -11,14 +11,14 @@ export interface SplitSide {
   readonly hasFoldLeft: boolean;
 }
 
-export const isClosedFold = ({ name, attributes }: HtmlElement): boolean =>
+export const isClosedDetails = ({ name, attributes }: HtmlElement): boolean =>
   name === 'details' && !('open' in attributes);
 
 /** Returns `null` if the side has no closed fold. */
-export function splitAtFolds(side: string): SplitSide | null {
+export function splitAtCollapsibles(side: string): CollapsibleSplit | null {
   const folds = /<details/i.test(side) ? foldsIn(side) : [];
   if (folds.length === 0) return null;
-  const movable = folds.filter(({ content }) => !hasGap(content) && !content.includes('data-cloze'));
+  const movable = folds.filter(({ content }) => !containsCloze(content) && !content.includes('data-cloze'));
   const around = [0, ...movable.map(({ to }) => to)].map((from, at) => side.slice(from, movable[at]?.from));
   const hasOwnQuestion = around.some((text) => withoutTags(text) !== '' || /<img/i.test(text));
   const parts = movable.map(({ opening, summary, content }) => {
@@ -78,7 +78,7 @@ function foldsIn(side: string): readonly Fold[] {
 /** The layout of an Anki card has dealt with its template's own folds. */
 function opensFold(tag: string): boolean {
   const [element] = parseHtml(`${tag}</details>`);
-  return typeof element === 'object' && isClosedFold(element) && !(OF_TEMPLATE in element.attributes);
+  return typeof element === 'object' && isClosedDetails(element) && !(TEMPLATE_ATTRIBUTE in element.attributes);
 }
 
 function partsOf(inside: string): Pick<Fold, 'summary' | 'content'> {

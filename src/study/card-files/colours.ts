@@ -26,7 +26,7 @@ const namesByHue = {
 const LEAST_CHROMA = 60;
 
 /** Empty for black, white, grey and whatever is no colour. */
-export function hueOf(colour: string): string {
+export function getHueName(colour: string): string {
   const channels = channelsOf(colour);
   if (channels === null) return Object.entries(namesByHue).find(([, names]) => names.test(colour))?.[0] ?? '';
   const [red = 0, green = 0, blue = 0, alpha = 1] = channels;
@@ -47,7 +47,7 @@ const KEYWORD =
   /^(?:def|class|function|func|fn|const|let|var|import|from|return|public|private|static|void|int|new|if|for|while|select|create|insert|update|echo|sudo|git|docker|kubectl)\b/i;
 
 /** Whether the words in each colour are those that an editor has picked out of code. */
-export function isSyntaxColouring(colours: ReadonlyMap<string, string>, text: string): boolean {
+export function isSyntaxHighlighting(colours: ReadonlyMap<string, string>, text: string): boolean {
   if (colours.size === 0) return false;
   const hasKeyword = [...colours.values()].some((words) => KEYWORD.test(words));
   if (hasKeyword && /\w\(|[={*]|;$| --?\w|["']$/m.test(text)) return true;

@@ -1,6 +1,6 @@
 /** Recognises a row of column names. The learner can correct the result, because no list has every language. */
-import { languageOf } from './language-names.ts';
-import { filledCells, hasGap, fractionWhere } from './source-rows.ts';
+import { findLanguageCode } from './language-names.ts';
+import { dropBlankCells, containsCloze, fractionWhere } from './source-rows.ts';
 
 /** The earlier a role stands here, the surer its names are. A `term` is the question only if no column is a `question`. */
 const namesByRole = {
@@ -24,9 +24,9 @@ const namesByRole = {
     kanji kana romaji reading pinyin hanzi`,
 } as const;
 
-export type Role = keyof typeof namesByRole;
+export type ColumnRole = keyof typeof namesByRole;
 
-export const plainName = (text: string): string =>
+export const normaliseColumnName = (text: string): string =>
   text
     .toLowerCase()
     .normalize('NFKD')
@@ -34,14 +34,14 @@ export const plainName = (text: string): string =>
 
 const roles = new Map(
   Object.entries(namesByRole).flatMap(([role, names]) =>
-    names.split(/\s+/).map((name) => [plainName(name).replaceAll('_', ' '), role as Role] as const),
+    names.split(/\s+/).map((name) => [normaliseColumnName(name).replaceAll('_', ' '), role as ColumnRole] as const),
   ),
 );
 
 /** "Question", "QUESTIONS:", "front_text", "Correct answer" and "Back (English)" all name their column. */
-export function roleOf(cell: string): Role | undefined {
+export function findColumnRole(cell: string): ColumnRole | undefined {
   if (cell.length > 40) return undefined;
-  const name = plainName(cell)
+  const name = normaliseColumnName(cell)
     .replaceAll(/\(.*\)|[*:._]/g, ' ')
     .trim()
     .replace(/^(?:#|correct|card|the)\s*(?=\S)| +(?:text|side)$/g, '');
@@ -49,35 +49,37 @@ export function roleOf(cell: string): Role | undefined {
 }
 
 /** Whether a row names both sides of a card, which is certain enough to believe it below a title too. */
-export function namesBothSides(cells: readonly string[]): boolean {
-  const found = cells.map(roleOf);
-  const has = (...wanted: Role[]) => wanted.some((role) => found.includes(role));
+export function hasBothSideNames(cells: readonly string[]): boolean {
+  const found = cells.map(findColumnRole);
+  const has = (...wanted: ColumnRole[]) => wanted.some((role) => found.includes(role));
   return has('question', 'term') && has('answer', 'meaning', 'remark');
 }
 
 /** Whether the first row of a table holds names. In doubt it is a card, because a lost card is worse than a silly one. */
-export function holdsNames(cells: readonly string[], below: readonly (readonly string[])[]): boolean {
-  const filled = filledCells(cells);
-  const known = filled.filter((cell) => cell.trim().length > 1 && roleOf(cell) !== undefined);
-  if (namesBothSides(cells)) return true;
+export function isHeaderRow(cells: readonly string[], below: readonly (readonly string[])[]): boolean {
+  const filled = dropBlankCells(cells);
+  const known = filled.filter((cell) => cell.trim().length > 1 && findColumnRole(cell) !== undefined);
+  if (hasBothSideNames(cells)) return true;
   // In a deck about languages, every row names some.
-  if (looksLikeNames(cells) && namesLanguage(cells) && fractionWhere(below, namesLanguage) > 0.5) return false;
+  if (looksLikeColumnNames(cells) && namesLanguage(cells) && fractionWhere(below, namesLanguage) > 0.5) return false;
   if (new Set(known).size >= 2 || areLanguages(filled) || areNumberedAlike(filled, below)) return true;
   if (isUnlikeOthers(cells, below)) return true;
   if (!filled.every((cell) => /^[\p{L}\p{M}_#]+(?: [\p{L}\p{M}]+)?$/u.test(cell.trim()))) return false;
-  if (known.some((cell) => roleOf(cell) === 'question' || roleOf(cell) === 'answer')) return true;
+  if (known.some((cell) => findColumnRole(cell) === 'question' || findColumnRole(cell) === 'answer')) return true;
   // In a language that we do not know, bare words above a column of questions are still names.
-  const asks = (column: number) => fractionWhere(below, (row) => isAsking(row[column] ?? '')) >= 0.8;
+  const asks = (column: number) => fractionWhere(below, (row) => looksLikeQuestion(row[column] ?? '')) >= 0.8;
   return below.length >= 2 && filled.every((cell) => !cell.trim().includes(' ')) && cells.some((_, at) => asks(at));
 }
 
-const namesLanguage = (cells: readonly string[]): boolean => cells.some((cell) => languageOf(cell) !== undefined);
+const namesLanguage = (cells: readonly string[]): boolean => cells.some((cell) => findLanguageCode(cell) !== undefined);
 
 /** As in "de,en", "Polski,Español", "word_de,word_en" or "Term,FR". The same language twice is a card about its name. */
 function areLanguages(filled: readonly string[]): boolean {
-  if (!looksLikeNames(filled)) return false;
-  const languages = filled.flatMap((cell) => languageOf(cell) ?? []);
-  const areAllNames = filled.every((cell) => languageOf(cell) !== undefined || roleOf(cell) !== undefined);
+  if (!looksLikeColumnNames(filled)) return false;
+  const languages = filled.flatMap((cell) => findLanguageCode(cell) ?? []);
+  const areAllNames = filled.every(
+    (cell) => findLanguageCode(cell) !== undefined || findColumnRole(cell) !== undefined,
+  );
   return new Set(languages).size > 1 || (languages.length === 1 && areAllNames);
 }
 
@@ -96,20 +98,24 @@ const wordsIn = (cell: string): number => cell.trim().slice(0, 200).split(/\s+/)
 const isLatin = (cell: string): boolean => !/[^\P{L}\p{Script=Latin}]/u.test(cell.slice(0, 200));
 
 const isLabel = (cell: string): boolean =>
-  cell.length <= 40 && wordsIn(cell) <= 3 && /\p{L}/u.test(cell) && !/[?？؟.!。]\s*$/.test(cell) && !hasGap(cell);
+  cell.length <= 40 &&
+  wordsIn(cell) <= 3 &&
+  /\p{L}/u.test(cell) &&
+  !/[?？؟.!。]\s*$/.test(cell) &&
+  !containsCloze(cell);
 
 /** Whether a row could be names in some language, as the first row of most word lists could. */
-export const looksLikeNames = (cells: readonly string[]): boolean =>
-  filledCells(cells).length > 1 && filledCells(cells).every((cell) => isLabel(cell) || cell.trim() === '#');
+export const looksLikeColumnNames = (cells: readonly string[]): boolean =>
+  dropBlankCells(cells).length > 1 && dropBlankCells(cells).every((cell) => isLabel(cell) || cell.trim() === '#');
 
 /** Whether a row has only short labels, above a column of questions, of long sentences or in another script. */
 function isUnlikeOthers(cells: readonly string[], below: readonly (readonly string[])[]): boolean {
-  if (below.length < LEAST_OTHERS || !filledCells(cells).every(isLabel)) return false;
+  if (below.length < LEAST_OTHERS || !dropBlankCells(cells).every(isLabel)) return false;
   return cells.some((name, column) => {
     const differs = (cell = ''): boolean =>
-      isAsking(cell) || wordsIn(cell) > wordsIn(name) + 3 || isLatin(cell) !== isLatin(name);
+      looksLikeQuestion(cell) || wordsIn(cell) > wordsIn(name) + 3 || isLatin(cell) !== isLatin(name);
     return name.trim() !== '' && fractionWhere(below, (row) => differs(row[column])) >= 0.95;
   });
 }
 
-export const isAsking = (cell: string): boolean => /[?？؟]\s*$/.test(cell) || hasGap(cell);
+export const looksLikeQuestion = (cell: string): boolean => /[?？؟]\s*$/.test(cell) || containsCloze(cell);

@@ -1,12 +1,12 @@
 /** Guesses which columns hold the sides of a card. Each of Anki's note types has fields of its own. */
-import { isAsking, type Role, roleOf } from './column-names.ts';
-import { columnOf, headerOf } from './file-headers.ts';
-import { answerKeysAmong, holdsOptions } from './quiz/quiz-names.ts';
-import { filledCells, type Row, fractionWhere } from './source-rows.ts';
+import { looksLikeQuestion, type ColumnRole, findColumnRole } from './column-names.ts';
+import { getDeclaredColumn, getHeaderValue } from './file-headers.ts';
+import { findAnswerKeyColumns, isOptionColumnName } from './quiz/quiz-names.ts';
+import { dropBlankCells, type SourceRow, fractionWhere } from './source-rows.ts';
 import { type CardTable, hasSheetHeader } from './card-table.ts';
 
 /** Indexes of columns, or -1 for none. */
-export interface Columns {
+export interface ColumnMapping {
   readonly question: number;
   readonly answer: number;
   /** Goes below the answer. */
@@ -15,30 +15,30 @@ export interface Columns {
 }
 
 /** Stands for all columns without another role, which can go below the answer together. */
-export const ALL_OTHERS = -2;
+export const ALL_OTHER_COLUMNS = -2;
 
 const SAMPLE_ROWS = 200;
 
-export const noteTypeOf = ({ headers }: CardTable, { cells }: Row): string =>
-  cells[columnOf(headers, 'notetype')]?.trim() || headerOf(headers, 'notetype');
+export const getNoteTypeName = ({ headers }: CardTable, { cells }: SourceRow): string =>
+  cells[getDeclaredColumn(headers, 'notetype')]?.trim() || getHeaderValue(headers, 'notetype');
 
-export function guidColumnOf({ headers, names }: CardTable): number {
-  const declared = columnOf(headers, 'guid');
-  return declared >= 0 ? declared : names.findIndex((name) => roleOf(name) === 'guid');
+export function findGuidColumn({ headers, names }: CardTable): number {
+  const declared = getDeclaredColumn(headers, 'guid');
+  return declared >= 0 ? declared : names.findIndex((name) => findColumnRole(name) === 'guid');
 }
 
 /** The columns that are left when those of the guid, note type, deck and tags are removed. */
-export function fieldsOf(table: CardTable): readonly number[] {
-  const taken = (['notetype', 'deck', 'tags'] as const).map((role) => columnOf(table.headers, role));
-  taken.push(guidColumnOf(table));
+export function listFieldColumns(table: CardTable): readonly number[] {
+  const taken = (['notetype', 'deck', 'tags'] as const).map((role) => getDeclaredColumn(table.headers, role));
+  taken.push(findGuidColumn(table));
   return [...table.names.keys()].filter((column) => !taken.includes(column));
 }
 
 /** The first rows of each note type. A file without note types has one, whose name is empty. */
-export function samplesOf(table: CardTable): ReadonlyMap<string, readonly Row[]> {
-  const samples = new Map<string, Row[]>();
+export function sampleRowsByNoteType(table: CardTable): ReadonlyMap<string, readonly SourceRow[]> {
+  const samples = new Map<string, SourceRow[]>();
   for (const row of table.rows) {
-    const type = noteTypeOf(table, row);
+    const type = getNoteTypeName(table, row);
     const sample = samples.get(type) ?? [];
     if (sample.length < SAMPLE_ROWS) sample.push(row);
     samples.set(type, sample);
@@ -58,24 +58,24 @@ interface Clues {
 }
 
 /** A multiple-choice question is answered by its key or, if the options themselves are flagged, by those. */
-export function guessColumns(table: CardTable, sample: readonly Row[]): Columns {
+export function guessColumns(table: CardTable, sample: readonly SourceRow[]): ColumnMapping {
   const columns = guessPlainColumns(table, sample);
   if (!sample.some(({ quiz }) => quiz)) return columns;
-  const answer = answerKeysAmong(table.names)[0] ?? table.names.findIndex(holdsOptions);
+  const answer = findAnswerKeyColumns(table.names)[0] ?? table.names.findIndex(isOptionColumnName);
   if (answer < 0 || answer === columns.question) return columns;
-  return { ...columns, answer, remark: table.names.findIndex((name) => roleOf(name) === 'remark') };
+  return { ...columns, answer, remark: table.names.findIndex((name) => findColumnRole(name) === 'remark') };
 }
 
 /** The guess for a table without multiple-choice questions. */
-export function guessPlainColumns(table: CardTable, sample: readonly Row[]): Columns {
-  const fields = fieldsOf(table);
-  const cellsOf = (column: number) => filledCells(sample.map(({ cells }) => cells[column]?.slice(-500) ?? ''));
+export function guessPlainColumns(table: CardTable, sample: readonly SourceRow[]): ColumnMapping {
+  const fields = listFieldColumns(table);
+  const cellsOf = (column: number) => dropBlankCells(sample.map(({ cells }) => cells[column]?.slice(-500) ?? ''));
   // Beside a column called "Answer", one called "A" holds the first option of a quiz.
   const byName = fields.toSorted(
     (one, other) => Number(table.names[one]?.length === 1) - Number(table.names[other]?.length === 1),
   );
-  const named = (...roles: Role[]) =>
-    roles.flatMap((role) => byName.filter((column) => roleOf(table.names[column] ?? '') === role))[0];
+  const named = (...roles: ColumnRole[]) =>
+    roles.flatMap((role) => byName.filter((column) => findColumnRole(table.names[column] ?? '') === role))[0];
   const clues: Clues = {
     fields,
     namedQuestion: table.sideColumns?.question ?? named('question', 'term'),
@@ -86,7 +86,7 @@ export function guessPlainColumns(table: CardTable, sample: readonly Row[]): Col
   };
   const { question, answer } = guessSides(clues);
   const remark = named('remark') ?? -1;
-  const asks = (column: number) => fractionWhere(cellsOf(column), isAsking);
+  const asks = (column: number) => fractionWhere(cellsOf(column), looksLikeQuestion);
   const isNamed = table.headers.isAnki || clues.namedAnswer !== undefined || clues.namedQuestion !== undefined;
   const isSwapped = !isNamed && asks(answer) > 0.5 && asks(question) === 0;
   return {
@@ -96,7 +96,7 @@ export function guessPlainColumns(table: CardTable, sample: readonly Row[]): Col
   };
 }
 
-function guessSides(clues: Clues): Pick<Columns, 'question' | 'answer'> {
+function guessSides(clues: Clues): Pick<ColumnMapping, 'question' | 'answer'> {
   const { fields, namedQuestion, namedAnswer, namedTags, cellsOf, isFull } = clues;
   const isFree = (column: number) => column !== namedAnswer && column !== namedTags;
   const worded = fields.filter((column) => column !== namedTags && cellsOf(column).some(hasWords));
@@ -105,7 +105,7 @@ function guessSides(clues: Clues): Pick<Columns, 'question' | 'answer'> {
   const candidates = (namedAnswer === undefined ? open.slice(0, -1) : open).filter(isFull);
   const question =
     namedQuestion ??
-    candidates.find((column) => fractionWhere(cellsOf(column), isAsking) > 0.5) ??
+    candidates.find((column) => fractionWhere(cellsOf(column), looksLikeQuestion) > 0.5) ??
     candidates.find((column) => worded.length > 2 && isVaried(cellsOf(column))) ??
     open[0] ??
     fields.find(isFree) ??
@@ -117,7 +117,7 @@ function guessSides(clues: Clues): Pick<Columns, 'question' | 'answer'> {
 }
 
 function guessTags(table: CardTable, { fields, namedTags, cellsOf }: Clues, lastSide: number): number {
-  const declared = columnOf(table.headers, 'tags');
+  const declared = getDeclaredColumn(table.headers, 'tags');
   if (declared >= 0) return declared;
   if (namedTags !== undefined) return namedTags;
   const last = table.separator === '\t' ? table.names.length - 1 : table.usualWidth - 1;
@@ -125,16 +125,19 @@ function guessTags(table: CardTable, { fields, namedTags, cellsOf }: Clues, last
 }
 
 /** The fields that have text in some row whose note type does not use them. */
-export function unusedColumns(table: CardTable, columnsByType: ReadonlyMap<string, Columns>): readonly number[] {
-  const areOptions = table.names.map(holdsOptions);
-  const isUsed = (row: Row, column: number) =>
+export function findUnusedColumns(
+  table: CardTable,
+  columnsByType: ReadonlyMap<string, ColumnMapping>,
+): readonly number[] {
+  const areOptions = table.names.map(isOptionColumnName);
+  const isUsed = (row: SourceRow, column: number) =>
     (row.quiz !== undefined && areOptions[column] === true) ||
-    Object.values(columnsByType.get(noteTypeOf(table, row)) ?? {}).some(
-      (used) => used === column || used === ALL_OTHERS,
+    Object.values(columnsByType.get(getNoteTypeName(table, row)) ?? {}).some(
+      (used) => used === column || used === ALL_OTHER_COLUMNS,
     );
   // In other files, cells beyond the usual ones get a remark of their own.
-  const isRagged = table.separator === '\t' || columnOf(table.headers, 'notetype') >= 0;
-  return fieldsOf(table)
+  const isRagged = table.separator === '\t' || getDeclaredColumn(table.headers, 'notetype') >= 0;
+  return listFieldColumns(table)
     .filter((column) => isRagged || column < table.usualWidth)
     .filter((column) => table.rows.some((row) => row.cells[column]?.trim() && !isUsed(row, column)));
 }

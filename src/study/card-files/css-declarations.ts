@@ -1,9 +1,9 @@
 /** Reads those declarations of CSS that decide what a card shows, and spells their shorthands out. */
 
-export type Declaration = readonly [property: string, value: string, isImportant: boolean];
+export type CssDeclaration = readonly [property: string, value: string, isImportant: boolean];
 
 /** The value of each property that is set for an element. */
-export type Style = Readonly<Partial<Record<string, string>>>;
+export type CssStyle = Readonly<Partial<Record<string, string>>>;
 
 const KNOWN =
   /^(?:display|visibility|opacity|(?:background-)?color|margin-(?:left|right)|padding-left|white-space|list-style-type|font-(?:family|weight|style)|text-decoration|vertical-align|top|bottom|border-(?:top|bottom)|transform)$/;
@@ -18,17 +18,17 @@ const synonyms: ReadonlyMap<string, string> = new Map([
 
 const LONGEST_VALUE = 300;
 
-export const declarationsIn = (text: string): readonly Declaration[] =>
+export const parseCssDeclarations = (text: string): readonly CssDeclaration[] =>
   text.split(';').flatMap((declaration) => {
     const [name = '', written = ''] = declaration.split(':', 2);
     const property = name.trim().toLowerCase();
     const value = written.slice(0, LONGEST_VALUE).replace(/!.*/s, '').trim();
     const isMarker = property.startsWith('list-style') && /^["']/.test(value);
     const longhands = longhandsOf(synonyms.get(property) ?? property, isMarker ? value : value.toLowerCase());
-    return Object.entries(longhands).map(([key, each = '']): Declaration => [key, each, written.includes('!')]);
+    return Object.entries(longhands).map(([key, each = '']): CssDeclaration => [key, each, written.includes('!')]);
   });
 
-function longhandsOf(property: string, value: string): Style {
+function longhandsOf(property: string, value: string): CssStyle {
   if (KNOWN.test(property)) return { [property]: value };
   if (property === 'list-style') return { 'list-style-type': listTypeIn(value) };
   if (property === 'font') {
@@ -52,12 +52,12 @@ function listTypeIn(shorthand: string): string {
 const pixelsPerUnit: Readonly<Record<string, number>> = { px: 1, pt: 4 / 3, em: 16, rem: 16, in: 96, cm: 38, mm: 3.8 };
 
 /** 0 for whatever is no positive length. */
-export function pixelsOf(length = ''): number {
+export function parsePixels(length = ''): number {
   const [, number = '', unit = ''] = /^(\d+|\d*\.\d+)(px|pt|r?em|in|[cm]m)$/.exec(length) ?? [];
   return Number(number) * (pixelsPerUnit[unit] ?? 0);
 }
 
-export const isInvisible = ({ display, visibility, opacity, color }: Style): boolean =>
+export const isInvisible = ({ display, visibility, opacity, color }: CssStyle): boolean =>
   display === 'none' ||
   visibility === 'hidden' ||
   visibility === 'collapse' ||

@@ -2,7 +2,7 @@
  * Works out the style of an element from its attributes and from simple rules: those that select by names, classes and
  * ids, also of outer elements. Rules that depend on a state or on the screen are ignored.
  */
-import { type Declaration, declarationsIn, type Style } from './css-declarations.ts';
+import { type CssDeclaration, parseCssDeclarations, type CssStyle } from './css-declarations.ts';
 import type { HtmlElement } from './html-tree.ts';
 
 /** Each step of a selector, from the outside in, such as `['div', '.back']`. `>` stands between a parent and its child. */
@@ -12,26 +12,26 @@ interface Rule {
   readonly selector: Selector;
   readonly specificity: number;
   readonly order: number;
-  readonly declarations: readonly Declaration[];
+  readonly declarations: readonly CssDeclaration[];
 }
 
 /** Its rules by one name, class or id that the selected element must have. */
-export type Sheet = ReadonlyMap<string, readonly Rule[]>;
+export type ParsedStylesheet = ReadonlyMap<string, readonly Rule[]>;
 
 /** What applies to a side of a card. */
-export interface Styling {
-  readonly sheets: readonly Sheet[];
+export interface StyleContext {
+  readonly sheets: readonly ParsedStylesheet[];
   /** The elements around the side, each as the result of `keysOf`. */
   readonly outer: readonly ReadonlySet<string>[];
 }
 
-export const noStyling: Styling = { sheets: [], outer: [] };
+export const emptyStyleContext: StyleContext = { sheets: [], outer: [] };
 
 /** These limits keep the work for one element small, whatever the sheet. */
 const MOST_RULES_PER_KEY = 60;
 const LONGEST_SELECTOR = 200;
 
-export function sheetOf(css: string): Sheet {
+export function parseCardStylesheet(css: string): ParsedStylesheet {
   const sheet = new Map<string, Rule[]>();
   for (const [order, { selector, declarations }] of blocksIn(css).flatMap(rulesOf).entries()) {
     const key = selector.at(-1)?.at(-1) ?? '';
@@ -68,25 +68,25 @@ function blocksIn(css: string): readonly Block[] {
 }
 
 /** Stands for the kind of numbers that a rule draws in front of an element, in the place of a list's own markers. */
-export const COUNTER = 'counter';
+export const COUNTER_PROPERTY = 'counter';
 
 /** Stands for the text that a rule draws before or after an element. */
-export const GENERATED = 'content';
+export const CONTENT_PROPERTY = 'content';
 
 function rulesOf({ head, body }: Block): readonly Pick<Rule, 'selector' | 'declarations'>[] {
   const counter = /counter\([\w-]+(?:, ?([\w-]+))?\)/.exec(body);
-  const declarations: readonly Declaration[] = counter
-    ? [[COUNTER, counter[1] ?? 'decimal', false]]
-    : declarationsIn(body);
+  const declarations: readonly CssDeclaration[] = counter
+    ? [[COUNTER_PROPERTY, counter[1] ?? 'decimal', false]]
+    : parseCssDeclarations(body);
   const generated = counter ? undefined : /\bcontent: ?(["'])(?!\1)(.{1,40}?)\1/.exec(body)?.[2]?.trim();
   return head.split(',').flatMap((text) => {
     const element = text.replace(counter ? /::?(?:before|marker)/ : /::?(?:before|after)/, '');
     if (counter || element === text) return rulesFor(element, declarations);
-    return generated ? rulesFor(element, [[GENERATED, generated, false]]) : [];
+    return generated ? rulesFor(element, [[CONTENT_PROPERTY, generated, false]]) : [];
   });
 }
 
-const rulesFor = (text: string, declarations: readonly Declaration[]): ReturnType<typeof rulesOf> =>
+const rulesFor = (text: string, declarations: readonly CssDeclaration[]): ReturnType<typeof rulesOf> =>
   declarations.length === 0 ? [] : selectorsIn(text).map((selector) => ({ selector, declarations }));
 
 function selectorsIn(text: string): readonly Selector[] {
@@ -98,11 +98,15 @@ function selectorsIn(text: string): readonly Selector[] {
 const specificityOf = (selector: Selector): number =>
   selector.flat().reduce((sum, key) => sum + ({ '#': 10_000, '.': 100, '>': 0 }[key.charAt(0)] ?? 1), 0);
 
-export const keysOf = ({ name, attributes: { id, class: classes = '' } }: HtmlElement): ReadonlySet<string> =>
+export const getSelectorKeys = ({ name, attributes: { id, class: classes = '' } }: HtmlElement): ReadonlySet<string> =>
   new Set([name, ...(id ? [`#${id}`] : []), ...(classes.match(/\S+/g) ?? []).map((each) => `.${each}`)]);
 
 /** `path` has the keys of the elements from the outermost down to this one. */
-export function styleOf(element: HtmlElement, path: Styling['outer'], sheets: readonly Sheet[]): Style {
+export function computeElementStyle(
+  element: HtmlElement,
+  path: StyleContext['outer'],
+  sheets: readonly ParsedStylesheet[],
+): CssStyle {
   const style = styleOfAttributes(element);
   const keys = [...(path.at(-1) ?? [])].filter((key) => sheets.some((sheet) => sheet.has(key)));
   const own = element.attributes['style'];
@@ -111,7 +115,7 @@ export function styleOf(element: HtmlElement, path: Styling['outer'], sheets: re
     .flatMap((sheet) => keys.flatMap((key) => sheet.get(key) ?? []).sort((one, other) => one.order - other.order))
     .filter(({ selector }) => selects(selector, path))
     .sort((one, other) => one.specificity - other.specificity);
-  const all = [...rules.flatMap(({ declarations }) => declarations), ...declarationsIn(own ?? '')];
+  const all = [...rules.flatMap(({ declarations }) => declarations), ...parseCssDeclarations(own ?? '')];
   for (const [property, value] of [...all, ...all.filter(([, , isImportant]) => isImportant)]) style[property] = value;
   return style;
 }
@@ -135,7 +139,7 @@ function styleOfAttributes({ name, attributes }: HtmlElement): Record<string, st
   return style;
 }
 
-function selects(selector: Selector, path: Styling['outer']): boolean {
+function selects(selector: Selector, path: StyleContext['outer']): boolean {
   let at = path.length - 1;
   let mustBeNext = true;
   for (const step of selector.toReversed()) {

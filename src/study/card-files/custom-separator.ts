@@ -1,7 +1,7 @@
 /** Finds a separator that the file's author made up, such as `---` or ` => `, and weighs it against the standard ones. */
-import { namesBothSides } from './column-names.ts';
-import { filledCells, fractionWhere, hasGap } from './source-rows.ts';
-import { isCustomSeparator, sampleOf } from './separator.ts';
+import { hasBothSideNames } from './column-names.ts';
+import { dropBlankCells, fractionWhere, containsCloze } from './source-rows.ts';
+import { isCustomSeparator, sampleLines } from './separator.ts';
 
 interface Candidate {
   readonly separator: string;
@@ -17,17 +17,18 @@ const MOST_CANDIDATES = 8;
 const NEARLY_ALL = 0.8;
 
 /** The separators that fit the lines, the best first, so more than one means that the file is ambiguous. */
-export function fittingSeparators(lines: readonly string[], from: number, standard: string): readonly string[] {
-  const sample = filledCells(sampleOf(lines, from));
+export function rankSeparators(lines: readonly string[], from: number, standard: string): readonly string[] {
+  const sample = dropBlankCells(sampleLines(lines, from));
   const names = sample[0]?.split(standard) ?? [];
-  if (fractionWhere(sample, hasGap) > 0.5) return [standard];
+  if (fractionWhere(sample, containsCloze) > 0.5) return [standard];
   const [best, ...others] = candidatesIn(sample);
   if (!best) return [standard];
   if (best.separator.trim().replaceAll(standard, '') === '') {
     return [hasEmptyColumn(sample, best.separator, standard) ? standard : best.separator];
   }
   const usual = measure(sample, standard);
-  const isExport = standard === '\t' || namesBothSides(names) || sample.some((line) => line.includes(`"${standard}"`));
+  const isExport =
+    standard === '\t' || hasBothSideNames(names) || sample.some((line) => line.includes(`"${standard}"`));
   if (isExport && usual.coverage >= best.coverage / 2) return [standard];
   const rivals = others.filter(
     (other) => other.coverage >= NEARLY_ALL && isDistinctive(other) === isDistinctive(best) && !overlap(other, best),
@@ -62,7 +63,7 @@ function candidatesIn(sample: readonly string[]): readonly Candidate[] {
   for (const line of lines) {
     for (const run of new Set(line.match(PUNCTUATION))) counts.set(run, (counts.get(run) ?? 0) + 1);
   }
-  const hasGaps = lines.some(hasGap);
+  const hasGaps = lines.some(containsCloze);
   const rankOf = (candidate: Candidate): number =>
     candidate.coverage + Number(isDistinctive(candidate)) + Number(candidate.separator.includes(' ')) / 10;
   return [...counts]

@@ -1,13 +1,13 @@
 /** The name that a file gives its own deck. It's only a suggestion, so it never affects a card's identity or tags. */
-import { guidColumnOf } from './columns.ts';
-import { columnOf, headerOf } from './file-headers.ts';
+import { findGuidColumn } from './columns.ts';
+import { getDeclaredColumn, getHeaderValue } from './file-headers.ts';
 import type { CardTable } from './card-table.ts';
 
 /** Names that say less than the file's name probably does. */
 const GENERIC = /^(?:default|untitled|(?:my |anki )?(?:(?:flash ?)?cards|deck|notes|questions|quiz))$/i;
 
 /** What all of these decks have in common: "Birds" for `Birds::Owls` and `Birds::Gulls`. Empty if there's nothing. */
-export function commonDeckName(decks: readonly string[]): string {
+export function findCommonDeckName(decks: readonly string[]): string {
   const [first = [], ...others] = Array.from(new Set(decks), (deck) =>
     deck
       .replaceAll(/\s+/g, ' ')
@@ -19,12 +19,12 @@ export function commonDeckName(decks: readonly string[]): string {
 }
 
 /** From the title around a JSON list, a deck column or Anki's `#deck` header. */
-export function deckNameOfTable(table: CardTable): string {
+export function findTableDeckName(table: CardTable): string {
   const { headers, names, rows, title } = table;
   // Quorum's own exports put all cards into a deck called Quorum.
-  if (rows[0]?.cells[guidColumnOf(table)]?.startsWith('quorum-')) return '';
-  const declared = columnOf(headers, 'deck');
+  if (rows[0]?.cells[findGuidColumn(table)]?.startsWith('quorum-')) return '';
+  const declared = getDeclaredColumn(headers, 'deck');
   const column = declared >= 0 ? declared : names.findIndex((name) => /^deck(?:[ _-]?name)?$/i.test(name));
-  const usual = headerOf(headers, 'deck');
-  return title || commonDeckName(rows.map(({ cells }) => cells[column]?.trim() || usual));
+  const usual = getHeaderValue(headers, 'deck');
+  return title || findCommonDeckName(rows.map(({ cells }) => cells[column]?.trim() || usual));
 }

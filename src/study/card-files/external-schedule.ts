@@ -1,9 +1,9 @@
 /** Translates what another app knows about a card into our memory and due day. */
-import { LONGEST_INTERVAL_DAYS } from '#study/scheduling/fuzz.ts';
-import { type ImportedMemory, MOST_DAYS_PER_STABILITY } from '#study/scheduling/imported-memory.ts';
+import { MAX_INTERVAL_DAYS } from '#study/scheduling/fuzz.ts';
+import { type ImportedMemory, MAX_INTERVAL_TO_STABILITY_RATIO } from '#study/scheduling/imported-memory.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 
-export interface OtherSchedule {
+export interface ExternalSchedule {
   readonly dueDay: StudyDay;
   readonly lastDay: StudyDay;
   readonly intervalDays: number;
@@ -16,14 +16,14 @@ export interface OtherSchedule {
 
 export const clamp = (value: number, least: number, most: number): number => Math.min(Math.max(value, least), most);
 
-export function memoryFrom(other: OtherSchedule, today: StudyDay): ImportedMemory {
-  const intervalDays = clamp(other.intervalDays, 1, LONGEST_INTERVAL_DAYS);
+export function toImportedMemory(other: ExternalSchedule, today: StudyDay): ImportedMemory {
+  const intervalDays = clamp(other.intervalDays, 1, MAX_INTERVAL_DAYS);
   const lastDay = Math.floor(clamp(other.lastDay, 0, today));
-  const dueDay = Math.floor(clamp(other.dueDay, lastDay, lastDay + LONGEST_INTERVAL_DAYS));
+  const dueDay = Math.floor(clamp(other.dueDay, lastDay, lastDay + MAX_INTERVAL_DAYS));
   // A due date that was set by hand can lie far beyond what the memory allows.
-  const leastStability = Math.max(0.1, (dueDay - lastDay) / MOST_DAYS_PER_STABILITY);
+  const leastStability = Math.max(0.1, (dueDay - lastDay) / MAX_INTERVAL_TO_STABILITY_RATIO);
   return {
-    stability: rounded(clamp(other.stability ?? intervalDays, leastStability, LONGEST_INTERVAL_DAYS)),
+    stability: rounded(clamp(other.stability ?? intervalDays, leastStability, MAX_INTERVAL_DAYS)),
     difficulty: rounded(clamp(other.difficulty ?? difficultyOf(other.ease || 2.5, intervalDays), 1, 10)),
     lastDay,
     dueDay,

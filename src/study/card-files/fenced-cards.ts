@@ -2,17 +2,17 @@
  * Finds the cards in a chat reply, which has them in code fences with a few sentences before and after. A deck whose
  * answers contain code looks similar, so both the fences and the text around them have to fit.
  */
-import { isAsking, namesBothSides } from './column-names.ts';
+import { looksLikeQuestion, hasBothSideNames } from './column-names.ts';
 import { readHeaders } from './file-headers.ts';
-import { namesQuiz } from './quiz/quiz-names.ts';
-import type { Remark } from './import-warning.ts';
-import { filledCells, fractionWhere } from './source-rows.ts';
+import { hasQuizNames } from './quiz/quiz-names.ts';
+import type { ImportWarning } from './import-warning.ts';
+import { dropBlankCells, fractionWhere } from './source-rows.ts';
 
 export interface FencedCards {
   /** Every other line is empty, so that the line numbers stay the same. */
   readonly text: string;
   /** One for each line of text that is left out. */
-  readonly remarks: readonly Remark[];
+  readonly remarks: readonly ImportWarning[];
 }
 
 interface Fence {
@@ -27,11 +27,11 @@ const MOST_LINES_AROUND = 40;
 const SAMPLE_LINES = 200;
 
 /** Returns `null` if the text should be read as a whole. */
-export function fencedCardsIn(text: string): FencedCards | null {
+export function findFencedCards(text: string): FencedCards | null {
   if (!/```|~~~|[\r\n][[{]/.test(text)) return null;
   const lines = text.split(/\r?\r?\n|\r/);
   const fences = lines.some((line) => FENCE.test(line)) ? fencesIn(lines) : bareJsonIn(lines);
-  const sampleOf = ({ from, to }: Fence) => filledCells(lines.slice(from, Math.min(to, from + SAMPLE_LINES)));
+  const sampleOf = ({ from, to }: Fence) => dropBlankCells(lines.slice(from, Math.min(to, from + SAMPLE_LINES)));
   const named = fences.filter((fence) => namesSides(sampleOf(fence)));
   const isNamed = named.length > 0 && named.length >= fences.length / 2;
   const chosen = isNamed ? named : fences.filter((fence) => fences.length === 1 && mayBeCards(fence, sampleOf(fence)));
@@ -79,10 +79,10 @@ function bareJsonIn(lines: readonly string[]): readonly Fence[] {
 /** Whether the lines are a list in JSON, or a table, with names such as "question" and "answer". */
 function namesSides(lines: readonly string[]): boolean {
   const start = lines.join('\n').slice(0, 20_000).trim();
-  if (!/^[[{]/.test(start)) return namesBothSides((lines[0] ?? '').replaceAll('"', '').split(/[,;|\t]/, 100));
+  if (!/^[[{]/.test(start)) return hasBothSideNames((lines[0] ?? '').replaceAll('"', '').split(/[,;|\t]/, 100));
   const keys = Array.from(start.matchAll(/"([^"\n]{1,40})"\s*:/g), ([, key = '']) => key.replace(/Text$/, ''));
   const isList = /\[\s*\{|\}\s*\{/.test(start);
-  return isList && (namesBothSides(keys) || namesQuiz(keys));
+  return isList && (hasBothSideNames(keys) || hasQuizNames(keys));
 }
 
 function mayBeCards({ language }: Fence, lines: readonly string[]): boolean {
@@ -93,7 +93,7 @@ function mayBeCards({ language }: Fence, lines: readonly string[]): boolean {
 
 /** A reply may well end with a question, such as "Do you want more?". */
 function hasOwnCards(before: readonly string[], after: readonly string[], fences: number): boolean {
-  const asks = (line: string): boolean => isAsking(line.replaceAll('*', ''));
+  const asks = (line: string): boolean => looksLikeQuestion(line.replaceAll('*', ''));
   const isMarked = (line: string): boolean =>
     /\S\t+\S|::|#card|<details|^#.*\?|^\W{0,9}(?:Q|A|Question|Answer|Front|Back)\W{0,2}:/.test(line);
   const isInQuotedCell = before.join('').split('"').length % 2 === 0;
@@ -110,5 +110,5 @@ const isOnlyProse = (before: readonly string[], after: readonly string[]): boole
   before.length <= 2 &&
   after.length <= 2 &&
   before.every((line) => /[:.!]\s*$/.test(line)) &&
-  !after.slice(0, -1).some(isAsking) &&
+  !after.slice(0, -1).some(looksLikeQuestion) &&
   ![...before, ...after].some((line) => line.startsWith('#') || ROW.test(line));

@@ -1,8 +1,8 @@
-import type { CardPart } from '#content/own-cards/own-card-id.ts';
+import type { CardVariant } from '#content/own-cards/own-card-id.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
 import type { ImportedMemory } from '#study/scheduling/imported-memory.ts';
-import type { Remark } from './import-warning.ts';
-import type { Row } from './source-rows.ts';
+import type { ImportWarning } from './import-warning.ts';
+import type { SourceRow } from './source-rows.ts';
 
 /** A text that a file of any kind gives. */
 export interface IncomingCard {
@@ -28,19 +28,19 @@ export interface IncomingCard {
 }
 
 export interface PartSchedule {
-  readonly part: CardPart;
+  readonly part: CardVariant;
   readonly memory: ImportedMemory | null;
   readonly isSuspended: boolean;
 }
 
 export interface FileCard extends IncomingCard {
   /** The row of a table, the note of a package or the first line of a card in Markdown. */
-  readonly row: Row;
+  readonly row: SourceRow;
 }
 
 export interface FileCards {
   readonly cards: readonly FileCard[];
-  readonly remarks: readonly Remark[];
+  readonly remarks: readonly ImportWarning[];
   /** What the file calls its deck. Empty or missing if it doesn't say. */
   readonly declaredName?: string;
 }

@@ -1,7 +1,7 @@
 /** The `#key:value` lines at the top of Anki's text files, and the `sep=;` that Excel understands. */
-import { separators } from './separator.ts';
+import { standardSeparators } from './separator.ts';
 
-export interface Headers {
+export interface FileHeaders {
   /** The number of lines before the first row. */
   readonly lines: number;
   /** Whether any line is one of Anki's. Only then is a row that starts with `#` a comment. */
@@ -13,7 +13,7 @@ export interface Headers {
 const HEADER =
   /^"?#\s*(separator|html|tags|columns|notetype|deck|if matches|match scope|(?:guid|notetype|deck|tags) column)\s*:(.*)$/i;
 
-export function readHeaders(lines: readonly string[]): Headers {
+export function readHeaders(lines: readonly string[]): FileHeaders {
   const values = new Map<string, string>();
   let count = 0;
   let isAnki = false;
@@ -31,20 +31,20 @@ export function readHeaders(lines: readonly string[]): Headers {
 }
 
 /** A spreadsheet that has saved the file again pads the headers with separators. */
-export const headerOf = ({ values }: Headers, key: string): string =>
+export const getHeaderValue = ({ values }: FileHeaders, key: string): string =>
   /^[^]*[^"\s,;]/.exec(values.get(key) ?? '')?.[0].trim() ?? '';
 
 /** The index of the column that a header names, or -1. */
-export function columnOf(headers: Headers, role: 'guid' | 'notetype' | 'deck' | 'tags'): number {
-  const number = Number(headerOf(headers, `${role} column`));
+export function getDeclaredColumn(headers: FileHeaders, role: 'guid' | 'notetype' | 'deck' | 'tags'): number {
+  const number = Number(getHeaderValue(headers, `${role} column`));
   return Number.isInteger(number) && number > 0 ? number - 1 : -1;
 }
 
-export function separatorOf(headers: Headers): string | undefined {
+export function getDeclaredSeparator(headers: FileHeaders): string | undefined {
   const value = headers.values.get('separator') ?? '';
   const character = value.trim()[0] ?? value[0] ?? '';
   return (
-    separators.get(headerOf(headers, 'separator').toLowerCase()) ??
-    [...separators.values()].find((separator) => separator === character)
+    standardSeparators.get(getHeaderValue(headers, 'separator').toLowerCase()) ??
+    [...standardSeparators.values()].find((separator) => separator === character)
   );
 }

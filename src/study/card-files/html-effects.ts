@@ -1,35 +1,35 @@
 /** Finds the signs that a browser draws although they are not in the text, such as a ticked box or a line over a letter. */
-import type { Style } from './css-declarations.ts';
-import { GENERATED } from './css-rules.ts';
-import { type HtmlElement, textIn } from './html-tree.ts';
+import type { CssStyle } from './css-declarations.ts';
+import { CONTENT_PROPERTY } from './css-rules.ts';
+import { type HtmlElement, getTextContent } from './html-tree.ts';
 
 /** What a field of a form shows. */
-export function textOfInput({ attributes: { type = 'text', value = '', checked } }: HtmlElement): string {
+export function getInputText({ attributes: { type = 'text', value = '', checked } }: HtmlElement): string {
   const kind = type.toLowerCase();
   if (kind === 'checkbox') return checked === undefined ? '☐' : '☑';
   if (kind === 'radio') return checked === undefined ? '○' : '◉';
   return /^(?:hidden|password|button|submit|reset|image)$/.test(kind) ? '' : value;
 }
 
-export const hasOverline = (style: Style): boolean => /overline/.test(style['text-decoration'] ?? '');
+export const hasOverline = (style: CssStyle): boolean => /overline/.test(style['text-decoration'] ?? '');
 
 /** Unicode has a single and a double line to put over a character. */
 const OVERLINES = ['', '\u0305', '\u033f'];
 
-export const withOverlines = (text: string, count: number): string =>
+export const addOverlines = (text: string, count: number): string =>
   count === 0
     ? text
     : text.replaceAll(/(\{\{c[\d,]+::|::|\}\})|./gu, (sign, ofGap?: string) =>
         ofGap === undefined ? sign + OVERLINES[Math.min(count, 2)] : sign,
       );
 
-export const withoutOverlines = (text: string): string => text.replaceAll(/[\u0305\u033f]/g, '');
+export const stripOverlines = (text: string): string => text.replaceAll(/[\u0305\u033f]/g, '');
 
 /** Names what this element shows in a browser and a card cannot, or returns nothing. */
-export function undrawnOf(element: HtmlElement, isInCodeBlock: boolean): string | undefined {
+export function describeUnsupportedEffect(element: HtmlElement, isInCodeBlock: boolean): string | undefined {
   const { name, style = {} } = element;
-  const words = (): string => textIn(element).replaceAll(/\s+/g, ' ').trim().slice(0, 40);
-  if (style[GENERATED] !== undefined) return `${style[GENERATED]} beside “${words()}”`;
+  const words = (): string => getTextContent(element).replaceAll(/\s+/g, ' ').trim().slice(0, 40);
+  if (style[CONTENT_PROPERTY] !== undefined) return `${style[CONTENT_PROPERTY]} beside “${words()}”`;
   if (name === 'select') return 'a list to choose from';
   if (name === 'progress' || name === 'meter') return 'a bar that shows an amount';
   const look = lookOf(element, isInCodeBlock);

@@ -1,12 +1,12 @@
 /** Lays the nodes of a field out as a browser would: as lines of words, between blocks such as lists and tables. */
 import { imageMarkdown } from '#content/own-cards/card-images.ts';
 import { escapeMarkdown } from '#content/own-cards/markdown-escapes.ts';
-import { type Look, lookOf } from './html-style.ts';
-import { gapOfExport } from './html-text.ts';
-import { type HtmlElement, type HtmlNode, isBlock, isHidden } from './html-tree.ts';
-import { addressOf, joined, type LineRun } from './markdown-line.ts';
+import { type TextStyle, computeTextStyle } from './html-style.ts';
+import { restoreExportedCloze } from './html-text.ts';
+import { type HtmlElement, type HtmlNode, isBlockTag, isHiddenElement } from './html-tree.ts';
+import { escapeLinkUrl, joinRuns, type LineRun } from './markdown-line.ts';
 
-export interface Field {
+export interface FieldContext {
   /** The id of each picture that was found, by its `src`. */
   readonly images: ReadonlyMap<string, string>;
   /** Without tags for line breaks, those of the text are meant. */
@@ -15,7 +15,7 @@ export interface Field {
   readonly within?: 'code' | 'cell';
 }
 
-export interface WordsLine {
+export interface InlineLine {
   readonly kind: 'words';
   readonly runs: readonly LineRun[];
   readonly margin: number;
@@ -24,15 +24,19 @@ export interface WordsLine {
 export interface BlockLine {
   readonly kind: 'block';
   readonly element: HtmlElement;
-  readonly look: Look;
+  readonly look: TextStyle;
 }
 
 /** `space` separates two paragraphs. */
-export type Line = WordsLine | BlockLine | { readonly kind: 'space' };
+export type HtmlLine = InlineLine | BlockLine | { readonly kind: 'space' };
 
 const OWN_BLOCK = /^(?:[uo]l|li|table|pre|blockquote|h[1-6]|hr)$/;
 
-export function linesOf(nodes: readonly HtmlNode[], outer: Look, field: Field): readonly Line[] {
+export function layOutHtmlLines(
+  nodes: readonly HtmlNode[],
+  outer: TextStyle,
+  field: FieldContext,
+): readonly HtmlLine[] {
   const page = new Page(field.keepsBreaks);
   for (const node of nodes) layOut(node, outer, field, page);
   page.endLine();
@@ -40,15 +44,15 @@ export function linesOf(nodes: readonly HtmlNode[], outer: Look, field: Field): 
 }
 
 /** The lines within a block, whose margins count from its own edge. */
-export const linesWithin = ({ element, look }: BlockLine, field: Field): readonly Line[] =>
-  linesOf(element.children, { ...look, margin: 0 }, field);
+export const layOutBlockLines = ({ element, look }: BlockLine, field: FieldContext): readonly HtmlLine[] =>
+  layOutHtmlLines(element.children, { ...look, margin: 0 }, field);
 
-export const isBlank = (line: Line): boolean =>
+export const isBlankLine = (line: HtmlLine): boolean =>
   line.kind === 'space' || (line.kind === 'words' && line.runs.every(({ text }) => /^[\s\u200b]*$/.test(text)));
 
 /** Collects words into lines, and collapses their white space by the rules of CSS. */
 class Page {
-  readonly lines: Line[] = [];
+  readonly lines: HtmlLine[] = [];
   private runs: LineRun[] = [];
   private margin = 0;
   /** A space that can collapse is dropped at the start of a line, and after another such space. */
@@ -59,14 +63,14 @@ class Page {
     this.keepsBreaks = keepsBreaks;
   }
 
-  addRun(run: LineRun, { margin }: Look): void {
+  addRun(run: LineRun, { margin }: TextStyle): void {
     if (run.text === '') return;
     this.runs.push(run);
     this.margin = margin;
     this.dropsSpace = false;
   }
 
-  addText(text: string, look: Look): void {
+  addText(text: string, look: TextStyle): void {
     const { kind, marks, keeps } = look;
     const parts = keeps !== 'nothing' || this.keepsBreaks ? text.split(/\r\n?|\n/) : [text];
     for (const [index, part] of parts.entries()) {
@@ -76,7 +80,7 @@ class Page {
     }
   }
 
-  private addCollapsed(words: string, look: Look): void {
+  private addCollapsed(words: string, look: TextStyle): void {
     this.addRun({ kind: look.kind, marks: look.marks, text: this.dropsSpace ? words.replace(/^ /, '') : words }, look);
     if (words.endsWith(' ')) this.dropsSpace = true;
   }
@@ -91,17 +95,17 @@ class Page {
     if (this.runs.length > 0) this.breakLine();
   }
 
-  addLine(line: Line): void {
+  addLine(line: HtmlLine): void {
     this.endLine();
     this.lines.push(line);
   }
 }
 
-function layOut(node: HtmlNode, outer: Look, field: Field, page: Page): void {
+function layOut(node: HtmlNode, outer: TextStyle, field: FieldContext, page: Page): void {
   if (typeof node === 'string') return page.addText(node, outer);
-  if (isHidden(node)) return;
+  if (isHiddenElement(node)) return;
   const { name, attributes, children } = node;
-  const look = lookOf(node, outer);
+  const look = computeTextStyle(node, outer);
   const whole = wholeRunOf(node, look, field);
   if (whole) return page.addRun(whole, look);
   if (name === 'br') return page.breakLine();
@@ -113,12 +117,12 @@ function layOut(node: HtmlNode, outer: Look, field: Field, page: Page): void {
   }
   if (field.within !== 'code' && OWN_BLOCK.test(name)) return page.addLine({ kind: 'block', element: node, look });
   // A text export comes without the rule that kept the spaces of such code.
-  if (name === 'code' && outer.kind !== 'code' && typedText(children).trim().includes('\n')) {
+  if (name === 'code' && outer.kind !== 'code' && extractVerbatimText(children).trim().includes('\n')) {
     return page.addLine({ kind: 'block', element: node, look: { ...look, keeps: 'spaces' } });
   }
   const edge = (): void => {
     if (name === 'p') page.addLine({ kind: 'space' });
-    else if (isBlock(name)) page.endLine();
+    else if (isBlockTag(name)) page.endLine();
   };
   edge();
   for (const child of name === 'rt' ? ['(', ...children, ')'] : children) layOut(child, look, field, page);
@@ -128,39 +132,42 @@ function layOut(node: HtmlNode, outer: Look, field: Field, page: Page): void {
 /** The run of an element whose children are not laid out: a picture, a formula or the gap of an exported card. */
 function wholeRunOf(
   { name, attributes, children }: HtmlElement,
-  { kind, marks }: Look,
-  field: Field,
+  { kind, marks }: TextStyle,
+  field: FieldContext,
 ): LineRun | undefined {
   const gap = attributes['data-cloze'];
-  if (gap !== undefined) return { kind, marks, text: gapOfExport(gap, typedText(children)) };
+  if (gap !== undefined) return { kind, marks, text: restoreExportedCloze(gap, extractVerbatimText(children)) };
   if (name === 'anki-mathjax') {
-    const formula = typedText(children).replaceAll(/\s+/g, ' ').trim();
+    const formula = extractVerbatimText(children).replaceAll(/\s+/g, ' ').trim();
     const sign = attributes['block'] === 'true' ? '$$' : '$';
     return { kind: 'markdown', marks, text: formula && sign + formula + (formula.endsWith('\\') ? ',' : '') + sign };
   }
   if (name !== 'img') return undefined;
   const { src = '', alt = '' } = attributes;
   const id = field.images.get(src);
-  const link = isAddress(src) ? `![${escapeMarkdown(alt.replaceAll(/[\s{}:]+/g, ' ').trim())}](${addressOf(src)})` : '';
+  const link = isHttpUrl(src)
+    ? `![${escapeMarkdown(alt.replaceAll(/[\s{}:]+/g, ' ').trim())}](${escapeLinkUrl(src)})`
+    : '';
   return { kind: 'markdown', marks: {}, text: id === undefined ? link : imageMarkdown(id, alt) };
 }
 
-export const isAddress = (source: string): boolean => /^https?:\/\//i.test(source);
+export const isHttpUrl = (source: string): boolean => /^https?:\/\//i.test(source);
 
 /** The text of code or of a formula, with its spaces and line breaks but without any marks. */
-export function typedText(nodes: readonly HtmlNode[]): string {
+export function extractVerbatimText(nodes: readonly HtmlNode[]): string {
   const pieces: { readonly text: string }[] = [];
   const breakLine = (): void => void (pieces.at(-1)?.text.endsWith('\n') === false && pieces.push({ text: '\n' }));
   const visit = (node: HtmlNode): void => {
     if (typeof node === 'string') return void pieces.push({ text: node.replaceAll(/\r\n?/g, '\n') });
-    if (isHidden(node)) return;
+    if (isHiddenElement(node)) return;
     const gap = node.attributes['data-cloze'];
-    if (gap !== undefined) return void pieces.push({ text: gapOfExport(gap, typedText(node.children)) });
+    if (gap !== undefined)
+      return void pieces.push({ text: restoreExportedCloze(gap, extractVerbatimText(node.children)) });
     if (node.name === 'br') pieces.push({ text: '\n' });
-    if (isBlock(node.name)) breakLine();
+    if (isBlockTag(node.name)) breakLine();
     for (const child of node.children) visit(child);
-    if (isBlock(node.name)) breakLine();
+    if (isBlockTag(node.name)) breakLine();
   };
   for (const node of nodes) visit(node);
-  return joined(pieces);
+  return joinRuns(pieces);
 }

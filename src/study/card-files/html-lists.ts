@@ -1,29 +1,29 @@
 /** Finds the items of a list, and the marker that a browser shows in front of each. */
-import { COUNTER } from './css-rules.ts';
-import { type BlockLine, type Field, type Line, linesWithin } from './html-lines.ts';
+import { COUNTER_PROPERTY } from './css-rules.ts';
+import { type BlockLine, type FieldContext, type HtmlLine, layOutBlockLines } from './html-lines.ts';
 import type { HtmlElement } from './html-tree.ts';
 
 export const BULLET = '•';
 
-export interface Item {
+export interface HtmlListItem {
   /** Such as "3.", "C." or `BULLET`. */
   readonly marker: string;
-  readonly lines: readonly Line[];
+  readonly lines: readonly HtmlLine[];
 }
 
-export interface Lists {
+export interface HtmlLists {
   /** The lines above the first marker, which are all of them if the list has no markers. */
-  readonly unmarked: readonly Line[];
+  readonly unmarked: readonly HtmlLine[];
   /** Another list begins wherever bullets and other markers take turns. */
-  readonly lists: readonly (readonly Item[])[];
+  readonly lists: readonly (readonly HtmlListItem[])[];
 }
 
 /** Whatever has no marker belongs to the item above it, because editors put an inner list beside its item. */
-export function listsOf(list: BlockLine, field: Field): Lists {
-  const lines = withItemsOpened(isItem(list) ? [list] : linesWithin(list, field), field);
+export function parseHtmlLists(list: BlockLine, field: FieldContext): HtmlLists {
+  const lines = withItemsOpened(isItem(list) ? [list] : layOutBlockLines(list, field), field);
   const markers = markersOf(list.element, lines.filter(isItem));
-  const unmarked: Line[] = [];
-  const lists: Item[][] = [];
+  const unmarked: HtmlLine[] = [];
+  const lists: HtmlListItem[][] = [];
   let open = unmarked;
   for (const line of lines) {
     if (!isItem(line)) open.push(line);
@@ -37,22 +37,23 @@ export function listsOf(list: BlockLine, field: Field): Lists {
   return { unmarked, lists };
 }
 
-const isItem = (line: Line): line is BlockLine & { readonly element: { readonly name: 'li' } } =>
+const isItem = (line: HtmlLine): line is BlockLine & { readonly element: { readonly name: 'li' } } =>
   line.kind === 'block' && line.element.name === 'li';
 
 /** Puts the lines of each item after it. An item among those is the next one, after a tag that was not closed. */
-const withItemsOpened = (lines: readonly Line[], field: Field): readonly Line[] =>
-  lines.flatMap((line) => (isItem(line) ? [line, ...withItemsOpened(linesWithin(line, field), field)] : [line]));
+const withItemsOpened = (lines: readonly HtmlLine[], field: FieldContext): readonly HtmlLine[] =>
+  lines.flatMap((line) => (isItem(line) ? [line, ...withItemsOpened(layOutBlockLines(line, field), field)] : [line]));
 
-function markersOf({ name, attributes }: HtmlElement, items: readonly BlockLine[]): ReadonlyMap<Line, string> {
+function markersOf({ name, attributes }: HtmlElement, items: readonly BlockLine[]): ReadonlyMap<HtmlLine, string> {
   const { start, reversed } = name === 'ol' ? attributes : {};
   const step = reversed === undefined ? 1 : -1;
-  const markers = new Map<Line, string>();
+  const markers = new Map<HtmlLine, string>();
   let next = integerOf(start) ?? (step === 1 ? 1 : items.length);
   for (const item of items) {
     const { attributes: own, style = {} } = item.element;
     const number = integerOf(own['value']) ?? next;
-    if (style['visibility'] !== 'hidden') markers.set(item, markerOf(number, style[COUNTER] ?? item.look.listType));
+    if (style['visibility'] !== 'hidden')
+      markers.set(item, markerOf(number, style[COUNTER_PROPERTY] ?? item.look.listType));
     next = number + step;
   }
   return markers;

@@ -2,24 +2,30 @@
 import { escapeMarkdown } from '#content/own-cards/markdown-escapes.ts';
 import {
   type BlockLine,
-  type Field,
-  isBlank,
-  type Line,
-  linesOf,
-  linesWithin,
-  typedText,
-  type WordsLine,
+  type FieldContext,
+  isBlankLine,
+  type HtmlLine,
+  layOutHtmlLines,
+  layOutBlockLines,
+  extractVerbatimText,
+  type InlineLine,
 } from './html-lines.ts';
-import { BULLET, type Item, listsOf } from './html-lists.ts';
-import { type Look, lookOf, plainLook } from './html-style.ts';
-import { asLines, captionsOf, gridOf } from './html-tables.ts';
-import { elementsIn, hasOwnBreaks, type HtmlNode } from './html-tree.ts';
-import { joined, lineOf, longestTicks, NO_BREAK_SPACE, withFirstSpaceKept } from './markdown-line.ts';
+import { BULLET, type HtmlListItem, parseHtmlLists } from './html-lists.ts';
+import { type TextStyle, computeTextStyle, defaultTextStyle } from './html-style.ts';
+import { cellsToLines, findTableCaptions, buildTableGrid } from './html-tables.ts';
+import { findElementsByTag, hasLineBreakTags, type HtmlNode } from './html-tree.ts';
+import {
+  joinRuns,
+  runsToMarkdown,
+  measureLongestBacktickRun,
+  NO_BREAK_SPACE,
+  escapeLeadingSpace,
+} from './markdown-line.ts';
 
 /** The result still has the seams of `cloze-escapes.ts`. `nodes` are those that `html` shows. */
-export function markdownOfHtml(html: string, nodes: readonly HtmlNode[], images: Field['images']): string {
-  const field = { images, keepsBreaks: !hasOwnBreaks(html) };
-  const chunks = chunksOf(linesOf(nodes, plainLook, field), field);
+export function htmlToMarkdown(html: string, nodes: readonly HtmlNode[], images: FieldContext['images']): string {
+  const field = { images, keepsBreaks: !hasLineBreakTags(html) };
+  const chunks = chunksOf(layOutHtmlLines(nodes, defaultTextStyle, field), field);
   const common = leastMargin(chunks.filter(({ text }) => text !== ''));
   return written(chunks.map((chunk) => ({ ...chunk, margin: chunk.margin - common })));
 }
@@ -53,17 +59,17 @@ function written(chunks: readonly Chunk[], isInItem = false): string {
     if (pieces.length > 0) pieces.push(isTight ? '\n' : '\n\n');
     const line = isBlock ? text : NO_BREAK_SPACE.repeat(margin) + text;
     if (followsList && afterList !== undefined) pieces.push(afterList);
-    else pieces.push(isTight ? line : withFirstSpaceKept(line));
+    else pieces.push(isTight ? line : escapeLeadingSpace(line));
     followsList = !followsList && afterList !== undefined;
     followsLine = !isBlock;
   }
   return pieces.join('');
 }
 
-const markdownOf = (nodes: readonly HtmlNode[], look: Look, field: Field): string =>
-  written(chunksOf(linesOf(nodes, { ...look, margin: 0 }, field), field));
+const markdownOf = (nodes: readonly HtmlNode[], look: TextStyle, field: FieldContext): string =>
+  written(chunksOf(layOutHtmlLines(nodes, { ...look, margin: 0 }, field), field));
 
-function chunksOf(lines: readonly Line[], field: Field): readonly Chunk[] {
+function chunksOf(lines: readonly HtmlLine[], field: FieldContext): readonly Chunk[] {
   const chunks: (readonly Chunk[])[] = [];
   for (let at = 0; at < lines.length; at++) {
     const line = lines[at] ?? { kind: 'space' };
@@ -74,38 +80,40 @@ function chunksOf(lines: readonly Line[], field: Field): readonly Chunk[] {
         .flatMap((each) => (each.kind === 'block' ? codeLinesOf(each, field) : each));
       chunks.push(codeChunks(code, ''));
     } else if (line.kind === 'block') chunks.push(blockChunks(line, field));
-    else if (line.kind === 'space' || isBlank(line)) chunks.push([APART]);
-    else chunks.push([{ text: lineOf(line.runs), isBlock: false, margin: line.margin }]);
+    else if (line.kind === 'space' || isBlankLine(line)) chunks.push([APART]);
+    else chunks.push([{ text: runsToMarkdown(line.runs), isBlock: false, margin: line.margin }]);
     at = last;
   }
   return chunks.flat();
 }
 
-const isTyped = (line: Line | undefined): boolean =>
+const isTyped = (line: HtmlLine | undefined): boolean =>
   line?.kind === 'words' &&
-  !isBlank(line) &&
+  !isBlankLine(line) &&
   line.runs.every(({ kind, text }) => kind === 'typewriter' || text.trim() === '');
 
-const isOneLineBlock = (line: Line | undefined): boolean =>
-  line?.kind === 'block' && line.element.name === 'pre' && !typedText(line.element.children).trim().includes('\n');
+const isOneLineBlock = (line: HtmlLine | undefined): boolean =>
+  line?.kind === 'block' &&
+  line.element.name === 'pre' &&
+  !extractVerbatimText(line.element.children).trim().includes('\n');
 
 /** Code that was pasted from an editor is several lines in a font of fixed width, or a block for each line. */
-function lastLineOfCode(lines: readonly Line[], first: number): number {
+function lastLineOfCode(lines: readonly HtmlLine[], first: number): number {
   const isCode = [isTyped, isOneLineBlock].find((fits) => fits(lines[first]));
   if (isCode === undefined) return first;
   let last = first;
   for (let at = first + 1; at < lines.length; at++) {
     const line = lines[at];
     if (isCode(line)) last = at;
-    else if (line && !isBlank(line)) break;
+    else if (line && !isBlankLine(line)) break;
   }
   return last;
 }
 
-const codeLinesOf = (block: BlockLine, field: Field): readonly Line[] =>
-  linesWithin(block, { ...field, within: 'code' });
+const codeLinesOf = (block: BlockLine, field: FieldContext): readonly HtmlLine[] =>
+  layOutBlockLines(block, { ...field, within: 'code' });
 
-function blockChunks(block: BlockLine, field: Field): readonly Chunk[] {
+function blockChunks(block: BlockLine, field: FieldContext): readonly Chunk[] {
   const { name, children } = block.element;
   const { margin } = block.look;
   if (name === 'hr') return [{ text: '---', isBlock: true, margin }];
@@ -114,11 +122,13 @@ function blockChunks(block: BlockLine, field: Field): readonly Chunk[] {
   if (name === 'pre' || name === 'code') {
     const lines = codeLinesOf(block, field);
     if (field.within === 'cell') return chunksOf(lines, field);
-    const classes = [block.element, ...elementsIn(children, /^code$/)].map(({ attributes }) => attributes['class']);
+    const classes = [block.element, ...findElementsByTag(children, /^code$/)].map(
+      ({ attributes }) => attributes['class'],
+    );
     const language = /\blang(?:uage)?-([\w+#-]+)/.exec(classes.join(' '))?.[1] ?? '';
     return codeChunks(lines, language).map((chunk) => ({ ...chunk, margin }));
   }
-  const chunks = chunksOf(linesWithin(block, field), field);
+  const chunks = chunksOf(layOutBlockLines(block, field), field);
   const text = written(chunks);
   if (name === 'blockquote') return [{ text: text && text.replaceAll(/^/gm, '> '), isBlock: true, margin }];
   if (text === '' || text.includes('\n') || chunks.some(({ isBlock }) => isBlock)) return [APART, ...chunks, APART];
@@ -126,28 +136,29 @@ function blockChunks(block: BlockLine, field: Field): readonly Chunk[] {
 }
 
 /** A block of code cannot hold pictures, so they follow it. */
-function codeChunks(all: readonly Line[], language: string): readonly Chunk[] {
+function codeChunks(all: readonly HtmlLine[], language: string): readonly Chunk[] {
   const lines = all.filter((line) => line.kind === 'words');
-  const margin = leastMargin(lines.filter((line) => !isBlank(line)));
-  const isPicture = ({ kind, text }: WordsLine['runs'][number]): boolean => kind === 'markdown' && text.startsWith('!');
+  const margin = leastMargin(lines.filter((line) => !isBlankLine(line)));
+  const isPicture = ({ kind, text }: InlineLine['runs'][number]): boolean =>
+    kind === 'markdown' && text.startsWith('!');
   const code = lines
-    .map((line) => ' '.repeat(Math.max(0, line.margin - margin)) + joined(line.runs.filter((run) => !isPicture(run))))
+    .map((line) => ' '.repeat(Math.max(0, line.margin - margin)) + joinRuns(line.runs.filter((run) => !isPicture(run))))
     .map((line) => line.replaceAll('\u200b', '').trimEnd())
     .join('\n')
     .replace(/^\n+/, '')
     .trimEnd();
-  const fence = '`'.repeat(Math.max(3, longestTicks(code) + 1));
+  const fence = '`'.repeat(Math.max(3, measureLongestBacktickRun(code) + 1));
   return [
     { text: code && `${fence}${language}\n${code}\n${fence}`, isBlock: true, margin },
-    { text: lineOf(lines.flatMap(({ runs }) => runs.filter(isPicture))), isBlock: true, margin },
+    { text: runsToMarkdown(lines.flatMap(({ runs }) => runs.filter(isPicture))), isBlock: true, margin },
   ];
 }
 
 /** A browser indents a list by this many of our spaces, also if it has no markers. */
 const LIST_MARGIN = 4;
 
-function listChunks(block: BlockLine, field: Field): readonly Chunk[] {
-  const { unmarked, lists } = listsOf(block, field);
+function listChunks(block: BlockLine, field: FieldContext): readonly Chunk[] {
+  const { unmarked, lists } = parseHtmlLists(block, field);
   const { margin } = block.look;
   const above = chunksOf(unmarked, field).map((chunk) => ({ ...chunk, margin: chunk.margin + margin + LIST_MARGIN }));
   return [...above, ...lists.map((items) => ({ ...listOf(items, field), isBlock: true, margin }))];
@@ -157,7 +168,7 @@ function listChunks(block: BlockLine, field: Field): readonly Chunk[] {
  * Markdown can only count up in digits. Any other marker becomes the first word of a bulleted item, with a no-break space
  * after it. `markdown-nodes.ts` shows it in the place of the bullet, and a release that does not know this shows both.
  */
-function listOf(items: readonly Item[], field: Field): Pick<Chunk, 'text' | 'afterList'> {
+function listOf(items: readonly HtmlListItem[], field: FieldContext): Pick<Chunk, 'text' | 'afterList'> {
   const start = Number(/^\d{1,6}(?=\.$)/.exec(items[0]?.marker ?? '')?.[0]);
   const isCounting = items.every(({ marker }, index) => marker === `${start + index}.`);
   const texts = items
@@ -180,16 +191,16 @@ function itemOf(marker: string, chunks: readonly Chunk[]): string {
   return `${label.trimEnd()}&nbsp;\n\n${text}`.trimEnd();
 }
 
-function tableOf({ element, look }: BlockLine, field: Field): string {
-  const grid = gridOf(element);
-  if (grid === null) return markdownOf(asLines(element.children), look, field);
+function tableOf({ element, look }: BlockLine, field: FieldContext): string {
+  const grid = buildTableGrid(element);
+  if (grid === null) return markdownOf(cellsToLines(element.children), look, field);
   const cellOf = (cell: (typeof grid.head)[number]): string =>
     cell === null
       ? ''
-      : markdownOf(cell.children, lookOf(cell, look), { ...field, within: 'cell' })
+      : markdownOf(cell.children, computeTextStyle(cell, look), { ...field, within: 'cell' })
           .replaceAll(/\n+/g, '<br>')
           .replaceAll(/\\[^]|\|/g, (sign) => (sign === '|' ? '\\|' : sign));
   const rows = [grid.head.map(cellOf), grid.head.map(() => '---'), ...grid.body.map((cells) => cells.map(cellOf))];
-  const caption = markdownOf(captionsOf(element), look, field);
+  const caption = markdownOf(findTableCaptions(element), look, field);
   return (caption && `${caption}\n\n`) + rows.map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }

@@ -1,11 +1,11 @@
 /** Finds out how the words of an element look, from its name and its style. */
-import { pixelsOf, type Style } from './css-declarations.ts';
+import { parsePixels, type CssStyle } from './css-declarations.ts';
 import type { HtmlElement } from './html-tree.ts';
-import type { Mark, Marks, LineRun } from './markdown-line.ts';
+import type { InlineMark, InlineMarks, LineRun } from './markdown-line.ts';
 
-export interface Look {
+export interface TextStyle {
   readonly kind: Exclude<LineRun['kind'], 'markdown'>;
-  readonly marks: Marks;
+  readonly marks: InlineMarks;
   /** What is shown as it was typed, while other white space counts as one space. */
   readonly keeps: 'nothing' | 'breaks' | 'spaces';
   /** By how many spaces the margins of the blocks around it indent its lines. */
@@ -14,12 +14,12 @@ export interface Look {
   readonly listType: string;
 }
 
-export const plainLook: Look = { kind: 'text', marks: {}, keeps: 'nothing', margin: 0, listType: 'disc' };
+export const defaultTextStyle: TextStyle = { kind: 'text', marks: {}, keeps: 'nothing', margin: 0, listType: 'disc' };
 
 /** The attribute of an element whose colour is shown as a highlight. If it is empty, the highlight ends there. */
-export const MARKED = 'data-marked';
+export const HIGHLIGHT_ATTRIBUTE = 'data-marked';
 
-const marksByName: ReadonlyMap<string, Mark> = new Map(
+const marksByName: ReadonlyMap<string, InlineMark> = new Map(
   Object.entries({
     b: 'b strong',
     i: 'i em cite',
@@ -28,10 +28,10 @@ const marksByName: ReadonlyMap<string, Mark> = new Map(
     mark: 'mark',
     sup: 'sup',
     sub: 'sub',
-  }).flatMap(([mark, names]) => names.split(' ').map((name) => [name, mark as Mark] as const)),
+  }).flatMap(([mark, names]) => names.split(' ').map((name) => [name, mark as InlineMark] as const)),
 );
 
-const marksByStyle: readonly (readonly [property: string, value: RegExp, mark: Mark, isSet: boolean])[] = [
+const marksByStyle: readonly (readonly [property: string, value: RegExp, mark: InlineMark, isSet: boolean])[] = [
   ['font-weight', /^(?:bold|[6-9]00)/, 'b', true],
   ['font-weight', /^(?:normal|[1-4]00)/, 'b', false],
   ['font-style', /^italic/, 'i', true],
@@ -43,11 +43,11 @@ const marksByStyle: readonly (readonly [property: string, value: RegExp, mark: M
   ['bottom', /^-0\.25em/, 'sub', true],
 ];
 
-export const isCodeName = (name: string): boolean => /^(?:pre|code|kbd|tt|samp)$/.test(name);
-export const hasFixedWidth = (style: Style): boolean =>
+export const isCodeTag = (name: string): boolean => /^(?:pre|code|kbd|tt|samp)$/.test(name);
+export const hasMonospaceFont = (style: CssStyle): boolean =>
   /mono(?!type)|courier|consol|menlo|monaco|\bcode\b/.test(style['font-family'] ?? '');
 
-export function lookOf(element: HtmlElement, outer: Look): Look {
+export function computeTextStyle(element: HtmlElement, outer: TextStyle): TextStyle {
   const { name, style = {} } = element;
   return {
     kind: kindOf(name, style, outer.kind),
@@ -61,17 +61,17 @@ export function lookOf(element: HtmlElement, outer: Look): Look {
 const inherited = (value: string | undefined, outer: string): string =>
   value === undefined || value === 'inherit' || value === 'unset' ? outer : value;
 
-function kindOf(name: string, style: Style, outer: Look['kind']): Look['kind'] {
-  if (outer === 'code' || isCodeName(name)) return 'code';
+function kindOf(name: string, style: CssStyle, outer: TextStyle['kind']): TextStyle['kind'] {
+  if (outer === 'code' || isCodeTag(name)) return 'code';
   if (inherited(style['font-family'], '') === '') return outer;
-  return hasFixedWidth(style) ? 'typewriter' : 'text';
+  return hasMonospaceFont(style) ? 'typewriter' : 'text';
 }
 
-function marksOf({ name, attributes, style = {} }: HtmlElement, outer: Marks): Marks {
+function marksOf({ name, attributes, style = {} }: HtmlElement, outer: InlineMarks): InlineMarks {
   const marks = { ...outer };
   const named = marksByName.get(name);
   if (named) marks[named] = named;
-  if (MARKED in attributes) marks.mark = attributes[MARKED] ? 'mark' : '';
+  if (HIGHLIGHT_ATTRIBUTE in attributes) marks.mark = attributes[HIGHLIGHT_ATTRIBUTE] ? 'mark' : '';
   for (const [property, value, mark, isSet] of marksByStyle) {
     if (value.test(style[property] ?? '')) marks[mark] = isSet ? mark : '';
   }
@@ -82,7 +82,7 @@ function marksOf({ name, attributes, style = {} }: HtmlElement, outer: Marks): M
   return marks;
 }
 
-function keptBy(whiteSpace: string, outer: Look['keeps']): Look['keeps'] {
+function keptBy(whiteSpace: string, outer: TextStyle['keeps']): TextStyle['keeps'] {
   if (/^(?:pre-line|preserve-breaks)/.test(whiteSpace)) return 'breaks';
   if (/^(?:pre|break-spaces)/.test(whiteSpace)) return 'spaces';
   return /^(?:normal|nowrap|collapse|initial)/.test(whiteSpace) ? 'nothing' : outer;
@@ -93,8 +93,8 @@ const PIXELS_PER_SPACE = 10;
 const LEAST_INDENT_PIXELS = 18;
 const WIDEST_MARGIN = 40;
 
-function marginOf(name: string, style: Style): number {
+function marginOf(name: string, style: CssStyle): number {
   if (!/^(?:div|p|dd|section)$/.test(name)) return 0;
-  const pixels = pixelsOf(style['margin-left']) + pixelsOf(style['padding-left']);
+  const pixels = parsePixels(style['margin-left']) + parsePixels(style['padding-left']);
   return pixels < LEAST_INDENT_PIXELS ? 0 : Math.round(pixels / PIXELS_PER_SPACE);
 }

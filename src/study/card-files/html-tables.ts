@@ -1,10 +1,10 @@
 /** Puts the cells of a table into the plain grid that Markdown has. */
-import { elementsIn, type HtmlElement, type HtmlNode, isHidden } from './html-tree.ts';
+import { findElementsByTag, type HtmlElement, type HtmlNode, isHiddenElement } from './html-tree.ts';
 
 /** `null` is a place that another cell covers, or that its row leaves empty. */
 type Cells = readonly (HtmlElement | null)[];
 
-export interface Grid {
+export interface TableGrid {
   /** As wide as the widest row, even if the table has no head. */
   readonly head: Cells;
   readonly body: readonly Cells[];
@@ -13,12 +13,12 @@ export interface Grid {
 const MOST_CELLS = 50;
 
 /** `null` for a table that only places things, as it does for code beside its line numbers. */
-export function gridOf(table: HtmlElement): Grid | null {
+export function buildTableGrid(table: HtmlElement): TableGrid | null {
   const rows = partsOf(table, /^tr$/)
     .map((row) => partsOf(row, /^t[dh]$/))
     .filter((cells) => cells.length > 0);
   const wideRows = rows.filter(({ length }) => length > 1).length;
-  const hasBlocks = elementsIn(table.children, wideRows > 1 ? /^pre$/ : /^(?:table|pre)$/).length > 0;
+  const hasBlocks = findElementsByTag(table.children, wideRows > 1 ? /^pre$/ : /^(?:table|pre)$/).length > 0;
   if (wideRows === 0 || hasBlocks || hasLooseWords(table) || rows.some(({ length }) => length > MOST_CELLS)) {
     return null;
   }
@@ -44,7 +44,7 @@ function placed(cells: readonly HtmlElement[], covered: number[]): Cells {
   return places;
 }
 
-export const captionsOf = (table: HtmlElement): readonly HtmlElement[] => partsOf(table, /^caption$/);
+export const findTableCaptions = (table: HtmlElement): readonly HtmlElement[] => partsOf(table, /^caption$/);
 
 /** A cell of Markdown would show the signs of these blocks as text, so they become lines, as do the rows of a table. */
 const withoutBlocks = (nodes: readonly HtmlNode[]): readonly HtmlNode[] =>
@@ -58,7 +58,7 @@ const withoutBlocks = (nodes: readonly HtmlNode[]): readonly HtmlNode[] =>
 /** The outermost elements with such a name. */
 const partsOf = ({ children }: HtmlElement, name: RegExp): readonly HtmlElement[] =>
   children.flatMap((child) => {
-    if (typeof child === 'string' || isHidden(child)) return [];
+    if (typeof child === 'string' || isHiddenElement(child)) return [];
     return name.test(child.name) ? [child] : partsOf(child, name);
   });
 
@@ -66,13 +66,13 @@ const hasLooseWords = ({ children }: HtmlElement): boolean =>
   children.some((child) =>
     typeof child === 'string'
       ? child.trim() !== ''
-      : !/^(?:t[dh]|caption)$/.test(child.name) && !isHidden(child) && hasLooseWords(child),
+      : !/^(?:t[dh]|caption)$/.test(child.name) && !isHiddenElement(child) && hasLooseWords(child),
   );
 
 /** Gives each cell a line of its own. */
-export const asLines = (nodes: readonly HtmlNode[]): readonly HtmlNode[] =>
+export const cellsToLines = (nodes: readonly HtmlNode[]): readonly HtmlNode[] =>
   nodes.map((node) => {
     if (typeof node === 'string') return node;
-    if (/^t(?:r|head|body|foot)$/.test(node.name)) return { ...node, children: asLines(node.children) };
+    if (/^t(?:r|head|body|foot)$/.test(node.name)) return { ...node, children: cellsToLines(node.children) };
     return /^t[dh]$/.test(node.name) ? { ...node, name: 'div' } : node;
   });

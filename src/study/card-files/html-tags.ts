@@ -3,11 +3,12 @@
  * and a browser would swallow them, but within a real tag nothing is touched.
  */
 
-export const BLOCKS = 'div|p|li|ul|ol|dl|dt|dd|tr|table|h[1-6]|hr|pre|blockquote|section|details|summary|center|figure';
+export const BLOCK_TAG_PATTERN =
+  'div|p|li|ul|ol|dl|dt|dd|tr|table|h[1-6]|hr|pre|blockquote|section|details|summary|center|figure';
 const INLINE = 'a|b|i|u|s|em|strong|span|font|code|kbd|sub|sup|br|img|td|th|tbody|thead|source|link|meta|input|wbr';
-const knownName = new RegExp(`^(?:${BLOCKS}|${INLINE})$`);
+const knownName = new RegExp(`^(?:${BLOCK_TAG_PATTERN}|${INLINE})$`);
 
-export function withTextEscaped(html: string): string {
+export function escapeNonTags(html: string): string {
   const closed = new Set(Array.from(html.matchAll(/<\/([\w:-]+)\s*>/g), ([, name = '']) => name.toLowerCase()));
   const opening = /<!--[^]*?(?:-->|$)|<([a-z][\w:-]*)/gi;
   const pieces: string[] = [];
@@ -35,7 +36,7 @@ export function withTextEscaped(html: string): string {
  * Where HTML is only a guess, a word in angle brackets is text unless its closing tag follows or it needs none, as in
  * Markdown. Items and cells need none within their list or table.
  */
-export function withLoneTagsEscaped(html: string): string {
+export function escapeUnclosedTags(html: string): string {
   const closings = new Map(
     Array.from(html.matchAll(/<\/(\w+)\s*>/g), ({ 1: name = '', index }) => [name.toLowerCase(), index]),
   );
@@ -62,7 +63,7 @@ function isTag(name: string, attributes: string, isClosed: boolean, before: stri
 }
 
 /** What releases up to 1.0.0d did instead. It also escapes within tags, but rows are recognised by its result. */
-export function withTextEscapedAsReleased(html: string): string {
+export function escapeNonTagsLegacy(html: string): string {
   const closed = new Set(html.match(/<\/[\w:-]+>/g));
   return html.replaceAll(/<([a-z][\w:-]*)(?=([^<>]{0,2000}>)?)/gi, (whole, name: string, rest: string | undefined) => {
     const isKept = knownName.test(name.toLowerCase()) || /\w=|\/>/.test(rest ?? '') || closed.has(`</${name}>`);

@@ -1,13 +1,27 @@
 /** Keeps of a side's HTML what a browser would show, and reports what is hidden and which words have a colour. */
-import { hueOf } from './colours.ts';
-import { isInvisible, pixelsOf, type Style } from './css-declarations.ts';
-import { COUNTER, keysOf, type Sheet, sheetOf, styleOf, type Styling } from './css-rules.ts';
-import { hasOverline, textOfInput, undrawnOf, withOverlines } from './html-effects.ts';
-import { hasFixedWidth, isCodeName, MARKED } from './html-style.ts';
-import { elementsIn, type HtmlElement, type HtmlNode, isBlock, isHidden, textIn } from './html-tree.ts';
-import { texOfMathMl } from './mathml-tex.ts';
+import { getHueName } from './colours.ts';
+import { isInvisible, parsePixels, type CssStyle } from './css-declarations.ts';
+import {
+  COUNTER_PROPERTY,
+  getSelectorKeys,
+  type ParsedStylesheet,
+  parseCardStylesheet,
+  computeElementStyle,
+  type StyleContext,
+} from './css-rules.ts';
+import { hasOverline, getInputText, describeUnsupportedEffect, addOverlines } from './html-effects.ts';
+import { hasMonospaceFont, isCodeTag, HIGHLIGHT_ATTRIBUTE } from './html-style.ts';
+import {
+  findElementsByTag,
+  type HtmlElement,
+  type HtmlNode,
+  isBlockTag,
+  isHiddenElement,
+  getTextContent,
+} from './html-tree.ts';
+import { mathMlToTex } from './mathml-tex.ts';
 
-export interface ShownHtml {
+export interface VisibleHtml {
   readonly nodes: readonly HtmlNode[];
   /** The text of hidden elements, and the names of their pictures. */
   readonly hidden: string;
@@ -20,16 +34,16 @@ export interface ShownHtml {
 }
 
 /** An element of a template has this attribute once it is known to be shown. Its colour is only the deck's design. */
-export const OF_TEMPLATE = 'data-template';
+export const TEMPLATE_ATTRIBUTE = 'data-template';
 
-export function withOwnSheet(nodes: readonly HtmlNode[], styling: Styling): Styling {
-  const css = elementsIn(nodes, /^style$/).map(textIn);
-  return css.length === 0 ? styling : { ...styling, sheets: [...styling.sheets, sheetOf(css.join('\n'))] };
+export function addEmbeddedStylesheet(nodes: readonly HtmlNode[], styling: StyleContext): StyleContext {
+  const css = findElementsByTag(nodes, /^style$/).map(getTextContent);
+  return css.length === 0 ? styling : { ...styling, sheets: [...styling.sheets, parseCardStylesheet(css.join('\n'))] };
 }
 
 /** What has been found on the way through a side. */
 interface Walk {
-  readonly sheets: readonly Sheet[];
+  readonly sheets: readonly ParsedStylesheet[];
   readonly path: ReadonlySet<string>[];
   readonly hidden: string[];
   readonly undrawn: string[];
@@ -45,13 +59,13 @@ interface Around {
   /** `null` in code and links, whose colours come from an editor or a page. */
   readonly hue: string | null;
   /** The properties that can make words invisible while they keep their place. */
-  readonly veil: Style;
+  readonly veil: CssStyle;
   /** How many lines are drawn over the words. */
   readonly overlines: number;
 }
 
-export function shownHtml(all: readonly HtmlNode[], styling: Styling): ShownHtml {
-  const { sheets, outer } = withOwnSheet(all, styling);
+export function extractVisibleHtml(all: readonly HtmlNode[], styling: StyleContext): VisibleHtml {
+  const { sheets, outer } = addEmbeddedStylesheet(all, styling);
   const walk: Walk = {
     sheets,
     path: [...outer],
@@ -66,17 +80,17 @@ export function shownHtml(all: readonly HtmlNode[], styling: Styling): ShownHtml
   const { colours, recoloured, hidden, undrawn, hadLineNumbers } = walk;
   const hasPlainWords = colours.delete('');
   if (hasPlainWords && colours.size === 1) {
-    for (const [attributes, hue] of recoloured) attributes[MARKED] = hue;
+    for (const [attributes, hue] of recoloured) attributes[HIGHLIGHT_ATTRIBUTE] = hue;
     colours.clear();
   }
   const whiteSpace = outer
-    .map((_, at) => styleOf(spanOf([]), outer.slice(0, at + 1), sheets)['white-space'])
+    .map((_, at) => computeElementStyle(spanOf([]), outer.slice(0, at + 1), sheets)['white-space'])
     .findLast(Boolean);
   const nodes = whiteSpace ? [spanOf(children, { 'white-space': whiteSpace })] : children;
   return { nodes, hidden: hidden.join(' '), undrawn, colours, hadLineNumbers };
 }
 
-const spanOf = (children: readonly HtmlNode[], style: Style = {}): HtmlElement => ({
+const spanOf = (children: readonly HtmlNode[], style: CssStyle = {}): HtmlElement => ({
   name: 'span',
   attributes: {},
   children,
@@ -89,8 +103,11 @@ function shownNodes(node: HtmlNode, around: Around, walk: Walk): readonly HtmlNo
     walk.hadLineNumbers = true;
     return [];
   }
-  walk.path.push(keysOf(node));
-  const style = OF_TEMPLATE in node.attributes ? templateStyle(node, walk) : styleOf(node, walk.path, walk.sheets);
+  walk.path.push(getSelectorKeys(node));
+  const style =
+    TEMPLATE_ATTRIBUTE in node.attributes
+      ? templateStyle(node, walk)
+      : computeElementStyle(node, walk.path, walk.sheets);
   const shown = shownElement({ ...node, style }, around, walk);
   walk.path.pop();
   return shown ? [shown] : [];
@@ -98,7 +115,7 @@ function shownNodes(node: HtmlNode, around: Around, walk: Walk): readonly HtmlNo
 
 /** An editor places them beside the code, but in its HTML they stand between the lines. */
 const isLineNumbers = (element: HtmlElement): boolean =>
-  /line-?n(?:o|um)|gutter/i.test(element.attributes['class'] ?? '') && /^\s*\d[\d\s]*$/.test(textIn(element));
+  /line-?n(?:o|um)|gutter/i.test(element.attributes['class'] ?? '') && /^\s*\d[\d\s]*$/.test(getTextContent(element));
 
 function shownText(text: string, { hue, veil, overlines }: Around, walk: Walk): string {
   if (text.trim() === '') return text;
@@ -108,16 +125,16 @@ function shownText(text: string, { hue, veil, overlines }: Around, walk: Walk): 
   }
   walk.seen++;
   if (/[\p{L}\p{N}]/u.test(text.replaceAll(/\{\{c\d+/g, ''))) addWords(walk.colours, hue ?? '', text);
-  return withOverlines(text, overlines);
+  return addOverlines(text, overlines);
 }
 
 /** The rules of a deck's design decide how a field breaks into lines, but they do not make all of it bold or code. */
-function templateStyle(element: HtmlElement, { path, sheets }: Walk): Style {
-  const only = (names: RegExp, style: Style): Style =>
+function templateStyle(element: HtmlElement, { path, sheets }: Walk): CssStyle {
+  const only = (names: RegExp, style: CssStyle): CssStyle =>
     Object.fromEntries(Object.entries(style).filter(([name, value]) => names.test(name) && value !== 'none'));
   return {
-    ...only(/^(?:font|text|vertical)-/, styleOf(element, path, [])),
-    ...only(/^(?:display|white-space|list-style-type|counter)$/, styleOf(element, path, sheets)),
+    ...only(/^(?:font|text|vertical)-/, computeElementStyle(element, path, [])),
+    ...only(/^(?:display|white-space|list-style-type|counter)$/, computeElementStyle(element, path, sheets)),
   };
 }
 
@@ -125,8 +142,11 @@ function shownElement(element: HtmlElement, around: Around, walk: Walk): HtmlEle
   const { name, children, style = {} } = element;
   const veil = veilWithin(style, around.veil);
   if (isLeftOut(element, veil, walk)) {
-    const pictures = elementsIn([{ ...element, attributes: {} }, ...children], /^img$/);
-    walk.hidden.push(textIn(element), ...pictures.map(({ attributes }) => (attributes['src'] ?? '').slice(0, 100)));
+    const pictures = findElementsByTag([{ ...element, attributes: {} }, ...children], /^img$/);
+    walk.hidden.push(
+      getTextContent(element),
+      ...pictures.map(({ attributes }) => (attributes['src'] ?? '').slice(0, 100)),
+    );
     return null;
   }
   if (MEDIUM.test(name)) walk.seen++;
@@ -141,7 +161,7 @@ function shownElement(element: HtmlElement, around: Around, walk: Walk): HtmlEle
   const attributes = { ...element.attributes };
   // A rule marked as important may show what the element's own style hides.
   if (attributes['style']) attributes['style'] = attributes['style'].replaceAll(/display:\s*none/g, '');
-  if (isHidden({ name, attributes, children })) return element;
+  if (isHiddenElement({ name, attributes, children })) return element;
   const hue = hueWithin(name, style, around.hue);
   if ((hue ?? '') !== (around.hue ?? '')) walk.recoloured.push([attributes, hue ?? '']);
   const seenBefore = walk.seen;
@@ -149,7 +169,7 @@ function shownElement(element: HtmlElement, around: Around, walk: Walk): HtmlEle
   const within = drawnChildren(element).flatMap((child) => shownNodes(child, inner, walk));
   if (!isInvisible(veil)) return asDisplayed({ name, attributes, style, children: within });
   // An invisible item still counts in its list.
-  const isBlank = walk.seen === seenBefore && isBlock(name) && name !== 'li';
+  const isBlank = walk.seen === seenBefore && isBlockTag(name) && name !== 'li';
   if (isBlank) return { name: 'div', attributes: {}, children: [] };
   return asDisplayed({ name, attributes, style: { ...style, visibility: 'hidden' }, children: within });
 }
@@ -157,13 +177,13 @@ function shownElement(element: HtmlElement, around: Around, walk: Walk): HtmlEle
 /** The boxes of a template are its controls, and say nothing about the note. */
 function drawnChildren(element: HtmlElement): readonly HtmlNode[] {
   const { name, attributes, children } = element;
-  if (name === 'input' && !(OF_TEMPLATE in attributes)) return [textOfInput(element)];
+  if (name === 'input' && !(TEMPLATE_ATTRIBUTE in attributes)) return [getInputText(element)];
   return name === 'q' ? ['“', ...children, '”'] : children;
 }
 
 function undrawnIn(element: HtmlElement, { path, undrawn }: Walk): string | undefined {
-  if (OF_TEMPLATE in element.attributes || undrawn.length >= MOST_UNDRAWN) return undefined;
-  return undrawnOf(
+  if (TEMPLATE_ATTRIBUTE in element.attributes || undrawn.length >= MOST_UNDRAWN) return undefined;
+  return describeUnsupportedEffect(
     element,
     path.some((keys) => keys.has('pre')),
   );
@@ -173,7 +193,7 @@ const MOST_UNDRAWN = 10;
 
 const MEDIUM = /^(?:img|audio|video|svg|iframe|object|embed|math|anki-mathjax)$/;
 
-function isLeftOut({ name, style = {} }: HtmlElement, veil: Style, { path }: Walk): boolean {
+function isLeftOut({ name, style = {} }: HtmlElement, veil: CssStyle, { path }: Walk): boolean {
   // KaTeX draws each formula a second time, for browsers without MathML.
   const isCopy = path.at(-1)?.has('.katex-html') === true;
   if (style['display'] === 'none' || isCopy || name === 'button' || name === 'template') return true;
@@ -181,7 +201,7 @@ function isLeftOut({ name, style = {} }: HtmlElement, veil: Style, { path }: Wal
 }
 
 /** A child can become visible again, unless something around it has no opacity. */
-function veilWithin({ visibility, color, opacity }: Style, outer: Style): Style {
+function veilWithin({ visibility, color, opacity }: CssStyle, outer: CssStyle): CssStyle {
   const own = (value: string | undefined): string | undefined => (value === 'inherit' ? undefined : value);
   return {
     visibility: own(visibility) ?? outer['visibility'],
@@ -198,13 +218,13 @@ function asDisplayed(element: HtmlElement): HtmlElement {
   if (/^(?:inline|contents)$/.test(display) && /^(?:div|p|li|h\d|d[dt]|section)$/.test(name)) {
     return { ...element, name: 'span' };
   }
-  if (isBox && (name === 'span' || (name === 'li' && !(COUNTER in style)))) return { ...element, name: 'div' };
-  if (isBox && !isBlock(name) && !MEDIUM.test(name) && !/^(?:t[dh]|tbody|thead|br)$/.test(name)) {
+  if (isBox && (name === 'span' || (name === 'li' && !(COUNTER_PROPERTY in style)))) return { ...element, name: 'div' };
+  if (isBox && !isBlockTag(name) && !MEDIUM.test(name) && !/^(?:t[dh]|tbody|thead|br)$/.test(name)) {
     return { name: 'div', attributes: {}, children: [element] };
   }
   if (name !== 'span') return element;
   // Words that only a style keeps apart would run together.
-  const space = (margin?: string): readonly string[] => (pixelsOf(margin) > 0 ? [' '] : []);
+  const space = (margin?: string): readonly string[] => (parsePixels(margin) > 0 ? [' '] : []);
   return { ...element, children: [...space(style['margin-left']), ...children, ...space(style['margin-right'])] };
 }
 
@@ -214,16 +234,16 @@ function addWords(colours: Map<string, string>, hue: string, words: string): voi
   if (earlier.length < 40) colours.set(hue, `${earlier} ${words.trim()}`.trim().slice(0, 40));
 }
 
-function hueWithin(name: string, style: Style, outer: string | null): string | null {
-  if (outer === null || name === 'a' || name === 'anki-mathjax' || isCodeName(name) || hasFixedWidth(style)) {
+function hueWithin(name: string, style: CssStyle, outer: string | null): string | null {
+  if (outer === null || name === 'a' || name === 'anki-mathjax' || isCodeTag(name) || hasMonospaceFont(style)) {
     return null;
   }
   const { color, 'background-color': paper = '' } = style;
-  return hueOf(paper) || (color === undefined || color === 'inherit' ? outer : hueOf(color));
+  return getHueName(paper) || (color === undefined || color === 'inherit' ? outer : getHueName(color));
 }
 
 const formulaOf = (math: HtmlElement): HtmlElement => ({
   name: 'anki-mathjax',
   attributes: { block: String(math.attributes['display'] === 'block') },
-  children: [texOfMathMl(math)],
+  children: [mathMlToTex(math)],
 });

@@ -1,9 +1,9 @@
-import { groupedBy } from '#base/group-by.ts';
+import { groupBy } from '#base/group-by.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
-import type { Row } from './source-rows.ts';
+import type { SourceRow } from './source-rows.ts';
 
 /** Why a whole row gives no card. */
-export type LeftOutKind =
+export type SkippedRowKind =
   | 'title'
   | 'names'
   | 'comment'
@@ -24,7 +24,7 @@ export type LeftOutKind =
   | 'tooLong';
 
 /** What the learner should know about a row that does give a card. */
-export type ChangeKind =
+export type AlteredRowKind =
   | 'media'
   | 'webPicture'
   | 'sameName'
@@ -57,9 +57,9 @@ export type ChangeKind =
   | 'cut';
 
 /** Nothing of a file is dropped or reinterpreted without one of these. */
-export interface Remark {
-  readonly row: Row;
-  readonly kind: LeftOutKind | ChangeKind;
+export interface ImportWarning {
+  readonly row: SourceRow;
+  readonly kind: SkippedRowKind | AlteredRowKind;
   /** What it is about: the words, the names of the pictures and sounds, or the gaps that are gone. */
   readonly detail?: string;
   /** The pictures and sounds that are left out. */
@@ -78,21 +78,25 @@ export interface Remark {
 /** Stands in the place of a sound's name for text that Anki reads aloud. */
 export const SPOKEN_TEXT = 'spoken text';
 
-export function mediaRemark(row: Row, kind: 'media' | 'onlyMedia', lost: readonly string[]): Remark {
+export function createMediaWarning(
+  row: SourceRow,
+  kind: 'media' | 'onlyMedia',
+  lost: readonly string[],
+): ImportWarning {
   const media = [...new Set(lost)];
   return { row, kind, detail: media.join(', '), media };
 }
 
-export const undrawnRemarks = (row: Row, undrawn: readonly string[]): readonly Remark[] =>
+export const buildEffectWarnings = (row: SourceRow, undrawn: readonly string[]): readonly ImportWarning[] =>
   undrawn.length > 0 ? [{ row, kind: 'undrawn', detail: [...new Set(undrawn)].join('; ').slice(0, 300) }] : [];
 
 /** These tend to apply to a whole deck, so they're only listed for its first row. */
-const SAID_ONCE: ReadonlySet<Remark['kind']> = new Set(['field', 'options']);
+const SAID_ONCE: ReadonlySet<ImportWarning['kind']> = new Set(['field', 'options']);
 
 /** If all sides that have one colour have the same one, it is the deck's look and means nothing. */
-export function condensed(remarks: readonly Remark[]): readonly Remark[] {
-  const subjectOf = ({ kind, detail = '' }: Remark): string => `${kind} ${detail}`;
-  const alike = groupedBy(
+export function condenseWarnings(remarks: readonly ImportWarning[]): readonly ImportWarning[] {
+  const subjectOf = ({ kind, detail = '' }: ImportWarning): string => `${kind} ${detail}`;
+  const alike = groupBy(
     remarks.filter(({ kind }) => SAID_ONCE.has(kind)),
     subjectOf,
   );

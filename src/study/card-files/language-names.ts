@@ -26,7 +26,7 @@ function allNames(): ReadonlyMap<string, string> {
 }
 
 /** The code of the language in "de", "en-GB", "Français", "Spanish (Mexico)", "word_de" or "Text (EN)". */
-export function languageOf(cell: string): string | undefined {
+export function findLanguageCode(cell: string): string | undefined {
   if (cell.length > 40) return undefined;
   codesByName ??= allNames();
   const name = cell.trim().toLowerCase().normalize();

@@ -4,11 +4,11 @@
  */
 
 /** The element that Anki's editor uses for a formula. `html` is its TeX, as it stands in a field. */
-export const formulaTag = (html: string, isBlock: boolean): string =>
+export const buildFormulaTag = (html: string, isBlock: boolean): string =>
   `<anki-mathjax block=${isBlock}>${html.replaceAll(/<(?!!--)/g, '&lt;')}</anki-mathjax>`;
 
 /** A comment ends with its line. After a number, its sign was meant as per cent, even if LaTeX did not take it so. */
-export const withoutComments = (html: string): string =>
+export const stripLatexComments = (html: string): string =>
   html.replaceAll(/(\\%|\d ?%)|%(?:(?!<\/?(?:br|div|p)\b|\{\{c\d|\}\}).){0,2000}/gi, '$1');
 
 const TOKEN = new RegExp(
@@ -40,13 +40,13 @@ const tags: Readonly<Record<string, string>> = {
   underline: 'u',
 };
 
-export function htmlOfLatex(latex: string): string {
+export function latexToHtml(latex: string): string {
   // Some people change Anki's preamble so that the whole block is a formula.
   if (
     /[\\^_]/.test(latex) &&
     !/\$|\\[[(]|\\(?:item|bf|text[bi]|emph)|\\begin\{(?:al|eq|ga)|[a-z]{3} [a-z]{3}/.test(latex)
   ) {
-    return formulaTag(latex, true);
+    return buildFormulaTag(latex, true);
   }
   /** What each open brace ends with. */
   const endings: string[] = [];
@@ -62,8 +62,9 @@ export function htmlOfLatex(latex: string): string {
 function htmlOfToken(whole: string, groups: Partial<Record<string, string>>, endings: string[]): string {
   const { math, body, bracketed, rounded, display = bracketed, inline = rounded } = groups;
   const { edge, list, declared, command = declared, escaped } = groups;
-  if (math !== undefined) return formulaTag(math === 'displaymath' ? (body ?? '') : whole, true);
-  if (display !== undefined || inline !== undefined) return formulaTag(display ?? inline ?? '', inline === undefined);
+  if (math !== undefined) return buildFormulaTag(math === 'displaymath' ? (body ?? '') : whole, true);
+  if (display !== undefined || inline !== undefined)
+    return buildFormulaTag(display ?? inline ?? '', inline === undefined);
   if (list !== undefined) return `<${edge === 'end' ? '/' : ''}${tags[list]}>`;
   if (command !== undefined) {
     endings.push(`</${tags[command]}>`);

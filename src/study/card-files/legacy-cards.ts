@@ -9,12 +9,12 @@ import type { FileCard, FileCards } from './file-card.ts';
  * Says when a card takes the identity of the former card from its first line, so that a device on such a release gives
  * it the same key. An identity such as `{"id": 1` occurs in unrelated files too, which `ifAsking` rules out.
  */
-export type KeptKeys = 'always' | 'ifAsking' | 'never';
+export type LegacyKeyPolicy = 'always' | 'ifAsking' | 'never';
 
-export function withFormerCards(
+export function linkLegacyCards(
   cards: readonly FileCard[],
   former: FileCards,
-  keptKeys: KeptKeys,
+  keptKeys: LegacyKeyPolicy,
 ): readonly FileCard[] {
   const unanswered = former.remarks.flatMap(({ row, card }) => (card ? { ...card, row } : []));
   const byLine = new Map<number, FileCard>([...unanswered, ...former.cards].map((card) => [card.row.line, card]));
@@ -50,7 +50,7 @@ const hasStartOf = (question: string, identity: string): boolean =>
  * Releases up to 1.5.0 skipped a multiple-choice question if an earlier one had the same wording and answer key. Cards
  * with one identity are numbered, so such a question needs its own identity, or the ones after it would get other keys.
  */
-export function withRepeatsApart(cards: readonly FileCard[]): readonly FileCard[] {
+export function disambiguateQuizIdentities(cards: readonly FileCard[]): readonly FileCard[] {
   const firsts = new Map<string, string>();
   return cards.map((card) => {
     const { formerText, ...rest } = card;

@@ -2,8 +2,8 @@
  * Checks the law that every word of a file is on its card. It knows none of the readers and finds the words of a source
  * in a way of its own, so that it also notices what they did not foresee.
  */
-import { LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
-import { withoutOverlines } from './html-effects.ts';
+import { MAX_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
+import { stripOverlines } from './html-effects.ts';
 
 const WORD = /[\p{L}\p{N}]+/gu;
 
@@ -12,10 +12,10 @@ const MOST_LOST = 30;
 const MOST_SEARCHES = 500;
 
 /** The words of `source` that are not in `shown`. Markup may split a word, so a part of a word counts too. */
-export function lostWords(source: string, shown: string): readonly string[] {
-  const card = withoutOverlines(shown);
+export function findLostWords(source: string, shown: string): readonly string[] {
+  const card = stripOverlines(shown);
   // Such a card is left out as a whole.
-  if (card.length > 2 * LONGEST_CARD_CHARACTERS) return [];
+  if (card.length > 2 * MAX_CARD_CHARACTERS) return [];
   if (card.includes(source)) return [];
   const kept = new Set(card.match(WORD));
   const unsure = [...new Set(source.match(WORD))].filter((word) => !kept.has(word)).slice(0, MOST_SEARCHES);
@@ -35,4 +35,4 @@ const MARKUP = new RegExp(
 );
 
 /** Takes out only what is markup beyond doubt. */
-export const wordsOfHtml = (html: string): string => html.replaceAll(MARKUP, ' ');
+export const stripHtmlMarkup = (html: string): string => html.replaceAll(MARKUP, ' ');

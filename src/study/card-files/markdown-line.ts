@@ -1,32 +1,32 @@
 /** Writes one line of formatted words as the Markdown of a card. */
 import { escapeMarkdown } from '#content/own-cards/markdown-escapes.ts';
-import { seamBetween } from './cloze-escapes.ts';
+import { getClozeBreak } from './cloze-escapes.ts';
 
 /** From the outermost to the innermost. */
 const MARKS = ['link', 'mark', 's', 'u', 'b', 'i', 'sup', 'sub'] as const;
-export type Mark = (typeof MARKS)[number];
+export type InlineMark = (typeof MARKS)[number];
 
 /** The value of `link` is its address. */
-export type Marks = Readonly<Partial<Record<Mark, string>>>;
+export type InlineMarks = Readonly<Partial<Record<InlineMark, string>>>;
 
 export interface LineRun {
   /** `markdown` is written as it is. `typewriter` is text in a font of fixed width, which people paste as code. */
   readonly kind: 'text' | 'code' | 'typewriter' | 'markdown';
   readonly text: string;
-  readonly marks: Marks;
+  readonly marks: InlineMarks;
 }
 
-const SIGNS: Partial<Record<Mark, string>> = { b: '**', i: '*', s: '~~' };
+const SIGNS: Partial<Record<InlineMark, string>> = { b: '**', i: '*', s: '~~' };
 
 export const NO_BREAK_SPACE = '\u00a0';
 
 /** Markdown would drop an indent of ordinary spaces or tabs, or start a block of code with it. */
-export function lineOf(runs: readonly LineRun[]): string {
+export function runsToMarkdown(runs: readonly LineRun[]): string {
   const first = runs.findIndex(({ text }) => text.trim() !== '');
   const run = runs[first];
   if (run === undefined) return '';
   const words = run.text.trimStart();
-  const indent = joined(runs.slice(0, first)) + run.text.slice(0, -words.length);
+  const indent = joinRuns(runs.slice(0, first)) + run.text.slice(0, -words.length);
   const line = marked([{ ...run, text: words }, ...runs.slice(first + 1)], 0, '', '').trimEnd();
   if (indent !== '') return indent.replaceAll(' ', NO_BREAK_SPACE).replaceAll('\t', '&#9;') + line;
   // On the cards of the other gaps, this is where the line starts.
@@ -34,15 +34,15 @@ export function lineOf(runs: readonly LineRun[]): string {
 }
 
 /** At the start of a paragraph, even a no-break space would be trimmed. */
-export const withFirstSpaceKept = (line: string): string => line.replace(/^\s/, entityOf);
+export const escapeLeadingSpace = (line: string): string => line.replace(/^\s/, entityOf);
 
 const entityOf = (space: string): string => (/[ \u00a0]/.test(space) ? '&nbsp;' : `&#${space.charCodeAt(0)};`);
 
 /** The text of runs as it was typed. */
-export function joined(runs: readonly Pick<LineRun, 'text'>[]): string {
+export function joinRuns(runs: readonly Pick<LineRun, 'text'>[]): string {
   let end = '';
   const pieces = runs.map(({ text }) => {
-    const piece = seamBetween(end, text) + text;
+    const piece = getClozeBreak(end, text) + text;
     end = (end + piece).slice(-2);
     return piece;
   });
@@ -69,7 +69,7 @@ function marked(runs: readonly LineRun[], depth: number, before: string, after: 
     last = piece.slice(-1) || last;
     return { text: piece };
   });
-  return joined(pieces);
+  return joinRuns(pieces);
 }
 
 function firstSignOf(run: LineRun | undefined): string | undefined {
@@ -92,23 +92,23 @@ function groupsOf(
 
 function written(runs: readonly LineRun[], startsLine: boolean): string {
   const kind = runs[0]?.kind;
-  const text = joined(runs);
+  const text = joinRuns(runs);
   if (kind === 'markdown') return text;
   if (kind !== 'text') return withinSpaces(text, codeOf);
   return withinSpaces(text, (words) => (startsLine ? escapeMarkdown(words) : escapeMarkdown(`.${words}`).slice(1)));
 }
 
 function codeOf(code: string): string {
-  const ticks = '`'.repeat(longestTicks(code) + 1);
+  const ticks = '`'.repeat(measureLongestBacktickRun(code) + 1);
   return ticks.length > 1 ? `${ticks} ${code} ${ticks}` : `\`${code}\``;
 }
 
-export const longestTicks = (code: string): number =>
+export const measureLongestBacktickRun = (code: string): number =>
   (code.match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length), 0);
 
-function enclosed(inner: string, mark: Mark, value: string, [before, after]: readonly [string, string]): string {
+function enclosed(inner: string, mark: InlineMark, value: string, [before, after]: readonly [string, string]): string {
   return withinSpaces(inner, (words) => {
-    if (mark === 'link') return `[${words}](${addressOf(value)})`;
+    if (mark === 'link') return `[${words}](${escapeLinkUrl(value)})`;
     const sign = SIGNS[mark];
     const isClear = (outside: string, inside: string): boolean =>
       /^\s?$/.test(outside) ? !/[*~]/.test(inside) : /[\p{L}\p{N}]/u.test(inside) && !/[*~\\]/.test(outside);
@@ -120,7 +120,7 @@ function enclosed(inner: string, mark: Mark, value: string, [before, after]: rea
 }
 
 /** Escapes whatever would end the address, or be taken for a part of a gap or a table. */
-export const addressOf = (address: string): string =>
+export const escapeLinkUrl = (address: string): string =>
   address.replaceAll(/[\s()<>{}|\\`$]|:(?=:)/g, (sign) =>
     sign > '~' ? encodeURIComponent(sign) : `%${sign.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`,
   );

@@ -1,10 +1,15 @@
 /** Writes MathML as TeX, because its words alone say something else: the fraction a over b would become "ab". */
-import { elementsIn, type HtmlElement, type HtmlNode, textIn } from './html-tree.ts';
+import { findElementsByTag, type HtmlElement, type HtmlNode, getTextContent } from './html-tree.ts';
 
-export function texOfMathMl(math: HtmlElement): string {
-  const source = elementsIn([math], /^annotation$/).find(({ attributes }) => attributes['encoding']?.includes('tex'));
+export function mathMlToTex(math: HtmlElement): string {
+  const source = findElementsByTag([math], /^annotation$/).find(({ attributes }) =>
+    attributes['encoding']?.includes('tex'),
+  );
   // Two closing braces in a row would end a gap.
-  return (source ? textIn(source) : (math.attributes['alttext'] ?? texOf(math))).replaceAll(/\}(?=\}|$)/g, '} ');
+  return (source ? getTextContent(source) : (math.attributes['alttext'] ?? texOf(math))).replaceAll(
+    /\}(?=\}|$)/g,
+    '} ',
+  );
 }
 
 /** Each number stands for a child. */
@@ -39,8 +44,8 @@ function texOf(node: HtmlNode): string {
   if (typeof node === 'string') return escaped(node);
   const { name, attributes, children } = node;
   if (name.startsWith('annotation')) return '';
-  if (name === 'mtext' || name === 'ms') return `\\text{${escaped(textIn(node))}}`;
-  if (name === 'mi' && /^\p{L}{2}/u.test(textIn(node))) return `\\mathrm{${escaped(textIn(node))}}`;
+  if (name === 'mtext' || name === 'ms') return `\\text{${escaped(getTextContent(node))}}`;
+  if (name === 'mi' && /^\p{L}{2}/u.test(getTextContent(node))) return `\\mathrm{${escaped(getTextContent(node))}}`;
   const parts = children.filter((child) => typeof child !== 'string' || child.trim() !== '').map(texOf);
   const form = forms.get(name);
   if (form) return form.replaceAll(/\d/g, (at) => parts[Number(at)] ?? '');

@@ -1,5 +1,5 @@
 /** In a list that was typed by hand, some lines have another dash or arrow than the rest, often because of autocorrect. */
-import { fractionWhere, hasGap, type Row } from './source-rows.ts';
+import { fractionWhere, containsCloze, type SourceRow } from './source-rows.ts';
 
 /** Code, URLs, "5 - 3" and the option in "push --force" have no separator. */
 const NO_SEPARATOR = /`[^`]*`|:\/\/\S*|\d - \d| --[a-z]|--[;)]/g;
@@ -7,7 +7,7 @@ const DASH = / [-–—]+ |—+|-{2,}| –|– | -(?=\p{Lu}\p{Ll})/u;
 const ARROW = / [-=]{1,3}> |[→⇒⟶]/;
 
 /** Splits the rows that lack the file's separator at a similar one. */
-export function withSimilarSeparators(rows: readonly Row[], separator: string): readonly Row[] {
+export function splitAtSimilarSeparators(rows: readonly SourceRow[], separator: string): readonly SourceRow[] {
   const similar = similarTo(separator);
   if (!similar) return rows;
   const twoSided = rows.filter(({ cells }) => cells.length > 1);
@@ -26,12 +26,12 @@ export function withSimilarSeparators(rows: readonly Row[], separator: string): 
   });
 }
 
-const isSpaced = ({ cells: [question = '', answer = ''] }: Row): boolean =>
+const isSpaced = ({ cells: [question = '', answer = ''] }: SourceRow): boolean =>
   question.endsWith(' ') && answer.startsWith(' ');
 
 function splitAt(similar: RegExp, line: string): readonly string[] | undefined {
   const found = similar.exec(line.replaceAll(NO_SEPARATOR, ({ length }) => 'x'.repeat(length)));
-  if (!found || hasGap(line)) return undefined;
+  if (!found || containsCloze(line)) return undefined;
   const cells = [line.slice(0, found.index), line.slice(found.index + found[0].length)];
   return cells.every((cell) => cell.trim() !== '') ? cells : undefined;
 }

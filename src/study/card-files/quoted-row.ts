@@ -1,5 +1,5 @@
 /** Reads a row that has quotation marks, as spreadsheets write it and as people type it. */
-import { MOST_COLUMNS } from './limits.ts';
+import { MAX_IMPORT_COLUMNS } from './limits.ts';
 
 export interface QuotedRow {
   readonly cells: readonly string[];
@@ -19,7 +19,7 @@ interface Scan extends QuotedRow {
 const MOST_LINES = 4096;
 
 /** A row that cannot be unquoted ends with its first line, so that a stray quotation mark spoils no other row. */
-export function quotedRow(lines: readonly string[], first: number, separator: string): QuotedRow {
+export function parseQuotedRow(lines: readonly string[], first: number, separator: string): QuotedRow {
   const former = readRow(lines, first, separator, false);
   return former.hasStray ? { ...readRow(lines, first, separator, true), formerCells: former.cells } : former;
 }
@@ -63,7 +63,9 @@ function scan(lines: readonly string[], first: number, separator: string, keepsQ
     }
     // The rest of the line is scanned again after such a cell, which would take too long in an endless row.
     const typed =
-      keepsQuotations && cells.length < MOST_COLUMNS ? cellWithQuotation(line.slice(at, end), separator) : undefined;
+      keepsQuotations && cells.length < MAX_IMPORT_COLUMNS
+        ? cellWithQuotation(line.slice(at, end), separator)
+        : undefined;
     if (typed !== undefined) end = at + typed.length;
     cells.push(typed ?? (earlierLines + line.slice(start, quote)).replaceAll('""', '"'));
   }

@@ -1,33 +1,38 @@
 /** Makes cards from the rows of a table, and a remark for everything that it leaves out. */
-import { markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
-import { guidPrefix } from '#content/own-cards/own-card-id.ts';
-import { type CardText, emptyCardText, partsOfPrompt, partsOfText } from '#content/own-cards/own-card.ts';
-import { tagOfDeck } from './anki/anki-collection.ts';
-import { roleOf } from './column-names.ts';
-import { ALL_OTHERS, type Columns, fieldsOf, guidColumnOf, noteTypeOf } from './columns.ts';
+import { plainTextToMarkdown } from '#content/own-cards/markdown-escapes.ts';
+import { OWN_CARD_GUID_PREFIX } from '#content/own-cards/own-card-id.ts';
+import { type CardText, emptyCardText, listPromptVariants, listCardVariants } from '#content/own-cards/own-card.ts';
+import { deckNameToTag } from './anki/anki-collection.ts';
+import { findColumnRole } from './column-names.ts';
+import { ALL_OTHER_COLUMNS, type ColumnMapping, listFieldColumns, findGuidColumn, getNoteTypeName } from './columns.ts';
 import type { FileCard, FileCards } from './file-card.ts';
-import { type FoldedQuestion, foldRemarks, readFoldedQuestion, withFoldsMoved } from './collapsible-question.ts';
-import { withRepeatsApart } from './legacy-cards.ts';
-import { columnOf, headerOf } from './file-headers.ts';
-import { withLoneTagsEscaped } from './html-tags.ts';
-import { readField } from './html-text.ts';
-import { MOST_CARDS, type Pause } from './limits.ts';
-import { markdownSide } from './markdown/side-markdown.ts';
-import { type QuizRow, quizRowsOf } from './quiz/quiz-rows.ts';
-import { condensed, mediaRemark, type Remark } from './import-warning.ts';
-import { filledCells, hasGap, type Row } from './source-rows.ts';
+import {
+  type CollapsibleQuestion,
+  buildCollapsibleWarnings,
+  readCollapsibleQuestion,
+  moveCollapsedToAnswer,
+} from './collapsible-question.ts';
+import { disambiguateQuizIdentities } from './legacy-cards.ts';
+import { getDeclaredColumn, getHeaderValue } from './file-headers.ts';
+import { escapeUnclosedTags } from './html-tags.ts';
+import { parseField } from './html-text.ts';
+import { MAX_IMPORT_CARDS, type YieldWithProgress } from './limits.ts';
+import { parseMarkdownSide } from './markdown/side-markdown.ts';
+import { type QuizRow, resolveQuizRows } from './quiz/quiz-rows.ts';
+import { condenseWarnings, createMediaWarning, type ImportWarning } from './import-warning.ts';
+import { dropBlankCells, containsCloze, type SourceRow } from './source-rows.ts';
 import { isCustomSeparator } from './separator.ts';
-import { readSharedTags } from './anki-text-export.ts';
-import { remarksOnSides } from './side-warnings.ts';
+import { parseExportedTags } from './anki-text-export.ts';
+import { buildSideWarnings } from './side-warnings.ts';
 import {
   type FindImage,
-  guessedHtmlSide,
-  htmlSide,
-  inOneMarkup,
-  ownSide,
-  plainSide,
-  type Side,
-  withoutGaps,
+  parseGuessedHtmlSide,
+  parseHtmlSide,
+  unifyMarkup,
+  parseExportedSide,
+  parsePlainSide,
+  type ParsedSide,
+  stripClozes,
 } from './sides.ts';
 import { type CardTable, hasSheetHeader } from './card-table.ts';
 
@@ -42,20 +47,20 @@ const hasFormula = (text: string): boolean =>
   );
 
 /** `columnsByType` has the columns of each note type. Resolves to `null` as soon as there are too many cards. */
-export async function readCards(
+export async function buildCardsFromRows(
   table: CardTable,
-  columnsByType: ReadonlyMap<string, Columns>,
+  columnsByType: ReadonlyMap<string, ColumnMapping>,
   findImage: FindImage,
-  pause: Pause,
+  pause: YieldWithProgress,
 ): Promise<FileCards | null> {
   const cards: FileCard[] = [];
-  const remarks: Remark[] = [...table.remarks];
-  const quizRows = quizRowsOf(table, columnsByType);
-  const reading = { table, findImage, quizRows, fields: fieldsOf(table), guidColumn: guidColumnOf(table) };
+  const remarks: ImportWarning[] = [...table.remarks];
+  const quizRows = resolveQuizRows(table, columnsByType);
+  const reading = { table, findImage, quizRows, fields: listFieldColumns(table), guidColumn: findGuidColumn(table) };
   let count = 0;
   for (const [index, row] of table.rows.entries()) {
     if (index % 50 === 0) await pause(index / table.rows.length);
-    const type = noteTypeOf(table, row);
+    const type = getNoteTypeName(table, row);
     const columns = columnsByType.get(type);
     const last = cards.at(-1);
     if (last && continuesAnswer(table, row)) {
@@ -71,19 +76,19 @@ export async function readCards(
     if (!card) continue;
     if (row.unsplit) remarks.push({ row, kind: 'otherSeparator' });
     cards.push(row.unsplit ? { ...card, formerIdentities: [`${type}\n${row.unsplit.trim()}`] } : card);
-    count += partsOfText(card.text).length;
-    if (count > MOST_CARDS) return null;
+    count += listCardVariants(card.text).length;
+    if (count > MAX_IMPORT_CARDS) return null;
   }
-  return { cards: withRepeatsApart(cards), remarks: condensed(remarks) };
+  return { cards: disambiguateQuizIdentities(cards), remarks: condenseWarnings(remarks) };
 }
 
 function withLine(text: CardText, line = ''): CardText {
-  const added = text.markup === '' ? line.trimEnd() : markdownOfPlain(line.trimEnd());
+  const added = text.markup === '' ? line.trimEnd() : plainTextToMarkdown(line.trimEnd());
   return { ...text, answer: text.answer ? `${text.answer}\n${added}` : added.trim() };
 }
 
 /** Quizlet does not quote an answer of several lines. Spreadsheets and Anki put a tab into every row. */
-const continuesAnswer = (table: CardTable, { cells }: Row): boolean =>
+const continuesAnswer = (table: CardTable, { cells }: SourceRow): boolean =>
   (table.separator === '\t' ? !hasSheetHeader(table) : isCustomSeparator(table.separator)) &&
   !table.headers.isAnki &&
   cells.length === 1 &&
@@ -95,20 +100,20 @@ interface Reading {
   readonly findImage: FindImage;
   readonly fields: readonly number[];
   readonly guidColumn: number;
-  readonly quizRows: ReadonlyMap<Row, QuizRow>;
+  readonly quizRows: ReadonlyMap<SourceRow, QuizRow>;
 }
 
 /** The card of a row, if it gives one, and what the learner should know about the row. */
 interface ReadRow {
   readonly card?: FileCard;
-  readonly remarks: readonly Remark[];
+  readonly remarks: readonly ImportWarning[];
 }
 
-async function readRow(row: Row, type: string, columns: Columns, reading: Reading): Promise<ReadRow> {
+async function readRow(row: SourceRow, type: string, columns: ColumnMapping, reading: Reading): Promise<ReadRow> {
   const { table, fields, guidColumn } = reading;
   const guid = row.cells[guidColumn]?.trim() ?? '';
   // Quorum writes its own cards exactly, so nothing about them has to be guessed.
-  const isOwn = guid.startsWith(guidPrefix);
+  const isOwn = guid.startsWith(OWN_CARD_GUID_PREFIX);
   const unread = reasonNotToRead(row, table, isOwn);
   if (unread) return { remarks: [{ row, kind: unread }] };
   const { cells, surplus } = withSurplus(table, row, columns);
@@ -116,18 +121,18 @@ async function readRow(row: Row, type: string, columns: Columns, reading: Readin
   const shown = quiz ? withSurplus(table, { ...row, cells: quiz.cells }, columns).cells : cells;
   const sides = await sidesOfRow(shown, columns, isOwn, reading);
   const whole = wordsOfSides(sides, isOwn, table.isHtml);
-  const cellOf = (side: keyof Columns): string => shown[columns[side]] ?? '';
+  const cellOf = (side: keyof ColumnMapping): string => shown[columns[side]] ?? '';
   const folds = isOwn ? null : await foldsOf(cellOf('question'), reading);
-  const words = withFoldsMoved(whole, folds);
+  const words = moveCollapsedToAnswer(whole, folds);
   const { prompt, answer } = words;
-  const isCloze = partsOfPrompt(prompt)[0] !== 'front';
+  const isCloze = listPromptVariants(prompt)[0] !== 'front';
   const isUnanswered = answer === '' && !isCloze;
   const emptySide = prompt === '' ? sides[0] : isUnanswered && sides[1];
   const lost = sides.flatMap((side) => side.lost);
-  if (emptySide && emptySide.lost.length > 0) return { remarks: [mediaRemark(row, 'onlyMedia', lost)] };
+  if (emptySide && emptySide.lost.length > 0) return { remarks: [createMediaWarning(row, 'onlyMedia', lost)] };
   if (prompt === '') return { remarks: [{ row, kind: 'noQuestion' }] };
   const isReversed = !isUnanswered && !isCloze && asksBothWays(type, cells[fields[2] ?? -1]);
-  const tags = readSharedTags(tagsOfRow(cells, columns, guid, table), guid);
+  const tags = parseExportedTags(tagsOfRow(cells, columns, guid, table), guid);
   const text = { ...emptyCardText, ...words, isReversed, ...tags };
   const formerCells = row.formerCells ?? cells;
   const questions = [table.isMarkdown ? cells : formerCells, formerCells].map((each) => each[columns.question] ?? '');
@@ -139,30 +144,30 @@ async function readRow(row: Row, type: string, columns: Columns, reading: Readin
     remarks: [
       ...(surplus ? [surplus] : []),
       ...(quiz?.remarks ?? []),
-      ...foldRemarks(row, folds, cellOf('answer'), whole, text),
+      ...buildCollapsibleWarnings(row, folds, cellOf('answer'), whole, text),
       ...remarksOnCard(row, sides, { ...text, ...whole }, isOwn),
     ],
   };
 }
 
 /** Where nothing else is HTML, a fold that ends the question still is, but one within a sentence is its subject. */
-async function foldsOf(cell: string, { table, findImage }: Reading): Promise<FoldedQuestion | null> {
+async function foldsOf(cell: string, { table, findImage }: Reading): Promise<CollapsibleQuestion | null> {
   if (table.isHtml || table.isMarkdown) {
-    return readFoldedQuestion(cell, (part) => sideOf(part, table, false, findImage));
+    return readCollapsibleQuestion(cell, (part) => sideOf(part, table, false, findImage));
   }
   if (table.isPlainText) return null;
-  const folds = await readFoldedQuestion(cell, (part) => guessedHtmlSide(part, findImage));
+  const folds = await readCollapsibleQuestion(cell, (part) => parseGuessedHtmlSide(part, findImage));
   return !folds || /<\/details>(?:\s|<\/\w+>)*$/i.test(cell.slice(-200))
     ? folds
     : { ...folds, folded: [], hasFoldLeft: true };
 }
 
-function wasMisread({ cells, formerCells }: Row, { isMarkdown, isHtmlGuessed }: CardTable): boolean {
+function wasMisread({ cells, formerCells }: SourceRow, { isMarkdown, isHtmlGuessed }: CardTable): boolean {
   if (formerCells) return !isMarkdown;
-  return isHtmlGuessed && cells.some((cell) => withLoneTagsEscaped(cell) !== cell);
+  return isHtmlGuessed && cells.some((cell) => escapeUnclosedTags(cell) !== cell);
 }
 
-async function formerTextOf(row: Row, columns: Columns, reading: Reading): Promise<FileCard['formerText']> {
+async function formerTextOf(row: SourceRow, columns: ColumnMapping, reading: Reading): Promise<FileCard['formerText']> {
   const quiz = reading.quizRows.get(row);
   if (!quiz && !wasMisread(row, reading.table)) return undefined;
   const table = quiz ? reading.table : { ...reading.table, isHtmlGuessed: false };
@@ -171,7 +176,11 @@ async function formerTextOf(row: Row, columns: Columns, reading: Reading): Promi
   return wordsOfSides(sides, false, table.isHtml);
 }
 
-function reasonNotToRead({ cells }: Row, { hasNames, names }: CardTable, isOwn: boolean): Remark['kind'] | null {
+function reasonNotToRead(
+  { cells }: SourceRow,
+  { hasNames, names }: CardTable,
+  isOwn: boolean,
+): ImportWarning['kind'] | null {
   if (hasNames && cells.every((cell, at) => cell.trim() === names[at])) return 'names';
   return !isOwn && cells.some((cell) => cell.includes('::image-occlusion:')) ? 'occlusion' : null;
 }
@@ -179,13 +188,13 @@ function reasonNotToRead({ cells }: Row, { hasNames, names }: CardTable, isOwn: 
 /** The question, the answer, and whatever goes below the answer. */
 async function sidesOfRow(
   cells: readonly string[],
-  columns: Columns,
+  columns: ColumnMapping,
   isOwn: boolean,
   { table, findImage, fields }: Reading,
-): Promise<readonly Side[]> {
+): Promise<readonly ParsedSide[]> {
   const others = fields.filter((column) => cells[column]?.trim() && !Object.values(columns).includes(column));
-  const below = columns.remark === ALL_OTHERS ? others : [columns.remark];
-  const sides: Side[] = [];
+  const below = columns.remark === ALL_OTHER_COLUMNS ? others : [columns.remark];
+  const sides: ParsedSide[] = [];
   for (const column of [columns.question, columns.answer, ...below]) {
     sides.push(await sideOf(cells[column] ?? '', table, isOwn, findImage));
   }
@@ -193,31 +202,38 @@ async function sidesOfRow(
 }
 
 function wordsOfSides(
-  sides: readonly Side[],
+  sides: readonly ParsedSide[],
   isOwn: boolean,
   isHtml: boolean,
 ): Pick<CardText, 'markup' | 'prompt' | 'answer'> {
-  const { markup, texts } = inOneMarkup(sides, isOwn);
+  const { markup, texts } = unifyMarkup(sides, isOwn);
   const [prompt = '', told = '', ...extras] = texts.map(({ text }) => text);
   const shown = isOwn ? told : plainAnswer(told, prompt, isHtml);
-  return { markup, prompt, answer: filledCells([shown, ...extras]).join('\n\n') };
+  return { markup, prompt, answer: dropBlankCells([shown, ...extras]).join('\n\n') };
 }
 
 /** An optional reverse card is asked only if the third field of its note is filled. */
 const asksBothWays = (type: string, thirdField = ''): boolean =>
   REVERSED.test(type) && (!OPTIONAL.test(type) || thirdField.trim() !== '');
 
-function tagsOfRow(cells: readonly string[], columns: Columns, guid: string, table: CardTable): string[] {
+function tagsOfRow(cells: readonly string[], columns: ColumnMapping, guid: string, table: CardTable): string[] {
   const { headers } = table;
   // Quorum's own exports put all cards into one deck.
-  const deck = guid.startsWith('quorum-') ? '' : cells[columnOf(headers, 'deck')]?.trim() || headerOf(headers, 'deck');
-  const common = headerOf(headers, 'tags').match(/[^\s,]+/g) ?? [];
+  const deck = guid.startsWith('quorum-')
+    ? ''
+    : cells[getDeclaredColumn(headers, 'deck')]?.trim() || getHeaderValue(headers, 'deck');
+  const common = getHeaderValue(headers, 'tags').match(/[^\s,]+/g) ?? [];
   const own = tagsOf(cells[columns.tags] ?? '', table, columns.tags);
-  return [...new Set([...common, ...own, ...filledCells([tagOfDeck(deck)])])];
+  return [...new Set([...common, ...own, ...dropBlankCells([deckNameToTag(deck)])])];
 }
 
-function remarksOnCard(row: Row, sides: readonly Side[], text: CardText, isOwn: boolean): readonly Remark[] {
-  const remarks = remarksOnSides(row, isOwn ? sides.map(({ plain, lost }) => ({ plain, lost })) : sides, text);
+function remarksOnCard(
+  row: SourceRow,
+  sides: readonly ParsedSide[],
+  text: CardText,
+  isOwn: boolean,
+): readonly ImportWarning[] {
+  const remarks = buildSideWarnings(row, isOwn ? sides.map(({ plain, lost }) => ({ plain, lost })) : sides, text);
   const hasTypedFormula = text.markup === '' && [text.prompt, text.answer].some(hasFormula);
   return hasTypedFormula ? [...remarks, { row, kind: 'formula' }] : remarks;
 }
@@ -227,11 +243,11 @@ async function sideOf(
   { isHtml, isHtmlGuessed, isMarkdown }: CardTable,
   isOwn: boolean,
   findImage: FindImage,
-): Promise<Side> {
-  if (isMarkdown) return markdownSide(cell.trim(), findImage);
-  if (!isHtml) return plainSide(cell, false);
-  if (isOwn) return ownSide(cell, findImage);
-  return isHtmlGuessed ? guessedHtmlSide(cell, findImage) : htmlSide(cell, findImage);
+): Promise<ParsedSide> {
+  if (isMarkdown) return parseMarkdownSide(cell.trim(), findImage);
+  if (!isHtml) return parsePlainSide(cell, false);
+  if (isOwn) return parseExportedSide(cell, findImage);
+  return isHtmlGuessed ? parseGuessedHtmlSide(cell, findImage) : parseHtmlSide(cell, findImage);
 }
 
 /** A row is known by its question as the releases have read it, without escapes, and not as its card shows it now. */
@@ -243,13 +259,13 @@ function identitiesOf(
   table: CardTable,
 ): Pick<FileCard, 'identity' | 'hasId' | 'formerIdentities'> {
   if (guid.startsWith('quorum-')) return { identity: guid, hasId: true };
-  const question = readField(cell, table.isHtml).unescaped || prompt;
+  const question = parseField(cell, table.isHtml).unescaped || prompt;
   // An earlier version of the file may have had no guids.
   if (guid !== '') {
     return { identity: guid, hasId: true, formerIdentities: [...new Set([`${type}\n${question}`, `\n${question}`])] };
   }
   const formerQuestions = [
-    ...(formerCell.trim() === cell.trim() ? [] : [readField(formerCell, table.isHtml).unescaped]),
+    ...(formerCell.trim() === cell.trim() ? [] : [parseField(formerCell, table.isHtml).unescaped]),
     // Release 1.0.0d ended a cell of Markdown at an escaped bar.
     ...(table.isMarkdown && question.includes('|') ? [`${question.split('|')[0]}\\`] : []),
   ];
@@ -258,31 +274,32 @@ function identitiesOf(
 }
 
 /** A row with more cells than the others has an unquoted comma, most likely in its answer. */
-function withSurplus({ separator, usualWidth, headers }: CardTable, row: Row, columns: Columns) {
+function withSurplus({ separator, usualWidth, headers }: CardTable, row: SourceRow, columns: ColumnMapping) {
   const { cells } = row;
-  if (row.isJoined) return { cells, surplus: { row, kind: 'joined' } satisfies Remark };
-  const rest = filledCells(cells.slice(usualWidth));
+  if (row.isJoined) return { cells, surplus: { row, kind: 'joined' } satisfies ImportWarning };
+  const rest = dropBlankCells(cells.slice(usualWidth));
   const isChosen = Object.values(columns).some((column) => column >= usualWidth);
-  if (rest.length === 0 || isChosen || separator === '\t' || columnOf(headers, 'notetype') >= 0) return { cells };
+  if (rest.length === 0 || isChosen || separator === '\t' || getDeclaredColumn(headers, 'notetype') >= 0)
+    return { cells };
   const last = usualWidth - 1;
   if (last !== columns.answer && last !== columns.tags) {
-    return { cells, surplus: { row, kind: 'cut', detail: rest.join(separator) } satisfies Remark };
+    return { cells, surplus: { row, kind: 'cut', detail: rest.join(separator) } satisfies ImportWarning };
   }
   const joined = [...cells.slice(0, last), [cells[last], ...rest].join(separator)];
-  return { cells: joined, surplus: { row, kind: 'joined' } satisfies Remark };
+  return { cells: joined, surplus: { row, kind: 'joined' } satisfies ImportWarning };
 }
 
 /** An answer has no gaps. The back of an exported card may repeat its front, which our cards show by themselves. */
 function plainAnswer(back: string, front: string, isHtml: boolean): string {
-  const answer = withoutGaps(back);
-  const question = withoutGaps(front);
-  if (answer === question && hasGap(front)) return '';
+  const answer = stripClozes(back);
+  const question = stripClozes(front);
+  if (answer === question && containsCloze(front)) return '';
   return isHtml && answer.startsWith(`${question}\n`) ? answer.slice(question.length).trim() : answer;
 }
 
 /** Spaces separate tags. In a sheet, commas or semicolons may do that instead, and then "load balancing" is one tag. */
 function tagsOf(cell: string, { headers, names }: CardTable, column: number): readonly string[] {
-  const isTopic = roleOf(names[column] ?? '') === 'topic';
-  const isList = column !== columnOf(headers, 'tags') && (isTopic || /[,;]/.test(cell));
-  return filledCells(cell.split(isList ? /[,;]/ : /[\s,]/)).map((tag) => tag.trim().replaceAll(/\s+/g, '-'));
+  const isTopic = findColumnRole(names[column] ?? '') === 'topic';
+  const isList = column !== getDeclaredColumn(headers, 'tags') && (isTopic || /[,;]/.test(cell));
+  return dropBlankCells(cell.split(isList ? /[,;]/ : /[\s,]/)).map((tag) => tag.trim().replaceAll(/\s+/g, '-'));
 }

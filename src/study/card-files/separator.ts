@@ -1,8 +1,8 @@
-import { namesBothSides } from './column-names.ts';
-import { commonest, filledCells, hasGap, rowsIn, fractionWhere } from './source-rows.ts';
+import { hasBothSideNames } from './column-names.ts';
+import { findMostCommon, dropBlankCells, containsCloze, parseDelimitedRows, fractionWhere } from './source-rows.ts';
 
 /** By the names that Anki's headers use. Only pasted lists use the dash. */
-export const separators: ReadonlyMap<string, string> = new Map([
+export const standardSeparators: ReadonlyMap<string, string> = new Map([
   ['tab', '\t'],
   ['comma', ','],
   ['semicolon', ';'],
@@ -15,7 +15,7 @@ export const separators: ReadonlyMap<string, string> = new Map([
 /** Whether the file's author made the separator up. JSON has no separator at all. */
 export const isCustomSeparator = (separator: string): boolean => separator !== '' && !standard.has(separator);
 
-const standard: ReadonlySet<string> = new Set(separators.values());
+const standard: ReadonlySet<string> = new Set(standardSeparators.values());
 
 /** How much each counts as evidence. Sentences contain commas, dashes and colons, but they do not contain tabs. */
 const weights = [
@@ -30,13 +30,13 @@ const weights = [
 const SAMPLE_LINES = 300;
 const SAMPLE_LINE_CHARACTERS = 5000;
 
-export const sampleOf = (lines: readonly string[], from: number): readonly string[] =>
+export const sampleLines = (lines: readonly string[], from: number): readonly string[] =>
   lines.slice(from, from + SAMPLE_LINES).map((line) => line.slice(0, SAMPLE_LINE_CHARACTERS));
 
 /** Chooses the standard separator that gives the most regular table, and a tab if none gives a table at all. */
 export function guessSeparator(lines: readonly string[], from: number): string {
-  const sample = sampleOf(lines, from);
-  const isClozeList = fractionWhere(filledCells(sample), hasGap) > 0.5;
+  const sample = sampleLines(lines, from);
+  const isClozeList = fractionWhere(dropBlankCells(sample), containsCloze) > 0.5;
   const scores = weights
     .filter(([separator]) => !isClozeList || separator !== ':')
     .map(([separator, weight]) => ({ separator, score: weight * regularity(sample, separator) }))
@@ -44,14 +44,16 @@ export function guessSeparator(lines: readonly string[], from: number): string {
   const best = scores[0];
   // A sentence with a gap needs no second cell, so its commas may be nothing but commas.
   const isQuoted = sample.some((line) => line.startsWith('"'));
-  const hasNames = best !== undefined && namesBothSides(sample[0]?.split(best.separator) ?? []);
+  const hasNames = best !== undefined && hasBothSideNames(sample[0]?.split(best.separator) ?? []);
   return best && best.score > (isClozeList && !isQuoted && !hasNames ? 0.55 : 0.1) ? best.separator : '\t';
 }
 
 /** From 0 to 1. */
 function regularity(lines: readonly string[], separator: string): number {
-  const rows = Array.from(rowsIn(lines, separator), ({ cells }) => cells).filter((row) => filledCells(row).length > 0);
-  const width = commonest(rows.map(({ length }) => length).filter((length) => length > 1));
+  const rows = Array.from(parseDelimitedRows(lines, separator), ({ cells }) => cells).filter(
+    (row) => dropBlankCells(row).length > 0,
+  );
+  const width = findMostCommon(rows.map(({ length }) => length).filter((length) => length > 1));
   const isProse = (cell: string) => ',;:'.includes(separator) && cell.startsWith(' ');
   const isTorn = (cell: string) => /^"[^"]*$|^[^"]*"$|"[,;\t]"|\{\{c\d+$/.test(cell);
   const split = rows.filter(({ length }) => length > 1);

@@ -1,22 +1,22 @@
 /** Writes a side of an own card as HTML for Anki. */
-import { type CardElement, type CardNode, markdownNodes } from '#content/own-cards/markdown-nodes.ts';
-import type { WordRun, Stretch } from '#content/own-cards/own-card-sides.ts';
+import { type CardElement, type CardNode, parseCardMarkdown } from '#content/own-cards/markdown-nodes.ts';
+import type { TextRun, SideSegment } from '#content/own-cards/own-card-sides.ts';
 
 /** The name of the file that holds an image, by the image's id. */
 export type ImageFileNames = ReadonlyMap<string, string>;
 
-export const escapedHtml = (text: string): string =>
+export const escapeCardHtml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
 
-export function sideHtml(stretches: readonly Stretch[], isShown: boolean, fileNames: ImageFileNames): string {
-  const runHtml = ({ text, isGap }: WordRun): string => {
-    if (!isGap) return escapedHtml(text);
-    return isShown ? `<b>${escapedHtml(text)}</b>` : `[${escapedHtml(text.trim()) || '…'}]`;
+export function renderSideHtml(stretches: readonly SideSegment[], isShown: boolean, fileNames: ImageFileNames): string {
+  const runHtml = ({ text, isGap }: TextRun): string => {
+    if (!isGap) return escapeCardHtml(text);
+    return isShown ? `<b>${escapeCardHtml(text)}</b>` : `[${escapeCardHtml(text.trim()) || '…'}]`;
   };
   const nodeHtml = (node: CardNode): string => {
     if (node.kind === 'words') return runHtml(node);
     if (node.kind === 'image') {
-      return `<img src="${fileNames.get(node.id) ?? node.id}" alt="${escapedHtml(node.description)}">`;
+      return `<img src="${fileNames.get(node.id) ?? node.id}" alt="${escapeCardHtml(node.description)}">`;
     }
     if (node.kind === 'formula') {
       const tex = node.runs.map((run) => runHtml({ ...run, isGap: run.isGap && !isShown })).join('');
@@ -33,7 +33,7 @@ export function sideHtml(stretches: readonly Stretch[], isShown: boolean, fileNa
   };
   return stretches
     .map(({ kind, runs }) => {
-      if (kind === 'markdown') return markdownNodes(runs, isShown).map(nodeHtml).join('');
+      if (kind === 'markdown') return parseCardMarkdown(runs, isShown).map(nodeHtml).join('');
       const html = runs.map(runHtml).join('');
       return { text: html, code: `<code>${html}</code>`, block: `<pre><code>${html}</code></pre>` }[kind];
     })
@@ -41,7 +41,7 @@ export function sideHtml(stretches: readonly Stretch[], isShown: boolean, fileNa
 }
 
 function attributeOf({ href, start = 1, marker }: CardElement): string {
-  if (href) return ` href="${escapedHtml(href)}"`;
+  if (href) return ` href="${escapeCardHtml(href)}"`;
   if (marker) return ` style="list-style-type:'${marker} '"`;
   return start === 1 ? '' : ` start="${start}"`;
 }

@@ -2,7 +2,7 @@
  * More names for a card's two sides, which releases up to 1.6.0 imported as a card. Add new names here rather than to
  * `roleOf`, which also chooses separators, JSON lists and Markdown styles, and so decides the keys of stored cards.
  */
-import { plainName, roleOf } from './column-names.ts';
+import { normaliseColumnName, findColumnRole } from './column-names.ts';
 
 export interface SideColumns {
   readonly question: number;
@@ -10,14 +10,14 @@ export interface SideColumns {
 }
 
 /** The columns of the two sides, if this row names both. */
-export function sideColumnsIn(cells: readonly string[]): SideColumns | undefined {
+export function findSideColumns(cells: readonly string[]): SideColumns | undefined {
   const sides = cells.map(sideOf);
   const question = sides.indexOf('question');
   const answer = sides.indexOf('answer');
   return question >= 0 && answer >= 0 ? { question, answer } : undefined;
 }
 
-const setOf = (names: string): ReadonlySet<string> => new Set(plainName(names).split(/\s+/));
+const setOf = (names: string): ReadonlySet<string> => new Set(normaliseColumnName(names).split(/\s+/));
 
 /** Without spaces or punctuation. */
 const fronts = setOf(`obverse cue clue ques qn 1 one first vorne vorn vokabel avant devant faceavant delante frontal
@@ -39,11 +39,11 @@ const FILLER = /^(?:(?:flash)?card|side)|(?:(?:of(?:the)?)?(?:flash)?card|side|f
 
 function sideOf(cell: string): keyof SideColumns | undefined {
   if (cell.length > 40) return undefined;
-  const whole = plainName(cell).replaceAll(/\(.*\)|[\s*:._-]/g, '');
+  const whole = normaliseColumnName(cell).replaceAll(/\(.*\)|[\s*:._-]/g, '');
   const name = whole.replaceAll(FILLER, '');
   // "Side one" names a side, but "one" is a word to learn.
   if (/^(?:[a-z\d]|one|two|first|second)$/.test(name) && !whole.includes('side')) return undefined;
-  const role = roleOf(cell) ?? roleOf(whole.replace(/^side/, 'side ')) ?? roleOf(name);
+  const role = findColumnRole(cell) ?? findColumnRole(whole.replace(/^side/, 'side ')) ?? findColumnRole(name);
   if (role === 'question' || role === 'term' || fronts.has(name)) return 'question';
   return role === 'answer' || role === 'meaning' || backs.has(name) ? 'answer' : undefined;
 }

@@ -1,9 +1,9 @@
 /** Splits lines into rows of cells, in one pass. */
-import { cellsOfWideRow, isBelowHead, widthOf } from './markdown/row-cells.ts';
+import { splitOverflowingRow, isDelimiterRow, countTableColumns } from './markdown/row-cells.ts';
 import type { QuizItem } from './quiz/quiz-item.ts';
-import { type QuotedRow, quotedRow } from './quoted-row.ts';
+import { type QuotedRow, parseQuotedRow } from './quoted-row.ts';
 
-export interface Row {
+export interface SourceRow {
   /** Counts from 1, as a spreadsheet does, so a cell with line breaks does not add to it. */
   readonly number: number;
   readonly cells: readonly string[];
@@ -22,28 +22,33 @@ export interface Row {
 }
 
 /** Starts at the line `from`. With `hasComments`, a line that starts with `#` is never unquoted. */
-export function* rowsIn(lines: readonly string[], separator: string, from = 0, hasComments = false): Generator<Row> {
+export function* parseDelimitedRows(
+  lines: readonly string[],
+  separator: string,
+  from = 0,
+  hasComments = false,
+): Generator<SourceRow> {
   for (let line = from, number = from + 1; line < lines.length; number++) {
     const text = lines[line] ?? '';
     const isPlain = !text.includes('"') || (hasComments && text.startsWith('#'));
     const { cells, last, formerCells }: QuotedRow = isPlain
       ? { cells: text.split(separator), last: line }
-      : quotedRow(lines, line, separator);
+      : parseQuotedRow(lines, line, separator);
     yield { number, cells, line, ...(formerCells && { formerCells }) };
     line = last + 1;
   }
 }
 
 /** In a table of Markdown, a backslash keeps a bar in its cell, and quotation marks are only text. */
-export function* markdownRowsIn(lines: readonly string[], from: number): Generator<Row> {
+export function* parseMarkdownRows(lines: readonly string[], from: number): Generator<SourceRow> {
   let width = Infinity;
   for (let line = from; line < lines.length; line++) {
     const text = lines[line] ?? '';
-    if (isBelowHead(text)) width = widthOf(text);
-    else if (text.trim() === '' || isBelowHead(lines[line + 1] ?? '')) width = Infinity;
-    const wide = cellsOfWideRow(text, width);
+    if (isDelimiterRow(text)) width = countTableColumns(text);
+    else if (text.trim() === '' || isDelimiterRow(lines[line + 1] ?? '')) width = Infinity;
+    const wide = splitOverflowingRow(text, width);
     const typed = (wide ? withOuterBarsOf(text, wide.cells) : text.replaceAll('\\|', '\0').split('|')).map(withBars);
-    const unquoted = quotedRow([text.replaceAll('\\|', '\0')], 0, '|');
+    const unquoted = parseQuotedRow([text.replaceAll('\\|', '\0')], 0, '|');
     const formerCells = (unquoted.formerCells ?? unquoted.cells).map(withBars);
     yield { number: line + 1, line, cells: typed, formerCells, isJoined: wide?.isJoined === true };
   }
@@ -58,12 +63,13 @@ const withOuterBarsOf = (line: string, cells: readonly string[]): readonly strin
   ...(line.trimEnd().endsWith('|') ? [''] : []),
 ];
 
-export const filledCells = (cells: readonly string[]): readonly string[] => cells.filter((cell) => cell.trim() !== '');
+export const dropBlankCells = (cells: readonly string[]): readonly string[] =>
+  cells.filter((cell) => cell.trim() !== '');
 
-export const hasGap = (text: string): boolean => /\{\{c\d+(?:,\d+)*::/.test(text);
+export const containsCloze = (text: string): boolean => /\{\{c\d+(?:,\d+)*::/.test(text);
 
 /** The value that occurs most often, and the earliest of them in a tie. */
-export function commonest<Value>(values: readonly Value[]): Value | undefined {
+export function findMostCommon<Value>(values: readonly Value[]): Value | undefined {
   const counts = new Map<Value, number>();
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
   return [...counts].sort((one, other) => other[1] - one[1])[0]?.[0];

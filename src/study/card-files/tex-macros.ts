@@ -2,7 +2,7 @@
  * In Anki, a formula can define macros for the rest of its card, and one that only defines them shows nothing. We set each
  * formula by itself, so the macros are written out when a card is imported.
  */
-import { LONGEST_FORMULA_CHARACTERS } from '#content/own-cards/card-limit.ts';
+import { MAX_FORMULA_CHARACTERS } from '#content/own-cards/card-limit.ts';
 
 interface Macro {
   readonly parameters: number;
@@ -18,11 +18,11 @@ const DEFINITION =
 const MOST_EXPANSIONS = 200;
 
 /** `sides` are the Markdown of one card, in the order in which it is read. */
-export function withoutMacros(sides: readonly string[]): readonly string[] {
+export function expandTexMacros(sides: readonly string[]): readonly string[] {
   if (!sides.some((side) => side.search(DEFINITION) >= 0)) return sides;
   const macros = new Map<string, Macro>();
   const rewritten = (whole: string, sign?: string, tex = ''): string => {
-    if (sign === undefined || tex.length > LONGEST_FORMULA_CHARACTERS) return whole;
+    if (sign === undefined || tex.length > MAX_FORMULA_CHARACTERS) return whole;
     const rest = expanded(withoutDefinitions(tex, macros), macros);
     if (rest === null || rest === tex) return whole;
     return rest.trim() && sign + rest.trim() + sign;
@@ -54,7 +54,7 @@ function expanded(formula: string, macros: ReadonlyMap<string, Macro>): string |
   for (let found = command.exec(tex); found; found = command.exec(tex)) {
     const macro = macros.get(found[0]);
     if (macro === undefined) continue;
-    if (++expansions > MOST_EXPANSIONS || tex.length > LONGEST_FORMULA_CHARACTERS) return null;
+    if (++expansions > MOST_EXPANSIONS || tex.length > MAX_FORMULA_CHARACTERS) return null;
     const values: string[] = [];
     let end = command.lastIndex;
     while (values.length < macro.parameters) {

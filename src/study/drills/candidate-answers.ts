@@ -1,12 +1,12 @@
 /** For families that compute an answer for each misconception, and offer only two of these beside the right one. */
 import type { Random } from '#base/random.ts';
-import type { Option } from '#content/questions/item.ts';
-import { between, drawUntil } from './sampling.ts';
+import type { ItemOption } from '#content/questions/item.ts';
+import { randomIntBetween, sampleUntil } from './sampling.ts';
 
 type Answer = readonly [id: string, value: string | number, why: string];
 
 /** The right answer comes first, followed by the mistakes, starting with the most tempting one. */
-export type Answers = readonly [Answer, ...Answer[]];
+export type CandidateAnswers = readonly [Answer, ...Answer[]];
 
 export type WithMistakes<Situation> = Situation & { readonly mistakes: readonly string[] };
 
@@ -16,15 +16,15 @@ const MISTAKES = 2;
  * Draws a situation and picks the mistakes to offer, so that the right answer is the smallest, the middle and the
  * largest one equally often. Texts are compared by their length.
  */
-export function drawWithMistakes<Situation>(
+export function sampleWithMistakes<Situation>(
   random: Random,
   draw: (smallerCount: number) => Situation,
-  answersOf: (situation: Situation) => Answers,
+  answersOf: (situation: Situation) => CandidateAnswers,
   fits: (situation: WithMistakes<Situation>) => boolean = () => true,
 ): WithMistakes<Situation> {
-  const smallerCount = between(random, 0, MISTAKES);
+  const smallerCount = randomIntBetween(random, 0, MISTAKES);
   const sizeOf = (value: Answer[1]) => (typeof value === 'number' ? value : value.length + random());
-  return drawUntil(
+  return sampleUntil(
     () => {
       const situation = draw(smallerCount);
       const answers = answersOf(situation);
@@ -41,7 +41,7 @@ export function drawWithMistakes<Situation>(
   );
 }
 
-export const offeredAnswers = (answers: Answers, mistakes: readonly string[], unit = ''): Option[] =>
+export const buildAnswerOptions = (answers: CandidateAnswers, mistakes: readonly string[], unit = ''): ItemOption[] =>
   answers
     .map(([id, value, why], at) => ({ id, text: `${value}${unit}`, isRight: at === 0, why }))
     .filter(({ id, isRight }) => isRight || mistakes.includes(id));

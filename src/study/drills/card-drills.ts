@@ -1,8 +1,8 @@
 /** Decides for which card of a review a drill is asked, so that knowing its wording by heart is not enough. */
 import { hashText } from '#base/random.ts';
-import type { FamilySummary } from '#content/compiled.ts';
-import type { ItemHead } from '#content/questions/item.ts';
-import { drillHead, levels } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamilySummary } from '#content/compiled.ts';
+import type { ItemMetadata } from '#content/questions/item.ts';
+import { buildDrillMetadata, drillLevels } from '#study/assessment/drill-metadata.ts';
 
 interface DueCard {
   readonly card: string;
@@ -16,14 +16,14 @@ interface DueCard {
  */
 export function chooseCardDrill(
   due: readonly DueCard[],
-  families: readonly FamilySummary[],
+  families: readonly DrillFamilySummary[],
   seed: number,
-): ItemHead | undefined {
+): ItemMetadata | undefined {
   for (const { card, daysKnown } of due) {
     const family = families.find(({ cards }) => cards.includes(card));
     if (!family || !isDrillsTurn(card, daysKnown)) continue;
-    const level = levels[Math.floor((daysKnown - 1) / 2)] ?? 3;
-    return { ...drillHead(family, level, seed), card };
+    const level = drillLevels[Math.floor((daysKnown - 1) / 2)] ?? 3;
+    return { ...buildDrillMetadata(family, level, seed), card };
   }
   return undefined;
 }

@@ -27,9 +27,9 @@ import { reconcileThePods } from './families/reconcile-the-pods.ts';
 import { suspectAServer } from './families/suspect-a-server.ts';
 import { timeAPage } from './families/time-a-page.ts';
 import { tuneTheQuorums } from './families/tune-the-quorums.ts';
-import type { Family } from './family.ts';
+import type { DrillFamily } from './family.ts';
 
-export const families: readonly Family[] = [
+export const drillFamilies: readonly DrillFamily[] = [
   appendEntries,
   breakTheFailover,
   breakTheRetry,

@@ -1,3 +1,3 @@
 /** The cells of a row in a grid. A solution highlights the rows that decide the answer. */
-export const cellsOf = (texts: readonly (string | number)[], isHighlighted = false) =>
+export const toGridCells = (texts: readonly (string | number)[], isHighlighted = false) =>
   texts.map((text) => ({ text: `${text}`, ...(isHighlighted && { mark: 'current' as const }) }));

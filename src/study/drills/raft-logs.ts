@@ -1,18 +1,18 @@
 /** Raft's logs as the drills show them. */
 import type { Grid } from '#content/questions/item.ts';
-import { TERMS_CAPTION } from '#content/questions/question-layout.ts';
+import { RAFT_TERMS_CAPTION } from '#content/questions/question-layout.ts';
 import { serverName } from './server-name.ts';
 
 /** The term of each entry. */
-export type Log = readonly number[];
+export type TermLog = readonly number[];
 
-export const entriesOf = (term: number, count: number): Log => new Array<number>(count).fill(term);
+export const createLogEntries = (term: number, count: number): TermLog => new Array<number>(count).fill(term);
 
 type Mark = Grid['rows'][number]['cells'][number]['mark'];
 
 /** Indexes start at 1, as in the lessons. */
-export const logGrid = (logs: readonly Log[], markAt?: (index: number, log: Log) => Mark): Grid => ({
-  caption: `${TERMS_CAPTION}, by index`,
+export const buildLogGrid = (logs: readonly TermLog[], markAt?: (index: number, log: TermLog) => Mark): Grid => ({
+  caption: `${RAFT_TERMS_CAPTION}, by index`,
   columns: Array.from({ length: Math.max(...logs.map((log) => log.length)) }, (_, index) => `${index + 1}`),
   rows: logs.map((log, server) => ({
     name: serverName(server),

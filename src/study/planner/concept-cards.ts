@@ -1,9 +1,12 @@
 import type { Deck, DeckCard } from '#content/compiled.ts';
-import { measuredCards } from '#study/scheduling/concept-memory.ts';
+import { selectMeasuredCards } from '#study/scheduling/concept-memory.ts';
 
 /** A key concept has the cards that its memory is measured by, and a term has those that name it. */
-export function cardsOfConcept({ cards, concepts }: Pick<Deck, 'cards' | 'concepts'>, id: string): readonly DeckCard[] {
+export function getConceptCards(
+  { cards, concepts }: Pick<Deck, 'cards' | 'concepts'>,
+  id: string,
+): readonly DeckCard[] {
   const isTerm = concepts.some((concept) => concept.id === id && concept.below !== undefined);
   if (isTerm) return cards.filter(({ concept }) => concept === id);
-  return measuredCards(cards.filter(({ keyConcept }) => keyConcept === id));
+  return selectMeasuredCards(cards.filter(({ keyConcept }) => keyConcept === id));
 }

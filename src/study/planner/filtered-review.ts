@@ -4,17 +4,17 @@
  * are ordinary ones, so Today counts them afterwards.
  */
 import type { MissedQuestion } from '#study/progress/projections/rows.ts';
-import { slotsIn } from '#study/scheduling/review-time.ts';
+import { countCardSlots } from '#study/scheduling/review-time.ts';
 import type { QueuedCard } from '#study/scheduling/session.ts';
-import { type Collection, memoized, ownRowsOf, postponedRowsOf } from './collection.ts';
-import { cardsToRetry, dueCourseCards } from './due-cards.ts';
+import { type Collection, memoisePerCollection, getOwnCardRows, getPostponedCardRows } from './collection.ts';
+import { listCardsToRetry, listDueCourseCards } from './due-cards.ts';
 import { fillSlots } from './time-budget.ts';
 import { getOpenMisses } from './missed-questions.ts';
-import { ownCardsToStart } from './new-cards.ts';
-import { mixedGroups, withRetries } from './queue-order.ts';
-import { dueOwnCards, importedDueDays, newOwnCards } from './own-cards.ts';
-import { askedCards } from './day-plan.ts';
-import { type Review, reviewOf } from './review.ts';
+import { listUnstartedOwnCards } from './new-cards.ts';
+import { interleaveGroups, insertRetryCards } from './queue-order.ts';
+import { selectDueOwnCards, iterateImportedDueDays, selectNewOwnCards } from './own-cards.ts';
+import { getPlannedReviewCards } from './day-plan.ts';
+import { type Review, buildReview } from './review.ts';
 
 export interface FilteredReview extends Review {
   /** Whether the entries use up what is left of the day's new cards. */
@@ -24,16 +24,20 @@ export interface FilteredReview extends Review {
 }
 
 /** `introduced` is how many of today's new cards count against this review's limit. */
-export function filteredReview(collection: Collection, ids: ReadonlySet<string>, introduced: number): FilteredReview {
+export function buildFilteredReview(
+  collection: Collection,
+  ids: ReadonlySet<string>,
+  introduced: number,
+): FilteredReview {
   const { newCardsPerDay, reviewMinutesPerDay } = collection.settings;
   const { whole, retries } = candidatesOf(collection);
-  const share = askedCards(collection).filter(({ card }) => ids.has(card));
+  const share = getPlannedReviewCards(collection).filter(({ card }) => ids.has(card));
   const isShareOfToday = share.length > 0;
   const leftMs = isShareOfToday ? whole.leftMs : reviewMinutesPerDay * 60_000;
   const mostNew = Math.max(0, newCardsPerDay - introduced);
-  const entries = isShareOfToday ? share : moreCards(collection, ids, slotsIn(leftMs), mostNew);
+  const entries = isShareOfToday ? share : moreCards(collection, ids, countCardSlots(leftMs), mostNew);
   return {
-    entries: withRetries(
+    entries: insertRetryCards(
       entries,
       retries.filter((id) => ids.has(id)),
       leftMs,
@@ -49,11 +53,13 @@ export function filteredReview(collection: Collection, ids: ReadonlySet<string>,
 /** Whether a card was started today, or postponed before its first grade. */
 export function isNewToday(collection: Collection, card: string): boolean {
   const row = collection.rows.get(card);
-  return row?.memory === null ? postponedRowsOf(collection).includes(row) : row?.introducedDay === collection.today;
+  return row?.memory === null
+    ? getPostponedCardRows(collection).includes(row)
+    : row?.introducedDay === collection.today;
 }
 
 /** The collection as if only these cards had schedules, so that whatever counts due cards can count a part of them. */
-export function narrowedTo(collection: Collection, ids: ReadonlySet<string>): Collection {
+export function narrowCollection(collection: Collection, ids: ReadonlySet<string>): Collection {
   const { studyRows } = collection;
   const missed = getOpenMisses(collection).filter(({ card }) => ids.has(card));
   const isKept = ({ item }: MissedQuestion): boolean => missed.some((miss) => miss.item === item);
@@ -67,11 +73,11 @@ export function narrowedTo(collection: Collection, ids: ReadonlySet<string>): Co
 }
 
 /** What every filter chooses from. Finding it takes several passes over all cards, which a keystroke in the search shouldn't repeat. */
-const candidatesOf = memoized((collection) => ({
-  whole: reviewOf(collection),
-  retries: cardsToRetry(collection),
-  importedDue: [...importedDueDays(collection)].filter(([, day]) => day <= collection.today),
-  unseen: new Set(ownCardsToStart(collection)),
+const candidatesOf = memoisePerCollection((collection) => ({
+  whole: buildReview(collection),
+  retries: listCardsToRetry(collection),
+  importedDue: [...iterateImportedDueDays(collection)].filter(([, day]) => day <= collection.today),
+  unseen: new Set(listUnstartedOwnCards(collection)),
 }));
 
 function moreCards(
@@ -84,13 +90,18 @@ function moreCards(
   const { whole, importedDue, unseen } = candidatesOf(collection);
   const isFound = ({ card }: { readonly card: string }): boolean => ids.has(card);
   const imported = importedDue.filter(([id]) => ids.has(id));
-  const own = dueOwnCards(ownRowsOf(collection).filter(isFound), imported, today, slots);
-  const due = [...dueCourseCards(collection, whole.missed).filter(isFound), ...own.due];
+  const own = selectDueOwnCards(getOwnCardRows(collection).filter(isFound), imported, today, slots);
+  const due = [...listDueCourseCards(collection, whole.missed).filter(isFound), ...own.due];
   // The course decides which of its cards are ready to be introduced.
   const newOfCourse = whole.entries.flatMap(({ card, isNew }) =>
     isNew && ids.has(card) && cards.has(card) ? card : [],
   );
-  const newOwn = newOwnCards(collection, settings.newCardsPerDay, (id) => ids.has(id) && unseen.has(id), own.busyTexts);
+  const newOwn = selectNewOwnCards(
+    collection,
+    settings.newCardsPerDay,
+    (id) => ids.has(id) && unseen.has(id),
+    own.busyTexts,
+  );
   const fresh = [...newOfCourse, ...newOwn].slice(0, mostNew);
-  return mixedGroups(fillSlots({ due, fresh }, slots, today), collection);
+  return interleaveGroups(fillSlots({ due, fresh }, slots, today), collection);
 }

@@ -1,4 +1,4 @@
-export interface MixedCard {
+export interface CardWithConcept {
   readonly card: string;
   readonly concept: string;
 }
@@ -12,7 +12,11 @@ export type LookAlikes = ReadonlyMap<string, readonly string[]>;
  * confused come next to each other. Cards of the same concept keep their order. `after` is the concept before the first
  * card.
  */
-export function mixed<Card extends MixedCard>(cards: readonly Card[], lookAlikes: LookAlikes, after = ''): Card[] {
+export function interleaveConcepts<Card extends CardWithConcept>(
+  cards: readonly Card[],
+  lookAlikes: LookAlikes,
+  after = '',
+): Card[] {
   let piles = pilesOf(cards);
   const result: Card[] = [];
   let last = after;
@@ -38,7 +42,7 @@ interface Pile<Card> {
   readonly cards: Card[];
 }
 
-function pilesOf<Card extends MixedCard>(cards: readonly Card[]): Pile<Card>[] {
+function pilesOf<Card extends CardWithConcept>(cards: readonly Card[]): Pile<Card>[] {
   const piles = new Map<string, Pile<Card>>();
   for (const card of cards) {
     const pile = piles.get(card.concept);

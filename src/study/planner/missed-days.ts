@@ -2,8 +2,8 @@
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { StudyRows } from './collection.ts';
 import { isChosenDay } from './deadline-pace.ts';
-import { activeDays } from './recent-days.ts';
-import { WEEK_DAYS } from './rhythm.ts';
+import { listActiveDays } from './recent-days.ts';
+import { DAYS_PER_WEEK } from './rhythm.ts';
 
 const MISSED_DAYS_BEFORE_ASKING = 2;
 
@@ -14,8 +14,8 @@ export function hasMissedChosenDays(
 ): boolean {
   const { readyByWeekdays, deadlineChosenDay = today } = settings;
   if (readyByWeekdays === 0) return false;
-  const studied = new Set(activeDays(days, today).map(({ day }) => day));
-  const lastWeek = Array.from({ length: WEEK_DAYS }, (_, index) => today - 1 - index);
+  const studied = new Set(listActiveDays(days, today).map(({ day }) => day));
+  const lastWeek = Array.from({ length: DAYS_PER_WEEK }, (_, index) => today - 1 - index);
   const missed = lastWeek.filter((day) => day > deadlineChosenDay && isChosenDay(settings, day) && !studied.has(day));
   return missed.length >= MISSED_DAYS_BEFORE_ASKING;
 }

@@ -2,17 +2,17 @@
  * A missed question comes back until the learner gets it right or suspends its card. It's tracked by its own ID, and its
  * card only gives it a place in the review.
  */
-import { majorOf } from '#content/revision.ts';
+import { getMajorRevision } from '#content/revision.ts';
 import type { MissedQuestion } from '#study/progress/projections/rows.ts';
-import { isBuried, isImpossible } from '#study/scheduling/next-day.ts';
+import { isBuried, isImpossibleDay } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import { type Collection, memoized } from './collection.ts';
+import { type Collection, memoisePerCollection } from './collection.ts';
 
 /**
  * Every missed question that will come back, with the module and card that it has in this version of the course. `day`
  * is when it was last missed, or last passed over in a review.
  */
-export const getOpenMisses = memoized((collection): readonly MissedQuestion[] =>
+export const getOpenMisses = memoisePerCollection((collection): readonly MissedQuestion[] =>
   (collection.studyRows.practice?.missed ?? []).flatMap((miss) => toOpenMiss(collection, miss) ?? []),
 );
 
@@ -39,9 +39,9 @@ function toOpenMiss(collection: Collection, miss: MissedQuestion): MissedQuestio
   const wasSuspendedBeforeRetiring = rowWhenMissed?.isSuspended && !cards.has(miss.card);
   if (row?.isSuspended || wasSuspendedBeforeRetiring) return undefined;
   // If a newer device has revised the card, the log ignores this device's grades, so the review could never finish.
-  if (row && row.major > majorOf(card)) return undefined;
+  if (row && row.major > getMajorRevision(card)) return undefined;
 
-  const days = [miss.day, row?.reviewDay ?? 0].filter((day) => !isImpossible(day, today));
+  const days = [miss.day, row?.reviewDay ?? 0].filter((day) => !isImpossibleDay(day, today));
   return { ...miss, ...link, card: card.id, day: Math.max(0, ...days) };
 }
 

@@ -19,7 +19,10 @@ export interface NewCardSources<Card = string> {
  * and the own cards take turns, so each gets half of `perDay`, and what one does not use goes to the other. A plan never
  * takes the half that belongs to the own cards.
  */
-export function newCardsToday<Card>({ planned, course, own }: NewCardSources<Card>, perDay: number): readonly Card[] {
+export function allocateNewCards<Card>(
+  { planned, course, own }: NewCardSources<Card>,
+  perDay: number,
+): readonly Card[] {
   const chosen = planned.cards.slice(0, Math.max(0, planned.perDay - planned.introducedToday));
   const byPlan = planned.introducedToday + chosen.length;
   let ofCourse = Math.min(byPlan, Math.ceil(perDay / 2)) + course.introducedToday;

@@ -2,7 +2,7 @@
  * Chooses among the learner's own cards, of which an import can bring thousands that are all due. A text is asked once a
  * day, because its cards give each other away.
  */
-import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
+import { getOwnCardKey } from '#content/own-cards/own-card-id.ts';
 import { type ReviewCard, isBuried, isDueOn } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { Collection } from './collection.ts';
@@ -14,18 +14,18 @@ const unread = { memory: null, lastDay: null, buriedUntil: null, isSureAndWrong:
  * today or have it among these. An imported backlog only fills the list up to `most`, or else a card that was missed
  * yesterday would wait behind all of it.
  */
-export function dueOwnCards(
+export function selectDueOwnCards(
   rows: readonly ReviewCard[],
   imported: Iterable<readonly [string, StudyDay]>,
   today: StudyDay,
   most: number,
 ): { readonly due: readonly ReviewCard[]; readonly busyTexts: ReadonlySet<string> } {
   const met = rows.filter(({ lastDay, buriedUntil }) => lastDay === today || isBuried(buriedUntil, today));
-  const busyTexts = new Set(met.map(({ card }) => keyOfOwnCard(card)));
+  const busyTexts = new Set(met.map(({ card }) => getOwnCardKey(card)));
   const due: ReviewCard[] = [];
   const take = (row: ReviewCard): void => {
-    if (!busyTexts.has(keyOfOwnCard(row.card))) due.push(row);
-    busyTexts.add(keyOfOwnCard(row.card));
+    if (!busyTexts.has(getOwnCardKey(row.card))) due.push(row);
+    busyTexts.add(getOwnCardKey(row.card));
   };
   rows
     .filter((row) => isDueOn(row, today))
@@ -39,7 +39,7 @@ export function dueOwnCards(
 }
 
 /** The cards that are still due on the day that an import has brought, each with that day. The earliest comes first. */
-export function* importedDueDays({
+export function* iterateImportedDueDays({
   studyRows: { ownDeck },
   rows,
   ownCards,
@@ -60,7 +60,7 @@ export function* importedDueDays({
  * The imports then take turns, and each day another one begins, so that none waits until a larger one is learned. The
  * cards in `introduced` have had their turn today, so reviewing one import's share doesn't hand it part of another's.
  */
-export function newOwnCards(
+export function selectNewOwnCards(
   { studyRows: { ownDeck }, today }: Collection,
   count: number,
   isNew: (card: string) => boolean,
@@ -72,8 +72,8 @@ export function newOwnCards(
     const found: string[] = [];
     for (const card of cards) {
       if (found.length >= count) break;
-      if (!isNew(card) || taken.has(keyOfOwnCard(card))) continue;
-      taken.add(keyOfOwnCard(card));
+      if (!isNew(card) || taken.has(getOwnCardKey(card))) continue;
+      taken.add(getOwnCardKey(card));
       found.push(card);
     }
     return { found, turnsTaken: introduced.size > 0 ? cards.filter((card) => introduced.has(card)).length : 0 };

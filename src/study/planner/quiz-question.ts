@@ -1,5 +1,5 @@
 /** Chooses the optional check question that follows a review, so that the learner also applies what a card says. */
-import { withoutTwinsOf } from '#study/assessment/twins.ts';
+import { excludeTwinsOf } from '#study/assessment/twins.ts';
 import type { CheckBank, DeckCard } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { Collection } from './collection.ts';
@@ -30,6 +30,6 @@ export function findQuizQuestion(collection: Collection, card: DeckCard, bank: C
     ...(collection.studyRows.open.get(card.module)?.items ?? []),
   ];
   const onStep = bank.items.filter((item) => item.card === card.id && item.teaches === card.paragraph);
-  const candidates = withoutTwinsOf(heldBack, onStep).filter(({ id }) => !heldBack.includes(id));
+  const candidates = excludeTwinsOf(heldBack, onStep).filter(({ id }) => !heldBack.includes(id));
   return candidates[(collection.rows.get(card.id)?.reps ?? 0) % candidates.length];
 }

@@ -1,9 +1,9 @@
 /** When a failed check is asked for again. Apart from these rules, it waits until the end of the course. */
 import type { ModuleSummary } from '#content/compiled.ts';
-import { lastWorkIn, type Standing } from '#study/progress/course/standing.ts';
+import { findLastWorkedSection, type Standing } from '#study/progress/course/standing.ts';
 import type { DayRow } from '#study/progress/projections/rows.ts';
-import { studyDayOf, type Instant, type StudyDay } from '#study/scheduling/study-day.ts';
-import { stepInModule, type CourseStep } from '#study/progress/course/next-step.ts';
+import { toStudyDay, type Instant, type StudyDay } from '#study/scheduling/study-day.ts';
+import { findNextStepInModule, type CourseStep } from '#study/progress/course/next-step.ts';
 
 export const COURSE_DAYS_BEFORE_RETAKE = 2;
 
@@ -11,12 +11,12 @@ export const COURSE_DAYS_BEFORE_RETAKE = 2;
  * A check that was failed once returns after two more days of the course, whose reviews have asked its mistakes. Finishing
  * any step dismisses it, so neither failing it again nor ignoring it holds up the course.
  */
-export function earlyRetake(standing: Standing, days: readonly DayRow[], now: Instant): CourseStep | null {
-  const today = studyDayOf(now);
+export function findEarlyRetake(standing: Standing, days: readonly DayRow[], now: Instant): CourseStep | null {
+  const today = toStudyDay(now);
   const courseDays = days.filter((row) => row.day <= today && row.sectionsRead + row.checksFinished > 0);
   if (courseDays.some(({ day }) => day === today)) return null;
   for (const module of standing.modules) {
-    const step = stepInModule(module, standing);
+    const step = findNextStepInModule(module, standing);
     if (step?.kind !== 'check') continue;
     const failure = findOnlyFailureDay(module, standing, now);
     if (failure === undefined) continue;
@@ -27,7 +27,7 @@ export function earlyRetake(standing: Standing, days: readonly DayRow[], now: In
 
 /** The day on which a module's check was failed, if that has happened exactly once since the module was last read. */
 export function findOnlyFailureDay(module: ModuleSummary, standing: Standing, now: Instant): StudyDay | undefined {
-  const days = resultDays({ kind: 'check', module }, standing, now, lastWorkIn(module, standing)?.turn);
+  const days = resultDays({ kind: 'check', module }, standing, now, findLastWorkedSection(module, standing)?.turn);
   return days.length === 1 ? days[0] : undefined;
 }
 
@@ -36,7 +36,7 @@ export const isRetake = (step: CourseStep, standing: Standing, now: Instant): bo
 
 /** Today asks for each check at most once, or a deadline's last day would never end for someone who keeps failing. */
 export const isFailedToday = (step: CourseStep, standing: Standing, now: Instant): boolean =>
-  resultDays(step, standing, now).includes(studyDayOf(now));
+  resultDays(step, standing, now).includes(toStudyDay(now));
 
 /** A passed check is never a step, so these are the days on which it was failed. */
 function resultDays(
@@ -47,6 +47,6 @@ function resultDays(
 ): readonly number[] {
   if (step.kind !== 'check') return [];
   return checks.flatMap(({ module, result, turn }) =>
-    module === step.module.id && result && turn > afterTurn ? studyDayOf({ ...now, at: result.at }) : [],
+    module === step.module.id && result && turn > afterTurn ? toStudyDay({ ...now, at: result.at }) : [],
   );
 }

@@ -4,16 +4,23 @@
  */
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import type { CardRow, MissedQuestion } from '#study/progress/projections/rows.ts';
-import { isImpossible } from '#study/scheduling/next-day.ts';
-import { forgettingRatio } from '#study/scheduling/forgetting-ratio.ts';
+import { isImpossibleDay } from '#study/scheduling/next-day.ts';
+import { computeForgettingRatio } from '#study/scheduling/forgetting-ratio.ts';
 import { hasTimeForCard } from '#study/scheduling/review-time.ts';
 import type { QueuedCard } from '#study/scheduling/session.ts';
-import { type Collection, memoized } from './collection.ts';
-import { type DueCards, cardsToRetry, countOfDue, dueByOf, dueCards } from './due-cards.ts';
-import { type CardGroups, type ReviewTime, fillSlots, roomForOwnCards, timeLeft, timeOfDay } from './time-budget.ts';
-import { mostEarlyCards, newCards } from './new-cards.ts';
-import { mixedGroups, withRetries } from './queue-order.ts';
-import { isAfterPause, isBackFromPause } from './recent-days.ts';
+import { type Collection, memoisePerCollection } from './collection.ts';
+import { type DueCards, listCardsToRetry, sumDueCards, getDueCutoffDay, gatherDueCards } from './due-cards.ts';
+import {
+  type CardGroups,
+  type ReviewTimeBudget,
+  fillSlots,
+  countOwnCardSlots,
+  getRemainingBudget,
+  getFullDayBudget,
+} from './time-budget.ts';
+import { getEarlyCardLimit, gatherNewCards } from './new-cards.ts';
+import { interleaveGroups, insertRetryCards } from './queue-order.ts';
+import { isAfterBreak, isBackFromBreak } from './recent-days.ts';
 import { isWeekly } from './rhythm.ts';
 
 export interface Review {
@@ -33,25 +40,25 @@ export interface ReviewOptions {
   readonly isExtra?: boolean;
 }
 
-export function reviewOf(collection: Collection, { most, isExtra }: ReviewOptions = {}): Review {
-  const { entries, due, time } = isExtra ? buildQueue(collection, true) : queueOf(collection);
+export function buildReview(collection: Collection, { most, isExtra }: ReviewOptions = {}): Review {
+  const { entries, due, time } = isExtra ? buildQueue(collection, true) : getReviewQueue(collection);
   return {
-    entries: withRetries(entries.slice(0, most), cardsToRetry(collection), time.leftMs),
+    entries: insertRetryCards(entries.slice(0, most), listCardsToRetry(collection), time.leftMs),
     missed: due.missed,
     leftMs: time.leftMs,
-    forgetting: forgettingRatio(collection.studyRows.cardRows),
+    forgetting: computeForgettingRatio(collection.studyRows.cardRows),
   };
 }
 
 /** What "Study more" asks: the rest of the day's queue or, if that's empty, an extra review. */
-export const reviewForMore = (collection: Collection): Review =>
-  reviewOf(collection, { isExtra: queueOf(collection).entries.length === 0 });
+export const buildStudyMoreReview = (collection: Collection): Review =>
+  buildReview(collection, { isExtra: getReviewQueue(collection).entries.length === 0 });
 
 /** The day's review without its retries, and what it was chosen from. */
-export const queueOf = memoized((collection): Queue => buildQueue(collection, false));
+export const getReviewQueue = memoisePerCollection((collection): Queue => buildQueue(collection, false));
 
 interface Gathered {
-  readonly time: ReviewTime;
+  readonly time: ReviewTimeBudget;
   readonly due: DueCards;
   readonly fresh: readonly string[];
 }
@@ -69,9 +76,9 @@ function buildQueue(collection: Collection, isExtra: boolean): Queue {
 
 /** Finds the time that's left, the due cards, and the day's share of new ones. */
 function gather(collection: Collection, isExtra: boolean): Gathered {
-  const time = isExtra ? timeOfDay(collection) : timeLeft(collection);
-  const due = dueCards(collection, isExtra ? collection.today : dueByOf(collection), time.slots);
-  const fresh = isExtra || isRestDay(collection, due) ? [] : newCards(collection, due, time.slots);
+  const time = isExtra ? getFullDayBudget(collection) : getRemainingBudget(collection);
+  const due = gatherDueCards(collection, isExtra ? collection.today : getDueCutoffDay(collection), time.slots);
+  const fresh = isExtra || isRestDay(collection, due) ? [] : gatherNewCards(collection, due, time.slots);
   return { time, due, fresh: fresh.filter((id) => due.missed.every(({ card }) => card !== id)) };
 }
 
@@ -80,15 +87,15 @@ function limit(collection: Collection, { time, due, fresh }: Gathered): CardGrou
   if (!hasTimeForCard(time.leftMs)) return [];
   const { studyRows, today } = collection;
   const newOfCourse = fresh.filter((id) => !isOwnCardId(id));
-  const ownRoom = roomForOwnCards(time, due.course.length + newOfCourse.length);
+  const ownRoom = countOwnCardSlots(time, due.course.length + newOfCourse.length);
   const ownDue = due.own.slice(0, ownRoom);
   const leftOut = fresh.filter(isOwnCardId).slice(ownRoom - ownDue.length);
-  const gradedDays = studyRows.days.filter(({ graded, day }) => graded > 0 && !isImpossible(day, today));
+  const gradedDays = studyRows.days.filter(({ graded, day }) => graded > 0 && !isImpossibleDay(day, today));
   const candidates = {
     due: [...due.course, ...ownDue],
     fresh: fresh.filter((id) => !leftOut.includes(id)),
-    early: newOfCourse.slice(0, mostEarlyCards(collection)),
-    isGentle: isAfterPause(gradedDays, today),
+    early: newOfCourse.slice(0, getEarlyCardLimit(collection)),
+    isGentle: isAfterBreak(gradedDays, today),
   };
   return fillSlots(candidates, time.slots, today);
 }
@@ -96,16 +103,16 @@ function limit(collection: Collection, { time, due, fresh }: Gathered): CardGrou
 /** Mixes the concepts. Missed questions come first, except after a break, when the learner begins with what they still know. */
 function order(collection: Collection, groups: CardGroups, missed: readonly MissedQuestion[]): readonly QueuedCard[] {
   const { studyRows, settings, today } = collection;
-  const isBack = isBackFromPause(studyRows.days, today, isWeekly(settings, today));
+  const isBack = isBackFromBreak(studyRows.days, today, isWeekly(settings, today));
   const missedCards = new Set(missed.map(({ card }) => card));
   const rank = ({ card }: QueuedCard): number => Number(missedCards.has(card) === isBack);
-  return mixedGroups(groups, collection).toSorted((one, other) => rank(one) - rank(other));
+  return interleaveGroups(groups, collection).toSorted((one, other) => rank(one) - rank(other));
 }
 
 /** A day between two weekly reviews. One that's done late keeps its new cards, even after its last due card. */
 function isRestDay(collection: Collection, due: DueCards): boolean {
   const { studyRows, today } = collection;
-  const dueBy = dueByOf(collection);
+  const dueBy = getDueCutoffDay(collection);
   const wasDue = (row: CardRow): boolean => row.reviewDay === today && (row.firstReview?.dueDay ?? today) <= dueBy;
-  return dueBy < today && countOfDue(due) === 0 && !studyRows.cardRows.some(wasDue);
+  return dueBy < today && sumDueCards(due) === 0 && !studyRows.cardRows.some(wasDue);
 }

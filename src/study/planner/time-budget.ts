@@ -1,14 +1,14 @@
 /** Decides which cards a review has time for. Time is counted in slots, each of which is one card. */
 import type { ReviewCard } from '#study/scheduling/next-day.ts';
-import { SECONDS_PER_CARD, slotsIn } from '#study/scheduling/review-time.ts';
+import { SECONDS_PER_CARD, countCardSlots } from '#study/scheduling/review-time.ts';
 import type { QueuedCard } from '#study/scheduling/session.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import { type Collection, courseRowsOf, postponedRowsOf } from './collection.ts';
-import { reviewMinutesOn } from './rhythm.ts';
+import { type Collection, getCourseCardRows, getPostponedCardRows } from './collection.ts';
+import { getReviewMinutes } from './rhythm.ts';
 
 const EASY_CARDS_AFTER_PAUSE = 3;
 
-export interface ReviewTime {
+export interface ReviewTimeBudget {
   /** What is left of the day's minutes. */
   readonly leftMs: number;
   /** The slots of the whole day, those that are left, and those that the course's cards have used. */
@@ -17,33 +17,33 @@ export interface ReviewTime {
   readonly courseDone: number;
 }
 
-export function unusedTime(leftMs: number): ReviewTime {
-  return { leftMs, wholeDay: slotsIn(leftMs), slots: slotsIn(leftMs), courseDone: 0 };
+export function createTimeBudget(leftMs: number): ReviewTimeBudget {
+  return { leftMs, wholeDay: countCardSlots(leftMs), slots: countCardSlots(leftMs), courseDone: 0 };
 }
 
-export const timeOfDay = ({ settings, today }: Collection): ReviewTime =>
-  unusedTime(reviewMinutesOn(settings, today) * 60_000);
+export const getFullDayBudget = ({ settings, today }: Collection): ReviewTimeBudget =>
+  createTimeBudget(getReviewMinutes(settings, today) * 60_000);
 
 /** Neither a quick answer nor a postponed card makes room for another card, or a finished review would fill up again. */
-export function timeLeft(collection: Collection): ReviewTime {
+export function getRemainingBudget(collection: Collection): ReviewTimeBudget {
   const { studyRows, today } = collection;
   const { reviewMs = 0, graded = 0 } = studyRows.days.find(({ day }) => day === today) ?? {};
-  const { leftMs, wholeDay } = timeOfDay(collection);
-  const postponed = postponedRowsOf(collection);
+  const { leftMs, wholeDay } = getFullDayBudget(collection);
+  const postponed = getPostponedCardRows(collection);
   const cardMs = SECONDS_PER_CARD * 1000;
   return {
     leftMs: leftMs - reviewMs,
     wholeDay,
-    slots: slotsIn(leftMs - Math.max(reviewMs, graded * cardMs) - postponed.length * cardMs),
-    courseDone: courseRowsOf(collection).filter((row) => row.lastDay === today || postponed.includes(row)).length,
+    slots: countCardSlots(leftMs - Math.max(reviewMs, graded * cardMs) - postponed.length * cardMs),
+    courseDone: getCourseCardRows(collection).filter((row) => row.lastDay === today || postponed.includes(row)).length,
   };
 }
 
 /** The course keeps half of the day however many own cards wait, and they get whatever it doesn't need. */
-export const roomForOwnCards = ({ wholeDay, slots, courseDone }: ReviewTime, courseWaiting: number): number =>
+export const countOwnCardSlots = ({ wholeDay, slots, courseDone }: ReviewTimeBudget, courseWaiting: number): number =>
   Math.max(0, slots - Math.min(courseWaiting, Math.max(0, Math.floor(wholeDay / 2) - courseDone)));
 
-export interface Candidates {
+export interface ReviewCandidates {
   readonly due: readonly ReviewCard[];
   readonly fresh: readonly string[];
   /** The new cards that go first on a crowded day, instead of waiting behind the due ones. */
@@ -60,7 +60,7 @@ export type CardGroups = readonly (readonly QueuedCard[])[];
  * early new cards, and the rest. The cards that have been due longest go first, and new cards get the slots that are left.
  */
 export function fillSlots(
-  { due, fresh, early = [], isGentle }: Candidates,
+  { due, fresh, early = [], isGentle }: ReviewCandidates,
   slots: number,
   today: StudyDay,
 ): CardGroups {

@@ -2,11 +2,11 @@
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import { isBuried } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import { type Collection, isCurrent } from './collection.ts';
-import { importedDueDays } from './own-cards.ts';
+import { type Collection, isCardRowCurrent } from './collection.ts';
+import { iterateImportedDueDays } from './own-cards.ts';
 import { getLastVisit } from './recent-days.ts';
-import { queueOf } from './review.ts';
-import { nextReviewDay } from './rhythm.ts';
+import { getReviewQueue } from './review.ts';
+import { getNextReviewDay } from './rhythm.ts';
 
 /**
  * The first day on which a review had a card waiting. New cards and missed questions have no due day, so they give 0.
@@ -14,15 +14,15 @@ import { nextReviewDay } from './rhythm.ts';
  */
 export function findWaitingSince(collection: Collection): StudyDay {
   const { studyRows, settings, today } = collection;
-  const { due, fresh } = queueOf(collection);
+  const { due, fresh } = getReviewQueue(collection);
   const hasAnsweredQuestion = studyRows.days.some(({ day, questions }) => day === today && questions > 0);
   if (fresh.length + due.missed.length > 0 || hasAnsweredQuestion) return 0;
-  const [firstImported] = importedDueDays(collection);
+  const [firstImported] = iterateImportedDueDays(collection);
   const lastVisit = getLastVisit(studyRows.days, today);
   const firstDueDay = studyRows.cardRows
-    .filter((row) => isCurrent(collection, row) || row.lastDay === today)
+    .filter((row) => isCardRowCurrent(collection, row) || row.lastDay === today)
     .reduce((first, row) => Math.min(first, getDueDayThisMorning(row, lastVisit, today)), firstImported?.[1] ?? today);
-  return nextReviewDay(settings, Math.max(0, firstDueDay));
+  return getNextReviewDay(settings, Math.max(0, firstDueDay));
 }
 
 function getDueDayThisMorning(row: CardRow, lastVisit: StudyDay, today: StudyDay): StudyDay {

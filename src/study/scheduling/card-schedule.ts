@@ -5,10 +5,10 @@
  */
 import { unreachable } from '#base/assert.ts';
 import { hashText } from '#base/random.ts';
-import { type DayRange, fuzzedDay, fuzzRange, LONGEST_INTERVAL_DAYS } from './fuzz.ts';
-import { isInGap, type Gap } from './last-gap.ts';
-import type { Grade, Memory, MemoryState } from './memory.ts';
-import { isImpossible } from './next-day.ts';
+import { type DayRange, pickFuzzedDay, computeFuzzRange, MAX_INTERVAL_DAYS } from './fuzz.ts';
+import { isInGap, type ReviewGap } from './last-gap.ts';
+import type { Grade, MemoryModel, MemoryState } from './memory.ts';
+import { isImpossibleDay } from './next-day.ts';
 import type { StudyDay } from './study-day.ts';
 
 /** What scheduling must know about a card before a grade. */
@@ -24,7 +24,7 @@ export interface CardMemory {
   readonly latestDay: StudyDay | null;
   /** How many grades it has had. */
   readonly reps: number;
-  readonly lastGap?: Gap | undefined;
+  readonly lastGap?: ReviewGap | undefined;
 }
 
 type Success = Exclude<Grade, 'again'>;
@@ -36,10 +36,10 @@ type Load = ReadonlyMap<StudyDay, number>;
  * The card's memory after a grade on `day`. If the card was already graded on that day, or if the clock was set back,
  * no time counts as passed. If the clock has returned from a jump ahead, the card loses what the jump had earned it.
  */
-export function nextMemory(memory: Memory, before: CardMemory, day: StudyDay, grade: Grade): MemoryState {
-  const next = memory.next(before.memory, elapsedDays(before, day), grade);
+export function computeNextMemory(memory: MemoryModel, before: CardMemory, day: StudyDay, grade: Grade): MemoryState {
+  const next = memory.next(before.memory, countDaysSinceGrade(before, day), grade);
   const { lastGap, lastDay } = before;
-  if (!lastGap || !isImpossible(lastDay, day) || !isInGap(lastGap, day)) return next;
+  if (!lastGap || !isImpossibleDay(lastDay, day) || !isInGap(lastGap, day)) return next;
   const withoutJump = memory.next(lastGap.memory, day - lastGap.from, grade);
   return withoutJump.stability < next.stability ? withoutJump : next;
 }
@@ -50,8 +50,8 @@ export function nextMemory(memory: Memory, before: CardMemory, day: StudyDay, gr
  * card back within the session. With `load`, this is the day with the fewest due cards within the fuzz range. Without
  * it, the card's id decides. A replay must leave `leastGoodDays` alone, so that old logs keep their due days.
  */
-export function dueDay(
-  memory: Memory,
+export function computeDueDay(
+  memory: MemoryModel,
   before: CardMemory,
   day: StudyDay,
   grade: Grade,
@@ -60,13 +60,13 @@ export function dueDay(
   leastGoodDays = 1,
 ): StudyDay {
   const intervalDays = (of: Success, bounds: DayRange): number => {
-    const idealDays = idealIntervalDays(memory, nextMemory(memory, before, day, of), retention);
-    const range = within(fuzzRange(idealDays, elapsedDays(before, day)), bounds);
+    const idealDays = idealIntervalDays(memory, computeNextMemory(memory, before, day, of), retention);
+    const range = within(computeFuzzRange(idealDays, countDaysSinceGrade(before, day)), bounds);
     return load === undefined
-      ? fuzzedDay(range, before.card, before.reps)
+      ? pickFuzzedDay(range, before.card, before.reps)
       : leastLoadedDay(range, idealDays, (days) => load.get(day + days) ?? 0);
   };
-  const goodDays = (): number => intervalDays('good', { least: leastGoodDays, most: LONGEST_INTERVAL_DAYS });
+  const goodDays = (): number => intervalDays('good', { least: leastGoodDays, most: MAX_INTERVAL_DAYS });
   switch (grade) {
     case 'again':
       return day + 1;
@@ -75,7 +75,7 @@ export function dueDay(
     case 'good':
       return day + goodDays();
     case 'easy':
-      return day + intervalDays('easy', { least: goodDays() + 1, most: LONGEST_INTERVAL_DAYS });
+      return day + intervalDays('easy', { least: goodDays() + 1, most: MAX_INTERVAL_DAYS });
     default:
       return unreachable(grade);
   }
@@ -85,23 +85,22 @@ export function dueDay(
  * A card that's recalled on a later day gets at least one day off. Otherwise, a few misses can leave it so unstable that
  * Good means "tomorrow" ten times in a row.
  */
-export const leastDaysAfterGood = (daysSinceGrade: number): number => (daysSinceGrade > 0 ? 2 : 1);
+export const getMinDaysAfterGood = (daysSinceGrade: number): number => (daysSinceGrade > 0 ? 2 : 1);
 
 /**
  * Whether a grade on `day` can have promised this due day, given the memory after the grade. The limit is more generous
  * than fuzz and load balancing need. It rejects due days that are wrong because the day changed between the promise
  * and the grade, or because a file was forged.
  */
-export function isPossiblePromise(
-  memory: Memory,
+export function isPlausibleDueDay(
+  memory: MemoryModel,
   after: MemoryState,
   day: StudyDay,
   promised: StudyDay,
   retention: number,
 ): boolean {
   return (
-    promised > day &&
-    promised - day <= Math.min(2 * idealIntervalDays(memory, after, retention) + 7, LONGEST_INTERVAL_DAYS)
+    promised > day && promised - day <= Math.min(2 * idealIntervalDays(memory, after, retention) + 7, MAX_INTERVAL_DAYS)
   );
 }
 
@@ -109,7 +108,7 @@ export function isPossiblePromise(
  * A short text that is the same for the same memory, last day and number of grades. Stability and difficulty are
  * rounded to four decimals, because JavaScript engines differ in the last bits of `Math.exp` and `Math.pow`.
  */
-export function memoryDigest({ memory, lastDay, reps }: CardMemory): string {
+export function computeMemoryDigest({ memory, lastDay, reps }: CardMemory): string {
   const state = memory === null ? 'new' : `${fourDecimals(memory.stability)} ${fourDecimals(memory.difficulty)}`;
   return hashText(`${state} ${lastDay} ${reps}`).toString(36);
 }
@@ -122,18 +121,18 @@ const fourDecimals = (value: number): number => Math.round(value * 10_000);
  * still to come. The day of the last grade would be wrong if the clock was behind for a while: a card that was seen
  * yesterday could then count as remembered for years.
  */
-export function lastSeenDay({ lastDay, latestDay }: CardMemory, day: StudyDay): StudyDay | null {
-  return isImpossible(latestDay, day) ? lastDay : latestDay;
+export function getLastSeenDay({ lastDay, latestDay }: CardMemory, day: StudyDay): StudyDay | null {
+  return isImpossibleDay(latestDay, day) ? lastDay : latestDay;
 }
 
 /** Whole study days since the last grade. It is 0 before the first grade, or if the clock was set back. */
-export function elapsedDays(before: CardMemory, day: StudyDay): number {
-  return Math.max(0, day - (lastSeenDay(before, day) ?? day));
+export function countDaysSinceGrade(before: CardMemory, day: StudyDay): number {
+  return Math.max(0, day - (getLastSeenDay(before, day) ?? day));
 }
 
 /** The interval before fuzz: whole days, at least one. */
-function idealIntervalDays(memory: Memory, state: MemoryState, retention: number): number {
-  return clamp(Math.round(memory.intervalDays(state, retention)), { least: 1, most: LONGEST_INTERVAL_DAYS });
+function idealIntervalDays(memory: MemoryModel, state: MemoryState, retention: number): number {
+  return clamp(Math.round(memory.intervalDays(state, retention)), { least: 1, most: MAX_INTERVAL_DAYS });
 }
 
 /**

@@ -7,7 +7,7 @@
 const OTHERS_BEFORE_RETURN = [3, 8] as const;
 
 /** A round offers a place to stop after this many cards, unless hardly any are left. */
-export const BATCH_CARDS = 20;
+export const CRAM_BATCH_SIZE = 20;
 const FEWEST_IN_LAST_BATCH = 5;
 
 interface Retry {
@@ -19,7 +19,7 @@ interface Retry {
   readonly dueAt: number;
 }
 
-export interface Cram {
+export interface CramState {
   /** How many cards the round has. */
   readonly size: number;
   /** The position of the first card that has not been asked yet. */
@@ -31,22 +31,22 @@ export interface Cram {
   readonly missed: readonly number[];
 }
 
-export const startCram = (size: number): Cram => ({ size, next: 0, answered: 0, retries: [], missed: [] });
+export const startCram = (size: number): CramState => ({ size, next: 0, answered: 0, retries: [], missed: [] });
 
-function openRetry({ retries: [first], answered, next, size }: Cram): Retry | undefined {
+function openRetry({ retries: [first], answered, next, size }: CramState): Retry | undefined {
   return first && (first.dueAt <= answered || next >= size) ? first : undefined;
 }
 
 /** The position of the open card, or `undefined` once every card sticks. */
-export function openIndex(cram: Cram): number | undefined {
+export function getCurrentCramIndex(cram: CramState): number | undefined {
   return openRetry(cram)?.place ?? (cram.next < cram.size ? cram.next : undefined);
 }
 
 /** How many cards will not be asked again. */
-export const doneCount = ({ next, retries }: Cram): number => next - retries.length;
+export const countFinishedCramCards = ({ next, retries }: CramState): number => next - retries.length;
 
-export function answerCram(cram: Cram, isKnown: boolean): Cram {
-  const index = openIndex(cram);
+export function answerCram(cram: CramState, isKnown: boolean): CramState {
+  const index = getCurrentCramIndex(cram);
   if (index === undefined) return cram;
   const retry = openRetry(cram);
   const answered = cram.answered + 1;
@@ -63,8 +63,8 @@ export function answerCram(cram: Cram, isKnown: boolean): Cram {
   };
 }
 
-export const hasBatches = (cards: number): boolean => cards >= BATCH_CARDS + FEWEST_IN_LAST_BATCH;
+export const hasCramBatches = (cards: number): boolean => cards >= CRAM_BATCH_SIZE + FEWEST_IN_LAST_BATCH;
 
 /** Whether the answer between these two states was the last of a batch. Missed cards carry over to the next one. */
-export const endsBatch = (before: Cram, { next, size }: Cram): boolean =>
-  next > before.next && next % BATCH_CARDS === 0 && size - next >= FEWEST_IN_LAST_BATCH;
+export const endsCramBatch = (before: CramState, { next, size }: CramState): boolean =>
+  next > before.next && next % CRAM_BATCH_SIZE === 0 && size - next >= FEWEST_IN_LAST_BATCH;

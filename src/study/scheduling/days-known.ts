@@ -1,7 +1,7 @@
 import type { Grade } from './memory.ts';
 
 /** Updates the number of study days on which a card was graded since the last day with Again or Hard. */
-export function daysKnownAfter(daysKnown: number, grade: Grade, isNewDay: boolean): number {
+export function updateDaysKnown(daysKnown: number, grade: Grade, isNewDay: boolean): number {
   if (grade === 'again' || grade === 'hard') return 0;
   return isNewDay ? daysKnown + 1 : daysKnown;
 }

@@ -4,7 +4,7 @@
  */
 
 /** How often a card was missed when it was due, and how many misses its due days allowed for. */
-export interface Misses {
+export interface MissCounts {
   readonly real: number;
   readonly expected: number;
 }
@@ -13,7 +13,7 @@ export interface Misses {
 const ASSUMED_MISSES = 5;
 
 /** How many cards the learner has forgotten for each one that the due days allowed for. It starts at 1. */
-export function forgettingRatio(cards: readonly { readonly misses: Misses }[]): number {
+export function computeForgettingRatio(cards: readonly { readonly misses: MissCounts }[]): number {
   let missed = ASSUMED_MISSES;
   let expected = ASSUMED_MISSES;
   for (const { misses } of cards) {
@@ -26,6 +26,6 @@ export function forgettingRatio(cards: readonly { readonly misses: Misses }[]): 
 }
 
 /** The retention to aim at, so that a learner with this `forgettingRatio` gets the desired one. */
-export function correctedRetention(desired: number, forgetting: number): number {
+export function adjustRetention(desired: number, forgetting: number): number {
   return Math.round(1000 - (1000 * (1 - desired)) / forgetting) / 1000;
 }

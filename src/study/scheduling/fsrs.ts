@@ -3,12 +3,12 @@
  * pages that grade cards may load this file; the others use `forgetting-curve.ts`.
  */
 import { FSRSAlgorithm } from 'ts-fsrs';
-import { grades, type Memory } from './memory.ts';
+import { grades, type MemoryModel } from './memory.ts';
 
 const algorithm = new FSRSAlgorithm({});
 
 /** FSRS-6 with its published weights. */
-export const fsrs: Memory = {
+export const fsrs: MemoryModel = {
   next: (state, elapsedDays, grade) => {
     const { stability, difficulty } = algorithm.next_state(state, elapsedDays, grades.indexOf(grade) + 1);
     return { stability, difficulty };

@@ -1,7 +1,7 @@
-import { hashText, randomFrom } from '#base/random.ts';
+import { hashText, createRandom } from '#base/random.ts';
 
 /** The longest interval: a hundred years, which is also the largest stability. */
-export const LONGEST_INTERVAL_DAYS = 36_500;
+export const MAX_INTERVAL_DAYS = 36_500;
 
 /** Whole days from today, both ends included. */
 export interface DayRange {
@@ -21,19 +21,19 @@ const BANDS = [
  * return together. The widths are those of ts-fsrs (`get_fuzz_range`), written out here so that only grading loads the
  * library. If the interval is longer than the time since the last grade, every day in the range is too.
  */
-export function fuzzRange(intervalDays: number, elapsedDays: number): DayRange {
+export function computeFuzzRange(intervalDays: number, elapsedDays: number): DayRange {
   if (intervalDays < 2.5) return { least: intervalDays, most: intervalDays };
   const delta = BANDS.reduce(
     (sum, { start, end, factor }) => sum + factor * Math.max(Math.min(intervalDays, end) - start, 0),
     1,
   );
-  const most = Math.min(Math.round(intervalDays + delta), LONGEST_INTERVAL_DAYS);
+  const most = Math.min(Math.round(intervalDays + delta), MAX_INTERVAL_DAYS);
   const least = Math.max(2, Math.round(intervalDays - delta), intervalDays > elapsedDays ? elapsedDays + 1 : 0);
   return { least: Math.min(least, most), most };
 }
 
 /** Chooses a day of the range by the card's id and its number of grades, so that every device chooses the same day. */
-export function fuzzedDay({ least, most }: DayRange, card: string, reps: number): number {
-  const share = randomFrom(hashText(`${card} ${reps}`))();
+export function pickFuzzedDay({ least, most }: DayRange, card: string, reps: number): number {
+  const share = createRandom(hashText(`${card} ${reps}`))();
   return least + Math.floor(share * (most - least + 1));
 }

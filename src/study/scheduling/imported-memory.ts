@@ -1,4 +1,4 @@
-import { LONGEST_INTERVAL_DAYS } from './fuzz.ts';
+import { MAX_INTERVAL_DAYS } from './fuzz.ts';
 import type { MemoryState } from './memory.ts';
 import type { StudyDay } from './study-day.ts';
 
@@ -10,8 +10,8 @@ export interface ImportedMemory extends MemoryState {
 }
 
 /** At the lowest retention that Anki offers, an interval is about nine times the stability, so this is generous. */
-export const MOST_DAYS_PER_STABILITY = 20;
+export const MAX_INTERVAL_TO_STABILITY_RATIO = 20;
 
 /** Like a promised day, an imported one never keeps a card away for longer than its memory allows. */
-export const importedDueDay = ({ stability, lastDay, dueDay }: ImportedMemory): StudyDay =>
-  Math.min(dueDay, lastDay + Math.min(Math.ceil(stability * MOST_DAYS_PER_STABILITY), LONGEST_INTERVAL_DAYS));
+export const clampImportedDueDay = ({ stability, lastDay, dueDay }: ImportedMemory): StudyDay =>
+  Math.min(dueDay, lastDay + Math.min(Math.ceil(stability * MAX_INTERVAL_TO_STABILITY_RATIO), MAX_INTERVAL_DAYS));

@@ -14,7 +14,7 @@ export interface MemoryState {
 /**
  * A model of how a learner forgets. Scheduling only uses this interface, so it does not depend on a particular model.
  */
-export interface Memory {
+export interface MemoryModel {
   /**
    * The state after a grade that comes `elapsedDays` after the last one (whole study days, never negative). Before the
    * first grade, `state` is `null`.

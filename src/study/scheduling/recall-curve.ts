@@ -26,7 +26,7 @@ const LEAST_DAYS_AHEAD = 7;
 const STEPS_BETWEEN_REVIEWS = 16;
 
 /** Returns `null` if no card has been graded by `today`. */
-export function recallCurve(histories: readonly CardHistory[], today: StudyDay): RecallCurve | null {
+export function buildRecallCurve(histories: readonly CardHistory[], today: StudyDay): RecallCurve | null {
   const days = [...new Set(histories.flat().map(({ day }) => day))]
     .filter((day) => day <= today)
     .sort((one, other) => one - other);

@@ -3,7 +3,7 @@
  * nothing about memory or due days, and its caller writes the events.
  */
 import type { Grade } from './memory.ts';
-import { countedMs, hasTimeForCard } from './review-time.ts';
+import { clampAnswerMs, hasTimeForCard } from './review-time.ts';
 
 export interface QueuedCard {
   readonly card: string;
@@ -11,7 +11,7 @@ export interface QueuedCard {
 }
 
 /** How many other cards come before a card that was graded Again returns. */
-export const OTHERS_BEFORE_RETURN = 3;
+export const CARDS_BEFORE_RETRY = 3;
 
 /** What the learner did to move the session on. */
 export type SessionStep =
@@ -34,12 +34,12 @@ export function startSession(queue: readonly QueuedCard[], leftMs = Infinity): S
 }
 
 /** The open card, `undefined` once the session is over. */
-export function currentCard(session: Session): QueuedCard | undefined {
+export function getCurrentCard(session: Session): QueuedCard | undefined {
   return session.waiting[0];
 }
 
 /** The first grade of each card that has been graded. */
-export function firstGrades({ past }: Session): ReadonlyMap<string, Grade> {
+export function getFirstGrades({ past }: Session): ReadonlyMap<string, Grade> {
   const first = new Map<string, Grade>();
   // The steps are visited backwards, so the grade that remains is the earliest.
   for (let each = past; each; each = each.session.past) {
@@ -52,10 +52,10 @@ export function firstGrades({ past }: Session): ReadonlyMap<string, Grade> {
  * The numbers for a counter such as "3 of 6 · retry 1". Each card counts once, so the total does not grow after Again.
  * `retry` numbers the retries of the session, and is 0 while a card is asked for the first time.
  */
-export function sessionCounts(session: Session) {
-  const graded = firstGrades(session);
+export function getSessionCounts(session: Session) {
+  const graded = getFirstGrades(session);
   const unasked = session.waiting.filter(({ card }) => !graded.has(card));
-  const isRetry = currentCard(session) !== unasked[0];
+  const isRetry = getCurrentCard(session) !== unasked[0];
   const of = graded.size + unasked.length;
   return {
     at: Math.min(graded.size + (isRetry ? 0 : 1), of),
@@ -68,14 +68,14 @@ export function sessionCounts(session: Session) {
  * Grades the open card. After Again, the card returns after three others, or at the end if fewer are left. Once the
  * day's minutes are used up, each missed card gets one last try, and the unasked cards wait for another day.
  */
-export function gradeCurrent(session: Session, grade: Grade, elapsedMs = 0): Session {
+export function gradeCurrentCard(session: Session, grade: Grade, elapsedMs = 0): Session {
   const [current, ...rest] = session.waiting;
   if (current === undefined) return session;
   const willReturn = grade === 'again' && hasTimeForCard(session.leftMs);
-  const waiting = willReturn ? rest.toSpliced(OTHERS_BEFORE_RETURN, 0, { ...current, isNew: false }) : rest;
-  const isRetry = ({ card }: QueuedCard): boolean => card === current.card || firstGrades(session).has(card);
+  const waiting = willReturn ? rest.toSpliced(CARDS_BEFORE_RETRY, 0, { ...current, isNew: false }) : rest;
+  const isRetry = ({ card }: QueuedCard): boolean => card === current.card || getFirstGrades(session).has(card);
   const step: SessionStep = { kind: 'graded', card: current.card, grade };
-  const leftMs = session.leftMs - countedMs(elapsedMs);
+  const leftMs = session.leftMs - clampAnswerMs(elapsedMs);
   return {
     waiting: hasTimeForCard(leftMs) ? waiting : waiting.filter(isRetry),
     leftMs,

@@ -13,7 +13,7 @@ const MINUTE_MS = 60_000;
 export const DAY_MS = 86_400_000;
 const CUT_OFF_MS = 4 * 60 * MINUTE_MS;
 
-export function studyDayOf({ at, offset }: Instant): StudyDay {
+export function toStudyDay({ at, offset }: Instant): StudyDay {
   return Math.floor((at + offset * MINUTE_MS - CUT_OFF_MS) / DAY_MS);
 }
 
@@ -31,7 +31,7 @@ export interface LocalDate {
 }
 
 /** The calendar date of a study day. Counting in UTC keeps the device's time zone out of it. */
-export function localDateOf(studyDay: StudyDay): LocalDate {
+export function toLocalDate(studyDay: StudyDay): LocalDate {
   // oxlint-disable-next-line no-restricted-globals -- This converts a given day and does not read the clock.
   const date = new Date(studyDay * DAY_MS);
   return { year: date.getUTCFullYear(), month: date.getUTCMonth() + 1, day: date.getUTCDate() };

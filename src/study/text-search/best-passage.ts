@@ -1,8 +1,8 @@
 /** Finds the sentence of a result that says the most about a query. */
-import type { Findable, Passage } from './search-documents.ts';
-import { weightIn } from './query-terms.ts';
-import type { WeighedTerm } from './rank.ts';
-import { stemsOf } from './tokenise.ts';
+import type { SearchDocument, Passage } from './search-documents.ts';
+import { getTermWeight } from './query-terms.ts';
+import type { WeightedTerm } from './rank.ts';
+import { stemText } from './tokenise.ts';
 
 /** So many words fit into the lines of a result on a phone. */
 const WORDS_IN_VIEW = 14;
@@ -11,15 +11,18 @@ const WORDS_IN_VIEW = 14;
  * The best passage from its best sentence on. If the title already has every term, the page is best read from its top,
  * so this is its first passage, without an id.
  */
-export function answeringPassage({ title, passages }: Findable, terms: readonly WeighedTerm[]): Passage | undefined {
+export function findBestPassage(
+  { title, passages }: SearchDocument,
+  terms: readonly WeightedTerm[],
+): Passage | undefined {
   const fit = (text: string): number => {
-    const stems = stemsOf(text);
-    return terms.reduce((total, { forms, rarity }) => total + rarity * weightIn(stems, forms), 0);
+    const stems = stemText(text);
+    return terms.reduce((total, { forms, rarity }) => total + rarity * getTermWeight(stems, forms), 0);
   };
   const [first] = passages;
-  const titleStems = stemsOf(title);
+  const titleStems = stemText(title);
   if (first === undefined) return undefined;
-  if (terms.every(({ forms }) => weightIn(titleStems, forms) > 0)) return { text: first.text };
+  if (terms.every(({ forms }) => getTermWeight(titleStems, forms) > 0)) return { text: first.text };
   const sentences = passages.flatMap((passage) => {
     const around = fit(passage.text);
     const texts = around === 0 ? [] : passage.text.replaceAll(/([.?!]) /g, '$1\0').split('\0');

@@ -2,7 +2,7 @@
  * Tells a typo from a word that the course does not have. There is no dictionary on the device, so it goes by the kind
  * of difference, by the length of the word, and by how often the course uses the other one.
  */
-import { mostFrequent, type Vocabulary } from './vocabulary.ts';
+import { pickMostFrequentWords, type Vocabulary } from './vocabulary.ts';
 
 /** A word that the course uses this often is more likely meant than a similar one that it never uses. */
 const OFTEN = 20;
@@ -19,7 +19,7 @@ const KEYS: ReadonlyMap<string, { readonly row: number; readonly column: number 
 );
 
 /** Long words may have two typos, and short ones and numbers none. Two neighbours that have changed places count as one. */
-export function correctionsOf(vocabulary: Vocabulary, word: string): readonly string[] {
+export function findTypoCorrections(vocabulary: Vocabulary, word: string): readonly string[] {
   if (word.length < 4 || /\d/.test(word)) return [];
   const swapped = Array.from(word.slice(1), (letter, at) => word.slice(0, at) + letter + word[at] + word.slice(at + 2));
   const within = (typos: number, spelling: string): readonly string[] =>
@@ -27,11 +27,11 @@ export function correctionsOf(vocabulary: Vocabulary, word: string): readonly st
       .filter(([other, [count]]) => isLikelyMeant(spelling, other, typos, count))
       .map(([other]) => other);
   const near = [...within(1, word), ...swapped.filter((one) => vocabulary.has(one))];
-  if (near.length > 0 || word.length < 8) return mostFrequent(vocabulary, near, 2);
+  if (near.length > 0 || word.length < 8) return pickMostFrequentWords(vocabulary, near, 2);
   const far = [...within(2, word), ...swapped.flatMap((one) => within(1, one))];
   // Two changes that reach the first letter or only add an ending make another word, as "deadlock" is not "Redlock".
   const alike = far.filter((other) => other[0] === word[0] && !word.includes(other));
-  return mostFrequent(vocabulary, alike, 2);
+  return pickMostFrequentWords(vocabulary, alike, 2);
 }
 
 function isLikelyMeant(typed: string, other: string, typos: number, count: number): boolean {

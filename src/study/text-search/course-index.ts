@@ -1,22 +1,22 @@
 /** The index of the course. MiniSearch holds each passage as a document of its own, so that a result can show the best one. */
 import MiniSearch from 'minisearch';
 import SearchableMap from 'minisearch/SearchableMap';
-import type { Findable, Passage } from './search-documents.ts';
+import type { SearchDocument, Passage } from './search-documents.ts';
 import type { Vocabulary } from './vocabulary.ts';
-import { stemOf, wordsOf } from './tokenise.ts';
+import { stemWord, tokeniseWords } from './tokenise.ts';
 
 /** A part of a findable thing, which is a document of the index. */
-export interface IndexedPart {
-  readonly of: Findable;
+export interface IndexedField {
+  readonly of: SearchDocument;
   readonly role: 'title' | 'keywords' | 'words' | 'passage';
   readonly passage?: Passage;
   /** As `stemsOf` gives them. */
   readonly stems: string;
 }
 
-export interface CourseIndex {
+export interface CourseSearchIndex {
   /** The id of a document is its position in this list. */
-  readonly parts: readonly IndexedPart[];
+  readonly parts: readonly IndexedField[];
   readonly engine: MiniSearch<{ readonly id: number; readonly stems: string }>;
   /** For completing and correcting what is typed. */
   readonly vocabulary: Vocabulary;
@@ -28,22 +28,22 @@ export interface CourseIndex {
 const SLICE = 10;
 
 /** Yields now and then, so that the caller can let the page respond. */
-export function* indexing(
-  findables: readonly Findable[],
-  synonyms: CourseIndex['synonyms'],
-): Generator<void, CourseIndex> {
-  const parts: IndexedPart[] = [];
+export function* buildSearchIndex(
+  findables: readonly SearchDocument[],
+  synonyms: CourseSearchIndex['synonyms'],
+): Generator<void, CourseSearchIndex> {
+  const parts: IndexedField[] = [];
   const counts = new Map<string, number>();
-  const engine: CourseIndex['engine'] = new MiniSearch({
+  const engine: CourseSearchIndex['engine'] = new MiniSearch({
     fields: ['stems'],
     tokenize: (stems) => stems.trim().split(' '),
     processTerm: (stem) => stem,
   });
-  function add(of: Findable, role: IndexedPart['role'], text: string, passage?: Passage): void {
-    const words = wordsOf(text);
+  function add(of: SearchDocument, role: IndexedField['role'], text: string, passage?: Passage): void {
+    const words = tokeniseWords(text);
     if (words.length === 0) return;
     for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1);
-    const stems = ` ${words.map(stemOf).join(' ')} `;
+    const stems = ` ${words.map(stemWord).join(' ')} `;
     engine.add({ id: parts.length, stems });
     parts.push({ of, role, stems, ...(passage && { passage }) });
   }

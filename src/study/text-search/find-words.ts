@@ -1,5 +1,5 @@
 /** Prepares a text for searching: lower case, without accents, and with one kind of apostrophe and dash. */
-export const normalized = (text: string): string =>
+export const normaliseForSearch = (text: string): string =>
   text
     .normalize('NFD')
     .replaceAll(/\p{M}/gu, '')
@@ -8,10 +8,11 @@ export const normalized = (text: string): string =>
     .toLowerCase();
 
 /** The words of a query, normalized. A query of blanks has none. */
-export const wordsIn = (query: string): readonly string[] => normalized(query).split(/\s+/).filter(Boolean);
+export const splitQueryWords = (query: string): readonly string[] =>
+  normaliseForSearch(query).split(/\s+/).filter(Boolean);
 
 /** Whether a word in `text` begins with `beginning`. Both must be normalized already. */
-export function hasWordBeginning(text: string, beginning: string): boolean {
+export function hasWordWithPrefix(text: string, beginning: string): boolean {
   for (let at = text.indexOf(beginning); at >= 0; at = text.indexOf(beginning, at + 1)) {
     const before = text[at - 1];
     if (before === undefined || !/[\p{L}\p{N}]/u.test(before)) return true;

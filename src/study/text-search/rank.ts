@@ -1,32 +1,32 @@
 /** Puts everything that matches a query into one order, whatever its kind. */
-import type { CourseIndex, IndexedPart } from './course-index.ts';
-import type { Findable } from './search-documents.ts';
-import { readQuery, weightIn, type HasWord, type QueryTerm, type QueryWord } from './query-terms.ts';
-import { fillers, stemsOf, wordsOf } from './tokenise.ts';
+import type { CourseSearchIndex, IndexedField } from './course-index.ts';
+import type { SearchDocument } from './search-documents.ts';
+import { parseSearchQuery, getTermWeight, type HasWord, type QueryTerm, type QueryWord } from './query-terms.ts';
+import { queryStopWords, stemText, tokeniseWords } from './tokenise.ts';
 
 export interface SearchResults {
-  readonly found: readonly Findable[];
-  readonly terms: readonly WeighedTerm[];
+  readonly found: readonly SearchDocument[];
+  readonly terms: readonly WeightedTerm[];
   readonly words: readonly QueryWord[];
 }
 
 /** The learner's notes and cards. They are not in the index, because there can be tens of thousands, and they change. */
-export interface OwnTexts {
+export interface OwnTextSearch {
   readonly hasWord: HasWord;
   /** Those that may match the terms. */
-  readonly closestTo: (terms: readonly WeighedTerm[]) => readonly Findable[];
+  readonly closestTo: (terms: readonly WeightedTerm[]) => readonly SearchDocument[];
 }
 
-export interface WeighedTerm {
+export interface WeightedTerm {
   readonly forms: QueryTerm;
   /** Higher for a term that fewer passages have. */
   readonly rarity: number;
 }
 
-const roleWeights: Record<IndexedPart['role'], number> = { title: 1.3, keywords: 1.3, words: 0.8, passage: 1 };
+const roleWeights: Record<IndexedField['role'], number> = { title: 1.3, keywords: 1.3, words: 0.8, passage: 1 };
 
 /** A question is best answered by a text that explains. The other kinds are short, which already helps their scores. */
-const kindWeights: Record<Findable['kind'], number> = {
+const kindWeights: Record<SearchDocument['kind'], number> = {
   section: 1,
   concept: 0.8,
   design: 0.9,
@@ -54,16 +54,16 @@ const WEAKEST_SHARE = 0.3;
 const SHORT_QUERY = 2;
 
 /** What a thing has of a query: for each of its parts, the score of each term. */
-type Matches = Map<Findable, Map<IndexedPart, number[]>>;
+type Matches = Map<SearchDocument, Map<IndexedField, number[]>>;
 
-const noOwnTexts: OwnTexts = { hasWord: () => false, closestTo: () => [] };
+const noOwnTexts: OwnTextSearch = { hasWord: () => false, closestTo: () => [] };
 
-export function searchCourse(index: CourseIndex, query: string, own: OwnTexts = noOwnTexts): SearchResults {
-  const words = readQuery(index, query, own.hasWord);
+export function searchCourse(index: CourseSearchIndex, query: string, own: OwnTextSearch = noOwnTexts): SearchResults {
+  const words = parseSearchQuery(index, query, own.hasWord);
   const forms = words.map((word) => word.forms);
   const matches: Matches = new Map();
-  const note = (part: IndexedPart, term: number, score: number): void => {
-    const parts = matches.get(part.of) ?? new Map<IndexedPart, number[]>();
+  const note = (part: IndexedField, term: number, score: number): void => {
+    const parts = matches.get(part.of) ?? new Map<IndexedField, number[]>();
     const scores = parts.get(part) ?? forms.map(() => 0);
     scores[term] = score;
     matches.set(part.of, parts.set(part, scores));
@@ -74,29 +74,29 @@ export function searchCourse(index: CourseIndex, query: string, own: OwnTexts = 
     return { forms: term, rarity: Math.log(1 + index.parts.length / (scores.size + 1)) };
   });
   for (const of of own.closestTo(terms)) {
-    const part: IndexedPart = {
+    const part: IndexedField = {
       of,
       role: 'passage',
-      stems: stemsOf([of.title, ...of.passages.map(({ text }) => text)].join(' ')),
+      stems: stemText([of.title, ...of.passages.map(({ text }) => text)].join(' ')),
     };
     // BM25 gives a short text about twice the rarity of a word that it has once.
-    terms.forEach((term, index) => note(part, index, 2 * term.rarity * weightIn(part.stems, term.forms)));
+    terms.forEach((term, index) => note(part, index, 2 * term.rarity * getTermWeight(part.stems, term.forms)));
   }
   return { found: ordered(matches, query, terms), terms, words };
 }
 
 /** The BM25 score of each part that has a form of the term. */
-function scoresOf({ engine, parts }: CourseIndex, term: QueryTerm): ReadonlyMap<IndexedPart, number> {
+function scoresOf({ engine, parts }: CourseSearchIndex, term: QueryTerm): ReadonlyMap<IndexedField, number> {
   const found = [...term].map(([form, weight]) => {
     const hits = engine.search(form, { combineWith: 'AND' }).flatMap(({ id, score }) => {
-      const part = parts[id as number] as IndexedPart;
+      const part = parts[id as number] as IndexedField;
       return part.stems.includes(` ${form} `) ? [{ part, score }] : [];
     });
     return { weight, hits, best: hits[0]?.score ?? 0 };
   });
   // A rare synonym or completion says no more about the query than the word that was typed.
   const ceiling = Math.max(...found.map(({ weight, best }) => (weight === 1 ? best : 0))) || Infinity;
-  const scores = new Map<IndexedPart, number>();
+  const scores = new Map<IndexedField, number>();
   for (const { weight, hits, best } of found) {
     const factor = weight * Math.min(1, ceiling / best);
     for (const { part, score } of hits) scores.set(part, Math.max(scores.get(part) ?? 0, score * factor));
@@ -104,11 +104,11 @@ function scoresOf({ engine, parts }: CourseIndex, term: QueryTerm): ReadonlyMap<
   return scores;
 }
 
-function ordered(matches: Matches, query: string, terms: readonly WeighedTerm[]): readonly Findable[] {
-  const typed = wordsOf(query);
-  const phrase = stemsOf(query);
+function ordered(matches: Matches, query: string, terms: readonly WeightedTerm[]): readonly SearchDocument[] {
+  const typed = tokeniseWords(query);
+  const phrase = stemText(query);
   const topic = terms.map(({ forms }) => forms);
-  const isShort = terms.length <= SHORT_QUERY && !typed.some((word) => fillers.has(word));
+  const isShort = terms.length <= SHORT_QUERY && !typed.some((word) => queryStopWords.has(word));
   const all = [...matches]
     .map(([findable, parts]) => ({
       findable,
@@ -120,7 +120,7 @@ function ordered(matches: Matches, query: string, terms: readonly WeighedTerm[])
   const weakest = WEAKEST_SHARE * Math.max(...all.map(({ score }) => score));
   const kept =
     isShort && complete.length > 0 ? complete : all.filter(({ score, title }) => title > 0 || score >= weakest);
-  const counts = new Map<Findable['kind'], number>();
+  const counts = new Map<SearchDocument['kind'], number>();
   return kept
     .sort((one, other) => other.score - one.score || one.findable.title.localeCompare(other.findable.title, 'en'))
     .map((result) => {
@@ -134,9 +134,9 @@ function ordered(matches: Matches, query: string, terms: readonly WeighedTerm[])
 
 /** Half of a score is what the whole page has, and half is its best part, because an answer stands in one place. */
 function scoreOf(
-  { kind }: Findable,
-  parts: ReadonlyMap<IndexedPart, readonly number[]>,
-  terms: readonly WeighedTerm[],
+  { kind }: SearchDocument,
+  parts: ReadonlyMap<IndexedField, readonly number[]>,
+  terms: readonly WeightedTerm[],
   phrase: string | null,
 ): { readonly score: number; readonly coverage: number } {
   const weighed = [...parts].map(([{ role, stems }, scores]) => {
@@ -153,8 +153,8 @@ function scoreOf(
 }
 
 /** Whoever types a title, or asks what it means, wants that page, whatever the scores are. */
-function titleFit({ title, kind }: Findable, phrase: string, topic: readonly QueryTerm[]): number {
-  const stems = stemsOf(title);
+function titleFit({ title, kind }: SearchDocument, phrase: string, topic: readonly QueryTerm[]): number {
+  const stems = stemText(title);
   if (stems === phrase) return 2;
   const words = stems.trim().split(' ');
   const weights = words.map((stem, index) => topic[index]?.get(stem) ?? 0);

@@ -1,12 +1,12 @@
 /** What the search looks through. The texts of sections and concepts come from the files of their pages, to save bytes. */
 import type { DeckCard, SearchEntry } from '#content/compiled.ts';
-import { blocksOfLesson, type Lesson } from '#content/lessons/lesson.ts';
-import { plainText } from '#content/text/markup.ts';
-import { proseOf } from '#content/lessons/blocks.ts';
-import { SUMMARY_ID, textsOfSummary } from '#content/lessons/summary.ts';
+import { getLessonBlocks, type Lesson } from '#content/lessons/lesson.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { getBlockProse } from '#content/lessons/blocks.ts';
+import { SUMMARY_ID, getSummaryTexts } from '#content/lessons/summary.ts';
 import type { Concept } from '#content/reference/concept.ts';
 
-export interface Findable extends Omit<SearchEntry, 'kind' | 'texts'> {
+export interface SearchDocument extends Omit<SearchEntry, 'kind' | 'texts'> {
   readonly kind: SearchEntry['kind'] | 'card' | 'ownCard' | 'ownDeck' | 'note';
   readonly passages: readonly Passage[];
 }
@@ -24,15 +24,15 @@ interface Pages {
 }
 
 /** An entry whose page is not among `pages` is still found by its title and its keywords. */
-export function findablesOf(
+export function buildSearchDocuments(
   entries: readonly SearchEntry[],
   { sections, concepts, cards }: Pages,
-): readonly Findable[] {
+): readonly SearchDocument[] {
   const passages = new Map<string, readonly Passage[]>();
   for (const section of sections) passages.set(`/learn/${section.module}/${section.id}/`, inSection(section));
   for (const { id, meaning, summary, explanation } of concepts) {
-    const onCard = [meaning, ...Object.values(summary ?? {})].map((text) => ({ text: plainText(text) }));
-    const paragraphs = explanation.map((paragraph) => ({ id: paragraph.id, text: plainText(paragraph.text) }));
+    const onCard = [meaning, ...Object.values(summary ?? {})].map((text) => ({ text: markupToPlainText(text) }));
+    const paragraphs = explanation.map((paragraph) => ({ id: paragraph.id, text: markupToPlainText(paragraph.text) }));
     passages.set(`/concepts/${id}/`, [...onCard, ...paragraphs]);
   }
   return [
@@ -45,25 +45,25 @@ export function findablesOf(
 }
 
 function inSection(section: Lesson): readonly Passage[] {
-  const inBlocks = blocksOfLesson(section).flatMap((block) => {
-    const texts = [...proseOf(block).map(plainText), ...(block.kind === 'code' ? block.lines : [])];
+  const inBlocks = getLessonBlocks(section).flatMap((block) => {
+    const texts = [...getBlockProse(block).map(markupToPlainText), ...(block.kind === 'code' ? block.lines : [])];
     return texts.length > 0 ? [{ id: block.id, text: texts.join(block.kind === 'table' ? ' · ' : ' ') }] : [];
   });
   // The end of a section has no address, so its question leads to the last text before it.
-  const question = section.ask && `Closing question: ${plainText(section.ask.text)}`;
+  const question = section.ask && `Closing question: ${markupToPlainText(section.ask.text)}`;
   const closing = question ? inBlocks.slice(-1).map(({ id }) => ({ id, text: question })) : [];
-  const summary = textsOfSummary(section).map(plainText).join(' ');
+  const summary = getSummaryTexts(section).map(markupToPlainText).join(' ');
   return [...inBlocks, ...(summary ? [{ id: SUMMARY_ID, text: summary }] : []), ...closing];
 }
 
-function findableCard({ id, prompt, answer, note, module }: DeckCard): Findable {
+function findableCard({ id, prompt, answer, note, module }: DeckCard): SearchDocument {
   const back = [answer ?? prompt.replaceAll(/\{\{|\}\}/g, ''), note ?? ''].join(' ');
   return {
     kind: 'card',
-    title: plainText(prompt.replace(/\{\{.*\}\}/, '…')),
+    title: markupToPlainText(prompt.replace(/\{\{.*\}\}/, '…')),
     path: `/cards/?card=${id}`,
     about: module,
     words: '',
-    passages: [{ text: plainText(back).trim() }],
+    passages: [{ text: markupToPlainText(back).trim() }],
   };
 }

@@ -9,7 +9,7 @@ import { createRouter, type Router } from './router.ts';
  */
 type UpdateOutcome = 'reloading' | 'postponed' | 'wouldLose';
 
-export interface Updates {
+export interface AppUpdates {
   /** Whether a new version is ready and the learner is not in the middle of something. */
   readonly isOffered: ReadonlySignal<boolean>;
   /** Whether the learner is in the middle of something, which no reload may interrupt. */
@@ -22,7 +22,7 @@ export interface Updates {
 
 /** The navigation service that screens use, and in addition what only the app itself may use. */
 export interface AppNavigation extends NavigationService, Router {
-  readonly updates: Updates;
+  readonly updates: AppUpdates;
 }
 
 /** `prepareReload` writes what it can to the log, and resolves with whether the rest survives a reload. */

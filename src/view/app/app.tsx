@@ -1,13 +1,13 @@
 import { useEffect, useErrorBoundary, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { documentTitle } from '#view/features/page/screen.ts';
+import { formatDocumentTitle } from '#view/features/page/screen.ts';
 import { CAME_FROM } from '#device/services/device/navigation-service.ts';
 import { ServicesContext, type Services } from '#device/services/services.ts';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
-import { stylesOfPage } from '#view/ui/styles/stylesheets.ts';
+import { loadPageStyles } from '#view/ui/styles/stylesheets.ts';
 import type { AppNavigation } from './app-navigation.ts';
 import { Layout } from './layout.tsx';
 import { openPage, type Page } from './page.ts';
-import { arrive, isFolded, isFocusTaken, returnTo } from './scroll-and-focus.ts';
+import { scrollToFragment, isInClosedDetails, isFocusTaken, restorePagePosition } from './scroll-and-focus.ts';
 
 const loadErrorScreen = () => import('./error-screen.tsx').then((file) => file.ErrorScreen);
 
@@ -47,7 +47,7 @@ function Pages({ services, navigation, first }: AppProps) {
     if (path === page.path) return;
     let isCurrent = true;
     focusOnLeaving.current = document.activeElement;
-    void Promise.all([openPage(path, services.content), stylesOfPage(path)]).then(([next]) => {
+    void Promise.all([openPage(path, services.content), loadPageStyles(path)]).then(([next]) => {
       if (!isCurrent) return;
       forget();
       if (move?.isNewEntry) window.scrollTo(0, 0);
@@ -59,7 +59,7 @@ function Pages({ services, navigation, first }: AppProps) {
   }, [path]);
 
   // This runs before a screen's own effects, so one with several views can be more specific.
-  useLayoutEffect(() => void (document.title = documentTitle(page.title)), [page]);
+  useLayoutEffect(() => void (document.title = formatDocumentTitle(page.title)), [page]);
 
   useEffect(() => {
     // The new page is not ready yet, so the old one is still shown.
@@ -79,10 +79,10 @@ function Pages({ services, navigation, first }: AppProps) {
     if (isNewScreen && isFocusTaken(focusOnLeaving.current)) return;
     // Between the entries of one screen, such as those of its footnotes, the browser restores the scroll position.
     if (!isNewScreen && !move?.isNewEntry && !move?.isOtherQuery) {
-      return isFolded(fragment) ? arrive(fragment) : undefined;
+      return isInClosedDetails(fragment) ? scrollToFragment(fragment) : undefined;
     }
-    if (move?.viewpoint) return returnTo(move.viewpoint);
-    if (move || fragment) arrive(fragment);
+    if (move?.viewpoint) return restorePagePosition(move.viewpoint);
+    if (move || fragment) scrollToFragment(fragment);
   }, [page, move]);
 
   return (

@@ -1,2 +1,3 @@
 /** The path as the routes know it: without query and `index.html`, with a trailing slash. */
-export const canonical = (path: string): string => path.replace(/[?#].*$/, '').replace(/(\/+index\.html)?\/*$/, '/');
+export const toCanonicalPath = (path: string): string =>
+  path.replace(/[?#].*$/, '').replace(/(\/+index\.html)?\/*$/, '/');

@@ -1,9 +1,9 @@
-import { leftOut } from '#base/excluded-import.ts';
+import { rejectExcludedImport } from '#base/excluded-import.ts';
 import { contentFiles } from 'virtual:content';
 import { createBrowserDevice } from '#device/services/device/browser-device.ts';
 import { systemClock } from '#device/services/device/clock.ts';
-import { fetchedContent } from '#device/services/content/http-content.ts';
-import { keptText } from '#device/services/device/web-storage.ts';
+import { createHttpContentService } from '#device/services/content/http-content.ts';
+import { readWebStorage } from '#device/services/device/web-storage.ts';
 import { createJournal, type Journal } from '#device/services/journal/journal.ts';
 import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import { newToken } from '#device/storage/new-token.ts';
@@ -11,9 +11,9 @@ import type { Services } from '#device/services/services.ts';
 import { storageName } from '#device/services/device/storage-names.ts';
 import { reloadOnMissingChunk } from '#device/services/updates/chunk-reload.ts';
 import { createUpdateService, type UpdateService } from '#device/services/updates/update-service.ts';
-import { lazyProgress } from '#device/services/study/lazy-progress.ts';
+import { createLazyProgressStore } from '#device/services/study/lazy-progress.ts';
 import type { SyncControls } from '#device/services/lazy-sync.ts';
-import { lazyService } from '#device/services/lazy-service.ts';
+import { createLazyService } from '#device/services/lazy-service.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
 import { createNavigation, type AppNavigation } from './app-navigation.ts';
 import { pageAgeMs } from './page-age.ts';
@@ -30,21 +30,21 @@ export function createServices(): RunningServices {
   const update = createUpdateService(clock);
   const journal = createJournal({ name: storageName('journal'), storage: () => localStorage, newToken });
   const device = createBrowserDevice();
-  const log = lazyProgress(() =>
-    import('./open-progress.ts').then(({ openProgress }) => openProgress(device.compareLog)),
+  const log = createLazyProgressStore(() =>
+    import('./open-progress.ts').then(({ openProgressStore }) => openProgressStore(device.compareLog)),
   );
-  const images = lazyService(() =>
+  const images = createLazyService(() =>
     import('#device/storage/image-store.ts').then(({ openImageStore }) => openImageStore(storageName('imageDatabase'))),
   );
   const progress: ProgressStore = { ...log, deleteEverything: () => deleteAll(log, journal) };
-  const content = fetchedContent({
+  const content = createHttpContentService({
     files: contentFiles,
     base: import.meta.env.BASE_URL,
     fetch: (url) => fetch(url),
   });
-  const searches = lazyService(() =>
+  const searches = createLazyService(() =>
     import.meta.env.WITHOUT_LAB
-      ? leftOut()
+      ? rejectExcludedImport()
       : import('#device/services/simulation/worker-search.ts').then(({ runSearch, runProof, runPathSearch }) => ({
           run: runSearch,
           prove: runProof,
@@ -53,9 +53,10 @@ export function createServices(): RunningServices {
   );
   /** Writes what the learner has done so far to the log, because a backup and a new version must find it there. */
   const finishWriting = () => moveJournalToLog({ journal, progress, content });
-  const openBackup = () => import('./open-backup.ts').then((file) => file.openBackup(progress, content, finishWriting));
-  const backup = lazyService(async () => (await openBackup()).backup);
-  const snapshots = lazyService(async () => (await openBackup()).snapshots);
+  const openBackup = () =>
+    import('./open-backup.ts').then((file) => file.openBackupServices(progress, content, finishWriting));
+  const backup = createLazyService(async () => (await openBackup()).backup);
+  const snapshots = createLazyService(async () => (await openBackup()).snapshots);
   let sync: SyncControls | undefined;
   const openSync = async (): Promise<SyncControls> => {
     const open = await (await import('#view/features/sync/sync-entry.ts')).loadSync();
@@ -78,7 +79,7 @@ export function createServices(): RunningServices {
     searches,
     backup,
     snapshots,
-    sync: { isOn: () => keptText('localStorage', 'syncCode') !== null, open: openSync },
+    sync: { isOn: () => readWebStorage('localStorage', 'syncCode') !== null, open: openSync },
     newSeed,
   };
   return { services, navigation, update };
@@ -88,7 +89,7 @@ const newSeed = () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
 
 /** Also deletes the answers that are not in the log yet, and what older apps have kept outside it. */
 async function deleteAll(log: ProgressStore, journal: Journal): ReturnType<ProgressStore['deleteEverything']> {
-  const [{ deleteOldTexts }, { isInterrupted }] = await Promise.all([
+  const [{ deleteLegacyTexts }, { isInterrupted }] = await Promise.all([
     import('#device/services/study/legacy-texts.ts'),
     import('#device/storage/interruptible.ts'),
   ]);
@@ -96,6 +97,6 @@ async function deleteAll(log: ProgressStore, journal: Journal): ReturnType<Progr
   // After an interruption, the journal may hold answers that were given since.
   if (!deleted.ok || isInterrupted()) return deleted;
   journal.clear();
-  await deleteOldTexts();
+  await deleteLegacyTexts();
   return deleted;
 }

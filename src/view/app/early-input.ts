@@ -7,7 +7,7 @@ import { options } from 'preact';
 type Control = HTMLElement & Record<string, unknown>;
 
 /** Calls `takeOver`, which must render the app into `root`, and then repeats what the learner has done there. */
-export async function keepingEarlyInput(root: HTMLElement, takeOver: () => void): Promise<void> {
+export async function mountAndReplayInput(root: HTMLElement, takeOver: () => void): Promise<void> {
   const controls = () => [...root.querySelectorAll<Control>('input, textarea, select, details, button')];
   const before = controls();
   const entered = before.flatMap((control) => {

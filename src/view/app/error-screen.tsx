@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'preact/hooks';
 import { createBackupModel } from '#view/features/backup/backup-model.ts';
 import { BackupOutcome } from '#view/features/backup/backup-outcome.tsx';
-import { EarlierCopies } from '#view/features/backup/snapshot-list.tsx';
+import { SnapshotList } from '#view/features/backup/snapshot-list.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -32,7 +32,7 @@ export function ErrorScreen({ error }: { readonly error: Error }) {
       {copies.length > 0 && (
         <Disclosure summary="Is something missing?">
           <p>Quorum copies your progress from time to time. Restoring a copy only adds what’s missing.</p>
-          <EarlierCopies model={model} />
+          <SnapshotList model={model} />
         </Disclosure>
       )}
     </>

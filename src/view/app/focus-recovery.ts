@@ -12,7 +12,7 @@ const LOADING_MS = 300;
 let waiting: ReturnType<typeof setTimeout> | undefined;
 
 /** From now on, whatever takes the place of the focused element also takes its focus. */
-export function keepFocus(): void {
+export function startFocusRecovery(): void {
   let focused: Element | null = document.activeElement;
   const notice = () => {
     // An element that is removed keeps its claim, unlike one that the learner has left.

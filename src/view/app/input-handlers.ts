@@ -1,10 +1,10 @@
 /** What every screen needs once the learner begins to act on it, and not before. */
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { ignoreDoubleTaps } from './double-taps.ts';
-import { keepFocus } from './focus-recovery.ts';
+import { startFocusRecovery } from './focus-recovery.ts';
 
-export function watchInput(): void {
-  keepFocus();
+export function installInputHandlers(): void {
+  startFocusRecovery();
   enterFolds();
   ignoreDoubleTaps();
   followScreenKeyboard();

@@ -6,7 +6,7 @@ import { whenIdle } from '#device/services/device/when-idle.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { LiveRegion } from '#view/ui/layout/live-region.tsx';
 import { Logo } from '#view/ui/styles/logo.tsx';
-import type { Updates } from './app-navigation.ts';
+import type { AppUpdates } from './app-navigation.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import styles from './layout.module.css';
 import type { Tab } from './routes.ts';
@@ -27,7 +27,7 @@ const tabs = [
 ] as const;
 
 const loadEmptiedNotice = () =>
-  import('#view/features/backup/storage-cleared-notice.tsx').then((file) => file.EmptiedNotice);
+  import('#view/features/backup/storage-cleared-notice.tsx').then((file) => file.StorageClearedNotice);
 const loadInterruptedNotice = () =>
   import('#view/features/backup/interrupted-notice.tsx').then((file) => file.InterruptedNotice);
 const loadOfflineNotice = () => import('./offline-notice.tsx').then((file) => file.OfflineNotice);
@@ -39,7 +39,7 @@ interface LayoutProps {
   readonly tab: Tab | null;
   /** Whether the tabs are hidden. */
   readonly isFocused: boolean | undefined;
-  readonly updates: Updates;
+  readonly updates: AppUpdates;
   /** Such as "review" or "check", if the learner came from there to look something up. */
   readonly cameFrom: string | undefined;
   readonly children: ComponentChildren;
@@ -55,7 +55,7 @@ export function Layout({ tab: current, isFocused, updates, cameFrom, children }:
     function load() {
       stop();
       void import('./input-handlers.ts').then(
-        (file) => file.watchInput(),
+        (file) => file.installInputHandlers(),
         () => {},
       );
     }

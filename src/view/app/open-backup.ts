@@ -6,7 +6,7 @@ import { createSnapshotService } from '#device/services/snapshots/log-snapshots.
 import { openSnapshotCache } from '#device/services/snapshots/snapshot-cache.ts';
 import type { SnapshotService } from '#device/services/snapshots/snapshot-service.ts';
 import { storageName } from '#device/services/device/storage-names.ts';
-import { moveOldTextsToLog } from '#device/services/study/legacy-texts.ts';
+import { migrateLegacyTexts } from '#device/services/study/legacy-texts.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
 
 interface BackupServices {
@@ -18,7 +18,7 @@ interface BackupServices {
  * Creates the services that save backups and copies of this device's log. `finishWriting` writes what the learner has
  * done so far to the log.
  */
-export function openBackup(
+export function openBackupServices(
   progress: ProgressStore,
   content: ContentService,
   finishWriting: () => Promise<unknown>,
@@ -35,7 +35,7 @@ export function openBackup(
   });
   const exportBackup: BackupService['exportBackup'] = async () => {
     await finishWriting();
-    await moveOldTextsToLog({ progress, clock: systemClock });
+    await migrateLegacyTexts({ progress, clock: systemClock });
     return plain.exportBackup();
   };
   const snapshots = createSnapshotService({

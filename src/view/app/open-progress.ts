@@ -1,4 +1,4 @@
-import { forgetDays } from '#device/services/device/remembered-days.ts';
+import { clearRememberedDays } from '#device/services/device/remembered-days.ts';
 import { storageName } from '#device/services/device/storage-names.ts';
 import { browserDependencies } from '#device/storage/browser-dependencies.ts';
 import { createIndexedDbStore } from '#device/storage/indexeddb-store.ts';
@@ -6,7 +6,7 @@ import type { ProgressStore, StoreSummary } from '#device/storage/progress-store
 import { rebuildFraction } from './rebuild-fraction.ts';
 
 /** The store for this device's log. `onOpened` is called with a summary of the log each time the database is opened. */
-export function openProgress(onOpened: (log: StoreSummary) => void): ProgressStore {
+export function openProgressStore(onOpened: (log: StoreSummary) => void): ProgressStore {
   const store = createIndexedDbStore({
     ...browserDependencies,
     name: storageName('database'),
@@ -14,7 +14,7 @@ export function openProgress(onOpened: (log: StoreSummary) => void): ProgressSto
     // If there is no room for a copy of the log, the app starts without one.
     beforeUpgrade: () =>
       import('#device/services/snapshots/upgrade-snapshot.ts')
-        .then(({ keepOldLog }) => keepOldLog())
+        .then(({ snapshotBeforeUpgrade }) => snapshotBeforeUpgrade())
         .catch(console.warn),
     ...(typeof BroadcastChannel !== 'undefined' && { channel: new BroadcastChannel(storageName('channel')) }),
     upgradeInWorker: async (request) => {
@@ -33,6 +33,6 @@ export function openProgress(onOpened: (log: StoreSummary) => void): ProgressSto
       rebuildFraction.value = fraction;
     },
   });
-  store.subscribe(forgetDays);
+  store.subscribe(clearRememberedDays);
   return store;
 }

@@ -1,4 +1,4 @@
-import { MissingPart } from '#view/features/page/download-failure.tsx';
+import { DownloadFailureText } from '#view/features/page/download-failure.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { ScreenHeader } from '#view/ui/layout/screen-header.tsx';
@@ -9,7 +9,7 @@ export function PageUnavailable({ error }: { readonly error: unknown }) {
     <>
       <ScreenHeader title="Not on this device" />
       <p>
-        <MissingPart offlineWords="This page hasn’t been downloaded yet, and the network didn’t respond. Your progress is safe. Try again once you’re online." />
+        <DownloadFailureText offlineWords="This page hasn’t been downloaded yet, and the network didn’t respond. Your progress is safe. Try again once you’re online." />
       </p>
       <p>
         <small>{error instanceof Error ? error.message : String(error)}</small>

@@ -2,7 +2,7 @@
 import { h, type ComponentType, type VNode } from 'preact';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import type { Screen } from '#view/features/page/screen.ts';
-import { canonical } from './canonical-path.ts';
+import { toCanonicalPath } from './canonical-path.ts';
 import { matchRoute, type Tab } from './routes.ts';
 
 export interface Page {
@@ -46,7 +46,7 @@ async function openRoute(path: string, content: ContentService): Promise<Page | 
  * on the device since the first visit.
  */
 export async function openPage(anyPath: string, content: ContentService): Promise<Page> {
-  const path = canonical(anyPath);
+  const path = toCanonicalPath(anyPath);
   try {
     const page = await openRoute(path, content);
     if (page) return page;

@@ -1,8 +1,8 @@
 /** Asks the browser not to delete the storage as soon as the log has anything in it, however that came there. */
 import { effect, signal } from '@preact/signals';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { keepText, keptText } from '#device/services/device/web-storage.ts';
-import { isProtectionGranted } from '#view/features/saving/storage-persistence.ts';
+import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
+import { isPersistenceGranted } from '#view/features/saving/storage-persistence.ts';
 import { whenIdle } from '#device/services/device/when-idle.ts';
 import type { Services } from '#device/services/services.ts';
 
@@ -18,7 +18,7 @@ const PROMPT_GAP_MS = 30 * DAY_MS;
  * start, after an install and on each further day. While `isHeld` says that the learner is in the middle of something,
  * the request waits.
  */
-export function keepStorageProtected(services: Needed, isHeld: () => boolean): void {
+export function schedulePersistenceRequests(services: Needed, isHeld: () => boolean): void {
   const { progress, clock } = services;
   const isDue = signal(true);
   let askedAt = Number.NEGATIVE_INFINITY;
@@ -53,11 +53,11 @@ export function keepStorageProtected(services: Needed, isHeld: () => boolean): v
 
 async function askWithoutNagging({ device, clock }: Needed): Promise<void> {
   if ((await device.storage()).isPersisted) return;
-  const prompted = keptText('localStorage', 'protectionPrompted');
+  const prompted = readWebStorage('localStorage', 'protectionPrompted');
   if (prompted !== null && Math.abs(clock.now().at - Number(prompted)) < PROMPT_GAP_MS) return;
   // This is noted first, because a prompt that is ignored never answers.
-  keepText('localStorage', 'protectionPrompted', String(clock.now().at));
+  writeWebStorage('localStorage', 'protectionPrompted', String(clock.now().at));
   const startedMs = performance.now();
-  isProtectionGranted.value = await device.persist();
-  if (performance.now() - startedMs < SILENT_ANSWER_MS) keepText('localStorage', 'protectionPrompted', null);
+  isPersistenceGranted.value = await device.persist();
+  if (performance.now() - startedMs < SILENT_ANSWER_MS) writeWebStorage('localStorage', 'protectionPrompted', null);
 }

@@ -11,7 +11,7 @@ const noStorage = (): never => {
 };
 
 /** Services for rendering pages in the build, where there is no learner yet and nothing can be stored. */
-export function prerenderServices(content: ContentService): { services: Services; navigation: AppNavigation } {
+export function createPrerenderServices(content: ContentService): { services: Services; navigation: AppNavigation } {
   const navigation = createNavigation(
     { updateReady: signal(false), activate: () => Promise.resolve(), reload: () => {} },
     () => Promise.resolve(true),

@@ -6,7 +6,7 @@ let remembered = { path: '', titles: new Set<string>() };
 const titleOf = (fold: Element): string => fold.firstElementChild?.textContent ?? '';
 
 /** Call this before the page is rendered for a new width. It reopens such folds until the returned function is called. */
-export function keepFolds(): () => void {
+export function preserveOpenDetails(): () => void {
   if (remembered.path !== location.pathname) remembered = { path: location.pathname, titles: new Set() };
   const { titles } = remembered;
   const existing = new Set(document.querySelectorAll('details'));

@@ -5,9 +5,9 @@
  */
 import { afterLayout } from '#view/ui/layout/after-layout.ts';
 import { observeSize } from '#view/ui/layout/observe-size.ts';
-import { untilInput } from '#view/ui/layout/on-next-input.ts';
-import { keepFolds } from './preserve-open-details.ts';
-import { anchorIn, scrollToAnchor, type Anchor } from './scroll-anchor.ts';
+import { onNextInput } from '#view/ui/layout/on-next-input.ts';
+import { preserveOpenDetails } from './preserve-open-details.ts';
+import { findScrollAnchor, scrollToAnchor, type ScrollAnchor } from './scroll-anchor.ts';
 
 const NOTE_AFTER_MS = 100;
 /** Diagrams measure themselves and are drawn again, so the layout takes a few frames to settle. */
@@ -16,11 +16,11 @@ const SETTLING_MS = 500;
 const SELF_SCROLLING = '[data-diagram] *, [data-timeline] *, figure *, :has(> svg)';
 
 /** By scrolling element, with the most recently scrolled one last. */
-const places = new Map<Element, { readonly anchor: Anchor; readonly scrollTop: number }>();
+const places = new Map<Element, { readonly anchor: ScrollAnchor; readonly scrollTop: number }>();
 const waiting = new Set<Element>();
 let focusOutOfView: Element | null = null;
 
-export function keepPlace(): void {
+export function preserveScrollOnResize(): void {
   document.addEventListener('scroll', ({ target }) => noteSoon(target), true);
   noteSoon(document);
   let stop: (() => void) | undefined;
@@ -58,16 +58,16 @@ function note(scroller: Element): void {
   if (known?.scrollTop === scrollTop && known.anchor[0]?.part.isConnected) return;
   if (scroller.matches(SELF_SCROLLING)) return;
   places.delete(scroller);
-  if (scrollTop > 0) places.set(scroller, { anchor: anchorIn(scroller), scrollTop });
+  if (scrollTop > 0) places.set(scroller, { anchor: findScrollAnchor(scroller), scrollTop });
   const focused = document.activeElement;
   focusOutOfView = focused && !beginsInView(focused) ? focused : null;
 }
 
 function restoreUntilSettled(): () => void {
-  const stopKeepingFolds = keepFolds();
+  const stopKeepingFolds = preserveOpenDetails();
   const stopObserving = observeSize(document.body, restore);
   const timer = setTimeout(() => stop(), SETTLING_MS);
-  const stop = untilInput(() => {
+  const stop = onNextInput(() => {
     clearTimeout(timer);
     stopObserving();
     stopKeepingFolds();

@@ -1,11 +1,16 @@
 /** Decides when the coming days are remembered for the first paint of Today. */
-import { daysAhead } from '#view/screens/today/render-upcoming-days.tsx';
+import { renderUpcomingDays } from '#view/screens/today/render-upcoming-days.tsx';
 import { readFirstPaint } from '#device/services/device/first-paint.ts';
-import { areDaysKept, forgetDays, keepDays, type RememberedDay } from '#device/services/device/remembered-days.ts';
+import {
+  hasRememberedDays,
+  clearRememberedDays,
+  saveRememberedDays,
+  type RememberedDay,
+} from '#device/services/device/remembered-days.ts';
 import { whenIdle } from '#device/services/device/when-idle.ts';
 import type { Services } from '#device/services/services.ts';
 import { startScript } from '#device/services/updates/chunk-reload.ts';
-import { hasBegun } from './returning-learner.ts';
+import { hasAnyProgress } from './returning-learner.ts';
 
 /** The log has to rest this long, so that a series of changes costs the work only once. */
 const PAUSE_MS = 1_000;
@@ -14,7 +19,7 @@ const PAUSE_MS = 1_000;
  * Remembers the days now and after each change of the log. While `isHeld` says that the learner is in the middle of
  * something, that waits until they have finished or leave the app.
  */
-export function keepRememberingDays(services: Services, isHeld: () => boolean): void {
+export function startRememberingDays(services: Services, isHeld: () => boolean): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   /** Counts the changes and the runs, so that a run notices when it is outdated. */
   let latest = 0;
@@ -22,18 +27,18 @@ export function keepRememberingDays(services: Services, isHeld: () => boolean): 
   const remember = async (): Promise<void> => {
     const own = ++latest;
     // `followReturning` may still be reading the log.
-    if (!readFirstPaint().isReturning && !(await hasBegun(services.progress))) return;
+    if (!readFirstPaint().isReturning && !(await hasAnyProgress(services.progress))) return;
     const now = services.clock.now();
     const days: Record<number, RememberedDay> = {};
-    for await (const [day, html] of daysAhead(services, now)) {
+    for await (const [day, html] of renderUpcomingDays(services, now)) {
       days[day] = html;
       // A hidden page has no taps to answer, and may be ended at any moment.
       if (!document.hidden) await new Promise((resolve) => setTimeout(resolve));
       if (own !== latest) return;
     }
     if (own !== latest) return;
-    if (Object.keys(days).length === 0) forgetDays();
-    else keepDays({ app: startScript(), offset: now.offset, days });
+    if (Object.keys(days).length === 0) clearRememberedDays();
+    else saveRememberedDays({ app: startScript(), offset: now.offset, days });
   };
   const rememberIfFree = (): void => (isHeld() && !document.hidden ? rememberSoon() : void remember());
   const rememberSoon = (): void => {
@@ -48,7 +53,7 @@ export function keepRememberingDays(services: Services, isHeld: () => boolean): 
   // A page is also hidden when the learner navigates away, and must not begin a transaction then. The timer only fires
   // in a page that is still running.
   document.addEventListener('visibilitychange', () => {
-    if (document.hidden && !areDaysKept()) setTimeout(() => void remember());
+    if (document.hidden && !hasRememberedDays()) setTimeout(() => void remember());
   });
   rememberIfFree();
 }

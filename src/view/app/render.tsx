@@ -1,5 +1,5 @@
 /** Gives the build the path of every page, and each page as HTML without anything personal. */
-import { documentTitle } from '#view/features/page/screen.ts';
+import { formatDocumentTitle } from '#view/features/page/screen.ts';
 import './styles.ts';
 import { renderToStringAsync } from 'preact-render-to-string';
 import { outagePath } from '#study/progress/course/outages.ts';
@@ -7,10 +7,10 @@ import type { ContentService } from '#device/services/content/content-service.ts
 import type { Screen } from '#view/features/page/screen.ts';
 import { App } from './app.tsx';
 import { openPage } from './page.ts';
-import { prerenderServices } from './prerender-services.ts';
+import { createPrerenderServices } from './prerender-services.ts';
 import { routes } from './routes.ts';
 
-export interface Rendered {
+export interface RenderedPage {
   readonly html: string;
   readonly title: string;
   readonly description: string | undefined;
@@ -64,15 +64,15 @@ export async function pagePaths(content: ContentService): Promise<string[]> {
   ];
 }
 
-export async function render(path: string, content: ContentService): Promise<Rendered> {
-  const { services, navigation } = prerenderServices(content);
+export async function render(path: string, content: ContentService): Promise<RenderedPage> {
+  const { services, navigation } = createPrerenderServices(content);
   const first = await openPage(path, content);
   if (first.screen === null) throw new Error(`${path} has no page: ${first.title}`);
   const source = sourceOf(first.screen);
   const html = await renderToStringAsync(<App services={services} navigation={navigation} first={first} />);
   return {
     html,
-    title: path === '/' ? `Quorum: ${(await content.track()).subject}, offline` : documentTitle(first.title),
+    title: path === '/' ? `Quorum: ${(await content.track()).subject}, offline` : formatDocumentTitle(first.title),
     description: first.description,
     // A review can show nothing before it has its cards, so load the code of the store together with the page.
     chunks: path === '/review/' ? [source, store] : [source],
@@ -83,7 +83,7 @@ export async function render(path: string, content: ContentService): Promise<Ren
 const store = 'src/view/app/open-progress.ts';
 
 /** Everything on the way from Today to the first card. */
-const dailyPath: Rendered['returning'] = {
+const dailyPath: RenderedPage['returning'] = {
   chunks: [store, 'src/view/screens/today/returning.tsx', 'src/view/screens/review/review-screen.tsx'],
   remembered: ['src/view/screens/today/returning.tsx'],
   styled: [

@@ -3,9 +3,9 @@
  * has put there and where the learner was on the page. It does not know which pages exist.
  */
 import { signal, type ReadonlySignal } from '@preact/signals';
-import { CAME_FROM, href, type Address, type NavigationService } from '#device/services/device/navigation-service.ts';
-import { canonical } from './canonical-path.ts';
-import { viewpointNow, type Viewpoint } from './scroll-and-focus.ts';
+import { CAME_FROM, href, type UrlParts, type NavigationService } from '#device/services/device/navigation-service.ts';
+import { toCanonicalPath } from './canonical-path.ts';
+import { capturePagePosition, type PagePosition } from './scroll-and-focus.ts';
 
 /** A step from one history entry to another. */
 export interface HistoryMove {
@@ -15,7 +15,7 @@ export interface HistoryMove {
   /** Whether Back or Forward has led to another query of the same screen, which then shows something else. */
   readonly isOtherQuery?: boolean;
   /** Where the learner was when they left the entry that they now return to. */
-  readonly viewpoint: Viewpoint | undefined;
+  readonly viewpoint: PagePosition | undefined;
 }
 
 export interface Router extends Omit<NavigationService, 'holdUpdates'> {
@@ -41,11 +41,11 @@ interface Entry {
 }
 
 interface LeftEntry extends Entry {
-  readonly viewpoint: Viewpoint;
+  readonly viewpoint: PagePosition;
 }
 
 /** The minifier would turn the length of a constant into a number, which is wrong once an export has replaced the base path. */
-export const currentPath = (): string => canonical('/' + location.pathname.slice(href('/').length));
+export const currentPath = (): string => toCanonicalPath('/' + location.pathname.slice(href('/').length));
 
 export function createRouter(): Router {
   const lastMove = signal<HistoryMove | null>(null);
@@ -68,7 +68,7 @@ export function createRouter(): Router {
     if (!isShown(entry.path)) return;
     // Deleting first keeps the map in the order of leaving.
     leftEntries.delete(entry.state.id);
-    leftEntries.set(entry.state.id, { ...entry, viewpoint: viewpointNow(control) });
+    leftEntries.set(entry.state.id, { ...entry, viewpoint: capturePagePosition(control) });
   };
 
   /** A link that names only the path of another screen leads back to whichever query that screen was left with. */
@@ -185,7 +185,7 @@ export function createRouter(): Router {
   };
 }
 
-const address = (): Address => ({ query: location.search, fragment: location.hash.slice(1) });
+const address = (): UrlParts => ({ query: location.search, fragment: location.hash.slice(1) });
 
 /** The browser itself follows links to a fragment, to a download, out of the app or into another tab. */
 function linkWithinApp(click: MouseEvent): HTMLAnchorElement | undefined {

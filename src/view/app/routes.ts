@@ -1,5 +1,5 @@
 /** Every address of the app, and its screen. To add a screen, add its folder and an entry here. */
-import type { Params, Screen } from '#view/features/page/screen.ts';
+import type { RouteParams, Screen } from '#view/features/page/screen.ts';
 
 export type Tab = 'today' | 'learn' | 'practise' | 'you' | 'settings' | 'sync';
 
@@ -76,7 +76,7 @@ export const routes: readonly Route[] = [
     import('#view/screens/design-review/design-review-screen.tsx').then((file) => file.designReviewScreen),
   ),
   route('/search/', 'learn', () => import('#view/screens/search/search-screen.tsx').then((file) => file.searchScreen)),
-  route('/you/', 'you', () => import('#view/screens/progress/progress-screen.tsx').then((file) => file.youScreen)),
+  route('/you/', 'you', () => import('#view/screens/progress/progress-screen.tsx').then((file) => file.progressScreen)),
   route('/you/notes/', 'you', () => import('#view/screens/progress/notes-screen.tsx').then((file) => file.notesScreen)),
   route('/you/record/', 'you', () =>
     import('#view/screens/progress/course-record-screen.tsx').then((file) => file.courseRecordScreen),
@@ -128,7 +128,7 @@ function route<Data>(path: string, tab: Tab, open: () => Promise<Screen<Data>>):
  * Finds the route for a path (without the base path, with or without its trailing slash), and the values of the
  * `:names` in its pattern.
  */
-export function matchRoute(path: string): { readonly route: Route; readonly params: Params } | undefined {
+export function matchRoute(path: string): { readonly route: Route; readonly params: RouteParams } | undefined {
   const segments = segmentsOf(path);
   for (const route of routes) {
     const pattern = segmentsOf(route.path);

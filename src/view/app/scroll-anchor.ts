@@ -11,15 +11,15 @@ interface Point {
 }
 
 /** The first visible text or picture, followed by its ancestors in case the new layout replaces it. */
-export type Anchor = readonly Point[];
+export type ScrollAnchor = readonly Point[];
 
-export function anchorIn(scroller: Element): Anchor {
+export function findScrollAnchor(scroller: Element): ScrollAnchor {
   const content = scroller === document.documentElement ? document.querySelector('main') : scroller;
   return (content && search(content, scroller)) ?? [];
 }
 
 /** Returns the element that it has scrolled, which a breakpoint may have changed. */
-export function scrollToAnchor(anchor: Anchor): Element | undefined {
+export function scrollToAnchor(anchor: ScrollAnchor): Element | undefined {
   const point = anchor.find(({ part }) => isShown(part));
   const scroller = point && scrollerOf(point.part);
   if (!point || !scroller) return undefined;
@@ -29,7 +29,7 @@ export function scrollToAnchor(anchor: Anchor): Element | undefined {
   return scroller;
 }
 
-function search(parent: Element, scroller: Element): Anchor | undefined {
+function search(parent: Element, scroller: Element): ScrollAnchor | undefined {
   const parts = [...parent.childNodes].filter((node) => node instanceof Element || node instanceof Text);
   const edge = parts[0] ? readingEdge(parts[0], scroller) : 0;
   for (const part of parts) {

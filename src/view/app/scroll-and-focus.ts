@@ -1,7 +1,7 @@
 /** Sets the scroll position and the keyboard focus after a navigation. */
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { untilInput } from '#view/ui/layout/on-next-input.ts';
+import { onNextInput } from '#view/ui/layout/on-next-input.ts';
 
 /** Identifies an element on a page that will be rendered again: its name, and its index among those with that name. */
 interface Locator {
@@ -10,7 +10,7 @@ interface Locator {
 }
 
 /** Where the learner was on a page. */
-export interface Viewpoint {
+export interface PagePosition {
   readonly scrollTop: number;
   /** The folds that were open. */
   readonly folds: readonly Locator[];
@@ -33,7 +33,7 @@ const titleOf = ({ firstElementChild: summary }: Element): string =>
 const foldsNamed = (name: string): readonly HTMLDetailsElement[] =>
   foldsOnPage().filter((fold) => titleOf(fold) === name);
 
-export function viewpointNow(control: Element | null): Viewpoint {
+export function capturePagePosition(control: Element | null): PagePosition {
   const name = control ? nameOf(control) : '';
   const index = control ? controlsNamed(name).indexOf(control) : -1;
   const folds = foldsOnPage()
@@ -53,11 +53,11 @@ export const isFocusTaken = (focusOnLeaving: Element | null = null): boolean =>
 const title = (): HTMLElement | null => document.querySelector('main h1');
 
 /** Only recent browsers open a fold by themselves when a link leads into it. */
-export const isFolded = (fragment: string): boolean =>
+export const isInClosedDetails = (fragment: string): boolean =>
   Boolean(document.getElementById(fragment)?.parentElement?.closest('details:not([open])'));
 
 /** Shows the element that `fragment` names, or else the top of the page with the focus on its title. */
-export function arrive(fragment: string): void {
+export function scrollToFragment(fragment: string): void {
   const target = fragment ? document.getElementById(fragment) : null;
   for (const fold of foldsOnPage()) fold.open ||= fold !== target && fold.contains(target);
   moveFocus(target ?? title());
@@ -70,7 +70,7 @@ export function arrive(fragment: string): void {
  * appears once the screen has loaded, the title has the focus until then. What loads late also changes the height of the
  * page, so the position is held until the learner does something. Returns a function that stops this.
  */
-export function returnTo({ scrollTop, folds, control }: Viewpoint): () => void {
+export function restorePagePosition({ scrollTop, folds, control }: PagePosition): () => void {
   const find = () => (control ? (controlsNamed(control.name)[control.index] as HTMLElement | undefined) : undefined);
   /** Returns whether the control took the focus. It can't while it's missing, or hidden as part of a placeholder. */
   const restore = (): boolean => {
@@ -91,7 +91,7 @@ export function returnTo({ scrollTop, folds, control }: Viewpoint): () => void {
     wasFocused = restore();
   });
   const timer = setTimeout(() => stop(), LONGEST_WAIT_MS);
-  const stop = untilInput(() => {
+  const stop = onNextInput(() => {
     observer.disconnect();
     clearTimeout(timer);
   });

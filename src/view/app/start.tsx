@@ -1,7 +1,7 @@
 import './styles.ts';
 import { hydrate, render } from 'preact';
 import { App } from './app.tsx';
-import { keepingEarlyInput } from './early-input.ts';
+import { mountAndReplayInput } from './early-input.ts';
 import { openPage } from './page.ts';
 import { currentPath } from './router.ts';
 import { createServices } from './create-services.ts';
@@ -10,13 +10,13 @@ import { chooseStorageNames } from '#device/services/device/storage-names.ts';
 import { readFirstPaint } from '#device/services/device/first-paint.ts';
 import { skipUpdateNotes } from '#device/services/device/skip-update-notes.ts';
 import { whenIdle } from '#device/services/device/when-idle.ts';
-import { stylesOfPage } from '#view/ui/styles/stylesheets.ts';
+import { loadPageStyles } from '#view/ui/styles/stylesheets.ts';
 import { applySettings } from './apply-settings.ts';
-import { followReturning } from './returning-learner.ts';
-import { followTranslation } from './translated-text.ts';
+import { trackReturningLearner } from './returning-learner.ts';
+import { supportPageTranslation } from './translated-text.ts';
 
 /** Starts the app at the current address: takes over a prerendered page, or fills the empty shell. */
-export async function start(): Promise<void> {
+export async function startApp(): Promise<void> {
   const root = document.getElementById('app');
   if (root === null) throw new Error('index.html has no element #app');
   const base = import.meta.env.BASE_URL;
@@ -30,14 +30,14 @@ export async function start(): Promise<void> {
   const opening = openPage(currentPath(), services.content);
   // The first question can be answered without the whole stylesheet, but what follows the answer cannot be shown.
   const isFirstQuestion = !isReturning && root.matches('[data-path="/"]') && !root.querySelector('[aria-busy], font');
-  const styles = stylesOfPage(currentPath());
+  const styles = loadPageStyles(currentPath());
   let [first] = await Promise.all([opening, !isFirstQuestion && styles]);
   // A tap on a remembered step changes the address (`public/boot.js`), and Today need not be started then.
   if (first.path !== currentPath()) {
-    [first] = await Promise.all([openPage(currentPath(), services.content), stylesOfPage(currentPath())]);
+    [first] = await Promise.all([openPage(currentPath(), services.content), loadPageStyles(currentPath())]);
   }
   const app = <App services={services} navigation={navigation} first={first} />;
-  await keepingEarlyInput(root, () => {
+  await mountAndReplayInput(root, () => {
     // A prerendered page says which path it is for. The shell, which is served for any address, does not. A page
     // that the browser has translated already no longer has the nodes that Preact expects.
     if (root.dataset['path'] === first.path && !root.querySelector('font')) hydrate(app, root);
@@ -46,14 +46,14 @@ export async function start(): Promise<void> {
       render(app, root);
     }
   });
-  followTranslation(root);
+  supportPageTranslation(root);
   unfoldForPrint();
   if (!isReturning) applySettings(services);
-  followReturning(services);
+  trackReturningLearner(services);
   void moveJournalToLog(services);
   // The browser counts as idle while it waits for the database, so the chores would get in the way of the first card.
   const goOn = (): void => {
-    whenIdle(async () => (await import('./idle-tasks.ts')).startChores(services, navigation.updates.isHeld));
+    whenIdle(async () => (await import('./idle-tasks.ts')).startIdleTasks(services, navigation.updates.isHeld));
     update.register();
   };
   setTimeout(goOn, isReturning ? CHORES_AFTER_MS : 0);

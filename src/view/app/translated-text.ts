@@ -15,7 +15,7 @@ interface Rendered {
 }
 
 /** Does nearly nothing until something other than Preact has changed the nodes below `root`. */
-export function followTranslation(root: Element): void {
+export function supportPageTranslation(root: Element): void {
   /** What each element showed after the last render: texts and other elements. */
   const shown = new WeakMap<Element, readonly unknown[]>();
   let isTranslated = false;

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { Button } from '#view/ui/controls/button.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
-import type { Updates } from './app-navigation.ts';
+import type { AppUpdates } from './app-navigation.ts';
 import styles from './update-prompt.module.css';
 
 const messages = {
@@ -21,14 +21,14 @@ const SLOW_MS = 8_000;
  * Says that a new version is ready, and lets the learner decide when to reload. It can be closed, because it may cover
  * what they are reading, and then returns after the next cards or check.
  */
-export function UpdatePrompt({ updates }: { readonly updates: Pick<Updates, 'apply' | 'applyAnyway'> }) {
+export function UpdatePrompt({ updates }: { readonly updates: Pick<AppUpdates, 'apply' | 'applyAnyway'> }) {
   const [step, setStep] = useState<keyof typeof messages>('offered');
   const [isClosed, setClosed] = useState(false);
   useEffect(() => {
     const timer = step === 'switching' ? setTimeout(() => setStep('slow'), SLOW_MS) : undefined;
     return () => clearTimeout(timer);
   }, [step]);
-  const accept = async (apply: Updates['apply']): Promise<void> => {
+  const accept = async (apply: AppUpdates['apply']): Promise<void> => {
     setStep('switching');
     const outcome = await apply();
     if (outcome !== 'reloading') setStep(outcome === 'postponed' ? 'offered' : outcome);

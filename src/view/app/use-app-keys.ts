@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'preact/hooks';
-import { ignoreHeldKeys, trackClickedButton } from '#view/ui/controls/key-owner.ts';
+import { ignoreKeyRepeat, trackClickedButton } from '#view/ui/controls/key-owner.ts';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 
 /** Outside a study screen, Enter only follows links, so that it never saves or imports anything by surprise. */
@@ -13,7 +13,7 @@ const primaryButtons = [
 /** The keys that work on every screen, unless the screen has its own use for them. */
 export function useAppKeys(): void {
   useLayoutEffect(trackClickedButton, []);
-  useLayoutEffect(ignoreHeldKeys, []);
+  useLayoutEffect(ignoreKeyRepeat, []);
   useShortcuts({ Enter: () => press(primaryButtons), '/': () => press(['main [data-search]']) }, { isFallback: true });
 }
 

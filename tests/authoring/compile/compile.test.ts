@@ -9,18 +9,25 @@ import type {
   SearchFile,
   TrackIndex,
 } from '#content/compiled.ts';
-import { compile } from '#authoring/compile/compile.ts';
-import { withOptionsShuffled } from '#authoring/compile/option-order.ts';
-import { courseOf, deepen, soundFixture, soundPuzzle, soundRecord, type Fixture } from '../fixture.ts';
+import { compileFiles } from '#authoring/compile/compile.ts';
+import { shuffleCourseOptions } from '#authoring/compile/option-order.ts';
+import {
+  parseFixture,
+  addDeeperSection,
+  validFixture,
+  validPuzzle,
+  validRecord,
+  type CourseFixture,
+} from '../fixture.ts';
 
-function compiled<File>(name: string, change: (fixture: Fixture) => void = () => undefined): File {
-  const fixture = soundFixture();
+function compiled<File>(name: string, change: (fixture: CourseFixture) => void = () => undefined): File {
+  const fixture = validFixture();
   change(fixture);
-  return compile(courseOf(fixture)).get(name) as File;
+  return compileFiles(parseFixture(fixture)).get(name) as File;
 }
 
 test('a course is compiled into one file for each kind of screen', () => {
-  expect([...compile(courseOf(soundFixture())).keys()]).toEqual([
+  expect([...compileFiles(parseFixture(validFixture())).keys()]).toEqual([
     'track',
     'front',
     'module-9.1',
@@ -39,48 +46,48 @@ test('a course is compiled into one file for each kind of screen', () => {
 });
 
 test('puzzles have an index, and one file for each module with the sources and meanings that they use', () => {
-  const fixture = soundFixture();
-  fixture.puzzles.push(soundPuzzle());
-  const files = compile(courseOf(fixture));
+  const fixture = validFixture();
+  fixture.puzzles.push(validPuzzle());
+  const files = compileFiles(parseFixture(fixture));
   expect([...files.keys()].filter((name) => name.startsWith('puzzles'))).toEqual(['puzzles', 'puzzles-9.1']);
   expect(files.get('puzzles')).toMatchObject({
     puzzles: [{ id: 'both-ways-at-once', number: 1, rounds: [{ id: 'two-ferries' }] }],
   });
   const pages = files.get('puzzles-9.1') as PuzzlePages;
-  expect(pages.puzzles).toEqual(withOptionsShuffled(courseOf(fixture)).puzzles.map(({ value }) => value));
+  expect(pages.puzzles).toEqual(shuffleCourseOptions(parseFixture(fixture)).puzzles.map(({ value }) => value));
   expect(pages.meanings).toEqual({ crossing: 'Going over water' });
   expect(pages.sources.map(({ id }) => id)).toEqual(['harbour-1999']);
 });
 
 test('a round without a proof is left out, and so is a puzzle without any rounds', () => {
-  const fixture = soundFixture();
-  const puzzle = soundPuzzle();
+  const fixture = validFixture();
+  const puzzle = validPuzzle();
   delete puzzle.rounds[0]?.truth;
   fixture.puzzles.push(puzzle);
-  expect(compile(courseOf(fixture)).has('puzzles')).toBe(false);
+  expect(compileFiles(parseFixture(fixture)).has('puzzles')).toBe(false);
 });
 
 test('deeper sections have a file of their own, which devices keep last, and the check does not ask about them', () => {
-  const deeper = compiled<DeeperContent>('optional/deeper-9.1', deepen);
+  const deeper = compiled<DeeperContent>('optional/deeper-9.1', addDeeperSection);
   expect(deeper.sections.map(({ id }) => id)).toEqual(['in-the-fog']);
   expect(deeper.recallCards.map(({ id }) => id)).toEqual(['fog-hides', 'fog-lifts']);
   expect(deeper.bank.items.map(({ id }) => id)).toEqual(['who-hears-the-horn', 'what-radar-shows']);
   expect(deeper.sources.map(({ id }) => id)).toEqual(['harbour-1999']);
-  expect(compiled('check-9.1', deepen)).toEqual(compiled('check-9.1'));
+  expect(compiled('check-9.1', addDeeperSection)).toEqual(compiled('check-9.1'));
 
-  const { summary, sections } = compiled<ModuleContent>('module-9.1', deepen);
+  const { summary, sections } = compiled<ModuleContent>('module-9.1', addDeeperSection);
   expect(sections.map(({ id }) => id)).toEqual(['two-harbours']);
   expect(summary.deeper).toMatchObject([{ id: 'in-the-fog', title: 'In the fog', cards: 2 }]);
   expect({ ...summary, deeper: [] }).toEqual(compiled<ModuleContent>('module-9.1').summary);
 });
 
 test('recorded runs have a file of their own, which says where the course explains them', () => {
-  const fixture = soundFixture();
-  const { id, title, system, version, recorded } = soundRecord();
-  fixture.records.push(soundRecord());
+  const fixture = validFixture();
+  const { id, title, system, version, recorded } = validRecord();
+  fixture.records.push(validRecord());
   fixture.section.screens[1]?.blocks.push({ kind: 'record', id });
   Object.assign(fixture.concepts[1] ?? {}, { records: [id] });
-  const files = compile(courseOf(fixture));
+  const files = compileFiles(parseFixture(fixture));
   expect(files.get('optional/records')).toMatchObject({
     records: [
       {
@@ -101,7 +108,7 @@ test('recorded runs have a file of their own, which says where the course explai
 });
 
 test('a recorded run is found by its error messages and by the words that people use at work', () => {
-  const { entries } = compiled<SearchFile>('search', (fixture) => fixture.records.push(soundRecord()));
+  const { entries } = compiled<SearchFile>('search', (fixture) => fixture.records.push(validRecord()));
   const record = entries.find(({ kind }) => kind === 'record');
   const words = `${record?.words} ${record?.keywords?.join(' ')}`.split(' ');
   expect(words).toEqual(expect.arrayContaining(['deadline', 'exceeded', 'split', 'brain']));
@@ -109,9 +116,9 @@ test('a recorded run is found by its error messages and by the words that people
 });
 
 test('a module without items has no file for its check', () => {
-  const fixture = soundFixture();
+  const fixture = validFixture();
   fixture.items = [];
-  expect(compile(courseOf(fixture)).has('check-9.1')).toBe(false);
+  expect(compileFiles(parseFixture(fixture)).has('check-9.1')).toBe(false);
 });
 
 test('the index of the track sums up its modules and sections', () => {
@@ -142,13 +149,13 @@ test('cards are in the order in which they are taught, in whatever order they we
 });
 
 test('a card belongs to the section that teaches it, or if only a concept’s page does, to the first section on that concept', () => {
-  const course = courseOf(soundFixture());
+  const course = parseFixture(validFixture());
   const [module] = course.modules;
   const [section] = module?.sections ?? [];
   if (!module || !section) throw new Error('The fixture has a section.');
   const teaching = (id: string, ...concepts: string[]) => ({ ...section, value: { ...section.value, id, concepts } });
   const sections = [teaching('before', 'bridge'), teaching('first', 'crossing'), teaching('two-harbours', 'crossing')];
-  const deck = compile({ ...course, modules: [{ ...module, sections }] }).get('cards') as Deck;
+  const deck = compileFiles({ ...course, modules: [{ ...module, sections }] }).get('cards') as Deck;
   expect(deck.cards.map((card) => [card.id, card.section])).toEqual([
     ['ferry-needs-two', 'two-harbours'],
     ['reply-is-lost', 'two-harbours'],
@@ -206,8 +213,8 @@ test('the `$schema` key, which only editors need, is not compiled', () => {
 });
 
 test('a draft with references that lead nowhere can still be compiled', () => {
-  const fixture = soundFixture();
+  const fixture = validFixture();
   Object.assign(fixture.items[0] ?? {}, { teaches: 'nowhere#at-all', card: 'no-such-card' });
   Object.assign(fixture.cards[0] ?? {}, { paragraph: 'nowhere#at-all' });
-  expect(compile(courseOf(fixture)).size).toBe(14);
+  expect(compileFiles(parseFixture(fixture)).size).toBe(14);
 });

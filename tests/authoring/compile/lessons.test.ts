@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { lessonOf } from '#authoring/compile/lessons.ts';
-import { stepWithBlock, type Lesson } from '#content/lessons/lesson.ts';
-import { soundFixture, type Fixture } from '../fixture.ts';
+import { compileLesson } from '#authoring/compile/lessons.ts';
+import { findStepByBlockId, type Lesson } from '#content/lessons/lesson.ts';
+import { validFixture, type CourseFixture } from '../fixture.ts';
 import { stepsFixture } from '../steps-fixture.ts';
 
-const lessonIn = ({ section, module }: Fixture): Lesson => lessonOf(section, module);
+const lessonIn = ({ section, module }: CourseFixture): Lesson => compileLesson(section, module);
 
 /** The numbers under which the steps are saved, and then that of the cards. */
 const numbersOf = ({ steps, cardsScreen }: Lesson): readonly number[] => [
@@ -13,7 +13,7 @@ const numbersOf = ({ steps, cardsScreen }: Lesson): readonly number[] => [
 ];
 
 test('a text becomes its guess and one step for each screen, and an inserted screen shares the number before it', () => {
-  const fixture = soundFixture();
+  const fixture = validFixture();
   fixture.section.guess!.prompt = 'A ferry leaves. How many harbours does it need?';
   fixture.section.screens.splice(1, 0, { ...fixture.section.screens[1]!, id: 'inserted', isInserted: true });
   const lesson = lessonIn(fixture);
@@ -31,12 +31,12 @@ test('a text becomes its guess and one step for each screen, and an inserted scr
 });
 
 test('a text that has lost screens keeps its numbers, and a screen stands for the blocks that it replaces', () => {
-  const fixture = soundFixture();
+  const fixture = validFixture();
   fixture.section.savedScreens = 4;
   Object.assign(fixture.section.screens[1]!, { savedAs: 3, replaces: ['gone'] });
   const lesson = lessonIn(fixture);
   expect(numbersOf(lesson)).toEqual([0, 1, 3, 5]);
-  expect(stepWithBlock(lesson, 'gone')?.id).toBe('on-the-water');
+  expect(findStepByBlockId(lesson, 'gone')?.id).toBe('on-the-water');
 });
 
 test('a new step takes the number of its neighbour', () => {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { compile } from '#authoring/compile/compile.ts';
-import type { DeeperContent, ModuleContent, PuzzlePages, TrackFront, TrackIndex } from '#content/compiled.ts';
+import { compileFiles } from '#authoring/compile/compile.ts';
+import type { DeeperContent, ModuleContent, PuzzlePages, TrackFrontPage, TrackIndex } from '#content/compiled.ts';
 import type { Figure } from '#content/figures/figure.ts';
-import { pinnedCourse, pinnedFiles } from '#tests/support/pinned-course.ts';
-import { courseOf, soundFixture } from '../fixture.ts';
-import { askIn, stepsFixture } from '../steps-fixture.ts';
+import { getPinnedCourse, getPinnedFiles } from '#tests/support/pinned-course.ts';
+import { parseFixture, validFixture } from '../fixture.ts';
+import { getFixtureAsk, stepsFixture } from '../steps-fixture.ts';
 
-const course = pinnedCourse();
-const files = pinnedFiles();
+const course = getPinnedCourse();
+const files = getPinnedFiles();
 const sections = course.modules.flatMap(({ module: { value } }) => [
   ...(files.get(`module-${value.id}`) as ModuleContent).sections,
   ...(files.get(`optional/deeper-${value.id}`) as DeeperContent).sections,
@@ -46,16 +46,16 @@ test.each([
 
 test('the options of the opening question are in the same order in both files that contain it', () => {
   const ids = (track: Pick<TrackIndex, 'hook'>) => track.hook!.options.map(({ id }) => id);
-  expect(ids(files.get('track') as TrackIndex)).toEqual(ids((files.get('front') as TrackFront).track));
+  expect(ids(files.get('track') as TrackIndex)).toEqual(ids((files.get('front') as TrackFrontPage).track));
 });
 
 test('the order depends only on ids, so editing a text does not move any option', () => {
   const orderAfter = (text: string) => {
-    const fixture = soundFixture();
+    const fixture = validFixture();
     const [option] = fixture.section.guess!.options;
     if (option) option.text = text;
-    const content = compile(courseOf(fixture)).get('module-9.1') as ModuleContent;
-    return askIn({ section: content.sections[0]! }, 'choose').options.map(({ id }) => id);
+    const content = compileFiles(parseFixture(fixture)).get('module-9.1') as ModuleContent;
+    return getFixtureAsk({ section: content.sections[0]! }, 'choose').options.map(({ id }) => id);
   };
   expect(orderAfter('Another wording')).toEqual(orderAfter('And yet another one'));
 });
@@ -64,9 +64,9 @@ test('the options of a step are shuffled, unless they are amounts in their order
   const ids = ['one', 'two', 'three', 'four'];
   const orderIf = (isOrdered: true | undefined) => {
     const fixture = stepsFixture();
-    Object.assign(askIn(fixture, 'choose'), { isOrdered, options: ids.map((id) => ({ id, text: id })) });
-    const [section] = (compile(courseOf(fixture)).get('module-9.1') as ModuleContent).sections;
-    return askIn({ section: section! }, 'choose').options.map(({ id }) => id);
+    Object.assign(getFixtureAsk(fixture, 'choose'), { isOrdered, options: ids.map((id) => ({ id, text: id })) });
+    const [section] = (compileFiles(parseFixture(fixture)).get('module-9.1') as ModuleContent).sections;
+    return getFixtureAsk({ section: section! }, 'choose').options.map(({ id }) => id);
   };
   expect(orderIf(true)).toEqual(ids);
   expect(orderIf(undefined)).not.toEqual(ids);

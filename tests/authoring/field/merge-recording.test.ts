@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { differencesInFacts, renewRecord, type Recorded } from '#authoring/field/merge-recording.ts';
+import { describeFactChanges, mergeRecording, type NewRecording } from '#authoring/field/merge-recording.ts';
 import type { RecordedRun } from '#content/figures/record.ts';
 
-const recorded: Recorded = {
+const recorded: NewRecording = {
   id: 'pause',
   system: 'etcd',
   version: '3.4.23',
@@ -16,7 +16,7 @@ const recorded: Recorded = {
   ],
 };
 const written = { title: 'A pause', summary: 'A server is paused.', tryIt: ['etcdctl get x'], words: ['timeout'] };
-const { record: fresh } = renewRecord(null, recorded);
+const { record: fresh } = mergeRecording(null, recorded);
 const kept: RecordedRun = {
   ...fresh,
   ...written,
@@ -29,17 +29,17 @@ describe('a new recording of a run', () => {
       { id: 'answer', text: 'The write is accepted.' },
       { id: 'result', text: 'The result is new.' },
     ];
-    expect(differencesInFacts(recorded, recorded)).toEqual([]);
-    expect(differencesInFacts(recorded, { facts })).toEqual([
+    expect(describeFactChanges(recorded, recorded)).toEqual([]);
+    expect(describeFactChanges(recorded, { facts })).toEqual([
       'answer: was “The write is refused.”, is “The write is accepted.”',
       'result: was “not there”, is “The result is new.”',
     ]);
-    expect(differencesInFacts({ facts }, recorded)).toContain('result: was “The result is new.”, is “not there”');
+    expect(describeFactChanges({ facts }, recorded)).toContain('result: was “The result is new.”, is “not there”');
   });
 
   it('keeps what people have written, also about the second of two equal commands', () => {
     const later = recorded.steps.map((step) => ({ ...step, atMs: step.atMs + 100 }));
-    const { record, homeless } = renewRecord(kept, { ...recorded, steps: later });
+    const { record, homeless } = mergeRecording(kept, { ...recorded, steps: later });
     expect(homeless).toEqual([]);
     expect(record).toMatchObject(written);
     expect(record.steps.map(({ atMs, says, marked }) => [atMs, says, marked])).toEqual([
@@ -50,13 +50,13 @@ describe('a new recording of a run', () => {
   });
 
   it('returns a sentence whose step no longer exists, so that it is not lost silently', () => {
-    expect(renewRecord(kept, { ...recorded, steps: recorded.steps.slice(0, 2) }).homeless).toEqual(['No answer.']);
+    expect(mergeRecording(kept, { ...recorded, steps: recorded.steps.slice(0, 2) }).homeless).toEqual(['No answer.']);
   });
 
   it('widens the range of a time, and begins a new one for another version of the server', () => {
     const slower = { ...recorded, times: [{ id: 'wait', text: 'The client waited for', leastMs: 90, mostMs: 90 }] };
-    expect(renewRecord(kept, slower).record.times).toMatchObject([{ leastMs: 40, mostMs: 90 }]);
-    expect(renewRecord(kept, { ...slower, version: '3.5.0' }).record.times).toMatchObject([
+    expect(mergeRecording(kept, slower).record.times).toMatchObject([{ leastMs: 40, mostMs: 90 }]);
+    expect(mergeRecording(kept, { ...slower, version: '3.5.0' }).record.times).toMatchObject([
       { leastMs: 90, mostMs: 90 },
     ]);
   });

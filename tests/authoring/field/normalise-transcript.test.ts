@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { withPlainNames } from '#authoring/field/normalise-transcript.ts';
+import { normaliseTranscript } from '#authoring/field/normalise-transcript.ts';
 
 it('replaces identifiers and paths by names that are the same in every pass', () => {
   const transcript = (lease: string, member: string, folder: string) =>
-    withPlainNames(
+    normaliseTranscript(
       [
         { atMs: 1, who: 'client', command: 'etcdctl lease grant 4', output: [`lease ${lease} granted with TTL(4s)`] },
         { atMs: 2, who: 'client', command: `etcdctl put job mine --lease=${lease}`, output: ['OK'] },

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
-import { outcomes } from '#authoring/field/lists/expected-outputs.ts';
-import { codeBlocks, hasOwnShell, listsOfRecords } from '#authoring/field/lists/command-lists.ts';
+import { expectedListOutputs } from '#authoring/field/lists/expected-outputs.ts';
+import { readCodeBlocks, usesIsolatedShell, readRecordCommandLists } from '#authoring/field/lists/command-lists.ts';
 
-const records = listsOfRecords('.');
-const shellBlocks = codeBlocks('.').filter(({ language }) => language === 'shell');
-const lists = [...records, ...shellBlocks].filter(hasOwnShell);
-const recipes = shellBlocks.filter((block) => !hasOwnShell(block));
+const records = readRecordCommandLists('.');
+const shellBlocks = readCodeBlocks('.').filter(({ language }) => language === 'shell');
+const lists = [...records, ...shellBlocks].filter(usesIsolatedShell);
+const recipes = shellBlocks.filter((block) => !usesIsolatedShell(block));
 
 test('a record either brings its own servers or lets `npm run field` start them', () => {
-  for (const { id, lines } of records.filter((list) => !hasOwnShell(list))) {
+  for (const { id, lines } of records.filter((list) => !usesIsolatedShell(list))) {
     expect(lines).toEqual([`npm run field ${id}`]);
   }
 });
 
 test('`npm run field` knows what each list has to print', () => {
-  expect(lists.map(({ id }) => id).toSorted()).toEqual(Object.keys(outcomes).toSorted());
+  expect(lists.map(({ id }) => id).toSorted()).toEqual(Object.keys(expectedListOutputs).toSorted());
 });
 
 test.each(lists)('$id keeps to a folder, ports and servers of its own', ({ lines }) => {

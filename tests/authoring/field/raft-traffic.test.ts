@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readStream, toRaftMessage } from '#authoring/field/raft-traffic.ts';
+import { createRaftStreamReader, toRaftMessage } from '#authoring/field/raft-traffic.ts';
 
 const length = (bytes: readonly number[]): number[] => [0, 0, 0, 0, 0, 0, 0, bytes.length];
 /** Each field of a protocol buffer begins with its number and the kind of its value: 0 for numbers, 2 for bytes. */
@@ -12,7 +12,7 @@ const response = (body: readonly number[]): Buffer =>
 
 const envelope = { atMs: 7, from: 'B', to: 'C' };
 const read = (stream: string, body: readonly number[], pieceLength: number) => {
-  const reader = readStream(`GET /raft/stream/${stream}/1 HTTP/1.1`)!;
+  const reader = createRaftStreamReader(`GET /raft/stream/${stream}/1 HTTP/1.1`)!;
   const bytes = response(body);
   const pieces = Array.from({ length: Math.ceil(bytes.length / pieceLength) }, (_, index) =>
     bytes.subarray(index * pieceLength, (index + 1) * pieceLength),
@@ -41,6 +41,6 @@ describe('the Raft messages of etcd', () => {
   });
 
   it('are only looked for in the streams that carry them', () => {
-    expect(readStream('GET /version HTTP/1.1')).toBeNull();
+    expect(createRaftStreamReader('GET /version HTTP/1.1')).toBeNull();
   });
 });

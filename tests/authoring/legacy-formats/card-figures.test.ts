@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { allCards } from '#authoring/course.ts';
 import { lintCourse } from '#authoring/lint/lint-course.ts';
-import { courseOf, soundFixture } from '../fixture.ts';
+import { parseFixture, validFixture } from '../fixture.ts';
 
 /** The figure as the app gets it, from a strict course that has no issues. */
 function converted(figure: object) {
-  const fixture = soundFixture();
+  const fixture = validFixture();
   fixture.track.isStrict = true;
   Object.assign(fixture.cards[0]!, { figure });
-  const course = courseOf(fixture);
+  const course = parseFixture(fixture);
   expect(lintCourse(course).filter(({ path }) => path.includes('figure'))).toEqual([]);
   return allCards(course)[0]?.value.figure;
 }

@@ -1,32 +1,44 @@
 import { expect, test } from 'vitest';
-import { guesserScore, likesFamiliarWords, likesLongOptions, longestIsRightShare } from '#authoring/lint/guesser.ts';
+import {
+  computeGuesserScore,
+  createFamiliarWordsStrategy,
+  rankByLength,
+  computeLongestCorrectShare,
+} from '#authoring/lint/guesser.ts';
 import type { Item } from '#content/questions/item.ts';
-import { checkFolder, issuesAfter, item, paths, soundFixture, type Fixture } from '../fixture.ts';
+import {
+  checkFolder,
+  lintFixtureAfter,
+  getFixtureItem,
+  fixturePaths,
+  validFixture,
+  type CourseFixture,
+} from '../fixture.ts';
 
 /** Changes every single-choice item. Its first option is the right one. */
-const eachSingle = (fixture: Fixture, change: (item: Extract<Item, { kind: 'single' }>, index: number) => void) =>
+const eachSingle = (fixture: CourseFixture, change: (item: Extract<Item, { kind: 'single' }>, index: number) => void) =>
   fixture.items.filter((each) => each.kind === 'single').forEach(change);
 
 test('a bank needs four items for each objective', () => {
-  expect(issuesAfter(({ items }) => items.splice(0, 1))).toEqual([
+  expect(lintFixtureAfter(({ items }) => items.splice(0, 1))).toEqual([
     `${checkFolder}: the objective name-the-harbour has 3 questions on main steps and needs 4, so add 1 with "objective": "name-the-harbour"`,
   ]);
 });
 
 test('a bank needs four items for each key concept', () => {
-  expect(issuesAfter(({ items }) => items.slice(3).forEach((each) => (each.concept = 'bridge')))).toEqual([
+  expect(lintFixtureAfter(({ items }) => items.slice(3).forEach((each) => (each.concept = 'bridge')))).toEqual([
     `${checkFolder}: the concept crossing has 3 questions on main steps and needs 4, so add 1 with "concept": "crossing"`,
   ]);
 });
 
 test('at least half of a bank must apply what was learnt', () => {
-  expect(issuesAfter(({ items }) => items.slice(0, 12).forEach((each) => (each.style = 'recall')))).toEqual([
+  expect(lintFixtureAfter(({ items }) => items.slice(0, 12).forEach((each) => (each.style = 'recall')))).toEqual([
     `${checkFolder}: 11 of 23 questions describe a situation and at least half must, so write more whose "style" is "scenario", "prediction" or "decision"`,
   ]);
 });
 
 test('a learner who always picks the longest option must not pass', () => {
-  const issues = issuesAfter((fixture) =>
+  const issues = lintFixtureAfter((fixture) =>
     eachSingle(fixture, ({ options }, index) =>
       Object.assign(options[0] ?? {}, index < 8 ? { text: 'Engines ahead, gently' } : {}),
     ),
@@ -38,7 +50,7 @@ test('a learner who always picks the longest option must not pass', () => {
 });
 
 test('a learner who always picks the shortest option must not pass', () => {
-  const issues = issuesAfter((fixture) =>
+  const issues = lintFixtureAfter((fixture) =>
     eachSingle(fixture, ({ options }, index) =>
       Object.assign(options[0] ?? {}, index < 8 ? { text: 'Engines ahead' } : {}),
     ),
@@ -47,7 +59,7 @@ test('a learner who always picks the shortest option must not pass', () => {
 });
 
 test('a learner who always picks the words of the section must not pass', () => {
-  const issues = issuesAfter((fixture) =>
+  const issues = lintFixtureAfter((fixture) =>
     eachSingle(fixture, ({ options }, index) =>
       Object.assign(options[0] ?? {}, index < 8 ? { text: 'To two harbours' } : {}),
     ),
@@ -58,7 +70,7 @@ test('a learner who always picks the words of the section must not pass', () => 
 });
 
 test('a learner who always avoids the words of the section must not pass', () => {
-  const issues = issuesAfter((fixture) =>
+  const issues = lintFixtureAfter((fixture) =>
     eachSingle(fixture, ({ options }, index) => {
       if (index >= 8) return;
       Object.assign(options[1] ?? {}, { text: 'Astern to harbours' });
@@ -71,35 +83,36 @@ test('a learner who always avoids the words of the section must not pass', () =>
 });
 
 test('an item may not repeat a guess, a recall prompt or a prediction of the reading, or another item', () => {
-  const asked = (prompt: string) => issuesAfter((fixture) => (item(fixture, 'ordering').prompt = prompt));
+  const asked = (prompt: string) =>
+    lintFixtureAfter((fixture) => (getFixtureItem(fixture, 'ordering').prompt = prompt));
   expect(asked('How many **harbours** does the ferry need?')).toEqual([
-    `${paths.items}: items[17].prompt: it asks the same as the guess of two-harbours`,
+    `${fixturePaths.items}: items[17].prompt: it asks the same as the guess of two-harbours`,
   ]);
   expect(asked('North hears nothing. What was lost?')).toEqual([
-    `${paths.items}: items[17].prompt: it asks the same as the recall card reply-is-lost`,
+    `${fixturePaths.items}: items[17].prompt: it asks the same as the recall card reply-is-lost`,
   ]);
   expect(asked('Who hears of it?')).toEqual([
-    `${paths.items}: items[17].prompt: it asks the same as the prediction of two-harbours#letter-and-reply`,
+    `${fixturePaths.items}: items[17].prompt: it asks the same as the prediction of two-harbours#letter-and-reply`,
   ]);
   expect(asked('Compute the speed of the current.')).toEqual([
-    `${paths.items}: items[19].prompt: it asks the same as the item steps-of-mooring`,
+    `${fixturePaths.items}: items[19].prompt: it asks the same as the item steps-of-mooring`,
   ]);
 });
 
 test('a strategy that cannot tell options apart scores by chance', () => {
-  const { items } = soundFixture();
-  expect(guesserScore(items, () => 0)).toBeCloseTo(1 / 3);
+  const { items } = validFixture();
+  expect(computeGuesserScore(items, () => 0)).toBeCloseTo(1 / 3);
   expect(
-    guesserScore(
+    computeGuesserScore(
       items,
-      likesFamiliarWords(() => new Set()),
+      createFamiliarWordsStrategy(() => new Set()),
     ),
   ).toBeCloseTo(1 / 3);
 });
 
 test('a bank without single-choice items has no score for guessing', () => {
-  const items = soundFixture().items.filter((each) => each.kind === 'ordering');
-  expect([guesserScore(items, likesLongOptions), longestIsRightShare(items)]).toEqual([null, null]);
+  const items = validFixture().items.filter((each) => each.kind === 'ordering');
+  expect([computeGuesserScore(items, rankByLength), computeLongestCorrectShare(items)]).toEqual([null, null]);
 });
 
 test.each([
@@ -109,7 +122,7 @@ test.each([
 ])(
   'of %i questions, the longest option is right in %i, and whether that is reported is %s',
   (size, long, isReported) => {
-    const issues = issuesAfter((fixture) => {
+    const issues = lintFixtureAfter((fixture) => {
       fixture.items = fixture.items.filter(({ kind }) => kind === 'single').slice(0, size);
       eachSingle(fixture, ({ options }, index) => (options[index < long ? 0 : 1]!.text = 'Engines ahead, gently'));
     });

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { isYesNo, longestList } from '#authoring/lint/card-rules.ts';
-import { issuesAfter, paths } from '../fixture.ts';
+import { isYesNoQuestion, measureLongestList } from '#authoring/lint/card-rules.ts';
+import { lintFixtureAfter, fixturePaths } from '../fixture.ts';
 
-const issuesOf = (card: object) => issuesAfter(({ cards }) => Object.assign(cards[1] ?? {}, card));
-const at = (path: string, reason: string) => `${paths.cards}: cards[1].${path}: ${reason}`;
+const issuesOf = (card: object) => lintFixtureAfter(({ cards }) => Object.assign(cards[1] ?? {}, card));
+const at = (path: string, reason: string) => `${fixturePaths.cards}: cards[1].${path}: ${reason}`;
 
 describe('a card must ask for a single fact', () => {
   test.each([
@@ -27,7 +27,7 @@ test.each([
   ['What is lost?', 'No one knows.', false],
   ['Who decides?', 'Nodes, by a majority.', false],
 ])('whether “%s” with the answer “%s” is a yes-or-no question: %s', (prompt, answer, expected) =>
-  expect(isYesNo(prompt, answer)).toBe(expected),
+  expect(isYesNoQuestion(prompt, answer)).toBe(expected),
 );
 
 test.each([
@@ -37,7 +37,7 @@ test.each([
   ['Fog, tide, wind or night.', 4],
   ['Late, because of fog, which lifted.', 1],
   ['fog; tide; wind; night', 4],
-])('“%s” has a list of %i', (text, count) => expect(longestList(text)).toBe(count));
+])('“%s” has a list of %i', (text, count) => expect(measureLongestList(text)).toBe(count));
 
 describe('a sequence must fit below the answer', () => {
   const note = { at: 'ferry', label: 'waits' };

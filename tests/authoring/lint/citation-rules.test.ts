@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
-import { measuredIn, unsourced as looksMeasured } from '#authoring/lint/measured-numbers.ts';
-import { issuesAfter, paths, type Fixture } from '../fixture.ts';
+import { findMeasuredNumber, describeUnsourcedNumber as looksMeasured } from '#authoring/lint/measured-numbers.ts';
+import { lintFixtureAfter, fixturePaths, type CourseFixture } from '../fixture.ts';
 
-const block = (fixture: Fixture, index: number) => fixture.section.screens[1]?.blocks[index] ?? {};
+const block = (fixture: CourseFixture, index: number) => fixture.section.screens[1]?.blocks[index] ?? {};
 
 describe('a claim must name its source:', () => {
-  const cases: readonly (readonly [string, (fixture: Fixture) => void, string])[] = [
+  const cases: readonly (readonly [string, (fixture: CourseFixture) => void, string])[] = [
     [
       'an incident',
       (all) => Object.assign(block(all, 1), { text: 'A ferry waited.' }),
-      `${paths.section}: screens[1].blocks[1].text: an incident needs a source, so cite one from sources/ as [@source-id]`,
+      `${fixturePaths.section}: screens[1].blocks[1].text: an incident needs a source, so cite one from sources/ as [@source-id]`,
     ],
     [
       'a number in a list',
       (all) => Object.assign(block(all, 2), { items: ['The tide rises about 3 m', 'The wind'] }),
-      `${paths.section}: screens[1].blocks[2]: ${looksMeasured('about 3')}`,
+      `${fixturePaths.section}: screens[1].blocks[2]: ${looksMeasured('about 3')}`,
     ],
     [
       'a number in a table',
@@ -26,56 +26,56 @@ describe('a claim must name its source:', () => {
             ['Sea', '300 m'],
           ],
         }),
-      `${paths.section}: screens[1].blocks[3]: ${looksMeasured('12.5')}`,
+      `${fixturePaths.section}: screens[1].blocks[3]: ${looksMeasured('12.5')}`,
     ],
     [
       'the opening case',
       ({ module }) => (module.openingCase = { title: 'Fog', text: ['A ferry waited.'] }),
-      `${paths.module}: openingCase.text: an incident needs a source, so cite one from sources/ as [@source-id]`,
+      `${fixturePaths.module}: openingCase.text: an incident needs a source, so cite one from sources/ as [@source-id]`,
     ],
     [
       'a did-you-know',
       ({ module }) => (module.didYouKnow = [{ id: 'horns', text: 'Fog horns carry far.' }]),
-      `${paths.module}: didYouKnow[0].text: a surprising fact needs a source, so cite one from sources/ as [@source-id]`,
+      `${fixturePaths.module}: didYouKnow[0].text: a surprising fact needs a source, so cite one from sources/ as [@source-id]`,
     ],
     [
       'a number in a mistake',
       ({ module }) => (module.mistakes = [{ id: 'rare', said: 'Rare.', instead: 'It is usually 9 days.' }]),
-      `${paths.module}: mistakes[0].instead: ${looksMeasured('usually 9')}`,
+      `${fixturePaths.module}: mistakes[0].instead: ${looksMeasured('usually 9')}`,
     ],
     [
       'a number in a takeaway',
       ({ module }) => (module.takeaways = [{ id: 'wait', text: 'Wait about 10 minutes.' }]),
-      `${paths.module}: takeaways[0].text: ${looksMeasured('about 10')}`,
+      `${fixturePaths.module}: takeaways[0].text: ${looksMeasured('about 10')}`,
     ],
     [
       'a number on the front page',
       ({ track }) => (track.exactly = ['It is 9 %.']),
-      `${paths.track}: exactly[0]: ${looksMeasured('9 %')}`,
+      `${fixturePaths.track}: exactly[0]: ${looksMeasured('9 %')}`,
     ],
     [
       'a number in a trap',
       ({ questions }) => Object.assign(questions[0] ?? {}, { traps: ['It lasted until 1999.'] }),
-      `${paths.questions}: questions[0].traps[0]: ${looksMeasured('1999')}`,
+      `${fixturePaths.questions}: questions[0].traps[0]: ${looksMeasured('1999')}`,
     ],
     [
       'a number on a concept’s page',
       ({ concepts }) =>
         Object.assign(concepts[0] ?? {}, { explanation: [{ id: 'water-between', text: 'It is nearly 9 km.' }] }),
-      `${paths.concepts}: concepts[0].explanation[0].text: ${looksMeasured('nearly 9')}`,
+      `${fixturePaths.concepts}: concepts[0].explanation[0].text: ${looksMeasured('nearly 9')}`,
     ],
     [
       'a card with a number',
       ({ cards }) => Object.assign(cards[2] ?? {}, { answer: 'Because of about 9 km of water.' }),
-      `${paths.cards}: cards[2].sources: ${looksMeasured('about 9')}`,
+      `${fixturePaths.cards}: cards[2].sources: ${looksMeasured('about 9')}`,
     ],
     [
       'a card on a cited paragraph',
       ({ cards }) => Object.assign(cards[1] ?? {}, { sources: [] }),
-      `${paths.cards}: cards[1].sources: its paragraph cites harbour-1999, so the card needs a source too`,
+      `${fixturePaths.cards}: cards[1].sources: its paragraph cites harbour-1999, so the card needs a source too`,
     ],
   ];
-  test.each(cases)('%s', (_, plant, issue) => expect(issuesAfter(plant)).toEqual([issue]));
+  test.each(cases)('%s', (_, plant, issue) => expect(lintFixtureAfter(plant)).toEqual([issue]));
 });
 
 test.each([
@@ -86,7 +86,7 @@ test.each([
   ['The leader sends one every 100 ms by default.', '100 ms by default'],
   ['Roblox was down for 73 hours.', 'Roblox was down for 73'],
   ['Seen on etcd 3.4.23.', '3.4.23'],
-])('“%s” looks measured, because of “%s”', (text, sign) => expect(measuredIn(text)).toBe(sign));
+])('“%s” looks measured, because of “%s”', (text, sign) => expect(findMeasuredNumber(text)).toBe(sign));
 
 test.each([
   'The lock expires after 30 seconds, and Client 2 gets it.',
@@ -96,4 +96,4 @@ test.each([
   'See module 5.2.',
   'At p99.9 over HTTP/2, S3 answers with 409.',
   'Set `limit=10.5`.',
-])('“%s” is an example, or no number at all', (text) => expect(measuredIn(text)).toBeUndefined());
+])('“%s” is an example, or no number at all', (text) => expect(findMeasuredNumber(text)).toBeUndefined());

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { issueLine } from '#authoring/issue.ts';
-import { claimIssues } from '#authoring/lint/claim-rules.ts';
-import { claimsCannotBeGuessed } from '#authoring/lint/guessable-claims.ts';
-import type { Known } from '#authoring/lint/lint-index.ts';
-import { roundIssues } from '#authoring/prove/puzzle-issues.ts';
-import { repeatWarnings } from '#authoring/prove/repeated-rounds.ts';
+import { formatIssue } from '#authoring/issue.ts';
+import { checkRoundClaim } from '#authoring/lint/claim-rules.ts';
+import { checkGuessableClaims } from '#authoring/lint/guessable-claims.ts';
+import type { LintIndex } from '#authoring/lint/lint-index.ts';
+import { checkRoundGame } from '#authoring/prove/puzzle-issues.ts';
+import { findRepeatedRoundWarnings } from '#authoring/prove/repeated-rounds.ts';
 import type { Course } from '#authoring/course.ts';
 import type { Claim, Round } from '#content/puzzles/puzzle.ts';
 import { puzzleWithClaims } from '#tests/support/fixture-puzzle.ts';
-import { courseOf, issuesAfter, soundFixture, soundPuzzle } from '../fixture.ts';
+import { parseFixture, lintFixtureAfter, validFixture, validPuzzle } from '../fixture.ts';
 
 type Claimed = Round & { readonly claim: Claim };
 const [, possible, impossible] = puzzleWithClaims.rounds as unknown as [Claimed, Claimed, Claimed];
@@ -21,7 +21,7 @@ const [first, second, third] = possible.claim.rules as [Claim['rules'][0], Claim
 
 function issuesOf(value: Claimed): string {
   const round = { file: '', path: '', value };
-  return [...claimIssues(round, value.claim), ...roundIssues(round)].map(issueLine).join('\n');
+  return [...checkRoundClaim(round, value.claim), ...checkRoundGame(round)].map(formatIssue).join('\n');
 }
 
 test('sound claims have no issues', () => expect([possible, impossible].map(issuesOf)).toEqual(['', '']));
@@ -44,13 +44,14 @@ test.each<[string, Claimed]>([
 ])('the check says “%s”', (said, round) => expect(issuesOf(round)).toContain(said));
 
 const courseWith = (rounds: Round[]): Course => ({
-  ...courseOf(soundFixture()),
+  ...parseFixture(validFixture()),
   puzzles: [{ file: 'puzzle', path: '', value: { ...puzzleWithClaims, rounds } }],
 });
 
 describe('over a whole course', () => {
   const six = (round: Round): Round[] => Array.from({ length: 6 }, () => round);
-  const said = (rounds: Round[]) => claimsCannotBeGuessed(courseWith(rounds), {} as Known).map(({ reason }) => reason);
+  const said = (rounds: Round[]) =>
+    checkGuessableClaims(courseWith(rounds), {} as LintIndex).map(({ reason }) => reason);
 
   test('the right rule is not always the changed one, the longest or the shortest', () => {
     expect(said([...six(impossible), ...six(possible)])).toEqual([]);
@@ -66,7 +67,7 @@ describe('over a whole course', () => {
     const rules = [{ text: 'Each try carries its key' }, { ...second }, { ...third }];
     const course = courseWith(six({ ...withClaim(impossible, { rules }), guide: {} }));
     const strict = { ...course, track: { ...course.track, value: { ...course.track.value, isStrict: true as const } } };
-    const saidOf = (each: Course) => claimsCannotBeGuessed(each, {} as Known).map(({ reason }) => reason);
+    const saidOf = (each: Course) => checkGuessableClaims(each, {} as LintIndex).map(({ reason }) => reason);
     expect(saidOf(strict).join()).toMatch(
       /least budget-like rule is right in 6 of 6.*most familiar rule is right in 6/,
     );
@@ -83,16 +84,16 @@ describe('over a whole course', () => {
 
 test('a round that repeats the solution before it gets a warning, unless it is optional', () => {
   const again = { ...possible, id: 'again' };
-  expect(repeatWarnings(courseWith([possible, impossible, again]))).toMatchObject([{ path: 'rounds[2]' }]);
-  expect(repeatWarnings(courseWith([possible, { ...again, isOptional: true }]))).toEqual([]);
+  expect(findRepeatedRoundWarnings(courseWith([possible, impossible, again]))).toMatchObject([{ path: 'rounds[2]' }]);
+  expect(findRepeatedRoundWarnings(courseWith([possible, { ...again, isOptional: true }]))).toEqual([]);
 });
 
 test('a round for which another stands in has to stay as an extra one', () => {
   const issuesWith = (old: Partial<Round>) =>
-    issuesAfter(({ puzzles }) => {
-      const round = soundPuzzle().rounds[0]!;
+    lintFixtureAfter(({ puzzles }) => {
+      const round = validPuzzle().rounds[0]!;
       puzzles.push({
-        ...soundPuzzle(),
+        ...validPuzzle(),
         rounds: [
           { ...round, id: 'new', replaces: round.id },
           { ...round, ...old },
@@ -104,9 +105,9 @@ test('a round for which another stands in has to stay as an extra one', () => {
 });
 
 test('a strict course has no round with reasons', () => {
-  const issues = issuesAfter(({ puzzles, track }) => {
+  const issues = lintFixtureAfter(({ puzzles, track }) => {
     track.isStrict = true;
-    puzzles.push(soundPuzzle());
+    puzzles.push(validPuzzle());
   });
   expect(issues).toContainEqual(expect.stringContaining('rounds[0]: in a strict course, every round has a claim'));
 });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { compile } from '#authoring/compile/compile.ts';
-import { issueLine } from '#authoring/issue.ts';
-import { warningsOf } from '#authoring/lint/warnings.ts';
+import { compileFiles } from '#authoring/compile/compile.ts';
+import { formatIssue } from '#authoring/issue.ts';
+import { findAdvisoryWarnings } from '#authoring/lint/warnings.ts';
 import type { DesignPages, OutagePages } from '#content/compiled.ts';
-import type { DesignText, Incident } from '#content/simulations/design.ts';
-import { courseOf, designPath, issuesAfter, soundFixture } from '../fixture.ts';
+import type { DesignText, LegacyIncident } from '#content/simulations/design.ts';
+import { parseFixture, designPath, lintFixtureAfter, validFixture } from '../fixture.ts';
 
 const file = designPath('retry');
 const sound: DesignText = {
@@ -17,14 +17,15 @@ const sound: DesignText = {
   leavesOut: ['The ferry never sinks.'],
   lessons: { twice: 'two-harbours' },
 };
-const issuesWith = (change: Partial<DesignText>) => issuesAfter(({ designs }) => designs.push({ ...sound, ...change }));
+const issuesWith = (change: Partial<DesignText>) =>
+  lintFixtureAfter(({ designs }) => designs.push({ ...sound, ...change }));
 
 test('sound prose has no issues', () => {
   expect(issuesWith({})).toEqual([]);
 });
 
 test('a model without advice, as earlier courses have it, gets a warning', () => {
-  expect(warningsOf(courseOf({ ...soundFixture(), designs: [sound] })).map(issueLine)).toEqual([
+  expect(findAdvisoryWarnings(parseFixture({ ...validFixture(), designs: [sound] })).map(formatIssue)).toEqual([
     `${file}: advice: this model lists no changes, so its page has no other set-up to compare`,
   ]);
 });
@@ -34,8 +35,8 @@ test('a change that says how a team operates, as earlier courses have it, gets a
   const advice = [
     { id: 'hold', title: 'Hold it', against: ['lostData'], cases, why: '[@harbour-1999]', price: 'Slow.' },
   ];
-  const course = courseOf({ ...soundFixture(), designs: [{ ...sound, id: 'redis', advice }] });
-  expect(warningsOf(course).map(issueLine)).toEqual([
+  const course = parseFixture({ ...validFixture(), designs: [{ ...sound, id: 'redis', advice }] });
+  expect(findAdvisoryWarnings(course).map(formatIssue)).toEqual([
     `${designPath('redis')}: advice[0].cases: a case that sets “restart” says how a team operates its servers, so it is never shown`,
   ]);
 });
@@ -57,14 +58,14 @@ test('a rule needs a source that exists, and a lesson must exist', () => {
 });
 
 test('the compiled prose has its sources and the addresses of its lessons, and a course without any has no file', () => {
-  expect(compile(courseOf(soundFixture())).has('optional/designs')).toBe(false);
-  const files = compile(courseOf({ ...soundFixture(), designs: [sound] }));
+  expect(compileFiles(parseFixture(validFixture())).has('optional/designs')).toBe(false);
+  const files = compileFiles(parseFixture({ ...validFixture(), designs: [sound] }));
   const { designs, sources } = files.get('optional/designs') as DesignPages;
   expect(designs[0]?.lessons).toEqual({ twice: { path: '/learn/9.1/two-harbours/', title: 'Two harbours' } });
   expect(sources.map(({ id }) => id)).toEqual(['harbour-1999']);
 });
 
-const incident: Incident = {
+const incident: LegacyIncident = {
   id: 'two-tickets',
   title: 'Two tickets for one seat',
   summary: 'The office is slow to answer.',
@@ -80,7 +81,7 @@ const incident: Incident = {
   leavesOut: ['The ferry was late.'],
 };
 
-test.each<[Partial<Incident>, string]>([
+test.each<[Partial<LegacyIncident>, string]>([
   [
     { reported: { retries: '9' } },
     'id: the model refuses this: “9” isn’t available for “Retries” in this configuration.',
@@ -106,7 +107,7 @@ test('an incident is sound only once under its id', () => {
 test('an incident of an earlier release becomes an outage, and the search says which of its changes help', () => {
   const useless = { change: 'Ask more often.', settings: { retries: '3' }, why: 'Each attempt books a seat.' };
   const incidents = [{ ...incident, changes: [...incident.changes, useless] }];
-  const files = compile(courseOf({ ...soundFixture(), designs: [{ ...sound, incidents }] }));
+  const files = compileFiles(parseFixture({ ...validFixture(), designs: [{ ...sound, incidents }] }));
   expect((files.get('optional/designs') as DesignPages).designs[0]?.outages).toMatchObject([{ id: 'two-tickets' }]);
   expect((files.get('optional/outages') as OutagePages).outages).toMatchObject([
     {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { issuesAfter, paths } from '../fixture.ts';
+import { lintFixtureAfter, fixturePaths } from '../fixture.ts';
 
 const withCover = (cover: object) =>
-  issuesAfter(({ module }) => void Object.assign(module, { cover: { meaning: 'A ferry crosses.', ...cover } }));
+  lintFixtureAfter(({ module }) => void Object.assign(module, { cover: { meaning: 'A ferry crosses.', ...cover } }));
 const ferry = { id: 'ferry', at: [200, 50] };
 
 test('a wire may join nodes and points', () => {
@@ -11,8 +11,8 @@ test('a wire may join nodes and points', () => {
 
 test('a drawing is refused with every node that is missing, repeated or off the canvas', () => {
   expect(withCover({ nodes: [{ ...ferry, at: [20, 50] }, ferry], wires: [{ from: 'ferry', to: 'pier' }] })).toEqual([
-    `${paths.module}: cover.nodes[1].id: the drawing already has a node ferry`,
-    `${paths.module}: cover.nodes[1].at: the canvas is 160 wide, unless the drawing has isWide`,
-    `${paths.module}: cover.wires[0].to: the drawing has no node pier`,
+    `${fixturePaths.module}: cover.nodes[1].id: the drawing already has a node ferry`,
+    `${fixturePaths.module}: cover.nodes[1].at: the canvas is 160 wide, unless the drawing has isWide`,
+    `${fixturePaths.module}: cover.wires[0].to: the drawing has no node pier`,
   ]);
 });

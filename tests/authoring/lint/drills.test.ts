@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import type { FamilySummary } from '#content/compiled.ts';
+import type { DrillFamilySummary } from '#content/compiled.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { deepen, issuesAfter, soundFamily } from '../fixture.ts';
+import { addDeeperSection, lintFixtureAfter, validDrillFamily } from '../fixture.ts';
 
-const check = (change: Partial<FamilySummary>) =>
-  issuesAfter((fixture) => {
-    deepen(fixture);
-    fixture.drills.push({ ...soundFamily(), ...change });
+const check = (change: Partial<DrillFamilySummary>) =>
+  lintFixtureAfter((fixture) => {
+    addDeeperSection(fixture);
+    fixture.drills.push({ ...validDrillFamily(), ...change });
   });
 
 test('a family that fits the course is compiled into the deck and into the bank of its module', async () => {
   expect(check({})).toEqual([]);
-  const content = fixtureContent(({ drills }) => drills.push({ ...soundFamily(), concept: 'bridge' }));
+  const content = fixtureContent(({ drills }) => drills.push({ ...validDrillFamily(), concept: 'bridge' }));
   expect((await content.deck()).drills).toHaveLength(1);
   expect(await content.check('9.1')).toMatchObject({
     drills: [{ id: 'compare-vectors' }],
@@ -25,7 +25,7 @@ test('a deeper section may teach a family that stays out of the checks', () => {
   expect(check({ teaches: 'in-the-fog#depths', isPracticeOnly: true })).toEqual([]);
 });
 
-test.each<[Partial<FamilySummary>, string]>([
+test.each<[Partial<DrillFamilySummary>, string]>([
   [{ module: '9.2' }, 'module: there is no module 9.2'],
   [{ objective: 'swim' }, 'objective: module 9.1 has no objective swim'],
   [{ concept: 'tunnel' }, 'concept: there is no concept tunnel'],

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { digestOfLines } from '#authoring/lint/code-rules.ts';
-import type { Code } from '#content/lessons/section.ts';
-import { filler, issuesAfter, paths } from '../fixture.ts';
+import { hashCodeLines } from '#authoring/lint/code-rules.ts';
+import type { CodeSnippetBlock } from '#content/lessons/section.ts';
+import { fillerText, lintFixtureAfter, fixturePaths } from '../fixture.ts';
 
-const issuesWithCode = (checked: Code['checked'], lines = ['tide --now']) =>
-  issuesAfter(({ section }) =>
+const issuesWithCode = (checked: CodeSnippetBlock['checked'], lines = ['tide --now']) =>
+  lintFixtureAfter(({ section }) =>
     Object.assign(section.screens[1] ?? {}, {
       atWork: [{ kind: 'code', id: 'tide', checked, language: 'shell', lines }],
     }),
   );
 
 test('code may say that it was run only while its lines are those that were run', () => {
-  const run = { how: 'run', version: 'tide 1.0', digest: digestOfLines(['tide --now']) } as const;
-  const stale = `${paths.section}: screens[1].atWork[0].checked: these lines have not been run; npm run field -- --blocks --write runs them`;
+  const run = { how: 'run', version: 'tide 1.0', digest: hashCodeLines(['tide --now']) } as const;
+  const stale = `${fixturePaths.section}: screens[1].atWork[0].checked: these lines have not been run; npm run field -- --blocks --write runs them`;
   expect(issuesWithCode(run)).toEqual([]);
   expect(issuesWithCode(run, ['tide --later'])).toEqual([stale]);
   expect(issuesWithCode({ how: 'run' })).toEqual([stale]);
@@ -20,13 +20,13 @@ test('code may say that it was run only while its lines are those that were run'
 
 test('code that was only read names a source that exists', () => {
   expect(issuesWithCode({ how: 'read', version: 'tide 1.0', source: 'lost' })).toEqual([
-    `${paths.section}: screens[1].atWork[0].checked.source: there is no source lost`,
+    `${fixturePaths.section}: screens[1].atWork[0].checked.source: there is no source lost`,
   ]);
 });
 
 test('nothing that a card, a question or the guess needs may be folded', () => {
-  const issues = issuesAfter(({ section, cards, items }) => {
-    Object.assign(section.screens[1] ?? {}, { atWork: [{ kind: 'paragraph', id: 'aside', text: filler(300) }] });
+  const issues = lintFixtureAfter(({ section, cards, items }) => {
+    Object.assign(section.screens[1] ?? {}, { atWork: [{ kind: 'paragraph', id: 'aside', text: fillerText(300) }] });
     Object.assign(cards[0] ?? {}, { paragraph: 'two-harbours#aside' });
     Object.assign(items[0] ?? {}, { teaches: 'two-harbours#aside' });
     section.guess!.answeredBy = 'aside';

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { builtInHues, surfaces } from '#authoring/hues.ts';
-import { issuesAfter, paths } from '../fixture.ts';
+import { builtInHues, surfaceColours } from '#authoring/hues.ts';
+import { lintFixtureAfter, fixturePaths } from '../fixture.ts';
 
 const withRust = (light: string, dark: string) =>
-  issuesAfter(({ track, module }) => {
+  lintFixtureAfter(({ track, module }) => {
     track.hues = [{ id: 'rust', light, dark }];
     module.hue = 'rust';
   });
@@ -14,15 +14,15 @@ test('a module may have a colour that its course defines', () => {
 });
 
 test('a colour that does not exist is refused with those that do', () => {
-  expect(issuesAfter(({ module }) => void (module.hue = 'rust'))).toEqual([
-    `${paths.module}: hue: there is no hue rust; choose one of amber, indigo, teal, plum, or add it to hues in track.json`,
+  expect(lintFixtureAfter(({ module }) => void (module.hue = 'rust'))).toEqual([
+    `${fixturePaths.module}: hue: there is no hue rust; choose one of amber, indigo, teal, plum, or add it to hues in track.json`,
   ]);
 });
 
 test('a colour in which text cannot be read is refused', () => {
   expect(withRust('#faf8f3', '#15161a')).toEqual([
-    `${paths.track}: hues[0].light: its contrast is 1 and text needs 4.5, so choose a darker colour`,
-    `${paths.track}: hues[0].dark: its contrast is 1 and text needs 4.5, so choose a lighter colour`,
+    `${fixturePaths.track}: hues[0].light: its contrast is 1 and text needs 4.5, so choose a darker colour`,
+    `${fixturePaths.track}: hues[0].dark: its contrast is 1 and text needs 4.5, so choose a lighter colour`,
   ]);
 });
 
@@ -30,6 +30,6 @@ test('the check knows the same hues and backgrounds as the stylesheet', () => {
   const css = readFileSync('src/view/ui/styles/tokens.css', 'utf8');
   expect([...css.matchAll(/\[data-hue='(\w+)'\]/g)].map(([, name]) => name)).toEqual(builtInHues);
   for (const [index, name] of ['paper', 'sheet', 'sunk'].entries()) {
-    expect(css).toContain(`--${name}: light-dark(${surfaces.light[index]}, ${surfaces.dark[index]});`);
+    expect(css).toContain(`--${name}: light-dark(${surfaceColours.light[index]}, ${surfaceColours.dark[index]});`);
   }
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { issuesAfter } from '../fixture.ts';
+import { lintFixtureAfter } from '../fixture.ts';
 
 test('a sound course has no issues', () => {
-  expect(issuesAfter(() => undefined)).toEqual([]);
+  expect(lintFixtureAfter(() => undefined)).toEqual([]);
 });

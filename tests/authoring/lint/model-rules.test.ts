@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { Model, ModelsBlock } from '#content/reference/models.ts';
-import { proseWords } from '#content/lessons/blocks.ts';
-import { workloadOf } from '#authoring/reading-time.ts';
-import { issuesAfter, paths, soundFixture, type Fixture } from '../fixture.ts';
+import type { ConsistencyModel, ModelsBlock } from '#content/reference/models.ts';
+import { countProseWords } from '#content/lessons/blocks.ts';
+import { measureWorkload } from '#authoring/reading-time.ts';
+import { lintFixtureAfter, fixturePaths, validFixture, type CourseFixture } from '../fixture.ts';
 
-const model = (id: string, implies: readonly string[], forbiddenBy: readonly string[]): Model => ({
+const model = (id: string, implies: readonly string[], forbiddenBy: readonly string[]): ConsistencyModel => ({
   id,
   name: id,
   meaning: 'What it promises.',
@@ -28,21 +28,21 @@ const tides = (): ModelsBlock => ({
   models: [model('spring', ['half'], []), model('half', ['neap'], ['spring']), model('neap', [], ['half', 'spring'])],
 });
 
-const issuesWith = (plant: (models: Model[], fixture: Fixture) => void): string[] =>
-  issuesAfter((fixture) => {
+const issuesWith = (plant: (models: ConsistencyModel[], fixture: CourseFixture) => void): string[] =>
+  lintFixtureAfter((fixture) => {
     const block = tides();
     fixture.section.screens[1]?.blocks.push(block);
     plant(block.models, fixture);
   });
 
-const at = (path: string) => `${paths.section}: screens[1].blocks[4].models${path}`;
-const operation = (models: Model[], index: number) => models[0]?.history.operations[index] ?? {};
+const at = (path: string) => `${fixturePaths.section}: screens[1].blocks[4].models${path}`;
+const operation = (models: ConsistencyModel[], index: number) => models[0]?.history.operations[index] ?? {};
 
 test('a map of models that are in order, each with a history, has no issues', () =>
   expect(issuesWith(() => {})).toEqual([]));
 
 describe('a map of models has an issue if', () => {
-  test.each<readonly [string, (models: Model[]) => void, readonly string[]]>([
+  test.each<readonly [string, (models: ConsistencyModel[]) => void, readonly string[]]>([
     [
       'a model is there twice',
       (models) => models.push(model('neap', [], ['half', 'spring'])),
@@ -102,11 +102,11 @@ describe('a map of models has an issue if', () => {
 });
 
 test('a map of models counts as a prediction, and its words count as those of a figure', () => {
-  const { section, module } = soundFixture();
-  const before = workloadOf([section], module);
+  const { section, module } = validFixture();
+  const before = measureWorkload([section], module);
   section.screens[1]?.blocks.push(tides());
-  const after = workloadOf([section], module);
+  const after = measureWorkload([section], module);
   expect(after.tasks).toBe(before.tasks + 1);
   expect(after.figureWords).toBeGreaterThan(before.figureWords);
-  expect(proseWords([tides()])).toBe(0);
+  expect(countProseWords([tides()])).toBe(0);
 });

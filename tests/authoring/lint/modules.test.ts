@@ -1,36 +1,45 @@
 import { describe, expect, test } from 'vitest';
-import { issueLine } from '#authoring/issue.ts';
-import { warningsOf } from '#authoring/lint/warnings.ts';
-import { courseOf, deepen, deeperPath, filler, issuesAfter, paths, soundFixture, type Fixture } from '../fixture.ts';
+import { formatIssue } from '#authoring/issue.ts';
+import { findAdvisoryWarnings } from '#authoring/lint/warnings.ts';
+import {
+  parseFixture,
+  addDeeperSection,
+  deeperPath,
+  fillerText,
+  lintFixtureAfter,
+  fixturePaths,
+  validFixture,
+  type CourseFixture,
+} from '../fixture.ts';
 
 /** The warnings about a change that must cause no error. */
-function onlyWarningsAfter(plant: (fixture: Fixture) => void): string[] {
-  expect(issuesAfter(plant)).toEqual([]);
-  const fixture = soundFixture();
+function onlyWarningsAfter(plant: (fixture: CourseFixture) => void): string[] {
+  expect(lintFixtureAfter(plant)).toEqual([]);
+  const fixture = validFixture();
   plant(fixture);
-  return warningsOf(courseOf(fixture)).map(issueLine);
+  return findAdvisoryWarnings(parseFixture(fixture)).map(formatIssue);
 }
 
-const cases: readonly (readonly [string, (fixture: Fixture) => void, string])[] = [
+const cases: readonly (readonly [string, (fixture: CourseFixture) => void, string])[] = [
   [
     'a section for each topic',
     ({ module }) => module.covers.push({ id: 'ice', name: 'Ice' }),
-    `${paths.module}: covers[1]: no section covers ice, so add it to a section’s "covers", or remove it here`,
+    `${fixturePaths.module}: covers[1]: no section covers ice, so add it to a section’s "covers", or remove it here`,
   ],
   [
     'a section for each objective',
     ({ section }) => section.objectives.pop(),
-    `${paths.module}: objectives[3]: no section has the objective keep-the-log, so add it to a section’s "objectives", or remove it here`,
+    `${fixturePaths.module}: objectives[3]: no section has the objective keep-the-log, so add it to a section’s "objectives", or remove it here`,
   ],
   [
     'screens that are short enough',
-    ({ section }) => Object.assign(section.screens[1]?.blocks[0] ?? {}, { text: filler(233) }),
-    `${paths.section}: screens[1]: 251 words; a screen needs at most 250`,
+    ({ section }) => Object.assign(section.screens[1]?.blocks[0] ?? {}, { text: fillerText(233) }),
+    `${fixturePaths.section}: screens[1]: 251 words; a screen needs at most 250`,
   ],
 ];
 
 describe('a complete module must have', () => {
-  test.each(cases)('%s', (_, plant, issue) => expect(issuesAfter(plant)).toEqual([issue]));
+  test.each(cases)('%s', (_, plant, issue) => expect(lintFixtureAfter(plant)).toEqual([issue]));
 });
 
 test('a module that takes longer than planned gets warnings', () => {
@@ -39,41 +48,41 @@ test('a module that takes longer than planned gets warnings', () => {
     module.amounts = { minutesWithExercises: { least: 0, most: 1 } };
   });
   expect(warnings).toEqual([
-    `${paths.module}: minutes: 1 minutes of reading; the module plans at most 0`,
-    `${paths.module}: 2 minutes with exercises; the module plans at most 1`,
+    `${fixturePaths.module}: minutes: 1 minutes of reading; the module plans at most 0`,
+    `${fixturePaths.module}: 2 minutes with exercises; the module plans at most 1`,
   ]);
 });
 
 test('a screen has at most one figure', () => {
-  const issues = issuesAfter(({ section, module }) => {
+  const issues = lintFixtureAfter(({ section, module }) => {
     const [screen] = section.screens;
     const figure = screen?.blocks[1];
     if (figure) screen?.blocks.push({ ...figure, id: 'another-letter' });
     module.minutes.most++;
   });
-  expect(issues).toEqual([`${paths.section}: screens[0]: a screen has at most one figure or map`]);
+  expect(issues).toEqual([`${fixturePaths.section}: screens[0]: a screen has at most one figure or map`]);
 });
 
 test('a section has at least one figure', () => {
-  const issues = issuesAfter(({ section, cards, module }) => {
-    section.screens[0]?.blocks.splice(1, 1, { kind: 'paragraph', id: 'letter-and-reply', text: filler(100) });
+  const issues = lintFixtureAfter(({ section, cards, module }) => {
+    section.screens[0]?.blocks.splice(1, 1, { kind: 'paragraph', id: 'letter-and-reply', text: fillerText(100) });
     module.minutes.least = 1;
     expect(cards[1]?.paragraph).toBe('two-harbours#letter-and-reply');
   });
-  expect(issues).toEqual([`${paths.section}: screens: a section has at least one figure`]);
+  expect(issues).toEqual([`${fixturePaths.section}: screens: a section has at least one figure`]);
 });
 
 test('a screen may be short', () => {
-  const issues = issuesAfter(({ section }) => {
+  const issues = lintFixtureAfter(({ section }) => {
     section.screens[1]?.blocks.splice(0, 4, { kind: 'paragraph', id: 'ask-the-tide', text: 'Ask for the tide.' });
   });
   expect(issues).toEqual([]);
 });
 
 test('long paragraphs get a warning only if module.json asks for it, and then folded ones and the case do too', () => {
-  const lengthen = ({ section, module }: Fixture) => {
-    Object.assign(section.screens[0] ?? {}, { atWork: [{ kind: 'paragraph', id: 'aside', text: filler(151) }] });
-    module.openingCase?.text.push(filler(150), filler(152));
+  const lengthen = ({ section, module }: CourseFixture) => {
+    Object.assign(section.screens[0] ?? {}, { atWork: [{ kind: 'paragraph', id: 'aside', text: fillerText(151) }] });
+    module.openingCase?.text.push(fillerText(150), fillerText(152));
   };
   expect(onlyWarningsAfter(lengthen)).toEqual([]);
   const issues = onlyWarningsAfter((fixture) => {
@@ -81,8 +90,8 @@ test('long paragraphs get a warning only if module.json asks for it, and then fo
     fixture.module.amounts = { wordsOfParagraph: { least: 0, most: 150 } };
   });
   expect(issues.toSorted()).toEqual([
-    `${paths.module}: openingCase: 152 words; a paragraph of the core should have at most 150`,
-    `${paths.section}: aside: 151 words; a paragraph of the core should have at most 150`,
+    `${fixturePaths.module}: openingCase: 152 words; a paragraph of the core should have at most 150`,
+    `${fixturePaths.section}: aside: 151 words; a paragraph of the core should have at most 150`,
   ]);
 });
 
@@ -90,7 +99,7 @@ describe('a question that readers answer in their own words', () => {
   const points = ['tide', 'wind'].map((id) => ({ id, text: `The ${id}.` }));
   const question = { kind: 'own-words', id: 'why-wait', prompt: 'Why wait?', points, card: 'fog-is-thick' } as const;
   const ask = (place: 'push' | 'unshift', card: string) =>
-    issuesAfter(({ section, cards }) => {
+    lintFixtureAfter(({ section, cards }) => {
       const [first] = cards;
       if (first) cards.push({ ...first, id: 'fog-is-thick', prompt: 'Fog is {{thick}}.' });
       section.screens[1]?.blocks[place]({ ...question, card });
@@ -99,18 +108,18 @@ describe('a question that readers answer in their own words', () => {
   test('comes last on its screen', () => {
     expect(ask('push', 'fog-is-thick')).toEqual([]);
     expect(ask('unshift', 'fog-is-thick')).toEqual([
-      `${paths.section}: screens[1]: a question to answer in one’s own words comes last, because what follows it could give the answer`,
+      `${fixturePaths.section}: screens[1]: a question to answer in one’s own words comes last, because what follows it could give the answer`,
     ]);
   });
   test.each(['nobody', 'water-is-between', 'ferry-needs-two'])('cannot grade the card %s', (card) => {
     expect(ask('push', card)).toEqual([
-      `${paths.section}: why-wait.card: there is no card taught in this section, and not asked at its end, named ${card}`,
+      `${fixturePaths.section}: why-wait.card: there is no card taught in this section, and not asked at its end, named ${card}`,
     ]);
   });
 });
 
 test('a module.json of an earlier release, with `isRewritten`, is still valid', () => {
-  expect(issuesAfter(({ module }) => Object.assign(module, { isRewritten: true }))).toEqual([]);
+  expect(lintFixtureAfter(({ module }) => Object.assign(module, { isRewritten: true }))).toEqual([]);
 });
 
 test('a module gets a warning for each amount that differs from its module.json', () => {
@@ -124,7 +133,7 @@ test('a module gets a warning for each amount that differs from its module.json'
       ownWords: { least: 2, most: 3 },
     };
   });
-  const at = paths.module;
+  const at = fixturePaths.module;
   expect(issues).toEqual([
     `${at}: sections: 1 core sections; the module plans 6 to 7`,
     `${at}: 131 words of running text in the core; the module plans 3200 to 4300`,
@@ -137,21 +146,21 @@ test('a module gets a warning for each amount that differs from its module.json'
 
 describe('a deeper section', () => {
   test('does not count towards the minutes and amounts of its module', () => {
-    expect(issuesAfter(deepen)).toEqual([]);
+    expect(lintFixtureAfter(addDeeperSection)).toEqual([]);
   });
   test('cannot cover a topic in place of the core', () => {
-    const issues = issuesAfter((fixture) => {
-      deepen(fixture);
+    const issues = lintFixtureAfter((fixture) => {
+      addDeeperSection(fixture);
       fixture.module.covers.push({ id: 'ice', name: 'Ice' });
       fixture.deeper[0]?.covers.push('ice');
     });
     expect(issues).toEqual([
-      `${paths.module}: covers[1]: no section covers ice, so add it to a section’s "covers", or remove it here`,
+      `${fixturePaths.module}: covers[1]: no section covers ice, so add it to a section’s "covers", or remove it here`,
     ]);
   });
   test('asks at least two questions of its own', () => {
-    const issues = issuesAfter((fixture) => {
-      deepen(fixture);
+    const issues = lintFixtureAfter((fixture) => {
+      addDeeperSection(fixture);
       fixture.items.pop();
     });
     expect(issues).toEqual([
@@ -159,46 +168,46 @@ describe('a deeper section', () => {
     ]);
   });
   test('must be named in module.json', () => {
-    const issues = issuesAfter((fixture) => {
-      deepen(fixture);
+    const issues = lintFixtureAfter((fixture) => {
+      addDeeperSection(fixture);
       delete fixture.module.deeper;
     });
     expect(issues).toContain(
-      `${paths.module}: sections: add "in-the-fog" to this list, or to "deeper" if that section is optional`,
+      `${fixturePaths.module}: sections: add "in-the-fog" to this list, or to "deeper" if that section is optional`,
     );
   });
 });
 
 test('an outline may be incomplete, but its key concepts need enough cards to be learnt', () => {
-  const issues = issuesAfter(({ module, section }) => {
+  const issues = lintFixtureAfter(({ module, section }) => {
     module.status = 'outline';
     module.minutes = { least: 30, most: 35 };
     delete module.mistakes;
     section.covers = ['water'];
   });
   expect(issues).toEqual([
-    `${paths.concepts}: concepts[0]: 3 cards on the key concept crossing; it needs at least 6, so add 3 with "concept": "crossing" in modules/9.1/cards/`,
+    `${fixturePaths.concepts}: concepts[0]: 3 cards on the key concept crossing; it needs at least 6, so add 3 with "concept": "crossing" in modules/9.1/cards/`,
   ]);
 });
 
 describe('a concept', () => {
   test('belongs to a key concept, unless it is one', () => {
-    expect(issuesAfter(({ concepts }) => delete concepts[1]?.below)).toEqual([
-      `${paths.concepts}: concepts[1].below: a concept that is not a key concept must belong to one, so add "below" with that one’s id`,
+    expect(lintFixtureAfter(({ concepts }) => delete concepts[1]?.below)).toEqual([
+      `${fixturePaths.concepts}: concepts[1].below: a concept that is not a key concept must belong to one, so add "below" with that one’s id`,
     ]);
-    expect(issuesAfter(({ concepts }) => Object.assign(concepts[0] ?? {}, { below: 'crossing' }))).toEqual([
-      `${paths.concepts}: concepts[0].below: a key concept cannot belong to another one`,
+    expect(lintFixtureAfter(({ concepts }) => Object.assign(concepts[0] ?? {}, { below: 'crossing' }))).toEqual([
+      `${fixturePaths.concepts}: concepts[0].below: a key concept cannot belong to another one`,
     ]);
   });
   test('may not be its own look-alike', () => {
     expect(
-      issuesAfter(({ concepts }) => concepts[1]?.lookAlikes.push({ concept: 'bridge', difference: 'None.' })),
-    ).toEqual([`${paths.concepts}: concepts[1].lookAlikes: a concept cannot be its own look-alike`]);
+      lintFixtureAfter(({ concepts }) => concepts[1]?.lookAlikes.push({ concept: 'bridge', difference: 'None.' })),
+    ).toEqual([`${fixturePaths.concepts}: concepts[1].lookAlikes: a concept cannot be its own look-alike`]);
   });
   test('needs two cards if it is a key concept, so that its level means something', () => {
-    const issues = issuesAfter(({ cards }) => cards.slice(1).forEach((card) => (card.concept = 'bridge')));
+    const issues = lintFixtureAfter(({ cards }) => cards.slice(1).forEach((card) => (card.concept = 'bridge')));
     expect(issues).toEqual([
-      `${paths.concepts}: concepts[0]: 1 card on the key concept crossing; it needs at least 2, so add 1 with "concept": "crossing" in modules/9.1/cards/`,
+      `${fixturePaths.concepts}: concepts[0]: 1 card on the key concept crossing; it needs at least 2, so add 1 with "concept": "crossing" in modules/9.1/cards/`,
     ]);
   });
 });

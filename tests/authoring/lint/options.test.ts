@@ -1,109 +1,115 @@
 import { describe, expect, test } from 'vitest';
-import { issuesAfter, item, paths, type Fixture } from '../fixture.ts';
+import { lintFixtureAfter, getFixtureItem, fixturePaths, type CourseFixture } from '../fixture.ts';
 
-const cases: readonly (readonly [string, (fixture: Fixture) => void, string])[] = [
+const cases: readonly (readonly [string, (fixture: CourseFixture) => void, string])[] = [
   [
     'single choice has one right option',
-    (all) => Object.assign(item(all, 'single').options[1] ?? {}, { isRight: true }),
+    (all) => Object.assign(getFixtureItem(all, 'single').options[1] ?? {}, { isRight: true }),
     'items[0].options: exactly one option must be right, not 2',
   ],
   [
     'a prediction has one right option',
-    (all) => Object.assign(item(all, 'predict').options[1] ?? {}, { isRight: false }),
+    (all) => Object.assign(getFixtureItem(all, 'predict').options[1] ?? {}, { isRight: false }),
     'items[22].options: exactly one option must be right, not 0',
   ],
   [
     'a hot spot has one right place',
-    (all) => Object.assign(item(all, 'hot-spot').spots[0] ?? {}, { isRight: true }),
+    (all) => Object.assign(getFixtureItem(all, 'hot-spot').spots[0] ?? {}, { isRight: true }),
     'items[21].spots: exactly one option must be right, not 2',
   ],
   [
     'a blank has one right word',
-    (all) => Object.assign(item(all, 'cloze').blanks[0]?.options[1] ?? {}, { isRight: true }),
+    (all) => Object.assign(getFixtureItem(all, 'cloze').blanks[0]?.options[1] ?? {}, { isRight: true }),
     'items[20].blanks[0].options: exactly one option must be right, not 2',
   ],
   [
     'multiple choice has two right options',
-    (all) => Object.assign(item(all, 'multiple').options[1] ?? {}, { isRight: false }),
+    (all) => Object.assign(getFixtureItem(all, 'multiple').options[1] ?? {}, { isRight: false }),
     'items[16].options: at least two options are right and at least one is wrong',
   ],
   [
     'multiple choice has a wrong option',
-    (all) => item(all, 'multiple').options.forEach((option) => Object.assign(option, { isRight: true })),
+    (all) => getFixtureItem(all, 'multiple').options.forEach((option) => Object.assign(option, { isRight: true })),
     'items[16].options: at least two options are right and at least one is wrong',
   ],
   [
     'a cloze names its blanks',
-    (all) => (item(all, 'cloze').prompt = 'Port is {{left}}.'),
+    (all) => (getFixtureItem(all, 'cloze').prompt = 'Port is {{left}}.'),
     'items[20].prompt: the prompt holds each blank once, as {{blank-id}}, and no other',
   ],
   [
     'matching has a different right-hand side for each pair',
-    (all) => Object.assign(item(all, 'matching').pairs[1] ?? {}, { right: 'Means **alfa**' }),
+    (all) => Object.assign(getFixtureItem(all, 'matching').pairs[1] ?? {}, { right: 'Means **alfa**' }),
     'items[18].pairs: two of them have the same text',
   ],
   [
     'a spare does not match anything',
     (all) =>
-      Object.assign(item(all, 'matching'), {
+      Object.assign(getFixtureItem(all, 'matching'), {
         spares: [{ id: 'delta', right: 'Means **alfa**', why: 'No flag means that.' }],
       }),
     'items[18].spares[0]: a spare has an id and a text that no pair has',
   ],
   [
     'a spare explains itself',
-    (all) => Object.assign(item(all, 'matching'), { spares: [{ id: 'delta', right: 'means delta', why: 'No.' }] }),
+    (all) =>
+      Object.assign(getFixtureItem(all, 'matching'), { spares: [{ id: 'delta', right: 'means delta', why: 'No.' }] }),
     'items[18].spares[0].why: say in at least 4 words why this is right or wrong',
   ],
   [
     'a known mistake does not count as right',
-    (all) => Object.assign(item(all, 'numeric').traps[0] ?? {}, { value: 4.4 }),
+    (all) => Object.assign(getFixtureItem(all, 'numeric').traps[0] ?? {}, { value: 4.4 }),
     'items[19].traps[0]: this wrong answer would count as right',
   ],
   [
     'every option explains itself',
-    (all) => Object.assign(item(all, 'single').options[1] ?? {}, { why: 'Wrong.' }),
+    (all) => Object.assign(getFixtureItem(all, 'single').options[1] ?? {}, { why: 'Wrong.' }),
     'items[0].options[1].why: say in at least 4 words why this is right or wrong',
   ],
   [
     'every blank’s option explains itself',
-    (all) => Object.assign(item(all, 'cloze').blanks[0]?.options[1] ?? {}, { why: 'No.' }),
+    (all) => Object.assign(getFixtureItem(all, 'cloze').blanks[0]?.options[1] ?? {}, { why: 'No.' }),
     'items[20].blanks[0].options[1].why: say in at least 4 words why this is right or wrong',
   ],
   [
     'options have similar lengths',
-    (all) => Object.assign(item(all, 'single').options[1] ?? {}, { text: 'Engines astern, and now, and fast' }),
+    (all) =>
+      Object.assign(getFixtureItem(all, 'single').options[1] ?? {}, { text: 'Engines astern, and now, and fast' }),
     'items[0].options: the longest option is 2.20 times as long as the shortest; at most 1.6',
   ],
   [
     'options have different texts',
-    (all) => Object.assign(item(all, 'single').options[1] ?? {}, { text: 'Anchors out **now**' }),
+    (all) => Object.assign(getFixtureItem(all, 'single').options[1] ?? {}, { text: 'Anchors out **now**' }),
     'items[0].options: two of them have the same text',
   ],
 ];
 
 describe('the options of an item', () => {
-  test.each(cases)('%s', (_, plant, issue) => expect(issuesAfter(plant)).toEqual([`${paths.items}: ${issue}`]));
+  test.each(cases)('%s', (_, plant, issue) =>
+    expect(lintFixtureAfter(plant)).toEqual([`${fixturePaths.items}: ${issue}`]),
+  );
 });
 
 test('a guess and the opening question have exactly one right option', () => {
   expect(
-    issuesAfter(({ section }) => section.guess!.options.forEach((option) => Object.assign(option, { isRight: true }))),
-  ).toEqual([`${paths.section}: guess.options: exactly one option must be right, not 2`]);
+    lintFixtureAfter(({ section }) =>
+      section.guess!.options.forEach((option) => Object.assign(option, { isRight: true })),
+    ),
+  ).toEqual([`${fixturePaths.section}: guess.options: exactly one option must be right, not 2`]);
   expect(
-    issuesAfter(({ track }) => track.hook!.options.forEach((option) => Object.assign(option, { isRight: false }))),
-  ).toEqual([`${paths.track}: hook.options: exactly one option must be right, not 0`]);
+    lintFixtureAfter(({ track }) => track.hook!.options.forEach((option) => Object.assign(option, { isRight: false }))),
+  ).toEqual([`${fixturePaths.track}: hook.options: exactly one option must be right, not 0`]);
   const drawing = { meaning: 'Fog.', nodes: [] };
   expect(
-    issuesAfter(({ track }) => track.hook!.options.forEach((option) => Object.assign(option, { drawing }))),
+    lintFixtureAfter(({ track }) => track.hook!.options.forEach((option) => Object.assign(option, { drawing }))),
   ).toEqual([
-    `${paths.track}: hook.options[2].drawing: only a wrong answer has a drawing, because the right one plays the run`,
+    `${fixturePaths.track}: hook.options[2].drawing: only a wrong answer has a drawing, because the right one plays the run`,
   ]);
 });
 
 test('an option that refers to the others must be worded so that it stays last', () => {
   const issuesWith = (text: string) =>
-    issuesAfter(({ section }) => Object.assign(section.guess!.options[0] ?? {}, { text }));
+    lintFixtureAfter(({ section }) => Object.assign(section.guess!.options[0] ?? {}, { text }));
   expect(issuesWith('Both of these')).toEqual([]);
   for (const text of ['Do both of these', 'Later than in the first option']) {
     expect(issuesWith(text)).toEqual([expect.stringContaining(`guess.options: “${text}” refers to other options`)]);

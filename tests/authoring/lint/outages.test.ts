@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { compile } from '#authoring/compile/compile.ts';
+import { compileFiles } from '#authoring/compile/compile.ts';
 import type { Deck, OutagePages } from '#content/compiled.ts';
-import type { FramedOutage } from '#content/outages/legacy-outage.ts';
+import type { LegacyOutage } from '#content/outages/legacy-outage.ts';
 import type { Outage } from '#content/outages/outage.ts';
-import { courseOf, issuesAfter, outageFile, soundFixture, type Fixture } from '../fixture.ts';
+import { parseFixture, lintFixtureAfter, outageFilePath, validFixture, type CourseFixture } from '../fixture.ts';
 
 const question = {
   prompt: 'Why was the ferry late?',
@@ -13,7 +13,7 @@ const question = {
   ],
 };
 const frame = (caption: string) => ({ caption, drawing: { meaning: 'Open water.', nodes: [] } });
-const sound: FramedOutage = {
+const sound: LegacyOutage = {
   id: 'late-ferry',
   title: 'The harbour, 1999: a late ferry',
   summary: 'The ferry does not come.',
@@ -27,25 +27,25 @@ const sound: FramedOutage = {
   card: 'allow-for-fog',
 };
 const withOutage =
-  (change: Partial<FramedOutage> = {}) =>
-  ({ outages, cards }: Fixture) => {
+  (change: Partial<LegacyOutage> = {}) =>
+  ({ outages, cards }: CourseFixture) => {
     outages.push({ ...sound, ...change });
     const about = { concept: 'crossing', paragraph: 'outage/late-ferry#lesson', sources: [] };
     cards.push({ ...about, id: 'allow-for-fog', angle: 'why', prompt: 'What makes a ferry late?', answer: 'Fog.' });
   };
-const file = outageFile('late-ferry');
+const file = outageFilePath('late-ferry');
 
 test('an outage needs no design model, and no section brings its card into the reviews', () => {
-  expect(issuesAfter(withOutage())).toEqual([]);
-  const fixture = soundFixture();
+  expect(lintFixtureAfter(withOutage())).toEqual([]);
+  const fixture = validFixture();
   withOutage()(fixture);
-  const { cards, incidents } = compile(courseOf(fixture)).get('cards') as Deck;
+  const { cards, incidents } = compileFiles(parseFixture(fixture)).get('cards') as Deck;
   expect(incidents).toMatchObject([{ id: 'late-ferry', module: '9.1' }]);
   expect(cards.at(-1)).toMatchObject({ id: 'allow-for-fog', isDeeper: true });
   expect(cards.at(-1)).not.toHaveProperty('section');
 });
 
-test.each<[Partial<FramedOutage>, string]>([
+test.each<[Partial<LegacyOutage>, string]>([
   [{ symptoms: ['The quay stayed empty.'] }, 'symptoms: the symptoms cite the report'],
   [{ section: 'three-harbours' }, 'section: there is no section three-harbours'],
   [{ card: 'ferry-needs-two' }, 'card: there is no card ferry-needs-two whose paragraph is outage/late-ferry#lesson'],
@@ -55,13 +55,14 @@ test.each<[Partial<FramedOutage>, string]>([
     'remedy.options: exactly one option must be right, not 2',
   ],
 ])('the content check refuses %j', (change, issue) => {
-  expect(issuesAfter(withOutage(change))).toContain(`${file}: ${issue}`);
+  expect(lintFixtureAfter(withOutage(change))).toContain(`${file}: ${issue}`);
 });
 
-const pagesOf = (fixture: Fixture) => (compile(courseOf(fixture)).get('optional/outages') as OutagePages).outages;
+const pagesOf = (fixture: CourseFixture) =>
+  (compileFiles(parseFixture(fixture)).get('optional/outages') as OutagePages).outages;
 
 test('an outage in frames, as earlier releases wrote it, keeps all its words in their order', () => {
-  const fixture = soundFixture();
+  const fixture = validFixture();
   withOutage()(fixture);
   expect(pagesOf(fixture)).toMatchObject([
     {
@@ -107,8 +108,8 @@ const onCall: Outage = {
 
 test('an outage without enough evidence asks only for the remedy', () => {
   const stagesOf = (outage: Outage) =>
-    pagesOf({ ...soundFixture(), outages: [outage] })[0]?.moments.map(({ stage }) => stage);
-  expect(issuesAfter(({ outages }) => void outages.push(onCall))).toEqual([]);
+    pagesOf({ ...validFixture(), outages: [outage] })[0]?.moments.map(({ stage }) => stage);
+  expect(lintFixtureAfter(({ outages }) => void outages.push(onCall))).toEqual([]);
   expect(stagesOf(onCall)).toEqual(['alert', 'diagnosis', 'remedy', 'story']);
   expect(stagesOf({ ...onCall, diagnosis: undefined })).toEqual(['alert', 'remedy', 'story']);
 });
@@ -127,5 +128,5 @@ test.each<[Partial<Outage>, string]>([
   ],
   [{ model: { id: 'redis', settings: {}, note: 'It stands in.' } }, 'model.id: the course has no design model redis'],
 ])('the content check refuses an outage with %j', (change, issue) => {
-  expect(issuesAfter(({ outages }) => void outages.push({ ...onCall, ...change }))).toContain(`${file}: ${issue}`);
+  expect(lintFixtureAfter(({ outages }) => void outages.push({ ...onCall, ...change }))).toContain(`${file}: ${issue}`);
 });

@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest';
-import { issueLine } from '#authoring/issue.ts';
+import { formatIssue } from '#authoring/issue.ts';
 import { lintCourse } from '#authoring/lint/lint-course.ts';
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
-import { courseOf, soundFixture, soundPuzzle } from '../fixture.ts';
+import { parseFixture, validFixture, validPuzzle } from '../fixture.ts';
 
 type Edit = (puzzle: Puzzle, round: Round, excess: number) => void;
 
 const writeWords = (count: number): string => Array.from({ length: count }, () => 'ferry').join(' ');
 
 function findLengthIssues(edit: Edit, excess: number, { isStrict = true, isRanked = true } = {}): readonly string[] {
-  const fixture = soundFixture();
+  const fixture = validFixture();
   if (isStrict) fixture.track.isStrict = true;
-  const puzzle = soundPuzzle();
+  const puzzle = validPuzzle();
   if (isRanked) puzzle.difficulty = 1;
   edit(puzzle, puzzle.rounds[0] as Round, excess);
   fixture.puzzles.push(puzzle);
-  const issues = lintCourse(courseOf(fixture)).map(issueLine);
+  const issues = lintCourse(parseFixture(fixture)).map(formatIssue);
   return issues.filter((issue) => issue.includes('and the limit is'));
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
-import { issuesAfter, puzzlePath, soundPuzzle } from '../fixture.ts';
+import { lintFixtureAfter, puzzlePath, validPuzzle } from '../fixture.ts';
 
 const file = puzzlePath('both-ways-at-once');
 
@@ -8,14 +8,14 @@ const impossible: Round['truth'] = { kind: 'impossible', states: 1, depth: 0, di
 
 /** The issues of a course with one puzzle, after a test has planted an error in it. */
 const issuesOf = (plant: (puzzle: Puzzle, round: Round) => void) =>
-  issuesAfter(({ puzzles }) => {
-    const puzzle = soundPuzzle();
+  lintFixtureAfter(({ puzzles }) => {
+    const puzzle = validPuzzle();
     plant(puzzle, puzzle.rounds[0] as Round);
     puzzles.push(puzzle);
   });
 
 test('a course may have a puzzle or none', () => {
-  expect(issuesAfter(() => undefined)).toEqual([]);
+  expect(lintFixtureAfter(() => undefined)).toEqual([]);
   expect(issuesOf(() => undefined)).toEqual([]);
 });
 
@@ -115,8 +115,8 @@ describe('a mistake in a puzzle is reported:', () => {
   test.each(cases)('%s', (_, plant, said) => expect(issuesOf(plant)).toEqual([`${file}: ${said}`]));
 
   test('two puzzles with the same number', () => {
-    const issues = issuesAfter(({ puzzles }) => {
-      puzzles.push(soundPuzzle(), { ...soundPuzzle(), id: 'one-way-at-most' });
+    const issues = lintFixtureAfter(({ puzzles }) => {
+      puzzles.push(validPuzzle(), { ...validPuzzle(), id: 'one-way-at-most' });
     });
     expect(issues).toEqual([`${puzzlePath('one-way-at-most')}: number: another puzzle has the number 1`]);
   });

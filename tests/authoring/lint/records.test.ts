@@ -1,27 +1,27 @@
 import { describe, expect, test } from 'vitest';
-import { issueLine } from '#authoring/issue.ts';
+import { formatIssue } from '#authoring/issue.ts';
 import { lintCourse } from '#authoring/lint/lint-course.ts';
-import { parse } from '#authoring/parse/parse.ts';
+import { parseCourse } from '#authoring/parse/parse.ts';
 import type { Section } from '#content/lessons/section.ts';
 import {
-  courseOf,
-  filesOf,
-  issuesAfter,
-  noSimulator,
-  paths,
+  parseFixture,
+  toContentFiles,
+  lintFixtureAfter,
+  failingSimulator,
+  fixturePaths,
   recordPath,
-  soundFixture,
-  soundRecord,
-  soundRecordOfMessages,
-  type Fixture,
+  validFixture,
+  validRecord,
+  validRecordWithMessages,
+  type CourseFixture,
 } from '../fixture.ts';
 
-const record = soundRecord().id;
+const record = validRecord().id;
 
 /** The issues that are left when the course has a recorded run, and a test has planted an error. */
-const issuesWithRecord = (plant: (fixture: Fixture) => void) =>
-  issuesAfter((fixture) => {
-    fixture.records.push(soundRecord());
+const issuesWithRecord = (plant: (fixture: CourseFixture) => void) =>
+  lintFixtureAfter((fixture) => {
+    fixture.records.push(validRecord());
     plant(fixture);
   });
 
@@ -58,11 +58,15 @@ test('a sound record, and everything that may name it, has no issues', () => {
 });
 
 describe('a record that does not exist is reported in', () => {
-  const cases: readonly (readonly [string, (fixture: Fixture) => object, string])[] = [
-    ['a paragraph', ({ section }) => first(first(section.screens).blocks), `${paths.section}: screens[0].blocks[0]`],
-    ['a card', ({ cards }) => first(cards), `${paths.cards}: cards[0]`],
-    ['a question', ({ items }) => first(items), `${paths.items}: items[0]`],
-    ['a concept', ({ concepts }) => first(concepts), `${paths.concepts}: concepts[0]`],
+  const cases: readonly (readonly [string, (fixture: CourseFixture) => object, string])[] = [
+    [
+      'a paragraph',
+      ({ section }) => first(first(section.screens).blocks),
+      `${fixturePaths.section}: screens[0].blocks[0]`,
+    ],
+    ['a card', ({ cards }) => first(cards), `${fixturePaths.cards}: cards[0]`],
+    ['a question', ({ items }) => first(items), `${fixturePaths.items}: items[0]`],
+    ['a concept', ({ concepts }) => first(concepts), `${fixturePaths.concepts}: concepts[0]`],
   ];
   test.each(cases)('%s', (_, of, place) => {
     const issues = issuesWithRecord((fixture) => Object.assign(of(fixture), { records: [record, 'lost'] }));
@@ -70,26 +74,26 @@ describe('a record that does not exist is reported in', () => {
   });
 
   test('a block that shows it', () => {
-    const issues = issuesAfter(({ section }) => section.screens[1]?.blocks.push({ kind: 'record', id: 'lost' }));
-    expect(issues).toEqual([`${paths.section}: screens[1].blocks[4].id: there is no record lost`]);
+    const issues = lintFixtureAfter(({ section }) => section.screens[1]?.blocks.push({ kind: 'record', id: 'lost' }));
+    expect(issues).toEqual([`${fixturePaths.section}: screens[1].blocks[4].id: there is no record lost`]);
   });
 });
 
 describe('a text that quotes a fact', () => {
-  const quote = (fixture: Fixture, fact: string) => {
-    fixture.records.push(soundRecord());
+  const quote = (fixture: CourseFixture, fact: string) => {
+    fixture.records.push(validRecord());
     fixture.module.summary = `Why not? {record:${record}/${fact}}`;
   };
 
   test('says what the record says', () => {
-    const fixture = soundFixture();
+    const fixture = validFixture();
     quote(fixture, 'write');
-    expect(courseOf(fixture).modules[0]?.module.value.summary).toBe('Why not? The lonely write timed out.');
+    expect(parseFixture(fixture).modules[0]?.module.value.summary).toBe('Why not? The lonely write timed out.');
   });
 
   test('is reported if the record has no such fact', () => {
-    expect(issuesAfter((fixture) => quote(fixture, 'read'))).toEqual([
-      `${paths.module}: summary: no record has the fact {record:${record}/read}`,
+    expect(lintFixtureAfter((fixture) => quote(fixture, 'read'))).toEqual([
+      `${fixturePaths.module}: summary: no record has the fact {record:${record}/read}`,
     ]);
   });
 });
@@ -104,12 +108,12 @@ test('a number needs no other source if a record supports its paragraph', () => 
 });
 
 describe('a question about a run', () => {
-  const issues = (change: Partial<Ask>, shown = soundRecord()) =>
-    issuesAfter((fixture) => {
+  const issues = (change: Partial<Ask>, shown = validRecord()) =>
+    lintFixtureAfter((fixture) => {
       fixture.records.push(shown);
       fixture.section.screens[1]?.blocks.push({ kind: 'record', id: record, ask: ask(change) });
     });
-  const place = `${paths.section}: screens[1].blocks[4].ask`;
+  const place = `${fixturePaths.section}: screens[1].blocks[4].ask`;
 
   test('has one of its options as the answer', () => {
     expect(issues({ answer: 'lost' })).toEqual([`${place}.answer: there is no option lost`]);
@@ -118,20 +122,22 @@ describe('a question about a run', () => {
   test('comes before the last step, or before the last event if the run is drawn as a diagram', () => {
     expect(issues({ shownBefore: 4 })).toEqual([`${place}.shownBefore: nothing is left to predict`]);
     // The diagram has one command at the new leader, and two messages.
-    expect(issues({ shownBefore: 2 }, soundRecordOfMessages())).toEqual([]);
-    expect(issues({ shownBefore: 3 }, soundRecordOfMessages())).toEqual([
+    expect(issues({ shownBefore: 2 }, validRecordWithMessages())).toEqual([]);
+    expect(issues({ shownBefore: 3 }, validRecordWithMessages())).toEqual([
       `${place}.shownBefore: nothing is left to predict`,
     ]);
   });
 });
 
 test('a record in a file of another name is reported', () => {
-  const fixture = soundFixture();
-  fixture.records.push(soundRecord());
+  const fixture = validFixture();
+  fixture.records.push(validRecord());
   const moved = recordPath('elsewhere');
-  const files = filesOf(fixture).map((file) => (file.path === recordPath(record) ? { ...file, path: moved } : file));
-  const course = parse(files, noSimulator);
-  expect(course.ok && lintCourse(course.value).map(issueLine)).toEqual([
+  const files = toContentFiles(fixture).map((file) =>
+    file.path === recordPath(record) ? { ...file, path: moved } : file,
+  );
+  const course = parseCourse(files, failingSimulator);
+  expect(course.ok && lintCourse(course.value).map(formatIssue)).toEqual([
     `${moved}: id: the file of this record must be called ${record}.json`,
   ]);
 });

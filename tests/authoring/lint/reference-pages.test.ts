@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { compile } from '#authoring/compile/compile.ts';
+import { compileFiles } from '#authoring/compile/compile.ts';
 import type { ReferencePages, SearchFile } from '#content/compiled.ts';
 import { referencePage, type ReferencePage } from '#content/reference/reference-page.ts';
-import { courseOf, issuesAfter, referencePath, soundFixture } from '../fixture.ts';
-import { soundReferencePage } from '../reference-page-fixture.ts';
+import { parseFixture, lintFixtureAfter, referencePath, validFixture } from '../fixture.ts';
+import { validReferencePage } from '../reference-page-fixture.ts';
 
 const file = referencePath('two-phase-commit');
 
 /** The issues that are left after a test has planted an error in the page. */
 const issuesWith = (plant: (page: ReferencePage) => unknown) =>
-  issuesAfter(({ referencePages }) => {
-    const page = soundReferencePage();
+  lintFixtureAfter(({ referencePages }) => {
+    const page = validReferencePage();
     plant(page);
     referencePages.push(page);
   });
@@ -21,7 +21,7 @@ test('a sound page has no issues', () => {
 });
 
 test('a page whose messages have no fields, or that has an unknown key, is not well formed', () => {
-  const page = soundReferencePage();
+  const page = validReferencePage();
   expect(referencePage.safeParse(page).success).toBe(true);
   expect(referencePage.safeParse({ ...page, messages: [{ ...page.messages[0], fields: [] }] }).success).toBe(false);
   expect(referencePage.safeParse({ ...page, colour: 'teal' }).success).toBe(false);
@@ -67,9 +67,9 @@ test('no two rules of a page have the same id', () => {
 });
 
 test('the compiled page knows the sections that teach the protocol, and the search finds it by its fields', () => {
-  const fixture = soundFixture();
-  fixture.referencePages.push(soundReferencePage());
-  const files = compile(courseOf(fixture));
+  const fixture = validFixture();
+  fixture.referencePages.push(validReferencePage());
+  const files = compileFiles(parseFixture(fixture));
   const { pages, meanings, sources } = files.get('reference') as ReferencePages;
   expect(pages[0]?.places).toEqual([{ path: '/learn/9.1/two-harbours/', title: 'Two harbours' }]);
   expect(meanings).toEqual({ crossing: 'Going over water' });

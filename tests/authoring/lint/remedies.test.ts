@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { issueLine } from '#authoring/issue.ts';
+import { formatIssue } from '#authoring/issue.ts';
 import { lintCourse } from '#authoring/lint/lint-course.ts';
-import { courseOf, soundFixture, type Fixture } from '../fixture.ts';
+import { parseFixture, validFixture, type CourseFixture } from '../fixture.ts';
 
-const singlesOf = ({ items }: Fixture) => items.filter((item) => item.kind === 'single');
-const guessable = singlesOf(soundFixture())
+const singlesOf = ({ items }: CourseFixture) => items.filter((item) => item.kind === 'single');
+const guessable = singlesOf(validFixture())
   .slice(0, 8)
   .map(({ id }) => id);
 
-test.each<[string, (fixture: Fixture) => unknown]>([
+test.each<[string, (fixture: CourseFixture) => unknown]>([
   ['Did you mean “crossing”? A new concept goes in', ({ cards }) => (cards[0]!.concept = 'crosing')],
   ['Did you mean “two-harbours#two-are-enough”?', ({ cards }) => (cards[0]!.paragraph = 'two-harbours#two-are-enuf')],
   ['You can use “two-are-enough”, ', ({ cards }) => (cards[0]!.paragraph = 'two-harbours#lost')],
@@ -22,7 +22,7 @@ test.each<[string, (fixture: Fixture) => unknown]>([
         .forEach(({ options }) => (options[0]!.text = 'To two harbours')),
   ],
 ])('a message says what to write: %s', (remedy, plant) => {
-  const fixture = soundFixture();
+  const fixture = validFixture();
   plant(fixture);
-  expect(lintCourse(courseOf(fixture)).map(issueLine)).toContainEqual(expect.stringContaining(remedy));
+  expect(lintCourse(parseFixture(fixture)).map(formatIssue)).toContainEqual(expect.stringContaining(remedy));
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { runErrors } from '#authoring/lint/runs.ts';
+import { findRunErrors } from '#authoring/lint/runs.ts';
 import type { Run, RunEvent } from '#content/figures/figure.ts';
-import { issuesAfter, item, paths, type Fixture } from '../fixture.ts';
+import { lintFixtureAfter, getFixtureItem, fixturePaths, type CourseFixture } from '../fixture.ts';
 
 const message = (at: number, arrives: number, from: string, to: string, isLost = false): RunEvent => ({
   kind: 'message',
@@ -26,7 +26,7 @@ const cut = (at: number, until: number): RunEvent => ({ kind: 'cut', at, until, 
 
 function errorsOf(...events: readonly RunEvent[]): string[] {
   const run: Run = { nodes: ['a', 'b'].map((id) => ({ id, name: id })), events: [...events] };
-  return runErrors(run).map(([path, reason]) => `${path}: ${reason}`);
+  return findRunErrors(run).map(([path, reason]) => `${path}: ${reason}`);
 }
 
 describe('a run must be possible:', () => {
@@ -72,10 +72,10 @@ describe('a run must be possible:', () => {
 });
 
 describe('the questions about a run fit the run:', () => {
-  const figure = (fixture: Fixture) => fixture.section.screens[0]?.blocks[1] ?? {};
+  const figure = (fixture: CourseFixture) => fixture.section.screens[0]?.blocks[1] ?? {};
   test('a figure leaves something to predict', () => {
-    expect(issuesAfter((fixture) => Object.assign(figure(fixture), { shownBefore: 3 }))).toEqual([
-      `${paths.section}: screens[0].blocks[1].shownBefore: nothing is left to predict`,
+    expect(lintFixtureAfter((fixture) => Object.assign(figure(fixture), { shownBefore: 3 }))).toEqual([
+      `${fixturePaths.section}: screens[0].blocks[1].shownBefore: nothing is left to predict`,
     ]);
   });
   test('the right answer of a figure is one of its options', () => {
@@ -87,16 +87,18 @@ describe('the questions about a run fit the run:', () => {
       ],
       answer: 'east',
     };
-    expect(issuesAfter((fixture) => Object.assign(figure(fixture), { prediction }))).toEqual([
-      `${paths.section}: screens[0].blocks[1].prediction.answer: there is no option east`,
+    expect(lintFixtureAfter((fixture) => Object.assign(figure(fixture), { prediction }))).toEqual([
+      `${fixturePaths.section}: screens[0].blocks[1].prediction.answer: there is no option east`,
     ]);
   });
   test('an impossible run is reported with its place', () => {
     expect(
-      issuesAfter((fixture) => Object.assign(item(fixture, 'predict').run.events[0] ?? {}, { arrives: 0 })),
-    ).toEqual([`${paths.items}: items[22].run.events[0].arrives: a message must arrive after it was sent`]);
+      lintFixtureAfter((fixture) =>
+        Object.assign(getFixtureItem(fixture, 'predict').run.events[0] ?? {}, { arrives: 0 }),
+      ),
+    ).toEqual([`${fixturePaths.items}: items[22].run.events[0].arrives: a message must arrive after it was sent`]);
     expect(
-      issuesAfter((fixture) =>
+      lintFixtureAfter((fixture) =>
         Object.assign(figure(fixture), {
           nodes: [
             { id: 'north', name: 'N' },
@@ -104,16 +106,16 @@ describe('the questions about a run fit the run:', () => {
           ],
         }),
       ),
-    ).toContain(`${paths.section}: screens[0].blocks[1].events[0]: there is no lane south in the run`);
+    ).toContain(`${fixturePaths.section}: screens[0].blocks[1].events[0]: there is no lane south in the run`);
   });
   test('something happens at every spot that a learner can choose', () => {
-    expect(issuesAfter((fixture) => Object.assign(item(fixture, 'hot-spot').spots[0] ?? {}, { at: 1 }))).toEqual([
-      `${paths.items}: items[21].spots[0]: nothing happens on north at 1 in the run`,
-    ]);
+    expect(
+      lintFixtureAfter((fixture) => Object.assign(getFixtureItem(fixture, 'hot-spot').spots[0] ?? {}, { at: 1 })),
+    ).toEqual([`${fixturePaths.items}: items[21].spots[0]: nothing happens on north at 1 in the run`]);
   });
   test('the prediction of an item leaves something to happen', () => {
-    expect(issuesAfter((fixture) => (item(fixture, 'predict').shownBefore = 3))).toEqual([
-      `${paths.items}: items[22].shownBefore: nothing is left to predict`,
+    expect(lintFixtureAfter((fixture) => (getFixtureItem(fixture, 'predict').shownBefore = 3))).toEqual([
+      `${fixturePaths.items}: items[22].shownBefore: nothing is left to predict`,
     ]);
   });
 });

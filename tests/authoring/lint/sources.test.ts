@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { issueLine } from '#authoring/issue.ts';
-import { warningsOf } from '#authoring/lint/warnings.ts';
+import { formatIssue } from '#authoring/issue.ts';
+import { findAdvisoryWarnings } from '#authoring/lint/warnings.ts';
 import type { Source } from '#content/reference/source.ts';
-import { courseOf, issuesAfter, paths, soundFixture, type Fixture } from '../fixture.ts';
+import { parseFixture, lintFixtureAfter, fixturePaths, validFixture, type CourseFixture } from '../fixture.ts';
 
 const pilot: Source = {
   id: 'pilot-2000',
@@ -15,22 +15,22 @@ const pilot: Source = {
 };
 
 /** None of these changes is an error. */
-function warningsAfter(change: (fixture: Fixture) => void): string[] {
-  expect(issuesAfter(change)).toEqual([]);
-  const fixture = soundFixture();
+function warningsAfter(change: (fixture: CourseFixture) => void): string[] {
+  expect(lintFixtureAfter(change)).toEqual([]);
+  const fixture = validFixture();
   change(fixture);
-  return warningsOf(courseOf(fixture)).map(issueLine);
+  return findAdvisoryWarnings(parseFixture(fixture)).map(formatIssue);
 }
 
 test('a source that is not in the file of its kind gets a warning', () => {
   expect(warningsAfter(({ sources }) => sources.push({ ...pilot, kind: 'paper' }))).toEqual([
-    `${paths.sources}: sources[1].kind: a source of the kind paper belongs in sources/papers.json`,
+    `${fixturePaths.sources}: sources[1].kind: a source of the kind paper belongs in sources/papers.json`,
   ]);
 });
 
 test('sources that are not sorted by id get a warning', () => {
   expect(warningsAfter(({ sources }) => sources.push(pilot))).toEqual([]);
   expect(warningsAfter(({ sources }) => sources.unshift(pilot))).toEqual([
-    `${paths.sources}: sources[1].id: harbour-1999 comes before pilot-2000, because the ids are in alphabetical order`,
+    `${fixturePaths.sources}: sources[1].id: harbour-1999 comes before pilot-2000, because the ids are in alphabetical order`,
   ]);
 });

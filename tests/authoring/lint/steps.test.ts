@@ -1,26 +1,27 @@
 import { describe, expect, test } from 'vitest';
-import { stepWarnings } from '#authoring/lint/step-rules.ts';
+import { findStepWarnings } from '#authoring/lint/step-rules.ts';
 import type { Step } from '#content/lessons/step.ts';
-import { courseOf, filler, soundFixture, type Fixture } from '../fixture.ts';
-import { askIn, stepIn, stepIssuesAfter, stepsFixture } from '../steps-fixture.ts';
+import { parseFixture, fillerText, validFixture, type CourseFixture } from '../fixture.ts';
+import { getFixtureAsk, getFixtureStep, lintStepsAfter, stepsFixture } from '../steps-fixture.ts';
 
-type Planted = readonly [issue: string, plant: (fixture: Fixture) => unknown];
+type Planted = readonly [issue: string, plant: (fixture: CourseFixture) => unknown];
 
 function expectEach(planted: readonly Planted[]): void {
-  test.each(planted)('%s', (issue, plant) => expect(stepIssuesAfter(plant)).toEqual([issue]));
+  test.each(planted)('%s', (issue, plant) => expect(lintStepsAfter(plant)).toEqual([issue]));
 }
 
-const change = (id: string, keys: Partial<Step>) => (fixture: Fixture) => Object.assign(stepIn(fixture, id), keys);
-const copyOf = (fixture: Fixture, from: string, id: string): Step => ({
-  ...stepIn(fixture, from),
+const change = (id: string, keys: Partial<Step>) => (fixture: CourseFixture) =>
+  Object.assign(getFixtureStep(fixture, id), keys);
+const copyOf = (fixture: CourseFixture, from: string, id: string): Step => ({
+  ...getFixtureStep(fixture, from),
   id,
   replaces: undefined,
 });
-const statement = (fixture: Fixture, id: string) => copyOf(fixture, 'two-are-enough', id);
-const keep = ({ section }: Fixture, ...ids: string[]) =>
+const statement = (fixture: CourseFixture, id: string) => copyOf(fixture, 'two-are-enough', id);
+const keep = ({ section }: CourseFixture, ...ids: string[]) =>
   (section.steps = section.steps?.filter(({ id }) => ids.includes(id)));
 
-test('the steps of the fixture follow every rule', () => expect(stepIssuesAfter(() => {})).toEqual([]));
+test('the steps of the fixture follow every rule', () => expect(lintStepsAfter(() => {})).toEqual([]));
 
 describe('the pace of a section:', () =>
   expectEach([
@@ -41,24 +42,24 @@ describe('the pace of a section:', () =>
       'steps: a section needs more than multiple choice, so give one step an "ask" of the kind "point", "dial", "predict" or "move"',
       (fixture) => {
         keep(fixture, 'how-many', 'two-are-enough', 'why-wait');
-        stepIn(fixture, 'how-many').replaces = ['letter-and-reply'];
+        getFixtureStep(fixture, 'how-many').replaces = ['letter-and-reply'];
       },
     ],
   ]));
 
 test('many steps and many words are only warnings', () => {
   const fixture = stepsFixture();
-  stepIn(fixture, 'how-deep').text = filler(65);
+  getFixtureStep(fixture, 'how-deep').text = fillerText(65);
   fixture.section.steps?.push(...['a', 'b', 'c', 'd', 'e'].map((id) => copyOf(fixture, 'lose-the-receipt', id)));
-  expect(stepIssuesAfter((each) => (each.section = fixture.section))).toEqual([]);
-  expect(stepWarnings(courseOf(fixture)).map(({ reason }) => reason)).toEqual([
+  expect(lintStepsAfter((each) => (each.section = fixture.section))).toEqual([]);
+  expect(findStepWarnings(parseFixture(fixture)).map(({ reason }) => reason)).toEqual([
     expect.stringMatching(/^13 main steps; a section has at most 12/),
     expect.stringMatching(/^71 words with the question/),
   ]);
 });
 
 test('only a strict course needs a reason for every wrong answer, and has no words as targets', () => {
-  const issues = stepIssuesAfter(({ track }) => (track.isStrict = true)).filter((issue) => issue.includes('.ask'));
+  const issues = lintStepsAfter(({ track }) => (track.isStrict = true)).filter((issue) => issue.includes('.ask'));
   expect(issues).toEqual([
     'steps[3].ask: the wrong answer “buoy” needs a “why”, which says what would happen',
     'steps[3].ask: “north” needs a “why” for whoever leaves it out',
@@ -93,7 +94,7 @@ describe('the parts of a step:', () => {
     ['steps[5].after: there is no answer or picture to change', change('letter-and-reply', { after: blank })],
   ]);
 
-  test('70 words are allowed', () => expect(stepIssuesAfter(change('how-deep', { text: filler(64) }))).toEqual([]));
+  test('70 words are allowed', () => expect(lintStepsAfter(change('how-deep', { text: fillerText(64) }))).toEqual([]));
 });
 
 const allAre = (answers: readonly object[], isRight: true | undefined) =>
@@ -103,44 +104,49 @@ describe('the answers of a step:', () => {
   expectEach([
     [
       'steps[0].ask: 2 of 2 answers are right; set "isRight": true on exactly one',
-      (fixture) => allAre(askIn(fixture, 'choose').options, true),
+      (fixture) => allAre(getFixtureAsk(fixture, 'choose').options, true),
     ],
     [
       'steps[2].ask: 0 of 2 answers are right; set "isRight": true on exactly one',
-      (fixture) => allAre(askIn(fixture, 'point').targets, undefined),
+      (fixture) => allAre(getFixtureAsk(fixture, 'point').targets, undefined),
     ],
     [
       'steps[3].ask: 2 of 3 answers are right; set "isRight": true on exactly one',
-      (fixture) => Object.assign(stepIn(fixture, 'who-has-a-quay').ask ?? {}, { isSeveral: undefined }),
+      (fixture) => Object.assign(getFixtureStep(fixture, 'who-has-a-quay').ask ?? {}, { isSeveral: undefined }),
     ],
     [
       'steps[2].ask: 2 of 2 answers are right; set "isRight": true on some, but not on all',
-      (fixture) => allAre(Object.assign(askIn(fixture, 'point'), { isSeveral: true }).targets, true),
+      (fixture) => allAre(Object.assign(getFixtureAsk(fixture, 'point'), { isSeveral: true }).targets, true),
     ],
     [
       'steps[4].ask: 0 of 4 answers are right; set "isRight": true on some, but not on all',
-      (fixture) => allAre(askIn(fixture, 'dial').positions, undefined),
+      (fixture) => allAre(getFixtureAsk(fixture, 'dial').positions, undefined),
     ],
-    ['steps[4].ask: the dial must not start at the answer', (fixture) => askIn(fixture, 'dial').positions.reverse()],
+    [
+      'steps[4].ask: the dial must not start at the answer',
+      (fixture) => getFixtureAsk(fixture, 'dial').positions.reverse(),
+    ],
     [
       'steps[4].ask: the position depth-2 needs a value for each reading',
-      (fixture) => askIn(fixture, 'dial').positions[0]?.values?.pop(),
+      (fixture) => getFixtureAsk(fixture, 'dial').positions[0]?.values?.pop(),
     ],
-    ['steps[5].ask: nothing is left to predict', (fixture) => (askIn(fixture, 'predict').shownBefore = 3)],
+    ['steps[5].ask: nothing is left to predict', (fixture) => (getFixtureAsk(fixture, 'predict').shownBefore = 3)],
     [
       'steps[6].ask: the goal is reached before the reader has moved',
-      (fixture) => (askIn(fixture, 'move').goal = { atMost: 0, of: 'charges' }),
+      (fixture) => (getFixtureAsk(fixture, 'move').goal = { atMost: 0, of: 'charges' }),
     ],
   ]);
 
   test('two answers cannot have the same id', () => {
-    const issues = stepIssuesAfter((fixture) => Object.assign(askIn(fixture, 'choose').options[0]!, { id: 'two' }));
+    const issues = lintStepsAfter((fixture) =>
+      Object.assign(getFixtureAsk(fixture, 'choose').options[0]!, { id: 'two' }),
+    );
     expect(issues).toEqual([expect.stringMatching(/^steps\[0\]\.ask.*two/)]);
   });
 
   test('the run of a prediction has to be possible', () => {
-    const issues = stepIssuesAfter((fixture) =>
-      Object.assign(askIn(fixture, 'predict').run.events[0]!, { to: 'east' }),
+    const issues = lintStepsAfter((fixture) =>
+      Object.assign(getFixtureAsk(fixture, 'predict').run.events[0]!, { to: 'east' }),
     );
     expect(issues).toContainEqual(expect.stringMatching(/^steps\[5\]\.ask\.run.*east/));
   });
@@ -165,17 +171,17 @@ describe('the picture of a step:', () =>
     ],
     [
       'steps[4].picture: there is no part tide',
-      (fixture) => Object.assign(askIn(fixture, 'dial').positions[1]!.picture!, { without: ['tide'] }),
+      (fixture) => Object.assign(getFixtureAsk(fixture, 'dial').positions[1]!.picture!, { without: ['tide'] }),
     ],
     [
       'steps[2].picture: the target rock is no node and has no place',
-      (fixture) => askIn(fixture, 'point').targets.push({ id: 'rock', name: 'The rock' }),
+      (fixture) => getFixtureAsk(fixture, 'point').targets.push({ id: 'rock', name: 'The rock' }),
     ],
   ]));
 
 describe('what points at a step:', () => {
   const pointAt = (block: string) =>
-    stepIssuesAfter(({ cards }) =>
+    lintStepsAfter(({ cards }) =>
       Object.assign(cards[0]!, { paragraph: `two-harbours#${block}`, sources: ['harbour-1999'] }),
     );
 
@@ -186,32 +192,32 @@ describe('what points at a step:', () => {
   });
 
   test.each(['long-way', 'how-many', 'aside'])('the id %s cannot lead to a second place', (id) => {
-    expect(stepIssuesAfter(change('how-deep', { replaces: [id] }))).toEqual([expect.stringMatching(`^steps.*${id}`)]);
+    expect(lintStepsAfter(change('how-deep', { replaces: [id] }))).toEqual([expect.stringMatching(`^steps.*${id}`)]);
   });
 
   test('the sources and concepts in the words of a step have to exist', () => {
-    expect(stepIssuesAfter(change('how-deep', { why: 'It floats [@lost].' }))).toEqual([
+    expect(lintStepsAfter(change('how-deep', { why: 'It floats [@lost].' }))).toEqual([
       expect.stringMatching(/^steps\[4\]\.why: .*lost/),
     ]);
-    expect(stepIssuesAfter(change('how-deep', { text: 'Mind the [keel](concept:keel).' }))).toEqual([
+    expect(lintStepsAfter(change('how-deep', { text: 'Mind the [keel](concept:keel).' }))).toEqual([
       expect.stringMatching(/^steps\[4\]\.text: .*keel/),
     ]);
   });
 });
 
 describe('a section is either steps or a text:', () => {
-  const { guess, screens } = soundFixture().section;
+  const { guess, screens } = validFixture().section;
   const { atWork, steps = [] } = stepsFixture().section;
   test.each([
     ['steps: a section has either steps, or a guess and screens', stepsFixture, { guess }],
     ['steps: a section has either steps, or a guess and screens', stepsFixture, { screens }],
     ['steps: “steps” must have at least 2 entries, but it has 1', stepsFixture, { steps: steps.slice(0, 1) }],
-    ['guess: a section without steps opens with a guess', soundFixture, { guess: undefined }],
-    ['screens: a section without steps has at least two screens', soundFixture, { screens: screens.slice(1) }],
-    ['atWork: in a section without steps, atWork belongs to a screen', soundFixture, { atWork }],
+    ['guess: a section without steps opens with a guess', validFixture, { guess: undefined }],
+    ['screens: a section without steps has at least two screens', validFixture, { screens: screens.slice(1) }],
+    ['atWork: in a section without steps, atWork belongs to a screen', validFixture, { atWork }],
   ])('%s', (issue, sound, keys) => {
     const fixture = sound();
     Object.assign(fixture.section, keys);
-    expect(() => courseOf(fixture)).toThrow(issue);
+    expect(() => parseFixture(fixture)).toThrow(issue);
   });
 });

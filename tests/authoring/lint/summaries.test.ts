@@ -1,30 +1,30 @@
 import { expect, test } from 'vitest';
-import { issueLine } from '#authoring/issue.ts';
-import { knownOf, type Rule } from '#authoring/lint/lint-index.ts';
-import { splitsKeepProgress } from '#authoring/lint/module-rules.ts';
-import { summariesStandAlone } from '#authoring/lint/summary-rules.ts';
-import { nextLedger } from '#authoring/release/releases.ts';
-import { courseOf, issuesAfter, soundFixture, type Fixture } from '../fixture.ts';
-import { inSteps, inTwoHalves, withSummary } from '../steps-fixture.ts';
+import { formatIssue } from '#authoring/issue.ts';
+import { buildLintIndex, type LintRule } from '#authoring/lint/lint-index.ts';
+import { checkSplitSections } from '#authoring/lint/module-rules.ts';
+import { checkSummaries } from '#authoring/lint/summary-rules.ts';
+import { buildNextLedger } from '#authoring/release/releases.ts';
+import { parseFixture, lintFixtureAfter, validFixture, type CourseFixture } from '../fixture.ts';
+import { convertToSteps, convertToSplitSection, convertToStepsWithSummary } from '../steps-fixture.ts';
 
-type Plant = (fixture: Fixture) => unknown;
+type Plant = (fixture: CourseFixture) => unknown;
 
 function courseAfter(...plants: readonly Plant[]) {
-  const fixture = soundFixture();
+  const fixture = validFixture();
   for (const plant of plants) plant(fixture);
-  return courseOf(fixture);
+  return parseFixture(fixture);
 }
 
-function issuesOf(rule: Rule, ...plants: readonly Plant[]): string {
+function issuesOf(rule: LintRule, ...plants: readonly Plant[]): string {
   const course = courseAfter(...plants);
-  return rule(course, knownOf(course)).map(issueLine).join('\n');
+  return rule(course, buildLintIndex(course)).map(formatIssue).join('\n');
 }
 
 const strict: Plant = ({ track }) => (track.isStrict = true);
 
 test('a module whose sections all have a summary needs no takeaways', () => {
-  const issues = issuesAfter((fixture) => {
-    withSummary(fixture);
+  const issues = lintFixtureAfter((fixture) => {
+    convertToStepsWithSummary(fixture);
     delete fixture.module.takeaways;
   });
   expect(issues).toEqual([]);
@@ -36,27 +36,27 @@ test.each<[string, Plant]>([
   ['is the address of the summary', ({ section }) => (section.steps![0]!.replaces = ['summary'])],
   ['summary.points[3]', ({ section }) => section.summary!.points.push('It takes about 10 minutes.')],
 ])('a summary is refused with “%s”', (words, plant) => {
-  expect(issuesOf(summariesStandAlone, withSummary, plant)).toContain(words);
+  expect(issuesOf(checkSummaries, convertToStepsWithSummary, plant)).toContain(words);
 });
 
 test('only a strict course needs summaries, and it then has no takeaways beside them', () => {
-  expect(issuesOf(summariesStandAlone, inSteps)).toBe('');
-  expect(issuesOf(summariesStandAlone, strict)).toBe('');
-  expect(issuesOf(summariesStandAlone, inSteps, strict)).toContain(
+  expect(issuesOf(checkSummaries, convertToSteps)).toBe('');
+  expect(issuesOf(checkSummaries, strict)).toBe('');
+  expect(issuesOf(checkSummaries, convertToSteps, strict)).toContain(
     'needs a "takeaway" of one sentence, and a "summary"',
   );
-  expect(issuesOf(summariesStandAlone, withSummary, strict)).toContain('takeaways: the revision sheet');
+  expect(issuesOf(checkSummaries, convertToStepsWithSummary, strict)).toContain('takeaways: the revision sheet');
 });
 
 test('an edit of a summary changes the digest of its section', () => {
-  const digestAfter = (...plants: readonly Plant[]) => nextLedger(courseAfter(...plants))['two-harbours']?.digest;
-  expect(digestAfter(withSummary, ({ section }) => section.summary!.points.reverse())).not.toBe(
-    digestAfter(withSummary),
+  const digestAfter = (...plants: readonly Plant[]) => buildNextLedger(courseAfter(...plants))['two-harbours']?.digest;
+  expect(digestAfter(convertToStepsWithSummary, ({ section }) => section.summary!.points.reverse())).not.toBe(
+    digestAfter(convertToStepsWithSummary),
   );
 });
 
 test('a second half follows its first half, and shares no step with it', () => {
-  const issuesOfSplit = (plant: Plant) => issuesOf(splitsKeepProgress, inTwoHalves, plant);
+  const issuesOfSplit = (plant: Plant) => issuesOf(checkSplitSections, convertToSplitSection, plant);
   expect(issuesOfSplit(() => {})).toBe('');
   expect(issuesOfSplit(({ module }) => module.sections.reverse())).toContain('the first comes earlier');
   expect(issuesOfSplit(({ section }) => (section.steps![0]!.replaces = ['how-deep']))).toContain(

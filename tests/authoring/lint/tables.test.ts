@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { issueLine } from '#authoring/issue.ts';
+import { formatIssue } from '#authoring/issue.ts';
 import { lintCourse } from '#authoring/lint/lint-course.ts';
-import { faultWarnings } from '#authoring/lint/warnings.ts';
-import { addTwin, courseOf, item, type Fixture } from '../fixture.ts';
-import { stepIn, stepsFixture } from '../steps-fixture.ts';
+import { findToleratedIssues } from '#authoring/lint/warnings.ts';
+import { addTwin, parseFixture, getFixtureItem, type CourseFixture } from '../fixture.ts';
+import { getFixtureStep, stepsFixture } from '../steps-fixture.ts';
 
 const gridOf = (cells: readonly string[]) => ({
   caption: 'Ferries',
@@ -17,21 +17,24 @@ const pictureOf = (kind: string, cells: readonly string[]) => ({
   rows: [{ id: 'quay', label: 'quay', cells }],
 });
 
-type Plant = (fixture: Fixture, cells: string[]) => unknown;
+type Plant = (fixture: CourseFixture, cells: string[]) => unknown;
 
 function found(plant: Plant, cells: string[], isStrict: boolean) {
   const fixture = stepsFixture();
   if (isStrict) fixture.track.isStrict = true;
   plant(fixture, cells);
-  const course = courseOf(fixture);
-  const [issues, warnings] = [lintCourse(course), faultWarnings(course)].map((all) =>
-    all.map(issueLine).filter((line) => line.includes('the row')),
+  const course = parseFixture(fixture);
+  const [issues, warnings] = [lintCourse(course), findToleratedIssues(course)].map((all) =>
+    all.map(formatIssue).filter((line) => line.includes('the row')),
   );
   return { issues, warnings };
 }
 
 describe.each<[string, Plant]>([
-  ['a step', (fixture, cells) => Object.assign(stepIn(fixture, 'how-deep'), { picture: pictureOf('table', cells) })],
+  [
+    'a step',
+    (fixture, cells) => Object.assign(getFixtureStep(fixture, 'how-deep'), { picture: pictureOf('table', cells) }),
+  ],
   [
     'a text',
     ({ section }, cells) =>
@@ -48,7 +51,8 @@ describe.each<[string, Plant]>([
   ['a question with a twin', (fixture, cells) => Object.assign(addTwin(fixture), { grid: gridOf(cells) })],
   [
     'a solution',
-    (fixture, cells) => Object.assign(item(fixture, 'numeric'), { solution: { text: 'See.', grid: gridOf(cells) } }),
+    (fixture, cells) =>
+      Object.assign(getFixtureItem(fixture, 'numeric'), { solution: { text: 'See.', grid: gridOf(cells) } }),
   ],
 ])('in the table of %s', (_, plant) => {
   const lacking = [expect.stringContaining('into a cell that has nothing to show')];
@@ -66,6 +70,6 @@ describe.each<[string, Plant]>([
 
 test('a log may be shorter than its headings', () => {
   const plant: Plant = (fixture, cells) =>
-    Object.assign(stepIn(fixture, 'how-deep'), { picture: pictureOf('logs', cells) });
+    Object.assign(getFixtureStep(fixture, 'how-deep'), { picture: pictureOf('logs', cells) });
   expect(found(plant, ['1'], true)).toEqual({ issues: [], warnings: [] });
 });

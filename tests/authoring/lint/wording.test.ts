@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { issuesAfter, item, paths } from '../fixture.ts';
-import { stepIssuesAfter } from '../steps-fixture.ts';
+import { lintFixtureAfter, getFixtureItem, fixturePaths } from '../fixture.ts';
+import { lintStepsAfter } from '../steps-fixture.ts';
 
 describe('no text may contain phrases that the course avoids:', () => {
   test.each([
@@ -10,26 +10,28 @@ describe('no text may contain phrases that the course avoids:', () => {
     ['Obviously it is lost.', 'no “obviously”'],
     ['It is lost, of course.', 'no “of course”'],
   ])('%s', (text, reason) => {
-    expect(issuesAfter(({ module }) => (module.summary = text))).toEqual([`${paths.module}: summary: ${reason}`]);
+    expect(lintFixtureAfter(({ module }) => (module.summary = text))).toEqual([
+      `${fixturePaths.module}: summary: ${reason}`,
+    ]);
   });
 
   test('the rule also holds for titles and labels', () => {
-    expect(issuesAfter(({ section }) => Object.assign(section, { title: 'Fog!' }))).toEqual([
-      `${paths.section}: title: no exclamation marks`,
+    expect(lintFixtureAfter(({ section }) => Object.assign(section, { title: 'Fog!' }))).toEqual([
+      `${fixturePaths.section}: title: no exclamation marks`,
     ]);
   });
 
   test('the rule does not hold for code', () => {
-    expect(issuesAfter(({ module }) => (module.summary = 'Write `!ready`.'))).toEqual([]);
+    expect(lintFixtureAfter(({ module }) => (module.summary = 'Write `!ready`.'))).toEqual([]);
   });
 });
 
 describe('no option may contain phrases that give the answer away:', () => {
   const withOptions = (...texts: readonly string[]) =>
-    issuesAfter((fixture) => {
-      item(fixture, 'single').options.forEach((option, index) => (option.text = texts[index] ?? option.text));
+    lintFixtureAfter((fixture) => {
+      getFixtureItem(fixture, 'single').options.forEach((option, index) => (option.text = texts[index] ?? option.text));
     });
-  const at = (index: number, reason: string) => `${paths.items}: items[0].options[${index}].text: ${reason}`;
+  const at = (index: number, reason: string) => `${fixturePaths.items}: items[0].options[${index}].text: ${reason}`;
 
   test.each([
     ['All of the above', 'no “all of the above” or similar options'],
@@ -43,43 +45,46 @@ describe('no option may contain phrases that give the answer away:', () => {
 
   test('the rule also holds for predictions', () => {
     expect(
-      issuesAfter((fixture) => Object.assign(item(fixture, 'predict').options[0] ?? {}, { text: 'Never heard' })),
-    ).toEqual([`${paths.items}: items[22].options[0].text: no “never” in an option`]);
+      lintFixtureAfter((fixture) =>
+        Object.assign(getFixtureItem(fixture, 'predict').options[0] ?? {}, { text: 'Never heard' }),
+      ),
+    ).toEqual([`${fixturePaths.items}: items[22].options[0].text: no “never” in an option`]);
   });
 
   test('if a question asks what is not true, its options may not contain a negation', () => {
     const prompt = 'Which of these does not float?';
-    expect(issuesAfter((fixture) => Object.assign(item(fixture, 'single'), { prompt }))).toEqual([]);
-    const issues = issuesAfter((fixture) => {
-      item(fixture, 'single').prompt = prompt;
-      Object.assign(item(fixture, 'single').options[2] ?? {}, { text: 'What has no keel' });
+    expect(lintFixtureAfter((fixture) => Object.assign(getFixtureItem(fixture, 'single'), { prompt }))).toEqual([]);
+    const issues = lintFixtureAfter((fixture) => {
+      getFixtureItem(fixture, 'single').prompt = prompt;
+      Object.assign(getFixtureItem(fixture, 'single').options[2] ?? {}, { text: 'What has no keel' });
     });
     expect(issues).toEqual([at(2, 'no double negative: the question already asks what is not true')]);
   });
 
   test('a question may ask for what is true in one place but not in another', () => {
-    const issues = issuesAfter((fixture) => {
-      item(fixture, 'single').prompt = 'Which can happen at sea, but not in port?';
-      Object.assign(item(fixture, 'single').options[2] ?? {}, { text: 'What has no keel' });
+    const issues = lintFixtureAfter((fixture) => {
+      getFixtureItem(fixture, 'single').prompt = 'Which can happen at sea, but not in port?';
+      Object.assign(getFixtureItem(fixture, 'single').options[2] ?? {}, { text: 'What has no keel' });
     });
     expect(issues).toEqual([]);
   });
 });
 
 test('a text with unbalanced markup is reported', () => {
-  expect(issuesAfter(({ module }) => (module.summary = 'Half **bold.'))).toEqual([
-    `${paths.module}: summary: a * is not closed`,
+  expect(lintFixtureAfter(({ module }) => (module.summary = 'Half **bold.'))).toEqual([
+    `${fixturePaths.module}: summary: a * is not closed`,
   ]);
 });
 
 describe('a line break', () => {
   const rejected = [expect.stringContaining('line breaks are not understood')];
   const places: Record<string, (text: string) => readonly string[]> = {
-    'a block': (text) => issuesAfter(({ section }) => Object.assign(section.screens[1]?.blocks[0] ?? {}, { text })),
+    'a block': (text) =>
+      lintFixtureAfter(({ section }) => Object.assign(section.screens[1]?.blocks[0] ?? {}, { text })),
     '“At work” after steps': (text) =>
-      stepIssuesAfter(({ section }) => section.atWork?.push({ kind: 'paragraph', id: 'retry', text })),
+      lintStepsAfter(({ section }) => section.atWork?.push({ kind: 'paragraph', id: 'retry', text })),
     'an explanation of a concept': (text) =>
-      issuesAfter(({ concepts }) => concepts[0]?.explanation.push({ id: 'retry', text })),
+      lintFixtureAfter(({ concepts }) => concepts[0]?.explanation.push({ id: 'retry', text })),
   };
 
   test.each(Object.entries(places))('in %s is only allowed as a blank line between paragraphs', (_, issuesOf) => {
@@ -89,6 +94,6 @@ describe('a line break', () => {
   });
 
   test('is rejected in a text that is shown as one paragraph', () => {
-    expect(issuesAfter(({ module }) => (module.summary = 'You wait.\n\nYou retry.'))).toEqual(rejected);
+    expect(lintFixtureAfter(({ module }) => (module.summary = 'You wait.\n\nYou retry.'))).toEqual(rejected);
   });
 });

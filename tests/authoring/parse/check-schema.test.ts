@@ -1,21 +1,21 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import * as z from 'zod';
-import { issueLine } from '#authoring/issue.ts';
+import { formatIssue } from '#authoring/issue.ts';
 import { checkSchema } from '#authoring/parse/check-schema.ts';
-import { parse } from '#authoring/parse/parse.ts';
+import { parseCourse } from '#authoring/parse/parse.ts';
 import { readContent } from '#authoring/parse/read-content.ts';
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
-import { memberOf, type Keys } from '#authoring/parse/inspect-schema.ts';
+import { getMember, type KeyPath } from '#authoring/parse/inspect-schema.ts';
 import { ledger } from '#content/ledger.ts';
 import { condition } from '#content/puzzles/puzzle-system.ts';
 import { section } from '#content/lessons/section.ts';
-import { root } from '#tests/support/built-site.ts';
+import { repositoryRoot } from '#tests/support/built-site.ts';
 import { stepsFixture } from '../steps-fixture.ts';
 
 function errorsOf(schema: z.ZodType, json: unknown): readonly string[] {
   const checked = checkSchema(schema, JSON.parse(JSON.stringify(json)));
-  return checked.ok ? [] : checked.error.map((error) => issueLine({ file: '', ...error }));
+  return checked.ok ? [] : checked.error.map((error) => formatIssue({ file: '', ...error }));
 }
 
 const web = { id: 'web', at: [60, 70], label: 'web' };
@@ -142,11 +142,11 @@ describe('an author is told about', () => {
 
   test('a slip inside a simulation, with its step', () => {
     const steps = [{ id: 'crash', ask: { run: { simulation: { protocol: 'raft', moves: 'Crash A' } } } }];
-    const parsed = parse(
+    const parsed = parseCourse(
       [{ path: 'content/a/modules/1.1/sections/a.json', text: JSON.stringify({ steps }) }],
       runSimulation,
     );
-    expect(parsed.ok ? [] : parsed.error.map(issueLine)).toContainEqual(
+    expect(parsed.ok ? [] : parsed.error.map(formatIssue)).toContainEqual(
       expect.stringContaining(
         'steps[0].ask.run.simulation.moves: in step “crash”: “moves” must be a list in [ ] of texts',
       ),
@@ -157,7 +157,7 @@ describe('an author is told about', () => {
 const RAW =
   /Invalid|Unrecognized|Too (small|big)|expected \S+, received|no message|another kind of value|undefined|\[object/;
 
-const keysIn = (json: unknown): readonly Keys[] =>
+const keysIn = (json: unknown): readonly KeyPath[] =>
   typeof json === 'object' && json !== null
     ? Object.entries(json).flatMap(([name, value]) => {
         const key = Array.isArray(json) ? Number(name) : name;
@@ -169,8 +169,9 @@ type Damage = (parent: object, key: PropertyKey) => unknown;
 
 const damages: readonly Damage[] = [
   (parent, key) => (Array.isArray(parent) ? parent.splice(Number(key), 1) : Reflect.deleteProperty(parent, key)),
-  (parent, key) => Reflect.set(parent, `${String(key)}s`, memberOf(parent, key)) && Reflect.deleteProperty(parent, key),
-  (parent, key) => Reflect.set(parent, key, [memberOf(parent, key)]),
+  (parent, key) =>
+    Reflect.set(parent, `${String(key)}s`, getMember(parent, key)) && Reflect.deleteProperty(parent, key),
+  (parent, key) => Reflect.set(parent, key, [getMember(parent, key)]),
   ...[
     null,
     true,
@@ -195,7 +196,7 @@ const damages: readonly Damage[] = [
 ];
 
 test('whatever is damaged in a file of the course, no error is in the words of zod', () => {
-  const files = readContent(root).filter(({ path }) => path.endsWith('.json'));
+  const files = readContent(repositoryRoot).filter(({ path }) => path.endsWith('.json'));
   const kinds = [...new Set(files.map(({ path }) => kindOf(path)))].map((kind) =>
     files.filter(({ path }) => kindOf(path) === kind),
   );
@@ -207,9 +208,9 @@ test('whatever is damaged in a file of the course, no error is in the words of z
       // The requests and options of a protocol have no schema.
       const all = keysIn(json).filter((keys) => !/\brequests\b|\boptions\.\D/.test(keys.join('.')));
       const keys = all[choice % all.length] ?? [];
-      damage(keys.slice(0, -1).reduce(memberOf, json) as object, keys.at(-1) ?? '');
-      const parsed = parse([{ path, text: JSON.stringify(json) }], runSimulation);
-      const lines = (parsed.ok ? [] : parsed.error).filter(({ file }) => file === path).map(issueLine);
+      damage(keys.slice(0, -1).reduce(getMember, json) as object, keys.at(-1) ?? '');
+      const parsed = parseCourse([{ path, text: JSON.stringify(json) }], runSimulation);
+      const lines = (parsed.ok ? [] : parsed.error).filter(({ file }) => file === path).map(formatIssue);
       if (lines.length > 0) refused++;
       expect(lines.filter((line) => RAW.test(line))).toEqual([]);
     }),

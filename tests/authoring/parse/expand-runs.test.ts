@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { failed, ok } from '#base/result.ts';
 import type { Run } from '#content/figures/figure.ts';
-import { withSimulatedRuns, type RunSimulation } from '#authoring/parse/expand-runs.ts';
+import { expandRuns, type RunSimulation } from '#authoring/parse/expand-runs.ts';
 
 const run: Run = {
   nodes: [
@@ -17,8 +17,8 @@ const runSimulation: RunSimulation = ({ protocol }) =>
   protocol === 'raft' ? ok(run) : failed({ path: 'protocol', reason: `there is no protocol ${protocol}` });
 const script = { protocol: 'raft', moves: ['Crash A', 'Restart A'] };
 
-function check(json: unknown, expected: ReturnType<typeof withSimulatedRuns>) {
-  expect(withSimulatedRuns(json, runSimulation)).toEqual(expected);
+function check(json: unknown, expected: ReturnType<typeof expandRuns>) {
+  expect(expandRuns(json, runSimulation)).toEqual(expected);
 }
 
 test('a simulation gets its nodes and events beside it, wherever it is in the file', () => {

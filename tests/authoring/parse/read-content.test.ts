@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { buildContent } from '#authoring/build-content.ts';
-import { issueLine } from '#authoring/issue.ts';
+import { formatIssue } from '#authoring/issue.ts';
 import { hashWithCourse } from '#build/build-id.ts';
 import { writeCourse } from '../course-on-disk.ts';
-import { folder, paths, soundFixture } from '../fixture.ts';
+import { fixtureFolder, fixturePaths, validFixture } from '../fixture.ts';
 
 let root = '';
 beforeEach(() => {
@@ -19,7 +19,7 @@ beforeEach(() => {
 });
 
 function titled(title: string) {
-  const fixture = soundFixture();
+  const fixture = validFixture();
   fixture.track.title = title;
   return fixture;
 }
@@ -41,21 +41,21 @@ test.each<[string, (text: string) => string | Buffer]>([
 
 test('a file in a code page is refused with the line, instead of being read with wrong letters', () => {
   writeCourse(root, titled('Fähren'), (text) => Buffer.from(text, 'latin1'));
-  expect(buildContent(root).issues.map(issueLine)).toEqual([
-    `${paths.track}: line 3: this is not UTF-8; save the file as UTF-8`,
+  expect(buildContent(root).issues.map(formatIssue)).toEqual([
+    `${fixturePaths.track}: line 3: this is not UTF-8; save the file as UTF-8`,
   ]);
 });
 
 test('the hidden files that macOS puts beside others are left alone', () => {
-  writeCourse(root, soundFixture());
-  writeFileSync(join(root, folder, '._track.json'), Buffer.from([0, 5, 22, 7]));
+  writeCourse(root, validFixture());
+  writeFileSync(join(root, fixtureFolder, '._track.json'), Buffer.from([0, 5, 22, 7]));
   expect(buildContent(root).issues).toEqual([]);
 });
 
 describe('with two courses in content/', () => {
   beforeEach(() => {
     writeCourse(root, titled('Barges'));
-    renameSync(join(root, folder), join(root, 'content/barges'));
+    renameSync(join(root, fixtureFolder), join(root, 'content/barges'));
     writeCourse(root, titled('Ferries'));
   });
 
@@ -79,7 +79,7 @@ describe('with two courses in content/', () => {
 
   test('the hash behind the build id and the cache follows the chosen course, wherever it lies', () => {
     const hashOf = (chosen: string) => (vi.stubEnv('COURSE', chosen), hashWithCourse(root, []));
-    cpSync(join(root, folder), join(root, 'copy'), { recursive: true });
+    cpSync(join(root, fixtureFolder), join(root, 'copy'), { recursive: true });
     expect(hashOf('barges')).not.toBe(hashOf('ferries'));
     expect(hashOf('copy')).toBe(hashOf('ferries'));
     writeCourse(root, titled('Ferries, again'));
@@ -94,7 +94,7 @@ test.each([
   ['javascript:alert(1)', false],
   ['course@example.org', false],
 ])('whether mistakes can be reported to %s is %s', (address, isValid) => {
-  const fixture = soundFixture();
+  const fixture = validFixture();
   fixture.track.reportTo = address;
   writeCourse(root, fixture);
   const track = buildContent(root).files.find(({ name }) => name === 'track');
@@ -102,38 +102,38 @@ test.each([
 });
 
 describe('what the build would leave out', () => {
-  const cardsFolder = paths.cards.replace(/[^/]+$/, '');
+  const cardsFolder = fixturePaths.cards.replace(/[^/]+$/, '');
   const found = () => {
     const { issues, warnings } = buildContent(root);
-    return { errors: issues.map(issueLine), warnings: warnings.map(issueLine) };
+    return { errors: issues.map(formatIssue), warnings: warnings.map(formatIssue) };
   };
   const misnamed = (path: string) => expect.stringContaining(`${path}: this file is ignored, because its name`);
 
   test.each(['more.json.txt', 'more.JSON', 'more.jsonc', 'more.json5', 'more.json.rtf', 'more.csv', 'more'])(
     'the file %s gets a warning',
     (name) => {
-      writeCourse(root, soundFixture());
+      writeCourse(root, validFixture());
       writeFileSync(join(root, cardsFolder, name), '{}');
       expect(found()).toEqual({ errors: [], warnings: [misnamed(cardsFolder + name)] });
     },
   );
 
   test('backups, notes and the table behind a JSON file get none', () => {
-    writeCourse(root, soundFixture());
+    writeCourse(root, validFixture());
     const leftovers = ['a.json~', 'a.json.bak', 'a.json.orig', 'a.json.swp', '#a.json#', '.DS_Store', 'notes.md'];
     for (const name of leftovers) writeFileSync(join(root, cardsFolder, name), '{');
-    writeFileSync(join(root, paths.cards.replace(/json$/, 'csv')), 'a,b');
+    writeFileSync(join(root, fixturePaths.cards.replace(/json$/, 'csv')), 'a,b');
     expect(found()).toEqual({ errors: [], warnings: [] });
   });
 
   test('it is an error in a strict course', () => {
-    const fixture = soundFixture();
+    const fixture = validFixture();
     fixture.track.isStrict = true;
     writeCourse(root, fixture, (text) => text.replace('"isStrict"', '"isStrict": true, "isStrict"'));
-    writeFileSync(join(root, folder, 'questions.json.txt'), '{}');
+    writeFileSync(join(root, fixtureFolder, 'questions.json.txt'), '{}');
     expect(found()).toEqual({
       errors: [
-        misnamed(`${folder}/questions.json.txt`.replace('//', '/')),
+        misnamed(`${fixtureFolder}/questions.json.txt`.replace('//', '/')),
         expect.stringContaining('the earlier “isStrict” is ignored'),
       ],
       warnings: [],
@@ -141,9 +141,9 @@ describe('what the build would leave out', () => {
   });
 
   test('two entries that have run together get one warning, with both lines', () => {
-    writeCourse(root, soundFixture());
+    writeCourse(root, validFixture());
     const entries = '{ "tombstones": [{\n"id": "a", "kind": "card", "reason": "Old.",\n"id": "b", "kind": "card"\n}] }';
-    writeFileSync(join(root, folder, 'tombstones.json'), entries);
+    writeFileSync(join(root, fixtureFolder, 'tombstones.json'), entries);
     expect(found().warnings).toEqual([
       expect.stringContaining(
         'tombstones.json: tombstones[0]: line 3: “id” already stands in line 2, so the earlier “id” and “kind” are ignored; if a new entry begins here, put “}, {” before it',

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { withDecidedAnswers } from '#authoring/parse/resolve-step-answers.ts';
-import { parse } from '#authoring/parse/parse.ts';
+import { resolveStepAnswers } from '#authoring/parse/resolve-step-answers.ts';
+import { parseCourse } from '#authoring/parse/parse.ts';
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
-import type { Ask, AskOf } from '#content/lessons/step.ts';
-import { optionsOfAsk } from '#tests/support/step-options.ts';
-import { filesOf, paths } from '../fixture.ts';
-import { askIn, stepIn, stepsFixture } from '../steps-fixture.ts';
+import type { StepAction, StepActionOf } from '#content/lessons/step.ts';
+import { listAskOptions } from '#tests/support/step-options.ts';
+import { toContentFiles, fixturePaths } from '../fixture.ts';
+import { getFixtureAsk, getFixtureStep, stepsFixture } from '../steps-fixture.ts';
 
 const crashOf = (node: string) => ({ protocol: 'raft', moves: [`Crash ${node}`, `Restart ${node}`] });
-const options: AskOf<'choose'>['options'] = [
+const options: StepActionOf<'choose'>['options'] = [
   { id: 'first', text: 'A', said: ['A crashes'] },
   { id: 'second', text: 'B', said: ['B crashes'] },
   { id: 'both', text: 'Both', said: ['A crashes', 'B crashes'] },
@@ -16,10 +16,10 @@ const options: AskOf<'choose'>['options'] = [
 ];
 const choose = { kind: 'choose', prompt: 'Who is down?', options } as const;
 
-const decided = (ask: Ask) => withDecidedAnswers([{ id: 'first' }, { id: 'asked', ask }], runSimulation);
+const decided = (ask: StepAction) => resolveStepAnswers([{ id: 'first' }, { id: 'asked', ask }], runSimulation);
 
-function rightIds(ask: Ask | undefined): readonly string[] {
-  return ask ? optionsOfAsk(ask).flatMap(({ id, isRight }) => (isRight ? id : [])) : [];
+function rightIds(ask: StepAction | undefined): readonly string[] {
+  return ask ? listAskOptions(ask).flatMap(({ id, isRight }) => (isRight ? id : [])) : [];
 }
 
 test.each([
@@ -43,7 +43,7 @@ test('the author’s own wording of a run does not decide anything', () => {
   expect(rightIds(steps[1]?.ask)).toEqual(['first']);
 });
 
-test.each<[RegExp, Ask]>([
+test.each<[RegExp, StepAction]>([
   [/^said and unsaid need a simulation$/, choose],
   [/in place of isRight$/, { ...choose, decidedBy: crashOf('A'), options: [...options, { id: 'odd', text: 'Odd' }] }],
   [
@@ -58,15 +58,15 @@ test.each<[RegExp, Ask]>([
 
 test('a prediction is decided by the run that it shows, and an error names the file', () => {
   const fixture = stepsFixture();
-  const ask = askIn(fixture, 'predict');
+  const ask = getFixtureAsk(fixture, 'predict');
   Object.assign(ask, { options, run: { simulation: crashOf('B') }, shownBefore: 0 });
-  const course = parse(filesOf(fixture), runSimulation, []);
+  const course = parseCourse(toContentFiles(fixture), runSimulation, []);
   expect(course).not.toHaveProperty('error');
   const section = course.ok ? course.value.modules[0]?.sections[0]?.value : undefined;
-  expect(section && rightIds(stepIn({ ...fixture, section }, 'letter-and-reply').ask)).toEqual(['second']);
+  expect(section && rightIds(getFixtureStep({ ...fixture, section }, 'letter-and-reply').ask)).toEqual(['second']);
 
   ask.options = options.slice(2);
-  expect(parse(filesOf(fixture), runSimulation, [])).toMatchObject({
-    error: [{ file: paths.section, path: 'steps[5].ask' }],
+  expect(parseCourse(toContentFiles(fixture), runSimulation, [])).toMatchObject({
+    error: [{ file: fixturePaths.section, path: 'steps[5].ask' }],
   });
 });

@@ -1,21 +1,22 @@
 import { expect, test } from 'vitest';
 import { allItems } from '#authoring/course.ts';
-import { issueLine } from '#authoring/issue.ts';
+import { formatIssue } from '#authoring/issue.ts';
 import { lintCourse } from '#authoring/lint/lint-course.ts';
-import { parse } from '#authoring/parse/parse.ts';
-import { itemsFrom } from '#authoring/parse/twins.ts';
+import { parseCourse } from '#authoring/parse/parse.ts';
+import { expandTwins } from '#authoring/parse/twins.ts';
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
-import { withRaisedRevision } from '#authoring/release/bump-revision.ts';
-import type { WrittenItem } from '#content/questions/check-file.ts';
-import { samples } from '#tests/study/assessment/sample-items.ts';
-import { addTwin, courseOf, filesOf, issuesAfter, paths, soundFixture } from '../fixture.ts';
+import { bumpMinorRevision } from '#authoring/release/bump-revision.ts';
+import type { SourceItem } from '#content/questions/check-file.ts';
+import { sampleItems } from '#tests/study/assessment/sample-items.ts';
+import { addTwin, parseFixture, toContentFiles, lintFixtureAfter, fixturePaths, validFixture } from '../fixture.ts';
 
-const from = (value: object) => itemsFrom({ value: value as WrittenItem, file: 'check.json', path: '' }, runSimulation);
+const from = (value: object) =>
+  expandTwins({ value: value as SourceItem, file: 'check.json', path: '' }, runSimulation);
 
 function twinsOfFixture() {
-  const fixture = soundFixture();
+  const fixture = validFixture();
   const written = addTwin(fixture);
-  const [first, second] = allItems(courseOf(fixture)).filter(({ value }) => value.twin);
+  const [first, second] = allItems(parseFixture(fixture)).filter(({ value }) => value.twin);
   return { fixture, written, first: first!, second: second! };
 }
 
@@ -39,13 +40,13 @@ test('a twin has the same options and idea, one changed fact, its own reasons an
     instead: 'There is fog.',
     answer: other?.text,
   });
-  expect(issuesAfter(addTwin)).toEqual([]);
+  expect(lintFixtureAfter(addTwin)).toEqual([]);
 });
 
 test('a twin has a revision of its own, which a release can raise', () => {
   const { fixture, second } = twinsOfFixture();
-  const text = filesOf(fixture).find(({ path }) => path === paths.items)?.text ?? '';
-  const raised = JSON.parse(withRaisedRevision(text, second)) as { items: { rev?: string; twin?: { rev: string } }[] };
+  const text = toContentFiles(fixture).find(({ path }) => path === fixturePaths.items)?.text ?? '';
+  const raised = JSON.parse(bumpMinorRevision(text, second)) as { items: { rev?: string; twin?: { rev: string } }[] };
   expect(raised.items.filter(({ twin }) => twin).map(({ rev, twin }) => [rev, twin?.rev])).toEqual([
     [undefined, '1.1'],
   ]);
@@ -60,14 +61,22 @@ test.each<[RegExp, object]>([
   [/twin\.options: exactly one option must be right, not 0/, { right: 'no-such-option' }],
   [/twin\.id: the id two-harbours is also used/, { id: 'two-harbours' }],
 ])('a twin is refused with %s', (reason, twin) => {
-  const fixture = soundFixture();
+  const fixture = validFixture();
   addTwin(fixture, twin);
-  const course = parse(filesOf(fixture), runSimulation);
-  expect((course.ok ? lintCourse(course.value) : course.error).map(issueLine)).toEqual([expect.stringMatching(reason)]);
+  const course = parseCourse(toContentFiles(fixture), runSimulation);
+  expect((course.ok ? lintCourse(course.value) : course.error).map(formatIssue)).toEqual([
+    expect.stringMatching(reason),
+  ]);
 });
 
 test('the twin of a number has its own answer, which no tolerance may share with the first', () => {
-  const numeric = { ...samples.numeric, prompt: 'Ten boats sail. How many?', answer: 10, tolerance: 1, unit: 'boats' };
+  const numeric = {
+    ...sampleItems.numeric,
+    prompt: 'Ten boats sail. How many?',
+    answer: 10,
+    tolerance: 1,
+    unit: 'boats',
+  };
   const twin = { id: 'more', fact: 'Ten', instead: '2,000', answer: 2000, why: 'So many sail.', traps: [] };
   expect(from({ ...numeric, twin })).toMatchObject({
     value: [
@@ -86,7 +95,7 @@ test('the twin of a number has its own answer, which no tolerance may share with
 test('the simulator decides the keys of both twins, and the app gets nothing but them', () => {
   const crashOf = (node: string) => ({ protocol: 'raft', moves: [`Crash ${node}`] });
   const items = from({
-    ...samples.single,
+    ...sampleItems.single,
     prompt: 'A loses power. Who is down?',
     options: ['A', 'B', 'C'].map((text) => ({ id: text.toLowerCase(), text, why: 'So.', said: [`${text} crashes`] })),
     decidedBy: crashOf('A'),
@@ -97,7 +106,14 @@ test('the simulator decides the keys of both twins, and the app gets nothing but
 });
 
 const picture = { kind: 'bars', meaning: 'Ten wait.', bars: [{ id: 'quay', label: 'At the quay', value: 10 }] };
-const drawn = { ...samples.numeric, picture, text: 'All boats sail.', prompt: 'How many?', answer: 10, tolerance: 0 };
+const drawn = {
+  ...sampleItems.numeric,
+  picture,
+  text: 'All boats sail.',
+  prompt: 'How many?',
+  answer: 10,
+  tolerance: 0,
+};
 const drawnWith = (twin: object) =>
   from({ ...drawn, twin: { id: 'fewer', answer: 5, why: 'So.', traps: [], ...twin } });
 const five = { ...picture, meaning: 'Five wait.', bars: [{ ...picture.bars[0], value: 5 }] };
@@ -135,18 +151,18 @@ test('the picture of a question is checked like that of a step, once for both tw
   const columns = ['a', 'b'].map((id) => ({ id, label: id }));
   const rows = [{ id: 'boats', label: 'Boats', cells: ['1'] }];
   const short = { kind: 'table', meaning: 'One boat.', columns, rows };
-  expect(issuesAfter((fixture) => Object.assign(addTwin(fixture), { picture: short }))).toEqual([
+  expect(lintFixtureAfter((fixture) => Object.assign(addTwin(fixture), { picture: short }))).toEqual([
     expect.stringMatching(/\]\.picture: .*1 cell/),
   ]);
-  expect(issuesAfter((fixture) => Object.assign(addTwin(fixture, { picture: short }), { picture }))).toEqual([
+  expect(lintFixtureAfter((fixture) => Object.assign(addTwin(fixture, { picture: short }), { picture }))).toEqual([
     expect.stringMatching(/twin\.picture: .*1 cell/),
   ]);
   const change = { meaning: 'Five wait.', set: { 'quay.value': 5 } };
-  expect(issuesAfter((fixture) => Object.assign(addTwin(fixture, { picture: change }), { picture }))).toEqual([]);
+  expect(lintFixtureAfter((fixture) => Object.assign(addTwin(fixture, { picture: change }), { picture }))).toEqual([]);
 });
 
 const counting = (set: object) => ({
-  ...samples.numeric,
+  ...sampleItems.numeric,
   picture: { kind: 'network', meaning: 'A is up.', nodes: [{ id: 'a', label: 'A' }] },
   solution: { picture: { meaning: 'It counts.', set: { 'a.note': 'counts' } } },
   twin: {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { comparedPicture } from '#authoring/pictures/difference.ts';
-import { changedPicture } from '#content/figures/picture-changes.ts';
+import { comparePictures } from '#authoring/pictures/difference.ts';
+import { applyPictureChange } from '#content/figures/picture-changes.ts';
 import type { Picture, PictureOf } from '#content/figures/picture.ts';
 
 const meaning = 'Before.';
@@ -23,8 +23,8 @@ test.each([
   ['network', { 'b.tone': 'bad' }, 'b', 'Before.', 'After.'],
   ['bars', { 'x.value': 5 }, 'x', 'X: 0 ms', 'X: 5 ms'],
 ] as const)('in a %s picture, the change %j is found and named', (kind, set, part, fact, instead) => {
-  const changed = changedPicture(pictures[kind], { meaning: 'After.', set }) as Picture;
-  expect(comparedPicture(pictures[kind], changed).difference).toEqual({ parts: [part], fact, instead });
+  const changed = applyPictureChange(pictures[kind], { meaning: 'After.', set }) as Picture;
+  expect(comparePictures(pictures[kind], changed).difference).toEqual({ parts: [part], fact, instead });
 });
 
 const sequenceOf = (...labels: string[]): Picture => ({
@@ -35,7 +35,7 @@ const sequenceOf = (...labels: string[]): Picture => ({
 });
 
 test('an inserted event without an id is outlined, and those after it are not', () => {
-  const { picture, difference } = comparedPicture(sequenceOf('read', 'read'), sequenceOf('write', 'read', 'read'));
+  const { picture, difference } = comparePictures(sequenceOf('read', 'read'), sequenceOf('write', 'read', 'read'));
   const { events } = picture as PictureOf<'sequence'>;
   expect(events.map(({ id = '' }) => difference.parts.includes(id))).toEqual([true, false, false]);
 });

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { pictureWarnings } from '#authoring/lint/picture-rules.ts';
-import { pictureFaults } from '#authoring/pictures/picture-problems.ts';
+import { findPictureWarnings } from '#authoring/lint/picture-rules.ts';
+import { findPictureProblems } from '#authoring/pictures/picture-problems.ts';
 import { picture as pictureSchema } from '#content/figures/picture.ts';
 import { step as stepSchema } from '#content/lessons/step.ts';
-import { codeBlocksIn } from '#tests/docs/code-blocks.ts';
-import { courseOf, type Fixture } from '../fixture.ts';
-import { askIn, stepIn, stepIssuesAfter, stepsFixture } from '../steps-fixture.ts';
+import { findCodeBlocks } from '#tests/docs/code-blocks.ts';
+import { parseFixture, type CourseFixture } from '../fixture.ts';
+import { getFixtureAsk, getFixtureStep, lintStepsAfter, stepsFixture } from '../steps-fixture.ts';
 
 const examplesIn = (guide: string): Record<string, unknown>[] =>
   [...readFileSync(`docs/how-to/${guide}.md`, 'utf8').matchAll(/```json\n(.*?)```/gs)].map(([, json]) =>
@@ -16,7 +16,7 @@ const examples = Object.fromEntries(examplesIn('draw-a-picture').map((each) => [
 
 function faultsOf(keys: object): readonly string[] {
   const step = stepSchema.parse({ id: 'step', ...keys });
-  const { errors, flaws } = pictureFaults([step], step);
+  const { errors, flaws } = findPictureProblems([step], step);
   return [...errors, ...flaws];
 }
 
@@ -31,7 +31,7 @@ const servers = (...ids: string[]) => ids.map((id) => ({ id, label: id.toUpperCa
 test('the guides have a sound example of every kind, and of a step', () => {
   expect(Object.keys(examples)).toEqual(pictureSchema.options.map(({ shape }) => shape.kind.value));
   for (const picture of Object.values(examples)) expect(faultsOf({ picture })).toEqual([]);
-  const section = codeBlocksIn(readFileSync('docs/writing-content.md', 'utf8')).find(
+  const section = findCodeBlocks(readFileSync('docs/writing-content.md', 'utf8')).find(
     ({ language }) => language === 'json',
   );
   const { steps } = JSON.parse(section!.text) as { steps: object[] };
@@ -102,16 +102,16 @@ test('a picture that is based on a network can give a new node its place', () =>
     { id: 'first', picture: examples['network'] },
     { id: 'second', picture },
   ].map((each) => stepSchema.parse(each));
-  expect(pictureFaults(steps, steps[1]!)).toMatchObject({ errors: [], flaws: [] });
+  expect(findPictureProblems(steps, steps[1]!)).toMatchObject({ errors: [], flaws: [] });
 });
 
 describe('a picture in pixels with a log below its canvas, covered notes and close targets', () => {
-  const plant = (fixture: Fixture): void => {
-    Object.assign(stepIn(fixture, 'where-it-lands').picture!, {
+  const plant = (fixture: CourseFixture): void => {
+    Object.assign(getFixtureStep(fixture, 'where-it-lands').picture!, {
       logs: [{ at: [10, 200], cells: [{ text: '1' }] }],
       notes: ['high tide', 'low tide'].map((text, index) => ({ at: [160 + index * 10, 20], text })),
     });
-    askIn(fixture, 'point').targets.push({ id: 'rock', name: 'The rock', at: [244, 60], why: 'No quay.' });
+    getFixtureAsk(fixture, 'point').targets.push({ id: 'rock', name: 'The rock', at: [244, 60], why: 'No quay.' });
   };
   const flaws = [
     '“1” leaves the picture',
@@ -122,12 +122,12 @@ describe('a picture in pixels with a log below its canvas, covered notes and clo
   test('only gets warnings', () => {
     const fixture = stepsFixture();
     plant(fixture);
-    expect(stepIssuesAfter(plant)).toEqual([]);
-    expect(pictureWarnings(courseOf(fixture)).map(({ reason }) => reason)).toEqual(flaws);
+    expect(lintStepsAfter(plant)).toEqual([]);
+    expect(findPictureWarnings(parseFixture(fixture)).map(({ reason }) => reason)).toEqual(flaws);
   });
 
   test('fails a strict course', () => {
-    const issues = stepIssuesAfter((fixture) => {
+    const issues = lintStepsAfter((fixture) => {
       plant(fixture);
       fixture.track.isStrict = true;
     });

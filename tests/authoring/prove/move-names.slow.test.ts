@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parsedCourse } from '#build/compiled-content.ts';
-import { moveNameIssues } from '#authoring/prove/move-names.ts';
+import { loadParsedCourse } from '#build/compiled-content.ts';
+import { checkMoveNames } from '#authoring/prove/move-names.ts';
 
-const { puzzles } = parsedCourse(join(import.meta.dirname, '../../..'));
+const { puzzles } = loadParsedCourse(join(import.meta.dirname, '../../..'));
 
 test.each(puzzles.map((puzzle) => [puzzle.value.id, puzzle] as const))(
   'every move that %s names can happen in one of its rounds',
   (_, puzzle) => {
-    expect(moveNameIssues(puzzle)).toEqual([]);
+    expect(checkMoveNames(puzzle)).toEqual([]);
   },
 );
 
@@ -17,7 +17,7 @@ test('a misspelt move is refused with the names that there are, because a proof 
   if (!puzzle) throw new Error('The course has no puzzle.');
   const [first, ...others] = puzzle.value.rounds;
   const misspelt = { ...first!, system: { ...first!.system, moves: ['delivr'] } };
-  const issues = moveNameIssues({ ...puzzle, value: { ...puzzle.value, rounds: [misspelt, ...others] } });
+  const issues = checkMoveNames({ ...puzzle, value: { ...puzzle.value, rounds: [misspelt, ...others] } });
   expect(issues.map(({ reason }) => reason)).toContainEqual(
     expect.stringMatching(/^no move is called “delivr”; there are \w/),
   );

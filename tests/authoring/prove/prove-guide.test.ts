@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { issueLine } from '#authoring/issue.ts';
-import { gameFor } from '#authoring/loaded-protocols.ts';
-import { guideLines } from '#authoring/prove/print-guide.ts';
+import { formatIssue } from '#authoring/issue.ts';
+import { createGameSync } from '#authoring/loaded-protocols.ts';
+import { formatGuideReport } from '#authoring/prove/print-guide.ts';
 import { proveGuide } from '#authoring/prove/prove-guide.ts';
-import { issuesOfPuzzle } from '#authoring/prove/puzzle-issues.ts';
-import { withSharedGuide } from '#authoring/shared-guide.ts';
+import { checkPuzzleGames } from '#authoring/prove/puzzle-issues.ts';
+import { mergeSharedGuide } from '#authoring/shared-guide.ts';
 import type { ProvenRound } from '#content/compiled.ts';
 import type { Guide } from '#content/puzzles/puzzle-guide.ts';
-import { guidedPuzzle, guides } from '#tests/support/fixture-puzzle.ts';
+import { guidedPuzzle, fixtureGuides } from '#tests/support/fixture-puzzle.ts';
 
 const [possible, impossible] = guidedPuzzle.rounds as [ProvenRound, ProvenRound];
 
 function playOf(round: ProvenRound, change: Guide = {}) {
-  const game = gameFor(round.system);
+  const game = createGameSync(round.system);
   if (!game.ok) throw new Error(game.error.reason);
   return { round: { ...round, guide: { ...round.guide, ...change } }, game: game.value, start: [] };
 }
@@ -24,7 +24,7 @@ test('a sound guide gets a proof with its fewest taps and the share of losing mo
   expect(check(impossible).errors).toEqual([]);
 });
 
-const [pay, timeOut] = guides.twice.actions;
+const [pay, timeOut] = fixtureGuides.twice.actions;
 const early = { after: ['Customer’s request to pay 20 (try 1) reaches Shop'], why: 'Too early.' };
 const everything = { ...pay!, moves: [...pay!.moves, ...timeOut!.moves, 'Customer’s {request} reaches Shop'] };
 
@@ -43,15 +43,17 @@ test.each<[string, ProvenRound, Guide]>([
 
 test('a false alarm is printed with the moves that still win', () => {
   const play = playOf(possible, { mistakes: [early] });
-  expect(guideLines(play, proveGuide(play, 1000)).join('\n')).toMatch(/still won by: Customer’s request times out \//);
+  expect(formatGuideReport(play, proveGuide(play, 1000)).join('\n')).toMatch(
+    /still won by: Customer’s request times out \//,
+  );
 });
 
 const proven = { ...possible, guideProof: check(possible).proof };
 const issuesOf = (round: ProvenRound) =>
-  issuesOfPuzzle({ file: 'puzzle', path: '', value: { ...guidedPuzzle, rounds: [round] } }).map(issueLine);
+  checkPuzzleGames({ file: 'puzzle', path: '', value: { ...guidedPuzzle, rounds: [round] } }).map(formatIssue);
 const withMistake = (change: object) => ({
   ...proven,
-  guide: { ...guides.twice, mistakes: [{ ...guides.twice.mistakes[0]!, ...change }] },
+  guide: { ...fixtureGuides.twice, mistakes: [{ ...fixtureGuides.twice.mistakes[0]!, ...change }] },
 });
 
 test('the build asks for a new check when a guide’s rules change, but not when it is reworded', () => {
@@ -67,6 +69,6 @@ test('the build names an unknown observation, and a highlight that nothing says'
 });
 
 test('a round’s mistakes come before its puzzle’s, and its other keys replace them', () => {
-  const { guide } = withSharedGuide(possible, { guide: { actions: [], counter: '', mistakes: [early] } });
-  expect(guide).toEqual({ ...guides.twice, counter: '', mistakes: [...guides.twice.mistakes, early] });
+  const { guide } = mergeSharedGuide(possible, { guide: { actions: [], counter: '', mistakes: [early] } });
+  expect(guide).toEqual({ ...fixtureGuides.twice, counter: '', mistakes: [...fixtureGuides.twice.mistakes, early] });
 });

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
-import { solutionOf } from '#authoring/prove/step-moves.ts';
-import type { AskOf } from '#content/lessons/step.ts';
+import { solveMoveStep } from '#authoring/prove/step-moves.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { askIn, inSteps, stepsFixture } from '../steps-fixture.ts';
+import { getFixtureAsk, convertToSteps, stepsFixture } from '../steps-fixture.ts';
 
-const ask = askIn(stepsFixture(), 'move');
+const ask = getFixtureAsk(stepsFixture(), 'move');
 
 test('the build gives a step its shortest solution, however many moves the reader has', async () => {
-  const [section] = (await fixtureContent(inSteps).module('9.1'))?.sections ?? [];
-  const { solution } = askIn({ section: section! }, 'move');
+  const [section] = (await fixtureContent(convertToSteps).module('9.1'))?.sections ?? [];
+  const { solution } = getFixtureAsk({ section: section! }, 'move');
   expect(solution?.map(({ sentence }) => sentence)).toEqual([
     expect.stringMatching(/reaches Shop$/),
     expect.stringMatching(/lost/),
   ]);
-  expect(solutionOf({ ...ask, moves: 4 })).toEqual({ ok: true, value: solution });
+  expect(solveMoveStep({ ...ask, moves: 4 })).toEqual({ ok: true, value: solution });
 });
 
-test.each<[RegExp, Partial<AskOf<'move'>>]>([
+test.each<[RegExp, Partial<StepActionOf<'move'>>]>([
   [/^system\.protocol: there is no protocol ferries/, { system: { protocol: 'ferries' } }],
   [/^“Customer sings” cannot be done here; what can: .*Customer pays 20/, { start: ['Customer sings'] }],
   [/tides/, { goal: { atLeast: 1, of: 'tides' } }],
@@ -30,5 +30,5 @@ test.each<[RegExp, Partial<AskOf<'move'>>]>([
     { system: { protocol: 'raft', size: 5 }, start: [], goal: { atLeast: 2, of: 'leaders' }, moves: 4 },
   ],
 ])('a step is refused with %s', (reason, keys) => {
-  expect(solutionOf({ ...ask, ...keys })).toEqual({ ok: false, error: expect.stringMatching(reason) });
+  expect(solveMoveStep({ ...ask, ...keys })).toEqual({ ok: false, error: expect.stringMatching(reason) });
 });

@@ -1,10 +1,10 @@
 /** Holds the formulas to published values, and the simulation to the formulas. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { exactFigures } from '#authoring/queue/formulas.ts';
-import { figuresOfRun } from '#authoring/queue/results.ts';
+import { computeExactMetrics } from '#authoring/queue/formulas.ts';
+import { computeRunMetrics } from '#authoring/queue/results.ts';
 import type { QueueParameters } from '#authoring/queue/queues-file.ts';
-import { runQueue } from '#authoring/queue/simulation.ts';
+import { simulateQueue } from '#authoring/queue/simulation.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 
 const one = (perSecond: number): QueueParameters => ({ perSecond, workers: 1, workMs: 10 });
@@ -31,13 +31,13 @@ const known: readonly [name: string, QueueParameters, figure: string, value: num
   ];
 
 test.each(known)('%s has its known value by the formula', (_, queue, figure, value) => {
-  expect(exactFigures(queue)![figure]).toBeCloseTo(value, 1);
+  expect(computeExactMetrics(queue)![figure]).toBeCloseTo(value, 1);
 });
 
 test.each(sampleUntilRelease(known, 3, ([, { perSecond }, , , seconds]) => perSecond * seconds <= 200_000))(
   '%s comes close to its known value in a long run',
   (_, queue, figure, value, seconds, share) => {
-    const figures = figuresOfRun(queue, runQueue(queue, 1, seconds), 1);
+    const figures = computeRunMetrics(queue, simulateQueue(queue, 1, seconds), 1);
     expect(Math.abs(figures[figure]! / value - 1)).toBeLessThan(share);
   },
 );
@@ -67,7 +67,7 @@ test.each<[string, Partial<QueueParameters>, sent: number, goodput: number]>([
   ['a later cut to 140 and an emptied queue', { laterPerSecond: 140, isEmptied: true }, 140, 140],
 ])('minutes after a stall with %s, the shop ends in the state that its load predicts', (_, change, sent, goodput) => {
   const queue = { ...storm, ...change };
-  const figures = figuresOfRun(queue, runQueue(queue, 1, 300), 0.1);
+  const figures = computeRunMetrics(queue, simulateQueue(queue, 1, 300), 0.1);
   expect(Math.abs(figures['sent']! - sent)).toBeLessThanOrEqual(sent * 0.04);
   expect(Math.abs(figures['goodput']! - goodput)).toBeLessThanOrEqual(goodput === 0 ? 0 : 3 + goodput * 0.04);
 });
@@ -92,8 +92,8 @@ const sum = (counts: readonly number[]) => counts.reduce((total, count) => total
 test('a seed always gives the same run, in which no attempt is lost and no limit is passed', () => {
   fc.assert(
     fc.property(queues, fc.nat(), (queue, seed) => {
-      const run = runQueue(queue, seed, 30);
-      expect(runQueue(queue, seed, 30).sent).toEqual(run.sent);
+      const run = simulateQueue(queue, seed, 30);
+      expect(simulateQueue(queue, seed, 30).sent).toEqual(run.sent);
       const [sent, rejected, finished] = [run.sent, run.rejected, run.finished].map((counts) =>
         sum(counts.slice(0, -1)),
       );

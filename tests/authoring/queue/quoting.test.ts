@@ -3,18 +3,18 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { compile } from '#authoring/compile/compile.ts';
+import { compileFiles } from '#authoring/compile/compile.ts';
 import { allSections } from '#authoring/course.ts';
-import { issueLine } from '#authoring/issue.ts';
-import { parse } from '#authoring/parse/parse.ts';
+import { formatIssue } from '#authoring/issue.ts';
+import { parseCourse } from '#authoring/parse/parse.ts';
 import { readContent } from '#authoring/parse/read-content.ts';
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
-import { settleQueues } from '#authoring/prove/update-queues.ts';
+import { updateQueueResults } from '#authoring/prove/update-queues.ts';
 import { writeCourse } from '../course-on-disk.ts';
-import { folder, paths } from '../fixture.ts';
+import { fixtureFolder, fixturePaths } from '../fixture.ts';
 import { stepsFixture } from '../steps-fixture.ts';
 
-const QUEUES = `${folder}queues.json`;
+const QUEUES = `${fixtureFolder}queues.json`;
 const queues = [
   { id: 'half', perSecond: 50, workers: 1, workMs: 10 },
   { id: 'busy', like: 'half', perSecond: 80 },
@@ -50,8 +50,8 @@ const step = {
 let root = '';
 const printed: string[] = [];
 const text = (path: string) => readFileSync(join(root, path), 'utf8');
-const prove = () => settleQueues(root, readContent(root));
-const parsed = () => parse(readContent(root), runSimulation, stepsFixture().drills);
+const prove = () => updateQueueResults(root, readContent(root));
+const parsed = () => parseCourse(readContent(root), runSimulation, stepsFixture().drills);
 
 function edit(path: string, before: string | RegExp, after: string): void {
   const compact = JSON.stringify(JSON.parse(text(path)));
@@ -61,7 +61,7 @@ function edit(path: string, before: string | RegExp, after: string): void {
 
 function refusal(): string {
   const course = parsed();
-  return course.ok ? '' : course.error.map(issueLine).join('\n');
+  return course.ok ? '' : course.error.map(formatIssue).join('\n');
 }
 
 beforeEach(() => {
@@ -97,8 +97,8 @@ test('a step gets its figures, charts and answer from the model, and nothing els
       ],
     },
   });
-  expect(text(paths.section)).toContain('{queue:half/latency}');
-  expect(JSON.stringify([...compile(course.value)])).not.toMatch(/"claims"|"wanted"|\{queue:|workMs/);
+  expect(text(fixturePaths.section)).toContain('{queue:half/latency}');
+  expect(JSON.stringify([...compileFiles(course.value)])).not.toMatch(/"claims"|"wanted"|\{queue:|workMs/);
 });
 
 test.each([
@@ -124,10 +124,10 @@ test.each([
 
 test('the build refuses a stored answer that the model no longer gives', () => {
   prove();
-  edit(paths.section, 'busy/latency < 60', 'busy/latency < 40');
+  edit(fixturePaths.section, 'busy/latency < 60', 'busy/latency < 40');
   expect(refusal()).toContain('steps[0].ask: the model gives another answer than “isRight”');
   prove();
-  const { positions } = JSON.parse(text(paths.section)).steps[0].ask;
+  const { positions } = JSON.parse(text(fixturePaths.section)).steps[0].ask;
   expect(positions.map(({ isRight }: { isRight?: true }) => isRight)).toEqual([true, undefined, undefined]);
 });
 
@@ -137,16 +137,26 @@ test.each([
   ['bussy/latency < 60', /queues.json has no queue bussy/],
   ['busy/goodput > 1', /the queue busy has no figure goodput; its figures are capacity/],
 ])('both the command and the build refuse the claim %s', (claim, reason) => {
-  edit(paths.section, 'busy/latency < 60', claim);
+  edit(fixturePaths.section, 'busy/latency < 60', claim);
   expect(prove()).toBe(false);
   expect(printed.join()).toMatch(reason);
   expect(refusal()).toMatch(reason);
 });
 
 test.each([
-  [paths.section, 'takes {queue:half/latency}', 'takes {queue:half}', /steps\[0]\.text: the queue half has no figure/],
-  [paths.section, 'takes {queue:half/latency}', 'takes {queue:half/latency-by-load}', /has no figure latency-by-load/],
-  [paths.section, '"claims":["full/latency < 60"],', '', /so “full” needs “claims” too/],
+  [
+    fixturePaths.section,
+    'takes {queue:half/latency}',
+    'takes {queue:half}',
+    /steps\[0]\.text: the queue half has no figure/,
+  ],
+  [
+    fixturePaths.section,
+    'takes {queue:half/latency}',
+    'takes {queue:half/latency-by-load}',
+    /has no figure latency-by-load/,
+  ],
+  [fixturePaths.section, '"claims":["full/latency < 60"],', '', /so “full” needs “claims” too/],
   [QUEUES, '"like":"half"', '"like":"full"', /queues\[1]: there is no queue full before this one/],
   [QUEUES, '"like":"half",', '', /queues\[1]: a queue needs perSecond, workers and workMs/],
   [QUEUES, '"id":"busy"', '"id":"half"', /the id half is already taken/],

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parametersOf, queuesFile, type QueueParameters } from '#authoring/queue/queues-file.ts';
-import { resultOf } from '#authoring/queue/results.ts';
+import { resolveQueueParameters, queuesFile, type QueueParameters } from '#authoring/queue/queues-file.ts';
+import { computeQueueResult } from '#authoring/queue/results.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 
 const { queues } = queuesFile.parse(JSON.parse(readFileSync('content/distributed-systems/queues.json', 'utf8')));
 
 // This finds a change of the model whose version was not raised, which the build cannot see.
 test.each(sampleUntilRelease(queues, 4))('the model still gives what is stored for the queue $id', (queue) => {
-  expect(resultOf(parametersOf(queues, queue) as QueueParameters)).toEqual(queue.result);
+  expect(computeQueueResult(resolveQueueParameters(queues, queue) as QueueParameters)).toEqual(queue.result);
 });

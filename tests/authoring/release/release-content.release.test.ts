@@ -5,16 +5,16 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { buildContent } from '#authoring/build-content.ts';
 import { main as release } from '#authoring/commands/release-content.ts';
 import { readContent } from '#authoring/parse/read-content.ts';
-import { writeContent } from '#authoring/write-content.ts';
+import { writeContentFile } from '#authoring/write-content.ts';
 import { writeCourse } from '../course-on-disk.ts';
-import { paths, soundFixture } from '../fixture.ts';
+import { fixturePaths, validFixture } from '../fixture.ts';
 
 let root = '';
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'course-'));
   vi.spyOn(console, 'log').mockReturnValue();
   vi.spyOn(console, 'error').mockReturnValue();
-  const fixture = soundFixture();
+  const fixture = validFixture();
   for (const card of fixture.cards) card.rev = '1.9';
   writeCourse(root, fixture, (text) => text.replaceAll('\n', '\r\n'));
   release(root);
@@ -30,8 +30,8 @@ const edit = (path: string, from: string, to: string) =>
 const revisions = () => buildContent(root).course?.modules[0]?.cards.map(({ value }) => value.rev);
 
 test('a release raises the minor revision of each edited card, and of no other', () => {
-  edit(paths.cards, 'The letter or the reply.', 'Either of the two.');
-  edit(paths.cards, 'Why is there a ferry?', 'Why does a ferry run?');
+  edit(fixturePaths.cards, 'The letter or the reply.', 'Either of the two.');
+  edit(fixturePaths.cards, 'Why is there a ferry?', 'Why does a ferry run?');
   expect(release(root)).toBe(0);
   expect(revisions()).toEqual(['1.9', '1.10', '1.10']);
   expect(buildContent(root).issues).toEqual([]);
@@ -41,40 +41,40 @@ test('a release raises the minor revision of each edited card, and of no other',
 });
 
 test('a first revision is added as one line, and the rest of the file is as the formatter lays it out', () => {
-  edit(paths.section, 'At the quay', 'On the quay');
-  writeContent(join(root, 'formatted.json'), textOf(paths.section));
+  edit(fixturePaths.section, 'At the quay', 'On the quay');
+  writeContentFile(join(root, 'formatted.json'), textOf(fixturePaths.section));
   release(root);
   const withRevision = textOf('formatted.json').replace('"two-harbours",', '"two-harbours",\n  "rev": "1.1",');
-  expect(textOf(paths.section)).toBe(withRevision);
+  expect(textOf(fixturePaths.section)).toBe(withRevision);
 });
 
 test('a revision that the author has raised is kept', () => {
-  edit(paths.cards, '"1.9"', '"2.0", "revReason": "It asks for something else."');
-  edit(paths.cards, '{{two}}', '{{both}}');
+  edit(fixturePaths.cards, '"1.9"', '"2.0", "revReason": "It asks for something else."');
+  edit(fixturePaths.cards, '{{two}}', '{{both}}');
   expect(release(root)).toBe(0);
   expect(revisions()).toEqual(['2.0', '1.9', '1.9']);
 });
 
 test('a digest of the old kind is replaced without a new revision, and the next edit is noticed', () => {
-  const ledger = textOf(paths.released);
-  writeFileSync(join(root, paths.released), ledger.replaceAll(/written-\w+/g, '0123456789abcdef'));
+  const ledger = textOf(fixturePaths.released);
+  writeFileSync(join(root, fixturePaths.released), ledger.replaceAll(/written-\w+/g, '0123456789abcdef'));
   expect(buildContent(root).issues).toEqual([]);
   expect(release(root)).toBe(0);
   expect(revisions()).toEqual(['1.9', '1.9', '1.9']);
-  expect(textOf(paths.released)).toBe(ledger);
-  edit(paths.cards, 'Why is there a ferry?', 'Why does a ferry run?');
+  expect(textOf(fixturePaths.released)).toBe(ledger);
+  edit(fixturePaths.cards, 'Why is there a ferry?', 'Why does a ferry run?');
   expect(buildContent(root).issues).toMatchObject([{ reason: expect.stringContaining('it was edited since') }]);
 });
 
 test('a flaw that would not stop a build does not stop a release either', () => {
-  edit(paths.module, '"hue": "teal"', '"hue": "rust"');
-  edit(paths.cards, 'Why is there a ferry?', 'Why does a ferry run?');
+  edit(fixturePaths.module, '"hue": "teal"', '"hue": "rust"');
+  edit(fixturePaths.cards, 'Why is there a ferry?', 'Why does a ferry run?');
   expect(release(root)).toBe(0);
   expect(buildContent(root).issues).toMatchObject([{ path: 'hue' }]);
 });
 
 test('nothing is written while the content has another issue', () => {
-  edit(paths.cards, 'The letter or the reply.', 'Either of the two [@gossip].');
+  edit(fixturePaths.cards, 'The letter or the reply.', 'Either of the two [@gossip].');
   const before = readContent(root);
   expect(release(root)).toBe(1);
   expect(readContent(root)).toEqual(before);

@@ -1,24 +1,24 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { issueLine } from '#authoring/issue.ts';
-import { digestOf } from '#authoring/release/digests.ts';
-import { nextLedger, releaseIssues, removalIssues } from '#authoring/release/releases.ts';
+import { formatIssue } from '#authoring/issue.ts';
+import { computeReleaseDigest } from '#authoring/release/digests.ts';
+import { buildNextLedger, checkRevisions, checkRemovedIds } from '#authoring/release/releases.ts';
 import type { Round } from '#content/puzzles/puzzle.ts';
 import { compareRevisions } from '#content/revision.ts';
-import { courseOf, paths, puzzlePath, soundFixture, soundPuzzle, type Fixture } from '../fixture.ts';
+import { parseFixture, fixturePaths, puzzlePath, validFixture, validPuzzle, type CourseFixture } from '../fixture.ts';
 
 /** The issues of the sound course if it is changed after a release. */
-function issuesOnceReleased(change: (fixture: Fixture) => void): string[] {
-  const fixture = soundFixture();
-  fixture.released = nextLedger(courseOf(fixture));
+function issuesOnceReleased(change: (fixture: CourseFixture) => void): string[] {
+  const fixture = validFixture();
+  fixture.released = buildNextLedger(parseFixture(fixture));
   change(fixture);
-  const course = courseOf(fixture);
-  return [...releaseIssues(course), ...removalIssues(course)].map(issueLine);
+  const course = parseFixture(fixture);
+  return [...checkRevisions(course), ...checkRemovedIds(course)].map(formatIssue);
 }
 
-const edited = (revision: object) => (fixture: Fixture) =>
+const edited = (revision: object) => (fixture: CourseFixture) =>
   Object.assign(fixture.cards[1] ?? {}, { answer: 'Either of the two.' }, revision);
-const at = (reason: string) => [`${paths.cards}: cards[1].rev: ${reason}`];
+const at = (reason: string) => [`${fixturePaths.cards}: cards[1].rev: ${reason}`];
 
 describe('after a release', () => {
   test('an unchanged course has no issues', () => expect(issuesOnceReleased(() => undefined)).toEqual([]));
@@ -54,9 +54,9 @@ describe('after a release', () => {
   });
 
   test('whatever is removed needs a tombstone', () => {
-    const remove = (fixture: Fixture) => fixture.cards.splice(2, 1);
+    const remove = (fixture: CourseFixture) => fixture.cards.splice(2, 1);
     expect(issuesOnceReleased(remove)).toEqual([
-      `${paths.released}: the card water-is-between was released and is gone; it needs a tombstone`,
+      `${fixturePaths.released}: the card water-is-between was released and is gone; it needs a tombstone`,
     ]);
     const issues = issuesOnceReleased((fixture) => {
       remove(fixture);
@@ -67,11 +67,11 @@ describe('after a release', () => {
 
   test('an edit of a puzzle must raise its revision, but a new proof need not', () => {
     const issues = (edit: (round: Round) => void) => {
-      const fixture = soundFixture();
-      fixture.puzzles.push(soundPuzzle());
-      fixture.released = nextLedger(courseOf(fixture));
+      const fixture = validFixture();
+      fixture.puzzles.push(validPuzzle());
+      fixture.released = buildNextLedger(parseFixture(fixture));
       edit(fixture.puzzles[0]?.rounds[0] as Round);
-      return releaseIssues(courseOf(fixture)).map(issueLine);
+      return checkRevisions(parseFixture(fixture)).map(formatIssue);
     };
     expect(issues((round) => (round.truth = { kind: 'possible', par: 1, path: [1], states: 2 }))).toEqual([]);
     expect(issues((round) => (round.ask = 'Let three meet.'))).toEqual([
@@ -91,33 +91,35 @@ describe('after a release', () => {
       Object.assign(fixture.concepts[1] ?? {}, { id: 'water-is-between', rev: '1.1' });
       fixture.tombstones.push({ id: 'bridge', kind: 'concept', reason: 'Renamed.' });
     });
-    expect(issues).toEqual([`${paths.concepts}: concepts[1].rev: the id water-is-between was released as a card`]);
+    expect(issues).toEqual([
+      `${fixturePaths.concepts}: concepts[1].rev: the id water-is-between was released as a card`,
+    ]);
   });
 });
 
 test('as long as the ledger is empty, there are no issues', () => {
-  expect(releaseIssues(courseOf(soundFixture()))).toEqual([]);
+  expect(checkRevisions(parseFixture(validFixture()))).toEqual([]);
 });
 
 test('the ledger keeps the ids of removed content', () => {
-  const fixture = soundFixture();
+  const fixture = validFixture();
   fixture.released = { 'old-card': { kind: 'card', rev: '1.2', digest: 'x' } };
   fixture.tombstones.push({ id: 'old-card', kind: 'card', reason: 'Wrong.' });
-  expect(nextLedger(courseOf(fixture))).toMatchObject({
+  expect(buildNextLedger(parseFixture(fixture))).toMatchObject({
     'old-card': { kind: 'card', rev: '1.2' },
     'ferry-needs-two': { kind: 'card', rev: '1.0' },
   });
 });
 
 test('a digest depends on the content, but not on the revision or the order of the keys', () => {
-  const card = { ...soundFixture().cards[1], id: 'reply-is-lost' };
+  const card = { ...validFixture().cards[1], id: 'reply-is-lost' };
   const backwards = Object.fromEntries(Object.entries(card).toReversed());
-  expect(digestOf('card', { ...backwards, id: card.id, rev: '1.4', revReason: 'Why not.' })).toBe(
-    digestOf('card', card),
+  expect(computeReleaseDigest('card', { ...backwards, id: card.id, rev: '1.4', revReason: 'Why not.' })).toBe(
+    computeReleaseDigest('card', card),
   );
   const reworded = { ...card, answer: 'Something else.' };
   const unsourced = { ...card, sources: [] };
-  expect(new Set([card, reworded, unsourced].map((each) => digestOf('card', each))).size).toBe(3);
+  expect(new Set([card, reworded, unsourced].map((each) => computeReleaseDigest('card', each))).size).toBe(3);
 });
 
 test('revisions are compared as numbers, and not as texts', () => {

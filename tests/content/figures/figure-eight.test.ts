@@ -6,28 +6,28 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { PictureOf } from '#content/figures/picture.ts';
 import type { Section } from '#content/lessons/section.ts';
-import { stepNamed } from '#content/lessons/step-answers.ts';
-import { answeredPicture, openingPicture } from '#content/lessons/step-pictures.ts';
-import { labelOf } from '#view/figures/pictures/table-layout.ts';
-import { figure8, raftSteps, type RaftStep } from '#simulation/puzzles/games/raft-steps.ts';
+import { findStepById } from '#content/lessons/step-answers.ts';
+import { buildAnsweredPicture, buildOpeningPicture } from '#content/lessons/step-pictures.ts';
+import { getCellLabel } from '#view/figures/pictures/table-layout.ts';
+import { figure8State, raftSteps, type RaftStep } from '#simulation/puzzles/games/raft-steps.ts';
 
 const path = 'content/distributed-systems/modules/5.2/sections/what-counts-as-committed.json';
 const section = JSON.parse(readFileSync(path, 'utf8')) as Section;
-const askOf = (id: string) => stepNamed(section.steps, id)?.ask;
+const askOf = (id: string) => findStepById(section.steps, id)?.ask;
 
 const s1 = 0;
 const s2 = 1;
 const s3 = 2;
 const s4 = 3;
 const s5 = 4;
-const system = raftSteps({ servers: 5, terms: 5, entries: 3, start: figure8 });
+const system = raftSteps({ servers: 5, terms: 5, entries: 3, start: figure8State });
 
 /** The five logs that a step's picture shows, such as `124`. */
 function logsShown(id: string, isAnswered: boolean): readonly string[] {
-  const step = stepNamed(section.steps, id)!;
-  const opening = openingPicture(section.steps!, step)!;
-  const { rows } = (isAnswered ? answeredPicture(opening, step) : opening) as PictureOf<'logs'>;
-  return rows.map(({ cells }) => cells.map(labelOf).join(''));
+  const step = findStepById(section.steps, id)!;
+  const opening = buildOpeningPicture(section.steps!, step)!;
+  const { rows } = (isAnswered ? buildAnsweredPicture(opening, step) : opening) as PictureOf<'logs'>;
+  return rows.map(({ cells }) => cells.map(getCellLabel).join(''));
 }
 
 /** Each step must be possible. */

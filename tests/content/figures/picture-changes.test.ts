@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { positionsAsOptions } from '#content/actions/dial.ts';
-import { changedPicture } from '#content/figures/picture-changes.ts';
+import { dialPositionsToOptions } from '#content/actions/dial.ts';
+import { applyPictureChange } from '#content/figures/picture-changes.ts';
 import type { Picture, PictureChange } from '#content/figures/picture.ts';
 
 const table: Picture = {
@@ -15,7 +15,7 @@ const table: Picture = {
 };
 
 const after = (change: Omit<PictureChange, 'meaning'>, picture: Picture = table) =>
-  changedPicture(picture, { meaning: 'After', ...change });
+  applyPictureChange(picture, { meaning: 'After', ...change });
 
 test('a change leaves alone what it does not name, and the picture that it starts from', () => {
   const untouched = structuredClone(table);
@@ -66,7 +66,7 @@ test('a dial gives its value to the key that it varies, and each wrong side its 
     isRight: value === 2,
   }));
   const dial = { kind: 'dial', prompt: '?', name: 'Term', varies: 'term.a', tooLow: 'Low', tooHigh: 'High' } as const;
-  const [low, , high] = positionsAsOptions({ ...dial, positions });
+  const [low, , high] = dialPositionsToOptions({ ...dial, positions });
   expect([low?.why, high?.why]).toEqual(['Low', 'High']);
-  expect(changedPicture(table, high?.picture)).toMatchObject({ meaning: 'Term: 3.', rows: [{ cells: ['3'] }] });
+  expect(applyPictureChange(table, high?.picture)).toMatchObject({ meaning: 'Term: 3.', rows: [{ cells: ['3'] }] });
 });

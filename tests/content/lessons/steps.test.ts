@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { rulesOf } from '#content/actions/actions.ts';
-import { changedPicture } from '#content/figures/picture-changes.ts';
+import { getActionRules } from '#content/actions/actions.ts';
+import { applyPictureChange } from '#content/figures/picture-changes.ts';
 import type { StepPicture } from '#content/figures/picture.ts';
 import type { Scene } from '#content/figures/scene.ts';
-import { answeredPicture, openingPicture } from '#content/lessons/step-pictures.ts';
+import { buildAnsweredPicture, buildOpeningPicture } from '#content/lessons/step-pictures.ts';
 import type { Step } from '#content/lessons/step.ts';
-import { rightAnswerOf } from '#content/lessons/step-answers.ts';
-import { askIn, stepIn, stepsFixture } from '#tests/authoring/steps-fixture.ts';
+import { describeStepAnswer } from '#content/lessons/step-answers.ts';
+import { getFixtureAsk, getFixtureStep, stepsFixture } from '#tests/authoring/steps-fixture.ts';
 
 const fixture = stepsFixture();
 const { steps = [] } = fixture.section;
 const nodesOf = (scene: StepPicture | undefined) => (scene as Scene).nodes?.map(({ id }) => id);
-const answered = (step: Step) => answeredPicture(openingPicture(steps, step)!, step);
+const answered = (step: Step) => buildAnsweredPicture(buildOpeningPicture(steps, step)!, step);
 
 describe('a change of a picture in pixels', () => {
   test.each(['nodes', 'wires', 'notes', 'bars', 'charts', 'logs', 'crosses'])(
@@ -19,7 +19,7 @@ describe('a change of a picture in pixels', () => {
     (kind) => {
       const before = { meaning: 'Before', height: 90, [kind]: [{ id: 'a', was: 1 }, { id: 'b' }, { id: 'c' }, {}] };
       const untouched = structuredClone(before);
-      const after = changedPicture(before, {
+      const after = applyPictureChange(before, {
         meaning: 'After',
         without: ['b'],
         [kind]: [{ id: 'a' }, {}, { id: 'd' }],
@@ -31,19 +31,19 @@ describe('a change of a picture in pixels', () => {
   );
 
   test('builds on how earlier steps open, and not on what their answers change', () => {
-    const scene = openingPicture(steps, stepIn(fixture, 'where-it-lands'));
+    const scene = buildOpeningPicture(steps, getFixtureStep(fixture, 'where-it-lands'));
     expect(scene).toMatchObject({ meaning: 'The ferry heads south.', height: 120, notes: [] });
     expect(nodesOf(scene)).toEqual(['north', 'south', 'island']);
   });
 
   test('cannot build on itself', () => {
     const step = { id: 'loop', picture: { meaning: 'A loop', basedOn: 'loop' } };
-    expect(openingPicture([step], step)).toBe(step.picture);
+    expect(buildOpeningPicture([step], step)).toBe(step.picture);
   });
 
   test('after the answer has the dial at its first right position', () => {
-    expect(nodesOf(answered(stepIn(fixture, 'where-it-lands')))).toEqual(['north', 'south']);
-    expect(answered(stepIn(fixture, 'how-deep'))).toMatchObject({
+    expect(nodesOf(answered(getFixtureStep(fixture, 'where-it-lands')))).toEqual(['north', 'south']);
+    expect(answered(getFixtureStep(fixture, 'how-deep'))).toMatchObject({
       meaning: 'The ferry floats.',
       bars: [{ size: [320, 4] }],
       nodes: [{ id: 'ferry' }],
@@ -63,15 +63,19 @@ test.each([
   ['how-deep', ['depth-4'], true],
   ['how-deep', ['depth-5'], true],
 ])('in the step %s, the choice %j is right: %s', (id, chosen, isRight) => {
-  const ask = stepIn(fixture, id).ask!;
-  expect(rulesOf(ask).marking?.isRight(ask, chosen)).toBe(isRight);
+  const ask = getFixtureStep(fixture, id).ask!;
+  expect(getActionRules(ask).marking?.isRight(ask, chosen)).toBe(isRight);
 });
 
 test('the right answer is told with one full stop, and says whether all of its parts are needed', () => {
-  const told = ['how-many', 'who-has-a-quay', 'how-deep'].map((id) => rightAnswerOf(stepIn(fixture, id).ask!));
+  const told = ['how-many', 'who-has-a-quay', 'how-deep'].map((id) =>
+    describeStepAnswer(getFixtureStep(fixture, id).ask!),
+  );
   expect(told).toEqual(['Two.', 'North and South.', '4 m or 5 m.']);
   const phrases = ['The tide turns', 'Fog'].map((text) => ({ id: 'any', text, isRight: true }));
-  expect(rightAnswerOf({ ...askIn(fixture, 'choose'), options: phrases })).toBe('“The tide turns” and “Fog”.');
+  expect(describeStepAnswer({ ...getFixtureAsk(fixture, 'choose'), options: phrases })).toBe(
+    '“The tide turns” and “Fog”.',
+  );
   const options = [{ id: 'quoted', text: '“Land ahoy.”', isRight: true }];
-  expect(rightAnswerOf({ ...askIn(fixture, 'choose'), options })).toBe('“Land ahoy.”');
+  expect(describeStepAnswer({ ...getFixtureAsk(fixture, 'choose'), options })).toBe('“Land ahoy.”');
 });

@@ -1,21 +1,21 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { escapedHtml, sideHtml } from '#study/card-files/side-html.ts';
-import { plainWordsOf } from '#content/own-cards/card-plain-text.ts';
-import { clozeNumbers } from '#content/own-cards/clozes.ts';
-import { escapeMarkdown, hasMarkdownSigns, markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
-import { type CardNode, markdownNodes } from '#content/own-cards/markdown-nodes.ts';
-import { type CardPart, ownCardId } from '#content/own-cards/own-card-id.ts';
-import { sidesOf } from '#content/own-cards/own-card-sides.ts';
+import { escapeCardHtml, renderSideHtml } from '#study/card-files/side-html.ts';
+import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
+import { findClozeNumbers } from '#content/own-cards/clozes.ts';
+import { escapeMarkdown, hasMarkdownSyntax, plainTextToMarkdown } from '#content/own-cards/markdown-escapes.ts';
+import { type CardNode, parseCardMarkdown } from '#content/own-cards/markdown-nodes.ts';
+import { type CardVariant, ownCardId } from '#content/own-cards/own-card-id.ts';
+import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
 import { type CardText, emptyCardText } from '#content/own-cards/own-card.ts';
 
 const ID = '0123456789abcdef0123456789abcdef';
 
-function shown(prompt: string, part: CardPart = 'front', isShown = true, markup: CardText['markup'] = 'markdown') {
+function shown(prompt: string, part: CardVariant = 'front', isShown = true, markup: CardText['markup'] = 'markdown') {
   const card = { id: ownCardId('key', part), text: { ...emptyCardText, markup, prompt } };
-  return sideHtml(sidesOf(card, isShown).prompt, isShown, new Map([[ID, 'a.png']]));
+  return renderSideHtml(buildCardSides(card, isShown).prompt, isShown, new Map([[ID, 'a.png']]));
 }
-const nodesOf = (text: string) => markdownNodes([{ text, isGap: false }], true);
+const nodesOf = (text: string) => parseCardMarkdown([{ text, isGap: false }], true);
 const flat = (nodes: readonly CardNode[]): CardNode[] =>
   nodes.flatMap((node) => (node.kind === 'element' ? [node, ...flat(node.children)] : node));
 /** What a person reads, with any amount of space as one space. */
@@ -58,8 +58,8 @@ test.each([
 test.each(['1000000.', '1)', '-', '*', '+', '- -', '1. 2.', '1990.\n1991.', '>', '>>', '#'])(
   '%j is shown as text instead of an empty block, and listed as it was typed',
   (typed) => {
-    expect(shown(typed)).toBe(`<p>${escapedHtml(typed).replace('\n', '<br>')}</p>`);
-    expect(plainWordsOf(typed, 'markdown')).toBe(spaced(typed));
+    expect(shown(typed)).toBe(`<p>${escapeCardHtml(typed).replace('\n', '<br>')}</p>`);
+    expect(cardSideToPlainText(typed, 'markdown')).toBe(spaced(typed));
   },
 );
 
@@ -82,7 +82,7 @@ test('an address is shown, listed and searched exactly as it was typed', () => {
   fc.assert(
     fc.property(address, (typed) => {
       expect(read(`See ${typed} or`)).toBe(`See <a>${typed} or`);
-      expect(plainWordsOf(`See ${typed} or`, 'markdown')).toBe(`See ${typed} or`);
+      expect(cardSideToPlainText(`See ${typed} or`, 'markdown')).toBe(`See ${typed} or`);
     }),
     { seed: 1, numRuns: 300 },
   );
@@ -133,16 +133,16 @@ test('escaped words show as they were typed', () => {
 test('a text that is shown without the parser would look the same with it', () => {
   const short = fc.array(fc.constantFrom(...signs, 'a', 'a ', 'a\n'), { maxLength: 6 }).map((parts) => parts.join(''));
   fc.assert(
-    fc.property(short, (text) => void (hasMarkdownSigns(text) || expect(read(text)).toBe(spaced(text)))),
+    fc.property(short, (text) => void (hasMarkdownSyntax(text) || expect(read(text)).toBe(spaced(text)))),
     { ...laws, numRuns: 5000 },
   );
 });
 
 test('a plain card keeps its gaps and its code when it becomes Markdown', () => {
-  expect(markdownOfPlain('a*b `c*d`\n```sh\ne*f\n```\n# g')).toBe('a\\*b `c*d`\n```sh\ne*f\n```\n\\# g');
+  expect(plainTextToMarkdown('a*b `c*d`\n```sh\ne*f\n```\n# g')).toBe('a\\*b `c*d`\n```sh\ne*f\n```\n\\# g');
   fc.assert(
     fc.property(texts('{{c1::', '{{c2::', '}}', '::', '```\n'), (text) => {
-      expect(clozeNumbers(markdownOfPlain(text))).toEqual(clozeNumbers(text));
+      expect(findClozeNumbers(plainTextToMarkdown(text))).toEqual(findClozeNumbers(text));
     }),
     laws,
   );
@@ -156,7 +156,7 @@ test('no text shows a hidden word, leaves a mark of a gap, or links to anything 
         text,
         isGap: index === 1,
       }));
-      const nodes = markdownNodes(runs, isShown);
+      const nodes = parseCardMarkdown(runs, isShown);
       expect(JSON.stringify(nodes)).not.toMatch(/[\u2e20\u2e21]/);
       for (const node of flat(nodes)) if ('href' in node) expect(node.href).toMatch(/^https?:\/\//);
       expect(shown(`${before}{{c1::secret${inside.replaceAll(':', '')}}}${after}`, 1, false)).not.toContain('secret');
@@ -171,8 +171,8 @@ test.each([
   ['| a | b |\n|---|:-:|\n| snake_case | 2*3 \\* &lt; |', 'a b snake_case 2*3 * <'],
   ['```sh\nrm *\n```\n$x_1$ or $5 <b>c</b>', 'rm * x_1 or $5 c'],
 ])('lists and the search see plain words in %j', (markdown, words) => {
-  expect(plainWordsOf(markdown, 'markdown')).toBe(words);
-  expect(plainWordsOf(markdown, '')).toBe(markdown);
+  expect(cardSideToPlainText(markdown, 'markdown')).toBe(words);
+  expect(cardSideToPlainText(markdown, '')).toBe(markdown);
 });
 
 test.each([
@@ -197,7 +197,7 @@ test('showing a card reads each of its pieces only a few times, however many gap
     return slice.apply(this, range);
   };
   try {
-    sidesOf({ id: ownCardId('key', 1), text: { ...emptyCardText, prompt } }, false);
+    buildCardSides({ id: ownCardId('key', 1), text: { ...emptyCardText, prompt } }, false);
   } finally {
     // oxlint-disable-next-line no-extend-native -- puts the original back
     String.prototype.slice = slice;

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sideHtml } from '#study/card-files/side-html.ts';
-import { differenceOf } from '#content/own-cards/own-card-diff.ts';
-import type { WordRun } from '#content/own-cards/own-card-sides.ts';
+import { renderSideHtml } from '#study/card-files/side-html.ts';
+import { diffCardSides } from '#content/own-cards/own-card-diff.ts';
+import type { TextRun } from '#content/own-cards/own-card-sides.ts';
 
 const inMarkdown = (text: string) => ({ text, markup: 'markdown' as const });
-const compare = (text: string, other: string) => differenceOf(inMarkdown(text), inMarkdown(other));
-const htmlOf = (runs: readonly WordRun[]) => sideHtml([{ kind: 'markdown', runs }], true, new Map());
-const marksOf = (runs: readonly WordRun[] = []) => runs.filter(({ isGap }) => isGap).map(({ text }) => text);
+const compare = (text: string, other: string) => diffCardSides(inMarkdown(text), inMarkdown(other));
+const htmlOf = (runs: readonly TextRun[]) => renderSideHtml([{ kind: 'markdown', runs }], true, new Map());
+const marksOf = (runs: readonly TextRun[] = []) => runs.filter(({ isGap }) => isGap).map(({ text }) => text);
 
 test.each([
   [
@@ -28,7 +28,7 @@ test.each([
 });
 
 test('a plain side and a formatted one are compared by what they show', () => {
-  expect(marksOf(differenceOf({ text: '3*5 or 7', markup: '' }, inMarkdown('3\\*5 **or** 8')).shown)).toEqual(['7']);
+  expect(marksOf(diffCardSides({ text: '3*5 or 7', markup: '' }, inMarkdown('3\\*5 **or** 8')).shown)).toEqual(['7']);
 });
 
 test('two versions that differ always have a mark, and no sign of either is lost', () => {

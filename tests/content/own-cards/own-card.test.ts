@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { clozeNumbers, filledIn, parseClozes } from '#content/own-cards/clozes.ts';
-import { type CardPart, ownCardId } from '#content/own-cards/own-card-id.ts';
-import { sidesOf } from '#content/own-cards/own-card-sides.ts';
+import { findClozeNumbers, fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
+import { type CardVariant, ownCardId } from '#content/own-cards/own-card-id.ts';
+import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
 import { emptyCardText } from '#content/own-cards/own-card.ts';
 
 /** The question of a card, with its gap in square brackets and its code in angle brackets. */
-function asked(prompt: string, part: CardPart, isShown = false, answer = ''): string {
+function asked(prompt: string, part: CardVariant, isShown = false, answer = ''): string {
   const card = { id: ownCardId('key', part), text: { ...emptyCardText, prompt, answer } };
-  return sidesOf(card, isShown)
+  return buildCardSides(card, isShown)
     .prompt.map(({ kind, runs }) => {
       const words = runs.map(({ text, isGap }) => (isGap ? `[${text}]` : text)).join('');
       return kind === 'text' ? words : `<${kind} ${words}>`;
@@ -25,7 +25,7 @@ test.each([
   ['{{c1::never closed', []],
   ['{{ .Values.name }}', []],
 ])('%j gives the cards %j', (text, numbers) => {
-  expect(clozeNumbers(text)).toEqual(numbers);
+  expect(findClozeNumbers(text)).toEqual(numbers);
 });
 
 test('a card hides only the gaps of its number, and shows a hint in place of the words', () => {
@@ -53,7 +53,7 @@ test('a text without a closed gap keeps every character', () => {
   fc.assert(
     fc.property(pieces, (parts) => {
       const text = parts.join('').replaceAll(/\}+/g, '}');
-      expect(filledIn(parseClozes(text))).toBe(text);
+      expect(fillClozes(parseClozes(text))).toBe(text);
     }),
     { seed: 1 },
   );

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { BEFORE_QUESTION } from '#authoring/compile/question-boundary.ts';
+import { QUESTION_BOUNDARY_PATTERN } from '#authoring/compile/question-boundary.ts';
 import type { Grid } from '#content/questions/item.ts';
-import { factsAndQuestion } from '#content/questions/question-text.ts';
+import { splitFactsAndQuestion } from '#content/questions/question-text.ts';
 import { addTwin } from '#tests/authoring/fixture.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
@@ -21,7 +21,7 @@ test.each([
   [undefined, 'Who says “Stop. Go” first?'],
   [undefined, '**B is down. Who** leads?'],
 ])('the facts “%s” are set apart from “%s”', (text, prompt) => {
-  expect(factsAndQuestion(`${text ?? ''} ${prompt}`.trim(), BEFORE_QUESTION)).toEqual({ text, prompt });
+  expect(splitFactsAndQuestion(`${text ?? ''} ${prompt}`.trim(), QUESTION_BOUNDARY_PATTERN)).toEqual({ text, prompt });
 });
 
 test('the app gets twins that were written as one paragraph and a grid with a picture, facts and a prompt', async () => {

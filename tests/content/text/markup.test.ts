@@ -1,7 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { markupErrors } from '#authoring/lint/wording.ts';
-import { citationsIn, countWords, markupNodes, parseMarkup, plainText, type MarkupNode } from '#content/text/markup.ts';
+import { findMarkupErrors } from '#authoring/lint/wording.ts';
+import {
+  findCitations,
+  countWords,
+  listMarkupNodes,
+  parseMarkup,
+  markupToPlainText,
+  type MarkupNode,
+} from '#content/text/markup.ts';
 
 const text = (words: string): MarkupNode => ({ kind: 'text', text: words });
 
@@ -59,11 +66,11 @@ describe('anything else stays plain text, and is reported:', () => {
     ['# A heading', 'headings, dashes and line breaks are not understood'],
   ])('%s', (written, reason) => {
     expect(parseMarkup(written)).toEqual([text(written)]);
-    expect(markupErrors(written)).toEqual([reason]);
+    expect(findMarkupErrors(written)).toEqual([reason]);
   });
 
   test('brackets, arrows and asterisks are allowed in code', () => {
-    expect(markupErrors('Keep [a, b] where a < b, and `x **` as it is.')).toEqual([]);
+    expect(findMarkupErrors('Keep [a, b] where a < b, and `x **` as it is.')).toEqual([]);
   });
 });
 
@@ -96,7 +103,8 @@ test('the parser accepts any text, and never loses a word', () => {
         pieces.map((each) => each.join('')),
       ),
       (written) => {
-        for (const word of written.match(/word/g) ?? []) expect(JSON.stringify(markupNodes(written))).toContain(word);
+        for (const word of written.match(/word/g) ?? [])
+          expect(JSON.stringify(listMarkupNodes(written))).toContain(word);
       },
     ),
   );
@@ -107,23 +115,23 @@ test.each(['**a ', '**', '*a ', '{{', '[', '[@a', '[a](https://x', '[a](concept:
   (piece) => {
     // If each opening marker searched the rest of the text for its end, this would take hours.
     const written = piece.repeat(400_000 / piece.length);
-    const length = markupNodes(written).reduce((sum, node) => sum + ('text' in node ? node.text.length : 0), 0);
+    const length = listMarkupNodes(written).reduce((sum, node) => sum + ('text' in node ? node.text.length : 0), 0);
     expect(length).toBeLessThanOrEqual(written.length);
   },
 );
 
 test('deeply nested markers can be parsed too', () => {
   const written = `${'**'.repeat(50_000)}x${'**'.repeat(50_000)}`;
-  expect(plainText(written)).toContain('x');
+  expect(markupToPlainText(written)).toContain('x');
 });
 
 test('plain text has no markers or citations, and no space where a citation was', () => {
-  expect(plainText('A **round trip** takes [long](concept:latency) [@dean-2009], or `t` units [@dean-2009].')).toBe(
-    'A round trip takes long, or t units.',
-  );
+  expect(
+    markupToPlainText('A **round trip** takes [long](concept:latency) [@dean-2009], or `t` units [@dean-2009].'),
+  ).toBe('A round trip takes long, or t units.');
 });
 
 test('citations do not count as words', () => expect(countWords('Half a millisecond [@dean-2009] – no more.')).toBe(5));
 
 test('each cited source is listed once', () =>
-  expect(citationsIn('One [@a-1]. **Two [@b-2]**. Three [@a-1].')).toEqual(['a-1', 'b-2']));
+  expect(findCitations('One [@a-1]. **Two [@b-2]**. Three [@a-1].')).toEqual(['a-1', 'b-2']));

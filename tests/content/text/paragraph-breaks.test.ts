@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { parseParagraphs } from '#content/text/paragraph-breaks.ts';
 
 test.each([
@@ -18,5 +18,5 @@ test.each([
 });
 
 test('a paragraph break leaves a quotation of the text unchanged', () => {
-  expect(plainText('One [@raft].\n\nTwo.')).toBe(plainText('One [@raft]. Two.'));
+  expect(markupToPlainText('One [@raft].\n\nTwo.')).toBe(markupToPlainText('One [@raft]. Two.'));
 });

@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { backupErrorWords } from '#view/features/backup/backup-messages.ts';
+import { describeBackupError } from '#view/features/backup/backup-messages.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { MOST_EVENTS } from '#study/progress/log/log-limits.ts';
+import { MAX_LOG_EVENTS } from '#study/progress/log/log-limits.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
-import { writeBackup } from '#device/storage/backup-text.ts';
+import { serialiseBackup } from '#device/storage/backup-text.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
-import { histories } from '#tests/support/histories.ts';
-import { countingTokens, errorOf, freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';
+import { historyArbitrary } from '#tests/support/histories.ts';
+import { createTokenCounter, unwrapError, resetIndexedDb, openTestStore, unwrapValue } from '#tests/support/stores.ts';
 
 /** 01:30 on the second of March in Berlin. */
 const clock = { now: () => ({ at: Date.UTC(2026, 2, 2, 0, 30), offset: 60 }) };
@@ -17,15 +17,15 @@ const keep = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
 const whole = { leftOut: [], missing: 0 };
 
 function device() {
-  const progress = createMemoryStore(countingTokens());
+  const progress = createMemoryStore(createTokenCounter());
   return { progress, backup: createBackupService({ progress, clock }) };
 }
 
 /** A backup of three events, as one text and as lines. */
 async function sample(): Promise<{ text: string; lines: readonly string[] }> {
   const { progress, backup } = device();
-  await valueOf(progress.append(['lease', 'quorum', 'fencing'].map(keep), { at: 1e12, offset: 0 }));
-  const { text } = await valueOf(backup.exportBackup());
+  await unwrapValue(progress.append(['lease', 'quorum', 'fencing'].map(keep), { at: 1e12, offset: 0 }));
+  const { text } = await unwrapValue(backup.exportBackup());
   return { text, lines: text.trimEnd().split('\n') };
 }
 
@@ -38,19 +38,19 @@ const older = ([header = '', ...events]: readonly string[]): string =>
 /** Tries to restore a text that must be refused. Checks that the log did not change, and returns the error. */
 async function refusal(text: string) {
   const { progress, backup } = device();
-  await valueOf(progress.append([keep('own')], { at: 5, offset: 0 }));
-  const before = await valueOf(progress.events());
-  const error = await errorOf(backup.restore(text));
-  expect(await valueOf(progress.events())).toEqual(before);
+  await unwrapValue(progress.append([keep('own')], { at: 5, offset: 0 }));
+  const before = await unwrapValue(progress.events());
+  const error = await unwrapError(backup.restore(text));
+  expect(await unwrapValue(progress.events())).toEqual(before);
   return error;
 }
 
 test('a backup has a header and then one event in each line, in order, and is named after the local date', async () => {
   const { progress, backup } = device();
-  await valueOf(progress.append([keep('later')], { at: 2e12, offset: 0 }));
+  await unwrapValue(progress.append([keep('later')], { at: 2e12, offset: 0 }));
   const head = { id: 'z-1-n', device: 'z', seq: 1, at: 1e12, offset: 0, tick: 1e12 };
-  await valueOf(progress.merge([{ ...head, ...keep('earlier') }]));
-  const { name, text, events } = await valueOf(backup.exportBackup());
+  await unwrapValue(progress.merge([{ ...head, ...keep('earlier') }]));
+  const { name, text, events } = await unwrapValue(backup.exportBackup());
   expect(name).toBe('quorum-2026-03-02.jsonl');
   expect(events).toBe(2);
   const [header, ...lines] = text.split('\n');
@@ -69,20 +69,20 @@ test('a backup has a header and then one event in each line, in order, and is na
 
 test('an empty device restores the whole log from a backup, but keeps its own id', async () => {
   await fc.assert(
-    fc.asyncProperty(histories, async ({ all }) => {
+    fc.asyncProperty(historyArbitrary, async ({ all }) => {
       const old = device();
-      await valueOf(old.progress.merge(all));
-      const { text } = await valueOf(old.backup.exportBackup());
-      freshBrowser();
-      const progress = openStore();
-      const { device: name } = await valueOf(progress.summary());
-      const report = await valueOf(createBackupService({ progress, clock }).restore(text));
+      await unwrapValue(old.progress.merge(all));
+      const { text } = await unwrapValue(old.backup.exportBackup());
+      resetIndexedDb();
+      const progress = openTestStore();
+      const { device: name } = await unwrapValue(progress.summary());
+      const report = await unwrapValue(createBackupService({ progress, clock }).restore(text));
       expect(report).toMatchObject({ added: all.length, alreadyInLog: 0, ofUnknownKind: 0, ...whole });
-      expect(await valueOf(progress.events())).toEqual(await valueOf(old.progress.events()));
-      expect(await valueOf(progress.rows('card'))).toEqual(
-        expect.arrayContaining([...(await valueOf(old.progress.rows('card')))]),
+      expect(await unwrapValue(progress.events())).toEqual(await unwrapValue(old.progress.events()));
+      expect(await unwrapValue(progress.rows('card'))).toEqual(
+        expect.arrayContaining([...(await unwrapValue(old.progress.rows('card')))]),
       );
-      expect((await valueOf(progress.summary())).device).toBe(name);
+      expect((await unwrapValue(progress.summary())).device).toBe(name);
       progress.close();
     }),
     { numRuns: 20 },
@@ -92,22 +92,22 @@ test('an empty device restores the whole log from a backup, but keeps its own id
 test('a restore merges the backup into the log, so restoring it twice changes nothing more', async () => {
   const { text } = await sample();
   const { progress, backup } = device();
-  await valueOf(progress.append([keep('own')], { at: 5, offset: 0 }));
+  await unwrapValue(progress.append([keep('own')], { at: 5, offset: 0 }));
   // The tests make tokens by counting, so another device would get the same ids. Real tokens are random.
   const foreign = older(text.replaceAll('token', 'other').split('\n'));
-  expect(await valueOf(backup.restore(foreign))).toMatchObject({
+  expect(await unwrapValue(backup.restore(foreign))).toMatchObject({
     added: 3,
     alreadyInLog: 0,
     ofUnknownKind: 0,
     ...whole,
   });
-  expect(await valueOf(backup.restore(foreign))).toMatchObject({
+  expect(await unwrapValue(backup.restore(foreign))).toMatchObject({
     added: 0,
     alreadyInLog: 3,
     ofUnknownKind: 0,
     ...whole,
   });
-  expect(await valueOf(progress.rows('concept'))).toHaveLength(4);
+  expect(await unwrapValue(progress.rows('concept'))).toHaveLength(4);
 });
 
 test.each<[string, (text: string) => string]>([
@@ -117,12 +117,12 @@ test.each<[string, (text: string) => string]>([
   ['a byte order mark', (text) => `\uFEFF${text}`],
 ])('a backup with %s can be restored', async (_name, change) => {
   const { text } = await sample();
-  expect(await valueOf(device().backup.restore(change(text)))).toMatchObject({ added: 3 });
+  expect(await unwrapValue(device().backup.restore(change(text)))).toMatchObject({ added: 3 });
 });
 
 test('a backup of an older version, which has no checksums, can be restored', async () => {
   const { lines } = await sample();
-  expect(await valueOf(device().backup.restore(older(lines)))).toMatchObject({ added: 3, ...whole });
+  expect(await unwrapValue(device().backup.restore(older(lines)))).toMatchObject({ added: 3, ...whole });
 });
 
 test('before a restore, the app can tell when a backup was saved and how many events it has', async () => {
@@ -137,30 +137,33 @@ test('before a restore, the app can tell when a backup was saved and how many ev
     course: null,
     studied: [],
   };
-  expect(await valueOf(backup.describe(text))).toEqual(saved);
-  expect(await valueOf(backup.describe(new Blob([older(lines)])))).toEqual(saved);
-  expect(await valueOf(backup.describe(text.replace('exportedAt', 'exportedAd')))).toEqual({ ...saved, savedAt: null });
-  expect(await errorOf(backup.describe('Dear diary'))).toMatchObject({ kind: 'not-a-backup' });
+  expect(await unwrapValue(backup.describe(text))).toEqual(saved);
+  expect(await unwrapValue(backup.describe(new Blob([older(lines)])))).toEqual(saved);
+  expect(await unwrapValue(backup.describe(text.replace('exportedAt', 'exportedAd')))).toEqual({
+    ...saved,
+    savedAt: null,
+  });
+  expect(await unwrapError(backup.describe('Dear diary'))).toMatchObject({ kind: 'not-a-backup' });
 });
 
 test('a file that cannot be read is refused', async () => {
   const gone = new Blob(['x']);
   gone.slice = () => gone;
   gone.arrayBuffer = () => Promise.reject(new DOMException('gone', 'NotFoundError'));
-  expect(await errorOf(device().backup.restore(gone))).toEqual({ kind: 'unreadable-file' });
+  expect(await unwrapError(device().backup.restore(gone))).toEqual({ kind: 'unreadable-file' });
 });
 
 test('events of a kind that this version does not know are restored, and are part of the next backup', async () => {
   const { lines } = await sample();
   const { backup } = device();
   const unknown = edited(lines[3] ?? '', { kind: 'cardSung', tune: 'low' });
-  expect(await valueOf(backup.restore(older([...lines.slice(0, 3), unknown])))).toMatchObject({
+  expect(await unwrapValue(backup.restore(older([...lines.slice(0, 3), unknown])))).toMatchObject({
     added: 3,
     alreadyInLog: 0,
     ofUnknownKind: 1,
     ...whole,
   });
-  expect((await valueOf(backup.exportBackup())).text).toContain('"tune":"low"');
+  expect((await unwrapValue(backup.exportBackup())).text).toContain('"tune":"low"');
 });
 
 test.each([
@@ -176,12 +179,12 @@ test.each([
 });
 
 test.each([
-  ['its header announces', `{"format":"quorum-backup","version":1,"events":${MOST_EVENTS + 1}}`],
-  ['it contains', `{"format":"quorum-backup","version":1,"events":1}${'\n{}'.repeat(MOST_EVENTS + 1)}`],
+  ['its header announces', `{"format":"quorum-backup","version":1,"events":${MAX_LOG_EVENTS + 1}}`],
+  ['it contains', `{"format":"quorum-backup","version":1,"events":1}${'\n{}'.repeat(MAX_LOG_EVENTS + 1)}`],
 ])('a backup is refused with the limit as the reason if %s more events than a log can hold', async (_how, text) => {
   const error = await refusal(text);
   expect(error).toEqual({ kind: 'too-many-events' });
-  expect(backupErrorWords(error)).toMatch(/1,000,000 answers and changes.*Nothing was changed/);
+  expect(describeBackupError(error)).toMatch(/1,000,000 answers and changes.*Nothing was changed/);
 });
 
 test('a backup of a newer version is refused, and the error names both versions', async () => {
@@ -195,11 +198,14 @@ test('a damaged line is left out and reported, and all other lines are restored'
   const damaged = (lines[2] ?? '').replace('quorum', 'quorun');
   const { backup, progress } = device();
   const text = [...lines.slice(0, 2), damaged, ...lines.slice(3)].join('\n');
-  expect(await valueOf(backup.restore(text))).toMatchObject({
+  expect(await unwrapValue(backup.restore(text))).toMatchObject({
     added: 2,
     leftOut: [{ line: 3, reason: 'it was changed after it was saved', text: damaged }],
   });
-  expect((await valueOf(progress.rows('concept'))).map(({ concept }) => concept).sort()).toEqual(['fencing', 'lease']);
+  expect((await unwrapValue(progress.rows('concept'))).map(({ concept }) => concept).sort()).toEqual([
+    'fencing',
+    'lease',
+  ]);
 });
 
 test.each([
@@ -214,7 +220,7 @@ test.each([
   const { lines } = await sample();
   const changed = change(lines[2] ?? '');
   const text = older([...lines.slice(0, 2), changed, ...lines.slice(3)]);
-  expect(await valueOf(device().backup.restore(text))).toMatchObject({
+  expect(await unwrapValue(device().backup.restore(text))).toMatchObject({
     added: 2,
     leftOut: [{ line: 3, reason, text: changed }],
   });
@@ -222,7 +228,7 @@ test.each([
 
 test('what is left of a truncated backup is restored, and the report says how much is missing', async () => {
   const { lines } = await sample();
-  expect(await valueOf(device().backup.restore(lines.slice(0, 3).join('\n')))).toMatchObject({
+  expect(await unwrapValue(device().backup.restore(lines.slice(0, 3).join('\n')))).toMatchObject({
     added: 2,
     leftOut: [],
     missing: 1,
@@ -232,17 +238,17 @@ test('what is left of a truncated backup is restored, and the report says how mu
 test('if the backup has a different event with the same id, the log keeps its own event and the report names the other', async () => {
   const { text, lines } = await sample();
   const { backup, progress } = device();
-  await valueOf(backup.restore(text));
-  const before = await valueOf(progress.events());
+  await unwrapValue(backup.restore(text));
+  const before = await unwrapValue(progress.events());
   const changed = edited(lines[2] ?? '', { concept: 'changed' });
-  expect(await valueOf(backup.restore(older([...lines.slice(0, 2), changed, lines[3] ?? ''])))).toMatchObject({
+  expect(await unwrapValue(backup.restore(older([...lines.slice(0, 2), changed, lines[3] ?? ''])))).toMatchObject({
     added: 0,
     alreadyInLog: 2,
     ofUnknownKind: 0,
     leftOut: [{ line: 3, reason: 'it contradicts another copy of the same answer or change', text: changed }],
     missing: 0,
   });
-  expect(await valueOf(progress.events())).toEqual(before);
+  expect(await unwrapValue(progress.events())).toEqual(before);
 });
 
 const damage = fc.record({
@@ -275,19 +281,19 @@ function damaged(
 
 test('a damaged backup never adds a wrong event, and the intact backup can still be restored afterwards', async () => {
   await fc.assert(
-    fc.asyncProperty(histories, fc.array(damage, { minLength: 1, maxLength: 3 }), async ({ all }, damages) => {
+    fc.asyncProperty(historyArbitrary, fc.array(damage, { minLength: 1, maxLength: 3 }), async ({ all }, damages) => {
       const old = device();
-      await valueOf(old.progress.merge(all));
-      const intact = (await valueOf(old.backup.exportBackup())).text;
-      const log = await valueOf(old.progress.events());
+      await unwrapValue(old.progress.merge(all));
+      const intact = (await unwrapValue(old.backup.exportBackup())).text;
+      const log = await unwrapValue(old.progress.events());
       const ids = new Set(all.map(({ id }) => id));
       const { progress, backup } = device();
       await backup.restore(new Blob([new Uint8Array(damages.reduce(damaged, Buffer.from(intact)))]));
-      const taken = await valueOf(progress.events());
+      const taken = await unwrapValue(progress.events());
       expect(log).toEqual(expect.arrayContaining([...taken]));
       expect(taken.every(({ id }) => ids.has(id))).toBe(true);
-      expect(await valueOf(backup.restore(intact))).toMatchObject({ added: all.length - taken.length, ...whole });
-      expect(await valueOf(progress.events())).toEqual(log);
+      expect(await unwrapValue(backup.restore(intact))).toMatchObject({ added: all.length - taken.length, ...whole });
+      expect(await unwrapValue(progress.events())).toEqual(log);
     }),
     { numRuns: 300 },
   );
@@ -301,13 +307,13 @@ test('a long restore keeps reporting how far it is, and does not block the page'
     seq: index + 1,
     concept: `concept-${index}`,
   }));
-  freshBrowser();
-  const progress = openStore();
+  resetIndexedDb();
+  const progress = openTestStore();
   const heard: number[] = [];
   let frames = 0;
   const frame = setInterval(() => frames++);
-  const text = writeBackup(log, 'a', 1e12);
-  await valueOf(createBackupService({ progress, clock }).restore(text, (fraction) => heard.push(fraction)));
+  const text = serialiseBackup(log, 'a', 1e12);
+  await unwrapValue(createBackupService({ progress, clock }).restore(text, (fraction) => heard.push(fraction)));
   clearInterval(frame);
   progress.close();
   expect(heard.length).toBeGreaterThan(4);
@@ -325,8 +331,8 @@ test('a single flipped bit loses only the lines that it touches', async () => {
     const changed = Uint8Array.from(bytes);
     changed[bit >> 3] = (changed[bit >> 3] ?? 0) ^ (1 << (bit & 7));
     const { progress, backup } = device();
-    const report = await valueOf(backup.restore(new TextDecoder().decode(changed)));
-    const taken = await valueOf(progress.events());
+    const report = await unwrapValue(backup.restore(new TextDecoder().decode(changed)));
+    const taken = await unwrapValue(progress.events());
     expect(log).toEqual(expect.arrayContaining([...taken]));
     // If the bit is in a line break, two lines become one, so both are lost.
     expect(taken.length).toBeGreaterThanOrEqual(log.length - 2);

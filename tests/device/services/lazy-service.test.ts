@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { lazyService } from '#device/services/lazy-service.ts';
+import { createLazyService } from '#device/services/lazy-service.ts';
 
 test('a service is loaded at the first call, and gets the arguments of that call', async () => {
   let loads = 0;
-  const adder = lazyService(async () => {
+  const adder = createLazyService(async () => {
     loads++;
     return { add: async (one: number, other: number) => one + other };
   });

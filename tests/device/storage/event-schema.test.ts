@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { samples } from '#tests/study/assessment/sample-items.ts';
-import { isKnown } from '#study/progress/projections/subjects.ts';
+import { sampleItems } from '#tests/study/assessment/sample-items.ts';
+import { isKnownEvent } from '#study/progress/projections/subjects.ts';
 import { validateEvent } from '#device/storage/event-schema.ts';
-import { histories } from '#tests/support/histories.ts';
-import { responseTo } from '#tests/support/responses.ts';
+import { historyArbitrary } from '#tests/support/histories.ts';
+import { buildItemResponse } from '#tests/support/responses.ts';
 
 const head = { id: 'phone-3-x', device: 'phone', seq: 3, at: 1000, offset: -480, tick: 1000 };
 const kept = { ...head, kind: 'conceptKept', concept: 'lease' };
@@ -37,7 +37,7 @@ const answered = {
 
 test('every event that the app writes is unchanged after a round trip through JSON', () => {
   fc.assert(
-    fc.property(histories, ({ all }) => {
+    fc.property(historyArbitrary, ({ all }) => {
       for (const event of all) {
         const line: unknown = JSON.parse(JSON.stringify(event));
         expect(validateEvent(line)).toEqual({ ok: true, value: event });
@@ -46,18 +46,18 @@ test('every event that the app writes is unchanged after a round trip through JS
   );
 });
 
-test.each(Object.values(samples))('an answer to a $kind question is recognized', (item) => {
+test.each(Object.values(sampleItems))('an answer to a $kind question is recognized', (item) => {
   for (const isRight of [true, false]) {
-    const event = { ...answered, response: responseTo(item, isRight) };
+    const event = { ...answered, response: buildItemResponse(item, isRight) };
     expect(validateEvent(event)).toEqual({ ok: true, value: event });
-    expect(isKnown(event)).toBe(true);
+    expect(isKnownEvent(event)).toBe(true);
   }
 });
 
 test('an answer to a kind of question that only a newer version knows is kept, but this version does not count it', () => {
   const event = { ...answered, response: { kind: 'faulty-line', line: 7 } };
   expect(validateEvent(event)).toEqual({ ok: true, value: event });
-  expect(isKnown(event)).toBe(false);
+  expect(isKnownEvent(event)).toBe(false);
 });
 
 test('an event of an unknown kind is kept if its common fields are valid, and unknown fields are kept too', () => {

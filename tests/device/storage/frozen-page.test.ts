@@ -2,22 +2,23 @@ import { IDBDatabase, IDBObjectStore } from 'fake-indexeddb';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { failed, ok } from '#base/result.ts';
 import { askStorageWorker } from '#device/services/ask-storage-worker.ts';
-import { notingInterruption } from '#device/services/backup/interruptions.ts';
+import { withInterruptionTracking } from '#device/services/backup/interruptions.ts';
 import { storageName } from '#device/services/device/storage-names.ts';
 import { openImageStore } from '#device/storage/image-store.ts';
 import { readUnfinishedWork } from '#device/storage/unfinished-work.ts';
 import { deleteEverything } from '#view/screens/settings/deletion.ts';
 import { openKnownFiles } from '#device/sync/known-files.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
-import { freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';
+import { resetIndexedDb, openTestStore, unwrapValue } from '#tests/support/stores.ts';
 
 const page = new EventTarget();
 const leave = (persisted = true) => page.dispatchEvent(Object.assign(new Event('pagehide'), { persisted }));
 const comeBack = () => page.dispatchEvent(new Event('pageshow'));
-const write = (store = openStore()) => store.append([{ kind: 'conceptKept', concept: 'quorum' }], { at: 1, offset: 0 });
+const write = (store = openTestStore()) =>
+  store.append([{ kind: 'conceptKept', concept: 'quorum' }], { at: 1, offset: 0 });
 
 beforeEach(() => {
-  freshBrowser();
+  resetIndexedDb();
   vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
 });
 afterEach(() => {
@@ -42,8 +43,8 @@ function leaveDuring(method: 'add' | 'clear' | 'get' | 'getAll', persisted = tru
 }
 
 test.each([
-  ['opening the log', 'get', () => openStore().rows('puzzle'), ok([])],
-  ['reading the log', 'getAll', () => openStore().events(), ok([])],
+  ['opening the log', 'get', () => openTestStore().rows('puzzle'), ok([])],
+  ['reading the log', 'getAll', () => openTestStore().events(), ok([])],
   ['writing to the log', 'add', () => write(), ok([expect.objectContaining({ seq: 1 })])],
   ['reading the images', 'getAll', () => openImageStore('images').sizes(), ok(new Map())],
   ['reading the files of sync', 'getAll', () => openKnownFiles('sync').countStored(), ok(0)],
@@ -58,13 +59,13 @@ test.each([
 
 test('a page that is closed for good lets its write finish', async () => {
   const ending = leaveDuring('add', false);
-  await valueOf(write());
+  await unwrapValue(write());
   expect(await ending).toBe('complete');
 });
 
 test('a page that was left begins no transaction until it is back', async () => {
-  const store = openStore();
-  await valueOf(store.summary());
+  const store = openTestStore();
+  await unwrapValue(store.summary());
   const begin = vi.spyOn(IDBDatabase.prototype, 'transaction');
   leave();
   const reading = store.rows('puzzle');
@@ -98,7 +99,9 @@ test('a restore reports its result although the browser has taken its lock away'
   };
   vi.stubGlobal('navigator', { locks: { query: async () => ({}), request } });
   const restore = vi.fn(async () => ok('restored'));
-  expect(await notingInterruption({ kind: 'restore', fileName: '', imageIds: [] }, restore)).toEqual(ok('restored'));
+  expect(await withInterruptionTracking({ kind: 'restore', fileName: '', imageIds: [] }, restore)).toEqual(
+    ok('restored'),
+  );
   expect(restore).toHaveBeenCalledOnce();
 });
 
@@ -106,31 +109,31 @@ const interrupted = failed({ kind: 'interrupted' });
 const anImport = { kind: 'import', fileName: 'deck.csv', imageIds: [] } as const;
 
 test('a deletion that was interrupted says so after Back, and leaves what was saved since', async () => {
-  const progress = openStore();
-  await valueOf(write(progress));
+  const progress = openTestStore();
+  await unwrapValue(write(progress));
   const ending = leaveDuring('clear');
   const deleting = deleteEverything({ ...fakeServices(), progress }, false);
   expect(await ending).toBe('abort');
   comeBack();
   expect(await deleting).toEqual({ isGood: false, words: expect.stringContaining('interrupted') });
-  expect(await valueOf(progress.events())).toHaveLength(1);
-  await valueOf(write(progress));
+  expect(await unwrapValue(progress.events())).toHaveLength(1);
+  await unwrapValue(write(progress));
 });
 
 test('a deletion that is left while it makes its last copy does not start after Back', async () => {
   const services = fakeServices();
-  await valueOf(write(services.progress));
+  await unwrapValue(write(services.progress));
   const take = async () => leave() && comeBack();
   const outcome = await deleteEverything({ ...services, snapshots: { ...services.snapshots, take } }, false);
   expect(outcome.words).toContain('interrupted');
-  expect(await valueOf(services.progress.events())).toHaveLength(1);
+  expect(await unwrapValue(services.progress.events())).toHaveLength(1);
 });
 
 test('an import that was interrupted is not repeated after Back, and leaves its note', async () => {
-  const store = openStore();
-  await valueOf(store.summary());
+  const store = openTestStore();
+  await unwrapValue(store.summary());
   const ending = leaveDuring('add');
-  const importing = notingInterruption(anImport, () => write(store));
+  const importing = withInterruptionTracking(anImport, () => write(store));
   expect(await ending).toBe('abort');
   comeBack();
   expect(await importing).toEqual(interrupted);
@@ -140,9 +143,9 @@ test('an import that was interrupted is not repeated after Back, and leaves its 
 
 test('an import that was left between two steps starts no worker and removes no image after Back', async () => {
   const images = openImageStore('images');
-  await valueOf(images.add([{ id: 'shared', type: 'image/png', bytes: new Uint8Array(1) }]));
+  await unwrapValue(images.add([{ id: 'shared', type: 'image/png', bytes: new Uint8Array(1) }]));
   const start = vi.fn();
-  const result = await notingInterruption(anImport, async () => {
+  const result = await withInterruptionTracking(anImport, async () => {
     leave();
     comeBack();
     await askStorageWorker(start, () => {});
@@ -150,5 +153,5 @@ test('an import that was left between two steps starts no worker and removes no 
   });
   expect(result).toEqual(interrupted);
   expect(start).not.toHaveBeenCalled();
-  expect([...(await valueOf(images.sizes())).keys()]).toEqual(['shared']);
+  expect([...(await unwrapValue(images.sizes())).keys()]).toEqual(['shared']);
 });

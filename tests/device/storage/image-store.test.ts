@@ -2,10 +2,10 @@ import 'fake-indexeddb/auto';
 import { createHash } from 'node:crypto';
 import { afterEach, expect, test, vi } from 'vitest';
 import { failed, ok } from '#base/result.ts';
-import { LARGEST_IMAGE_BYTES, MOST_IMAGE_BYTES, MOST_IMAGES } from '#content/own-cards/card-images.ts';
-import { imageOf } from '#device/storage/image-file.ts';
+import { MAX_IMAGE_BYTES, MAX_TOTAL_IMAGE_BYTES, MAX_IMAGE_COUNT } from '#content/own-cards/card-images.ts';
+import { parseImageFile } from '#device/storage/image-file.ts';
 import { openImageStore } from '#device/storage/image-store.ts';
-import { pngOf, testImage } from '#tests/support/images.ts';
+import { createNoisePng, testImage } from '#tests/support/images.ts';
 
 let databases = 0;
 const newStore = () => openImageStore(`images ${++databases}`);
@@ -18,9 +18,9 @@ afterEach(() => {
 });
 
 test('an image is named by its hash, also on a page without the browser’s own hashing', async () => {
-  expect(first.id).toBe(createHash('sha256').update(pngOf(1)).digest('hex').slice(0, 32));
+  expect(first.id).toBe(createHash('sha256').update(createNoisePng(1)).digest('hex').slice(0, 32));
   vi.stubGlobal('crypto', {});
-  expect(await imageOf(pngOf(1))).toMatchObject(ok({ id: first.id, type: 'image/png' }));
+  expect(await parseImageFile(createNoisePng(1))).toMatchObject(ok({ id: first.id, type: 'image/png' }));
 });
 
 test.each([
@@ -30,9 +30,9 @@ test.each([
   ['<html><svg >', 'not-an-image'],
   ['BMW makes cars', 'not-an-image'],
   ['', 'not-an-image'],
-  [`GIF89a${' '.repeat(LARGEST_IMAGE_BYTES)}`, 'image-too-large'],
+  [`GIF89a${' '.repeat(MAX_IMAGE_BYTES)}`, 'image-too-large'],
 ])('the first bytes tell what a file is (%#)', async (text, expected) => {
-  const image = await imageOf(new TextEncoder().encode(text));
+  const image = await parseImageFile(new TextEncoder().encode(text));
   expect(image.ok ? image.value.type : image.error.kind).toBe(expected);
 });
 
@@ -71,9 +71,9 @@ test('nothing stays when the disk fills up', async () => {
 test('too many images, too many bytes and a full disk are refused before anything is read', async () => {
   const store = newStore();
   const many = (count: number) => new Map(Array.from({ length: count }, (_, index) => [String(index), 1]));
-  expect(await store.checkRoom(many(MOST_IMAGES))).toEqual(ok(undefined));
-  expect(await store.checkRoom(many(MOST_IMAGES + 1))).toMatchObject(failed({ kind: 'too-many-images' }));
-  expect(await store.checkRoom(new Map([['', MOST_IMAGE_BYTES + 1]]))).toMatchObject(failed({ count: 1 }));
+  expect(await store.checkRoom(many(MAX_IMAGE_COUNT))).toEqual(ok(undefined));
+  expect(await store.checkRoom(many(MAX_IMAGE_COUNT + 1))).toMatchObject(failed({ kind: 'too-many-images' }));
+  expect(await store.checkRoom(new Map([['', MAX_TOTAL_IMAGE_BYTES + 1]]))).toMatchObject(failed({ count: 1 }));
   vi.stubGlobal('navigator', { storage: { estimate: async () => ({ quota: 100, usage: 95 }) } });
   expect(await store.checkRoom(many(6))).toEqual(failed({ kind: 'quota' }));
 });

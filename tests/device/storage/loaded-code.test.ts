@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { importsOf } from '#build/import-graph.ts';
+import { readFileImports } from '#build/import-graph.ts';
 
 /** A file and everything that it imports statically. Imports of types are left out, because they load nothing. */
 function loadedWith(file: string): ReadonlySet<string> {
   const seen = new Set([file]);
   for (const each of seen) {
     if (!each.startsWith('src/')) continue;
-    for (const { to, isType, isDynamic } of importsOf('.', each)) if (!isType && !isDynamic) seen.add(to);
+    for (const { to, isType, isDynamic } of readFileImports('.', each)) if (!isType && !isDynamic) seen.add(to);
   }
   return seen;
 }

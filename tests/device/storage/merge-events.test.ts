@@ -1,21 +1,27 @@
 import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { MOST_EVENTS } from '#study/progress/log/log-limits.ts';
-import { inOrder } from '#study/progress/log/event-order.ts';
-import { replay } from '#study/progress/projections/replay.ts';
+import { MAX_LOG_EVENTS } from '#study/progress/log/log-limits.ts';
+import { sortEvents } from '#study/progress/log/event-order.ts';
+import { replayLog } from '#study/progress/projections/replay.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
-import { shareConnection } from '#device/storage/connection.ts';
+import { createSharedConnection } from '#device/storage/connection.ts';
 import { mergeInSteps } from '#device/storage/merge-in-steps.ts';
-import { freshEvents, merge } from '#device/storage/merge-events.ts';
+import { selectNewEvents, mergeEvents } from '#device/storage/merge-events.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
 import type { Connection } from '#device/storage/schema.ts';
 import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
 import { openSyncedLog } from '#device/sync/synced-log.ts';
-import { gradeOf, histories } from '#tests/support/histories.ts';
+import { buildGradeEvent, historyArbitrary } from '#tests/support/histories.ts';
 import { watchRowWrites } from '#tests/support/row-writes.ts';
-import { errorOf, freshBrowser, openStore, testDependencies, valueOf } from '#tests/support/stores.ts';
-import { sampleOrWhole } from '#tests/support/sweep.ts';
+import {
+  unwrapError,
+  resetIndexedDb,
+  openTestStore,
+  fakeDatabaseDependencies,
+  unwrapValue,
+} from '#tests/support/stores.ts';
+import { chooseSweepSize } from '#tests/support/sweep.ts';
 
 const START_MS = Date.UTC(2026, 2, 1, 12);
 const HOUR_MS = 3_600_000;
@@ -23,13 +29,13 @@ const HOUR_MS = 3_600_000;
 afterEach(() => void vi.restoreAllMocks());
 
 async function expectReplayed(store: ProgressStore): Promise<void> {
-  const rows = await Promise.all([...allSubjectKinds].map((kind) => valueOf(store.rows(kind))));
-  const replayed = replay(await valueOf(store.events()), fsrs);
+  const rows = await Promise.all([...allSubjectKinds].map((kind) => unwrapValue(store.rows(kind))));
+  const replayed = replayLog(await unwrapValue(store.events()), fsrs);
   const sorted = (values: readonly unknown[]) => values.map((row) => JSON.stringify(row)).sort();
   expect(sorted(rows.flat())).toEqual(sorted([...replayed.values()]));
 }
 
-const good = gradeOf([], 'any', 'good', START_MS);
+const good = buildGradeEvent([], 'any', 'good', START_MS);
 
 /** The grades with the seqs `from` to `to` of a device that grades one of 500 cards every hour. */
 const gradesOf = (device: string, from: number, to: number): readonly LogEvent[] =>
@@ -61,48 +67,50 @@ function countReads(onRead: () => void = () => {}): Record<string, number> {
 test('when each device delivers its events in small parts, the rows are always those of a replay', async () => {
   const parts = fc.array(fc.record({ device: fc.nat(2), size: fc.integer({ min: 1, max: 4 }) }), { minLength: 30 });
   await fc.assert(
-    fc.asyncProperty(histories, parts, async ({ all }, turns) => {
-      freshBrowser();
-      const store = openStore();
+    fc.asyncProperty(historyArbitrary, parts, async ({ all }, turns) => {
+      resetIndexedDb();
+      const store = openTestStore();
       const waiting = [0, 1, 2].map((number) => all.filter(({ device }) => device === `device${number}`));
       for (const { device, size } of turns) {
         const part = waiting[device]?.splice(0, size) ?? [];
         if (part.length === 0) continue;
-        expect((await valueOf(store.merge(part))).added).toBe(part.length);
+        expect((await unwrapValue(store.merge(part))).added).toBe(part.length);
         await expectReplayed(store);
       }
-      const [last] = await valueOf(store.append([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }));
-      expect(inOrder(await valueOf(store.events())).at(-1)).toEqual(last);
+      const [last] = await unwrapValue(
+        store.append([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }),
+      );
+      expect(sortEvents(await unwrapValue(store.events())).at(-1)).toEqual(last);
     }),
-    { numRuns: sampleOrWhole(30, 100) },
+    { numRuns: chooseSweepSize(30, 100) },
   );
 });
 
 test('a day of another device is merged without reading the log', async () => {
-  freshBrowser();
-  const store = openStore();
-  await valueOf(store.merge(gradesOf('phone', 1, 4000)));
+  resetIndexedDb();
+  const store = openTestStore();
+  await unwrapValue(store.merge(gradesOf('phone', 1, 4000)));
   const reads = countReads();
-  expect((await valueOf(store.merge(gradesOf('phone', 4001, 4100)))).added).toBe(100);
+  expect((await unwrapValue(store.merge(gradesOf('phone', 4001, 4100)))).added).toBe(100);
   expect(reads).toEqual({ readonly: 0, readwrite: 0 });
   await expectReplayed(store);
 });
 
 test('an undo that arrived before its grade still counts, even with an earlier tick', async () => {
-  freshBrowser();
-  const store = openStore();
+  resetIndexedDb();
+  const store = openTestStore();
   const [grade] = gradesOf('phone', 1, 1) as readonly [LogEvent];
   const head = { id: 'laptop-1-n', device: 'laptop', seq: 1, at: 5, offset: 0, tick: 5 };
   const undo = { ...head, kind: 'gradeUndone', target: grade.id, card: 'card-1', day: Math.floor(grade.at / 864e5) };
-  await valueOf(store.merge([undo]));
-  await valueOf(store.merge([grade]));
-  expect(await valueOf(store.row('card', 'card-1'))).toBeUndefined();
+  await unwrapValue(store.merge([undo]));
+  await unwrapValue(store.merge([grade]));
+  expect(await unwrapValue(store.row('card', 'card-1'))).toBeUndefined();
 });
 
 test('a grade is stored in the middle of a large merge, whose transaction does not read the log', async () => {
-  freshBrowser();
-  const store = openStore();
-  await valueOf(store.merge(gradesOf('phone', 1, 4000)));
+  resetIndexedDb();
+  const store = openTestStore();
+  await unwrapValue(store.merge(gradesOf('phone', 1, 4000)));
   const done: string[] = [];
   let grading: Promise<unknown> | undefined;
   const reads = countReads(() => {
@@ -110,18 +118,18 @@ test('a grade is stored in the middle of a large merge, whose transaction does n
       .append([{ ...good, card: 'card-7' }], { at: START_MS + 5000 * HOUR_MS, offset: 0 })
       .then(() => done.push('grade'));
   });
-  await valueOf(store.merge(gradesOf('laptop', 1, 3500)));
+  await unwrapValue(store.merge(gradesOf('laptop', 1, 3500)));
   done.push('merge');
   expect(done).toEqual(['grade', 'merge']);
   expect(reads['readwrite']).toBe(1);
-  expect((await valueOf(store.summary())).events).toBe(7501);
+  expect((await unwrapValue(store.summary())).events).toBe(7501);
   await expectReplayed(store);
 });
 
 test('a grade that comes after a merge has read the whole log still counts in the rows that the merge writes', async () => {
-  freshBrowser();
-  const store = openStore();
-  await valueOf(store.merge(gradesOf('phone', 1, 20)));
+  resetIndexedDb();
+  const store = openTestStore();
+  await unwrapValue(store.merge(gradesOf('phone', 1, 20)));
   const gradingAfterRead = (connection: Connection) =>
     ({
       get: connection.get.bind(connection),
@@ -129,115 +137,119 @@ test('a grade that comes after a merge has read the whole log still counts in th
       getAll: async (name: 'log', range: IDBKeyRange | null, count: number) => {
         const batches = await connection.getAll(name, range, count);
         const time = { at: START_MS + 5000 * HOUR_MS, offset: 0 };
-        if (batches.length === 0) await valueOf(store.append([{ ...good, card: 'card-7' }], time));
+        if (batches.length === 0) await unwrapValue(store.append([{ ...good, card: 'card-7' }], time));
         return batches;
       },
     }) as Connection;
-  const options = testDependencies();
-  const { run, close } = shareConnection('progress', options, async () => {});
-  await valueOf(
-    run((connection) => merge(gradingAfterRead(connection), gradesOf('laptop', 1, 3500), options)).finally(close),
+  const options = fakeDatabaseDependencies();
+  const { run, close } = createSharedConnection('progress', options, async () => {});
+  await unwrapValue(
+    run((connection) => mergeEvents(gradingAfterRead(connection), gradesOf('laptop', 1, 3500), options)).finally(close),
   );
-  expect((await valueOf(store.summary())).events).toBe(3521);
+  expect((await unwrapValue(store.summary())).events).toBe(3521);
   await expectReplayed(store);
 });
 
 test('two large merges at once give the union', async () => {
-  freshBrowser();
-  const store = openStore();
-  const reports = await Promise.all([1, 101].map((from) => valueOf(store.merge(gradesOf('phone', from, from + 199)))));
+  resetIndexedDb();
+  const store = openTestStore();
+  const reports = await Promise.all(
+    [1, 101].map((from) => unwrapValue(store.merge(gradesOf('phone', from, from + 199)))),
+  );
   expect(reports.map(({ added }) => added)).toEqual([200, 100]);
-  expect(await valueOf(store.events())).toHaveLength(300);
+  expect(await unwrapValue(store.events())).toHaveLength(300);
   await expectReplayed(store);
 });
 
 /** Merges into the log of `openStore`, and calls `afterStep` between two transactions. */
 function inSteps(events: readonly LogEvent[], afterStep: (fraction: number) => void, stepSize?: number) {
-  const options = { ...testDependencies(), onProgress: afterStep };
-  const { run, close } = shareConnection('progress', options, async () => {});
+  const options = { ...fakeDatabaseDependencies(), onProgress: afterStep };
+  const { run, close } = createSharedConnection('progress', options, async () => {});
   return run((connection) => mergeInSteps(connection, events, options, stepSize)).finally(close);
 }
 
 test('a merge in steps gives the union and its rows, whichever events the log had before', async () => {
   await fc.assert(
-    fc.asyncProperty(histories, fc.infiniteStream(fc.boolean()), async ({ all }, isKnownBefore) => {
-      freshBrowser();
-      const store = openStore();
+    fc.asyncProperty(historyArbitrary, fc.infiniteStream(fc.boolean()), async ({ all }, isKnownBefore) => {
+      resetIndexedDb();
+      const store = openTestStore();
       const before = all.filter(() => isKnownBefore.next().value);
       // These grades are about the same cards and fill several batches, so that there are several steps.
       const cards = all.flatMap((event) => ('card' in event ? [event.card] : []));
       const filling = gradesOf('filler', 1, 250).map((event, at) => ({ ...event, card: cards[at % 9] ?? 'other' }));
-      await valueOf(store.merge(before));
-      const { added } = await valueOf(inSteps([...all, ...filling], () => {}, 1));
+      await unwrapValue(store.merge(before));
+      const { added } = await unwrapValue(inSteps([...all, ...filling], () => {}, 1));
       expect(added).toBe(all.length - before.length + filling.length);
-      expect(await valueOf(store.events())).toEqual(inOrder([...all, ...filling]));
+      expect(await unwrapValue(store.events())).toEqual(sortEvents([...all, ...filling]));
       await expectReplayed(store);
-      expect((await valueOf(store.merge(all.slice(-1)))).added).toBe(0);
-      const [last] = await valueOf(store.append([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }));
-      expect((await valueOf(store.events())).at(-1)).toEqual(last);
+      expect((await unwrapValue(store.merge(all.slice(-1)))).added).toBe(0);
+      const [last] = await unwrapValue(
+        store.append([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }),
+      );
+      expect((await unwrapValue(store.events())).at(-1)).toEqual(last);
     }),
     { numRuns: 30 },
   );
 });
 
 test('between the steps of a merge, grades are stored and another merge may change the log', async () => {
-  freshBrowser();
-  const store = openStore();
+  resetIndexedDb();
+  const store = openTestStore();
   const time = { at: START_MS + 5000 * HOUR_MS, offset: 0 };
-  await valueOf(store.append([good], time));
+  await unwrapValue(store.append([good], time));
   const sizes: Promise<number>[] = [];
   let restoring: Promise<unknown> | undefined;
-  await valueOf(
+  await unwrapValue(
     inSteps(
       gradesOf('phone', 1, 3000),
       (fraction) => {
-        const graded = valueOf(store.append([{ ...good, card: 'card-99' }], time));
-        sizes.push(graded.then(() => valueOf(store.summary())).then(({ events }) => events));
-        if (fraction > 0.3) restoring ??= valueOf(store.merge(gradesOf('laptop', 1, 10)));
+        const graded = unwrapValue(store.append([{ ...good, card: 'card-99' }], time));
+        sizes.push(graded.then(() => unwrapValue(store.summary())).then(({ events }) => events));
+        if (fraction > 0.3) restoring ??= unwrapValue(store.merge(gradesOf('laptop', 1, 10)));
       },
       1,
     ),
   );
   await Promise.all([restoring, ...sizes]);
   expect(await sizes[0]).toBeLessThan(3000);
-  expect((await valueOf(store.summary())).events).toBe(3011 + sizes.length);
-  expect(await valueOf(store.events())).toHaveLength(3011 + sizes.length);
+  expect((await unwrapValue(store.summary())).events).toBe(3011 + sizes.length);
+  expect(await unwrapValue(store.events())).toHaveLength(3011 + sizes.length);
   await expectReplayed(store);
 });
 
 test('a merge in steps that is cut off leaves a sound log, and the next one adds the rest', async () => {
-  freshBrowser();
-  const store = openStore();
+  resetIndexedDb();
+  const store = openTestStore();
   const grades = gradesOf('phone', 1, 3000);
-  await errorOf(
+  await unwrapError(
     inSteps(grades, () => {
       throw new DOMException('The disk is full', 'QuotaExceededError');
     }),
   );
-  const { events } = await valueOf(store.summary());
+  const { events } = await unwrapValue(store.summary());
   expect(events).toBeGreaterThan(0);
   await expectReplayed(store);
-  expect(await valueOf(inSteps(grades, () => {}))).toEqual({ added: 3000 - events });
-  expect(await valueOf(store.events())).toEqual(grades);
+  expect(await unwrapValue(inSteps(grades, () => {}))).toEqual({ added: 3000 - events });
+  expect(await unwrapValue(store.events())).toEqual(grades);
   await expectReplayed(store);
 });
 
 test('a first sync writes each row once, and a device that has cards gets the events in steps', async () => {
-  freshBrowser();
-  const store = openStore();
-  await valueOf(store.append([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }));
-  const log = openSyncedLog({ ...testDependencies(), name: 'progress' });
+  resetIndexedDb();
+  const store = openTestStore();
+  await unwrapValue(store.append([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }));
+  const log = openSyncedLog({ ...fakeDatabaseDependencies(), name: 'progress' });
   const writes = watchRowWrites();
-  await valueOf(log.merge(gradesOf('phone', 1, 2000), () => {}));
-  expect(writes).toHaveLength(replay(gradesOf('phone', 1, 2000), fsrs).size);
+  await unwrapValue(log.merge(gradesOf('phone', 1, 2000), () => {}));
+  expect(writes).toHaveLength(replayLog(gradesOf('phone', 1, 2000), fsrs).size);
   await expectReplayed(store);
   const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');
-  await valueOf(log.merge(gradesOf('laptop', 1, 1000), () => {}));
+  await unwrapValue(log.merge(gradesOf('laptop', 1, 1000), () => {}));
   expect(transactions.mock.calls.filter(([, mode]) => mode === 'readwrite').length).toBeGreaterThan(1);
 });
 
 test('a merge may fill the log, but is refused if it would exceed the limit', () => {
-  const stored = Array.from<LogEvent>({ length: MOST_EVENTS - 1 }).fill(gradesOf('phone', 1, 1)[0]!);
-  expect(freshEvents(stored, gradesOf('laptop', 1, 1)).ok).toBe(true);
-  expect(freshEvents(stored, gradesOf('laptop', 1, 2))).toEqual({ ok: false, error: { kind: 'too-many-events' } });
+  const stored = Array.from<LogEvent>({ length: MAX_LOG_EVENTS - 1 }).fill(gradesOf('phone', 1, 1)[0]!);
+  expect(selectNewEvents(stored, gradesOf('laptop', 1, 1)).ok).toBe(true);
+  expect(selectNewEvents(stored, gradesOf('laptop', 1, 2))).toEqual({ ok: false, error: { kind: 'too-many-events' } });
 });

@@ -39,7 +39,7 @@ export const shippedSchemas: readonly ShippedSchema[] = [
   },
 ];
 
-export function createShipped(
+export function createShippedDatabase(
   { version, create }: ShippedSchema,
   name: string,
   events: readonly LogEvent[],

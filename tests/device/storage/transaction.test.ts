@@ -1,15 +1,15 @@
 import { IDBDatabase, IDBObjectStore } from 'fake-indexeddb';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { errorOf, freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';
+import { unwrapError, resetIndexedDb, openTestStore, unwrapValue } from '#tests/support/stores.ts';
 
 const time = { at: Date.UTC(2026, 2, 1, 12), offset: 0 };
 
-beforeEach(freshBrowser);
+beforeEach(resetIndexedDb);
 afterEach(() => vi.restoreAllMocks());
 
 async function openedStore() {
-  const store = openStore();
-  await valueOf(store.summary());
+  const store = openTestStore();
+  await unwrapValue(store.summary());
   return { store, write: () => store.append([{ kind: 'conceptKept', concept: 'quorum' }], time) };
 }
 
@@ -27,7 +27,7 @@ test('a write resolves only after its transaction has committed, and asks for a 
     if (mode === 'readwrite') begun.addEventListener('complete', () => happened.push(`${options?.durability} commit`));
     return begun;
   });
-  await valueOf(write());
+  await unwrapValue(write());
   happened.push('resolved');
   expect(happened).toEqual(['strict commit', 'resolved']);
 });
@@ -44,6 +44,6 @@ test('a write fails if the disk turns out to be full after its last request has 
     }
     return request;
   });
-  expect(await errorOf(write())).toMatchObject({ kind: 'quota' });
-  expect(await valueOf(store.events())).toEqual([]);
+  expect(await unwrapError(write())).toMatchObject({ kind: 'quota' });
+  expect(await unwrapValue(store.events())).toEqual([]);
 });

@@ -5,13 +5,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { EventBody } from '#study/progress/log/event.ts';
-import type { Rows, SubjectKind } from '#study/progress/projections/rows.ts';
-import { askedOn } from '#study/scheduling/next-day.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
-import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
+import type { RowsByKind, SubjectKind } from '#study/progress/projections/rows.ts';
+import { getNextShowDay } from '#study/scheduling/next-day.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
+import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
-import { countingTokens, freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';
+import { createTokenCounter, resetIndexedDb, openTestStore, unwrapValue } from '#tests/support/stores.ts';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
@@ -34,7 +34,7 @@ interface Change {
   readonly last: EventBody;
   readonly row: readonly [SubjectKind, string];
   /** What the row must contain after `last`. */
-  readonly said: Partial<Rows[SubjectKind]>;
+  readonly said: Partial<RowsByKind[SubjectKind]>;
 }
 
 const place = { section: 'leases', module: '5.2' };
@@ -80,7 +80,7 @@ const changes: readonly Change[] = [
     first: { kind: 'puzzleAttempted', ...tried, path: [1, 2, 3] },
     last: { kind: 'puzzleAttempted', ...tried, path: [0] },
     row: ['puzzle', 'shop'],
-    said: { rounds: { silence: { open: { path: [0] } } } } as unknown as Partial<Rows['puzzle']>,
+    said: { rounds: { silence: { open: { path: [0] } } } } as unknown as Partial<RowsByKind['puzzle']>,
   },
   {
     name: 'a concept that is kept',
@@ -95,35 +95,35 @@ describe.each(clockErrors)('with a clock %s', (_name, wrongMs) => {
   test.each(changes)(
     '$name: the last change wins, whether it is made while the clock is wrong or after it was corrected',
     async (change) => {
-      freshBrowser();
-      const store = openStore();
-      const write = (body: EventBody, at: number) => valueOf(store.append([body], { at, offset: 0 }));
+      resetIndexedDb();
+      const store = openTestStore();
+      const write = (body: EventBody, at: number) => unwrapValue(store.append([body], { at, offset: 0 }));
       await write(change.first, NOW_MS + wrongMs);
       await write(change.last, NOW_MS + 1000);
-      expect(await valueOf(store.row(...change.row))).toMatchObject(change.said);
+      expect(await unwrapValue(store.row(...change.row))).toMatchObject(change.said);
       await write(change.first, NOW_MS + 2000);
       await write(change.last, NOW_MS + wrongMs + 3000);
-      expect(await valueOf(store.row(...change.row))).toMatchObject(change.said);
+      expect(await unwrapValue(store.row(...change.row))).toMatchObject(change.said);
       store.close();
     },
   );
 
   test('a card graded with the wrong clock can be graded again once the clock is right, and returns tomorrow if forgotten', async () => {
-    const store = createMemoryStore(countingTokens());
-    const today = studyDayOf({ at: NOW_MS, offset: 0 });
+    const store = createMemoryStore(createTokenCounter());
+    const today = toStudyDay({ at: NOW_MS, offset: 0 });
     await grade(store, 'good', NOW_MS - 30 * DAY_MS);
     await grade(store, 'good', NOW_MS + wrongMs);
-    const wrong = await valueOf(store.row('card', 'lease'));
-    if (wrongMs > DAY_MS) expect(wrong && askedOn(wrong, today)).toBeLessThanOrEqual(today);
+    const wrong = await unwrapValue(store.row('card', 'lease'));
+    if (wrongMs > DAY_MS) expect(wrong && getNextShowDay(wrong, today)).toBeLessThanOrEqual(today);
     await grade(store, 'again', NOW_MS + 1000);
-    expect(await valueOf(store.row('card', 'lease'))).toMatchObject({ dueDay: today + 1 });
+    expect(await unwrapValue(store.row('card', 'lease'))).toMatchObject({ dueDay: today + 1 });
   });
 });
 
 async function grade(store: ProgressStore, given: 'again' | 'good', at: number): Promise<void> {
   const now = { at, offset: 0 };
-  const preview = await valueOf(previewGrades({ progress: store, clock: { now: () => now } }, 'lease', 1));
-  await valueOf(store.append([cardGraded(preview, given, 'review', 4000)], now));
+  const preview = await unwrapValue(previewGrades({ progress: store, clock: { now: () => now } }, 'lease', 1));
+  await unwrapValue(store.append([createCardGradedEvent(preview, given, 'review', 4000)], now));
 }
 
 const steps = fc.array(
@@ -140,11 +140,11 @@ const steps = fc.array(
 test('even if clocks jump by years, a change wins over all changes that its device had seen, and no card is kept away for years', async () => {
   await fc.assert(
     fc.asyncProperty(steps, async (taken) => {
-      const newToken = countingTokens();
+      const newToken = createTokenCounter();
       const stores = [createMemoryStore(newToken), createMemoryStore(newToken)] as const;
       const merge = async () => {
         for (const [from, to] of [stores, stores.toReversed()]) {
-          await valueOf(to?.merge(await valueOf(from?.events())));
+          await unwrapValue(to?.merge(await unwrapValue(from?.events())));
         }
       };
       let trueMs = NOW_MS;
@@ -159,13 +159,13 @@ test('even if clocks jump by years, a change wins over all changes that its devi
           await grade(store, 'good', at);
         } else if (action === 'choose') {
           chosen[device] = ++choice;
-          await valueOf(
+          await unwrapValue(
             store.append([{ kind: 'settingChanged', name: 'newCardsPerDay', value: choice }], { at, offset: 0 }),
           );
-          expect((await valueOf(store.row('settings', 'all')))?.newCardsPerDay).toBe(choice);
+          expect((await unwrapValue(store.row('settings', 'all')))?.newCardsPerDay).toBe(choice);
         } else {
           await merge();
-          const rows = await Promise.all(stores.map((one) => valueOf(one.row('settings', 'all'))));
+          const rows = await Promise.all(stores.map((one) => unwrapValue(one.row('settings', 'all'))));
           expect(rows[0]).toEqual(rows[1]);
           const winner = rows[0]?.newCardsPerDay ?? 0;
           // If both devices chose something since the last merge, either choice may win, because neither knew of the
@@ -175,13 +175,13 @@ test('even if clocks jump by years, a change wins over all changes that its devi
         }
       }
       await merge();
-      const [row, other] = await Promise.all(stores.map((one) => valueOf(one.row('card', 'lease'))));
+      const [row, other] = await Promise.all(stores.map((one) => unwrapValue(one.row('card', 'lease'))));
       expect(row).toEqual(other);
       if (row === undefined) return;
-      const today = studyDayOf({ at: trueMs, offset: 0 });
+      const today = toStudyDay({ at: trueMs, offset: 0 });
       await grade(stores[0], 'again', trueMs);
-      const after = await valueOf(stores[0].row('card', 'lease'));
-      expect(after && askedOn(after, today)).toBe(today + 1);
+      const after = await unwrapValue(stores[0].row('card', 'lease'));
+      expect(after && getNextShowDay(after, today)).toBe(today + 1);
     }),
     { numRuns: 60 },
   );

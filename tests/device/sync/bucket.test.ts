@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { SyncNetwork } from '#device/sync/http.ts';
 import { openRemote } from '#device/sync/open-remote.ts';
-import { errorOf, valueOf } from '#tests/support/stores.ts';
+import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
 
 const NOW = '2026-03-02T09:00:00Z';
 
@@ -32,7 +32,7 @@ const lost = (): never => {
 };
 
 test('an answer that is no list does not pass for an empty bucket', async () => {
-  expect(await errorOf(bucket(() => error(200, 'NotAList')).list())).toEqual({ kind: 'unexpected', status: 200 });
+  expect(await unwrapError(bucket(() => error(200, 'NotAList')).list())).toEqual({ kind: 'unexpected', status: 200 });
 });
 
 test.each([
@@ -50,7 +50,7 @@ test.each([
 test('a server that refuses its own region is asked only twice', async () => {
   let asked = 0;
   const remote = bucket(() => error(400, 'AuthorizationHeaderMalformed', `<Region>region-${++asked}</Region>`));
-  expect([(await errorOf(remote.list())).kind, asked]).toEqual(['wrong-region', 2]);
+  expect([(await unwrapError(remote.list())).kind, asked]).toEqual(['wrong-region', 2]);
 });
 
 test.each([
@@ -74,7 +74,7 @@ test('a device with a wrong clock signs again with the time of the server', asyn
         : error(403, 'RequestTimeTooSkewed', `<ServerTime>${NOW}</ServerTime>`),
     { nowMs: () => Date.UTC(2031, 0, 1) },
   );
-  expect(await valueOf(remote.list())).toEqual([]);
+  expect(await unwrapValue(remote.list())).toEqual([]);
 });
 
 test('the next page is asked for with its token, and quotes are read in every spelling', async () => {
@@ -84,22 +84,27 @@ test('the next page is asked for with its token, and quotes are read in every sp
       ? list(entry('b', '&#34;two&#x22;'))
       : list(entry('a', '&quot;one&quot;') + more),
   );
-  expect((await valueOf(remote.list())).map(({ name, version }) => `${name} ${version}`)).toEqual(['a one', 'b two']);
+  expect((await unwrapValue(remote.list())).map(({ name, version }) => `${name} ${version}`)).toEqual([
+    'a one',
+    'b two',
+  ]);
 });
 
 test('a list that never ends is given up', async () => {
-  expect(await errorOf(bucket(() => list('<IsTruncated>true</IsTruncated>')).list())).toEqual({ kind: 'too-large' });
+  expect(await unwrapError(bucket(() => list('<IsTruncated>true</IsTruncated>')).list())).toEqual({
+    kind: 'too-large',
+  });
 });
 
 test('no network, a server that is down and a missing CORS rule are told apart', async () => {
-  expect(await errorOf(bucket(lost, { isOnline: () => false }).list())).toEqual({ kind: 'offline' });
-  expect(await errorOf(bucket(lost).list())).toEqual({ kind: 'unreachable' });
+  expect(await unwrapError(bucket(lost, { isOnline: () => false }).list())).toEqual({ kind: 'offline' });
+  expect(await unwrapError(bucket(lost).list())).toEqual({ kind: 'unreachable' });
   const blocked = bucket((_url, { mode, headers }) => (mode === 'no-cors' && !headers ? new Response() : lost()));
-  expect(await errorOf(blocked.list())).toEqual({ kind: 'no-cors' });
+  expect(await unwrapError(blocked.list())).toEqual({ kind: 'no-cors' });
 });
 
 test('nothing is sent over plain HTTP to another machine', async () => {
   for (const address of ['http://bucket.example', 'http://localhost.example', 'http://127.0.0.1.example']) {
-    expect(await errorOf(bucket(() => list(), {}, address).list())).toEqual({ kind: 'insecure' });
+    expect(await unwrapError(bucket(() => list(), {}, address).list())).toEqual({ kind: 'insecure' });
   }
 });

@@ -3,12 +3,12 @@
  * where its answers come from, and only those marked "recorded" were seen on a real server by this project.
  */
 import { describe, expect, test } from 'vitest';
-import { problemWords } from '#view/features/sync/sync-error-messages.ts';
-import { isPassing } from '#device/services/sync/sync-status.ts';
+import { describeSyncProblem } from '#view/features/sync/sync-error-messages.ts';
+import { isTransientProblem } from '#device/services/sync/sync-status.ts';
 import { openRemote } from '#device/sync/open-remote.ts';
 import type { RemoteAccess } from '#device/sync/pairing.ts';
 import type { RemoteError } from '#device/sync/remote.ts';
-import { errorOf } from '#tests/support/stores.ts';
+import { unwrapError } from '#tests/support/stores.ts';
 import { loopbackNetwork } from '#tests/support/sync/storage-server.ts';
 
 type Call = 'list' | 'read' | 'write';
@@ -98,7 +98,7 @@ function refusedWith(kind: RemoteAccess['kind'], call: Call, status: number, bod
     read: () => remote.read({ name: 'a.bin', version: 'v', bytes: 1 }),
     write: () => remote.write('a.bin', Uint8Array.of(1), null),
   };
-  return errorOf<RemoteError>(calls[call]());
+  return unwrapError<RemoteError>(calls[call]());
 }
 
 describe.each(groups)('%s', (_source, kind, refusals) => {
@@ -109,9 +109,9 @@ describe.each(groups)('%s', (_source, kind, refusals) => {
     expect(refusal.kind).toBe(cause);
     expect(refusal.serverMessage ?? '').toBe(said.replace(/\s+/g, ' '));
     const isCalledPassing = /usually temporary|can continue after that/.test(
-      problemWords(refusal, accesses[kind], true),
+      describeSyncProblem(refusal, accesses[kind], true),
     );
-    expect(isCalledPassing).toBe(isPassing(refusal));
+    expect(isCalledPassing).toBe(isTransientProblem(refusal));
   });
 });
 

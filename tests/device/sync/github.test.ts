@@ -5,11 +5,11 @@ import { openRemote } from '#device/sync/open-remote.ts';
 import type { RemoteError } from '#device/sync/remote.ts';
 import { sync } from '#device/sync/sync.ts';
 import { testImage } from '#tests/support/images.ts';
-import { errorOf, valueOf } from '#tests/support/stores.ts';
+import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
 import { type FakeGitHub, type FakeReply, startFakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { testRemoteContract } from '#tests/support/sync/remote-contract.ts';
 import { loopbackNetwork } from '#tests/support/sync/storage-server.ts';
-import { syncingDevice } from '#tests/support/sync/syncing-device.ts';
+import { createSyncingDevice } from '#tests/support/sync/syncing-device.ts';
 
 describe('the contract', () => testRemoteContract(startFakeGitHub));
 
@@ -63,7 +63,7 @@ test.each<[string, FakeReply, RemoteError]>([
   ['a failing server is tried again', { status: 502 }, { kind: 'busy', status: 502 }],
   ['an endless answer is cut off', { status: 200, body: 'x'.repeat(10_000_001) }, { kind: 'too-large' }],
 ])('%s', async (_title, answer, error) => {
-  expect(await errorOf((await remoteWith(() => answer)).list())).toEqual(error);
+  expect(await unwrapError((await remoteWith(() => answer)).list())).toEqual(error);
 });
 
 test('a public repository is refused', async () => {
@@ -73,8 +73,8 @@ test('a public repository is refused', async () => {
 
 test('the files are found on the default branch if HEAD is not accepted as a tree', async () => {
   const remote = await remoteWith(({ url }) => (url?.includes('/HEAD') ? { status: 404 } : undefined));
-  await valueOf(remote.write('a.bin', Uint8Array.of(1), null));
-  expect(await valueOf(remote.list())).toHaveLength(1);
+  await unwrapValue(remote.write('a.bin', Uint8Array.of(1), null));
+  expect(await unwrapValue(remote.list())).toHaveLength(1);
 });
 
 test('writes are a second apart, bypass the cache, and send only headers that CORS allows', async () => {
@@ -87,32 +87,32 @@ test('writes are a second apart, bypass the cache, and send only headers that CO
       return loopbackNetwork.fetch(url, init);
     },
   });
-  for (const name of ['a.bin', 'b.bin', 'c.bin']) await valueOf(remote.write(name, Uint8Array.of(1), null));
+  for (const name of ['a.bin', 'b.bin', 'c.bin']) await unwrapValue(remote.write(name, Uint8Array.of(1), null));
   expect(waits).toEqual([1000, 1000]);
   expect(sent[0]).toMatchObject({ cache: 'no-store', credentials: 'omit', redirect: 'manual' });
   expect(Object.keys(sent[0]?.headers ?? {})).toEqual(['authorization', 'accept', 'content-type']);
 });
 
 test('nothing is uploaded once the repository has been made public', async () => {
-  const device = await syncingDevice(await remoteWith(() => undefined));
-  await valueOf(device.sync());
+  const device = await createSyncingDevice(await remoteWith(() => undefined));
+  await unwrapValue(device.sync());
   const isPublic = { status: 200, body: { private: false, default_branch: 'main' } };
   github.interfere = ({ url = '' }) => (/progress-\d+$/.test(url) ? isPublic : undefined);
   github.requests.length = 0;
   await device.keep('lease');
-  expect(await errorOf(device.sync())).toEqual({ kind: 'public-repository' });
+  expect(await unwrapError(device.sync())).toEqual({ kind: 'public-repository' });
   expect(github.requests.map(({ method }) => method)).toEqual(['GET', 'GET']);
 });
 
 test('files are downloaded one at a time', async () => {
   const remote = await remoteWith(() => undefined);
-  for (let count = 0; count < 3; count++) await valueOf((await syncingDevice(remote)).sync());
+  for (let count = 0; count < 3; count++) await unwrapValue((await createSyncingDevice(remote)).sync());
   const steps: string[] = [];
   const read: typeof remote.read = (file) => {
     steps.push('begin');
     return remote.read(file).finally(() => steps.push('end'));
   };
-  await valueOf((await syncingDevice({ ...remote, read })).sync());
+  await unwrapValue((await createSyncingDevice({ ...remote, read })).sync());
   expect(steps.join(' ')).toBe('begin end begin end begin end');
 });
 
@@ -122,13 +122,13 @@ test('many pictures go in files of at most 1 MB, with at most six commits in any
   const { access } = await github.newStorage();
   github.interfere = ({ method }) => void (method === 'PUT' && writesMs.push(nowMs));
   const network = { ...loopbackNetwork, wait: async (ms: number) => void (nowMs += ms) };
-  const device = await syncingDevice(openRemote(access, network), { network });
+  const device = await createSyncingDevice(openRemote(access, network), { network });
   await device.writeCard('many', await Promise.all(Array.from({ length: 16 }, (_, seed) => testImage(seed, 720, 720))));
   // The app opens the storage anew for each sync.
   const syncAgain = () =>
     sync({ ...device.parts, remote: openRemote(access, network) }, { isThorough: false, nowMs: 0 });
-  while ((await valueOf(syncAgain())).images?.hasMore);
-  const files = await valueOf(device.parts.remote.list());
+  while ((await unwrapValue(syncAgain())).images?.hasMore);
+  const files = await unwrapValue(device.parts.remote.list());
   expect(files).toHaveLength(17);
   expect(Math.max(...files.map(({ bytes }) => bytes))).toBeLessThanOrEqual(1_000_000);
   for (const from of writesMs) expect(writesMs.filter((at) => at >= from && at < from + 60_000).length).toBeLessThan(7);

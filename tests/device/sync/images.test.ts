@@ -1,25 +1,25 @@
 import { expect, test, vi } from 'vitest';
 import { failed, ok } from '#base/result.ts';
-import { textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { LARGEST_DOWNLOAD_BYTES } from '#device/sync/sync-limits.ts';
+import { MAX_SYNC_DOWNLOAD_BYTES } from '#device/sync/sync-limits.ts';
 import type { RemoteError } from '#device/sync/remote.ts';
 import { syncImages } from '#device/sync/sync-images.ts';
 import { testImage } from '#tests/support/images.ts';
-import { errorOf, valueOf } from '#tests/support/stores.ts';
-import { memoryRemote } from '#tests/support/sync/memory-remote.ts';
-import { MORNING_MS, syncingDevice } from '#tests/support/sync/syncing-device.ts';
+import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
+import { createMemoryRemote } from '#tests/support/sync/memory-remote.ts';
+import { MORNING_MS, createSyncingDevice } from '#tests/support/sync/syncing-device.ts';
 
 const [one, two] = await Promise.all([testImage(1), testImage(2)]);
 
 /** The laptop has sent a card with a picture, and the phone has received the card. */
 async function twoDevices() {
-  const remote = memoryRemote();
-  const laptop = await syncingDevice(remote);
-  const phone = await syncingDevice(remote);
+  const remote = createMemoryRemote();
+  const laptop = await createSyncingDevice(remote);
+  const phone = await createSyncingDevice(remote);
   await laptop.writeCard('first', [one]);
-  await valueOf(laptop.sync());
-  const first = await valueOf(phone.sync());
+  await unwrapValue(laptop.sync());
+  const first = await unwrapValue(phone.sync());
   const bundles = () => [...remote.files].filter(([name]) => !name.endsWith('.bin'));
   return { remote, laptop, phone, first, bundles };
 }
@@ -28,8 +28,11 @@ test('pictures arrive after the log, encrypted, and only if a card names them', 
   const { laptop, phone, first, bundles } = await twoDevices();
   expect(first).toMatchObject({ received: 1, images: { received: 0, hasMore: true } });
   await laptop.parts.images.add([two]);
-  await valueOf(laptop.sync());
-  expect(await valueOf(phone.sync())).toMatchObject({ images: { received: 1, sent: 0, hasMore: false }, troubles: [] });
+  await unwrapValue(laptop.sync());
+  expect(await unwrapValue(phone.sync())).toMatchObject({
+    images: { received: 1, sent: 0, hasMore: false },
+    troubles: [],
+  });
   expect(await phone.imageIds()).toEqual([one.id]);
   expect(bundles()).toHaveLength(1);
   expect(Buffer.from(bundles()[0]![1].content).includes('PNG')).toBe(false);
@@ -37,10 +40,10 @@ test('pictures arrive after the log, encrypted, and only if a card names them', 
 
 test('a sync after a review reads neither a bundle, a picture nor the texts of the cards', async () => {
   const { remote, phone } = await twoDevices();
-  await valueOf(phone.sync());
+  await unwrapValue(phone.sync());
   await phone.keep('leases');
   const reads = [vi.spyOn(phone.parts.log, 'rows'), vi.spyOn(phone.parts.images, 'get'), vi.spyOn(remote, 'read')];
-  expect(await valueOf(phone.sync())).toMatchObject({ sent: 1 });
+  expect(await unwrapValue(phone.sync())).toMatchObject({ sent: 1 });
   for (const read of reads) expect(read).not.toHaveBeenCalled();
 });
 
@@ -49,8 +52,8 @@ test('a large collection goes in parts, and no bundle is larger than a device re
   await laptop.writeCard('large', await Promise.all([3, 4, 5].map((seed) => testImage(seed, 1700, 1700))));
   const part = async () =>
     (
-      await valueOf(
-        syncImages(laptop.parts, await valueOf(remote.list()), {
+      await unwrapValue(
+        syncImages(laptop.parts, await unwrapValue(remote.list()), {
           isThorough: false,
           nowMs: MORNING_MS,
           mostBundles: 1,
@@ -60,16 +63,16 @@ test('a large collection goes in parts, and no bundle is larger than a device re
     )?.report;
   expect(await part()).toMatchObject({ sent: 2, unsent: 1, hasMore: true });
   expect(await part()).toMatchObject({ sent: 1, unsent: 0, hasMore: false });
-  for (const [, { content }] of bundles()) expect(content.length).toBeLessThanOrEqual(LARGEST_DOWNLOAD_BYTES);
+  for (const [, { content }] of bundles()) expect(content.length).toBeLessThanOrEqual(MAX_SYNC_DOWNLOAD_BYTES);
 });
 
 test('a damaged bundle is named, and replaced by a device that has its pictures', async () => {
   const { remote, laptop, phone, bundles } = await twoDevices();
   const [name, { content }] = bundles()[0]!;
   remote.put(name, content.slice(0, -1));
-  expect((await valueOf(phone.sync())).troubles).toEqual([{ name, trouble: 'damaged' }]);
-  expect((await valueOf(laptop.sync())).troubles).toEqual([]);
-  expect(await valueOf(phone.sync())).toMatchObject({ images: { received: 1 }, troubles: [] });
+  expect((await unwrapValue(phone.sync())).troubles).toEqual([{ name, trouble: 'damaged' }]);
+  expect((await unwrapValue(laptop.sync())).troubles).toEqual([]);
+  expect(await unwrapValue(phone.sync())).toMatchObject({ images: { received: 1 }, troubles: [] });
 });
 
 test('an emptied storage is filled again, and a lost answer uploads nothing twice', async () => {
@@ -79,21 +82,24 @@ test('an emptied storage is filled again, and a lost answer uploads nothing twic
     remote.put(name, content);
     return failed({ kind: 'unreachable' });
   });
-  expect(await errorOf(laptop.sync())).toEqual({ kind: 'unreachable' });
-  await valueOf(laptop.sync());
+  expect(await unwrapError(laptop.sync())).toEqual({ kind: 'unreachable' });
+  await unwrapValue(laptop.sync());
   expect(bundles()).toHaveLength(1);
 });
 
 test('a removed picture stays away while its card is deleted, and returns with the card', async () => {
   const { laptop } = await twoDevices();
   const change = (edit: object, version: string) =>
-    laptop.store.append(textsWritten('ownCard', [{ key: 'first', ...edit }], version), { at: MORNING_MS, offset: 0 });
+    laptop.store.append(buildTextsWrittenEvents('ownCard', [{ key: 'first', ...edit }], version), {
+      at: MORNING_MS,
+      offset: 0,
+    });
   await change({ deletes: ['first'] }, 'deleted');
   await laptop.parts.images.remove([one.id]);
-  await valueOf(laptop.sync(true));
+  await unwrapValue(laptop.sync(true));
   expect(await laptop.imageIds()).toEqual([]);
   await change({ revives: ['deleted'] }, 'restored');
-  await valueOf(laptop.sync());
+  await unwrapValue(laptop.sync());
   expect(await laptop.imageIds()).toEqual([one.id]);
 });
 
@@ -101,15 +107,15 @@ test('a full disk is reported after the log has been synced, and the pictures co
   const { phone } = await twoDevices();
   vi.spyOn(phone.parts.images, 'add').mockResolvedValueOnce(failed({ kind: 'quota' }));
   await phone.keep('leases');
-  expect(await errorOf(phone.sync())).toEqual({ kind: 'device', fault: { kind: 'quota' } });
-  expect(await valueOf(phone.sync())).toMatchObject({ sent: 0, images: { received: 1 } });
+  expect(await unwrapError(phone.sync())).toEqual({ kind: 'device', fault: { kind: 'quota' } });
+  expect(await unwrapValue(phone.sync())).toMatchObject({ sent: 0, images: { received: 1 } });
 });
 
 /** A storage whose server refuses a file of more than `limit.bytes` with this error. */
 async function behindLimit(refusal: RemoteError) {
-  const remote = memoryRemote();
+  const remote = createMemoryRemote();
   const limit = { bytes: 1_000_000, refusals: 0 };
-  const laptop = await syncingDevice({
+  const laptop = await createSyncingDevice({
     ...remote,
     write: async (name, content, replaced) => {
       if (content.length <= limit.bytes) return remote.write(name, content, replaced);
@@ -118,8 +124,8 @@ async function behindLimit(refusal: RemoteError) {
     },
   });
   const arrivedIds = async () => {
-    const phone = await syncingDevice(remote);
-    while ((await valueOf(phone.sync())).images?.hasMore);
+    const phone = await createSyncingDevice(remote);
+    while ((await unwrapValue(phone.sync())).images?.hasMore);
     return phone.imageIds();
   };
   return { limit, laptop, arrivedIds };
@@ -137,18 +143,24 @@ test.each<[string, RemoteError]>([
   const usual = await picturesOf(6, 500);
   await laptop.writeCard('first', [large, ...usual]);
   const tooLarge = [{ id: large.id, bytes: large.bytes.length }];
-  expect(await errorOf(laptop.sync())).toEqual({ kind: 'upload-too-large' });
+  expect(await unwrapError(laptop.sync())).toEqual({ kind: 'upload-too-large' });
   expect(await arrivedIds()).toHaveLength(6);
-  expect((await valueOf(laptop.sync())).images).toEqual({ received: 0, sent: 0, unsent: 1, hasMore: false, tooLarge });
+  expect((await unwrapValue(laptop.sync())).images).toEqual({
+    received: 0,
+    sent: 0,
+    unsent: 1,
+    hasMore: false,
+    tooLarge,
+  });
 
   limit.refusals = 0;
   await laptop.writeCard('later', [one]);
-  expect((await valueOf(laptop.sync())).images).toMatchObject({ sent: 1, tooLarge });
+  expect((await unwrapValue(laptop.sync())).images).toMatchObject({ sent: 1, tooLarge });
   expect(limit.refusals).toBe(0);
   expect(await arrivedIds()).toEqual([one, ...usual].map(({ id }) => id).sort());
 
   limit.bytes = 2_000_000;
-  expect((await valueOf(laptop.sync(true))).images).toEqual({ received: 0, sent: 1, unsent: 0, hasMore: false });
+  expect((await unwrapValue(laptop.sync(true))).images).toEqual({ received: 0, sent: 1, unsent: 0, hasMore: false });
 });
 
 test.each([
@@ -157,38 +169,38 @@ test.each([
 ])('a limit that two syncs have met expires %s', async (_when, laterMs) => {
   const { limit, laptop } = await behindLimit({ kind: 'no-cors' });
   await laptop.writeCard('first', await picturesOf(1, 1100));
-  await errorOf(laptop.sync());
-  await valueOf(laptop.sync());
+  await unwrapError(laptop.sync());
+  await unwrapValue(laptop.sync());
   limit.bytes = Number.POSITIVE_INFINITY;
-  expect((await valueOf(laptop.sync(false, MORNING_MS + DAY_MS - 1))).images?.tooLarge).toHaveLength(1);
-  expect((await valueOf(laptop.sync(false, MORNING_MS + laterMs))).images).toMatchObject({ sent: 1, unsent: 0 });
+  expect((await unwrapValue(laptop.sync(false, MORNING_MS + DAY_MS - 1))).images?.tooLarge).toHaveLength(1);
+  expect((await unwrapValue(laptop.sync(false, MORNING_MS + laterMs))).images).toMatchObject({ sent: 1, unsent: 0 });
 });
 
 test('a limit that an earlier release has remembered holds no picture back', async () => {
   const { laptop } = await twoDevices();
   await laptop.parts.knownBundles.change([{ name: 'refused', version: '160000', ids: '' }]);
   await laptop.writeCard('second', await picturesOf(1, 500));
-  expect((await valueOf(laptop.sync())).images).toMatchObject({ sent: 1, unsent: 0 });
+  expect((await unwrapValue(laptop.sync())).images).toMatchObject({ sent: 1, unsent: 0 });
 });
 
 test('no limit is guessed for a server whose refusals can be read', async () => {
-  const remote = memoryRemote();
-  const laptop = await syncingDevice({
+  const remote = createMemoryRemote();
+  const laptop = await createSyncingDevice({
     ...remote,
     hasReadableRefusals: true,
     write: async (name, ...rest) => (name.endsWith('.img') ? failed({ kind: 'no-cors' }) : remote.write(name, ...rest)),
   });
   await laptop.writeCard('first', await picturesOf(1, 500));
-  for (let syncs = 0; syncs < 2; syncs++) expect(await errorOf(laptop.sync())).toEqual({ kind: 'no-cors' });
+  for (let syncs = 0; syncs < 2; syncs++) expect(await unwrapError(laptop.sync())).toEqual({ kind: 'no-cors' });
 });
 
 test('a download that is cut short once is not taken for a damaged file', async () => {
   const { remote, laptop, phone } = await twoDevices();
   await laptop.keep('leases');
-  await valueOf(laptop.sync());
+  await unwrapValue(laptop.sync());
   for (const expected of [{ received: 1 }, { images: { received: 1 } }]) {
     vi.spyOn(remote, 'read').mockImplementationOnce(async ({ version }) => ok({ content: Uint8Array.of(1), version }));
-    expect(await valueOf(phone.sync())).toMatchObject({ ...expected, troubles: [] });
+    expect(await unwrapValue(phone.sync())).toMatchObject({ ...expected, troubles: [] });
   }
 });
 
@@ -200,14 +212,14 @@ test('one lost answer is not taken for a limit on uploads', async () => {
   vi.spyOn(remote, 'write').mockImplementation(async (name, ...rest) =>
     name.endsWith('.img') && losses-- > 0 ? failed({ kind: 'no-cors' }) : write(name, ...rest),
   );
-  expect((await valueOf(laptop.sync())).images).toEqual({ received: 0, sent: 1, unsent: 0, hasMore: false });
+  expect((await unwrapValue(laptop.sync())).images).toEqual({ received: 0, sent: 1, unsent: 0, hasMore: false });
 });
 
 test('twenty small pictures that are synced one by one share a file, and all of them arrive', async () => {
   const { laptop, phone, bundles } = await twoDevices();
   for (const image of await picturesOf(20, 40)) {
     await laptop.writeCard(image.id, [image]);
-    for (const device of [laptop, phone, phone]) await valueOf(device.sync());
+    for (const device of [laptop, phone, phone]) await unwrapValue(device.sync());
   }
   expect(bundles()).toHaveLength(1);
   expect(await phone.imageIds()).toHaveLength(21);
@@ -216,16 +228,16 @@ test('twenty small pictures that are synced one by one share a file, and all of 
 test('a bundle is not rewritten by another device, nor without a picture that was removed here', async () => {
   const { laptop, phone, bundles } = await twoDevices();
   const before = bundles();
-  await valueOf(phone.sync());
+  await unwrapValue(phone.sync());
   await phone.writeCard('second', [two]);
-  await valueOf(phone.sync());
-  await laptop.store.append(textsWritten('ownCard', [{ key: 'first', deletes: ['first'] }], 'deleted'), {
+  await unwrapValue(phone.sync());
+  await laptop.store.append(buildTextsWrittenEvents('ownCard', [{ key: 'first', deletes: ['first'] }], 'deleted'), {
     at: MORNING_MS,
     offset: 0,
   });
   await laptop.parts.images.remove([one.id]);
   await laptop.writeCard('third', [await testImage(3)]);
-  for (const device of [laptop, laptop]) await valueOf(device.sync());
+  for (const device of [laptop, laptop]) await unwrapValue(device.sync());
   expect(bundles()).toHaveLength(3);
   expect(bundles()[0]).toEqual(before[0]);
 });

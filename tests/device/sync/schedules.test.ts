@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { sampleOrWhole } from '#tests/support/sweep.ts';
-import { runSchedule } from '#tests/support/sync/schedule.ts';
+import { chooseSweepSize } from '#tests/support/sweep.ts';
+import { runRandomSyncSchedule } from '#tests/support/sync/schedule.ts';
 
-const SCHEDULES = Number(process.env['SYNC_SCHEDULES'] ?? sampleOrWhole(30, 500));
+const SCHEDULES = Number(process.env['SYNC_SCHEDULES'] ?? chooseSweepSize(30, 500));
 
 test(
   `three devices end with equal logs and every typed text, in ${SCHEDULES} schedules full of faults`,
@@ -10,7 +10,7 @@ test(
   async () => {
     const counts: Record<string, number> = {};
     for (let seed = 1; seed <= SCHEDULES; seed++) {
-      await runSchedule(seed, counts).catch((cause: unknown) => {
+      await runRandomSyncSchedule(seed, counts).catch((cause: unknown) => {
         throw new Error(`The schedule of seed ${seed} has failed.`, { cause });
       });
     }

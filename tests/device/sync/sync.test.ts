@@ -1,26 +1,26 @@
 import { expect, test } from 'vitest';
 import { failed } from '#base/result.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { needsLearner } from '#device/services/sync/sync-status.ts';
-import { fileName } from '#device/sync/file-names.ts';
-import { LARGEST_DOWNLOAD_BYTES, LARGEST_TEXT_BYTES } from '#device/sync/sync-limits.ts';
-import { importKey, seal } from '#device/sync/sealing.ts';
+import { syncNeedsAttention } from '#device/services/sync/sync-status.ts';
+import { formatSyncFileName } from '#device/sync/file-names.ts';
+import { MAX_SYNC_DOWNLOAD_BYTES, MAX_DECOMPRESSED_FILE_BYTES } from '#device/sync/sync-limits.ts';
+import { importSyncKey, seal } from '#device/sync/sealing.ts';
 import { sync } from '#device/sync/sync.ts';
-import { errorOf, valueOf } from '#tests/support/stores.ts';
-import { memoryRemote } from '#tests/support/sync/memory-remote.ts';
-import { earlierGrades, keyOf, MORNING_MS, syncingDevice } from '#tests/support/sync/syncing-device.ts';
+import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
+import { createMemoryRemote } from '#tests/support/sync/memory-remote.ts';
+import { buildPastGrades, buildSyncKey, MORNING_MS, createSyncingDevice } from '#tests/support/sync/syncing-device.ts';
 
 /** Two devices that are in step, after each has recorded one event. */
 async function pair() {
-  const remote = memoryRemote();
-  const phone = await syncingDevice(remote);
-  const laptop = await syncingDevice(remote);
+  const remote = createMemoryRemote();
+  const phone = await createSyncingDevice(remote);
+  const laptop = await createSyncingDevice(remote);
   await phone.keep('a-secret-concept');
   await laptop.keep('quorum');
-  for (const device of [phone, laptop, phone]) await valueOf(device.sync());
+  for (const device of [phone, laptop, phone]) await unwrapValue(device.sync());
   const [phoneFile = '', laptopFile = ''] = remote.files.keys();
   const { key } = phone.parts;
-  const otherFile = fileName({ keyId: key.id, device: 'other', number: 1 });
+  const otherFile = formatSyncFileName({ keyId: key.id, device: 'other', number: 1 });
   const putOther = async (text: string) => remote.put(otherFile, await seal(key, otherFile, text));
   remote.calls.length = 0;
   return { remote, phone, laptop, phoneFile, laptopFile, otherFile, putOther };
@@ -30,17 +30,17 @@ const lines = (events: readonly object[]): string => events.map((event) => `${JS
 
 test('a sync with nothing new only lists the files', async () => {
   const { remote, phone } = await pair();
-  expect(await valueOf(phone.sync())).toEqual({ received: 0, sent: 0, stored: 2, troubles: [] });
+  expect(await unwrapValue(phone.sync())).toEqual({ received: 0, sent: 0, stored: 2, troubles: [] });
   expect(remote.calls).toEqual(['list']);
 });
 
 test('a new event costs one small write and one read, however long the log is', async () => {
   const { remote, phone, laptop, phoneFile } = await pair();
-  await valueOf(phone.store.merge(earlierGrades(3000)));
-  for (const device of [phone, laptop]) await valueOf(device.sync());
+  await unwrapValue(phone.store.merge(buildPastGrades(3000)));
+  for (const device of [phone, laptop]) await unwrapValue(device.sync());
   remote.calls.length = 0;
   await phone.keep('lease');
-  for (const device of [phone, laptop]) await valueOf(device.sync());
+  for (const device of [phone, laptop]) await unwrapValue(device.sync());
   const next = phoneFile.replace('-1.bin', '-2.bin');
   expect(remote.calls).toEqual(['list', `write ${next}`, 'list', `read ${next}`]);
   expect(remote.files.get(next)?.content.length).toBeLessThan(300);
@@ -50,12 +50,12 @@ test('a new event costs one small write and one read, however long the log is', 
 test('a full log stops the sync with its own problem, which needs the learner, and no file is marked as read', async () => {
   const { phone, laptop } = await pair();
   await phone.keep('lease');
-  await valueOf(phone.sync());
+  await unwrapValue(phone.sync());
   const log = { ...laptop.parts.log, merge: async () => failed({ kind: 'too-many-events' } as const) };
-  const problem = await errorOf(sync({ ...laptop.parts, log }, { isThorough: false, nowMs: MORNING_MS }));
+  const problem = await unwrapError(sync({ ...laptop.parts, log }, { isThorough: false, nowMs: MORNING_MS }));
   expect(problem).toEqual({ kind: 'too-many-events' });
-  expect(needsLearner({ failed: { problem, at: MORNING_MS } })).toBe(true);
-  expect(await valueOf(laptop.sync())).toMatchObject({ received: 1 });
+  expect(syncNeedsAttention({ failed: { problem, at: MORNING_MS } })).toBe(true);
+  expect(await unwrapValue(laptop.sync())).toMatchObject({ received: 1 });
 });
 
 test('a file shows nothing of its events, and does not open under another name', async () => {
@@ -65,7 +65,7 @@ test('a file shows nothing of its events, and does not open under another name',
     expect(Buffer.from(content).includes(telltale)).toBe(false);
   }
   remote.put(otherFile, content);
-  expect((await valueOf(laptop.sync())).troubles).toEqual([{ name: otherFile, trouble: 'damaged' }]);
+  expect((await unwrapValue(laptop.sync())).troubles).toEqual([{ name: otherFile, trouble: 'damaged' }]);
 });
 
 test('whichever byte of a file is damaged, the others say so and its own device writes it again', async () => {
@@ -75,92 +75,92 @@ test('whichever byte of a file is damaged, the others say so and its own device 
     const content = remote.files.get(phoneFile)?.content.slice() ?? new Uint8Array();
     content[index] = (content[index] ?? 0) ^ 1;
     remote.put(phoneFile, content);
-    expect((await valueOf(laptop.sync())).troubles).toEqual([{ name: phoneFile, trouble: 'damaged' }]);
-    for (const device of [phone, laptop]) expect((await valueOf(device.sync())).troubles).toEqual([]);
+    expect((await unwrapValue(laptop.sync())).troubles).toEqual([{ name: phoneFile, trouble: 'damaged' }]);
+    for (const device of [phone, laptop]) expect((await unwrapValue(device.sync())).troubles).toEqual([]);
   }
-  const newcomer = await syncingDevice(remote);
-  await valueOf(newcomer.sync());
+  const newcomer = await createSyncingDevice(remote);
+  await unwrapValue(newcomer.sync());
   for (const device of [phone, laptop, newcomer]) expect(await device.events()).toEqual(log);
 });
 
 test('a file beyond a limit or of a newer format is named, and everything else is synced', async () => {
   const { remote, phone, laptop, otherFile, putOther } = await pair();
-  const troubleOfPhone = async () => (await valueOf(phone.sync())).troubles.map(({ trouble }) => trouble);
-  remote.put(otherFile, new Uint8Array(LARGEST_DOWNLOAD_BYTES + 1));
+  const troubleOfPhone = async () => (await unwrapValue(phone.sync())).troubles.map(({ trouble }) => trouble);
+  remote.put(otherFile, new Uint8Array(MAX_SYNC_DOWNLOAD_BYTES + 1));
   expect(await troubleOfPhone()).toEqual(['too-large']);
   expect(remote.calls).toEqual(['list']);
-  await putOther('\n'.repeat(LARGEST_TEXT_BYTES + 1));
+  await putOther('\n'.repeat(MAX_DECOMPRESSED_FILE_BYTES + 1));
   expect(await troubleOfPhone()).toEqual(['too-large']);
   remote.put(otherFile, new TextEncoder().encode('QSYN\u0002 and more'));
   await laptop.keep('lease');
-  await valueOf(laptop.sync());
+  await unwrapValue(laptop.sync());
   expect(await troubleOfPhone()).toEqual(['newer-format']);
   expect(await phone.events()).toHaveLength(3);
 });
 
 test('events of a newer version are kept and passed on, and lines that are no events are read again later', async () => {
   const { remote, phone, otherFile, putOther } = await pair();
-  const [first, second] = earlierGrades(2, 'other');
+  const [first, second] = buildPastGrades(2, 'other');
   const future = { ...first, kind: 'dreamRecorded', dream: { of: 'leases' } };
   await putOther(`${lines([future, { ...second, grade: 'superb' }])}not JSON\n`);
-  expect(await valueOf(phone.sync())).toMatchObject({
+  expect(await unwrapValue(phone.sync())).toMatchObject({
     received: 1,
     troubles: [{ name: otherFile, trouble: 'partly' }],
   });
   remote.calls.length = 0;
-  await valueOf(phone.sync());
-  await valueOf(phone.sync(true));
+  await unwrapValue(phone.sync());
+  await unwrapValue(phone.sync(true));
   expect(remote.calls).toEqual(['list', 'list', `read ${otherFile}`]);
   remote.files.clear();
-  await valueOf(phone.sync());
-  const newcomer = await syncingDevice(remote);
-  await valueOf(newcomer.sync());
+  await unwrapValue(phone.sync());
+  const newcomer = await createSyncingDevice(remote);
+  await unwrapValue(newcomer.sync());
   expect(await newcomer.events()).toContainEqual(future);
 });
 
 test('a file cannot change an event that the log has', async () => {
   const { phone, putOther } = await pair();
-  const [restored, fresh] = earlierGrades(2) as [LogEvent, LogEvent];
-  await valueOf(phone.store.merge([restored]));
+  const [restored, fresh] = buildPastGrades(2) as [LogEvent, LogEvent];
+  await unwrapValue(phone.store.merge([restored]));
   await putOther(lines([{ ...restored, grade: 'again' }, fresh]));
-  expect((await valueOf(phone.sync())).received).toBe(1);
+  expect((await unwrapValue(phone.sync())).received).toBe(1);
   expect(await phone.events()).toEqual(expect.arrayContaining([restored, fresh]));
 });
 
 test('a device with another key writes nothing, and files of other programs are ignored', async () => {
   const { remote, phone } = await pair();
   remote.put('README.md', new Uint8Array(3));
-  const stranger = await syncingDevice(remote, { key: await importKey(keyOf(2)) });
-  expect(await errorOf(stranger.sync())).toEqual({ kind: 'wrong-key' });
-  expect((await valueOf(phone.sync())).troubles).toEqual([]);
+  const stranger = await createSyncingDevice(remote, { key: await importSyncKey(buildSyncKey(2)) });
+  expect(await unwrapError(stranger.sync())).toEqual({ kind: 'wrong-key' });
+  expect((await unwrapValue(phone.sync())).troubles).toEqual([]);
   expect(remote.calls).toEqual(['list', 'list']);
 });
 
 test('a log that the browser has emptied is filled again', async () => {
   const { phone, laptop } = await pair();
-  await valueOf(phone.store.deleteEverything());
-  await valueOf(phone.sync());
+  await unwrapValue(phone.store.deleteEverything());
+  await unwrapValue(phone.sync());
   expect(await phone.events()).toEqual(await laptop.events());
 });
 
 test('a restore counts as uploaded as soon as the upload begins, even if its answer is lost', async () => {
   const { remote, phone } = await pair();
-  const { addedIds } = await valueOf(phone.store.merge(earlierGrades(5)));
+  const { addedIds } = await unwrapValue(phone.store.merge(buildPastGrades(5)));
   const lost = async () => failed({ kind: 'unreachable' } as const);
-  await errorOf(sync({ ...phone.parts, remote: { ...remote, list: lost } }, { isThorough: false, nowMs: 0 }));
-  expect(await valueOf(phone.parts.knownFiles.holdsAny(addedIds))).toBe(false);
-  await errorOf(sync({ ...phone.parts, remote: { ...remote, write: lost } }, { isThorough: false, nowMs: 0 }));
-  expect(await valueOf(phone.parts.knownFiles.holdsAny(addedIds))).toBe(true);
+  await unwrapError(sync({ ...phone.parts, remote: { ...remote, list: lost } }, { isThorough: false, nowMs: 0 }));
+  expect(await unwrapValue(phone.parts.knownFiles.holdsAny(addedIds))).toBe(false);
+  await unwrapError(sync({ ...phone.parts, remote: { ...remote, write: lost } }, { isThorough: false, nowMs: 0 }));
+  expect(await unwrapValue(phone.parts.knownFiles.holdsAny(addedIds))).toBe(true);
 });
 
 test('a thorough sync notices events that left the log behind its back', async () => {
   const { phone, laptop } = await pair();
-  const { addedIds } = await valueOf(phone.store.merge(earlierGrades(5)));
-  await valueOf(phone.sync());
-  await valueOf(phone.store.takeBack(addedIds));
+  const { addedIds } = await unwrapValue(phone.store.merge(buildPastGrades(5)));
+  await unwrapValue(phone.sync());
+  await unwrapValue(phone.store.takeBack(addedIds));
   await phone.keep('lease');
-  expect(await valueOf(phone.sync(true))).toMatchObject({ received: 5, sent: 1 });
-  await valueOf(laptop.sync());
+  expect(await unwrapValue(phone.sync(true))).toMatchObject({ received: 5, sent: 1 });
+  await unwrapValue(laptop.sync());
   expect(await laptop.events()).toHaveLength(8);
 });
 
@@ -169,18 +169,18 @@ test.each([
   ['has forgotten its files and reads them again', true],
 ])('a closed file is never written again by a device that %s', async (_, hasForgotten) => {
   const { remote, phone, laptop, phoneFile } = await pair();
-  await valueOf(phone.store.merge(earlierGrades(1000)));
-  await valueOf(phone.sync());
+  await unwrapValue(phone.store.merge(buildPastGrades(1000)));
+  await unwrapValue(phone.sync());
   const closed = remote.files.get(phoneFile);
-  if (hasForgotten) await valueOf(phone.parts.knownFiles.clear());
+  if (hasForgotten) await unwrapValue(phone.parts.knownFiles.clear());
   remote.calls.length = 0;
   for (const concept of ['lease', 'fencing']) {
     await phone.keep(concept);
-    await valueOf(phone.sync());
+    await unwrapValue(phone.sync());
   }
   const next = phoneFile.replace('-1.bin', '-2.bin');
   expect(remote.calls.filter((call) => call.startsWith('write'))).toEqual([`write ${next}`, `write ${next}`]);
   expect(remote.files.get(phoneFile)).toEqual(closed);
-  await valueOf(laptop.sync());
+  await unwrapValue(laptop.sync());
   expect(await laptop.events()).toEqual(await phone.events());
 });

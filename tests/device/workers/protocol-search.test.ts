@@ -1,16 +1,21 @@
 import { expect, test } from 'vitest';
-import { createSearcher, searching, type SearchQuestion, type SearchReply } from '#device/workers/protocol-search.ts';
+import {
+  createSearcher,
+  searchProtocol,
+  type ProtocolSearchRequest,
+  type SearchReply,
+} from '#device/workers/protocol-search.ts';
 
-const soundPayment: SearchQuestion = { protocol: 'request-response', limit: 50_000 };
+const soundPayment: ProtocolSearchRequest = { protocol: 'request-response', limit: 50_000 };
 
 /** Everything that the worker sends in reply to a question. */
-async function repliesTo(question: SearchQuestion): Promise<readonly SearchReply[]> {
+async function repliesTo(question: ProtocolSearchRequest): Promise<readonly SearchReply[]> {
   const replies: SearchReply[] = [];
   await createSearcher((reply) => replies.push(structuredClone(reply)))(question);
   return replies;
 }
 
-async function answerTo(question: SearchQuestion) {
+async function answerTo(question: ProtocolSearchRequest) {
   const last = (await repliesTo(question)).at(-1);
   return last?.kind === 'answer' ? last.answer : undefined;
 }
@@ -92,7 +97,7 @@ test('progress is reported from time to time, and grows', async () => {
 });
 
 test('a search can be stopped between two slices, and then does nothing more', async () => {
-  const steps = searching(soundPayment, 10);
+  const steps = searchProtocol(soundPayment, 10);
   expect((await steps.next()).done).toBe(false);
   await steps.return({ kind: 'unknown', states: 0, limit: 0 });
   expect(await steps.next()).toEqual({ done: true, value: undefined });

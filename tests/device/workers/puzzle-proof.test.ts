@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
-import { provingRound, type ProofAnswer, type PathQuestion } from '#device/workers/puzzle-proof.ts';
+import { proveRoundInSlices, type RoundProofResult, type PathRequest } from '#device/workers/puzzle-proof.ts';
 import { createSearcher, type SearchReply } from '#device/workers/protocol-search.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 
-async function proofOf({ system, goal }: Pick<ProvenRound, 'system' | 'goal'>, limit = 50_000): Promise<ProofAnswer> {
-  const steps = provingRound({ system, goal, limit });
+async function proofOf(
+  { system, goal }: Pick<ProvenRound, 'system' | 'goal'>,
+  limit = 50_000,
+): Promise<RoundProofResult> {
+  const steps = proveRoundInSlices({ system, goal, limit });
   for (;;) {
     const { done, value } = await steps.next();
     if (done) return value;
@@ -45,7 +48,7 @@ test('the worker for searches also proves puzzles', async () => {
 
 test('the worker also finds the way on from the position of a player, and says why it cannot begin', async () => {
   const [{ system, goal }] = fixturePuzzle.rounds as [ProvenRound];
-  const answerTo = async (changes: Partial<PathQuestion>) => {
+  const answerTo = async (changes: Partial<PathRequest>) => {
     const replies: SearchReply[] = [];
     const question = { system, goal, limit: 100, made: [], ...changes };
     await createSearcher((reply) => replies.push(structuredClone(reply)))(question);

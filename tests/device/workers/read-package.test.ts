@@ -1,30 +1,30 @@
 import fc from 'fast-check';
 import { unzipSync, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { cardsOfNote } from '#study/card-files/anki/note-cards.ts';
-import { memoryOf } from '#study/card-files/anki/anki-schedule.ts';
-import { partsOfText } from '#content/own-cards/own-card.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { readNoteCards } from '#study/card-files/anki/note-cards.ts';
+import { convertAnkiSchedule } from '#study/card-files/anki/anki-schedule.ts';
+import { listCardVariants } from '#content/own-cards/own-card.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import {
-  ankiDatabase,
-  ankiPackage,
-  basic,
-  cloze,
-  FIRST_DAY,
-  reversed,
-  type TestCard,
-  type TestNote,
-  type TestType,
+  buildAnkiDatabase,
+  buildAnkiPackage,
+  basicNoteType,
+  clozeNoteType,
+  ANKI_CREATION_DAY,
+  reversedNoteType,
+  type TestAnkiCard,
+  type TestAnkiNote,
+  type TestNoteType,
 } from '#tests/support/anki-packages.ts';
-import { pngOf, testImage } from '#tests/support/images.ts';
-import { packageNow, readBytes } from '#tests/support/read-package.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { createNoisePng, testImage } from '#tests/support/images.ts';
+import { packageImportTime, readPackageBytes } from '#tests/support/read-package.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
-const today = studyDayOf(packageNow);
-const read = (...notes: TestNote[]) => valueOf(readBytes(ankiPackage(notes)));
-const lines = async (...notes: TestNote[]) =>
+const today = toStudyDay(packageImportTime);
+const read = (...notes: TestAnkiNote[]) => unwrapValue(readPackageBytes(buildAnkiPackage(notes)));
+const lines = async (...notes: TestAnkiNote[]) =>
   (await read(...notes)).cards.map(({ text }) => `${text.prompt} ${text.isReversed ? '↔' : '→'} ${text.answer}`);
-const typed = (front: string, back: string, isCloze = false): TestType => ({
+const typed = (front: string, back: string, isCloze = false): TestNoteType => ({
   name: 'Own',
   isCloze,
   fields: ['A', 'B', 'C'],
@@ -34,7 +34,7 @@ const typed = (front: string, back: string, isCloze = false): TestType => ({
 test.each([1, 2, 3])(
   'a package of generation %i gives its notes, decks, pictures and schedules, and no placeholder',
   async (generation) => {
-    const due = { type: 2, due: today + 40 - FIRST_DAY, ivl: 50, factor: 2500 };
+    const due = { type: 2, due: today + 40 - ANKI_CREATION_DAY, ivl: 50, factor: 2500 };
     const notes = [
       {
         guid: 'a',
@@ -42,18 +42,22 @@ test.each([1, 2, 3])(
         tags: 'k8s ops',
         cards: [{ deck: 'Ops::On call', ...due }],
       },
-      { type: reversed, fields: ['Hund', 'dog'] },
-      { type: cloze, fields: ['{{c1::etcd}} uses {{c2::Raft}}', 'More'], cards: [{}, { queue: -1 }] },
+      { type: reversedNoteType, fields: ['Hund', 'dog'] },
+      { type: clozeNoteType, fields: ['{{c1::etcd}} uses {{c2::Raft}}', 'More'], cards: [{}, { queue: -1 }] },
     ];
-    const { cards, remarks, decks, images } = await valueOf(
-      readBytes(ankiPackage(notes, generation, { 'my lock.png': pngOf(1), 'unused.png': pngOf(2) })),
+    const { cards, remarks, decks, images } = await unwrapValue(
+      readPackageBytes(
+        buildAnkiPackage(notes, generation, { 'my lock.png': createNoisePng(1), 'unused.png': createNoisePng(2) }),
+      ),
     );
     const { id } = await testImage(1);
-    expect(cards.map(({ text }) => [text.markup, text.prompt, text.answer, text.tags, partsOfText(text)])).toEqual([
-      ['markdown', '**Lease**?', `![](image:${id})`, ['k8s', 'ops', 'Ops::On-call'], ['front']],
-      ['', 'Hund', 'dog', [], ['front', 'back']],
-      ['', '{{c1::etcd}} uses {{c2::Raft}}', 'More', [], [1, 2]],
-    ]);
+    expect(cards.map(({ text }) => [text.markup, text.prompt, text.answer, text.tags, listCardVariants(text)])).toEqual(
+      [
+        ['markdown', '**Lease**?', `![](image:${id})`, ['k8s', 'ops', 'Ops::On-call'], ['front']],
+        ['', 'Hund', 'dog', [], ['front', 'back']],
+        ['', '{{c1::etcd}} uses {{c2::Raft}}', 'More', [], [1, 2]],
+      ],
+    );
     expect(cards.map(({ schedules }) => schedules)).toMatchObject([
       [{ part: 'front', memory: { stability: 50, lastDay: today - 10, dueDay: today + 40 }, isSuspended: false }],
       [],
@@ -117,7 +121,9 @@ test.each([
 ])('the styles %j of a note type hide what a browser hides', async (css, card) => {
   const type = { ...typed('{{A}}<div><p class="z x" id=it>{{B}}</p></div>', '{{FrontSide}}<hr id=answer>{{B}}'), css };
   for (const generation of [1, 3]) {
-    const { cards } = await valueOf(readBytes(ankiPackage([{ type, fields: ['a', 'b', ''] }], generation)));
+    const { cards } = await unwrapValue(
+      readPackageBytes(buildAnkiPackage([{ type, fields: ['a', 'b', ''] }], generation)),
+    );
     expect(cards.map(({ text }) => `${text.prompt} → ${text.answer}`.replace('\n\n', '\n'))).toEqual([card]);
   }
 });
@@ -132,14 +138,14 @@ test('gaps, filters and pictures are read as Anki reads them', async () => {
         fields: ['{{c1,::a}} {{c1::b}} c', '', ''],
       },
       { type: typed('{{text:A}}', '{{B}}'), fields: ['<style>p{}</style><b>a</b>', 'b', ''] },
-      { type: { ...basic, name: 'Basic (no image occlusion)' }, fields: ['a', 'b'] },
+      { type: { ...basicNoteType, name: 'Basic (no image occlusion)' }, fields: ['a', 'b'] },
     ),
   ).toEqual(['{{c1::etcd}} stores → ', '{{c1::a}} {{c1::b}} c → a, b', 'a → b', 'a → b']);
-  const late = await read({ type: cloze, fields: ['{{c600::a}}', ''], cards: [{ ord: 499, queue: -1 }] });
+  const late = await read({ type: clozeNoteType, fields: ['{{c600::a}}', ''], cards: [{ ord: 499, queue: -1 }] });
   expect([late.cards[0]?.schedules, late.remarks]).toEqual([[{ part: 600, memory: null, isSuspended: true }], []]);
-  const pictures = { 'a b.png': pngOf(1), 'c.png': pngOf(2), 'd.png': new Uint8Array(5_000_001) };
+  const pictures = { 'a b.png': createNoisePng(1), 'c.png': createNoisePng(2), 'd.png': new Uint8Array(5_000_001) };
   const notes = [{ fields: ['<img src="a&nbsp;b.png">', '<object data="c.png"></object><img src=d.png>'] }];
-  expect(await valueOf(readBytes(ankiPackage(notes, 1, pictures)))).toMatchObject({
+  expect(await unwrapValue(readPackageBytes(buildAnkiPackage(notes, 1, pictures)))).toMatchObject({
     images: [{ name: 'a b.png' }, { name: 'c.png' }],
     largeImages: ['d.png'],
   });
@@ -147,12 +153,12 @@ test('gaps, filters and pictures are read as Anki reads them', async () => {
 
 test('further templates become separate texts, and only those for which Anki has a card', async () => {
   const type = {
-    ...basic,
-    templates: [...basic.templates, ['Why {{Back}}?', '{{Front}}'], ['Never', '{{Back}}']],
+    ...basicNoteType,
+    templates: [...basicNoteType.templates, ['Why {{Back}}?', '{{Front}}'], ['Never', '{{Back}}']],
   } as const;
   const { cards } = await read(
     { guid: 'g', type, fields: ['a', 'b'], cards: [{}, {}] },
-    { type: reversed, fields: ['c', 'd'], cards: [{}] },
+    { type: reversedNoteType, fields: ['c', 'd'], cards: [{}] },
   );
   expect(cards.map(({ identity, text }) => [identity, text.prompt, text.isReversed])).toEqual([
     ['g', 'a', false],
@@ -168,18 +174,20 @@ test('gaps in several fields do not give each other away, and signs of a gap in 
     'x {{c2::y}} → two',
   ]);
   const { cards } = await read({ fields: ['Is {{c1::this}} a gap?', 'Only in {{c1::Cloze}}'] });
-  expect(cards.map(({ text }) => [partsOfText(text), text.answer])).toEqual([[['front'], 'Only in {{c1::Cloze}}']]);
+  expect(cards.map(({ text }) => [listCardVariants(text), text.answer])).toEqual([
+    [['front'], 'Only in {{c1::Cloze}}'],
+  ]);
 });
 
 test('whatever cannot be shown is named', async () => {
   const { remarks } = await read(
     { fields: ['Say[sound:a.mp3]', '<img src=gone.png>b'] },
-    { fields: ['a', 'b'], cards: [{ type: 2, due: today + 60 - FIRST_DAY }] },
+    { fields: ['a', 'b'], cards: [{ type: 2, due: today + 60 - ANKI_CREATION_DAY }] },
     { fields: ['Hear', '[sound:b.mp3]'] },
-    { type: cloze, fields: ['{{c1::image-occlusion:rect:left=1}}', ''] },
+    { type: clozeNoteType, fields: ['{{c1::image-occlusion:rect:left=1}}', ''] },
     { type: typed('{{A}}<script>x()</script>', '{{B}}'), fields: ['a', 'b', ''] },
-    { type: cloze, fields: ['No gap', ''], cards: [{}, {}] },
-    { type: cloze, fields: ['{{c2::One}} is left', ''], cards: [{}, {}, {}] },
+    { type: clozeNoteType, fields: ['No gap', ''], cards: [{}, {}] },
+    { type: clozeNoteType, fields: ['{{c2::One}} is left', ''], cards: [{}, {}, {}] },
     { type: typed('Which port does {{C}} use?', '{{B}}'), fields: ['a', 'b', ''] },
     { type: typed('{{A}}', '{{B}}'), fields: ['a', 'b', 'Source'] },
     { type: typed('{{A}}', '{{B}}'), fields: ['a', 'b', 'Source'] },
@@ -204,32 +212,32 @@ test('whatever cannot be shown is named', async () => {
   ]);
 });
 
-const seconds = packageNow.at / 1000;
-test.each<[string, TestCard, object]>([
+const seconds = packageImportTime.at / 1000;
+test.each<[string, TestAnkiCard, object]>([
   [
     'with FSRS',
     {
       type: 2,
-      due: today + 9 - FIRST_DAY,
+      due: today + 9 - ANKI_CREATION_DAY,
       ivl: 30,
       data: '{"s":31.5,"d":6.2}',
-      reviewedAt: packageNow.at - 3 * 86_400_000,
+      reviewedAt: packageImportTime.at - 3 * 86_400_000,
     },
     { stability: 31.5, difficulty: 6.2, lastDay: today - 3, dueDay: today + 9 },
   ],
   [
     'that was crammed yesterday',
-    { type: 2, due: today + 1 - FIRST_DAY, ivl: 100, crammedAt: packageNow.at - 86_400_000 },
+    { type: 2, due: today + 1 - ANKI_CREATION_DAY, ivl: 100, crammedAt: packageImportTime.at - 86_400_000 },
     { lastDay: today - 99, dueDay: today + 1 },
   ],
   [
     'whose interval aims at a retention of 80%',
-    { type: 2, due: today - FIRST_DAY, ivl: 24, data: '{"dr":0.8,"decay":0.5}' },
+    { type: 2, due: today - ANKI_CREATION_DAY, ivl: 24, data: '{"dr":0.8,"decay":0.5}' },
     { stability: 10.01, dueDay: today },
   ],
   [
     'in a filtered deck',
-    { type: 2, filter: 'Cram', due: -100_000, odue: today + 5 - FIRST_DAY, ivl: 8 },
+    { type: 2, filter: 'Cram', due: -100_000, odue: today + 5 - ANKI_CREATION_DAY, ivl: 8 },
     { dueDay: today + 5 },
   ],
   [
@@ -239,12 +247,12 @@ test.each<[string, TestCard, object]>([
   ],
   [
     'that is buried and overdue',
-    { type: 2, queue: -2, due: today - 300 - FIRST_DAY, ivl: 20, data: 'a:b' },
+    { type: 2, queue: -2, due: today - 300 - ANKI_CREATION_DAY, ivl: 20, data: 'a:b' },
     { lastDay: today - 320, dueDay: today - 300 },
   ],
   [
     'with a due date set by hand',
-    { type: 2, due: today + 400 - FIRST_DAY, ivl: 1 },
+    { type: 2, due: today + 400 - ANKI_CREATION_DAY, ivl: 1 },
     { stability: 20, dueDay: today + 400 },
   ],
 ])('a card %s keeps its place', async (_, card, memory) => {
@@ -253,17 +261,24 @@ test.each<[string, TestCard, object]>([
 });
 
 test('a card that was only given a due date has no memory', async () => {
-  const { cards } = await read({ fields: ['a', 'b'], cards: [{ type: 2, due: today + 60 - FIRST_DAY }] });
+  const { cards } = await read({ fields: ['a', 'b'], cards: [{ type: 2, due: today + 60 - ANKI_CREATION_DAY }] });
   expect(cards[0]?.schedules).toEqual([]);
 });
 
-test.each<[string, TestCard, number]>([
+test.each<[string, TestAnkiCard, number]>([
   ['was never reviewed', {}, 0],
   ['was reset after its review', { reviewedAt: 1000, resetAt: 2000 }, 0],
   ['was reviewed after a reset', { resetAt: 1000, reviewedAt: 2000 }, 1],
   ['was reviewed', { reviewedAt: 1000 }, 1],
 ])('without FSRS, a postponed card that %s has a memory only from a review', async (_, history, memories) => {
-  const card = { type: 2, due: today + 60 - FIRST_DAY, ivl: 60, factor: 2500, movedAt: packageNow.at, ...history };
+  const card = {
+    type: 2,
+    due: today + 60 - ANKI_CREATION_DAY,
+    ivl: 60,
+    factor: 2500,
+    movedAt: packageImportTime.at,
+    ...history,
+  };
   const { cards, remarks } = await read({ fields: ['a', 'b'], cards: [card] });
   expect(cards[0]?.schedules).toHaveLength(memories);
   expect(remarks.filter(({ kind }) => kind === 'schedule')).toHaveLength(1 - memories);
@@ -299,9 +314,13 @@ test('a review belongs to the day that Anki counted it for', () => {
     factor: 0,
     data: '',
   };
-  const early = { ...card, lastReviewAt: packageNow.at - 6 * 3_600_000 };
+  const early = { ...card, lastReviewAt: packageImportTime.at - 6 * 3_600_000 };
   const lastDay = (rolloverHour: number) =>
-    memoryOf(early, { firstDay: today, rolloverHour, deckNames: new Map(), noteTypes: new Map() }, packageNow)?.lastDay;
+    convertAnkiSchedule(
+      early,
+      { firstDay: today, rolloverHour, deckNames: new Map(), noteTypes: new Map() },
+      packageImportTime,
+    )?.lastDay;
   expect([lastDay(4), lastDay(7)]).toEqual([today, today - 1]);
 });
 
@@ -320,7 +339,7 @@ test('whatever its templates, each field of a note is on its card or named, and 
   const isShown = ([, wrapper]: readonly [string, string]) => wrapper.length < 9;
   const pieces = fc.array(piece, { maxLength: 3 });
   const starts = fc.constantFrom('', '{{FrontSide}}', '{{FrontSide}}<hr id=answer>', '<hr id=answer>');
-  const reading = { decks: new Set([0]), findImage: async () => undefined, now: packageNow };
+  const reading = { decks: new Set([0]), findImage: async () => undefined, now: packageImportTime };
   const cards = [
     {
       id: 1,
@@ -342,7 +361,7 @@ test('whatever its templates, each field of a note is on its card or named, and 
       const type = { name: '', isCloze: false, css: '.x{display:none}', fields: ['A', 'B', 'C'], templates };
       const collection = { firstDay: 0, rolloverHour: 4, deckNames: new Map(), noteTypes: new Map([[0, type]]) };
       const note = { guid: 'g', type: 0, tags: '', fields: ['wAw', 'wBw', 'wCw'], cards };
-      const found = await cardsOfNote(note, 1, { ...reading, collection });
+      const found = await readNoteCards(note, 1, { ...reading, collection });
       const { prompt = '', answer = '' } = (found.cards[0] ?? found.remarks[0]?.card)?.text ?? {};
       for (const field of type.fields) {
         const has = (some: typeof asked) => some.some((each) => each[0] === field && isShown(each));
@@ -358,24 +377,24 @@ test('whatever its templates, each field of a note is on its card or named, and 
 
 test('only the chosen decks are read, and they must not have too many cards together', async () => {
   const many = {
-    type: cloze,
+    type: clozeNoteType,
     fields: ['{{c1::a}}', ''],
     cards: Array.from({ length: 20_000 }, () => ({ deck: 'Large' })),
   };
-  const bytes = ankiPackage([{ fields: ['a', 'b'], cards: [{ deck: 'Small' }] }, many], 1);
-  expect(await valueOf(readBytes(bytes))).toMatchObject({
+  const bytes = buildAnkiPackage([{ fields: ['a', 'b'], cards: [{ deck: 'Small' }] }, many], 1);
+  expect(await unwrapValue(readPackageBytes(bytes))).toMatchObject({
     isTooMany: true,
     cards: [],
     decks: [{ cards: 20_000 }, { cards: 1 }],
   });
-  expect(await valueOf(readBytes(bytes, { leftOutDecks: ['Large'] }))).toMatchObject({
+  expect(await unwrapValue(readPackageBytes(bytes, { leftOutDecks: ['Large'] }))).toMatchObject({
     isTooMany: false,
     cards: [{ text: { tags: ['Small'] } }],
   });
 });
 
-const notes = [{ fields: ['<img src=a.png>', 'b'] }, { type: cloze, fields: ['{{c1::a}}', ''] }];
-const whole = ankiPackage(notes, 3, { 'a.png': pngOf(1) });
+const notes = [{ fields: ['<img src=a.png>', 'b'] }, { type: clozeNoteType, fields: ['{{c1::a}}', ''] }];
+const whole = buildAnkiPackage(notes, 3, { 'a.png': createNoisePng(1) });
 
 test.each([
   ['cut off', whole.subarray(0, -30), 'damagedPackage'],
@@ -386,17 +405,17 @@ test.each([
   ],
   [
     'without its real database',
-    zipSync({ meta: Uint8Array.of(8, 3), 'collection.anki2': ankiDatabase(notes, false) }),
+    zipSync({ meta: Uint8Array.of(8, 3), 'collection.anki2': buildAnkiDatabase(notes, false) }),
     'damagedPackage',
   ],
   ['of a later generation', zipSync({ ...unzipSync(whole), meta: Uint8Array.of(8, 4) }), 'newerPackage'],
   ['that is another ZIP file', zipSync({ 'notes.txt': new Uint8Array(3) }), 'notPackage'],
 ])('a package %s is refused', async (_, bytes, error) => {
-  expect(await readBytes(bytes)).toEqual({ ok: false, error });
+  expect(await readPackageBytes(bytes)).toEqual({ ok: false, error });
 });
 
 test('a database with any bytes changed is read or refused, and gives only schedules that the log accepts', async () => {
-  const database = ankiDatabase(
+  const database = buildAnkiDatabase(
     [...notes, { fields: ['a', 'b'], cards: [{ type: 2, due: 1900, ivl: 9, data: '{"s":3,"d":4}' }] }],
     true,
   );
@@ -406,7 +425,7 @@ test('a database with any bytes changed is read or refused, and gives only sched
     fc.asyncProperty(changes, async (pairs) => {
       const bytes = database.slice();
       for (const [at, byte] of pairs) bytes[at] = byte;
-      const result = await readBytes(zipSync({ 'collection.anki21': bytes }, { level: 0 }));
+      const result = await readPackageBytes(zipSync({ 'collection.anki21': bytes }, { level: 0 }));
       const memories = result.ok
         ? result.value.cards.flatMap(({ schedules = [] }) => schedules.flatMap(({ memory }) => memory ?? []))
         : [];
@@ -438,7 +457,7 @@ function damaged(bytes: Uint8Array, [kind, one, other]: readonly [string, number
 }
 
 const latest = unzipSync(whole);
-const oldest = unzipSync(ankiPackage(notes, 1, { 'a.png': pngOf(1) }));
+const oldest = unzipSync(buildAnkiPackage(notes, 1, { 'a.png': createNoisePng(1) }));
 /** The archive around the damaged entry is sound, so that its checksums do not end the reading. */
 const inEntry =
   (entries: typeof latest, name: string, length = Infinity) =>
@@ -461,7 +480,7 @@ test.each([
   let refused = 0;
   await fc.assert(
     fc.asyncProperty(damages, async (damage) => {
-      const result = await readBytes(packageWith(damage));
+      const result = await readPackageBytes(packageWith(damage));
       refused += Number(!result.ok);
       expect(JSON.stringify(result)).toMatch(/^\{"ok":true(?!.*Placeholder)|"(?:damaged|not|newer)Package"/);
     }),

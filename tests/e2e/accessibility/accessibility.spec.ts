@@ -1,6 +1,6 @@
 /** `tests/long/accessibility.spec.ts` checks every screen for learners who use a screen reader or large text. */
 import { expect, open, test } from '../support/app-test.ts';
-import { storedRow } from '#tests/e2e/support/database.ts';
+import { readStoredRow } from '#tests/e2e/support/database.ts';
 
 test('when the learner changes the text size, the setting stays at the same place on the screen', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
@@ -12,7 +12,7 @@ test('when the learner changes the text size, the setting stays at the same plac
     await choice.scrollIntoViewIfNeeded();
     const before = await top();
     await choice.check();
-    await expect.poll(async () => (await storedRow(page, 'settings', 'all'))?.textSize).toBe(size.toLowerCase());
+    await expect.poll(async () => (await readStoredRow(page, 'settings', 'all'))?.textSize).toBe(size.toLowerCase());
     expect(Math.abs((await top()) - before)).toBeLessThan(2);
   }
 });

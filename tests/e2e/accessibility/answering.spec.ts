@@ -1,23 +1,23 @@
 /** Each kind of control answers by keyboard, and by a click followed by Enter, wherever it appears. */
 import type { Locator, Page } from '@playwright/test';
 import type { Item } from '#content/questions/item.ts';
-import { optionsOfAsk } from '#tests/support/step-options.ts';
+import { listAskOptions } from '#tests/support/step-options.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { action } from '../support/board.ts';
-import { putTogether } from '../support/check-taker.ts';
-import { checkBank } from '../support/course.ts';
-import { LAPTOP } from '#tests/e2e/support/wide-layout.ts';
+import { boardAction } from '../support/board.ts';
+import { enterResponse } from '../support/check-taker.ts';
+import { readCheckBank } from '../support/course.ts';
+import { LAPTOP_VIEWPORT } from '#tests/e2e/support/wide-layout.ts';
 import { tabTo } from '../support/keyboard.ts';
-import { counter, openReview, readAnswer, showAnswer } from '../support/learner.ts';
-import { askOnly } from '../support/one-question.ts';
+import { reviewCounter, openReview, waitForReadingTime, showAnswer } from '../support/learner.ts';
+import { startSingleItemCheck } from '../support/one-question.ts';
 import { hasThreeOptions, openStep } from '../support/open-step.ts';
-import { button } from '../support/own-cards.ts';
+import { buttonNamed } from '../support/own-cards.ts';
 import { expectMoves, openPuzzle } from '../support/puzzle-player.ts';
-import { verdictOf } from '../support/steps.ts';
-import { storeStudiedWeeks } from '../support/studied-weeks.ts';
+import { stepVerdict } from '../support/steps.ts';
+import { seedStudiedWeeks } from '../support/studied-weeks.ts';
 
 test.use({
-  viewport: LAPTOP,
+  viewport: LAPTOP_VIEWPORT,
   isMobile: false,
   hasTouch: false,
   deviceScaleFactor: 1,
@@ -37,13 +37,13 @@ interface Control {
 
 const row = (page: Page, number: number) => page.locator('[data-option]').nth(number - 1);
 const primary = (page: Page) => page.locator('[data-frame] [data-primary]');
-const hasVerdict = (page: Page) => expect(verdictOf(page)).toBeFocused();
+const hasVerdict = (page: Page) => expect(stepVerdict(page)).toBeFocused();
 const isJudged = (page: Page) => expect(page.locator('[data-answered=true]')).toBeVisible();
 
 async function ask(page: Page, kind: Item['kind']): Promise<Item> {
-  const bank = checkBank('5.1');
+  const bank = readCheckBank('5.1');
   const item = bank.items.find((each) => each.kind === kind)!;
-  await askOnly(page, bank, item);
+  await startSingleItemCheck(page, bank, item);
   return item;
 }
 
@@ -60,11 +60,12 @@ async function hasOneMiss(page: Page): Promise<void> {
   await expect(page.locator('[data-option][data-right]')).toHaveCount(1);
 }
 
-const isGuessSaved = (page: Page) => expect(page.getByRole('dialog').or(button(page, /^Guess first/))).toHaveCount(0);
+const isGuessSaved = (page: Page) =>
+  expect(page.getByRole('dialog').or(buttonNamed(page, /^Guess first/))).toHaveCount(0);
 
 const controls: Record<string, Control> = {
   'a lesson’s option': {
-    open: (page) => openStep(page, (step) => hasThreeOptions(step) && !optionsOfAsk(step.ask!)[1]?.isRight),
+    open: (page) => openStep(page, (step) => hasThreeOptions(step) && !listAskOptions(step.ask!)[1]?.isRight),
     // Neither Enter nor Space gives up the open question.
     keys: ['Enter', 'Space', '2'],
     clicks: (page) => [row(page, 2)],
@@ -96,9 +97,9 @@ const controls: Record<string, Control> = {
   'the points of a model answer': {
     open: async (page) => {
       await openStep(page, 'own-words');
-      await button(page, 'Show a model answer').waitFor();
+      await buttonNamed(page, 'Show a model answer').waitFor();
       for (const key of ['Enter', 'Space']) await page.keyboard.press(key);
-      await button(page, 'Show a model answer').click();
+      await buttonNamed(page, 'Show a model answer').click();
     },
     keys: ['2', 'Enter'],
     clicks: (page) => [row(page, 2)],
@@ -115,11 +116,11 @@ const controls: Record<string, Control> = {
   },
   'an unscored question': {
     open: async (page) => {
-      await putTogether(page, await ask(page, 'single'), false);
-      await button(page, 'Guess').click();
-      await button(page, 'See results').click();
+      await enterResponse(page, await ask(page, 'single'), false);
+      await buttonNamed(page, 'Guess').click();
+      await buttonNamed(page, 'See results').click();
       await page.getByRole('link', { name: 'Retry this one' }).click();
-      await button(page, 'Submit').waitFor();
+      await buttonNamed(page, 'Submit').waitFor();
     },
     keys: ['2', 'Enter'],
     clicks: (page) => [row(page, 2)],
@@ -128,7 +129,7 @@ const controls: Record<string, Control> = {
   'an outage’s option': {
     open: async (page) => {
       await open(page, 'outages/zalando-2019/');
-      await button(page, 'Look around').click();
+      await buttonNamed(page, 'Look around').click();
     },
     keys: ['Space', '2'],
     clicks: (page) => [row(page, 2)],
@@ -138,7 +139,7 @@ const controls: Record<string, Control> = {
   'a puzzle’s guess': {
     open: async (page) => {
       await open(page, 'puzzles/charged-or-not/');
-      await button(page, /^Guess first/).click();
+      await buttonNamed(page, /^Guess first/).click();
     },
     keys: ['2'],
     clicks: (page) => [row(page, 2)],
@@ -148,14 +149,14 @@ const controls: Record<string, Control> = {
   'a board': {
     open: (page) => openPuzzle(page, 'puzzles/one-vote-each/'),
     keys: ['1'],
-    clicks: (page) => [action(page, 'B times out')],
+    clicks: (page) => [boardAction(page, 'B times out')],
     answered: (page) => expectMoves(page, 1),
     afterEnter: (page) => expectMoves(page, 1),
   },
   'a claim': {
     open: async (page) => {
       await openPuzzle(page, 'puzzles/charged-twice/');
-      await button(page, 'Impossible').click();
+      await buttonNamed(page, 'Impossible').click();
       await page.getByRole('group', { name: 'Your answer' }).waitFor();
     },
     keys: ['2'],
@@ -184,7 +185,7 @@ const controls: Record<string, Control> = {
       await showAnswer(page);
     },
     keys: ['3'],
-    clicks: (page) => [button(page, 'Got it')],
+    clicks: (page) => [buttonNamed(page, 'Got it')],
     answered: (page) => expect(page.getByText(/^1 of \d+ known$/)).toBeVisible(),
     afterEnter: (page) => expect(primary(page)).toHaveAccessibleName('Got it'),
   },
@@ -215,24 +216,24 @@ test('a held Enter makes one move', async ({ page }) => {
 });
 
 test('a menu that was only clicked doesn’t keep Space when its dialog closes', async ({ page, site }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   await openReview(page);
   await showAnswer(page);
-  await button(page, 'Card options').click();
-  await button(page, 'Edit').click();
+  await buttonNamed(page, 'Card options').click();
+  await buttonNamed(page, 'Edit').click();
   await page.getByRole('dialog').getByLabel('Question').pressSequentially('So: ');
-  await button(page, 'Save').click();
-  await expect(button(page, 'Card options')).toBeFocused();
-  await readAnswer(page);
+  await buttonNamed(page, 'Save').click();
+  await expect(buttonNamed(page, 'Card options')).toBeFocused();
+  await waitForReadingTime(page);
   await page.keyboard.press('Space');
-  await expect(counter(page)).toHaveText(/^2 of /);
+  await expect(reviewCounter(page)).toHaveText(/^2 of /);
 });
 
 test('a button only shows the focus ring if Enter would press it', async ({ page, site }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   await openReview(page);
   await showAnswer(page);
-  const menu = button(page, 'Card options');
+  const menu = buttonNamed(page, 'Card options');
   await menu.click();
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');

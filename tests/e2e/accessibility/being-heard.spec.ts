@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { expect, open } from '../support/app-test.ts';
 import { expectFocusOn } from '#tests/e2e/support/announcements.ts';
-import { firstAnswer } from '../support/first-question.ts';
+import { firstQuestionOption } from '../support/first-question.ts';
 import { openStep } from '../support/open-step.ts';
 import { answerStep } from '../support/steps.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
@@ -32,9 +32,9 @@ test('a fold that is opened with the keyboard gives the focus to its first words
 
 test('a guess does not repeat its question, and its verdict stays apart from the option', async ({ page }) => {
   await open(page, '');
-  await firstAnswer(page, false).tap();
+  await firstQuestionOption(page, false).tap();
   await expect.poll(() => namesHeard(page)).toContain('Wrong: ');
-  await firstAnswer(page, true).click();
+  await firstQuestionOption(page, true).click();
   await expect.poll(() => namesHeard(page)).toContain('Correct: ');
   await answerStep(page, await openStep(page, 'choose'), true);
   await expect.poll(() => namesHeard(page)).toContain('Correct: ');

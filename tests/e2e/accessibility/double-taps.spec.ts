@@ -1,20 +1,20 @@
 /** The second half of a double tap lands on whatever the first half has put under the finger. */
 import type { Locator, Page } from '@playwright/test';
-import { keepTimesOfTaps } from '#tests/support/tap-timing.ts';
-import { optionsOfAsk } from '#tests/support/step-options.ts';
+import { keepRealTapTimes } from '#tests/support/tap-timing.ts';
+import { listAskOptions } from '#tests/support/step-options.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { putTogether } from '../support/check-taker.ts';
-import { checkBank } from '../support/course.ts';
+import { enterResponse } from '../support/check-taker.ts';
+import { readCheckBank } from '../support/course.ts';
 import { expectFocusOn } from '#tests/e2e/support/announcements.ts';
-import { openCard, readAnswer, showAnswer } from '../support/learner.ts';
-import { askOnly } from '../support/one-question.ts';
+import { currentReviewCard, waitForReadingTime, showAnswer } from '../support/learner.ts';
+import { startSingleItemCheck } from '../support/one-question.ts';
 import { hasThreeOptions, openStep } from '../support/open-step.ts';
-import { button } from '../support/own-cards.ts';
+import { buttonNamed } from '../support/own-cards.ts';
 
 test.use({ serviceWorkers: 'block', viewport: { width: 360, height: 740 } });
-test.beforeEach(({ page }) => keepTimesOfTaps(page));
+test.beforeEach(({ page }) => keepRealTapTimes(page));
 
-const bank = checkBank('5.1');
+const bank = readCheckBank('5.1');
 const choice = bank.items.find((item) => item.kind === 'single' && !('run' in item))!;
 
 /** Taps twice on one spot. The touches say that they are 250 ms apart, however long `between` takes. */
@@ -40,40 +40,40 @@ async function doubleTap(control: Locator, between: () => Promise<void>): Promis
 const expectVerdict = (page: Page) => () => expectFocusOn(page, /^Not quite\./);
 
 test('a double tap on how sure one is keeps the verdict of a check, and a later tap goes on', async ({ page }) => {
-  await askOnly(page, bank, choice);
-  await putTogether(page, choice, false);
-  await doubleTap(button(page, 'Think so'), expectVerdict(page));
+  await startSingleItemCheck(page, bank, choice);
+  await enterResponse(page, choice, false);
+  await doubleTap(buttonNamed(page, 'Think so'), expectVerdict(page));
   await expectVerdict(page)();
-  await readAnswer(page);
-  await button(page, 'See results').tap();
+  await waitForReadingTime(page);
+  await buttonNamed(page, 'See results').tap();
   await expect(page.getByRole('heading', { name: 'Not passed yet: 0 of 1' })).toBeVisible();
 });
 
 test('a double click with a mouse keeps the verdict too', async ({ page }) => {
-  await askOnly(page, bank, choice);
-  await putTogether(page, choice, false);
-  await button(page, 'Think so').dblclick();
+  await startSingleItemCheck(page, bank, choice);
+  await enterResponse(page, choice, false);
+  await buttonNamed(page, 'Think so').dblclick();
   await expectVerdict(page)();
-  await expect(button(page, 'See results')).toBeVisible();
+  await expect(buttonNamed(page, 'See results')).toBeVisible();
 });
 
 test('a double tap on Answer keeps the verdict of a question outside a check', async ({ page }) => {
-  await askOnly(page, bank, choice);
-  await putTogether(page, choice, false);
-  await button(page, 'Think so').click();
-  await button(page, 'See results').click();
+  await startSingleItemCheck(page, bank, choice);
+  await enterResponse(page, choice, false);
+  await buttonNamed(page, 'Think so').click();
+  await buttonNamed(page, 'See results').click();
   await page.getByRole('link', { name: 'Retry this one' }).click();
-  await expect(button(page, 'Submit')).toBeVisible();
-  await putTogether(page, choice, false);
-  await doubleTap(button(page, 'Submit'), expectVerdict(page));
+  await expect(buttonNamed(page, 'Submit')).toBeVisible();
+  await enterResponse(page, choice, false);
+  await doubleTap(buttonNamed(page, 'Submit'), expectVerdict(page));
   await expectVerdict(page)();
-  await expect(button(page, 'Next')).toBeVisible();
+  await expect(buttonNamed(page, 'Next')).toBeVisible();
 });
 
 test('a double tap on the right option of a step keeps its verdict, although the others fold away', async ({
   page,
 }) => {
-  await openStep(page, (step) => hasThreeOptions(step) && optionsOfAsk(step.ask!)[2]?.isRight === true);
+  await openStep(page, (step) => hasThreeOptions(step) && listAskOptions(step.ask!)[2]?.isRight === true);
   const isRight = () => expectFocusOn(page, /^Correct\./);
   await doubleTap(page.locator('[data-option] > button').last(), isRight);
   await isRight();
@@ -83,11 +83,11 @@ test('a double tap on the right option of a step keeps its verdict, although the
 test('a double tap on a grade does not give away the next card’s answer', async ({ page }) => {
   await open(page, 'cards/cram/?module=5.1');
   await showAnswer(page);
-  const question = openCard(page).locator('p:not(.kicker)').first();
+  const question = currentReviewCard(page).locator('p:not(.kicker)').first();
   const first = await question.textContent();
-  await doubleTap(button(page, 'Got it'), () => expect(button(page, 'Show answer')).toBeVisible());
+  await doubleTap(buttonNamed(page, 'Got it'), () => expect(buttonNamed(page, 'Show answer')).toBeVisible());
   await expect(question).not.toHaveText(first ?? '');
-  await expect(button(page, 'Show answer')).toBeVisible();
+  await expect(buttonNamed(page, 'Show answer')).toBeVisible();
 });
 
 test('a button that stays as it is can be tapped twice in a row', async ({ page }) => {

@@ -1,18 +1,26 @@
 /** Everything works with the keyboard alone, and the focus is where it belongs. No test in this file uses a pointer. */
 import type { Page } from '@playwright/test';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import type { Step } from '#content/lessons/step.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { expectFocusOn } from '#tests/e2e/support/announcements.ts';
-import { isFocusCovered, press, tabTo } from '../support/keyboard.ts';
-import { atStep, counter, gradeButton, openCard, openReview, readAnswer, savedEnding } from '../support/learner.ts';
-import { storedRow } from '#tests/e2e/support/database.ts';
-import { storeStudiedWeeks } from '../support/studied-weeks.ts';
-import { firstAnswer } from '../support/first-question.ts';
-import { trackFront } from '../support/course.ts';
-import { coreSection, findStep, openStep, usedActions } from '../support/open-step.ts';
-import { type Keys, missThenSolve } from '../support/steps-by-keys.ts';
-import { stepIsReady } from '../support/steps.ts';
+import { isFocusCovered, pressWithKeyboard, tabTo } from '../support/keyboard.ts';
+import {
+  waitForStep,
+  reviewCounter,
+  gradeButton,
+  currentReviewCard,
+  openReview,
+  waitForReadingTime,
+  sectionSavedIndicator,
+} from '../support/learner.ts';
+import { readStoredRow } from '#tests/e2e/support/database.ts';
+import { seedStudiedWeeks } from '../support/studied-weeks.ts';
+import { firstQuestionOption } from '../support/first-question.ts';
+import { readTrackFront } from '../support/course.ts';
+import { readCoreSection, findStep, openStep, listUsedActions } from '../support/open-step.ts';
+import { type KeyboardDriver, missThenSolve } from '../support/steps-by-keys.ts';
+import { waitForStepReady } from '../support/steps.ts';
 
 const heading = (page: Page) => page.locator('main h1');
 /** A question in the reader’s own words has no story, so its heading opens the step. */
@@ -22,9 +30,9 @@ const link = (page: Page, name: string | RegExp) => page.getByRole('link', { nam
 
 test('a learner can answer the first question, read a section and get to its cards', async ({ page }) => {
   await open(page, '');
-  await press(page, firstAnswer(page, false));
+  await pressWithKeyboard(page, firstQuestionOption(page, false));
   await expectFocusOn(page, /^Not quite\./);
-  await press(page, firstAnswer(page, true));
+  await pressWithKeyboard(page, firstQuestionOption(page, true));
   await expectFocusOn(page, /^Correct\./);
   await tabTo(page, button(page, 'Next step'));
   await page.keyboard.press('Enter');
@@ -35,20 +43,20 @@ test('a learner can answer the first question, read a section and get to its car
   await expect(page.getByRole('slider', { name: 'Step' })).toBeFocused();
   await page.keyboard.press('End');
   await expect(page.getByRole('slider', { name: 'Step' })).toBeFocused();
-  await press(page, link(page, 'Start the first lesson'));
+  await pressWithKeyboard(page, link(page, 'Start the first lesson'));
 
-  const { steps, mainSteps } = coreSection(trackFront().track.hook!.startsAt);
+  const { steps, mainSteps } = readCoreSection(readTrackFront().track.hook!.startsAt);
   await readByKeys(page, steps.slice(0, mainSteps));
-  await expect(savedEnding(page)).toBeVisible();
+  await expect(sectionSavedIndicator(page)).toBeVisible();
   await expect(heading(page)).toBeFocused();
-  await press(page, link(page, 'Done for today'));
+  await pressWithKeyboard(page, link(page, 'Done for today'));
   await expect(page.getByRole('heading', { level: 1, name: 'Today' })).toBeFocused();
-  await press(page, link(page, 'Study more'));
-  await expect(openCard(page).and(page.locator(':focus-within'))).toBeVisible();
+  await pressWithKeyboard(page, link(page, 'Study more'));
+  await expect(currentReviewCard(page).and(page.locator(':focus-within'))).toBeVisible();
 });
 
-const keysOf = (page: Page): Keys => ({
-  press: (control) => press(page, control),
+const keysOf = (page: Page): KeyboardDriver => ({
+  press: (control) => pressWithKeyboard(page, control),
   toggle: async (checkbox) => {
     await tabTo(page, checkbox);
     await page.keyboard.press('Space');
@@ -64,37 +72,37 @@ const keysOf = (page: Page): Keys => ({
 /** Misses a step and then solves it. Each verdict has its reason, and is in view. */
 const missAndSolve = (page: Page, step: Step): Promise<void> =>
   missThenSolve(page, step, keysOf(page), async (reason) => {
-    await expectFocusOn(page, /\p{L}+/u.exec(plainText(reason))?.[0] ?? 'Not quite.');
+    await expectFocusOn(page, /\p{L}+/u.exec(markupToPlainText(reason))?.[0] ?? 'Not quite.');
     await expect(page.locator(':focus')).toBeInViewport();
   });
 
 /** Works through a section: each verdict takes the focus, and Space goes on to the next words. */
 async function readByKeys(page: Page, worked: readonly Step[]): Promise<void> {
   for (const [index, step] of worked.entries()) {
-    await atStep(page, index + 1);
-    await stepIsReady(page, step);
+    await waitForStep(page, index + 1);
+    await waitForStepReady(page, step);
     await expect(opening(page)).toBeFocused();
     await missAndSolve(page, step);
     await page.keyboard.press('Space');
   }
-  await expect(openCard(page)).toBeVisible();
+  await expect(currentReviewCard(page)).toBeVisible();
   await page.keyboard.press('ArrowLeft');
-  await atStep(page, worked.length);
+  await waitForStep(page, worked.length);
   await expect(opening(page)).toBeFocused();
   await page.keyboard.press('ArrowRight');
-  await expect(openCard(page)).toBeVisible();
+  await expect(currentReviewCard(page)).toBeVisible();
   while ((await page.getByText(/^From memory/).count()) > 0) {
     const words = (await page.getByText(/^From memory/).textContent()) ?? '';
-    await expect(openCard(page).and(page.locator(':focus-within'))).toBeVisible();
+    await expect(currentReviewCard(page).and(page.locator(':focus-within'))).toBeVisible();
     await page.keyboard.press('Space');
     await expect(button(page, 'Got it')).toBeVisible();
-    await readAnswer(page);
+    await waitForReadingTime(page);
     await page.keyboard.press('3');
     await expect(page.getByText(words, { exact: true })).toBeHidden();
   }
 }
 
-for (const kind of usedActions().filter((each) => each !== 'own-words')) {
+for (const kind of listUsedActions().filter((each) => each !== 'own-words')) {
   test(`a step of the kind “${kind}” can be missed and tried again`, async ({ page }) => {
     await missAndSolve(page, await openStep(page, kind));
   });
@@ -108,7 +116,7 @@ test('a dial turns with the arrow keys, and once it is checked says what its fig
   const { ask } = await openStep(page, (step) => step.ask?.kind === 'dial' && step.ask.readings !== undefined);
   const [reading] = (ask?.kind === 'dial' && ask.readings) || [];
   const radios = page.getByRole('radiogroup').getByRole('radio');
-  await press(page, button(page, 'Submit'));
+  await pressWithKeyboard(page, button(page, 'Submit'));
   await keysOf(page).turn(radios, 0, 1);
   await expect(radios.nth(1).and(page.getByRole('radio', { name: reading!, checked: true }))).toBeFocused();
 });
@@ -117,14 +125,14 @@ test('Space operates the control that has the focus, and the focus returns to it
   page,
   site,
 }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   await openReview(page);
   const more = button(page, 'Card options');
   await tabTo(page, more);
   await page.keyboard.press('Space');
   await expect(button(page, 'Edit')).toBeVisible();
   await expect(button(page, 'Show answer')).toBeVisible();
-  await press(page, button(page, 'Edit'));
+  await pressWithKeyboard(page, button(page, 'Edit'));
   const dialog = page.getByRole('dialog', { name: 'In your words' });
   await expect(dialog).toBeVisible();
   await expect(dialog.locator(':focus')).toHaveCount(1);
@@ -133,24 +141,24 @@ test('Space operates the control that has the focus, and the focus returns to it
   await expect(more).toBeFocused();
 
   await page.keyboard.press('Enter');
-  await press(page, button(page, 'Edit'));
+  await pressWithKeyboard(page, button(page, 'Edit'));
   await tabTo(page, dialog.getByLabel('Question'));
   await page.keyboard.press('ControlOrMeta+a');
   // In a text field, the keys of the shortcuts are ordinary letters.
   await page.keyboard.type('Can u say it in 4 words?');
-  await press(page, dialog.getByRole('button', { name: 'Save' }));
+  await pressWithKeyboard(page, dialog.getByRole('button', { name: 'Save' }));
   await expect(dialog).toBeHidden();
-  await expect(openCard(page)).toContainText('Can u say it in 4 words?');
-  await expect(counter(page)).toHaveText(/^1 of /);
+  await expect(currentReviewCard(page)).toContainText('Can u say it in 4 words?');
+  await expect(reviewCounter(page)).toHaveText(/^1 of /);
 });
 
 test('a dialog can be opened again right after Escape, and its Close button returns the focus too', async ({
   page,
   site,
 }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   await openReview(page);
-  await press(page, button(page, 'Card options'));
+  await pressWithKeyboard(page, button(page, 'Card options'));
   const dialog = page.getByRole('dialog', { name: 'Card options' });
   const first = await dialog.elementHandle();
   // A busy browser handles the next key before the `close` event, so the test holds that event back.
@@ -161,7 +169,7 @@ test('a dialog can be opened again right after Escape, and its Close button retu
   await page.keyboard.press('Enter');
   await expect(dialog).toBeVisible();
   await first?.dispatchEvent('close');
-  await press(page, dialog.getByRole('button', { name: 'Close' }));
+  await pressWithKeyboard(page, dialog.getByRole('button', { name: 'Close' }));
   await expect(dialog).toBeHidden();
   await expect(button(page, 'Card options')).toBeFocused();
 });
@@ -176,11 +184,14 @@ test('the first Tab offers to skip the navigation, and each tab moves the focus 
   await page.keyboard.press('Tab');
   await expect(page.locator('main :focus')).toHaveCount(1);
   for (const name of ['Learn', 'Practise', 'Progress', 'Today']) {
-    await press(page, page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name, exact: true }));
+    await pressWithKeyboard(
+      page,
+      page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name, exact: true }),
+    );
     await expect(page.getByRole('navigation', { name: 'Main' }).locator('[aria-current=page]')).toHaveText(name);
     await expect(heading(page)).toBeFocused();
   }
-  await press(page, link(page, 'Search'));
+  await pressWithKeyboard(page, link(page, 'Search'));
   await expect(page).toHaveURL(/\/search\/$/);
   await expect(page.locator('main :focus')).toHaveCount(1);
 });
@@ -196,7 +207,7 @@ test('when Tab moves the focus through a form, the bar at the bottom never cover
 });
 
 test('single-key shortcuts can be switched off', async ({ page, site }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   await open(page, 'you/settings/');
   const keys = page.getByRole('switch', { name: 'Single-key shortcuts' });
   await tabTo(page, page.locator('summary', { hasText: 'Keyboard' }));
@@ -204,18 +215,18 @@ test('single-key shortcuts can be switched off', async ({ page, site }) => {
   await tabTo(page, keys);
   await page.keyboard.press('Space');
   await expect(keys).not.toBeChecked();
-  await expect.poll(async () => (await storedRow(page, 'settings', 'all'))?.shortcuts).toBe(false);
+  await expect.poll(async () => (await readStoredRow(page, 'settings', 'all'))?.shortcuts).toBe(false);
   await openReview(page);
   // Where shortcuts work, the screen mentions them, so they must not be mentioned even for a moment.
   await expect(page.locator('main [data-keys], main kbd')).toHaveCount(0);
   await page.keyboard.press('Space');
   await expect(button(page, 'Show answer')).toBeVisible();
-  await press(page, button(page, 'Show answer'));
-  await readAnswer(page);
+  await pressWithKeyboard(page, button(page, 'Show answer'));
+  await waitForReadingTime(page);
   await page.keyboard.press('3');
   await page.keyboard.press('u');
   await expect(gradeButton(page, 'Good')).toBeVisible();
-  await expect(counter(page)).toHaveText(/^1 of /);
+  await expect(reviewCounter(page)).toHaveText(/^1 of /);
 });
 
 test('the meaning of a term opens below its line, so the full stop stays next to the term', async ({ page }) => {

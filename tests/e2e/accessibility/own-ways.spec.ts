@@ -1,11 +1,18 @@
 /** People leave the app open, have it translated, type in their own way, use contrast themes, and print. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
-import { checkBank } from '../support/course.ts';
-import { counter, gradeButton, gradeCard, openCard, openReview, showAnswer } from '../support/learner.ts';
-import { askOnly } from '../support/one-question.ts';
-import { beginCard, saveCard } from '../support/own-cards.ts';
-import { firstAnswer } from '../support/first-question.ts';
+import { readCheckBank } from '../support/course.ts';
+import {
+  reviewCounter,
+  gradeButton,
+  gradeCard,
+  currentReviewCard,
+  openReview,
+  showAnswer,
+} from '../support/learner.ts';
+import { startSingleItemCheck } from '../support/one-question.ts';
+import { fillNewCard, saveCard } from '../support/own-cards.ts';
+import { firstQuestionOption } from '../support/first-question.ts';
 
 test.use({ serviceWorkers: 'block' });
 
@@ -47,7 +54,7 @@ for (const into of ['font', 'text'] as const) {
   test(`a figure that is translated into ${into} nodes says at each step what the original says`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await open(page, '');
-    await firstAnswer(page, true).click();
+    await firstQuestionOption(page, true).click();
     const figure = page.getByRole('figure', { name: 'What happened' });
     const slider = figure.getByRole('slider');
     await slider.press('End');
@@ -73,9 +80,9 @@ test('a translated review keeps counting, and what has not changed keeps its tra
   const tab = await page.locator('nav font').first().elementHandle();
   await showAnswer(page);
   await page.keyboard.press('3');
-  await expect(counter(page)).toHaveText(/^2 OF \d+$/);
+  await expect(reviewCounter(page)).toHaveText(/^2 OF \d+$/);
   await expect(page.getByRole('button', { name: 'SHOW ANSWER', exact: true })).toBeVisible();
-  await expect(openCard(page).locator('p:visible').last()).toBeFocused();
+  await expect(currentReviewCard(page).locator('p:visible').last()).toBeFocused();
   expect(await tab?.evaluate((font) => font.isConnected)).toBe(true);
 });
 
@@ -83,10 +90,10 @@ test.describe('in a German browser', () => {
   test.use({ locale: 'de-DE' });
 
   test('2.000 is two thousand, and the field says so before the answer is marked', async ({ page }) => {
-    const bank = checkBank('5.1');
+    const bank = readCheckBank('5.1');
     const item = bank.items.find(({ id }) => id === 'least-round-trip-in-fibre');
     if (!item) throw new Error('the question is gone');
-    await askOnly(page, bank, item);
+    await startSingleItemCheck(page, bank, item);
     await page.getByRole('textbox').fill('2.000');
     await expect(page.getByRole('textbox')).toHaveAccessibleDescription(/Read as 2000\./);
     await page.getByRole('button', { name: 'Think so' }).click();
@@ -103,7 +110,7 @@ test('a dark contrast theme shows progress, arrows and the foot, even with the l
   await page.evaluate(() => (document.documentElement.dataset['theme'] = 'light'));
   const ink = 'rgb(255, 255, 255)';
   const paper = 'rgb(0, 0, 0)';
-  await firstAnswer(page, true).click();
+  await firstQuestionOption(page, true).click();
   await page.getByRole('slider').press('End');
   const strokes = await page
     .locator('figure svg :is(path, line)')
@@ -128,7 +135,7 @@ test('a dark contrast theme shows progress, arrows and the foot, even with the l
 test('a bar of progress has an outline in a contrast theme', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await open(page, 'cards/');
-  await beginCard(page, 'Which port does DNS use?', '53');
+  await fillNewCard(page, 'Which port does DNS use?', '53');
   await saveCard(page);
   await open(page, 'you/');
   const ink = await page.evaluate(() => getComputedStyle(document.body).color);

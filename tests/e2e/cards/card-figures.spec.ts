@@ -1,18 +1,18 @@
 /** The figure below an answer can be seen whole on a phone, and each of its signs has one meaning. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open } from '../support/app-test.ts';
-import { deck } from '../support/course.ts';
-import { openCard } from '../support/learner.ts';
+import { readShippedDeck } from '../support/course.ts';
+import { currentReviewCard } from '../support/learner.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
 
 /** Crams one card, which leaves it the least room, because the outlook of the round stands above it. */
 async function showFigure(page: Page, id: string): Promise<Locator> {
-  const prompt = deck().cards.find((card) => card.id === id)?.prompt ?? '';
+  const prompt = readShippedDeck().cards.find((card) => card.id === id)?.prompt ?? '';
   await open(page, `cards/cram/?q=${encodeURIComponent(prompt.match(/\p{L}+/gu)?.join(' ') ?? '')}`);
   await page.getByRole('button', { name: 'Show answer' }).tap();
-  const figure = openCard(page).locator('div:has(> [data-scene])');
+  const figure = currentReviewCard(page).locator('div:has(> [data-scene])');
   await figure.waitFor();
   return figure;
 }

@@ -1,22 +1,22 @@
 /** A learner writes cards with formatting, formulas and pictures, studies them offline, and takes them along. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { daysRemembered } from '#tests/support/browser.ts';
-import { expect, installed, morningAfter, open } from '../support/app-test.ts';
+import { waitForRememberedDays } from '#tests/support/browser.ts';
+import { expect, waitForInstall, morningAfter, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
-import { counter, gradeButton, openReview, showAnswer } from '../support/learner.ts';
-import { overflow } from '../support/overflow.ts';
+import { reviewCounter, gradeButton, openReview, showAnswer } from '../support/learner.ts';
+import { findHorizontalOverflow } from '../support/overflow.ts';
 import {
-  askForMarkdown,
-  beginCard,
-  button,
-  choosePicture,
-  expectPicture,
-  openCard,
-  pictureFile,
+  enableMarkdown,
+  fillNewCard,
+  buttonNamed,
+  chooseImage,
+  expectImage,
+  openOwnCard,
+  createImageFile,
   saveCard,
-  side,
-  writeCardWithPicture,
+  cardSideField,
+  writeCardWithImage,
 } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
@@ -48,14 +48,14 @@ test('a formatted card with a formula and a picture is previewed, and reviewed o
   page.on('console', (message) => message.type() === 'error' && trouble.push(message.text()));
   page.on('request', (request) => request.url().includes(new URL(site.url).origin) || trouble.push(request.url()));
   await open(page, '');
-  await installed(page);
+  await waitForInstall(page);
   expect(await keptOnDemand(page)).toEqual([]);
-  await beginCard(page, 'How does **cache-aside** read?', ANSWER);
-  await askForMarkdown(page);
-  await choosePicture(page, pictureFile(1));
+  await fillNewCard(page, 'How does **cache-aside** read?', ANSWER);
+  await enableMarkdown(page);
+  await chooseImage(page, createImageFile(1));
   const preview = page.getByRole('list', { name: 'Preview' });
   await expect(preview.locator('math mfrac')).toBeVisible();
-  await expectPicture(preview, 1);
+  await expectImage(preview, 1);
   await saveCard(page);
   await expect(page.getByRole('list', { name: 'Cards' })).toContainText('How does cache-aside read?');
   await expect.poll(async () => (await keptOnDemand(page)).sort()).toEqual(['formulas', 'stix']);
@@ -72,11 +72,11 @@ test('a formatted card with a formula and a picture is previewed, and reviewed o
   await expect(card).toContainText('<img src=x> run');
   await expect(card.getByRole('link', { name: 'run', exact: true })).toHaveCount(0);
   await expect.poll(() => page.evaluate(() => [...document.fonts].map(({ status }) => status))).toEqual(['loaded']);
-  expect(await overflow(page)).toEqual([]);
-  await button(page, 'Enlarge image').tap();
-  await expectPicture(page.getByRole('dialog', { name: 'Image' }), 1);
-  await button(page.getByRole('dialog'), 'Close').tap();
-  await expect(button(page, 'Enlarge image')).toBeFocused();
+  expect(await findHorizontalOverflow(page)).toEqual([]);
+  await buttonNamed(page, 'Enlarge image').tap();
+  await expectImage(page.getByRole('dialog', { name: 'Image' }), 1);
+  await buttonNamed(page.getByRole('dialog'), 'Close').tap();
+  await expect(buttonNamed(page, 'Enlarge image')).toBeFocused();
   expect(trouble).toEqual([]);
 });
 
@@ -88,7 +88,7 @@ test('a file that an earlier version has fetched on demand is fetched anew, and 
     const cache = await caches.open(`quorum-on-demand ${scope}`);
     await cache.put(`${scope}assets/formulas-AAAAAAAA.js`, new Response(''));
   });
-  await installed(page);
+  await waitForInstall(page);
   await open(page, '');
   const kept = () =>
     page.evaluate(async () => {
@@ -102,7 +102,7 @@ test('a long answer leaves its question in view, and a card that keeps being mis
   page,
   context,
 }) => {
-  await beginCard(page, 'Paxos?', 'It has two phases. '.repeat(100));
+  await fillNewCard(page, 'Paxos?', 'It has two phases. '.repeat(100));
   await saveCard(page);
   for (let day = 1; day <= 6; day++) {
     await context.clock.setFixedTime(morningAfter(day));
@@ -110,19 +110,19 @@ test('a long answer leaves its question in view, and a card that keeps being mis
     await showAnswer(page);
     await expect(page.getByText('Paxos?')).toBeInViewport({ ratio: 1 });
     if (day === 6) break;
-    await expect(button(page, 'Edit')).toHaveCount(0);
+    await expect(buttonNamed(page, 'Edit')).toHaveCount(0);
     await gradeButton(page, 'Again').tap();
-    await expect(counter(page)).toContainText('retry');
+    await expect(reviewCounter(page)).toContainText('retry');
   }
   await expect(page.getByText('You’ve missed this card on 5 days.')).toBeVisible();
-  await button(page, 'Edit').tap();
-  await side(page, 'Answer').fill('Prepare, then accept.');
+  await buttonNamed(page, 'Edit').tap();
+  await cardSideField(page, 'Answer').fill('Prepare, then accept.');
   await saveCard(page);
   await expect(page.getByRole('group', { name: 'Card' })).toContainText('Prepare, then accept.');
 });
 
 test('a learner with plain cards loads neither the parser nor the pictures', async ({ page }) => {
-  await beginCard(page, 'Lease?', 'A lock that expires');
+  await fillNewCard(page, 'Lease?', 'A lock that expires');
   await saveCard(page);
   const scripts: string[] = [];
   page.on('request', (request) => scripts.push(request.url()));
@@ -136,21 +136,21 @@ test('a learner with plain cards loads neither the parser nor the pictures', asy
 });
 
 test('pictures come from the clipboard and the camera, and whatever is no picture is refused', async ({ page }) => {
-  await beginCard(page, 'What is this?', '');
-  await side(page, 'Question').evaluate(
+  await fillNewCard(page, 'What is this?', '');
+  await cardSideField(page, 'Question').evaluate(
     (field, bytes) => {
       const clipboardData = new DataTransfer();
       clipboardData.items.add(new File([new Uint8Array(bytes)], 'image.png', { type: 'image/png' }));
       field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
     },
-    [...pictureFile(2).buffer],
+    [...createImageFile(2).buffer],
   );
-  await expect(side(page, 'Question')).toHaveValue(/^What is this\?\n!\[\]\(image:[0-9a-f]{32}\)\n$/);
+  await expect(cardSideField(page, 'Question')).toHaveValue(/^What is this\?\n!\[\]\(image:[0-9a-f]{32}\)\n$/);
 
-  await side(page, 'Answer').focus();
-  await choosePicture(page, { ...pictureFile(3), buffer: pictureFile(3).buffer.subarray(0, 30) });
+  await cardSideField(page, 'Answer').focus();
+  await chooseImage(page, { ...createImageFile(3), buffer: createImageFile(3).buffer.subarray(0, 30) });
   await expect(page.getByRole('dialog')).toContainText('“log.png” is damaged, or isn’t an image');
-  await expect(side(page, 'Answer')).toHaveValue('');
+  await expect(cardSideField(page, 'Answer')).toHaveValue('');
 
   const photo = await page.evaluate(() => {
     const canvas = Object.assign(document.createElement('canvas'), { width: 3000, height: 1500 });
@@ -159,7 +159,7 @@ test('pictures come from the clipboard and the camera, and whatever is no pictur
   const jpeg = Buffer.from(photo, 'base64');
   // A camera notes that the photo is to be turned by a quarter.
   const exif = Buffer.from('ffe100224578696600004d4d002a00000008000101120003000000010006000000000000', 'hex');
-  await choosePicture(
+  await chooseImage(
     page,
     { name: 'photo.jpg', mimeType: 'image/jpeg', buffer: Buffer.concat([jpeg.subarray(0, 2), exif, jpeg.subarray(2)]) },
     'Take photo',
@@ -174,54 +174,57 @@ test('a card of 40,000 characters is saved, one more is refused, and a long word
   page,
 }) => {
   const word = 'Identifier'.repeat(11);
-  await beginCard(page, word, 'a'.repeat(40_001 - word.length));
-  await button(page, 'Save').tap();
+  await fillNewCard(page, word, 'a'.repeat(40_001 - word.length));
+  await buttonNamed(page, 'Save').tap();
   await expect(page.getByRole('dialog')).toContainText(
     'A card is limited to 40,000 characters, and this one has 40,001.',
   );
-  await side(page, 'Answer').fill('a'.repeat(40_000 - word.length));
+  await cardSideField(page, 'Answer').fill('a'.repeat(40_000 - word.length));
   await saveCard(page);
   await open(page, `search/?q=${word}`);
   await page.getByRole('link', { name: word }).waitFor();
-  expect(await overflow(page)).toEqual([]);
+  expect(await findHorizontalOverflow(page)).toEqual([]);
 });
 
 test('a backup brings the pictures to another device, and undoing the restore takes them away', async ({
   page,
   newDevice,
 }) => {
-  await writeCardWithPicture(page, 'Which log?', 'This one:', 4);
+  await writeCardWithImage(page, 'Which log?', 'This one:', 4);
   await open(page, 'you/settings/#backup');
-  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save a backup').tap()]);
+  const [download] = await Promise.all([page.waitForEvent('download'), buttonNamed(page, 'Save a backup').tap()]);
   expect(download.suggestedFilename()).toBe('quorum-distributed-systems-2026-03-02.zip');
   const there = await newDevice();
   const restore = async () => {
     await open(there, 'you/settings/#backup');
-    const [chooser] = await Promise.all([there.waitForEvent('filechooser'), button(there, 'Restore a backup').tap()]);
+    const [chooser] = await Promise.all([
+      there.waitForEvent('filechooser'),
+      buttonNamed(there, 'Restore a backup').tap(),
+    ]);
     await chooser.setFiles({
       name: 'backup.zip',
       mimeType: 'application/zip',
       buffer: readFileSync(await download.path()),
     });
     await expect(there.getByRole('dialog')).toContainText('with all your own cards and 1 image.');
-    await button(there, 'Restore progress').tap();
+    await buttonNamed(there, 'Restore progress').tap();
     await expect(there.locator('main')).toContainText('Added 1 image.');
   };
   await restore();
   await expect(there.locator('main')).toContainText('This device stores 1 image');
-  await button(there, 'Undo this restore').tap();
+  await buttonNamed(there, 'Undo this restore').tap();
   await expect(there.locator('main')).toContainText('Restore undone.');
   await expect(there.locator('main')).not.toContainText('This device stores');
   await restore();
-  await expectPicture(await openCard(there, 'Which log?'), 4);
+  await expectImage(await openOwnCard(there, 'Which log?'), 4);
 });
 
 test('somebody who has only written a card finds its review in the first paint, and no welcome', async ({ page }) => {
-  await beginCard(page, 'What is a **lease**?', 'A lock that expires.');
-  await askForMarkdown(page);
+  await fillNewCard(page, 'What is a **lease**?', 'A lock that expires.');
+  await enableMarkdown(page);
   await saveCard(page);
   await open(page, '');
-  await daysRemembered(page);
+  await waitForRememberedDays(page);
   await page.route(/\/assets\//, () => {});
   await page.goto('', { waitUntil: 'commit' });
   await expect(page.getByRole('link', { name: 'Review 1 card' })).toBeVisible();
@@ -229,8 +232,8 @@ test('somebody who has only written a card finds its review in the first paint, 
 });
 
 test('a long formula in a line of text wraps instead of scrolling', async ({ page }) => {
-  await beginCard(page, 'Expand it.', '$(a+b)^6 = a^6 + 6a^5b + 15a^4b^2 + 20a^3b^3 + 15a^2b^4 + 6ab^5 + b^6$');
-  await askForMarkdown(page);
+  await fillNewCard(page, 'Expand it.', '$(a+b)^6 = a^6 + 6a^5b + 15a^4b^2 + 20a^3b^3 + 15a^2b^4 + 6ab^5 + b^6$');
+  await enableMarkdown(page);
   const formula = page.getByRole('list', { name: 'Preview' }).locator('[data-formula]:has(math)');
   expect(await formula.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
 });

@@ -2,8 +2,16 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { openReview, showAnswer } from '../support/learner.ts';
-import { overflow } from '../support/overflow.ts';
-import { askForMarkdown, beginCard, button, choosePicture, openCard, saveCard, side } from '../support/own-cards.ts';
+import { findHorizontalOverflow } from '../support/overflow.ts';
+import {
+  enableMarkdown,
+  fillNewCard,
+  buttonNamed,
+  chooseImage,
+  openOwnCard,
+  saveCard,
+  cardSideField,
+} from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, colorScheme: 'dark' });
 
@@ -19,13 +27,13 @@ async function previewRows(page: Page, rows: string): Promise<void> {
   await open(page, 'cards/import/');
   await page.getByText('Paste text instead').click();
   await page.getByLabel('paste rows').fill(rows);
-  await button(page, 'Preview rows').tap();
+  await buttonNamed(page, 'Preview rows').tap();
 }
 
 async function importRows(page: Page, rows: string): Promise<void> {
   await previewRows(page, rows);
   await page.getByRole('button', { name: /^Import \d/ }).tap();
-  await button(page, 'Undo import').waitFor();
+  await buttonNamed(page, 'Undo import').waitFor();
 }
 
 /** How far the lightest and the darkest pixel inside an element lie apart on the screen, as a contrast ratio. */
@@ -49,22 +57,24 @@ async function contrastIn(element: Locator): Promise<number> {
 
 test('a new card loses no sign, even with a picture, and a screen reader is given the picture', async ({ page }) => {
   const typed = '3*5*7, __init__ or $99.9% uptime$ at http://example.com?';
-  await beginCard(page, typed, '# of nodes');
-  await choosePicture(page, svgFile('viewBox="0 0 300 80"', 'black'));
-  await expect(side(page, 'Answer')).toHaveValue(/\(image:/);
-  await side(page, 'Answer').fill((await side(page, 'Answer').inputValue()).replace('![]', '![Two servers]'));
+  await fillNewCard(page, typed, '# of nodes');
+  await chooseImage(page, svgFile('viewBox="0 0 300 80"', 'black'));
+  await expect(cardSideField(page, 'Answer')).toHaveValue(/\(image:/);
+  await cardSideField(page, 'Answer').fill(
+    (await cardSideField(page, 'Answer').inputValue()).replace('![]', '![Two servers]'),
+  );
   await saveCard(page);
   await openReview(page);
   await expect(page.locator(':focus')).toHaveText(typed);
   await showAnswer(page);
   await expect(page.locator(':focus')).toHaveText('# of nodes Image: Two servers.');
   await expect.poll(async () => (await page.locator('main img').boundingBox())?.width).toBeGreaterThan(250);
-  expect(await overflow(page)).toEqual([]);
+  expect(await findHorizontalOverflow(page)).toEqual([]);
 });
 
 test('a plain card keeps the indents of its lines', async ({ page }) => {
   const typed = 'spec:\n    replicas: 3';
-  await beginCard(page, typed, 'Three pods.');
+  await fillNewCard(page, typed, 'Three pods.');
   await saveCard(page);
   await openReview(page);
   await expect(page.locator(':focus')).toHaveText(typed);
@@ -72,28 +82,28 @@ test('a plain card keeps the indents of its lines', async ({ page }) => {
 });
 
 test('pictures and formulas are legible in both themes', async ({ page }) => {
-  await beginCard(
+  await fillNewCard(
     page,
     'Colours?',
     ['black', 'white', 'blue', 'yellow'].map((colour) => `$\\color{${colour}}{\\blacksquare\\blacksquare}$`).join(' '),
   );
-  await askForMarkdown(page);
+  await enableMarkdown(page);
   await expect(page.locator('[data-formula]:has(math)')).toHaveCount(4);
   for (const [index, colour] of ['black', 'white', 'light-dark(#000,#fff)'].entries()) {
-    await choosePicture(page, svgFile('width="300" height="80"', colour));
+    await chooseImage(page, svgFile('width="300" height="80"', colour));
     await expect(page.getByRole('list', { name: 'Preview' }).locator('img')).toHaveCount(index + 1);
   }
   await saveCard(page);
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
-    const parts = (await openCard(page, 'Colours?')).locator('math, [data-backdrop] img');
+    const parts = (await openOwnCard(page, 'Colours?')).locator('math, [data-backdrop] img');
     await expect(parts).toHaveCount(7);
     for (const part of await parts.all()) expect(await contrastIn(part)).toBeGreaterThanOrEqual(4.5);
   }
 });
 
 test('a long screenshot keeps its width, and is shown as wide as its card', async ({ page }) => {
-  await beginCard(page, 'Which page?', '');
+  await fillNewCard(page, 'Which page?', '');
   const encoded = await page.evaluate(
     () =>
       Object.assign(document.createElement('canvas'), { width: 1080, height: 12_000 })
@@ -102,7 +112,7 @@ test('a long screenshot keeps its width, and is shown as wide as its card', asyn
   );
   const jpeg = Buffer.from(encoded, 'base64');
   const exif = Buffer.from('ffe100224578696600004d4d002a00000008000101120003000000010001000000000000', 'hex');
-  await choosePicture(page, {
+  await chooseImage(page, {
     name: 'page.jpg',
     mimeType: 'image/jpeg',
     buffer: Buffer.concat([jpeg.subarray(0, 2), exif, jpeg.subarray(2)]),
@@ -133,10 +143,10 @@ test('Hebrew runs from the right, and the search finds words inside Chinese, Jap
     }
   }
 
-  await beginCard(page, 'Paxos הוא אלגוריתם הסכמה', '| שם | ערך |\n|-|-|\n| Raft | שלוש |');
-  await askForMarkdown(page);
+  await fillNewCard(page, 'Paxos הוא אלגוריתם הסכמה', '| שם | ערך |\n|-|-|\n| Raft | שלוש |');
+  await enableMarkdown(page);
   await saveCard(page);
-  const card = await openCard(page, 'Paxos');
+  const card = await openOwnCard(page, 'Paxos');
   await expect(card.getByText('Paxos הוא')).toHaveCSS('direction', 'rtl');
   const leftOf = async (name: string) => (await card.getByText(name, { exact: true }).boundingBox())?.x ?? NaN;
   expect(await leftOf('שם')).toBeGreaterThan(await leftOf('ערך'));
@@ -145,16 +155,16 @@ test('Hebrew runs from the right, and the search finds words inside Chinese, Jap
 test('a conflict shows both versions formatted, with the difference marked', async ({ page }) => {
   const file = (answer: string) => `#separator:tab\n#html:true\nQuorum?\tA <b>majority</b> of ${answer}`;
   await importRows(page, file('nodes'));
-  await openCard(page, 'Quorum?');
-  await button(page, 'Edit').tap();
-  await side(page, 'Answer').fill('A **majority** of the voters');
+  await openOwnCard(page, 'Quorum?');
+  await buttonNamed(page, 'Edit').tap();
+  await cardSideField(page, 'Answer').fill('A **majority** of the voters');
   await saveCard(page);
   await previewRows(page, file('the servers'));
   await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
   const choice = page.getByRole('group', { name: 'Quorum?' });
   await expect(choice.locator('strong', { hasText: 'majority' })).toHaveCount(2);
   await expect(choice.locator('mark')).toHaveText(['voters', 'servers']);
-  expect(await overflow(page)).toEqual([]);
+  expect(await findHorizontalOverflow(page)).toEqual([]);
 });
 
 /** The lines that are drawn below, above or around the marks of gaps and differences, or around what they hold. */
@@ -181,7 +191,7 @@ test('code that is not marked is set as code, breaks between its names, and keep
   const name = 'config/environments/development.rb';
   await importRows(page, `Which of config/environments/production.rb and its siblings is read at home?\tvi ${name}`);
   await open(page, 'cards/cram/?from=mine');
-  await button(page, 'Show answer').tap();
+  await buttonNamed(page, 'Show answer').tap();
   const answer = page.getByText(`vi ${name}`);
   await expect(answer).toBeVisible();
   const brokenWords = await page.getByRole('group', { name: 'Card' }).evaluate((card) => {
@@ -200,15 +210,15 @@ test('code that is not marked is set as code, breaks between its names, and keep
   expect(brokenWords).toEqual([]);
   await expect(answer).toHaveCSS('font-family', /mono/);
   const words = await answer.boundingBox();
-  const edit = await button(page, 'Edit').boundingBox();
+  const edit = await buttonNamed(page, 'Edit').boundingBox();
   expect(edit!.y - words!.y - words!.height).toBeGreaterThan(12);
 });
 
 test('an answer that starts with a large number and a full stop has room for that number', async ({ page }) => {
-  await beginCard(page, 'Millimetres in a kilometre?', '1000000. That’s a million.');
-  await askForMarkdown(page);
+  await fillNewCard(page, 'Millimetres in a kilometre?', '1000000. That’s a million.');
+  await enableMarkdown(page);
   await saveCard(page);
-  const list = (await openCard(page, 'Millimetres')).locator('ol[start="1000000"]');
+  const list = (await openOwnCard(page, 'Millimetres')).locator('ol[start="1000000"]');
   const roomLeft = await list.evaluate((element) => {
     const { fontSize, fontFamily, paddingLeft } = getComputedStyle(element);
     const context = new OffscreenCanvas(1, 1).getContext('2d')!;

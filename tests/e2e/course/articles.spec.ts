@@ -1,8 +1,8 @@
 /** A prose section is one page, on which nothing moves under the reader. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, started, test } from '../support/app-test.ts';
-import { nextFrame, openArticle, optionsIn, scrollToId } from '../support/article.ts';
-import { stored, storedRow, storedRows } from '#tests/e2e/support/database.ts';
+import { waitForNextFrame, openArticle, articleOptionButtons, scrollToId } from '../support/article.ts';
+import { dumpDatabase, readStoredRow, readStoredRows } from '#tests/e2e/support/database.ts';
 
 const SECTION = 'kafka-acknowledgements';
 const PATH = `learn/5.3/${SECTION}/`;
@@ -11,7 +11,7 @@ const FIGURE = 'all-means-one';
 const topOf = async (locator: Locator) => (await locator.boundingBox())!.y;
 const expectTop = (locator: Locator, top: number) =>
   expect.poll(async () => Math.abs((await topOf(locator)) - top)).toBeLessThan(2);
-const savedHeading = (page: Page) => expect.poll(async () => (await storedRow(page, 'section', SECTION))?.step);
+const savedHeading = (page: Page) => expect.poll(async () => (await readStoredRow(page, 'section', SECTION))?.step);
 
 const contents = (page: Page) => page.getByRole('navigation', { name: 'Contents' }).getByRole('link');
 
@@ -22,7 +22,7 @@ async function reopen(page: Page): Promise<void> {
 
 async function scrollOn(page: Page, px: number): Promise<void> {
   await page.evaluate((by) => scrollBy(0, by), px);
-  await nextFrame(page);
+  await waitForNextFrame(page);
 }
 
 test('an article reopens where the reader scrolled back to, and logs no heading that they only passed', async ({
@@ -32,7 +32,7 @@ test('an article reopens where the reader scrolled back to, and logs no heading 
   for (const id of ['who-is-all', 'check-your-cluster', 'who-is-all', 'demand-two']) await scrollToId(page, id);
   await reopen(page);
   await expect(page.locator('#demand-two')).toBeFocused();
-  expect((await stored(page)).events).toMatchObject([{ kind: 'sectionReached', step: 'demand-two' }]);
+  expect((await dumpDatabase(page)).events).toMatchObject([{ kind: 'sectionReached', step: 'demand-two' }]);
 });
 
 test('an article reopens at the heading that was chosen in Contents', async ({ page }) => {
@@ -47,7 +47,7 @@ test('a link saves nothing until the reader reads on, even under the same headin
   await openArticle(page, `${PATH}#demand-two`);
   await scrollOn(page, 20);
   await reopen(page);
-  expect((await stored(page)).events).toEqual([]);
+  expect((await dumpDatabase(page)).events).toEqual([]);
   await page.goto('about:blank');
   await openArticle(page, `${PATH}#demand-two`);
   await scrollOn(page, 150);
@@ -59,7 +59,7 @@ test('leaving by Back saves the heading, wherever the previous page was scrolled
   await open(page, 'learn/5.3/');
   await page.locator(`a[href$="${PATH}"]`).first().dispatchEvent('click');
   await expect(page.locator('[data-article=loaded]:focus-within')).toBeAttached();
-  await nextFrame(page);
+  await waitForNextFrame(page);
   await scrollToId(page, 'check-your-cluster');
   await page.goBack();
   await expect(page.locator('[data-article]')).toHaveCount(0);
@@ -70,7 +70,7 @@ test('a pause in scrolling saves the heading, and Back returns to the same line'
   await openArticle(page, `${PATH}#unclean-election`);
   for (const id of ['who-is-all', 'demand-two']) await scrollToId(page, id);
   await savedHeading(page).toBe('demand-two');
-  expect((await stored(page)).events).toHaveLength(1);
+  expect((await dumpDatabase(page)).events).toHaveLength(1);
   await page.reload();
   await expect(page.locator('[data-article=loaded] #demand-two')).toBeInViewport();
 
@@ -85,7 +85,7 @@ test('a pause in scrolling saves the heading, and Back returns to the same line'
   await expect(page.getByRole('searchbox')).toBeVisible();
   await page.goBack();
   await expect(page.locator('[data-article=loaded]')).toBeAttached();
-  await nextFrame(page);
+  await waitForNextFrame(page);
   await expectTop(heading, top);
 });
 
@@ -125,10 +125,10 @@ test('digits answer only the focused question, Space scrolls, and Enter skips no
   await openArticle(page, PATH);
   for (const key of ['1', 'Enter', 'ArrowRight', ' ']) await page.keyboard.press(key);
   await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
-  await optionsIn(page, FIGURE).first().focus();
+  await articleOptionButtons(page, FIGURE).first().focus();
   await page.keyboard.press('2');
   await expect(page.locator('[data-verdict]')).toBeFocused();
-  await expect.poll(() => storedRows(page, 'prompt')).toMatchObject([{ prompt: `${SECTION}#${FIGURE}` }]);
+  await expect.poll(() => readStoredRows(page, 'prompt')).toMatchObject([{ prompt: `${SECTION}#${FIGURE}` }]);
 });
 
 for (const [kind, path] of Object.entries({
@@ -144,7 +144,7 @@ for (const [kind, path] of Object.entries({
     await page.reload();
     await started(page);
     await expect(page.locator('[data-article=loaded]')).toBeAttached();
-    await nextFrame(page);
+    await waitForNextFrame(page);
     expect(await height()).toBe(prerendered);
   });
 }

@@ -1,19 +1,19 @@
 /** Two learners who leave the guided path: one skips what they know, and one fails a check and works through it. */
 import type { Page } from '@playwright/test';
 import type { Item } from '#content/questions/item.ts';
-import { plainText } from '#content/text/markup.ts';
-import { stepNamed } from '#content/lessons/step-answers.ts';
-import { expect, installed, morningAfter, open, test } from '../support/app-test.ts';
-import { answerItem, canBeMissed, itemsLeft, putTogether } from '../support/check-taker.ts';
-import { conceptPages, courseModules, moduleContent, trackFront } from '../support/course.ts';
-import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { findStepById } from '#content/lessons/step-answers.ts';
+import { expect, waitForInstall, morningAfter, open, test } from '../support/app-test.ts';
+import { answerItem, canBeMissed, readRemainingItems, enterResponse } from '../support/check-taker.ts';
+import { readConceptPages, readCourseModules, readModuleContent, readTrackFront } from '../support/course.ts';
+import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
-import { openCard, sectionIsOpen } from '../support/learner.ts';
+import { currentReviewCard, waitForSection } from '../support/learner.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
 test.beforeEach(async ({ context, page }) => {
-  await fixDraws(context);
+  await fixCheckSeed(context);
   await open(page, '');
 });
 
@@ -30,8 +30,8 @@ async function takeCheck(page: Page, module: string, mistakes = 0, isLast = fals
   // The clock stands still, but the order of two checks matters.
   await page.context().clock.setFixedTime((await page.evaluate(() => Date.now())) + 60_000);
   await tap(page, /^(Start|New attempt)$/);
-  await expect.poll(async () => (await itemsLeft(page, module)).length).toBe(10);
-  const items = await itemsLeft(page, module);
+  await expect.poll(async () => (await readRemainingItems(page, module)).length).toBe(10);
+  const items = await readRemainingItems(page, module);
   const missed = items
     .filter(canBeMissed)
     .toSorted((one, other) => Number(!one.twin) - Number(!other.twin))
@@ -40,7 +40,7 @@ async function takeCheck(page: Page, module: string, mistakes = 0, isLast = fals
     await answerItem(page, item, !missed.includes(item), 'Think so');
     const changedFact = page.getByText('With one fact changed').locator('..');
     if (item.twin && missed.includes(item)) {
-      await expect(changedFact).toContainText(plainText(item.twin.answer));
+      await expect(changedFact).toContainText(markupToPlainText(item.twin.answer));
       await expectFocusOn(page, /Your answer: .+ The correct answer is: /);
     } else await expect(changedFact).toBeHidden();
     await expect(page.getByRole('img', { name: `${items.indexOf(item) + 1} answered` })).toBeVisible();
@@ -53,11 +53,11 @@ async function takeCheck(page: Page, module: string, mistakes = 0, isLast = fals
 
 const lettersOf = (text: string) => text.replaceAll(/\P{L}/gu, '');
 /** Enough of a question to recognize it on the screen. */
-const beginningOf = ({ prompt, text = prompt }: Item) => lettersOf(plainText(text)).slice(0, 20);
+const beginningOf = ({ prompt, text = prompt }: Item) => lettersOf(markupToPlainText(text)).slice(0, 20);
 
 /** Also looks the answer up, which must neither lose it nor ask the question again. */
 async function answerRight(page: Page, item: Item): Promise<void> {
-  await putTogether(page, item, true);
+  await enterResponse(page, item, true);
   await tap(page, 'Submit');
   await tap(page, 'See the lesson');
   await tap(page, /^Back to the (check|review)$/);
@@ -68,7 +68,7 @@ async function answerRight(page: Page, item: Item): Promise<void> {
 test('a senior tests out of two modules, skips a section, takes a note, finishes the course and prints the record', async ({
   page,
 }) => {
-  await installed(page);
+  await waitForInstall(page);
   await page.context().setOffline(true);
   await tap(page, 'Take the check first');
   await takeCheck(page, '5.1');
@@ -83,16 +83,16 @@ test('a senior tests out of two modules, skips a section, takes a note, finishes
   await expect(page.getByRole('link', { name: /^Check 5.1 Passed · 10 of 10 · plus 1 more check/ })).toBeVisible();
   await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', /learn\/5\.3\//);
   await tap(page, /new cards/);
-  await expect(openCard(page)).toBeVisible();
+  await expect(currentReviewCard(page)).toBeVisible();
 
   await open(page, '');
   await tap(page, /^Next section/);
-  await sectionIsOpen(page);
+  await waitForSection(page);
   await tap(page, 'Skip section');
   await page.locator('[data-summary] summary', { hasText: 'Go deeper' }).tap();
   await page.getByRole('textbox', { name: /Your answer/ }).fill('Our price cache lives for a minute.');
   await tap(page, 'Next section');
-  await expect(page).toHaveURL(new RegExp(`/${moduleContent('5.3').sections[1]!.id}/$`));
+  await expect(page).toHaveURL(new RegExp(`/${readModuleContent('5.3').sections[1]!.id}/$`));
   await tap(page, /^Go to step 2/);
   await tap(page, 'Bookmark this step');
   await expect(page.getByRole('textbox', { name: 'Your note' })).toBeFocused();
@@ -103,7 +103,7 @@ test('a senior tests out of two modules, skips a section, takes a note, finishes
   await open(page, 'search/?q=ingrid');
   await expect(page.getByText('Ask Ingrid about this')).toBeVisible();
 
-  for (const { id, items } of courseModules()) {
+  for (const { id, items } of readCourseModules()) {
     if (items === 0 || ['5.1', '5.2', '5.3'].includes(id)) continue;
     await open(page, `check/${id}/`);
     await takeCheck(page, id);
@@ -114,9 +114,9 @@ test('a senior tests out of two modules, skips a section, takes a note, finishes
     page.getByRole('main').getByText('You’ve passed every check, so the sections are optional for you.'),
   ).toBeInViewport();
   await expect(page.getByRole('list', { name: 'Key concepts' }).getByRole('link')).toHaveCount(
-    conceptPages().concepts.filter(({ isKey }) => isKey).length,
+    readConceptPages().concepts.filter(({ isKey }) => isKey).length,
   );
-  const { hook, quote, leadsTo } = trackFront().track;
+  const { hook, quote, leadsTo } = readTrackFront().track;
   const offers = heading(page, 'New to you').locator('..');
   const added = await offers.getByText('Added since you finished').count();
   await expect(offers.locator('a[href*="/learn/"]')).toHaveCount(Math.max(3, added));
@@ -145,7 +145,7 @@ test('somebody fails a check, works through the mistakes, meets them again next 
   const missed = await takeCheck(page, '5.1', 3);
   await expect(page.getByText('Your reading list')).toBeVisible();
   await tap(page, /^Read \d sections?$/);
-  await sectionIsOpen(page);
+  await waitForSection(page);
   await open(page, 'learn/5.1/');
   await expect(page.getByText(/^known\b/).first()).toBeVisible();
 
@@ -205,7 +205,7 @@ test('the list of misses keeps its place, names the idea of a twin, and leads to
     .tap();
   await tap(page, 'See the lesson');
   const [section, id] = teaches.split('#');
-  const step = stepNamed(moduleContent('5.2').sections.find((each) => each.id === section)?.steps, id!);
+  const step = findStepById(readModuleContent('5.2').sections.find((each) => each.id === section)?.steps, id!);
   await expect(page.locator(`[data-step][data-state] #${step?.id}`)).toBeVisible();
   await tap(page, 'Back to the check');
   await expect(page.getByText('Not quite.')).toBeVisible();

@@ -1,11 +1,11 @@
 /** The cards of the key concepts and the questions to ask, on a small phone. */
 import type { Page } from '@playwright/test';
-import { passedAll } from '#tools/screenshots/tab-scenes.ts';
+import { passAllChecks } from '#tools/screenshots/tab-scenes.ts';
 import { isPinned } from '#tests/support/pinned-course.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { conceptPages } from '../support/course.ts';
+import { readConceptPages } from '../support/course.ts';
 import { gradeCard } from '../support/learner.ts';
-import { restoreFinished } from '../support/studied-weeks.ts';
+import { restoreFinishedCourse } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -36,7 +36,7 @@ async function swipe(page: Page, across: number, down = 0) {
 test('each card fits the first screen, and the arrow key turns to the next', async ({ page }) => {
   await open(page, 'concepts/');
   await page.getByRole('link', { name: /Latency/ }).tap();
-  for (const { id, name, drawing } of conceptPages().concepts.filter(({ isKey }) => isKey)) {
+  for (const { id, name, drawing } of readConceptPages().concepts.filter(({ isKey }) => isKey)) {
     await expect(title(page)).toHaveText(name);
     await expect(title(page)).toBeFocused();
     if (isPinned(id)) {
@@ -78,7 +78,7 @@ test('a section, a review and a cram that the main button opens all lead back to
 });
 
 test('each question is in view at the ending of its section, and leads to its row', async ({ page }) => {
-  for (const { id, text } of conceptPages().questions.filter(({ section }) => section)) {
+  for (const { id, text } of readConceptPages().questions.filter(({ section }) => section)) {
     await open(page, `questions/#${id}`);
     await page
       .locator('details', { hasText: text })
@@ -103,13 +103,13 @@ test('after the last check, the record offers the closing section once, and that
   page,
   site,
 }) => {
-  await restoreFinished(page, site.url, passedAll);
+  await restoreFinishedCourse(page, site.url, passAllChecks);
   await open(page, 'you/finished/');
   await expect(page.locator('[data-foot] [data-primary]')).toHaveText('Done for today');
   await page.locator('[data-foot] a[href$="/six-questions-for-a-checkout/"]').tap();
   await expect(question(page)).toContainText('What if this call fails?');
   await page.getByRole('button', { name: 'Skip section' }).click();
-  await expect(page.getByRole('rowheader', { name: /\?$/ })).toHaveCount(conceptPages().questions.length);
+  await expect(page.getByRole('rowheader', { name: /\?$/ })).toHaveCount(readConceptPages().questions.length);
   await open(page, 'you/finished/');
   await expect(page.getByRole('heading', { name: 'You’ve finished the course' })).toBeVisible();
   await expect(mainButton(page)).toHaveText('Done');

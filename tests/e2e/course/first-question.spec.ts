@@ -1,33 +1,33 @@
 /** The question of the first visit behaves like a step. */
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { trackFront } from '../support/course.ts';
-import { firstAnswer } from '../support/first-question.ts';
+import { readTrackFront } from '../support/course.ts';
+import { firstQuestionOption } from '../support/first-question.ts';
 import { expectFocusOn } from '#tests/e2e/support/announcements.ts';
-import { stored } from '#tests/e2e/support/database.ts';
+import { dumpDatabase } from '#tests/e2e/support/database.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
 test('each wrong answer plays out beside its reason, and only the first try is logged', async ({ page }) => {
-  const { options } = trackFront().track.hook!;
+  const { options } = readTrackFront().track.hook!;
   const files: string[] = [];
   page.on('request', (request) => files.push(request.url()));
   await open(page, '');
   for (const [index, { isRight, why, drawing }] of options.entries()) {
     if (isRight) continue;
     await page.locator('[data-option] > button').nth(index).click();
-    await expectFocusOn(page, plainText(why));
+    await expectFocusOn(page, markupToPlainText(why));
     await expect(page.locator('[data-verdict]')).toBeInViewport({ ratio: 1 });
     await expect(page.getByRole('img', { name: drawing!.meaning })).toBeInViewport({ ratio: 1 });
     await expect(page.getByRole('button', { name: 'Show answer' })).toBeInViewport({ ratio: 1 });
     await expect(page.locator('[data-right=true], figure')).toHaveCount(0);
   }
   expect(files.filter((file) => /assets\/(lesson|pictures)/.test(file))).toEqual([]);
-  await firstAnswer(page, true).click();
-  await expectFocusOn(page, `Correct. ${plainText(options.find(({ isRight }) => isRight)!.why)}`);
+  await firstQuestionOption(page, true).click();
+  await expectFocusOn(page, `Correct. ${markupToPlainText(options.find(({ isRight }) => isRight)!.why)}`);
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
   await expect(page.locator('[data-verdict]')).toBeInViewport();
   await expect
-    .poll(async () => (await stored(page)).events)
+    .poll(async () => (await dumpDatabase(page)).events)
     .toMatchObject([{ prompt: 'hook', choice: options.find(({ isRight }) => !isRight)?.id, isRight: false }]);
 });

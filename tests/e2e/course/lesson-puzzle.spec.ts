@@ -1,9 +1,9 @@
 import { expect, open, test } from '../support/app-test.ts';
-import { flawsOfBoard } from '../support/board.ts';
-import { recallAll, savedEnding } from '../support/learner.ts';
+import { findBoardLayoutIssues } from '../support/board.ts';
+import { recallAll, sectionSavedIndicator } from '../support/learner.ts';
 import { openStep } from '../support/open-step.ts';
-import { button } from '../support/own-cards.ts';
-import { verdictOf } from '../support/steps.ts';
+import { buttonNamed } from '../support/own-cards.ts';
+import { stepVerdict } from '../support/steps.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -15,13 +15,13 @@ test('a learner gets the first board wrong, undoes that, and goes from the endin
   await message.dblclick();
   await expect(page.getByText('2 moves left.')).toBeVisible();
   await message.click();
-  await expect(verdictOf(page)).toBeFocused();
-  await button(page, 'Undo').click();
+  await expect(stepVerdict(page)).toBeFocused();
+  await buttonNamed(page, 'Undo').click();
   await page.getByText('Drop a message').click();
   await message.click();
-  await expect(verdictOf(page)).toContainText('Correct.');
+  await expect(stepVerdict(page)).toContainText('Correct.');
 
-  await button(page, 'Go to wrap-up').click();
+  await buttonNamed(page, 'Go to wrap-up').click();
   await recallAll(page);
   await page.getByText('Go deeper').click();
   const puzzle = page.locator('a[href*="/puzzles/charged-or-not/"]');
@@ -33,8 +33,8 @@ test('a learner gets the first board wrong, undoes that, and goes from the endin
 
 test('an ending shows its core puzzle without scrolling, and no button covers it', async ({ page }) => {
   await open(page, 'learn/5.1/slow-or-dead/');
-  await button(page, 'Skip section').click();
-  await expect(savedEnding(page)).toBeVisible();
+  await buttonNamed(page, 'Skip section').click();
+  await expect(sectionSavedIndicator(page)).toBeVisible();
   const puzzle = page.locator('a[href*="/puzzles/accuse-the-living/"]');
   for (const [width, height] of [
     [820, 1180],
@@ -45,7 +45,7 @@ test('an ending shows its core puzzle without scrolling, and no button covers it
     await expect(puzzle).toBeInViewport({ ratio: 1 });
     const findGap = async (): Promise<number> => {
       const tile = await puzzle.boundingBox();
-      const main = await savedEnding(page).boundingBox();
+      const main = await sectionSavedIndicator(page).boundingBox();
       return tile && main ? main.y - tile.y - tile.height : -1;
     };
     await expect.poll(findGap).toBeGreaterThan(0);
@@ -58,12 +58,12 @@ test('a waiting message keeps its place while the past grows, and the won board 
   await openStep(page, ({ id }) => id === 'number-each-lock');
   const message = (words: string) => page.locator('[data-makes]', { hasText: words });
   const place = await message('token 1').boundingBox();
-  expect(await flawsOfBoard(page)).toEqual([]);
+  expect(await findBoardLayoutIssues(page)).toEqual([]);
   await message('token 2').tap();
   await expect(message('token 2')).toHaveCount(0);
   expect(await message('token 1').boundingBox()).toEqual(place);
   await message('token 1').click();
-  await expect(verdictOf(page)).toBeInViewport({ ratio: 1 });
+  await expect(stepVerdict(page)).toBeInViewport({ ratio: 1 });
   await expect(page.locator('[data-board]')).toBeInViewport({ ratio: 0.99 });
   const gap = await page
     .locator('[data-board]')
@@ -77,8 +77,8 @@ test('a waiting message keeps its place while the past grows, and the won board 
 
 test('Undo stays in view when the words about a move make the step taller than the phone', async ({ page }) => {
   await open(page, 'learn/5.2/raft-elects-a-leader/');
-  await button(page, 'Go to step 3').click();
+  await buttonNamed(page, 'Go to step 3').click();
   await page.locator('[data-makes]').first().click();
   await expect(page.getByText('3 moves left.')).toBeVisible();
-  await expect(button(page, 'Undo')).toBeInViewport({ ratio: 1 });
+  await expect(buttonNamed(page, 'Undo')).toBeInViewport({ ratio: 1 });
 });

@@ -3,32 +3,32 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
-import { root } from '#tests/support/built-site.ts';
-import { press } from '#tools/screenshots/scene.ts';
-import { now, readCourse, studiedFor } from '#tools/screenshots/studied-weeks.ts';
-import { closedCourse } from '#tools/screenshots/tab-scenes.ts';
+import { repositoryRoot } from '#tests/support/built-site.ts';
+import { clickButton } from '#tools/screenshots/scene.ts';
+import { sceneTime, readSceneCourse, simulateSceneStudy } from '#tools/screenshots/studied-weeks.ts';
+import { finishCourse } from '#tools/screenshots/tab-scenes.ts';
 import { expect, open, started, test } from '../support/app-test.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
-import { openCard, readAnswer } from '../support/learner.ts';
-import { layoutFaults, playOutage } from '../support/outage.ts';
-import { keysOf, walk } from '../support/walk.ts';
+import { currentReviewCard, waitForReadingTime } from '../support/learner.ts';
+import { findOutageLayoutIssues, playOutage } from '../support/outage.ts';
+import { listContentKeys, tagWalkCases } from '../support/walk.ts';
 import { test as lookingTest } from '#tests/e2e/support/shared-tab-test.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
-const folder = `${root}/content/distributed-systems/outages`;
+const folder = `${repositoryRoot}/content/distributed-systems/outages`;
 const outages = readdirSync(folder).map((name): { id: string } =>
   JSON.parse(readFileSync(`${folder}/${name}`, 'utf8')),
 );
 
-for (const [{ id }, details] of walk(outages, keysOf)) {
+for (const [{ id }, details] of tagWalkCases(outages, listContentKeys)) {
   lookingTest(`every moment of ${id} fits a phone, and nothing in it overlaps`, details, async ({ page }) => {
     const faults: string[] = [];
     for (const width of [360, 320]) {
       await page.setViewportSize({ width, height: 740 });
       await open(page, `outages/${id}/?width=${width}`);
       await playOutage(page, async (state) => {
-        const found = await layoutFaults(page, { mayScroll: width < 360 });
+        const found = await findOutageLayoutIssues(page, { mayScroll: width < 360 });
         faults.push(...found.map((fault) => `${width} px, ${state}: ${fault}`));
       });
     }
@@ -41,14 +41,14 @@ for (const [{ id }, details] of walk(outages, keysOf)) {
 const offer = (page: Page) => page.getByRole('link', { name: /^This week’s real outage/ });
 
 async function openWeek(page: Page, week: number): Promise<string> {
-  await page.context().clock.setFixedTime(now.at + week * 7 * DAY_MS);
+  await page.context().clock.setFixedTime(sceneTime.at + week * 7 * DAY_MS);
   await open(page, '');
   return (await offer(page).getAttribute('href')) ?? '';
 }
 
 test('after the course, Today offers an outage, and the next one only in the next week', async ({ page, baseURL }) => {
-  const { backup } = await studiedFor(await readCourse(root), closedCourse);
-  await page.context().clock.setFixedTime(now.at);
+  const { backup } = await simulateSceneStudy(await readSceneCourse(repositoryRoot), finishCourse);
+  await page.context().clock.setFixedTime(sceneTime.at);
   await restoreBackup(page, baseURL ?? '', backup);
   const seen = await openWeek(page, 0);
   await offer(page).click();
@@ -65,7 +65,7 @@ test('after the course, Today offers an outage, and the next one only in the nex
 });
 
 test('an outage is heard step by step, and its card returns in the next review', async ({ page }) => {
-  await page.context().clock.setFixedTime(now.at);
+  await page.context().clock.setFixedTime(sceneTime.at);
   await open(page, 'design/incidents/');
   await page.getByRole('link', { name: /^Zalando, 2019/ }).click();
   await expect(page.getByText('You are on call')).toBeVisible();
@@ -80,36 +80,36 @@ test('an outage is heard step by step, and its card returns in the next review',
   await expect(page.locator('[data-diagram]')).toBeInViewport({ ratio: 0.99 });
   await page.getByRole('button', { name: /^Too many lookups/ }).click();
   await expectAnnounced(page, 'This is the answer. CoreDNS dies');
-  await press(page, 'Next');
+  await clickButton(page, 'Next');
   await expectFocusOn(page, 'What do you do now?');
   await page.getByRole('button', { name: /more memory/ }).click();
   await expectFocusOn(page, 'Correct.');
   await expect(page.getByRole('img', { name: /CoreDNS: responds/ })).toBeVisible();
   for (const words of ['returned a 404', 'ran out of memory', '2,000', 'Retries multiply', 'no alerts fire']) {
-    await press(page, 'Next');
+    await clickButton(page, 'Next');
     await expectFocusOn(page, words);
   }
-  await press(page, 'Show answer');
+  await clickButton(page, 'Show answer');
   // A card that was turned on another day is asked again.
-  await page.context().clock.setFixedTime(now.at + DAY_MS);
+  await page.context().clock.setFixedTime(sceneTime.at + DAY_MS);
   await page.reload();
   await started(page);
-  await press(page, 'Show answer');
+  await clickButton(page, 'Show answer');
   await expectFocusOn(page, 'One that runs outside the cluster.');
-  await readAnswer(page);
-  await press(page, 'Missed it');
+  await waitForReadingTime(page);
+  await clickButton(page, 'Missed it');
   await expectFocusOn(page, 'This card will come back in your reviews.');
-  await press(page, 'Next');
+  await clickButton(page, 'Next');
   await page.getByRole('link', { name: /^See the lesson:/ }).click();
   await expect(page).toHaveURL(/when-retries-make-it-worse/);
   await page.goBack();
-  await press(page, 'Back');
+  await clickButton(page, 'Back');
   await expect(page.getByText('This card will come back in your reviews.')).toBeVisible();
 
-  await page.context().clock.setFixedTime(now.at + 2 * DAY_MS);
+  await page.context().clock.setFixedTime(sceneTime.at + 2 * DAY_MS);
   await open(page, 'review/');
-  await expect(openCard(page)).toContainText('no alerts fire');
-  await press(page, 'Show answer');
+  await expect(currentReviewCard(page)).toContainText('no alerts fire');
+  await clickButton(page, 'Show answer');
   await page.getByRole('link', { name: 'See the lesson' }).click();
   await expect(page.getByText(/^Retries multiply the load/)).toBeInViewport();
 });
@@ -120,7 +120,7 @@ test('a released address of a replay leads to its source, its model, and a link 
 }) => {
   await open(page, 'design/incidents/twilio-2013/#source-twilio-2013');
   await expect(page.getByText(/Billing Incident Post-Mortem/)).toBeInViewport();
-  await press(page, 'Send this to a colleague');
+  await clickButton(page, 'Send this to a colleague');
   const link = (await page.getByRole('dialog').getByText(/^http/).textContent()) ?? '';
   expect(link).toMatch(/\/outages\/twilio-2013\/$/);
   const colleague = await browser.newPage();
@@ -131,7 +131,7 @@ test('a released address of a replay leads to its source, its model, and a link 
 
   await page.getByText('Try it in a design model').click();
   await page.getByRole('link', { name: 'Open this configuration in the model' }).click();
-  await press(page, 'Change settings');
+  await clickButton(page, 'Change settings');
   await expect(page.getByLabel('Persistence')).toHaveValue('none');
   await page.locator('summary', { hasText: 'Real outages' }).click();
   await expect(page.getByRole('link', { name: /^Twilio, 2013/ })).toBeVisible();

@@ -1,19 +1,19 @@
 /** Runs that were recorded on real servers reach the device after the core course, and can then be read offline. */
 import type { Locator } from '@playwright/test';
-import { siteBytes } from '#build/site-bytes.ts';
+import { measureSiteBytes } from '#build/site-bytes.ts';
 import { thisVersion } from '../support/builds.ts';
-import { expect, installed, open, test } from '../support/app-test.ts';
-import { optionalFiles } from '../support/optional-files.ts';
+import { expect, waitForInstall, open, test } from '../support/app-test.ts';
+import { listCachedOptionalFiles } from '../support/optional-files.ts';
 
 test('the recorded runs are downloaded after the core course, and open offline', async ({ page, context }) => {
-  const expected = siteBytes(thisVersion.outDir)
+  const expected = measureSiteBytes(thisVersion.outDir)
     .optional.map(({ file }) => file)
     .filter((file) => file !== 'fallbacks.js');
   const asked: string[] = [];
   context.on('request', (request) => asked.push(new URL(request.url()).pathname.slice(1)));
   await open(page, '');
-  await installed(page);
-  await expect.poll(() => optionalFiles(page)).toEqual(expected);
+  await waitForInstall(page);
+  await expect.poll(() => listCachedOptionalFiles(page)).toEqual(expected);
   const optional = asked.filter((path) => expected.includes(path));
   expect(optional.toSorted()).toEqual(expected.toSorted());
   const lastOfCore = asked.findLastIndex((path) => /^(assets|content)\//.test(path) && !expected.includes(path));

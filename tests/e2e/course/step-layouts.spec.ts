@@ -3,9 +3,9 @@ import type { Page } from '@playwright/test';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import type { Step } from '#content/lessons/step.ts';
 import { expect, open } from '../support/app-test.ts';
-import { sectionIsOpen } from '../support/learner.ts';
-import { findStep, goToStep, usedActions } from '../support/open-step.ts';
-import { stepIsReady } from '../support/steps.ts';
+import { waitForSection } from '../support/learner.ts';
+import { findStep, goToStep, listUsedActions } from '../support/open-step.ts';
+import { waitForStepReady } from '../support/steps.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
@@ -40,15 +40,15 @@ const kindOf = ({ ask }: Step) => ask?.kind ?? 'read';
 
 async function goTo(page: Page, section: Lesson, at: number): Promise<void> {
   await goToStep(page, section, at);
-  await stepIsReady(page, section.steps[at]!);
+  await waitForStepReady(page, section.steps[at]!);
   await expect(page.locator('[data-opens-step]')).toBeVisible();
 }
 
-for (const kind of ['read', ...usedActions()]) {
+for (const kind of ['read', ...listUsedActions()]) {
   test(`a step of the kind “${kind}” forces no layout`, async ({ page }) => {
     const { path, section, at } = findStep((step, index) => index > 0 && kindOf(step) === kind);
     await open(page, path);
-    await sectionIsOpen(page);
+    await waitForSection(page);
     // A reader finds the code of a step prepared, but this first jump may have to load it.
     await goTo(page, section, at);
     await expect(page.locator('main :focus')).toBeAttached();

@@ -1,20 +1,28 @@
 /** Walks through every step of the course on a small phone, and looks at each on a tablet and a small laptop too. */
 import type { Locator, Page } from '@playwright/test';
-import { actionOf } from '#authoring/actions.ts';
-import { rulesOf } from '#content/actions/actions.ts';
-import { plainText } from '#content/text/markup.ts';
+import { getActionAuthoring } from '#authoring/actions.ts';
+import { getActionRules } from '#content/actions/actions.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import type { Step } from '#content/lessons/step.ts';
-import { optionsOfAsk } from '#tests/support/step-options.ts';
+import { listAskOptions } from '#tests/support/step-options.ts';
 import { expect, open } from '../support/app-test.ts';
-import { flawsOfFrame, LAPTOP, TABLET } from '#tests/e2e/support/wide-layout.ts';
-import { atStep, sectionIsOpen } from '../support/learner.ts';
-import { coreSection, goToStep, hasThreeOptions, openStep, sectionsInSteps } from '../support/open-step.ts';
-import { answerStep, awaitedIn, enterAnswer, flawsOfStep, stepIsReady, tryAgain, verdictOf } from '../support/steps.ts';
-import { overflow, resize } from '../support/overflow.ts';
-import { walk } from '../support/walk.ts';
+import { findWideLayoutIssues, LAPTOP_VIEWPORT, TABLET_VIEWPORT } from '#tests/e2e/support/wide-layout.ts';
+import { waitForStep, waitForSection } from '../support/learner.ts';
+import { readCoreSection, goToStep, hasThreeOptions, openStep, readStepSections } from '../support/open-step.ts';
+import {
+  answerStep,
+  findAwaitedElement,
+  enterAnswer,
+  findStepLayoutIssues,
+  waitForStepReady,
+  retryStep,
+  stepVerdict,
+} from '../support/steps.ts';
+import { findHorizontalOverflow, resizeViewport } from '../support/overflow.ts';
+import { tagWalkCases } from '../support/walk.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
-import { button } from '../support/own-cards.ts';
+import { buttonNamed } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
@@ -32,9 +40,11 @@ const isUncovered = (verdict: Locator): Promise<boolean> =>
 const lettersOf = (text: string): string => text.replaceAll(/[^\p{L}\p{N}]/gu, '');
 
 async function expectVerdict(page: Page, text: string, name: string): Promise<void> {
-  const verdict = verdictOf(page);
+  const verdict = stepVerdict(page);
   // The inner text leaves out the folded meaning of a term.
-  await expect.poll(async () => lettersOf(await verdict.innerText()), name).toContain(lettersOf(plainText(text)));
+  await expect
+    .poll(async () => lettersOf(await verdict.innerText()), name)
+    .toContain(lettersOf(markupToPlainText(text)));
   await expect(verdict, name).toBeFocused();
   await expect.poll(() => isUncovered(verdict), `${name}: the reason is in view`).toBe(true);
   await expect(page.locator('[data-opens-step]'), `${name}: the story stays`).toBeVisible();
@@ -42,45 +52,46 @@ async function expectVerdict(page: Page, text: string, name: string): Promise<vo
   expect.soft(await flawsButHeight(page), name).toEqual([]);
 }
 
-const flawsButHeight = async (page: Page) => (await flawsOfStep(page)).filter((flaw) => !flaw.endsWith('too tall'));
+const flawsButHeight = async (page: Page) =>
+  (await findStepLayoutIssues(page)).filter((flaw) => !flaw.endsWith('too tall'));
 
 async function expectToFitLargeScreens(page: Page, name: string): Promise<void> {
-  for (const { width, height } of [TABLET, LAPTOP]) {
-    await resize(page, width, height);
+  for (const { width, height } of [TABLET_VIEWPORT, LAPTOP_VIEWPORT]) {
+    await resizeViewport(page, width, height);
     expect
-      .soft([...(await flawsButHeight(page)), ...(await flawsOfFrame(page))], `${name}, at ${width} px`)
+      .soft([...(await flawsButHeight(page)), ...(await findWideLayoutIssues(page))], `${name}, at ${width} px`)
       .toEqual([]);
   }
-  await resize(page, 360, 740);
+  await resizeViewport(page, 360, 740);
 }
 
 async function expectToFitNarrowest(page: Page, name: string): Promise<void> {
-  await resize(page, 320, 568);
-  expect.soft(await overflow(page), `${name}, at 320 px`).toEqual([]);
-  await resize(page, 360, 740);
+  await resizeViewport(page, 320, 568);
+  expect.soft(await findHorizontalOverflow(page), `${name}, at 320 px`).toEqual([]);
+  await resizeViewport(page, 360, 740);
 }
 
 async function walkThrough(page: Page, steps: readonly Step[]): Promise<void> {
   for (const step of steps) {
     const { id, ask, why = '' } = step;
-    await stepIsReady(page, step);
-    expect.soft(await flawsOfStep(page), `${id}, before its answer`).toEqual([]);
-    const awaited = awaitedIn(page, step);
+    await waitForStepReady(page, step);
+    expect.soft(await findStepLayoutIssues(page), `${id}, before its answer`).toEqual([]);
+    const awaited = findAwaitedElement(page, step);
     if (awaited) await expect(awaited).toBeInViewport({ ratio: 1 });
     await expectToFitNarrowest(page, `${id}, before its answer`);
-    const marking = ask && rulesOf(ask).marking;
-    const wrongAnswers = (ask && actionOf(ask).wrongAnswers?.(ask)) ?? [];
+    const marking = ask && getActionRules(ask).marking;
+    const wrongAnswers = (ask && getActionAuthoring(ask).wrongAnswers?.(ask)) ?? [];
     for (const wrong of wrongAnswers) {
       await enterAnswer(page, ask!, wrong);
       await expectVerdict(page, marking!.mistake(ask!, wrong).why!, `${id}, after ${marking!.toLog(wrong)}`);
       if (wrong === wrongAnswers[0]) await expectToFitNarrowest(page, `${id}, after a miss`);
-      await tryAgain(page, ask!);
+      await retryStep(page, ask!);
     }
     await answerStep(page, step, true);
     if (marking) await expectVerdict(page, why, `${id}, after the right answer`);
     await expectToFitNarrowest(page, `${id}, after the right answer`);
     await expectToFitLargeScreens(page, id);
-    await button(page, 'Next').click();
+    await buttonNamed(page, 'Next').click();
   }
 }
 
@@ -91,12 +102,12 @@ async function walkThroughSection(page: Page, section: Lesson): Promise<void> {
   const { module, id, steps, mainSteps } = section;
   await open(page, `learn/${module}/${id}/`);
   await walkThrough(page, steps.slice(0, mainSteps));
-  await button(page, 'Show answer').click();
+  await buttonNamed(page, 'Show answer').click();
   await expectToFitNarrowest(page, 'the first card');
   if (steps.length > mainSteps) await goToStep(page, section, mainSteps);
   await walkThrough(page, steps.slice(mainSteps));
   await open(page, `learn/${module}/${id}/summary/`);
-  const flawsOfSummary = longSummaries.has(id) ? flawsButHeight : flawsOfStep;
+  const flawsOfSummary = longSummaries.has(id) ? flawsButHeight : findStepLayoutIssues;
   expect.soft(await flawsOfSummary(page), 'the summary').toEqual([]);
   await expectToFitNarrowest(page, 'the summary');
   await expectToFitLargeScreens(page, 'the summary');
@@ -108,7 +119,7 @@ const kindsOf = ({ ask, picture }: Step): readonly string[] => [
   picture?.kind ?? 'no picture of its own',
 ];
 
-for (const [section, details] of walk(sectionsInSteps(), ({ steps }) => steps.flatMap(kindsOf))) {
+for (const [section, details] of tagWalkCases(readStepSections(), ({ steps }) => steps.flatMap(kindsOf))) {
   test(
     `every step of ${section.id} fits, and shows the reason for each wrong answer and for the right one`,
     details,
@@ -129,15 +140,15 @@ test('the parts of a picture stay where they are while a mistake and the answer 
   await expect(page.getByRole('table')).toHaveAccessibleName(/two values have won/);
   expect(await boxes()).toEqual(before);
   await page.getByRole('button', { name: /^db2/ }).click();
-  await expect(verdictOf(page)).toContainText('Correct.');
+  await expect(stepVerdict(page)).toContainText('Correct.');
   expect(await boxes()).toEqual(before);
 });
 
 test('a double tap on a wrong option chooses no second one, although the options move', async ({ page }) => {
   const { ask } = await openStep(page, hasThreeOptions);
   const options = page.locator('[data-option]');
-  await options.nth(optionsOfAsk(ask!).findIndex(({ isRight }) => !isRight)).dblclick();
-  await expect(verdictOf(page)).toHaveAttribute('data-verdict', 'false');
+  await options.nth(listAskOptions(ask!).findIndex(({ isRight }) => !isRight)).dblclick();
+  await expect(stepVerdict(page)).toHaveAttribute('data-verdict', 'false');
   await expect(options.and(page.locator('[data-right]'))).toHaveCount(1);
 });
 
@@ -147,10 +158,10 @@ test('an answer that makes the step a little too tall scrolls the header away as
   await answerStep(page, step, true);
   const height = await page.evaluate(() => document.documentElement.scrollHeight);
   await page.setViewportSize({ width: 360, height: height - 25 });
-  await button(page, 'Ask me again').click();
+  await buttonNamed(page, 'Ask me again').click();
   await answerStep(page, step, true);
   await expect(page.locator('main header')).not.toBeInViewport({ ratio: 0.05 });
-  await expect(button(page, 'Next')).toBeInViewport({ ratio: 1 });
+  await expect(buttonNamed(page, 'Next')).toBeInViewport({ ratio: 1 });
 });
 
 test('a tap on the note beside a node chooses that node', async ({ page }) => {
@@ -158,7 +169,7 @@ test('a tap on the note beside a node chooses that node', async ({ page }) => {
   const { x, y, width, height } = (await picture(page).getByText('“out of stock”').boundingBox())!;
   // The node's own button is narrower than its note.
   await page.touchscreen.tap(x + width * 0.1, y + height / 2);
-  await expect(verdictOf(page)).toContainText('Correct.');
+  await expect(stepVerdict(page)).toContainText('Correct.');
 });
 
 test('on the smallest phone with the largest text, a tall picture stays in view with the verdict on a miss', async ({
@@ -169,7 +180,7 @@ test('on the smallest phone with the largest text, a tall picture stays in view 
   await page.evaluate(() => (document.documentElement.dataset['text'] = 'larger'));
   await expect(page.locator('[data-step] > [data-scrolls]'), 'the picture is too tall to be pinned').toBeAttached();
   await answerStep(page, step, false);
-  await expect(verdictOf(page)).toBeInViewport();
+  await expect(stepVerdict(page)).toBeInViewport();
   await expect(picture(page)).toBeInViewport({ ratio: 0.3 });
 });
 
@@ -186,9 +197,9 @@ const smallestLetters = (page: Page): Promise<number> =>
 
 for (const path of ['5.1/slow-or-dead', '5.2/paxos-in-two-phases', '5.2/what-counts-as-committed']) {
   test(`the words in the pictures of ${path} have 13 px on small phones, and grow with the text`, async ({ page }) => {
-    const section = coreSection(path.slice(4));
+    const section = readCoreSection(path.slice(4));
     await open(page, `learn/${path}/`);
-    await sectionIsOpen(page);
+    await waitForSection(page);
     for (const [width, text, leastPx] of [
       [360, 'usual', 13],
       [320, 'usual', 13],
@@ -199,12 +210,12 @@ for (const path of ['5.1/slow-or-dead', '5.2/paxos-in-two-phases', '5.2/what-cou
       for (const [index, step] of section.steps.entries()) {
         if (!step.picture) continue;
         await goToStep(page, section, index);
-        await stepIsReady(page, step);
+        await waitForStepReady(page, step);
         const name = `${step.id} at ${width} px with ${text} text`;
         await expect.poll(() => smallestLetters(page), name).toBeGreaterThanOrEqual(leastPx);
         expect
           .soft(
-            (await flawsOfStep(page)).filter((flaw) => !flaw.endsWith('too tall')),
+            (await findStepLayoutIssues(page)).filter((flaw) => !flaw.endsWith('too tall')),
             name,
           )
           .toEqual([]);
@@ -257,7 +268,7 @@ for (const [width, height, text] of [
     await openStep(page, hasTimeouts);
     await page.evaluate((size) => (document.documentElement.dataset['text'] = size), text);
     const dial = page.getByRole('radiogroup');
-    const check = button(page, 'Submit');
+    const check = buttonNamed(page, 'Submit');
     const dialBox = (await dial.boundingBox())!;
     const checkBox = (await check.boundingBox())!;
     expect(checkBox.y).toBeGreaterThanOrEqual(dialBox.y + dialBox.height);
@@ -270,7 +281,7 @@ test('on a step that has to scroll, no button covers the options', async ({ page
   await page.setViewportSize({ width: 740, height: 360 });
   await openStep(page, hasThreeOptions);
   const options = await page.getByRole('group', { name: 'Your answer' }).boundingBox();
-  const aside = await button(page, 'Show answer').boundingBox();
+  const aside = await buttonNamed(page, 'Show answer').boundingBox();
   expect(aside!.y).toBeGreaterThanOrEqual(options!.y + options!.height);
 });
 
@@ -282,11 +293,11 @@ test('moves are made on the stage by touch, and a miss is told where it went wro
     await expect(page.getByText(`${left} left.`)).toBeVisible();
   }
   await timers.first().tap();
-  await expect(verdictOf(page)).toContainText('Your last move left you too few moves');
-  await button(page, 'Undo').click();
+  await expect(stepVerdict(page)).toContainText('Your last move left you too few moves');
+  await buttonNamed(page, 'Undo').click();
   await expect(page.getByRole('article').getByText('2 moves left.')).toBeVisible();
   await expect(page.locator('main :focus')).toBeAttached();
-  await button(page, 'Show answer').click();
+  await buttonNamed(page, 'Show answer').click();
   await expect(page.getByText(/becomes leader in term 2/).first()).toBeVisible();
 });
 
@@ -302,7 +313,7 @@ test('on a laptop, the picture stands beside the words', async ({ page }) => {
 
 test('a step on retries leads to the storm once it is answered, and Back returns to it', async ({ page }) => {
   await openStep(page, ({ id }) => id === 'budget-must-fit');
-  await button(page, 'Show answer').click();
+  await buttonNamed(page, 'Show answer').click();
   await page.getByRole('link', { name: 'The storm that feeds itself' }).last().click();
   await expect(page).toHaveURL(/the-storm-that-feeds-itself\/$/);
   await expect(page.locator('#ten-seconds-of-stall')).toBeVisible();
@@ -319,10 +330,10 @@ test('a link to a paragraph on overload opens the step that has taken it over', 
 test('on a laptop, a step that fits does not make the page scroll', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await open(page, 'learn/5.1/two-machines-is-enough/');
-  await atStep(page, 1);
+  await waitForStep(page, 1);
   const height = () => page.evaluate(() => document.documentElement.scrollHeight);
   expect(await height()).toBe(800);
-  await button(page, 'Show answer').click();
-  await expect(button(page, 'Next')).toBeVisible();
+  await buttonNamed(page, 'Show answer').click();
+  await expect(buttonNamed(page, 'Next')).toBeVisible();
   expect(await height()).toBe(800);
 });

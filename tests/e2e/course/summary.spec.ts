@@ -1,10 +1,10 @@
 /** The ending of a section, and its summary for somebody who has never opened the app. */
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { moduleContent } from '../support/course.ts';
-import { atStep } from '../support/learner.ts';
-import { button } from '../support/own-cards.ts';
-import { stored } from '#tests/e2e/support/database.ts';
+import { readModuleContent } from '../support/course.ts';
+import { waitForStep } from '../support/learner.ts';
+import { buttonNamed } from '../support/own-cards.ts';
+import { dumpDatabase } from '#tests/e2e/support/database.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -12,10 +12,10 @@ test('a shared summary is there before the app, stores nothing, and leads into t
   page,
   browser,
 }) => {
-  const { id, takeaway = '' } = moduleContent('5.1').sections.find(({ summary }) => summary)!;
+  const { id, takeaway = '' } = readModuleContent('5.1').sections.find(({ summary }) => summary)!;
   await open(page, `learn/5.1/${id}/`);
-  await button(page, 'Skip section').click();
-  await button(page, 'Share').click();
+  await buttonNamed(page, 'Skip section').click();
+  await buttonNamed(page, 'Share').click();
   const link = (await page.getByRole('dialog').getByText(/^http/).textContent()) ?? '';
   const colleague = await browser.newPage();
   const html = await (await colleague.request.get(link)).text();
@@ -23,14 +23,14 @@ test('a shared summary is there before the app, stores nothing, and leads into t
     const { head, body } = new DOMParser().parseFromString(text, 'text/html');
     return [head.querySelector('[name=description]')?.getAttribute('content'), body.querySelector('h1')?.textContent];
   }, html);
-  expect(prerendered).toEqual([plainText(takeaway), plainText(takeaway)]);
+  expect(prerendered).toEqual([markupToPlainText(takeaway), markupToPlainText(takeaway)]);
   // Earlier releases have shared this address.
   await open(colleague, link.replace('summary/', '#summary'));
   await expect(colleague).toHaveURL(link);
-  await expect(colleague.getByRole('heading', { level: 1, name: plainText(takeaway) })).toBeVisible();
-  expect((await stored(colleague)).events).toEqual([]);
+  await expect(colleague.getByRole('heading', { level: 1, name: markupToPlainText(takeaway) })).toBeVisible();
+  expect((await dumpDatabase(colleague)).events).toEqual([]);
   await colleague.getByRole('link', { name: 'Open the lesson' }).click();
-  await atStep(colleague, 1);
+  await waitForStep(colleague, 1);
   await expect(colleague.locator('[data-verdict]')).toHaveCount(0);
   await colleague.close();
 });

@@ -1,7 +1,7 @@
 /** The design tool compares set-ups, and never says how to operate a server. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { press } from '#tools/screenshots/scene.ts';
+import { clickButton } from '#tools/screenshots/scene.ts';
 import { expect, open, test } from '../support/app-test.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
@@ -10,10 +10,10 @@ const PRESCRIPTION =
   /would help first|do not recommend|only after the failover|Promote the standby|before every promotion/i;
 
 async function exportedReview(page: Page): Promise<string> {
-  await press(page, 'Add to a review');
-  await press(page, 'A new review');
+  await clickButton(page, 'Add to a review');
+  await clickButton(page, 'A new review');
   await page.getByRole('link', { name: 'Open the review' }).tap();
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Export as Markdown')]);
+  const [download] = await Promise.all([page.waitForEvent('download'), clickButton(page, 'Export as Markdown')]);
   return readFile(await download.path(), 'utf8');
 }
 
@@ -21,10 +21,10 @@ test('Redis is compared with another placement, with what differs, its price, it
   page,
 }) => {
   await open(page, 'design/redis/');
-  await press(page, 'Show the answers');
+  await clickButton(page, 'Show the answers');
   const zones = page.getByRole('group', { name: /^Every server in [^+]*$/ });
   await expect(zones).toBeVisible();
-  await press(page, 'Compare');
+  await clickButton(page, 'Compare');
   await expect(page.getByRole('heading', { name: 'Compare' })).toBeFocused();
   await expect(zones.getByRole('list', { name: 'What changes' })).toHaveText(/All in one zone →.*three zones/);
   await expect(zones.getByRole('img')).toHaveAccessibleName(/^The alternative: .*Zone 3/);
@@ -33,7 +33,7 @@ test('Redis is compared with another placement, with what differs, its price, it
   await expect(zones.locator('ol, pre')).toHaveCount(0);
   await zones.getByRole('button', { name: 'Test this configuration' }).tap();
   await expect(page).toHaveURL(/zones=1%2B1%2B1.*restart=automatic/);
-  await press(page, 'Undo the change');
+  await clickButton(page, 'Undo the change');
   await expect(page).toHaveURL(/zones=3&/);
 });
 

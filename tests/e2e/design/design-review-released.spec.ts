@@ -2,10 +2,10 @@
 import { readFile } from 'node:fs/promises';
 import type { Browser, Page } from '@playwright/test';
 import { restoreBackup } from '#tests/support/browser.ts';
-import { press } from '#tools/screenshots/scene.ts';
+import { clickButton } from '#tools/screenshots/scene.ts';
 import {
   DECKS_RELEASE,
-  lacksHistory,
+  isGitHistoryMissing,
   LAST_RELEASE,
   LEVELS_RELEASE,
   STEPS_RELEASE,
@@ -13,11 +13,11 @@ import {
 import { expect, firstMorning, open, test } from '../support/app-test.ts';
 import { decksRelease, lastRelease, levelsRelease, stepsRelease, thisVersion } from '../support/builds.ts';
 import { serveReplaceable } from '../support/replaceable-site.ts';
-import { stored } from '#tests/e2e/support/database.ts';
-import { olderReleases } from '../support/release-tags.ts';
+import { dumpDatabase } from '#tests/e2e/support/database.ts';
+import { olderReleasesTag } from '../support/release-tags.ts';
 
 test.skip(
-  lacksHistory(LAST_RELEASE, LEVELS_RELEASE, DECKS_RELEASE, STEPS_RELEASE),
+  isGitHistoryMissing(LAST_RELEASE, LEVELS_RELEASE, DECKS_RELEASE, STEPS_RELEASE),
   'The history has no earlier release to build.',
 );
 test.use({ serviceWorkers: 'block' });
@@ -27,8 +27,8 @@ const TYPED = `Our runbook says “${WITHDRAWN}”.`;
 
 async function addToReview(page: Page, setUp: string, review: string): Promise<void> {
   await open(page, setUp);
-  await press(page, 'Add to a review');
-  await press(page, review);
+  await clickButton(page, 'Add to a review');
+  await clickButton(page, review);
   await page.getByRole('link', { name: 'Open the review' }).click();
 }
 
@@ -39,13 +39,13 @@ async function acceptFirstRisk(page: Page): Promise<string> {
 }
 
 async function exported(page: Page): Promise<string> {
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Export as Markdown')]);
+  const [download] = await Promise.all([page.waitForEvent('download'), clickButton(page, 'Export as Markdown')]);
   return readFile(await download.path(), 'utf8');
 }
 
 /** An old release may reject a database that this version has upgraded, so it gets the open review from a backup. */
 async function onAnotherDevice(page: Page, browser: Browser, siteUrl: string): Promise<Page> {
-  const { events } = await stored(page);
+  const { events } = await dumpDatabase(page);
   const header = {
     format: 'quorum-backup',
     version: 1,
@@ -62,7 +62,7 @@ async function onAnotherDevice(page: Page, browser: Browser, siteUrl: string): P
 for (const release of [lastRelease, levelsRelease]) {
   test(
     `a review keeps its answers, ticks and accepted risks, from ${release.id} and back`,
-    release === lastRelease ? {} : olderReleases,
+    release === lastRelease ? {} : olderReleasesTag,
     async ({ page, browser }) => {
       const site = await serveReplaceable(release);
       await addToReview(page, `${site.url}design/retry/#v=1`, 'A new review');
@@ -75,7 +75,9 @@ for (const release of [lastRelease, levelsRelease]) {
         .check();
       await page.getByLabel('Ruled out').nth(1).check();
       await page.getByLabel('Accept').first().check();
-      await expect.poll(async () => JSON.stringify(await stored(page))).toMatch(/^(?=.*Our runbook)(?=.*"Accepted")/);
+      await expect
+        .poll(async () => JSON.stringify(await dumpDatabase(page)))
+        .toMatch(/^(?=.*Our runbook)(?=.*"Accepted")/);
       const expectReview = async (device: Page, accepted: number) => {
         await expect(device.getByRole('heading', { name: `open risks, ${accepted} accepted` })).toBeVisible();
         await expect(device.getByText('Answered · 1 trap applies · 1 trap to check')).toBeVisible();
@@ -101,7 +103,7 @@ for (const release of [lastRelease, levelsRelease]) {
 
 test(
   'a review keeps its answers, ticks and accepted risks, from 1.5.0 and back',
-  olderReleases,
+  olderReleasesTag,
   async ({ page, browser }) => {
     const site = await serveReplaceable(decksRelease);
     await addToReview(page, `${site.url}design/retry/#v=1`, 'A new review');
@@ -147,7 +149,7 @@ test(
 
 test(
   'a saved review loses only its withdrawn advice, and the old release reads what this one adds',
-  olderReleases,
+  olderReleasesTag,
   async ({ page, browser }) => {
     const site = await serveReplaceable(stepsRelease);
     await addToReview(page, `${site.url}design/redis/#v=1`, 'A new review');
@@ -155,7 +157,9 @@ test(
     await page.getByRole('textbox', { name: /^1\./ }).fill(TYPED);
     const accepted = await acceptFirstRisk(page);
     await expect(page.getByText(`What helps: “${WITHDRAWN}”`).first()).toBeVisible();
-    await expect.poll(async () => JSON.stringify(await stored(page))).toMatch(/^(?=.*Our runbook)(?=.*"Accepted")/);
+    await expect
+      .poll(async () => JSON.stringify(await dumpDatabase(page)))
+      .toMatch(/^(?=.*Our runbook)(?=.*"Accepted")/);
 
     await site.replace(thisVersion);
     await page.reload();
@@ -167,7 +171,7 @@ test(
     expect(text).toContain(TYPED);
     expect(text.replace(TYPED, '')).not.toMatch(/Restart a crashed master only|hold it back only/);
     expect(text).toMatch(/could lose data.*Give every server a zone of its own/s);
-    expect(JSON.stringify(await stored(page))).toContain('hold it back only if that file is missing');
+    expect(JSON.stringify(await dumpDatabase(page))).toContain('hold it back only if that file is missing');
 
     await addToReview(page, `${site.url}design/etcd/#v=1`, 'Sessions');
     await expect(page.getByRole('region', { name: 'Risks' })).toContainText('etcd · Loss');

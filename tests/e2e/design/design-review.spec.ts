@@ -1,7 +1,7 @@
 /** An engineer believes that retries are safe, and gets a list of open risks for the design document. */
 import { readFile } from 'node:fs/promises';
 import { expect, open, test } from '../support/app-test.ts';
-import { conceptPages } from '../support/course.ts';
+import { readConceptPages } from '../support/course.ts';
 import { expectFocusOn } from '#tests/e2e/support/announcements.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
@@ -11,7 +11,7 @@ test('the six questions and their reasons fit on the first screen of a phone', a
   const sixth = page.locator('#table summary').nth(5);
   const last = await sixth.boundingBox();
   const tabs = await page.getByRole('navigation', { name: 'Main' }).boundingBox();
-  await expect(page.locator('#table h2')).toHaveCount(conceptPages().questions.length);
+  await expect(page.locator('#table h2')).toHaveCount(readConceptPages().questions.length);
   expect((last?.y ?? Infinity) + (last?.height ?? 0)).toBeLessThanOrEqual(tabs?.y ?? 0);
   await sixth.tap();
   await expect(page.getByRole('heading', { name: 'For example' })).toBeInViewport();

@@ -1,6 +1,6 @@
 /** An engineer steps through the runs that the design tool has found. */
-import { watchToEnd } from '#tools/screenshots/design-scenes.ts';
-import { press } from '#tools/screenshots/scene.ts';
+import { stepThroughFinding } from '#tools/screenshots/design-scenes.ts';
+import { clickButton } from '#tools/screenshots/scene.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
 
@@ -8,17 +8,17 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 360, 
 
 test('a run links to the runs with other faults, which start from their first step', async ({ page }) => {
   await open(page, 'design/redis/run/?question=lostWrite');
-  await watchToEnd(page);
-  await press(page, 'Other faults');
+  await stepThroughFinding(page);
+  await clickButton(page, 'Other faults');
   await expect(page.getByRole('link', { name: 'With a lost disk' })).toBeVisible();
   await expect(page.getByRole('link', { name: 'With a crash' })).toHaveCount(0);
   await page.getByRole('link', { name: 'With a lost zone' }).click();
   await expectAnnounced(page, /lost zone.*The shortest run has/);
   await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
-  await watchToEnd(page);
+  await stepThroughFinding(page);
   await expectAnnounced(page, /Zone 1 is lost/);
   await page.goBack();
-  await press(page, 'Other faults');
+  await clickButton(page, 'Other faults');
   await expect(page.getByRole('link', { name: 'With a lost zone' })).toBeVisible();
 });
 
@@ -30,7 +30,7 @@ test('with seven members or two data centres, the zones, the last step and every
     ['cassandra/run/?question=lostWrite#remote=3&replicas=3&v=1', 'dc2', /F replica/],
   ] as const) {
     await open(page, `design/${link}`);
-    await watchToEnd(page);
+    await stepThroughFinding(page);
     const now = page.getByRole('group', { name: 'Now' });
     await expect(now).toContainText(state);
     const harm = page.getByRole('img', { name: /^A timeline/ }).getByText('an acknowledged write is lost');
@@ -44,7 +44,7 @@ test('picking the last step closes the list, announces the outcome and moves no 
   await open(page, 'design/retry/run/?question=doneTwice');
   const back = page.getByRole('button', { name: 'Back' });
   const box = await back.boundingBox();
-  await press(page, 'All steps');
+  await clickButton(page, 'All steps');
   await page.getByRole('dialog').getByRole('listitem').last().click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expectAnnounced(page, /has paid twice/);

@@ -1,14 +1,14 @@
 /** An engineer enters a set-up, watches it go wrong, repairs it and shares it. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { siteBytes } from '#build/site-bytes.ts';
-import { watchToEnd } from '#tools/screenshots/design-scenes.ts';
-import { press } from '#tools/screenshots/scene.ts';
-import { expect, installed, open, started, test } from '../support/app-test.ts';
+import { measureSiteBytes } from '#build/site-bytes.ts';
+import { stepThroughFinding } from '#tools/screenshots/design-scenes.ts';
+import { clickButton } from '#tools/screenshots/scene.ts';
+import { expect, waitForInstall, open, started, test } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { readSection } from '../support/learner.ts';
-import { walk } from '../support/walk.ts';
+import { tagWalkCases } from '../support/walk.ts';
 
 const twice = (page: Page) => page.locator('#risk-doneTwice');
 const DONE_TWICE = 'One lost message can cause the work to be done twice.';
@@ -23,8 +23,8 @@ test('offline, an engineer gets from Practise to the run, tries the change and t
   context,
 }) => {
   await open(page, 'practise/');
-  await installed(page);
-  const optional = siteBytes(thisVersion.outDir).optional.filter(({ file }) => isDesignCode(file));
+  await waitForInstall(page);
+  const optional = measureSiteBytes(thisVersion.outDir).optional.filter(({ file }) => isDesignCode(file));
   expect(optional.length).toBeGreaterThan(2);
   for (const { file } of optional) {
     await expect.poll(() => page.evaluate(async (path) => (await caches.match(`/${path}`))?.ok, file)).toBe(true);
@@ -35,28 +35,28 @@ test('offline, an engineer gets from Practise to the run, tries the change and t
   const worker = page.waitForEvent('worker');
   await page.getByRole('link', { name: 'A retried call' }).click();
   expect((await worker).url()).toContain('design-search');
-  await press(page, 'Show the answers');
+  await clickButton(page, 'Show the answers');
   await expect(verdict(page)).toHaveText(DONE_TWICE);
   await expect(verdict(page)).toBeFocused();
   await twice(page).click();
-  await press(page, 'Next');
+  await clickButton(page, 'Next');
   await expectAnnounced(page, /^Step 1 of \d+: Customer pays/);
-  await watchToEnd(page);
+  await stepThroughFinding(page);
   await expectAnnounced(page, /has paid twice.*The main button is now “Compare”/);
 
-  await press(page, 'Compare');
+  await clickButton(page, 'Compare');
   const alternative = page.getByRole('dialog').getByRole('group', { name: /^An idempotency key/ });
   await expect(alternative).toBeVisible();
   // What is known when the dialog opens has the focus, and is not announced as well.
   await page.keyboard.press('Escape');
-  await press(page, 'Compare');
+  await clickButton(page, 'Compare');
   await expectFocusOn(page, 'In the model, 1 other configuration does better');
   await expect(page.getByRole('dialog').getByRole('status')).not.toContainText('better');
-  await press(page, 'Test this configuration');
+  await clickButton(page, 'Test this configuration');
   await expectAnnounced(page, /^With the change.*no single fault.*only as long as.*not every kind of fault/);
   await expect(twice(page)).toContainText('Not found');
   await expect(page).toHaveURL(/key=same/);
-  await press(page, 'Undo the change');
+  await clickButton(page, 'Undo the change');
   await expectFocusOn(page, DONE_TWICE);
   await expect(page).toHaveURL(new RegExp(`${withoutKey}$`));
 });
@@ -66,7 +66,7 @@ test('nothing is given away before the guess, which then leads to the verdict', 
   await open(page, 'design/retry/');
   await searched;
   await expect(page.locator('[data-verdict], [data-found]')).toHaveCount(0);
-  await press(page, 'Two faults');
+  await clickButton(page, 'Two faults');
   await expectFocusOn(page, DONE_TWICE);
   await expectAnnounced(page, 'Wrong: You guessed two faults. In the model, it takes one fault');
   await expect(page.locator('[data-right=false]')).toContainText('You guessed two faults.');
@@ -93,7 +93,7 @@ test('a new set-up ends the old search, and shows no answer until its own has co
   await expect(twice(page)).toContainText('1 fault');
   await expect.poll(() => page.workers().length).toBe(0);
 
-  await press(page, 'Change settings');
+  await clickButton(page, 'Change settings');
   await page.getByLabel('Retries', { exact: true }).selectOption('2');
   await expect(page.locator('[data-verdict]')).toHaveText('Searching…');
   await expect.poll(() => page.workers().length).toBe(1);
@@ -102,7 +102,7 @@ test('a new set-up ends the old search, and shows no answer until its own has co
   await ended;
   await release(3);
   await expectAnnounced(page, /^The search found no single fault.*Outside the model, one fault/);
-  await press(page, 'Show the answers');
+  await clickButton(page, 'Show the answers');
   await expectFocusOn(page, 'The search found no single fault');
   await expectAnnounced(page, /^That holds only as long as/);
   await expect(twice(page)).toContainText('Not found');
@@ -127,13 +127,13 @@ test('a shared link opens the same set-up, also with a fault that was ruled out'
     .getByRole('button', { name: 'Close' })
     .click();
   await expect(page).toHaveURL(/#work=own&retries=1&key=none&without=pause&v=1$/);
-  await press(page, 'Share');
+  await clickButton(page, 'Share');
   const other = await context.newPage();
   await open(other, await page.getByRole('dialog').getByText(/^http/).innerText());
   await expect(twice(other)).toContainText('1 fault');
   await expect(twice(other)).not.toContainText('long pause');
   await expect(other.getByText('You excluded a long pause from the search.').first()).toBeVisible();
-  await press(other, 'Change settings');
+  await clickButton(other, 'Change settings');
   await expect(other.getByLabel('Retries', { exact: true })).toHaveValue('1');
 });
 
@@ -146,14 +146,14 @@ test('a link to a run that does not exist is refused aloud, and gets no answers'
 
 test('going back keeps the step of the run and the place among the answers', async ({ page }) => {
   await open(page, 'design/lock/');
-  await press(page, 'Show the answers');
+  await clickButton(page, 'Show the answers');
   const watch = twice(page).getByRole('link');
   await watch.scrollIntoViewIfNeeded();
   const top = (await watch.boundingBox())?.y;
   for (const goBack of [() => page.goBack(), () => page.getByRole('link', { name: 'Back to the verdict' }).click()]) {
     await watch.click();
-    await press(page, 'Next');
-    await press(page, 'Next');
+    await clickButton(page, 'Next');
+    await clickButton(page, 'Next');
     await page.getByRole('link', { name: /^See the lesson:/ }).click();
     await expect(page).toHaveTitle(/^Locks that expire/);
     await page.goBack();
@@ -171,18 +171,18 @@ test('changes that only help together are named on the page and in the export, a
   page,
 }) => {
   await open(page, `design/kafka/run/?question=writesStop&with=zone#${kafka}&zones=3&v=1`);
-  await watchToEnd(page);
-  await press(page, 'Compare');
+  await stepThroughFinding(page);
+  await clickButton(page, 'Compare');
   const together = page.getByRole('dialog').getByRole('group', { name: /zones \+ Three controllers/ });
   await expect(together).toContainText('not even a lost zone, that can stop writes');
   await together.getByRole('button', { name: 'Test this configuration' }).click();
   await expect(page.locator('#risk-writesStop')).toContainText('takes two faults');
 
-  await press(page, 'Undo the change');
-  await press(page, 'Add to a review');
-  await press(page, 'A new review');
+  await clickButton(page, 'Undo the change');
+  await clickButton(page, 'Add to a review');
+  await clickButton(page, 'A new review');
   await page.getByRole('link', { name: 'Open the review' }).click();
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Export as Markdown')]);
+  const [download] = await Promise.all([page.waitForEvent('download'), clickButton(page, 'Export as Markdown')]);
   const text = await readFile(await download.path(), 'utf8');
   expect(text).toMatch(/question=writesStop&with=zone.* \| ([A-Z])\b[A-Z, ]*\| \*\*Open[^]*### Option \1: .* \+ /);
 });
@@ -202,8 +202,8 @@ test('a textbook Kafka cluster gets good news with a warning, which leads to its
 
 test('a finding becomes a card that names its set-up', async ({ page }) => {
   await open(page, 'design/retry/run/?question=doneTwice#work=own&retries=3&key=none&v=1');
-  await watchToEnd(page);
-  await press(page, 'Make a card');
+  await stepThroughFinding(page);
+  await clickButton(page, 'Make a card');
   await expect(page.getByRole('dialog').getByRole('textbox').nth(1)).toHaveValue(/^Yes, with one fault/);
   await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
@@ -218,7 +218,7 @@ test.describe('on a phone of 360 × 740', () => {
   const models = ['postgresql', 'redis', 'etcd', 'kafka', 'cassandra', 'lock', 'retry', 'outbox'];
   // The databases and the patterns each come with code of their own.
   const kindsOf = (model: string) => [['lock', 'retry', 'outbox'].includes(model) ? 'pattern' : 'database'];
-  for (const [model, details] of walk(models, kindsOf)) {
+  for (const [model, details] of tagWalkCases(models, kindsOf)) {
     test(
       `the verdict on the defaults of ${model} starts on screen, and late results don’t move it`,
       details,

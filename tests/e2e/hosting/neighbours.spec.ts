@@ -2,8 +2,8 @@
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { serve } from '#build/serve.mjs';
-import { expect, installed, open, test } from '../support/app-test.ts';
-import { startScript, thisVersion, thisVersionBelow } from '../support/builds.ts';
+import { expect, waitForInstall, open, test } from '../support/app-test.ts';
+import { readStartScriptUrl, thisVersion, thisVersionInSubfolder } from '../support/builds.ts';
 import { releaseServiceWorker } from '#tests/e2e/support/hold-service-worker.ts';
 
 test('Quorum does not affect other projects on the same host, and two deployments of Quorum have separate logs', async ({
@@ -11,13 +11,13 @@ test('Quorum does not affect other projects on the same host, and two deployment
 }, testInfo) => {
   const root = testInfo.outputPath('host');
   cpSync(thisVersion.outDir, root, { recursive: true });
-  cpSync(thisVersionBelow.outDir, join(root, 'quorum'), { recursive: true });
+  cpSync(thisVersionInSubfolder.outDir, join(root, 'quorum'), { recursive: true });
   mkdirSync(join(root, 'other-project'));
   writeFileSync(join(root, 'other-project/index.html'), '<!doctype html><title>Other</title><h1>Another project</h1>');
   const host = await serve({ root, noStore: true });
   try {
     await open(page, host.url);
-    await installed(page);
+    await waitForInstall(page);
     await page.goto(`${host.url}other-project/`);
     await expect(page.getByRole('heading', { name: 'Another project' })).toBeVisible();
 
@@ -40,8 +40,8 @@ test('a first visit that has to repair itself leaves the service worker of the s
   page,
 }, testInfo) => {
   const root = testInfo.outputPath('host');
-  cpSync(thisVersionBelow.outDir, join(root, 'quorum'), { recursive: true });
-  rmSync(join(root, startScript(thisVersionBelow)));
+  cpSync(thisVersionInSubfolder.outDir, join(root, 'quorum'), { recursive: true });
+  rmSync(join(root, readStartScriptUrl(thisVersionInSubfolder)));
   writeFileSync(join(root, 'index.html'), '<!doctype html><title>Other</title><h1>Another project</h1>');
   writeFileSync(join(root, 'other.js'), '');
   const host = await serve({ root, noStore: true });

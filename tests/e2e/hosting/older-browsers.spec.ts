@@ -2,9 +2,9 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { serve } from '#build/serve.mjs';
-import { expect, installed, open, test } from '../support/app-test.ts';
+import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
-import { firstAnswer } from '../support/first-question.ts';
+import { firstQuestionOption } from '../support/first-question.ts';
 
 const likeSafari15 = `for (const name of ['toSorted', 'toReversed', 'toSpliced', 'with']) delete Array.prototype[name];
 delete self.CompressionStream; delete self.DecompressionStream;
@@ -24,7 +24,7 @@ test('with the built-ins of Safari 15.4, the app starts offline and has gzip', a
   const site = await serve({ root, noStore: true });
   try {
     await open(page, site.url);
-    await installed(page);
+    await waitForInstall(page);
   } finally {
     await site.close();
   }
@@ -53,7 +53,7 @@ test.describe('without a service worker', () => {
       });
     });
     await open(page, '');
-    await firstAnswer(page, true).click();
+    await firstQuestionOption(page, true).click();
     await open(page, 'you/settings/');
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Save a backup' }).click();

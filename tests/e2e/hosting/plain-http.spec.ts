@@ -2,9 +2,9 @@
 import { openPuzzle } from '../support/puzzle-player.ts';
 import { expect, morningAfter, open, test } from '../support/app-test.ts';
 import { takeCheckMissingOne } from '../support/check-taker.ts';
-import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
-import { answerHook, gradeCard, openReview, readSection } from '../support/learner.ts';
-import { stored } from '#tests/e2e/support/database.ts';
+import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
+import { answerOpeningQuestion, gradeCard, openReview, readSection } from '../support/learner.ts';
+import { dumpDatabase } from '#tests/e2e/support/database.ts';
 
 // Browsers trust localhost, so the same server gets another name.
 test.use({
@@ -25,7 +25,7 @@ test('without HTTPS, a learner reads, reviews and takes a check, and is told wha
 }) => {
   const errors: Error[] = [];
   page.on('pageerror', (error) => errors.push(error));
-  await fixDraws(context);
+  await fixCheckSeed(context);
   await open(page, '');
   const features = await page.evaluate(() => [
     ...['subtle', 'randomUUID'].filter((name) => name in crypto),
@@ -39,14 +39,14 @@ test('without HTTPS, a learner reads, reviews and takes a check, and is told wha
   await expect(notice).toBeVisible();
   await page.getByRole('button', { name: 'Close' }).click();
   await expect(notice).toBeHidden();
-  await answerHook(page, true);
+  await answerOpeningQuestion(page, true);
   await readSection(page);
 
   await context.clock.setFixedTime(morningAfter(1));
   await openReview(page);
-  const before = (await stored(page)).events.length;
+  const before = (await dumpDatabase(page)).events.length;
   await gradeCard(page, 'Good');
-  expect((await stored(page)).events.length).toBeGreaterThan(before);
+  expect((await dumpDatabase(page)).events.length).toBeGreaterThan(before);
 
   await open(page, 'check/5.1/');
   await takeCheckMissingOne(page, '5.1');

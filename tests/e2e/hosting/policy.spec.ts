@@ -9,11 +9,11 @@ import { matchRoute, routes } from '#view/app/routes.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
 import { gradeCard, openReview } from '../support/learner.ts';
-import { overflow } from '../support/overflow.ts';
-import { addresses } from '../support/routes.ts';
-import { restoreStudiedWeeks, storeStudiedWeeks } from '../support/studied-weeks.ts';
+import { findHorizontalOverflow } from '../support/overflow.ts';
+import { routePaths } from '../support/routes.ts';
+import { restoreStudiedWeeks, seedStudiedWeeks } from '../support/studied-weeks.ts';
 import { allowServiceWorker } from '#tests/e2e/support/hold-service-worker.ts';
-import { troubleOn } from '#tests/e2e/support/page-errors.ts';
+import { collectPageErrors } from '#tests/e2e/support/page-errors.ts';
 
 test.beforeEach(({ context }) => allowServiceWorker(context));
 
@@ -52,24 +52,24 @@ async function watchMotion(page: Page): Promise<() => Promise<readonly string[]>
 }
 
 test('the end-to-end tests visit every route of the app', () => {
-  const walked = addresses.map((address) => matchRoute(`/${address.replace(/\?.*/, '')}`)?.route.path);
+  const walked = routePaths.map((address) => matchRoute(`/${address.replace(/\?.*/, '')}`)?.route.path);
   expect(new Set(walked)).toEqual(new Set([...routes.map(({ path }) => path), undefined]));
 });
 
 async function visitEveryRoute(page: Page, site: string, look?: (address: string) => Promise<void>): Promise<void> {
   await page.setViewportSize({ width: 320, height: 568 });
-  const trouble = await troubleOn(page, site);
+  const trouble = await collectPageErrors(page, site);
   const scripts = scriptsAskedBy(page);
-  for (const address of addresses) {
+  for (const address of routePaths) {
     await open(page, address);
     await expect(page.locator('main h1')).toBeVisible();
     await page.waitForLoadState('networkidle');
-    expect.soft(await overflow(page), address).toEqual([]);
+    expect.soft(await findHorizontalOverflow(page), address).toEqual([]);
     await look?.(address);
   }
   // The list contains an address that does not exist, and browsers report its status 404 on the console.
   expect(trouble.filter((words) => !words.includes('status of 404'))).toEqual([]);
-  expect(scripts.size).toBeGreaterThan(addresses.length / 2);
+  expect(scripts.size).toBeGreaterThan(routePaths.length / 2);
   expect(chunksWithZod().filter((name) => scripts.has(name))).toEqual([]);
 }
 
@@ -82,7 +82,7 @@ test('nor does one after three weeks of study, and nothing moves if the learner 
   page,
   site,
 }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   const tab = await page.context().newPage();
   await tab.emulateMedia({ reducedMotion: 'reduce' });
   const moved = await watchMotion(tab);

@@ -2,20 +2,20 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { serve, type ServedSite } from '#build/serve.mjs';
-import { expect, installed, open, started, test } from '../support/app-test.ts';
-import { thisVersionBelow } from '../support/builds.ts';
-import { answerHook, gradeCard, openCard, readSection } from '../support/learner.ts';
-import { keptFiles } from '../support/replaceable-site.ts';
-import { troubleOn } from '#tests/e2e/support/page-errors.ts';
+import { expect, waitForInstall, open, started, test } from '../support/app-test.ts';
+import { thisVersionInSubfolder } from '../support/builds.ts';
+import { answerOpeningQuestion, gradeCard, currentReviewCard, readSection } from '../support/learner.ts';
+import { listCachedFiles } from '../support/replaceable-site.ts';
+import { collectPageErrors } from '#tests/e2e/support/page-errors.ts';
 
-const { base } = thisVersionBelow;
+const { base } = thisVersionInSubfolder;
 
 /** The tests in this file open paths relative to the folder. */
 test.use({
   site: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of what a fixture needs from here
     async ({}, use) => {
-      const site: ServedSite = await serve({ root: thisVersionBelow.outDir, base, noStore: true });
+      const site: ServedSite = await serve({ root: thisVersionInSubfolder.outDir, base, noStore: true });
       await use(site);
       await site.close();
     },
@@ -27,9 +27,9 @@ test('a learner gets from the first question to a review, within the folder and 
   page,
   site,
 }) => {
-  const trouble = await troubleOn(page, site.url);
+  const trouble = await collectPageErrors(page, site.url);
   await open(page, '');
-  await answerHook(page, false);
+  await answerOpeningQuestion(page, false);
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
   await expect(page).toHaveURL(`${site.url}learn/5.1/two-machines-is-enough/`);
   await readSection(page);
@@ -37,9 +37,9 @@ test('a learner gets from the first question to a review, within the folder and 
   await expect(page).toHaveURL(site.url);
   await page.getByRole('link', { name: 'Study more' }).click();
   await expect(page).toHaveURL(`${site.url}review/`);
-  await expect(openCard(page)).toBeVisible();
+  await expect(currentReviewCard(page)).toBeVisible();
   await gradeCard(page, 'Good');
-  await installed(page);
+  await waitForInstall(page);
   expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).scope)).toBe(site.url);
   expect(trouble).toEqual([]);
 });
@@ -90,12 +90,12 @@ test('the manifest is limited to the folder', async ({ page, site, request }) =>
 test('an address that does not exist shows an error page, both online and offline', async ({ page, site, request }) => {
   expect((await request.get(`${site.url}no-such-page/`)).status()).toBe(404);
   expect(await (await request.get(`${site.url}no-such-page/`)).text()).toBe(
-    readFileSync(join(thisVersionBelow.outDir, '404.html'), 'utf8'),
+    readFileSync(join(thisVersionInSubfolder.outDir, '404.html'), 'utf8'),
   );
   expect((await request.get(new URL('/', site.url).href)).status()).toBe(404);
   await open(page, 'no-such-page/');
   await expect(page.getByRole('heading', { name: 'Page not found' })).toBeVisible();
-  await installed(page);
+  await waitForInstall(page);
   await page.context().setOffline(true);
   await page.reload();
   await started(page);
@@ -112,9 +112,9 @@ test('an address that does not exist shows an error page, both online and offlin
 test('the search works in the folder, and without a network', async ({ page, site }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '');
-  await installed(page);
+  await waitForInstall(page);
   // The figure has moved to a deeper section, which a device downloads last. Its old link has to find it there.
-  await expect.poll(async () => (await keptFiles(page)).join(), { timeout: 30_000 }).toContain('deeper-5.1');
+  await expect.poll(async () => (await listCachedFiles(page)).join(), { timeout: 30_000 }).toContain('deeper-5.1');
   await page.context().setOffline(true);
   await open(page, 'learn/5.1/kubernetes-as-an-example/#controller-with-an-old-cache');
   const figure = page.locator('#controller-with-an-old-cache');

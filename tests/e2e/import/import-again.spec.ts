@@ -2,10 +2,10 @@
 import type { Page } from '@playwright/test';
 import { expect, firstMorning, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
-import { overflow } from '../support/overflow.ts';
-import { button } from '../support/own-cards.ts';
-import { exchange, join } from '../support/syncing.ts';
-import { olderReleases } from '../support/release-tags.ts';
+import { findHorizontalOverflow } from '../support/overflow.ts';
+import { buttonNamed } from '../support/own-cards.ts';
+import { syncBothDevices, joinSync } from '../support/syncing.ts';
+import { olderReleasesTag } from '../support/release-tags.ts';
 
 /** The release whose import overwrote the learner's edits. */
 const RELEASE = '3c1a735d';
@@ -30,12 +30,12 @@ async function preview(page: Page, rows: string): Promise<void> {
   // That release does not fold the field.
   if (!(await page.getByLabel('paste rows').isVisible())) await page.getByText('Paste text instead').click();
   await page.getByLabel('paste rows').fill(rows);
-  await button(page, /^Preview (the )?rows$/).tap();
+  await buttonNamed(page, /^Preview (the )?rows$/).tap();
 }
 
 async function apply(page: Page, name: string): Promise<void> {
-  await button(page, name).tap();
-  await button(page, /^Undo (the )?import$/).waitFor();
+  await buttonNamed(page, name).tap();
+  await buttonNamed(page, /^Undo (the )?import$/).waitFor();
 }
 
 async function openCard(page: Page, question: string) {
@@ -46,9 +46,9 @@ async function openCard(page: Page, question: string) {
 
 async function edit(page: Page, question: string, answer: string): Promise<void> {
   await openCard(page, question);
-  await button(page, 'Edit').tap();
+  await buttonNamed(page, 'Edit').tap();
   await page.getByRole('textbox', { name: 'Answer' }).fill(answer);
-  await button(page, 'Save').tap();
+  await buttonNamed(page, 'Save').tap();
   await page
     .getByText(/Changes saved\.|Your changes are saved\./)
     .first()
@@ -57,7 +57,7 @@ async function edit(page: Page, question: string, answer: string): Promise<void>
 
 test(
   'an import merges with what 3c1a735d has imported, edited and deleted',
-  olderReleases,
+  olderReleasesTag,
   async ({ page, newDevice, code }) => {
     const old = await newDevice(RELEASE);
     await old.clock.setFixedTime(firstMorning);
@@ -67,10 +67,10 @@ test(
       await apply(old, 'Import 5 cards');
       await edit(old, 'Lease?', 'My lock');
       await openCard(old, 'WAL?');
-      await button(old, 'Delete').tap();
+      await buttonNamed(old, 'Delete').tap();
       await old.getByText('Deleted 1 card.').first().waitFor();
-      for (const device of [old, page]) await join(device, code);
-      await exchange(old, page);
+      for (const device of [old, page]) await joinSync(device, code);
+      await syncBothDevices(old, page);
     });
 
     await test.step('the same sheet on the laptop only repairs the gap, which the phone then shows too', async () => {
@@ -80,7 +80,7 @@ test(
         'Found 5 cards: 1 changed, 2 unchanged, 1 edited by you and 1 deleted by you.',
       );
       await apply(page, 'Import 1 card');
-      await exchange(page, old);
+      await syncBothDevices(page, old);
       await expect(await openCard(old, 'A bucket is […]')).toContainText('AWS::S3::Bucket');
       await expect(await openCard(old, 'Lease?')).toContainText('My lock');
       await expect(old.getByText('Which version do you want to keep?')).toBeHidden();
@@ -90,16 +90,16 @@ test(
       await preview(old, sheet(2));
       await apply(old, 'Import 5 cards');
       await edit(old, 'Term?', 'My epoch');
-      await exchange(old, page);
+      await syncBothDevices(old, page);
       await preview(page, sheet(3));
       await sayNewer(page);
       await expect(result(page)).toHaveText(
         'Found 5 cards: 2 changed, 2 unchanged and 1 changed both here and in the file.',
       );
       await expect(page.getByRole('group', { name: 'Term?' }).getByRole('radio', { name: /My epoch/ })).toBeChecked();
-      expect(await overflow(page)).toEqual([]);
+      expect(await findHorizontalOverflow(page)).toEqual([]);
       await apply(page, 'Import 2 cards');
-      await exchange(page, old);
+      await syncBothDevices(page, old);
       await expect(await openCard(old, 'Shard?')).toContainText('Slice 3');
       await expect(await openCard(old, 'Term?')).toContainText('My epoch');
     });

@@ -1,36 +1,36 @@
 /** Somebody moves in from Anki with a package, beside a phone that still runs the real build of 3c1a735d. */
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { ankiPackage, FIRST_DAY } from '#tests/support/anki-packages.ts';
-import { largeSheet } from '#tests/support/card-files.ts';
-import { pngOf } from '#tests/support/images.ts';
+import { buildAnkiPackage, ANKI_CREATION_DAY } from '#tests/support/anki-packages.ts';
+import { buildLargeSheet } from '#tests/support/card-files.ts';
+import { createNoisePng } from '#tests/support/images.ts';
 import { PLAIN_TEXT_RELEASE } from '#tests/support/other-commits.ts';
 import { expect, firstMorning, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
-import { overflow } from '../support/overflow.ts';
-import { button } from '../support/own-cards.ts';
-import { stored } from '#tests/e2e/support/database.ts';
-import { exchange, join } from '../support/syncing.ts';
-import { olderReleases } from '../support/release-tags.ts';
+import { findHorizontalOverflow } from '../support/overflow.ts';
+import { buttonNamed } from '../support/own-cards.ts';
+import { dumpDatabase } from '#tests/e2e/support/database.ts';
+import { syncBothDevices, joinSync } from '../support/syncing.ts';
+import { olderReleasesTag } from '../support/release-tags.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
 const result = (page: Page) => page.locator('main p:focus');
 const listed = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
 
-const due = Math.floor(Number(firstMorning) / DAY_MS) + 40 - FIRST_DAY;
-const deck = ankiPackage(
+const due = Math.floor(Number(firstMorning) / DAY_MS) + 40 - ANKI_CREATION_DAY;
+const deck = buildAnkiPackage(
   [
     { fields: ['Lease?', 'A <b>lock</b><img src=lock.png>'], cards: [{ deck: 'Ops', type: 2, due, ivl: 50 }] },
     { fields: ['Hund', 'dog'], cards: [{ deck: 'German' }] },
   ],
   3,
-  { 'lock.png': pngOf(1) },
+  { 'lock.png': createNoisePng(1) },
 );
 
 async function choose(page: Page, files: Readonly<Record<string, Buffer>>): Promise<void> {
   await open(page, 'cards/import/');
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Choose a file').tap()]);
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), buttonNamed(page, 'Choose a file').tap()]);
   await chooser.setFiles(
     Object.entries(files).map(([name, buffer]) => ({ name, mimeType: 'application/octet-stream', buffer })),
   );
@@ -41,16 +41,16 @@ test('a package brings the chosen decks with their pictures and history, and a d
 }) => {
   await choose(page, { 'half.apkg': deck.subarray(0, 2000) });
   await expect(result(page)).toContainText('This package is damaged or incomplete');
-  expect((await stored(page)).events).toEqual([]);
+  expect((await dumpDatabase(page)).events).toEqual([]);
 
   await choose(page, { 'mine.apkg': deck });
   await expect(result(page)).toHaveText('Found 2 new cards.');
   await expect(page.getByRole('list', { name: 'Preview' }).locator('img')).toHaveJSProperty('naturalWidth', 40);
   await page.getByLabel('German (1)').tap();
-  await expect(button(page, 'Import 1 card')).toBeVisible();
+  await expect(buttonNamed(page, 'Import 1 card')).toBeVisible();
   await page.getByRole('radio', { name: /^Yes, continue/ }).check();
-  expect(await overflow(page)).toEqual([]);
-  await button(page, 'Import 1 card').tap();
+  expect(await findHorizontalOverflow(page)).toEqual([]);
+  await buttonNamed(page, 'Import 1 card').tap();
   await expect(result(page)).toHaveText('Added 1 card to your reviews. Imported the history of 1 card.');
   await open(page, 'cards/?q=tag:ops');
   await expect(listed(page)).toContainText([/Lease\?.*in 6 weeks/s]);
@@ -68,14 +68,14 @@ test('a large sheet that is dropped on a full device changes nothing, and comes 
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([text], 'team.csv'));
     main.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
-  }, largeSheet(2500));
+  }, buildLargeSheet(2500));
   await expect(result(page)).toHaveText('Found 2500 new cards.');
-  const [worker] = await Promise.all([page.waitForEvent('worker'), button(page, 'Import 2500 cards').tap()]);
+  const [worker] = await Promise.all([page.waitForEvent('worker'), buttonNamed(page, 'Import 2500 cards').tap()]);
   expect(worker.url()).toContain('log-worker');
   await expect(result(page)).toContainText('Nothing was changed, because this device is out of space.');
-  expect((await stored(page)).events).toEqual([]);
+  expect((await dumpDatabase(page)).events).toEqual([]);
   await devtools.send('Storage.overrideQuotaForOrigin', { origin });
-  await button(page, 'Import 2500 cards').tap();
+  await buttonNamed(page, 'Import 2500 cards').tap();
   await page.getByRole('link', { name: 'See your cards' }).tap();
   await expect(page.getByRole('list', { name: 'Counts' })).toContainText('2500 cards');
 });
@@ -86,34 +86,34 @@ test('several Markdown files come with their picture, and a single line of prose
   await choose(page, {
     'a.md': Buffer.from('## Lease?\n\n![](img/lock.png)'),
     'b.md': Buffer.from('Q: Shard?\nA: A slice'),
-    'lock.png': pngOf(1),
+    'lock.png': createNoisePng(1),
   });
   await expect(page.getByText('1 image is included.')).toBeVisible();
-  await button(page, 'Import 2 cards').tap();
-  await button(page, 'Undo import').tap();
+  await buttonNamed(page, 'Import 2 cards').tap();
+  await buttonNamed(page, 'Undo import').tap();
   await expect(result(page)).toContainText('Import undone');
 });
 
 test(
   'a card that 3c1a735d has imported as text is the same card in its package',
-  olderReleases,
+  olderReleasesTag,
   async ({ page, newDevice, code }) => {
     const old = await newDevice(PLAIN_TEXT_RELEASE);
     await old.clock.setFixedTime(firstMorning);
     await choose(old, {
       'ops.txt': Buffer.from('#separator:tab\n#html:true\nLease?\tA <b>lock</b><img src=lock.png>'),
     });
-    await button(old, 'Import 1 card').tap();
-    await button(old, 'Undo the import').waitFor();
-    for (const device of [old, page]) await join(device, code);
-    await exchange(old, page);
+    await buttonNamed(old, 'Import 1 card').tap();
+    await buttonNamed(old, 'Undo the import').waitFor();
+    for (const device of [old, page]) await joinSync(device, code);
+    await syncBothDevices(old, page);
 
     await choose(page, { 'collection.colpkg': deck });
     await expect(result(page)).toHaveText('Found 2 cards: 1 new and 1 changed.');
-    await button(page, 'Import 2 cards').tap();
+    await buttonNamed(page, 'Import 2 cards').tap();
     await expect(result(page)).toContainText('Imported the history of 1 card.');
     // The old phone keeps the event that it does not know, and shows the Markdown as it is written.
-    await exchange(page, old);
+    await syncBothDevices(page, old);
     await open(old, 'cards/?from=mine');
     await expect(listed(old)).toHaveCount(2);
     await listed(old).getByRole('button', { name: 'Lease?' }).tap();

@@ -1,6 +1,6 @@
 /** A phone that runs the real build of a release shares its imports with an updated laptop through sync. */
 import type { Locator, Page } from '@playwright/test';
-import { isPresent, textsOf } from '#study/progress/writing/writing.ts';
+import { hasWritingContent, getFieldTexts } from '#study/progress/writing/writing.ts';
 import {
   CONCEPT_CARDS_RELEASE,
   DAY_LIST_RELEASE,
@@ -13,10 +13,10 @@ import {
 import { expect, firstMorning, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
 import { gradeCard } from '../support/learner.ts';
-import { button, openCard, saveCard, side } from '../support/own-cards.ts';
-import { olderReleases } from '../support/release-tags.ts';
-import { storedRows } from '#tests/e2e/support/database.ts';
-import { exchange, join } from '../support/syncing.ts';
+import { buttonNamed, openOwnCard, saveCard, cardSideField } from '../support/own-cards.ts';
+import { olderReleasesTag } from '../support/release-tags.ts';
+import { readStoredRows } from '#tests/e2e/support/database.ts';
+import { syncBothDevices, joinSync } from '../support/syncing.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
@@ -102,12 +102,12 @@ const files = [
 
 async function importFile(page: Page, name: string, text: string, answer?: RegExp): Promise<void> {
   await open(page, 'cards/import/');
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Choose a file').tap()]);
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), buttonNamed(page, 'Choose a file').tap()]);
   await chooser.setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
   await headline(page).waitFor();
   if (answer) await page.getByRole('radio', { name: answer }).check();
-  await button(page, /^Import( \d|$)/).tap();
-  await button(page, /^Undo (the )?(import|update)$/).waitFor();
+  await buttonNamed(page, /^Import( \d|$)/).tap();
+  await buttonNamed(page, /^Undo (the )?(import|update)$/).waitFor();
 }
 
 /** A release without decks lists its imports above the learner's cards. */
@@ -125,7 +125,9 @@ async function reviewFirstOf(page: Page, name: string, hasDecks: boolean): Promi
 }
 
 const textsByKey = async (page: Page) =>
-  new Map((await storedRows(page, 'ownCard')).filter(isPresent).map((row) => [row.key, textsOf(row)]));
+  new Map(
+    (await readStoredRows(page, 'ownCard')).filter(hasWritingContent).map((row) => [row.key, getFieldTexts(row)]),
+  );
 
 for (const {
   release,
@@ -139,7 +141,7 @@ for (const {
 } of files) {
   test(
     `what ${release} imported is found again, and it syncs two decks with the same guids and questions`,
-    release === LAST_RELEASE ? {} : olderReleases,
+    release === LAST_RELEASE ? {} : olderReleasesTag,
     async ({ page, newDevice, code }) => {
       const old = await newDevice(release);
       await old.clock.setFixedTime(firstMorning);
@@ -148,29 +150,29 @@ for (const {
         await importFile(old, name, text);
         await old.getByRole('link', { name: 'See your cards' }).tap();
         await reviewFirstOf(old, name, hasDecks);
-        await openCard(old, 'What is a WAL?');
-        await button(old, 'Edit').tap();
-        await side(old, 'Answer').fill('My log');
+        await openOwnCard(old, 'What is a WAL?');
+        await buttonNamed(old, 'Edit').tap();
+        await cardSideField(old, 'Answer').fill('My log');
         await saveCard(old);
-        for (const device of [old, page]) await join(device, code);
+        for (const device of [old, page]) await joinSync(device, code);
       });
 
       await test.step('the same file on the laptop mends the same cards', async () => {
         const before = await textsByKey(old);
-        const schedules = await storedRows(old, 'card');
+        const schedules = await readStoredRows(old, 'card');
         await importFile(page, name, text + newRows, isStoredCorrectly ? undefined : /^Yes/);
         const after = await textsByKey(page);
         expect([...after.keys()]).toEqual(expect.arrayContaining([...before.keys()]));
         expect(after.size).toBe(before.size + added);
         expect(Array.from(after.values(), ({ answer = '' }) => answer).toSorted()).toEqual(answers);
         expect(schedules).toMatchObject([{ reps: 1 }]);
-        expect(await storedRows(page, 'card')).toMatchObject(schedules.map(({ card, reps }) => ({ card, reps })));
+        expect(await readStoredRows(page, 'card')).toMatchObject(schedules.map(({ card, reps }) => ({ card, reps })));
       });
 
       await test.step('the phone gets both decks, and its review of one comes back', async () => {
         await importFile(page, 'french.csv', 'guid,Question,Answer\n1,dog,le chien');
         await importFile(page, 'german.csv', 'guid,Question,Answer\n1,dog,der Hund', /^No/);
-        await exchange(page, old);
+        await syncBothDevices(page, old);
         expect(await textsByKey(old)).toEqual(await textsByKey(page));
         await open(old, 'cards/?from=mine');
         await expect(cards(old).filter({ hasText: 'dog' })).toHaveCount(2);
@@ -178,9 +180,9 @@ for (const {
         await expect(imports).toHaveCount(3);
         if (hasDecks) await imports.filter({ hasText: 'German' }).tap();
         await reviewFirstOf(old, 'german.csv', hasDecks);
-        await exchange(old, page);
+        await syncBothDevices(old, page);
         const texts = await textsByKey(page);
-        const reviewed = (await storedRows(page, 'card')).map(({ card }) => texts.get(card.split('.')[1] ?? ''));
+        const reviewed = (await readStoredRows(page, 'card')).map(({ card }) => texts.get(card.split('.')[1] ?? ''));
         expect(reviewed.filter((text) => text?.['prompt'] === 'dog')).toMatchObject([{ answer: 'der Hund' }]);
       });
     },

@@ -4,10 +4,10 @@ import { STEPS_RELEASE } from '#tests/support/other-commits.ts';
 import { expect, firstMorning, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
 import { gradeCard } from '../support/learner.ts';
-import { overflow } from '../support/overflow.ts';
-import { button } from '../support/own-cards.ts';
-import { exchange, join } from '../support/syncing.ts';
-import { olderReleases } from '../support/release-tags.ts';
+import { findHorizontalOverflow } from '../support/overflow.ts';
+import { buttonNamed } from '../support/own-cards.ts';
+import { syncBothDevices, joinSync } from '../support/syncing.ts';
+import { olderReleasesTag } from '../support/release-tags.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
@@ -19,14 +19,14 @@ const locks = (lock: string) =>
   `# Ops\n## Why does a ${lock} need a token?\nAn old holder may still write.\n## What is a lease?\nA lock that ends.`;
 
 async function choose(page: Page, name: string, text: string): Promise<void> {
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Choose a file').tap()]);
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), buttonNamed(page, 'Choose a file').tap()]);
   await chooser.setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
   await headline(page).waitFor();
 }
 
 async function apply(page: Page): Promise<void> {
-  await button(page, /^Import \d|^Update$/).tap();
-  await button(page, /^Undo (the )?(import|update)$/).waitFor();
+  await buttonNamed(page, /^Import \d|^Update$/).tap();
+  await buttonNamed(page, /^Undo (the )?(import|update)$/).waitFor();
 }
 
 async function importFile(page: Page, name: string, text: string): Promise<void> {
@@ -56,7 +56,7 @@ test('a deck is reviewed, updated with a reworded card that keeps its schedule, 
   await expect(headline(page)).toHaveText('Found 2 cards: 1 changed and 1 unchanged.');
   await expect(page.getByText('This updates your deck “Ops”.')).toBeVisible();
   await expect(page.getByRole('list', { name: 'Reworded cards' }).locator('mark')).toHaveText(['lok', 'lock']);
-  expect(await overflow(page)).toEqual([]);
+  expect(await findHorizontalOverflow(page)).toEqual([]);
   await page.getByLabel('This is the same card').uncheck();
   await expect(headline(page)).toHaveText('Found 2 cards: 1 new and 1 unchanged.');
   await page.getByLabel('This is the same card').check();
@@ -65,13 +65,13 @@ test('a deck is reviewed, updated with a reworded card that keeps its schedule, 
   await page.getByRole('link', { name: 'See your cards' }).tap();
   await expect(cards(page)).toHaveCount(2);
   await expect(cards(page).filter({ hasText: 'Why does a lock' })).toContainText(/tomorrow|in \d/i);
-  await button(page, 'Deck options').tap();
-  await button(page, 'Remove deck').tap();
+  await buttonNamed(page, 'Deck options').tap();
+  await buttonNamed(page, 'Remove deck').tap();
   await expect(page.getByRole('dialog')).toContainText('deletes 2 cards, of which you’ve reviewed 1 and edited none');
   await page.getByRole('dialog').getByRole('button', { name: 'Remove', exact: true }).tap();
   await expect(page.getByText('Removed “Ops” and 2 cards.')).toBeFocused();
   await expect(decks(page)).toHaveCount(0);
-  await button(page, 'Undo').tap();
+  await buttonNamed(page, 'Undo').tap();
   await expect(decks(page)).toContainText(['Ops Imported · 2 cards']);
 });
 
@@ -84,7 +84,7 @@ test('Update asks again about another deck with the same questions, which then g
   await page.getByText('Choose the newer version').waitFor();
   await choose(page, 'german.csv', 'Question,Answer\ndog,der Hund\ncat,die Katze');
   await expect(page.getByRole('group', { name: /No card matches.*“French”/ })).toBeVisible();
-  await expect(button(page, 'Import 2 cards')).toBeDisabled();
+  await expect(buttonNamed(page, 'Import 2 cards')).toBeDisabled();
   await page.getByRole('radio', { name: 'No, it’s a different deck' }).check();
   await apply(page);
   await page.getByRole('link', { name: 'See your cards' }).tap();
@@ -101,15 +101,15 @@ test('the preview says that pictures on a website are only linked to', async ({ 
 
 test(
   'ac334263 syncs pairs and rows, and what it imports is found again',
-  olderReleases,
+  olderReleasesTag,
   async ({ page, newDevice, code }) => {
     const old = await newDevice(STEPS_RELEASE);
     await old.clock.setFixedTime(firstMorning);
     const labelled = '# Raft\n## Terms\n- Q: What is\n  a term?\n  A: An epoch\n- Q: Who votes?\n  A: Every server';
     await importFile(old, 'locks.md', locks('lok'));
     await importFile(old, 'raft.md', labelled);
-    for (const device of [old, page]) await join(device, code);
-    await exchange(old, page);
+    for (const device of [old, page]) await joinSync(device, code);
+    await syncBothDevices(old, page);
 
     await open(page, 'cards/import/');
     await choose(page, 'raft.md', labelled);
@@ -119,14 +119,14 @@ test(
     await open(page, 'cards/import/');
     await choose(page, 'locks.md', locks('lock'));
     await expect(headline(page)).toHaveText('Found 2 cards: 1 new or changed and 1 unchanged.');
-    await expect(button(page, 'Import 1 card')).toBeDisabled();
+    await expect(buttonNamed(page, 'Import 1 card')).toBeDisabled();
     await page.getByRole('radio', { name: 'No, it’s a different deck' }).check();
     await expect(headline(page)).toHaveText('Found 2 cards: 1 new and 1 unchanged.');
     await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
     await expect(headline(page)).toHaveText('Found 2 cards: 1 changed and 1 unchanged.');
     await apply(page);
 
-    await exchange(page, old);
+    await syncBothDevices(page, old);
     for (const device of [old, page]) {
       await open(device, 'cards/?from=mine');
       await expect(cards(device)).toHaveCount(4);

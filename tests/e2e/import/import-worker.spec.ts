@@ -1,12 +1,12 @@
 /** A worker makes the preview of an import. The page can do that too, so these tests look at who has done it. */
 import type { Page } from '@playwright/test';
-import { largeSheet } from '#tests/support/card-files.ts';
-import { expect, installed, open, test } from '../support/app-test.ts';
+import { buildLargeSheet } from '#tests/support/card-files.ts';
+import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 
 const result = (page: Page) => page.locator('main p:focus');
 
 /** The rows without an answer are more than the worker sends in one message. */
-const sheet = `${largeSheet(600)}\n${Array.from({ length: 600 }, (_, index) => `Open ${index}?,,`).join('\n')}`;
+const sheet = `${buildLargeSheet(600)}\n${Array.from({ length: 600 }, (_, index) => `Open ${index}?,,`).join('\n')}`;
 
 /** Imports the sheet and previews it again. Resolves with whether the page has loaded the readers for itself. */
 async function importTwice(page: Page): Promise<boolean> {
@@ -25,7 +25,7 @@ async function importTwice(page: Page): Promise<boolean> {
 
 test('offline, the worker reads a sheet and compares it with the learner’s cards', async ({ page, context }) => {
   await open(page, 'cards/');
-  await installed(page);
+  await waitForInstall(page);
   await context.setOffline(true);
   await open(page, 'cards/import/');
   expect(await importTwice(page)).toBe(false);

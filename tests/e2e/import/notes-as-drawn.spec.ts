@@ -1,9 +1,9 @@
 /** The browser is the judge of HTML: a card has the lines, the indents and the list markers that its note has there. */
 import { expect, type Page, test } from '@playwright/test';
-import { sheetOf } from '#study/card-files/css-rules.ts';
-import { htmlSide, inOneMarkup } from '#study/card-files/sides.ts';
+import { parseCardStylesheet } from '#study/card-files/css-rules.ts';
+import { parseHtmlSide, unifyMarkup } from '#study/card-files/sides.ts';
 import { emptyCardText } from '#content/own-cards/own-card.ts';
-import { openJudge } from '#tests/e2e/support/rendered-lines.ts';
+import { openLineReader } from '#tests/e2e/support/rendered-lines.ts';
 import { NOTE_STYLES, randomNotes } from '../support/random-notes.ts';
 
 test.use({ deviceScaleFactor: 1, isMobile: false });
@@ -20,11 +20,11 @@ const flattenMarkers = (lines: string): string =>
 
 /** The shortest notes whose cards differ from them, and the lines of all notes. */
 async function judge(page: Page, notes: readonly string[], css: string) {
-  const linesOf = await openJudge(page);
-  const styling = { sheets: [sheetOf(css)], outer: [new Set(['div', '.card']), new Set(['div', '#qa'])] };
+  const linesOf = await openLineReader(page);
+  const styling = { sheets: [parseCardStylesheet(css)], outer: [new Set(['div', '.card']), new Set(['div', '#qa'])] };
   const cards = await Promise.all(
     notes.map(async (html) => {
-      const { markup, texts } = inOneMarkup([await htmlSide(html, async () => undefined, styling)]);
+      const { markup, texts } = unifyMarkup([await parseHtmlSide(html, async () => undefined, styling)]);
       return { text: { ...emptyCardText, markup, prompt: texts[0]!.text } };
     }),
   );

@@ -1,12 +1,12 @@
 /** Receives a file that another app shares with the installed app. */
-import { expect, installed, open, test } from '../support/app-test.ts';
+import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 
 test('a shared file is kept on the device until the page takes it, and can be taken only once', async ({
   page,
   site,
 }) => {
   await open(page, '');
-  await installed(page);
+  await waitForInstall(page);
   // The security policy forbids pages to submit forms, so the test sends the same request as the system without
   // navigating.
   const opened = await page.evaluate(async () => {

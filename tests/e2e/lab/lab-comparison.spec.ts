@@ -2,7 +2,7 @@
 import { expect, open, test } from '../support/app-test.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { labNode } from '../support/lab.ts';
-import { button } from '../support/own-cards.ts';
+import { buttonNamed } from '../support/own-cards.ts';
 
 const phone = { width: 360, height: 740 };
 test.use({ viewport: phone });
@@ -15,28 +15,28 @@ test('a learner says which side new servers join, taps a moment, and sends the c
 }) => {
   const split = [0, 1, 4].flatMap((one) => [2, 3].map((other) => `600~cut~${one}~${other}`)).join('_');
   await open(page, `${raft}&size=4&faults=${split}&time=700`);
-  await button(page, 'Compare').tap();
+  await buttonNamed(page, 'Compare').tap();
   await page.getByText('Change a number').tap();
-  await expect(button(page, 'Servers: 5 instead of 4')).toBeVisible();
-  await button(page, 'Servers: 6 instead of 4').tap();
+  await expect(buttonNamed(page, 'Servers: 5 instead of 4')).toBeVisible();
+  await buttonNamed(page, 'Servers: 6 instead of 4').tap();
   await expectFocusOn(page, 'Which side does E join?');
-  await button(page, 'E joins the client, A and B').tap();
+  await buttonNamed(page, 'E joins the client, A and B').tap();
   await expectFocusOn(page, 'Which side does F join?');
-  await button(page, 'F joins the client, A and B').tap();
+  await buttonNamed(page, 'F joins the client, A and B').tap();
   const finding =
     'At 600 ms the runs diverge. In your run, the cluster can’t commit. In the changed run, the cluster can commit.';
   await expectFocusOn(page, finding);
-  await expect(button(page, 'See that moment')).toBeInViewport({ ratio: 1 });
+  await expect(buttonNamed(page, 'See that moment')).toBeInViewport({ ratio: 1 });
   expect(await page.getByRole('dialog').evaluate((dialog) => dialog.scrollWidth - dialog.clientWidth)).toBe(0);
-  await button(page, 'Copy a link to this comparison').tap();
+  await buttonNamed(page, 'Copy a link to this comparison').tap();
   const link = (await page.getByRole('dialog').locator('output').textContent()) ?? '';
 
   const changed = page.locator('[data-timeline]').last();
   await changed.tap({ position: { x: 70, y: 30 } });
   await expectAnnounced(page, 'Changed run, at 600 ms.');
   await expect(labNode(page, 'F')).toContainText('cut off from C, D');
-  await button(page, 'Comparison').tap();
-  await button(page, 'See that moment').tap();
+  await buttonNamed(page, 'Comparison').tap();
+  await buttonNamed(page, 'See that moment').tap();
   await expect(labNode(page, 'F')).toHaveCount(0);
   await expect(page.locator('[data-narration]')).toContainText('cannot commit');
 
@@ -45,7 +45,7 @@ test('a learner says which side new servers join, taps a moment, and sends the c
   await open(other, link);
   await expectFocusOn(other, finding);
   await other.keyboard.press('Escape');
-  await expect(button(other, 'Compare')).toBeVisible();
+  await expect(buttonNamed(other, 'Compare')).toBeVisible();
   await context.close();
 });
 
@@ -68,29 +68,29 @@ test('an unsafe change says so first, shows the run that breaks it, and leads ba
   page,
 }) => {
   await open(page, register);
-  await button(page, 'Compare').tap();
-  await button(page, 'Turn off “A read writes its value back before it returns”').tap();
+  await buttonNamed(page, 'Compare').tap();
+  await buttonNamed(page, 'Turn off “A read writes its value back before it returns”').tap();
   await expectFocusOn(page, 'Unsafe: Reads do not write back');
-  await expect(button(page, 'Show the run that breaks it')).toBeInViewport({ ratio: 1 });
-  await button(page, 'Show the run that breaks it').tap();
+  await expect(buttonNamed(page, 'Show the run that breaks it')).toBeInViewport({ ratio: 1 });
+  await buttonNamed(page, 'Show the run that breaks it').tap();
   await expectAnnounced(page, 'The run that breaks it starts here.');
   const verdict = page.getByRole('region', { name: 'Safety check' });
-  while ((await verdict.getByText(/That violates/).count()) === 0) await button(page, 'Next step').tap();
+  while ((await verdict.getByText(/That violates/).count()) === 0) await buttonNamed(page, 'Next step').tap();
   await expect(verdict).toContainText('A read returned nothing, although an earlier read had already returned x.');
-  await button(page, 'Comparison').tap();
+  await buttonNamed(page, 'Comparison').tap();
   await expectFocusOn(page, 'Unsafe: Reads do not write back');
-  await button(page, 'Another change').tap();
-  await expect(button(page, 'Turn off “A read writes its value back before it returns”')).toBeVisible();
+  await buttonNamed(page, 'Another change').tap();
+  await expect(buttonNamed(page, 'Turn off “A read writes its value back before it returns”')).toBeVisible();
 });
 
 test('a broken rule that did no harm in this run is unsafe too, and a search finds its run', async ({ page }) => {
   await open(page, 'lab/#protocol=lease-lock&seed=1&loss=0&copies=0&change=without~noFencingToken');
   await expectFocusOn(page, 'Unsafe: With the rule broken');
-  await button(page, 'Watch it').tap();
+  await buttonNamed(page, 'Watch it').tap();
   const verdict = page.getByRole('region', { name: 'Safety check' });
   await expect(verdict).toContainText('It hasn’t done any harm so far.');
-  await button(page, 'Comparison').tap();
-  await button(page, 'Show the run that breaks it').tap();
+  await buttonNamed(page, 'Comparison').tap();
+  await buttonNamed(page, 'Show the run that breaks it').tap();
   await expect(verdict).toContainText('Step through the run to see what goes wrong.');
-  await expect(button(page, 'Comparison')).toBeVisible();
+  await expect(buttonNamed(page, 'Comparison')).toBeVisible();
 });

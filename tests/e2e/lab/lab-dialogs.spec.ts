@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { labNode } from '../support/lab.ts';
-import { button } from '../support/own-cards.ts';
+import { buttonNamed } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -14,8 +14,8 @@ const moment = (page: Page): Promise<string | null> => page.locator('[data-momen
 /** Opens the fullest board, at a moment when messages are on their way. */
 async function openLab(page: Page): Promise<void> {
   await open(page, 'lab/#protocol=raft&size=7&seed=1&rounds=50&time=900');
-  do await button(page, 'Next step').press('s');
-  while (await button(page, 'Messages (0)').isVisible());
+  do await buttonNamed(page, 'Next step').press('s');
+  while (await buttonNamed(page, 'Messages (0)').isVisible());
 }
 
 const kinds = [
@@ -53,7 +53,7 @@ for (const { name, opener, words, move, told } of kinds) {
     await openLab(page);
     const before = [page.url(), await page.evaluate(() => history.length), await moment(page)];
     const ways = [
-      () => button(page, 'Close').press('Enter'),
+      () => buttonNamed(page, 'Close').press('Enter'),
       () => page.keyboard.press('Escape'),
       () => requestClose(page),
       () => page.touchscreen.tap(4, 400),
@@ -81,7 +81,7 @@ for (const { name, opener, words, move, told } of kinds) {
     expect(await exposed(page, 'button')).toHaveLength(await dialogOf(page).locator('button').count());
     expect(await exposed(page, 'link')).toEqual([]);
     await expect(dialogOf(page).locator('[role=status][aria-live]')).toHaveCount(1);
-    await button(page, move).first().press('Enter');
+    await buttonNamed(page, move).first().press('Enter');
     await expectAnnounced(page, told);
     await expect(opener(page)).toBeFocused();
     expect(await exposed(page, 'button')).toContain('Next step');
@@ -115,7 +115,7 @@ test('Tab and Shift+Tab go round the controls of the dialog, and nothing behind 
 test('a tap beside the dialog does not reach the control under it', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await openLab(page);
-  const { x, y, width, height } = (await button(page, 'Next step').boundingBox())!;
+  const { x, y, width, height } = (await buttonNamed(page, 'Next step').boundingBox())!;
   const before = await moment(page);
   await labNode(page, 'A').press('Enter');
   await expectFocusOn(page, 'On disk');
@@ -126,7 +126,7 @@ test('a tap beside the dialog does not reach the control under it', async ({ pag
 
 test('after a tap on a drawn message, which cannot take the focus, the focus goes to the title', async ({ page }) => {
   await openLab(page);
-  await button(page, 'Next step').blur();
+  await buttonNamed(page, 'Next step').blur();
   await page.locator('[data-message]:not([data-state=cause], [data-state=lost])').first().dispatchEvent('click');
   await expectFocusOn(page, 'Messages in flight');
   await page.keyboard.press('Escape');
@@ -183,8 +183,8 @@ test('in a short window, the dialog scrolls by itself and the page stays still',
   await expect.poll(() => dialogOf(page).evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
   expect(await scrolled()).toBe(before);
   expect(await dialogOf(page).boundingBox()).toEqual(box);
-  await button(page, 'Split the network').focus();
-  await expect(button(page, 'Split the network')).toBeInViewport();
+  await buttonNamed(page, 'Split the network').focus();
+  await expect(buttonNamed(page, 'Split the network')).toBeInViewport();
   expect(await dialogOf(page).evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
   const last = await scrolled();
   await page.keyboard.press('Escape');
@@ -220,7 +220,7 @@ test('opening and closing a dialog does not restyle the page behind it', async (
   for (const { opener } of kinds) {
     const opening = await restyledBy(page, opener(page));
     const inside = await dialogOf(page).locator('*').count();
-    const closing = await restyledBy(page, button(page, 'Close'));
+    const closing = await restyledBy(page, buttonNamed(page, 'Close'));
     expect.soft(opening).toBeGreaterThanOrEqual(inside);
     expect.soft(opening - inside).toBeLessThan(behind / 4);
     expect.soft(closing).toBeLessThan(behind / 4);

@@ -1,8 +1,8 @@
 /** The lab on a phone, by touch: a cluster that runs, faults on the board, and a link to a moment. */
 import type { Page } from '@playwright/test';
-import { expect, installed, open, test } from '../support/app-test.ts';
+import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 import { labNode, tapNode } from '../support/lab.ts';
-import { button } from '../support/own-cards.ts';
+import { buttonNamed } from '../support/own-cards.ts';
 
 const phone = { width: 360, height: 740 };
 test.use({ viewport: phone });
@@ -20,41 +20,41 @@ test('a learner can harm a running cluster, take over, go back, and share the mo
   site,
 }) => {
   await open(page, 'lab/');
-  await expect(button(page, 'Pause')).toBeVisible();
-  await expect(button(page, 'Crash all five')).toBeInViewport({ ratio: 1 });
+  await expect(buttonNamed(page, 'Pause')).toBeVisible();
+  await expect(buttonNamed(page, 'Crash all five')).toBeInViewport({ ratio: 1 });
   // The run goes on while the learner cuts off two of the five servers.
   for (const name of ['D', 'E']) {
     await tapNode(page, name, 'Cut off');
     await expect(labNode(page, name)).toHaveText(/cut off$/);
   }
-  await button(page, 'Pause').tap();
+  await buttonNamed(page, 'Pause').tap();
 
-  while (await button(page, 'Messages (0)').isVisible()) await button(page, 'Next step').tap();
+  while (await buttonNamed(page, 'Messages (0)').isVisible()) await buttonNamed(page, 'Next step').tap();
   await page.getByRole('button', { name: /^Messages \(/ }).tap();
-  await button(page, 'Lose').first().tap();
+  await buttonNamed(page, 'Lose').first().tap();
   await expect(narration(page)).toContainText('is lost on its way to');
   await tapNode(page, 'A', 'Split the network');
   await page.getByRole('checkbox', { name: 'Client' }).check();
-  await button(page, 'Split Client and A from the rest').tap();
+  await buttonNamed(page, 'Split Client and A from the rest').tap();
   await expect(labNode(page, 'A')).toContainText('cut off from B, C, D, E');
   const here = await position(page);
-  await button(page, 'Previous step').tap();
+  await buttonNamed(page, 'Previous step').tap();
   expect(await position(page)).not.toEqual(here);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phone.width);
-  await button(page, 'Next step').tap();
+  await buttonNamed(page, 'Next step').tap();
   expect(await position(page)).toEqual(here);
 
-  await button(page, 'History').tap();
-  await button(page, 'Copy a link to this moment').tap();
+  await buttonNamed(page, 'History').tap();
+  await buttonNamed(page, 'Copy a link to this moment').tap();
   const link = (await page.getByRole('dialog').locator('output').textContent()) ?? '';
 
   const context = await browser.newContext({ viewport: phone, hasTouch: true });
   const other = await context.newPage();
   await open(other, site.url);
-  await installed(other);
+  await waitForInstall(other);
   await context.setOffline(true);
   await open(other, link);
-  await expect(button(other, 'Play')).toBeVisible();
+  await expect(buttonNamed(other, 'Play')).toBeVisible();
   expect(await position(other)).toEqual(here);
   await context.close();
 });
@@ -63,7 +63,7 @@ test('a link that half fails can be made and cured with the keyboard alone, and 
   page,
 }) => {
   await open(page, 'lab/#protocol=raft&size=3&seed=1&rounds=50&loss=0&copies=0&time=900');
-  const press = (name: string) => button(page, name).press('Enter');
+  const press = (name: string) => buttonNamed(page, name).press('Enter');
   const heard = page.getByRole('status');
   await page.getByRole('button', { name: 'B, leader, term 1' }).press('Enter');
   await press('Cut one link');
@@ -95,7 +95,7 @@ test('the set-up refuses an impossible quorum, and offers the run that breaks an
   await expect(page.locator('main header').first()).toContainText('Raft');
   await expect(page.getByRole('list', { name: 'Active faults' })).toHaveCount(0);
   for (const name of ['Protocol: Raft', 'Quorum register', 'Start your own run', 'Configure']) {
-    await button(page, name).tap();
+    await buttonNamed(page, name).tap();
   }
   const dialog = page.getByRole('dialog');
   const type = async (label: RegExp, value: string) => {
@@ -112,7 +112,7 @@ test('the set-up refuses an impossible quorum, and offers the run that breaks an
   await expect(page.locator('main header').first()).toContainText('Quorum register');
   await expect(page.getByText(/^Unsafe: R \+ W = 5 is not more than N = 5.* Step through/)).toBeVisible();
   const broken = page.getByRole('region', { name: 'Safety check' }).getByText(/That violates/);
-  while ((await broken.count()) === 0) await button(page, 'Next step').tap();
+  while ((await broken.count()) === 0) await buttonNamed(page, 'Next step').tap();
   await expect(broken).toContainText('Linearizability');
 });
 
@@ -122,7 +122,7 @@ test('all seven servers of a busy cluster stay in view, also when some of them a
   await tapNode(page, 'G', 'Crash');
   const parts = [labNode(page, 'A'), labNode(page, 'G'), page.getByRole('table', { name: 'Logs' }), narration(page)];
   for (let step = 0; step < 8; step++) {
-    await button(page, 'Next step').tap();
+    await buttonNamed(page, 'Next step').tap();
     for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
   }
 });
@@ -133,7 +133,7 @@ test('the nodes and the buttons stay where they are while faults come and go and
   const links = (at: number, kind: string) => [0, 2, 3, 4].map((other) => `${at}~${kind}~1~${other}`).join('_');
   const faults = `${links(900, 'cut')}_${links(2000, 'heal')}`;
   await open(page, `lab/#protocol=raft&size=5&seed=1&rounds=50&loss=0&copies=0&faults=${faults}&time=850`);
-  const parts = [labNode(page, 'E'), narration(page), button(page, 'Next step')];
+  const parts = [labNode(page, 'E'), narration(page), buttonNamed(page, 'Next step')];
   const boxes = () => Promise.all(parts.map((part) => part.boundingBox()));
   await expect(labNode(page, 'E')).toBeVisible();
   const first = await boxes();
@@ -148,9 +148,9 @@ test('the nodes and the buttons stay where they are while faults come and go and
 test('on a phone that lies on its side, the whole lab is in view', async ({ page }) => {
   await page.setViewportSize({ width: phone.height, height: phone.width });
   await open(page, 'lab/');
-  await button(page, 'Start your own run').tap();
+  await buttonNamed(page, 'Start your own run').tap();
   const logs = page.getByRole('table', { name: 'Logs' });
-  for (const part of [labNode(page, 'A'), labNode(page, 'E'), logs, narration(page), button(page, 'Play')]) {
+  for (const part of [labNode(page, 'A'), labNode(page, 'E'), logs, narration(page), buttonNamed(page, 'Play')]) {
     await expect(part).toBeInViewport({ ratio: 0.99 });
   }
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(phone.width);
@@ -159,8 +159,8 @@ test('on a phone that lies on its side, the whole lab is in view', async ({ page
 test('a log whose entries have all scrolled away says where it ends', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, 'lab/');
-  await button(page, 'Cut off two of five').click();
-  await button(page, 'No').click();
-  for (let step = 0; step < 8; step++) await button(page, 'Next step').click();
+  await buttonNamed(page, 'Cut off two of five').click();
+  await buttonNamed(page, 'No').click();
+  for (let step = 0; step < 8; step++) await buttonNamed(page, 'Next step').click();
   await expect(page.getByRole('row', { name: 'D ends at entry 4' })).toBeVisible();
 });

@@ -1,10 +1,10 @@
 /** A dialog on a laptop whose scrollbars take up room. */
 import { expect, test } from '../support/app-test.ts';
-import { nextFrame, openArticle } from '../support/article.ts';
-import { LAPTOP } from '#tests/e2e/support/wide-layout.ts';
+import { waitForNextFrame, openArticle } from '../support/article.ts';
+import { LAPTOP_VIEWPORT } from '#tests/e2e/support/wide-layout.ts';
 
 test.use({
-  viewport: LAPTOP,
+  viewport: LAPTOP_VIEWPORT,
   isMobile: false,
   hasTouch: false,
   launchOptions: ({ launchOptions }, use) => use({ ...launchOptions, ignoreDefaultArgs: ['--hide-scrollbars'] }),
@@ -16,17 +16,17 @@ test('the page keeps its place and width behind a dialog, and scrolls again afte
   const before = await place();
   await page.locator('#minimum-is-no-quorum sup a').first().click();
   await expect(page.getByRole('dialog')).toBeVisible();
-  for (const x of [20, LAPTOP.width / 2]) {
-    await page.mouse.move(x, LAPTOP.height / 2);
+  for (const x of [20, LAPTOP_VIEWPORT.width / 2]) {
+    await page.mouse.move(x, LAPTOP_VIEWPORT.height / 2);
     await page.mouse.wheel(0, 300);
     await page.keyboard.press('PageDown');
-    await nextFrame(page);
+    await waitForNextFrame(page);
   }
   expect(await place()).toEqual(before);
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toBeHidden();
   expect(await place()).toEqual(before);
-  await nextFrame(page);
+  await waitForNextFrame(page);
   await page.keyboard.press('PageDown');
   await expect.poll(place).not.toEqual(before);
 });

@@ -1,14 +1,14 @@
 /** Settings and Flashcards stay lean on a phone, and a card's figure comes without a network. */
 import { hasAdditions } from '#tests/support/pinned-course.ts';
-import { expect, installed, open, test } from '../support/app-test.ts';
-import { deck } from '../support/course.ts';
-import { openCard } from '../support/learner.ts';
-import { storeStudiedWeeks } from '../support/studied-weeks.ts';
+import { expect, waitForInstall, open, test } from '../support/app-test.ts';
+import { readShippedDeck } from '../support/course.ts';
+import { currentReviewCard } from '../support/learner.ts';
+import { seedStudiedWeeks } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
 
 test('Settings has at most 150 words while its folds are closed', async ({ page, site }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   await open(page, 'you/settings/');
   await expect(page.getByText('Deadline', { exact: true })).toBeVisible();
   await expect(page.getByText('Saved answers and changes')).toBeAttached();
@@ -37,14 +37,14 @@ test('the first screen of all cards has one row of filters and at least four who
 });
 
 test('offline, the figure of a card comes with its answer, and not before', async ({ page, context }) => {
-  const card = deck().cards.find(({ id }) => id === 'lost-request-or-lost-reply');
+  const card = readShippedDeck().cards.find(({ id }) => id === 'lost-request-or-lost-reply');
   await open(page, '');
-  await installed(page);
+  await waitForInstall(page);
   await context.setOffline(true);
   const loaded = page.waitForResponse(/card-figures/);
   await open(page, `cards/cram/?q=${encodeURIComponent(card?.prompt ?? '')}`);
   await loaded;
-  const figure = openCard(page).getByRole('img', { name: /Neither caller hears anything/ });
+  const figure = currentReviewCard(page).getByRole('img', { name: /Neither caller hears anything/ });
   await expect(figure).toHaveCount(0);
   await page.getByRole('button', { name: 'Show answer' }).tap();
   await expect(figure).toBeInViewport({ ratio: 1 });
@@ -59,7 +59,7 @@ test('a link to the deadline unfolds it, and a skipped section leads to its own 
   await page.getByRole('button', { name: 'Skip section' }).tap();
   await page.locator('[data-summary] summary', { hasText: 'Go deeper' }).tap();
   await page.getByRole('link', { name: 'View cards' }).tap();
-  const own = deck().cards.filter(({ section }) => section === 'slow-or-dead');
+  const own = readShippedDeck().cards.filter(({ section }) => section === 'slow-or-dead');
   await expect(page.getByRole('list', { name: 'Cards' }).getByRole('listitem')).toHaveCount(own.length);
   await expect(page.getByRole('button', { name: 'Slow or dead', pressed: true })).toBeVisible();
 });

@@ -1,8 +1,8 @@
 /** Answering never moves or restyles a footer's secondary actions, and their labels fit. */
 import type { Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
-import { LAPTOP } from '#tests/e2e/support/wide-layout.ts';
-import { openStep, usedActions } from '../support/open-step.ts';
+import { LAPTOP_VIEWPORT } from '#tests/e2e/support/wide-layout.ts';
+import { openStep, listUsedActions } from '../support/open-step.ts';
 import { playOutage } from '../support/outage.ts';
 
 test.use({ serviceWorkers: 'block', reducedMotion: 'reduce' });
@@ -37,10 +37,10 @@ async function expectSteady(page: Page, ...names: string[]): Promise<void> {
   expect(await looks(), page.url()).toEqual(before);
 }
 
-for (const size of [{ width: 320, height: 640 }, { width: 640, height: 360 }, LAPTOP]) {
+for (const size of [{ width: 320, height: 640 }, { width: 640, height: 360 }, LAPTOP_VIEWPORT]) {
   test(`footers stay the same after an answer at ${size.width} × ${size.height}`, async ({ page }) => {
     await page.setViewportSize(size);
-    for (const kind of usedActions().filter((each) => each !== 'own-words')) {
+    for (const kind of listUsedActions().filter((each) => each !== 'own-words')) {
       await openStep(page, ({ ask }, at) => at > 0 && ask?.kind === kind);
       await expectSteady(page, 'Back');
     }
@@ -71,8 +71,8 @@ test('on a phone, a step’s actions stand apart, each on one line', async ({ pa
 });
 
 test('Done is centred below the end of a review', async ({ page }) => {
-  await page.setViewportSize(LAPTOP);
+  await page.setViewportSize(LAPTOP_VIEWPORT);
   await open(page, 'review/?concept=latency');
   const { x, width } = (await page.getByRole('link', { name: 'Done' }).boundingBox())!;
-  expect(x + width / 2).toBeCloseTo(LAPTOP.width / 2, 0);
+  expect(x + width / 2).toBeCloseTo(LAPTOP_VIEWPORT.width / 2, 0);
 });

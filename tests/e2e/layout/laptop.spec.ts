@@ -1,19 +1,25 @@
 /** Studying on a small laptop, where the keyboard is enough and the primary button stays in one place. */
 import type { Locator, Page } from '@playwright/test';
-import { responseTo } from '#tests/support/responses.ts';
-import { optionsOfAsk } from '#tests/support/step-options.ts';
+import { buildItemResponse } from '#tests/support/responses.ts';
+import { listAskOptions } from '#tests/support/step-options.ts';
 import { hasAdditions } from '#tests/support/pinned-course.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { openItem } from '../support/check-taker.ts';
-import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
-import { flawsOfFrame, LAPTOP, TABLET } from '#tests/e2e/support/wide-layout.ts';
-import { press } from '../support/keyboard.ts';
-import { atStep, counter, gradeButton, openCard, readAnswer } from '../support/learner.ts';
-import { sectionsInSteps } from '../support/open-step.ts';
-import { storeStudiedWeeks } from '../support/studied-weeks.ts';
-import { stepIsReady } from '../support/steps.ts';
+import { readCurrentItem } from '../support/check-taker.ts';
+import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
+import { findWideLayoutIssues, LAPTOP_VIEWPORT, TABLET_VIEWPORT } from '#tests/e2e/support/wide-layout.ts';
+import { pressWithKeyboard } from '../support/keyboard.ts';
+import { waitForStep, reviewCounter, gradeButton, currentReviewCard, waitForReadingTime } from '../support/learner.ts';
+import { readStepSections } from '../support/open-step.ts';
+import { seedStudiedWeeks } from '../support/studied-weeks.ts';
+import { waitForStepReady } from '../support/steps.ts';
 
-test.use({ viewport: LAPTOP, isMobile: false, hasTouch: false, deviceScaleFactor: 1, serviceWorkers: 'block' });
+test.use({
+  viewport: LAPTOP_VIEWPORT,
+  isMobile: false,
+  hasTouch: false,
+  deviceScaleFactor: 1,
+  serviceWorkers: 'block',
+});
 
 const primary = (page: Page) => page.locator('[data-foot] [data-primary]');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
@@ -24,7 +30,7 @@ function enterKey(page: Page) {
   const enter = async (name: string | RegExp): Promise<void> => {
     await expect(primary(page)).toHaveAccessibleName(name);
     await expect(primary(page)).toBeEnabled();
-    expect(await flawsOfFrame(page)).toEqual([]);
+    expect(await findWideLayoutIssues(page)).toEqual([]);
     const { x, y, width, height } = (await primary(page).boundingBox())!;
     places.add([x, width, y + height].map(Math.round).join());
     await page.keyboard.press('Enter');
@@ -34,20 +40,20 @@ function enterKey(page: Page) {
 
 test('a section takes only the keyboard, and its button never moves', async ({ page }) => {
   const { enter, places } = enterKey(page);
-  const section = sectionsInSteps().find(({ id }) => id === 'slow-or-dead')!;
+  const section = readStepSections().find(({ id }) => id === 'slow-or-dead')!;
   await open(page, `learn/${section.module}/${section.id}/`);
   for (const [index, step] of section.steps.slice(0, section.mainSteps).entries()) {
-    await atStep(page, index + 1);
-    await stepIsReady(page, step);
-    const right = step.ask?.kind === 'choose' ? optionsOfAsk(step.ask).findIndex(({ isRight }) => isRight) : -1;
+    await waitForStep(page, index + 1);
+    await waitForStepReady(page, step);
+    const right = step.ask?.kind === 'choose' ? listAskOptions(step.ask).findIndex(({ isRight }) => isRight) : -1;
     if (right >= 0) await page.keyboard.press(String(right + 1));
-    else if (step.ask) await press(page, button(page, 'Show answer'));
+    else if (step.ask) await pressWithKeyboard(page, button(page, 'Show answer'));
     await enter('Next');
   }
   for (const [index] of section.recall.entries()) {
     await expect(page.getByText(`From memory · ${index + 1} of`)).toBeVisible();
     await enter('Show answer');
-    await readAnswer(page);
+    await waitForReadingTime(page);
     await enter('Got it');
   }
   await enter('Done for today');
@@ -78,7 +84,7 @@ test('a check’s first page fits above its footer, whose hint is centred under 
 });
 
 test('Show answer and the progress line up with the card, in a review and in cram', async ({ page, site }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   for (const path of ['review/', 'cards/cram/']) {
     await open(page, path);
     const show = await edgesOf(button(page, 'Show answer'));
@@ -89,7 +95,7 @@ test('Show answer and the progress line up with the card, in a review and in cra
 });
 
 test('a deck’s count for today doesn’t cover its drawing', async ({ page, site }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   await open(page, 'cards/');
   const tile = page
     .getByRole('listitem')
@@ -115,23 +121,24 @@ test('Enter leads from Today through the whole review, and undo is only offered 
   page,
   site,
 }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   await open(page, '');
   await expect(page.locator('main a[data-primary]:not([data-remembered] a)')).toHaveText(/^Review \d+ cards$/);
   await page.keyboard.press('Enter');
-  await expect(counter(page)).toHaveText(/^1 of /);
+  await expect(reviewCounter(page)).toHaveText(/^1 of /);
   await expect(page.getByText('Z: undo')).toHaveCount(0);
-  const cards = Number(/of (\d+)/.exec((await counter(page).textContent()) ?? '')?.[1]);
+  const cards = Number(/of (\d+)/.exec((await reviewCounter(page).textContent()) ?? '')?.[1]);
   for (let card = 1; card <= cards; card++) {
-    await expect(counter(page)).toHaveText(new RegExp(`^${card} of `));
-    await expect(openCard(page).or(button(page, 'Show the card instead'))).toBeVisible();
-    if (!(await openCard(page).isVisible())) await press(page, button(page, 'Show the card instead'));
+    await expect(reviewCounter(page)).toHaveText(new RegExp(`^${card} of `));
+    await expect(currentReviewCard(page).or(button(page, 'Show the card instead'))).toBeVisible();
+    if (!(await currentReviewCard(page).isVisible()))
+      await pressWithKeyboard(page, button(page, 'Show the card instead'));
     await expect(page.locator('[data-diagram]')).toHaveCount(0);
     await page.keyboard.press('Enter');
     await expect(gradeButton(page, 'Good')).toBeEnabled();
-    expect(await flawsOfFrame(page)).toEqual([]);
+    expect(await findWideLayoutIssues(page)).toEqual([]);
     if (card > 1) await expect(page.getByText('Z: undo')).toBeVisible();
-    await readAnswer(page);
+    await waitForReadingTime(page);
     await page.keyboard.press('Enter');
   }
   await expect(page.getByRole('heading', { name: /^You knew all/ })).toBeFocused();
@@ -142,7 +149,7 @@ test('a check takes only the keyboard, with its confidence buttons right below t
   context,
 }) => {
   const { enter, places } = enterKey(page);
-  await fixDraws(context);
+  await fixCheckSeed(context);
   await open(page, 'check/5.1/');
   await enter('Start');
   const sure = page.getByRole('group', { name: /how sure/i });
@@ -154,12 +161,12 @@ test('a check takes only the keyboard, with its confidence buttons right below t
     expect(buttons!.y - question!.y - question!.height).toBeLessThan(40);
     await expect(sure.locator('kbd').first()).toBeHidden();
     await page.keyboard.press('Enter');
-    await expect.poll(() => openItem(page, '5.1').then(Boolean, () => false)).toBe(true);
-    const answer = responseTo(await openItem(page, '5.1'), true);
+    await expect.poll(() => readCurrentItem(page, '5.1').then(Boolean, () => false)).toBe(true);
+    const answer = buildItemResponse(await readCurrentItem(page, '5.1'), true);
     for (const [index] of ('chosen' in answer ? [answer.chosen].flat() : []).entries()) {
       await page.keyboard.press(String(index + 1));
     }
-    if ('order' in answer) await press(page, page.getByRole('button', { name: /^Move down/ }).first());
+    if ('order' in answer) await pressWithKeyboard(page, page.getByRole('button', { name: /^Move down/ }).first());
     if ('value' in answer) {
       await page.keyboard.type(String(answer.value));
       await expect(page.getByRole('textbox')).toHaveValue(String(answer.value));
@@ -183,7 +190,7 @@ test('the slash opens the search unless the page has its own field', async ({ pa
   await expect(page.getByLabel('Search cards')).toBeFocused();
 });
 
-for (const [name, size] of Object.entries({ laptop: LAPTOP, tablet: TABLET })) {
+for (const [name, size] of Object.entries({ laptop: LAPTOP_VIEWPORT, tablet: TABLET_VIEWPORT })) {
   test(`Learn shows every section and check at once on a ${name}`, async ({ page }) => {
     test.skip(hasAdditions(), 'This budget is for the course without added content.');
     await page.setViewportSize(size);
@@ -214,7 +221,7 @@ test('a puzzle’s goal is already in its place before the app has loaded', asyn
 });
 
 test('the offer to install doesn’t cover a button in a low window', async ({ page, site }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   await open(page, '');
   const line = page.locator('[data-install-line]');
   const review = page.locator('main a[data-primary]');

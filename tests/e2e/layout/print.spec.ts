@@ -1,15 +1,15 @@
 /** What a printed page contains. The browser builds it while it prints, so only a real browser can show it. */
 import type { Page } from '@playwright/test';
-import { drawCheck } from '#study/assessment/check-draw.ts';
-import { plainText } from '#content/text/markup.ts';
-import { textsOfStep } from '#content/lessons/step-answers.ts';
+import { drawCheckItems } from '#study/assessment/check-draw.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { getStepTexts } from '#content/lessons/step-answers.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
-import { root } from '#tests/support/built-site.ts';
-import { now, readCourse, studiedFor } from '#tools/screenshots/studied-weeks.ts';
-import { passedAll } from '#tools/screenshots/tab-scenes.ts';
+import { repositoryRoot } from '#tests/support/built-site.ts';
+import { sceneTime, readSceneCourse, simulateSceneStudy } from '#tools/screenshots/studied-weeks.ts';
+import { passAllChecks } from '#tools/screenshots/tab-scenes.ts';
 import { hasAdditions } from '#tests/support/pinned-course.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { moduleContent } from '../support/course.ts';
+import { readModuleContent } from '../support/course.ts';
 
 /** Prints the page, and returns the text that was on paper. */
 async function printed(page: Page): Promise<string> {
@@ -40,10 +40,10 @@ test('a printed section contains all its steps with their answers, although only
   const id = 'two-machines-is-enough';
   await open(page, `learn/5.1/${id}/`);
   const text = await printed(page);
-  const steps = moduleContent('5.1').sections.find((section) => section.id === id)?.steps ?? [];
+  const steps = readModuleContent('5.1').sections.find((section) => section.id === id)?.steps ?? [];
   expect(steps.length).toBeGreaterThan(1);
   const letters = (words: string) => words.replaceAll(/\P{L}/gu, '');
-  for (const words of steps.flatMap(textsOfStep)) expect(letters(text)).toContain(letters(plainText(words)));
+  for (const words of steps.flatMap(getStepTexts)) expect(letters(text)).toContain(letters(markupToPlainText(words)));
   // What is folded on the screen is printed too.
   expect(text).toMatch(/At work.*sudo ss -tnp state established.*Tested as shown on iproute2/s);
   await expect(page.locator('[data-print="only"]')).toHaveCount(0);
@@ -118,14 +118,18 @@ for (const { attempts, listed } of [
     site,
   }) => {
     test.skip(hasAdditions(), 'This budget is for the course without added content.');
-    const { backup } = await studiedFor(await readCourse(root), async (learner, course) => {
-      await passedAll(learner, course);
+    const { backup } = await simulateSceneStudy(await readSceneCourse(repositoryRoot), async (learner, course) => {
+      await passAllChecks(learner, course);
       // The learner has failed once and passed three times so far.
       for (let seed = 4; seed < attempts; seed++) {
-        await learner.takeCheck(course.bank, { items: drawCheck(course.bank, seed), answered: 10, missed: [1, 4, 8] });
+        await learner.takeCheck(course.bank, {
+          items: drawCheckItems(course.bank, seed),
+          answered: 10,
+          missed: [1, 4, 8],
+        });
       }
     });
-    await page.clock.setFixedTime(now.at + 60 * 86_400_000);
+    await page.clock.setFixedTime(sceneTime.at + 60 * 86_400_000);
     await restoreBackup(page, site.url, backup);
     await open(page, 'you/record/');
     await page.getByLabel(/^Name on the record/).fill('Ada Example '.repeat(8));

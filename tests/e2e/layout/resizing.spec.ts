@@ -1,9 +1,9 @@
 /** Resizing or rotating keeps the learner's place, and whatever is open. */
 import type { Locator, Page, ViewportSize } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
-import { LAPTOP, TABLET } from '#tests/e2e/support/wide-layout.ts';
+import { LAPTOP_VIEWPORT, TABLET_VIEWPORT } from '#tests/e2e/support/wide-layout.ts';
 import { openStep } from '../support/open-step.ts';
-import { verdictOf } from '../support/steps.ts';
+import { stepVerdict } from '../support/steps.ts';
 
 const UPRIGHT = { width: 360, height: 740 };
 const SIDEWAYS = { width: 740, height: 360 };
@@ -46,7 +46,7 @@ for (const path of ['learn/5.1/slow-or-dead/#one-page', 'revise/5.1/']) {
     const before = await scrollTop();
     await expectToStay(text, [{ ...UPRIGHT, height: 500 }]);
     expect(await scrollTop()).toBe(before);
-    await expectToStay(text, [SIDEWAYS, LAPTOP, TABLET, UPRIGHT]);
+    await expectToStay(text, [SIDEWAYS, LAPTOP_VIEWPORT, TABLET_VIEWPORT, UPRIGHT]);
     expect(await scrollTop()).toBeCloseTo(before, -1);
   });
 }
@@ -55,7 +55,7 @@ test('a step’s verdict stays on screen', async ({ page }) => {
   await openStep(page, 'dial');
   await placeIsKept(page);
   await page.getByRole('button', { name: 'Show answer' }).click();
-  await expectToStay(verdictOf(page), [SIDEWAYS, LAPTOP, UPRIGHT]);
+  await expectToStay(stepVerdict(page), [SIDEWAYS, LAPTOP_VIEWPORT, UPRIGHT]);
 });
 
 test('folds stay open, and the place is kept when a column stops scrolling by itself', async ({ page }) => {
@@ -74,12 +74,12 @@ test('folds stay open, and the place is kept when a column stops scrolling by it
     while (getComputedStyle(column).overflowY !== 'auto') column = column.parentElement!;
     column.scrollBy(0, element.getBoundingClientRect().top - 100);
   });
-  await expectToStay(setting, [UPRIGHT, LAPTOP]);
+  await expectToStay(setting, [UPRIGHT, LAPTOP_VIEWPORT]);
   await expect(folds).toHaveCount(3);
 });
 
 test('a puzzle’s dialog stays open when the story no longer fits beside the board', async ({ page }) => {
-  await page.setViewportSize(LAPTOP);
+  await page.setViewportSize(LAPTOP_VIEWPORT);
   await open(page, 'puzzles/charged-twice/');
   await page.getByRole('button', { name: 'Hint' }).click();
   await expectToStay(page.getByRole('dialog'), [UPRIGHT]);

@@ -3,7 +3,7 @@ import { openPuzzle } from '../support/puzzle-player.ts';
 import type { Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { findStep } from '../support/open-step.ts';
-import { overflow } from '../support/overflow.ts';
+import { findHorizontalOverflow } from '../support/overflow.ts';
 
 const INSET_PX = 59;
 
@@ -37,7 +37,7 @@ for (const [width, height] of [
     });
     const expectClear = async (name: string): Promise<void> => {
       expect.soft(await coveredWords(page), name).toEqual([]);
-      expect.soft(await overflow(page), name).toEqual([]);
+      expect.soft(await findHorizontalOverflow(page), name).toEqual([]);
     };
     await open(page, 'puzzles/all-eight/');
     await page.getByRole('button', { name: 'Start', exact: true }).waitFor();

@@ -1,14 +1,14 @@
 /** No browser here has an on-screen keyboard, so these tests do to the page what Chrome and Safari do when it opens. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
-import { checkBank } from '../support/course.ts';
+import { readCheckBank } from '../support/course.ts';
 import { expectFocusOn } from '#tests/e2e/support/announcements.ts';
-import { askOnly } from '../support/one-question.ts';
-import { beginCard, button } from '../support/own-cards.ts';
+import { startSingleItemCheck } from '../support/one-question.ts';
+import { fillNewCard, buttonNamed } from '../support/own-cards.ts';
 
 test.use({ serviceWorkers: 'block', viewport: { width: 360, height: 740 } });
 
-const bank = checkBank('5.1');
+const bank = readCheckBank('5.1');
 const numeric = bank.items
   .filter(({ kind }) => kind === 'numeric')
   .toSorted((a, b) => b.prompt.length - a.prompt.length)[0]!;
@@ -39,29 +39,29 @@ async function expectAboveKeyboard(control: Locator): Promise<void> {
 
 for (const [name, openKeyboard] of Object.entries(keyboards)) {
   test(`a keyboard that ${name} hides neither a number nor the buttons that submit it`, async ({ page }) => {
-    await askOnly(page, bank, numeric);
+    await startSingleItemCheck(page, bank, numeric);
     await page.getByRole('textbox').fill('7');
     await openKeyboard(page);
-    await expectAboveKeyboard(button(page, 'Think so'));
+    await expectAboveKeyboard(buttonNamed(page, 'Think so'));
     await expectAboveKeyboard(page.getByRole('textbox'));
   });
 
   test(`a keyboard that ${name} does not hide a card’s Save`, async ({ page }) => {
-    await beginCard(page, 'When is a hint handed off?', 'When the replica is back.');
+    await fillNewCard(page, 'When is a hint handed off?', 'When the replica is back.');
     await openKeyboard(page);
-    await expectAboveKeyboard(button(page, 'Save'));
+    await expectAboveKeyboard(buttonNamed(page, 'Save'));
   });
 }
 
 test('Enter leads from a number to how sure one is, and gives the answer outside a check', async ({ page }) => {
-  await askOnly(page, bank, numeric);
+  await startSingleItemCheck(page, bank, numeric);
   await page.getByRole('textbox').press('Enter');
   await expect(page.getByRole('textbox')).toBeFocused();
   await page.getByRole('textbox').fill('-7');
   await page.keyboard.press('Enter');
   await expectFocusOn(page, /^How sure are you\?/);
-  await button(page, 'Guess').click();
-  await button(page, 'See results').click();
+  await buttonNamed(page, 'Guess').click();
+  await buttonNamed(page, 'See results').click();
   await page.getByRole('link', { name: 'Retry this one' }).click();
   await page.getByRole('textbox').fill('-7');
   await page.keyboard.press('Enter');

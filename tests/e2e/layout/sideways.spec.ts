@@ -1,10 +1,10 @@
 /** A phone that is held sideways has little height, and the way on must still be in view. */
-import { action } from '../support/board.ts';
+import { boardAction } from '../support/board.ts';
 import { expectMoves, openPuzzle } from '../support/puzzle-player.ts';
 import { expect, open } from '../support/app-test.ts';
-import { conceptPages } from '../support/course.ts';
+import { readConceptPages } from '../support/course.ts';
 import { openStep } from '../support/open-step.ts';
-import { answerStep, verdictOf } from '../support/steps.ts';
+import { answerStep, stepVerdict } from '../support/steps.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
 
 test.use({ viewport: { width: 740, height: 360 } });
@@ -12,10 +12,10 @@ test.use({ viewport: { width: 740, height: 360 } });
 test('a lesson and the start of a check show their main button without scrolling', async ({ page }) => {
   const step = await openStep(page, ({ ask }) => ask?.kind === 'choose' && ask.options.length > 2);
   await answerStep(page, step, false);
-  await expect(verdictOf(page)).toBeInViewport();
+  await expect(stepVerdict(page)).toBeInViewport();
   await expect(page.getByRole('button', { name: 'Show answer' })).toBeInViewport({ ratio: 1 });
   await answerStep(page, step, true);
-  await expect(verdictOf(page)).toBeInViewport();
+  await expect(stepVerdict(page)).toBeInViewport();
   await expect(page.getByRole('button', { name: 'Next' })).toBeInViewport({ ratio: 1 });
   await open(page, 'check/5.1/');
   await expect(page.getByRole('button', { name: 'Start', exact: true })).toBeInViewport({ ratio: 1 });
@@ -23,7 +23,7 @@ test('a lesson and the start of a check show their main button without scrolling
 
 test('the marks of several sources stay on one line', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 740 });
-  const [cited] = conceptPages().concepts.flatMap(({ id, explanation }) =>
+  const [cited] = readConceptPages().concepts.flatMap(({ id, explanation }) =>
     explanation.flatMap((each) => (/^[^@]*\[@[\w-]+\] \[@[\w-]+\][^@]*$/.test(each.text) ? { page: id, ...each } : [])),
   );
   await open(page, `concepts/${cited!.page}/#${cited!.id}`);
@@ -35,7 +35,7 @@ test('the marks of several sources stay on one line', async ({ page }) => {
 
 test('a puzzle shows its goal, all its machines and its buttons at once', async ({ page }) => {
   await openPuzzle(page, 'puzzles/one-vote-each/');
-  const timers = action(page, 'times out');
+  const timers = boardAction(page, 'times out');
   await expect(timers).toHaveCount(3);
   for (const part of [
     ...(await timers.all()),

@@ -1,8 +1,8 @@
 /** The installed app opens on Today, and the way from there to the first card must stay short. */
 import type { Page } from '@playwright/test';
-import { expect, installed, open, test } from '../support/app-test.ts';
-import { looksOf } from '#tests/e2e/support/element-styles.ts';
-import { restoreStudiedWeeks, storeStudiedWeeks } from '../support/studied-weeks.ts';
+import { expect, waitForInstall, open, test } from '../support/app-test.ts';
+import { captureElementStyles } from '#tests/e2e/support/element-styles.ts';
+import { restoreStudiedWeeks, seedStudiedWeeks } from '../support/studied-weeks.ts';
 
 test('the installed app has the learner’s settings at once, and requests its way to the first card in one wave', async ({
   page,
@@ -10,7 +10,7 @@ test('the installed app has the learner’s settings at once, and requests its w
   site,
 }) => {
   await restoreStudiedWeeks(page, site.url);
-  await installed(page);
+  await waitForInstall(page);
   await context.setOffline(true);
   // Only what Today itself names stays on the device, so a second wave of requests would fail.
   await page.evaluate(async (base) => {
@@ -36,9 +36,9 @@ async function expectSameWithAllStyles(page: Page, selector: string): Promise<vo
   const switchOff = (isOff: boolean) =>
     page.locator(WHOLE).evaluate(({ sheet }: HTMLLinkElement, value) => void (sheet!.disabled = value), isOff);
   await page.waitForFunction((link) => document.querySelector<HTMLLinkElement>(link)?.sheet, WHOLE);
-  const whole = await looksOf(page, selector);
+  const whole = await captureElementStyles(page, selector);
   await switchOff(true);
-  expect(await looksOf(page, selector)).toEqual(whole);
+  expect(await captureElementStyles(page, selector)).toEqual(whole);
   await switchOff(false);
 }
 
@@ -51,7 +51,7 @@ for (const viewport of [
     site,
   }) => {
     await page.setViewportSize(viewport);
-    await storeStudiedWeeks(page, site.url);
+    await seedStudiedWeeks(page, site.url);
     await open(page, '');
     await page.locator('[data-visitor=returning]').waitFor();
     await expectSameWithAllStyles(page, 'header *, nav[aria-label=Main] *, main .stack > section:first-of-type *');
@@ -65,7 +65,7 @@ test('a page beyond the daily path waits for the whole stylesheet, and the first
   page,
   site,
 }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   let release = (): void => {};
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.route('**/assets/style-*.css', (route) => released.then(() => route.continue()));

@@ -2,13 +2,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { answerTo } from '#tests/support/step-answers.ts';
+import { buildStepAnswer } from '#tests/support/step-answers.ts';
 import { expect, started, test } from '../support/app-test.ts';
-import { optionsIn } from '../support/article.ts';
+import { articleOptionButtons } from '../support/article.ts';
 import { thisVersion } from '../support/builds.ts';
-import { addresses } from '../support/routes.ts';
-import { storedRows } from '#tests/e2e/support/database.ts';
-import { firstAnswer } from '../support/first-question.ts';
+import { routePaths } from '../support/routes.ts';
+import { readStoredRows } from '#tests/e2e/support/database.ts';
+import { firstQuestionOption } from '../support/first-question.ts';
 import { findStep } from '../support/open-step.ts';
 import { enterAnswer } from '../support/steps.ts';
 
@@ -36,11 +36,11 @@ async function beforeTheApp(page: Page, address: string, act: () => Promise<unkn
 for (const isRight of [true, false]) {
   test(`the first question keeps a ${isRight ? 'right' : 'wrong'} answer`, async ({ page }) => {
     await beforeTheApp(page, '', async () => {
-      await firstAnswer(page, isRight).click();
-      await expect(firstAnswer(page, isRight)).toHaveAttribute('aria-busy', 'true');
+      await firstQuestionOption(page, isRight).click();
+      await expect(firstQuestionOption(page, isRight)).toHaveAttribute('aria-busy', 'true');
     });
     await expect(page.locator(`[data-verdict=${isRight}]`)).toBeFocused();
-    await expect.poll(() => storedRows(page, 'prompt')).toMatchObject([{ prompt: 'hook', isRight }]);
+    await expect.poll(() => readStoredRows(page, 'prompt')).toMatchObject([{ prompt: 'hook', isRight }]);
   });
 }
 
@@ -58,17 +58,17 @@ test('a search that was typed and sent early finds its results, and typing goes 
 
 test('the first step of a lesson keeps its answer', async ({ page }) => {
   const { path, step } = findStep(({ ask }, at) => at === 0 && ask?.kind === 'choose' && !ask.isSeveral);
-  await beforeTheApp(page, path, () => enterAnswer(page, step.ask!, answerTo(step.ask!, true)));
+  await beforeTheApp(page, path, () => enterAnswer(page, step.ask!, buildStepAnswer(step.ask!, true)));
   await expect(page.locator('[data-verdict]')).toContainText('Correct.');
-  await expect.poll(async () => (await storedRows(page, 'prompt')).length).toBe(1);
+  await expect.poll(async () => (await readStoredRows(page, 'prompt')).length).toBe(1);
 });
 
 test('an article keeps an early prediction, and stays where the learner has scrolled to', async ({ page }) => {
   await beforeTheApp(page, 'learn/5.1/what-a-design-assumes/', () =>
-    optionsIn(page, 'retry-meets-a-restart').first().click(),
+    articleOptionButtons(page, 'retry-meets-a-restart').first().click(),
   );
   await expect
-    .poll(() => storedRows(page, 'prompt'))
+    .poll(() => readStoredRows(page, 'prompt'))
     .toMatchObject([{ prompt: 'what-a-design-assumes#retry-meets-a-restart' }]);
   await expect(page.locator('[data-verdict]')).toBeInViewport();
 });
@@ -92,13 +92,13 @@ test('a button that cannot keep its tap looks off until the app has started', as
 test('before even the first script has arrived, a page is painted, and dims its buttons', async ({ page }) => {
   const release = await holdBack(page, '**/boot.js');
   await page.goto('', { waitUntil: 'domcontentloaded' });
-  const answer = firstAnswer(page, true);
+  const answer = firstQuestionOption(page, true);
   await expect(answer).toHaveCSS('opacity', '0.5');
   release();
   await started(page);
   await expect(answer).toHaveCSS('opacity', '1');
   await answer.click();
-  await expect.poll(async () => (await storedRows(page, 'prompt')).length).toBe(1);
+  await expect.poll(async () => (await readStoredRows(page, 'prompt')).length).toBe(1);
 });
 
 test('before even the first script has arrived, a field keeps what is entered', async ({ page }) => {
@@ -130,7 +130,7 @@ async function enter(field: Locator): Promise<() => Promise<void>> {
 }
 
 test('every prerendered page keeps its open folds and what was entered in each kind of field', async ({ context }) => {
-  for (const address of addresses.filter(hasFields)) {
+  for (const address of routePaths.filter(hasFields)) {
     await test.step(`/${address}`, async () => {
       const page = await context.newPage();
       const checks: (() => Promise<void>)[] = [];
@@ -155,7 +155,7 @@ test('every prerendered page keeps its open folds and what was entered in each k
       });
       // The app sets this attribute when it has read the settings. The screen reads the log at the same time.
       await expect(page.locator('html')).toHaveAttribute('data-text');
-      await storedRows(page, 'settings');
+      await readStoredRows(page, 'settings');
       await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
       for (const check of checks) await check();
       await page.evaluate(() => localStorage.removeItem('quorum.first'));

@@ -1,29 +1,29 @@
 /** Before the app starts, a page has only the styles that it contains itself, and it must already look right. */
 import { expect, open, test } from '../support/app-test.ts';
-import { looksOf } from '#tests/e2e/support/element-styles.ts';
-import { addresses } from '../support/routes.ts';
-import { firstAnswer } from '../support/first-question.ts';
+import { captureElementStyles } from '#tests/e2e/support/element-styles.ts';
+import { routePaths } from '../support/routes.ts';
+import { firstQuestionOption } from '../support/first-question.ts';
 
 test.use({ serviceWorkers: 'block' });
 
 test('no page changes when the complete stylesheet is loaded', async ({ page }) => {
   // Without its scripts, a page stays as the server sent it.
   await page.route('**/assets/*.js', (route) => route.abort());
-  for (const address of addresses) {
+  for (const address of routePaths) {
     await page.goto(address);
     await expect(page.locator('html')).toHaveAttribute('data-keeps-taps');
     const link = page.locator('link[href*="/style-"]');
     await link.evaluate((element: HTMLLinkElement) => void (element.rel ||= 'stylesheet'));
     await expect.poll(() => link.evaluate((element) => (element as HTMLLinkElement).sheet !== null)).toBe(true);
-    const whole = await looksOf(page);
+    const whole = await captureElementStyles(page);
     await link.evaluate((element) => element.remove());
-    expect.soft(await looksOf(page), address).toEqual(whole);
+    expect.soft(await captureElementStyles(page), address).toEqual(whole);
   }
 });
 
 test('the way to the first lesson stays where it is while the opening run plays', async ({ page }) => {
   await open(page, '');
-  await firstAnswer(page, true).click();
+  await firstQuestionOption(page, true).click();
   const onward = page.getByRole('link', { name: 'Start the first lesson' });
   const tops = await onward.evaluate(async (link) => {
     const seen = new Set<number>();

@@ -2,10 +2,10 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
-import { focusedSide, sectionIsOpen } from '../support/learner.ts';
-import { holdLog, stored } from '#tests/e2e/support/database.ts';
-import { storeStudiedWeeks } from '../support/studied-weeks.ts';
-import { firstAnswer } from '../support/first-question.ts';
+import { focusedCardSide, waitForSection } from '../support/learner.ts';
+import { blockLogWrites, dumpDatabase } from '#tests/e2e/support/database.ts';
+import { seedStudiedWeeks } from '../support/studied-weeks.ts';
+import { firstQuestionOption } from '../support/first-question.ts';
 
 /** Stops frames and timers. Files and the database go on answering. */
 const stopFrames = async (page: Page) => page.clock.pauseAt((await page.evaluate(() => Date.now())) + 1000);
@@ -28,13 +28,13 @@ for (const { title, from, link } of [
   { title: 'Review', from: '', link: /^Review/ },
 ]) {
   test(`${title}: a card that is ready before the first frame keeps the focus`, async ({ page, site }) => {
-    await storeStudiedWeeks(page, site.url);
+    await seedStudiedWeeks(page, site.url);
     await open(page, from);
     if (title === 'Cram') await page.getByText('Cards and printing').click();
     await followWithoutFrames(page.getByRole('link', { name: link }));
-    const question = await focusedSide(page).innerText();
+    const question = await focusedCardSide(page).innerText();
     await resumeFrames(page, title);
-    await expect(focusedSide(page)).toHaveText(question);
+    await expect(focusedCardSide(page)).toHaveText(question);
   });
 }
 
@@ -87,7 +87,7 @@ test('the first step of a finding is not drowned out by the opening words', asyn
 
 test('a tap right after a step of a lesson is not taken back', async ({ page }) => {
   await open(page, 'learn/5.1/two-machines-is-enough/');
-  await sectionIsOpen(page);
+  await waitForSection(page);
   await stopFrames(page);
   await page.getByRole('button', { name: /^Go to step 2/ }).press('Enter');
   await page.getByRole('button', { name: 'Bookmark this step' }).press('Enter');
@@ -99,10 +99,10 @@ test('a run that the learner moves to its end at once stays there', async ({ pag
   await open(page, '');
   // Without frames, only a run that a miss has loaded ahead can appear.
   const loading = page.waitForResponse(/run-replay/);
-  await firstAnswer(page, false).click();
+  await firstQuestionOption(page, false).click();
   await page.evaluate(`import('${(await loading).url()}').then(() => {})`);
   await stopFrames(page);
-  await firstAnswer(page, true).press('Enter');
+  await firstQuestionOption(page, true).press('Enter');
   const slider = page.getByRole('slider', { name: 'Step' });
   await slider.press('End');
   await expect(slider).toHaveAttribute('aria-valuetext', /^Step (\d+) of \1$/);
@@ -111,20 +111,20 @@ test('a run that the learner moves to its end at once stays there', async ({ pag
 
 test('the first run’s explanation is read out although the answer is saved just as it ends', async ({ page }) => {
   await open(page, '');
-  const releaseLog = await holdLog(page);
-  await firstAnswer(page, true).click();
+  const releaseLog = await blockLogWrites(page);
+  await firstQuestionOption(page, true).click();
   await page.getByRole('button', { name: 'Pause' }).click();
   await stopFrames(page);
   await page.getByRole('slider', { name: 'Step' }).press('End');
   await releaseLog();
-  await expect.poll(async () => (await stored(page)).events.map(({ kind }) => kind)).toContain('promptAnswered');
+  await expect.poll(async () => (await dumpDatabase(page)).events.map(({ kind }) => kind)).toContain('promptAnswered');
   await page.clock.resume();
   await expectAnnounced(page, await page.locator('figure .read').innerText());
 });
 
 test('words that are selected right after a step of a lesson can become a card', async ({ page }) => {
   await open(page, 'learn/5.2/agreeing-on-one-value/');
-  await sectionIsOpen(page);
+  await waitForSection(page);
   await stopFrames(page);
   await page.getByRole('button', { name: /^Go to step 2/ }).press('Enter');
   await page

@@ -1,7 +1,7 @@
 /** A screen shows nothing half-finished while its data or its code is slow. */
 import { expect, open, test } from '../support/app-test.ts';
-import { askForMarkdown, beginCard, button, saveCard } from '../support/own-cards.ts';
-import { storeStudiedWeeks } from '../support/studied-weeks.ts';
+import { enableMarkdown, fillNewCard, buttonNamed, saveCard } from '../support/own-cards.ts';
+import { seedStudiedWeeks } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
@@ -25,7 +25,7 @@ function watchControls(): void {
 }
 
 test('no control of Settings moves while the page loads', async ({ page, site }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   await open(page, 'you/');
   const link = page.getByRole('main').getByRole('link', { name: 'Settings' });
   await page.evaluate(watchControls);
@@ -37,8 +37,8 @@ test('no control of Settings moves while the page loads', async ({ page, site })
 
 for (const address of ['cards/cram/?from=mine', 'review/']) {
   test(`${address} asks a formatted card only once it can be read`, async ({ page }) => {
-    await beginCard(page, 'What is a **lease**?', 'A lock that expires');
-    await askForMarkdown(page);
+    await fillNewCard(page, 'What is a **lease**?', 'A lock that expires');
+    await enableMarkdown(page);
     await saveCard(page);
     await page.addInitScript(() =>
       new MutationObserver(() => {
@@ -47,7 +47,7 @@ for (const address of ['cards/cram/?from=mine', 'review/']) {
       }).observe(document, { childList: true, subtree: true }),
     );
     await open(page, address);
-    await expect(button(page, 'Show answer')).toBeVisible();
+    await expect(buttonNamed(page, 'Show answer')).toBeVisible();
     await expect(page.locator('main strong')).toHaveText('lease');
     expect(await page.evaluate('window.wasBlank')).toBeUndefined();
   });

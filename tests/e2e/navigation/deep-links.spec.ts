@@ -1,9 +1,9 @@
 /** A link into the installed app opens without a network. */
-import { stepNamed } from '#content/lessons/step-answers.ts';
+import { findStepById } from '#content/lessons/step-answers.ts';
 import { serve } from '#build/serve.mjs';
-import { expect, installed, open, test } from '../support/app-test.ts';
+import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
-import { moduleContent } from '../support/course.ts';
+import { readModuleContent } from '../support/course.ts';
 
 const section = 'learn/5.1/two-machines-is-enough';
 
@@ -12,14 +12,14 @@ test('a link opens its page with or without a slash, a query and a hash, and one
   context,
 }) => {
   await open(page, '');
-  await installed(page);
+  await waitForInstall(page);
   await context.setOffline(true);
   for (const end of ['/', '', '/?from=mail', '?from=mail', '/#main', '#main']) {
     await open(page, section + end);
     await expect(page.getByRole('heading', { level: 1, name: 'The second machine' })).toBeVisible();
   }
 
-  const { id } = stepNamed(moduleContent('5.1').sections[0]?.steps, 'two-is-enough')!;
+  const { id } = findStepById(readModuleContent('5.1').sections[0]?.steps, 'two-is-enough')!;
   await open(page, `${section}/#two-is-enough`);
   await expect(page.locator(`#${id}`)).toBeFocused();
   await expect(page.locator(`#${id}`)).toBeInViewport();
@@ -29,7 +29,7 @@ test('an unknown address gets our own page when the host cannot be reached', asy
   const host = await serve({ root: thisVersion.outDir, noStore: true });
   try {
     await open(page, host.url);
-    await installed(page);
+    await waitForInstall(page);
   } finally {
     await host.close();
   }

@@ -1,8 +1,8 @@
 /** A learner looks for words that the course does not have. */
 import { expect, open, test } from '../support/app-test.ts';
 import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
-import { overflow } from '../support/overflow.ts';
-import { beginCard, saveCard } from '../support/own-cards.ts';
+import { findHorizontalOverflow } from '../support/overflow.ts';
+import { fillNewCard, saveCard } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -18,9 +18,9 @@ test('the search says that a word occurs nowhere, until the learner writes it on
   await expect(field).toBeFocused();
   await field.fill(`${'Identifier'.repeat(11)} message`);
   await expectAnnounced(page, 'IdentifierIdentifier');
-  expect(await overflow(page)).toEqual([]);
+  expect(await findHorizontalOverflow(page)).toEqual([]);
 
-  await beginCard(page, 'Which planets have rings?', 'The four outer ones.');
+  await fillNewCard(page, 'Which planets have rings?', 'The four outer ones.');
   await saveCard(page);
   await open(page, 'search/?q=planet');
   await expect(page.getByRole('link', { name: 'Which planets have rings?' })).toBeVisible();

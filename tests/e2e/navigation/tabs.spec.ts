@@ -2,9 +2,9 @@
 import type { Page } from '@playwright/test';
 import { hasAdditions, isPinned } from '#tests/support/pinned-course.ts';
 import { expect, morningAfter, open, test } from '../support/app-test.ts';
-import { conceptPages, moduleContent } from '../support/course.ts';
+import { readConceptPages, readModuleContent } from '../support/course.ts';
 import { readSection } from '../support/learner.ts';
-import { storeStudiedWeeks } from '../support/studied-weeks.ts';
+import { seedStudiedWeeks } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, contextOptions: { reducedMotion: 'reduce' } });
 
@@ -30,7 +30,7 @@ const budgets = [
 
 test('with folds closed, each tab stays within its words, on a phone and on a laptop', async ({ page, site }) => {
   test.skip(hasAdditions(), 'This budget is for the course without added content.');
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   for (const { path, most, onLaptop = most, ready } of budgets) {
     await open(page, path);
     await expect(shown(page, ready)).toBeVisible();
@@ -60,18 +60,18 @@ test('what the course has besides its lessons is one tap away from a tab', async
   for (const text of texts) await expect(shown(page, text)).toBeVisible();
   await open(page, 'practise/');
   await page.getByRole('link', { name: /^Key concepts/ }).tap();
-  for (const { name } of conceptPages().concepts.filter(({ isKey }) => isKey)) {
+  for (const { name } of readConceptPages().concepts.filter(({ isKey }) => isKey)) {
     await expect(page.getByRole('list', { name: 'Key concepts' }).getByText(name, { exact: true })).toBeVisible();
   }
   await open(page, 'practise/');
   await page.getByRole('link', { name: /^Questions to ask/ }).tap();
-  for (const { text } of conceptPages().questions.filter(({ id }) => isPinned(id))) {
+  for (const { text } of readConceptPages().questions.filter(({ id }) => isPinned(id))) {
     await expect(page.locator('#table summary', { hasText: text })).toBeVisible();
   }
 });
 
 test('an address unfolds what it points at, and a citation shows its folded source', async ({ page }) => {
-  const source = /\[@([\w-]+)/.exec(JSON.stringify(moduleContent('5.1').module.didYouKnow))?.[1];
+  const source = /\[@([\w-]+)/.exec(JSON.stringify(readModuleContent('5.1').module.didYouKnow))?.[1];
   for (const address of [
     'learn/#books',
     'learn/#papers',
@@ -101,7 +101,7 @@ for (const who of ['new cards', 'due cards']) {
     if (who === 'new cards') {
       await readSection(page, 'learn/5.1/two-machines-is-enough/');
       await page.context().clock.setFixedTime(morningAfter(1));
-    } else await storeStudiedWeeks(page, site.url);
+    } else await seedStudiedWeeks(page, site.url);
     const today = await countOn('', /(\d+)\s+cards/);
     expect(today).toBeGreaterThan(0);
     expect({
@@ -116,14 +116,14 @@ test('on the narrowest phone nothing in a module’s card is cut off, even with 
   page,
   site,
 }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   await open(page, 'you/');
   await expect(shown(page, 'Your reviews')).toBeVisible();
   await page.setViewportSize({ width: 320, height: 568 });
   const concepts = page.getByRole('list', { name: 'Key concepts' }).getByRole('link');
   // The modules that aren't started only name their concepts.
   await expect(concepts).toHaveCount(
-    conceptPages().concepts.filter(({ isKey, module }) => isKey && module === '5.1').length,
+    readConceptPages().concepts.filter(({ isKey, module }) => isKey && module === '5.1').length,
   );
   for (const text of ['', 'larger']) {
     await page.evaluate((size) => Object.assign(document.documentElement.dataset, { text: size, visit: 'same' }), text);
@@ -161,7 +161,9 @@ test('covers are described in words, and drawings take the colours of a contrast
   await page.emulateMedia({ forcedColors: 'active' });
   await open(page, 'learn/');
   for (const id of ['5.1', '5.2', '5.3']) {
-    await expect(page.getByRole('img', { name: moduleContent(id).module.cover?.meaning ?? 'no cover' })).toBeVisible();
+    await expect(
+      page.getByRole('img', { name: readModuleContent(id).module.cover?.meaning ?? 'no cover' }),
+    ).toBeVisible();
   }
   for (const path of ['learn/', 'practise/', 'you/']) {
     await open(page, path);

@@ -1,14 +1,14 @@
 /** Every way back restores a visit: Back, a reload, and an app that was closed. */
 import type { Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
-import { putTogether, takeCheckMissingOne } from '../support/check-taker.ts';
-import { deck, moduleContent } from '../support/course.ts';
-import { atStep, place, sectionIsOpen, turnPage } from '../support/learner.ts';
+import { enterResponse, takeCheckMissingOne } from '../support/check-taker.ts';
+import { readShippedDeck, readModuleContent } from '../support/course.ts';
+import { waitForStep, stepIndicator, waitForSection, advanceStep } from '../support/learner.ts';
 import { findStep, goToStep } from '../support/open-step.ts';
 import { playOutage } from '../support/outage.ts';
-import { button } from '../support/own-cards.ts';
+import { buttonNamed } from '../support/own-cards.ts';
 
-const firstSection = () => moduleContent('5.1').sections[0]!;
+const firstSection = () => readModuleContent('5.1').sections[0]!;
 const visitsOn = (page: Page) =>
   page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('quorum.visit')));
 
@@ -36,12 +36,12 @@ async function onEveryWayBack(page: Page, path: string, check: (page: Page) => P
 test('marks in a picture outlast a look at another step, and every way back', async ({ page }) => {
   const found = findStep(({ ask }, at) => at > 0 && ask?.kind === 'point' && ask.isSeveral === true);
   await open(page, found.path);
-  await sectionIsOpen(page);
+  await waitForSection(page);
   await goToStep(page, found.section, found.at - 1);
-  await turnPage(page);
+  await advanceStep(page);
   await page.locator('[data-step] [aria-pressed=false]').first().click();
-  await button(page, 'Back').click();
-  await atStep(page, found.at);
+  await buttonNamed(page, 'Back').click();
+  await waitForStep(page, found.at);
   await goToStep(page, found.section, found.at);
   await onEveryWayBack(page, found.path, (shown) =>
     expect(shown.locator('[data-step] [aria-pressed=true]')).toHaveCount(1),
@@ -53,50 +53,50 @@ test('a retry of the missed questions keeps its answer', async ({ page }) => {
   const missed = await takeCheckMissingOne(page, '5.1');
   await page.getByRole('list', { name: 'What to remember' }).getByRole('link').click();
   await page.locator('main a[href$="/retry"]').click();
-  await putTogether(page, missed, true);
+  await enterResponse(page, missed, true);
   await page.reload();
-  await button(page, 'Submit').click();
-  await button(page, 'Next').click();
+  await buttonNamed(page, 'Submit').click();
+  await buttonNamed(page, 'Next').click();
   await page.reload();
   await expect(page.getByRole('heading', { name: '1 of 1 right this time' })).toBeVisible();
 });
 
 test('the visit to an outage is dropped once another device has finished it', async ({ page }) => {
-  const path = `outages/${deck().incidents[0]?.id}/`;
+  const path = `outages/${readShippedDeck().incidents[0]?.id}/`;
   await open(page, path);
-  await button(page, /^(Look around|Next)$/).click();
-  await atStep(page, 2);
+  await buttonNamed(page, /^(Look around|Next)$/).click();
+  await waitForStep(page, 2);
   const [key = ''] = await visitsOn(page);
   const record = () => page.evaluate((name) => localStorage.getItem(name) ?? '', key);
   await expect.poll(record).toContain('wasFinished');
   const onThisDevice = await record();
-  await button(page, 'Back').click();
+  await buttonNamed(page, 'Back').click();
   await playOutage(page);
   await page.evaluate(([name, text]) => localStorage.setItem(name, text), [key, onThisDevice] as const);
   const tab = await restarted(page, path);
-  await atStep(tab, 1);
+  await waitForStep(tab, 1);
 });
 
 test('an outage goes on where it was left, and starts over once it is finished', async ({ page }) => {
-  const path = `outages/${deck().incidents[0]?.id}/`;
+  const path = `outages/${readShippedDeck().incidents[0]?.id}/`;
   await open(page, path);
-  await button(page, /^(Look around|Next)$/).click();
-  const tab = await onEveryWayBack(page, path, async (shown) => void (await atStep(shown, 2)));
-  await button(tab, 'Back').click();
+  await buttonNamed(page, /^(Look around|Next)$/).click();
+  const tab = await onEveryWayBack(page, path, async (shown) => void (await waitForStep(shown, 2)));
+  await buttonNamed(tab, 'Back').click();
   await playOutage(tab);
-  const end = (await place(tab).getAttribute('aria-label')) ?? '';
+  const end = (await stepIndicator(tab).getAttribute('aria-label')) ?? '';
   await tab.reload();
-  await expect(place(tab)).toHaveAccessibleName(end);
-  await atStep(await restarted(tab, path), 1);
+  await expect(stepIndicator(tab)).toHaveAccessibleName(end);
+  await waitForStep(await restarted(tab, path), 1);
 });
 
 test('Delete everything deletes the visits', async ({ page }) => {
   await open(page, `learn/5.1/${firstSection().id}/`);
-  await sectionIsOpen(page);
-  await turnPage(page);
+  await waitForSection(page);
+  await advanceStep(page);
   await expect.poll(() => visitsOn(page)).toHaveLength(1);
   await open(page, 'you/settings/');
-  await button(page, 'Delete everything…').click();
+  await buttonNamed(page, 'Delete everything…').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete everything' }).click();
   await expect.poll(() => visitsOn(page)).toEqual([]);
 });

@@ -1,12 +1,20 @@
 /** Saying that a round is impossible, on a phone. */
 import type { Page } from '@playwright/test';
 import { expect } from '../support/app-test.ts';
-import { violationsOn } from '../support/axe.ts';
-import { action, flawsOfBoard, machine, reachOf, tapFault, tapMachine, tapMessage } from '../support/board.ts';
-import { press, tabTo } from '../support/keyboard.ts';
+import { findAxeViolations } from '../support/axe.ts';
+import {
+  boardAction,
+  findBoardLayoutIssues,
+  boardMachine,
+  measureTapTarget,
+  tapFault,
+  tapMachine,
+  tapMessage,
+} from '../support/board.ts';
+import { pressWithKeyboard, tabTo } from '../support/keyboard.ts';
 import { expectMoves, openPuzzle, openRound } from '../support/puzzle-player.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
-import { button } from '../support/own-cards.ts';
+import { buttonNamed } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
@@ -18,39 +26,40 @@ test('a wrong tap leads back to the own position, and after a reload the right o
   page,
 }) => {
   await openPuzzle(page, PUZZLE);
-  await action(page, 'B times out').click();
-  await button(page, 'Impossible').click();
+  await boardAction(page, 'B times out').click();
+  await buttonNamed(page, 'Impossible').click();
   await expect(question(page)).toBeFocused();
-  expect(await flawsOfBoard(page)).toEqual([]);
-  for (const target of await page.locator('[data-option]').all()) expect((await reachOf(target)).isInView).toBe(true);
-  expect(await violationsOn(page, { resultTypes: ['violations'] })).toEqual([]);
+  expect(await findBoardLayoutIssues(page)).toEqual([]);
+  for (const target of await page.locator('[data-option]').all())
+    expect((await measureTapTarget(target)).isInView).toBe(true);
+  expect(await findAxeViolations(page, { resultTypes: ['violations'] })).toEqual([]);
 
-  await button(page, 'Timing out starts a server’s next term').dblclick();
+  await buttonNamed(page, 'Timing out starts a server’s next term').dblclick();
   await expect(verdict(page)).toBeFocused();
   await expect(verdict(page)).toHaveText(/^That’s not the obstacle\. If a server hasn’t heard/);
-  await button(page, 'Back to the board').click();
-  await expect(machine(page, 'B')).toContainText('voted for B');
+  await buttonNamed(page, 'Back to the board').click();
+  await expect(boardMachine(page, 'B')).toContainText('voted for B');
 
   await openPuzzle(page, PUZZLE);
   await expectMoves(page, 1);
-  await button(page, 'Impossible').click();
-  await button(page, 'A voter sticks with its first choice').tap();
+  await buttonNamed(page, 'Impossible').click();
+  await buttonNamed(page, 'A voter sticks with its first choice').tap();
   await expect(page.getByRole('heading', { name: 'Correct (with help): it’s impossible' })).toBeFocused();
 });
 
 test('with the keyboard, a learner watches the try, backs out, and then names the rule', async ({ page }) => {
   await openPuzzle(page, PUZZLE);
-  await press(page, button(page, 'Impossible'));
+  await pressWithKeyboard(page, buttonNamed(page, 'Impossible'));
   await expect(question(page)).toBeFocused();
-  await press(page, button(page, 'Watch the attempt'));
+  await pressWithKeyboard(page, buttonNamed(page, 'Watch the attempt'));
   await expect(page.getByRole('group', { name: 'Moves in this attempt' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(question(page)).toBeFocused();
   await page.keyboard.press('Escape');
-  await expect(button(page, 'Impossible')).toBeFocused();
+  await expect(buttonNamed(page, 'Impossible')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(question(page)).toBeFocused();
-  await tabTo(page, button(page, 'A voter sticks with its first choice'));
+  await tabTo(page, buttonNamed(page, 'A voter sticks with its first choice'));
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeFocused();
 });
@@ -59,33 +68,33 @@ test('in a possible round every rule is wrong, the player tries on, and no butto
   page,
 }) => {
   await openRound(page, PUZZLE, 1);
-  await button(page, 'Impossible').dblclick();
+  await buttonNamed(page, 'Impossible').dblclick();
   await expect(question(page)).toBeFocused();
-  await button(page, 'A voter sticks with its first choice').tap();
+  await buttonNamed(page, 'A voter sticks with its first choice').tap();
   await expect(verdict(page)).toBeFocused();
   await expect(verdict(page)).toHaveText(/^No, it can be done\. /);
-  await button(page, 'Keep trying').click();
+  await buttonNamed(page, 'Keep trying').click();
   await expect(page.locator('[data-shown=true]')).toHaveCount(0);
   await tapMessage(page, 'Deliver');
-  await action(page, 'C times out').click();
+  await boardAction(page, 'C times out').click();
   await expectMoves(page, 2);
   await expect(page.locator('[data-lane]', { hasText: 'Crash' })).toHaveCount(0);
   await expect(page.getByRole('main')).not.toContainText(/no longer save|kept in memory/);
   await tapFault(page, 'Crash');
   await tapMachine(page, 'B', 'Crash');
-  await expect(machine(page, 'B')).toHaveAttribute('data-status', 'down');
+  await expect(boardMachine(page, 'B')).toHaveAttribute('data-status', 'down');
 });
 
 test('the first claim plays the good try and then asks, while a later one asks at once', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openPuzzle(page, PUZZLE);
-  await button(page, 'Impossible').click();
+  await buttonNamed(page, 'Impossible').click();
   await expect(page.getByRole('group', { name: /^Example attempt/ })).toBeFocused();
   await expect(page.getByText(/^Move \d of 8:$/)).toBeVisible();
-  await expect(button(page, 'Go to the question')).toBeInViewport({ ratio: 1 });
+  await expect(buttonNamed(page, 'Go to the question')).toBeInViewport({ ratio: 1 });
   await expect(question(page)).toBeFocused();
-  await button(page, 'Keep trying').click();
-  await button(page, 'Impossible').click();
-  await expect(button(page, 'Watch the attempt')).toBeVisible();
-  await expect(button(page, 'Go to the question')).toHaveCount(0);
+  await buttonNamed(page, 'Keep trying').click();
+  await buttonNamed(page, 'Impossible').click();
+  await expect(buttonNamed(page, 'Watch the attempt')).toBeVisible();
+  await expect(buttonNamed(page, 'Go to the question')).toHaveCount(0);
 });

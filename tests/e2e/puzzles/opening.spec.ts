@@ -1,10 +1,10 @@
 /** How a round opens on a phone. */
 import type { Locator, Page } from '@playwright/test';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { action, reachOf, tapMessage } from '../support/board.ts';
-import { puzzlesOf, roundOf } from '../support/course.ts';
-import { button } from '../support/own-cards.ts';
+import { boardAction, measureTapTarget, tapMessage } from '../support/board.ts';
+import { readModulePuzzles, readPuzzleRound } from '../support/course.ts';
+import { buttonNamed } from '../support/own-cards.ts';
 import { expectMoves, isBoardLive, startRound } from '../support/puzzle-player.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
@@ -18,16 +18,16 @@ test('most puzzles open on a live board, and all with their situation, a guess a
   page,
 }) => {
   const live = { core: 0, all: 0 };
-  for (const { id, isExtra } of ['5.1', '5.2', '5.3'].flatMap(puzzlesOf)) {
+  for (const { id, isExtra } of ['5.1', '5.2', '5.3'].flatMap(readModulePuzzles)) {
     await test.step(id, async () => {
       await open(page, `puzzles/${id}/`);
       const isLive = await isBoardLive(page);
       if (isLive) live.all++;
       if (isLive && !isExtra) live.core++;
       await expect(situation(page)).toBeInViewport({ ratio: 1 });
-      const controls = isLive ? await page.locator('[data-board] [data-makes]').all() : [button(page, 'Start')];
-      for (const part of [page.locator('[data-goal]'), button(page, /^Guess first/), ...controls]) {
-        expect((await reachOf(part)).isInView).toBe(true);
+      const controls = isLive ? await page.locator('[data-board] [data-makes]').all() : [buttonNamed(page, 'Start')];
+      for (const part of [page.locator('[data-goal]'), buttonNamed(page, /^Guess first/), ...controls]) {
+        expect((await measureTapTarget(part)).isInView).toBe(true);
       }
       await startRound(page);
       await expect(page.locator('[data-caption]')).toContainText('Some goals are impossible.');
@@ -42,16 +42,16 @@ test('the situation folds at a dead end without moving a button, and returns wit
   expect(await isBoardLive(page)).toBe(true);
   const fixed = page.locator('[data-kind=action]:not([data-fault]), [data-machine], [data-foot] button');
   const opening = await placesOf(fixed);
-  await action(page, 'pays 20').click();
+  await boardAction(page, 'pays 20').click();
   await expectMoves(page, 1);
   await expect(situation(page)).toBeVisible();
   await tapMessage(page, 'Drop');
   await expect(situation(page)).toHaveCount(0);
-  await button(page, 'Try another way').click();
+  await buttonNamed(page, 'Try another way').click();
   await expectMoves(page, 1);
   await expect(situation(page)).toHaveCount(0);
   expect(await placesOf(fixed)).toEqual(opening);
-  await button(page, 'Undo').click();
+  await buttonNamed(page, 'Undo').click();
   await expect(situation(page)).toBeVisible();
   expect(await placesOf(fixed)).toEqual(opening);
 });
@@ -61,24 +61,24 @@ test('the situation folds when another message needs its room, and the other but
   expect(await isBoardLive(page)).toBe(true);
   const buttons = page.locator('[data-kind=message], [data-kind=action], [data-foot] button');
   const opening = await placesOf(buttons);
-  await action(page, 'Let one tick pass').click();
+  await boardAction(page, 'Let one tick pass').click();
   await expect(situation(page)).toHaveCount(0);
   await expect(buttons).toHaveCount(opening.length + 1);
   expect(await placesOf(buttons)).toEqual(expect.arrayContaining([...opening]));
 });
 
 test('in a window that gets too short, the situation comes first, unless the player has begun', async ({ page }) => {
-  const question = plainText(roundOf('charged-or-not', 'one-silence').prediction.prompt);
+  const question = markupToPlainText(readPuzzleRound('charged-or-not', 'one-silence').prediction.prompt);
   const short = { width: 360, height: 480 };
   await open(page, 'puzzles/charged-or-not/');
-  await button(page, 'Guess first').click();
+  await buttonNamed(page, 'Guess first').click();
   await page.setViewportSize(short);
   await expect(page.locator('[data-situation]')).toHaveCount(0);
   await expect(page.getByRole('dialog')).toContainText(question);
 
   await page.reload();
   expect(await isBoardLive(page)).toBe(false);
-  await expect(button(page, /^Guess first/)).toContainText(question);
+  await expect(buttonNamed(page, /^Guess first/)).toContainText(question);
   await startRound(page);
   await expect(page.locator('[data-goal] > p')).toBeFocused();
   await expect(situation(page)).toHaveCount(0);
@@ -88,7 +88,7 @@ test('a tap on a board that isn’t live yet starts the round, without making a 
   await open(page, 'puzzles/where-to-lead/');
   expect(await isBoardLive(page)).toBe(false);
   await page.locator('[data-table]').getByText('Virginia', { exact: true }).first().tap({ force: true });
-  await expect(button(page, 'Impossible')).toBeVisible();
+  await expect(buttonNamed(page, 'Impossible')).toBeVisible();
   await expectMoves(page, 0);
 });
 

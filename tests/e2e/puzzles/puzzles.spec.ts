@@ -1,10 +1,18 @@
 /** A puzzle on a phone by touch, and with the keyboard alone. The long tests play all of them. */
 import type { Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
-import { action, brokenFacts, waitingMessages, machine, node, reachOf, tapMessage } from '../support/board.ts';
-import { roundOf } from '../support/course.ts';
-import { button } from '../support/own-cards.ts';
-import { claimRightly, expectMoves, openPuzzle, openRound } from '../support/puzzle-player.ts';
+import {
+  boardAction,
+  brokenFacts,
+  waitingMessages,
+  boardMachine,
+  boardNode,
+  measureTapTarget,
+  tapMessage,
+} from '../support/board.ts';
+import { readPuzzleRound } from '../support/course.ts';
+import { buttonNamed } from '../support/own-cards.ts';
+import { makeCorrectClaim, expectMoves, openPuzzle, openRound } from '../support/puzzle-player.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -12,23 +20,25 @@ const dialog = (page: Page) => page.getByRole('dialog');
 
 test('a learner solves a round by touch, and proves that another one is impossible', async ({ page }) => {
   await open(page, 'puzzles/charged-or-not/');
-  await button(page, /^Guess first/).tap();
+  await buttonNamed(page, /^Guess first/).tap();
   await page.locator('[data-option]').first().tap();
-  await action(page, 'pays 20').tap();
+  await boardAction(page, 'pays 20').tap();
   await tapMessage(page, 'Drop');
   await expect(page.locator('[data-lost]')).toBeInViewport({ ratio: 1 });
-  await button(page, 'Keep playing').click();
-  await button(page, 'Hint').tap();
-  await button(page, 'Can I still get there?').tap();
+  await buttonNamed(page, 'Keep playing').click();
+  await buttonNamed(page, 'Hint').tap();
+  await buttonNamed(page, 'Can I still get there?').tap();
   await dialog(page).getByRole('button', { name: 'Go back to before move 2' }).tap();
   await page.locator('[data-drawn]').click();
   await expect(page.getByText(/charged, reached/)).toBeVisible();
-  await action(page, 'times out').tap();
-  await expect(page.getByRole('heading', { name: roundOf('charged-or-not', 'one-silence').outcome! })).toBeFocused();
+  await boardAction(page, 'times out').tap();
+  await expect(
+    page.getByRole('heading', { name: readPuzzleRound('charged-or-not', 'one-silence').outcome! }),
+  ).toBeFocused();
   await expect(brokenFacts(page)).toHaveText('cannot know');
 
   await openRound(page, 'puzzles/charged-or-not/', 2);
-  await claimRightly(page, roundOf('charged-or-not', 'a-false-yes'));
+  await makeCorrectClaim(page, readPuzzleRound('charged-or-not', 'a-false-yes'));
   await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeFocused();
   await page.getByText('Replay and proof').tap();
   await expect(
@@ -43,16 +53,16 @@ test('in a short window, the goal folds to what is still missing, opens with a t
   await page.setViewportSize({ width: 320, height: 640 });
   await openPuzzle(page, 'puzzles/where-to-lead/');
   const goal = page.getByRole('region', { name: 'Goal' });
-  const whole = goal.locator('p', { hasText: roundOf('where-to-lead', 'two-targets').ask });
-  for (const site of ['Virginia', 'Ireland', 'California']) await node(page, site).click();
+  const whole = goal.locator('p', { hasText: readPuzzleRound('where-to-lead', 'two-targets').ask });
+  for (const site of ['Virginia', 'Ireland', 'California']) await boardNode(page, site).click();
   const opener = goal.getByRole('button', { name: /^Remaining goals: ○ reads .*○ writes/ });
   // The folded sentence is clipped instead of removed, so that it can keep the focus.
   await expect(whole).toHaveCSS('clip-path', 'inset(50%)');
   await opener.tap();
   await expect(whole).toBeInViewport({ ratio: 1 });
   await expect(whole).toHaveCSS('clip-path', 'none');
-  await button(page, 'Undo').tap();
-  await button(page, 'Undo').tap();
+  await buttonNamed(page, 'Undo').tap();
+  await buttonNamed(page, 'Undo').tap();
   await expect(goal.getByRole('button')).toHaveCount(0);
   await expect(whole).toBeInViewport({ ratio: 1 });
   await expect(whole).toHaveCSS('clip-path', 'none');
@@ -65,7 +75,7 @@ test('a message that is delivered is seen to travel to its receiver on the stage
   // Animations stand still, so that the test can look at any moment of them.
   const devTools = await page.context().newCDPSession(page);
   await openPuzzle(page, 'puzzles/three-terms-for-nothing/');
-  await action(page, 'A’s election timer').click();
+  await boardAction(page, 'A’s election timer').click();
   const inbox = page.locator('[data-inbox=C]');
   await inbox.click({ trial: true });
   await devTools.send('Animation.setPlaybackRate', { playbackRate: 0 });
@@ -77,7 +87,7 @@ test('a message that is delivered is seen to travel to its receiver on the stage
       const { top, bottom } = element.getBoundingClientRect();
       return (top + bottom) / 2;
     }, ms);
-  const receiver = (await reachOf(node(page, 'C'))).y;
+  const receiver = (await measureTapTarget(boardNode(page, 'C'))).y;
   expect(receiver - (await middleAt(0))).toBeGreaterThan(44);
   await expect(flight).toHaveCSS('opacity', '1');
   expect(Math.abs(receiver - (await middleAt(199)))).toBeLessThan(10);
@@ -89,7 +99,7 @@ test('a double tap on a message delivers only that one, while each tap on an act
   await openPuzzle(page, 'puzzles/accuse-the-living/');
   await waitingMessages(page).first().dblclick();
   await expectMoves(page, 1);
-  await action(page, 'Let one tick pass').dblclick();
+  await boardAction(page, 'Let one tick pass').dblclick();
   await expectMoves(page, 3);
 });
 
@@ -104,8 +114,8 @@ test('the past says that there is more above, until its beginning is in view', a
 test('once the replicas are placed, the targets and the choices of W and R are in view', async ({ page }) => {
   await openPuzzle(page, 'puzzles/where-to-lead/');
   await expect(page.getByText(/reads ≤ 100 ms$/)).toBeVisible();
-  await node(page, 'Virginia').click();
-  for (const site of ['California', 'Ireland']) await node(page, site).click();
+  await boardNode(page, 'Virginia').click();
+  for (const site of ['California', 'Ireland']) await boardNode(page, site).click();
   const goal = page.getByRole('region', { name: 'Goal' });
   for (const target of ['reads ≤ 100 ms (now 74+)', 'writes ≤ 150 ms (now 74+)']) {
     await expect(goal.getByText(target).first()).toBeInViewport({ ratio: 1 });
@@ -113,7 +123,7 @@ test('once the replicas are placed, the targets and the choices of W and R are i
   const choices = page.locator('[data-makes]');
   await expect(choices).toHaveText(['W = 1', 'W = 2', 'W = 3']);
   await expect(page.locator('[data-caption]')).toContainText('should a write wait for?');
-  for (const choice of await choices.all()) expect((await reachOf(choice)).isInView).toBe(true);
+  for (const choice of await choices.all()) expect((await measureTapTarget(choice)).isInView).toBe(true);
   await choices.last().tap();
   await expect(choices).toHaveText(['R = 1', 'R = 2', 'R = 3']);
   await expect(page.locator('[data-caption]')).toContainText('should a read wait for?');
@@ -122,13 +132,13 @@ test('once the replicas are placed, the targets and the choices of W and R are i
 test('all logs and the selected server’s moves stay in view, and a forbidden move says why', async ({ page }) => {
   await openRound(page, 'puzzles/committed-and-gone/', 1);
   for (const label of ['S3: win term 2 with S2’s', 'S3: append', 'S1: win term 3 with S2’s', 'S1: copy entry to S2']) {
-    await node(page, label.slice(0, 2)).click();
-    await action(page, label).click();
+    await boardNode(page, label.slice(0, 2)).click();
+    await boardAction(page, label).click();
     for (const part of await page.locator('[data-logs], [data-opens], [data-makes]').all()) {
-      expect((await reachOf(part)).isInView).toBe(true);
+      expect((await measureTapTarget(part)).isInView).toBe(true);
     }
   }
-  await action(page, /S1: .*commit/).click();
+  await boardAction(page, /S1: .*commit/).click();
   await expect(page.locator('[data-caption]')).toContainText('an entry from its own term');
   await expectMoves(page, 4);
 });
@@ -147,17 +157,17 @@ test('on a laptop, the history beside the stage follows the latest move', async 
 
 test('of two envelopes that were sent together, a tap delivers the one that it touches', async ({ page }) => {
   await openPuzzle(page, 'puzzles/one-vote-each/');
-  await action(page, 'B times out').click();
+  await boardAction(page, 'B times out').click();
   await page.locator('[data-drawn="2"]').click({ position: { x: 30, y: 25 } });
-  await expect(machine(page, 'A')).toContainText('voted for B');
-  await expect(machine(page, 'C')).not.toContainText('voted for B');
+  await expect(boardMachine(page, 'A')).toContainText('voted for B');
+  await expect(boardMachine(page, 'C')).not.toContainText('voted for B');
 });
 
 test('a wasted message is a dead end on the stage too', async ({ page }) => {
   await openPuzzle(page, 'puzzles/all-eight/');
-  for (const label of ['A tells B', 'A tells C', 'B tells C']) await action(page, label).click();
+  for (const label of ['A tells B', 'A tells C', 'B tells C']) await boardAction(page, label).click();
   await expect(page.locator('[data-lost]')).toContainText('C had already heard the news');
-  await button(page, 'Try another way').click();
+  await buttonNamed(page, 'Try another way').click();
   await expectMoves(page, 2);
 });
 
@@ -181,9 +191,9 @@ for (const [width, height] of [
       );
     const before = await measure();
     expect(before.map(({ fits }) => fits)).toEqual([true, true, true, true]);
-    await action(page, 'pays 20').click();
+    await boardAction(page, 'pays 20').click();
     await tapMessage(page, 'Drop');
-    await button(page, 'Try another way').waitFor();
+    await buttonNamed(page, 'Try another way').waitFor();
     expect(await measure()).toEqual(before);
   });
 }
@@ -200,7 +210,7 @@ test('the winning board of figure 8 shows each log once, so that none looks empt
 
 test('the words for screen readers stay hidden while a finger rests on a machine', async ({ page }) => {
   await open(page, 'puzzles/charged-or-not/');
-  const words = machine(page, 'Customer').locator('.hidden-text');
+  const words = boardMachine(page, 'Customer').locator('.hidden-text');
   const devTools = await page.context().newCDPSession(page);
   await words.waitFor({ state: 'attached' });
   await devTools.send('DOM.enable');

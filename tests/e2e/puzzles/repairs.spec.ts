@@ -2,17 +2,17 @@
 import type { Page } from '@playwright/test';
 import { expect, open } from '../support/app-test.ts';
 import { brokenFacts } from '../support/board.ts';
-import { roundOf } from '../support/course.ts';
-import { claimRightly, openRound } from '../support/puzzle-player.ts';
+import { readPuzzleRound } from '../support/course.ts';
+import { makeCorrectClaim, openRound } from '../support/puzzle-player.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
-import { button } from '../support/own-cards.ts';
+import { buttonNamed } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
 async function openAt(page: Page, puzzle: string, round: string): Promise<void> {
   await open(page, `puzzles/${puzzle}/`);
-  await expect(button(page, /^Guess first/)).toBeInViewport();
-  await button(page, 'Story').tap();
+  await expect(buttonNamed(page, /^Guess first/)).toBeInViewport();
+  await buttonNamed(page, 'Story').tap();
   await page.getByRole('dialog').getByRole('button', { name: round }).tap();
 }
 
@@ -21,12 +21,12 @@ test('a learner sees one repair broken, finds one that holds, and is led to no p
 }) => {
   await openAt(page, 'charged-twice', 'Fix');
   await page.getByRole('switch', { name: /order number/ }).check();
-  await button(page, 'Test my fix').tap();
+  await buttonNamed(page, 'Test my fix').tap();
   await expect(page.getByRole('heading', { name: 'The solver breaks it in 5 moves' })).toBeFocused();
   await expect(brokenFacts(page)).toHaveText('charges: 20, 20', { timeout: 30_000 });
-  await button(page, 'Change your fix').tap();
+  await buttonNamed(page, 'Change your fix').tap();
   await page.getByRole('switch', { name: /^Reject orders/ }).check();
-  await button(page, 'Test my fix').tap();
+  await buttonNamed(page, 'Test my fix').tap();
   await expect(page.getByRole('heading', { name: 'This fix works' })).toBeFocused();
   await expect(page.getByText(/^It costs 3, and nothing cheaper works/)).toBeVisible();
   await page.locator('summary', { hasText: 'Proof and its limits' }).tap();
@@ -46,18 +46,18 @@ for (const { puzzle, dear, cheap } of [
   test(`the obvious repair of ${puzzle} holds, and leads on to a cheaper one`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await open(page, `puzzles/${puzzle}/`);
-    await button(page, 'Story').tap();
+    await buttonNamed(page, 'Story').tap();
     await page.getByRole('dialog').getByRole('button', { name: 'Fix', exact: true }).tap();
-    await button(page, 'Watch it fail without a fix').tap();
+    await buttonNamed(page, 'Watch it fail without a fix').tap();
     await expect(brokenFacts(page).first()).toBeVisible();
-    await button(page, 'Change your fix').tap();
+    await buttonNamed(page, 'Change your fix').tap();
     for (const name of dear) await page.getByRole('switch', { name }).check();
-    await button(page, 'Test my fix').tap();
+    await buttonNamed(page, 'Test my fix').tap();
     await expect(page.getByText(/but a cheaper fix also works/)).toBeInViewport();
-    await button(page, 'Find a cheaper fix').tap();
+    await buttonNamed(page, 'Find a cheaper fix').tap();
     for (const name of dear) await page.getByRole('switch', { name }).uncheck();
     for (const name of cheap) await page.getByRole('switch', { name }).check();
-    await button(page, 'Test my fix').tap();
+    await buttonNamed(page, 'Test my fix').tap();
     await expect(page.getByText(/^It costs 3, and nothing cheaper works/)).toBeInViewport();
   });
 }
@@ -66,7 +66,7 @@ test('the attack on a second writer shows the versions that the rounds hide', as
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openAt(page, 'reading-the-past', 'Fix');
   await page.getByRole('switch', { name: /W = 3/ }).check();
-  await button(page, 'Test my fix').tap();
+  await buttonNamed(page, 'Test my fix').tap();
   await expect(page.locator('[data-timeline] text', { hasText: 'version' }).first()).toBeVisible();
 });
 
@@ -77,7 +77,7 @@ test('the last round of gossip can be played to its end, and then one may say th
   for (const move of ['A tells B', 'A tells C', 'B tells D']) {
     await page.getByRole('group', { name: 'Possible moves' }).getByRole('button', { name: move }).press('Enter');
   }
-  await claimRightly(page, roundOf('all-eight', 'two-rounds'));
+  await makeCorrectClaim(page, readPuzzleRound('all-eight', 'two-rounds'));
   await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeFocused();
 });
 
@@ -85,7 +85,7 @@ test('the line above the past names what a crash has erased only once that has s
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openAt(page, 'a-write-too-late', 'Fix');
   await page.getByRole('switch', { name: /^The store rejects a token/ }).check();
-  await button(page, 'Test my fix').tap();
+  await buttonNamed(page, 'Test my fix').tap();
   const past = page.getByRole('group', { name: 'The moves so far' });
   const erasure = past.locator('text', { hasText: 'forgets' });
   const line = page.getByText(/^↑/);

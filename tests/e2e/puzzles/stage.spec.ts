@@ -3,13 +3,13 @@ import { expectMoves, openPuzzle, startRound } from '../support/puzzle-player.ts
 import type { Page } from '@playwright/test';
 import type { Step } from '#content/lessons/step.ts';
 import { expect, open } from '../support/app-test.ts';
-import { action, flawsOfBoard, reachOf, shapeOfFacts } from '../support/board.ts';
+import { boardAction, findBoardLayoutIssues, measureTapTarget, measureFactsTable } from '../support/board.ts';
 import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
-import { press, tabTo } from '../support/keyboard.ts';
+import { pressWithKeyboard, tabTo } from '../support/keyboard.ts';
 import { openStep } from '../support/open-step.ts';
-import { verdictOf } from '../support/steps.ts';
+import { stepVerdict } from '../support/steps.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
-import { button } from '../support/own-cards.ts';
+import { buttonNamed } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
@@ -21,9 +21,9 @@ const useLargestText = (page: Page) => page.evaluate(() => (document.documentEle
 test('the table of facts stays in its place from move to move, and its words grow with the text', async ({ page }) => {
   await openPuzzle(page, ON_STAGE);
   const table = page.getByRole('table', { name: 'Server state' });
-  const place = async () => [await table.boundingBox(), await shapeOfFacts(page)];
+  const place = async () => [await table.boundingBox(), await measureFactsTable(page)];
   const before = await place();
-  await action(page, 'A’s election timer').click();
+  await boardAction(page, 'A’s election timer').click();
   await page.locator('[data-inbox=B]').click();
   const vote = table.locator('[data-cell="voted for of B"] [data-tag]');
   await expect(vote).toContainText('A');
@@ -32,7 +32,7 @@ test('the table of facts stays in its place from move to move, and its words gro
   await useLargestText(page);
   await page.setViewportSize({ width: 320, height: 568 });
   await expect(vote).toHaveCSS('font-size', '17.0625px');
-  await expect.poll(() => flawsOfBoard(page)).toEqual([]);
+  await expect.poll(() => findBoardLayoutIssues(page)).toEqual([]);
 });
 
 for (const viewport of [
@@ -46,13 +46,13 @@ for (const viewport of [
     await open(page, 'puzzles/reading-the-past/');
     await useLargestText(page);
     await page.locator('[data-board]').waitFor();
-    expect((await reachOf(page.locator('[data-goal] > p'))).isInView).toBe(true);
+    expect((await measureTapTarget(page.locator('[data-goal] > p'))).isInView).toBe(true);
     for (const part of [page.locator('[data-table]'), page.getByRole('note', { name: 'Situation' })]) {
       expect(await part.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBeLessThan(2);
     }
     await startRound(page);
-    await action(page, /writes/i).click();
-    await expect.poll(() => flawsOfBoard(page)).toEqual([]);
+    await boardAction(page, /writes/i).click();
+    await expect.poll(() => findBoardLayoutIssues(page)).toEqual([]);
   });
 }
 
@@ -68,12 +68,12 @@ for (const [width, height] of [
     await openPuzzle(page, 'puzzles/one-vote-each/');
     await useLargestText(page);
     await startRound(page);
-    const buttons = height > width ? [button(page, 'Impossible')] : [];
+    const buttons = height > width ? [buttonNamed(page, 'Impossible')] : [];
     for (const part of [
       ...['A', 'B', 'C'].map((name) => page.locator('[data-timeline] > :first-child').getByText(name)),
       ...buttons,
     ]) {
-      await expect.poll(async () => (await reachOf(part)).isInView).toBe(true);
+      await expect.poll(async () => (await measureTapTarget(part)).isInView).toBe(true);
     }
   });
 }
@@ -85,13 +85,13 @@ test('with the largest text, four facts about one machine leave room for the tim
   // The strip's letters only grow once the timeline has measured its room again.
   await expect(page.getByRole('group', { name: 'Now' })).toHaveCSS('font-size', /^15/);
   expect((await page.getByRole('group', { name: 'The run so far' }).boundingBox())!.height).toBeGreaterThan(110);
-  expect((await reachOf(page.locator('[data-caption]'))).isInView).toBe(true);
+  expect((await measureTapTarget(page.locator('[data-caption]'))).isInView).toBe(true);
 });
 
 async function expectMovesBesideBoard(page: Page): Promise<void> {
   await tabTo(page, moves(page).getByRole('button').first());
   await expect(moves(page)).toBeInViewport({ ratio: 1 });
-  expect((await reachOf(moves(page).locator(':focus'))).isInView).toBe(true);
+  expect((await measureTapTarget(moves(page).locator(':focus'))).isInView).toBe(true);
   const list = (await moves(page).boundingBox())!;
   for (const part of await page.locator('[data-board] > :is([data-stage], [data-timeline], table)').all()) {
     const { x, y, width, height } = (await part.boundingBox())!;
@@ -123,15 +123,15 @@ test('a move that a hint shows has the focus, and the list covers the board only
 }) => {
   await openPuzzle(page, 'puzzles/reading-the-past/');
   const focused = moves(page).locator('button:focus');
-  await button(page, 'Hint').tap();
-  await button(page, 'Show me one move').tap();
+  await buttonNamed(page, 'Hint').tap();
+  await buttonNamed(page, 'Show me one move').tap();
   await expect(focused).toHaveCount(1);
-  expect((await reachOf(page.locator('[data-shown=true]'))).isInView).toBe(true);
-  await press(page, button(page, 'Hint'));
+  expect((await measureTapTarget(page.locator('[data-shown=true]'))).isInView).toBe(true);
+  await pressWithKeyboard(page, buttonNamed(page, 'Hint'));
   await expect(page.getByRole('heading', { name: 'Hints' })).toBeFocused();
-  await press(page, button(page, 'Show me one move'));
+  await pressWithKeyboard(page, buttonNamed(page, 'Show me one move'));
   await expect(focused).toHaveCount(1);
-  expect((await reachOf(focused)).isInView).toBe(true);
+  expect((await measureTapTarget(focused)).isInView).toBe(true);
   await expectAnnounced(
     page,
     `A good next move: ${await focused.evaluate(({ firstChild }) => firstChild?.textContent)}.`,
@@ -158,6 +158,6 @@ test('a lesson says what each move did and which move is selected then, and tell
       .evaluate(({ firstChild }) => firstChild?.textContent);
     await expectAnnounced(page, `. Now selected: ${selected}.`);
   }
-  await expect(verdictOf(page)).toBeFocused();
+  await expect(stepVerdict(page)).toBeFocused();
   await expect(status).not.toContainText('Now selected');
 });

@@ -1,13 +1,13 @@
 /** Lost progress comes back from a copy that the app has made, and progress moves to another device in a file. */
 import { open as openFile, readFile, rm } from 'node:fs/promises';
-import { appStarted, logCopied } from '#tests/support/browser.ts';
+import { waitForAppStart, waitForSnapshot } from '#tests/support/browser.ts';
 import { CONCEPT_CARDS_RELEASE } from '#tests/support/other-commits.ts';
 import { expect, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
-import { counter, gradeCard, openReview } from '../support/learner.ts';
-import { olderReleases } from '../support/release-tags.ts';
-import { stored } from '#tests/e2e/support/database.ts';
+import { reviewCounter, gradeCard, openReview } from '../support/learner.ts';
+import { olderReleasesTag } from '../support/release-tags.ts';
+import { dumpDatabase } from '#tests/e2e/support/database.ts';
 import { expireFirstShare, refuseSharing } from '../support/sharing.ts';
 import { restoreStudiedWeeks } from '../support/studied-weeks.ts';
 
@@ -16,9 +16,9 @@ test('if the storage is cleared during a review, the app notices at once and can
   site,
 }) => {
   await restoreStudiedWeeks(page, site.url);
-  const before = (await stored(page)).events;
+  const before = (await dumpDatabase(page)).events;
   await openReview(page);
-  await logCopied(page);
+  await waitForSnapshot(page);
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Storage.clearDataForOrigin', {
     origin: new URL(site.url).origin,
@@ -28,25 +28,25 @@ test('if the storage is cleared during a review, the app notices at once and can
   await expect(words).toBeVisible();
   await gradeCard(page, 'Good');
   await gradeCard(page, 'Good');
-  expect((await stored(page)).events).toHaveLength(2);
+  expect((await dumpDatabase(page)).events).toHaveLength(2);
   await page.reload();
-  await appStarted(page);
+  await waitForAppStart(page);
   await expect(words).toBeVisible();
 
   await page.getByRole('button', { name: `Restore ${before.length} answers and changes` }).click();
   await expect(
     page.locator('main').getByText(`Progress restored (${before.length} answers and changes).`),
   ).toBeVisible();
-  expect((await stored(page)).events).toHaveLength(before.length + 2);
+  expect((await dumpDatabase(page)).events).toHaveLength(before.length + 2);
   await page.reload();
-  await appStarted(page);
-  await expect(counter(page)).toBeVisible();
+  await waitForAppStart(page);
+  await expect(reviewCounter(page)).toBeVisible();
   await expect(words).toBeHidden();
 });
 
 test(
   'a release that knows nothing of courses trusts the header of a backup that names one, and restores all of it',
-  olderReleases,
+  olderReleasesTag,
   async ({ page, newDevice, site }) => {
     const old = await newDevice(CONCEPT_CARDS_RELEASE);
     await restoreStudiedWeeks(page, site.url);
@@ -64,7 +64,7 @@ test(
     await expect(old.getByRole('dialog')).toContainText('This file was saved');
     await old.getByRole('button', { name: 'Restore progress' }).click();
     await expect(old.locator('main').getByText(/^Progress restored/)).toBeVisible();
-    expect((await stored(old)).events).toEqual((await stored(page)).events);
+    expect((await dumpDatabase(old)).events).toEqual((await dumpDatabase(page)).events);
   },
 );
 
@@ -97,13 +97,13 @@ test('progress can be sent to another device as a file, and the import there can
   ]);
   // The share dialog of a phone accepts text only with this extension.
   expect(download.suggestedFilename()).toBe('quorum-distributed-systems-2026-03-18.txt');
-  const sent = (await stored(page)).events;
+  const sent = (await dumpDatabase(page)).events;
 
   const there = await newDevice();
   await open(there, 'you/settings/');
   await there.getByRole('radio', { name: 'Dark' }).check();
-  await expect.poll(async () => (await stored(there)).events.length).toBe(1);
-  const own = (await stored(there)).events;
+  await expect.poll(async () => (await dumpDatabase(there)).events.length).toBe(1);
+  const own = (await dumpDatabase(there)).events;
   const [chooser] = await Promise.all([
     there.waitForEvent('filechooser'),
     there.getByRole('button', { name: 'Restore a backup' }).press('Enter'),
@@ -119,7 +119,7 @@ test('progress can be sent to another device as a file, and the import there can
   await expect(there.locator('input[type=file]')).toBeHidden();
   await there.locator('input[type=file]').focus();
   await expect(there.locator('input[type=file]')).not.toBeFocused();
-  expect(new Set((await stored(there)).events.map(({ id }) => id))).toEqual(
+  expect(new Set((await dumpDatabase(there)).events.map(({ id }) => id))).toEqual(
     new Set([...sent, ...own].map(({ id }) => id)),
   );
 
@@ -127,7 +127,7 @@ test('progress can be sent to another device as a file, and the import there can
   await expect(there.getByText('Before a restore · 1 answer or change')).toBeVisible();
   await there.getByRole('button', { name: 'Undo this restore' }).click();
   await expect(there.locator('main').getByText('Restore undone.')).toBeVisible();
-  expect((await stored(there)).events).toEqual(own);
+  expect((await dumpDatabase(there)).events).toEqual(own);
 });
 
 test('an answer that an older app has kept outside the log moves into it when the app starts', async ({ page }) => {
@@ -136,7 +136,7 @@ test('an answer that an older app has kept outside the log moves into it when th
   await open(page, 'you/');
   await page.waitForFunction(() => localStorage.getItem('quorum.own-words') === null);
   const edits = [{ key: 'slow-or-dead#why', texts: { text: 'Silence looks the same.' } }];
-  expect((await stored(page)).events).toMatchObject([{ kind: 'textsWritten', of: 'answer', edits }]);
+  expect((await dumpDatabase(page)).events).toMatchObject([{ kind: 'textsWritten', of: 'answer', edits }]);
 });
 
 test('a large video is refused from its size or its first bytes', async ({ page }) => {

@@ -1,16 +1,16 @@
 /** Typed text stays until it is saved or deliberately discarded. */
 import type { BrowserContext, Page } from '@playwright/test';
-import { checksumOf } from '#base/checksum.ts';
+import { computeChecksum } from '#base/checksum.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import {
-  beginCard,
-  button,
-  choosePicture,
-  expectPicture,
-  openCard,
-  pictureFile,
+  fillNewCard,
+  buttonNamed,
+  chooseImage,
+  expectImage,
+  openOwnCard,
+  createImageFile,
   saveCard,
-  side,
+  cardSideField,
 } from '../support/own-cards.ts';
 
 test.use({ serviceWorkers: 'block' });
@@ -25,13 +25,13 @@ async function closeAndReopen(page: Page, context: BrowserContext): Promise<Page
 
 async function newCard(page: Page): Promise<void> {
   await open(page, 'cards/?from=mine');
-  await button(page, 'New card').first().tap();
+  await buttonNamed(page, 'New card').first().tap();
 }
 
 const continueDraft = (page: Page): Promise<void> => page.getByRole('button', { name: /^Continue/ }).tap();
 
 async function editOwnCard(page: Page): Promise<void> {
-  await button(await openCard(page, QUESTION), 'Edit').tap();
+  await buttonNamed(await openOwnCard(page, QUESTION), 'Edit').tap();
 }
 
 async function rewordFirstCard(page: Page): Promise<void> {
@@ -47,26 +47,26 @@ const forms = { 'a new card': newCard, 'an edit': editOwnCard, 'a rewording': re
 
 for (const [name, openForm] of Object.entries(forms)) {
   test(`${name} outlasts Escape and closing the app, until it is discarded`, async ({ page, context }) => {
-    await beginCard(page, QUESTION, 'A server.');
+    await fillNewCard(page, QUESTION, 'A server.');
     await saveCard(page);
     await openForm(page);
-    const saved = await side(page, 'Answer').inputValue();
-    await side(page, 'Answer').fill(TYPED);
+    const saved = await cardSideField(page, 'Answer').inputValue();
+    await cardSideField(page, 'Answer').fill(TYPED);
     await page.keyboard.press('Escape');
-    await expect(side(page, 'Answer')).toBeHidden();
+    await expect(cardSideField(page, 'Answer')).toBeHidden();
 
     const later = await closeAndReopen(page, context);
     await openForm(later);
     if (openForm === newCard) await continueDraft(later);
-    await expect(side(later, 'Answer')).toHaveValue(TYPED);
+    await expect(cardSideField(later, 'Answer')).toHaveValue(TYPED);
     await expect(later.getByText('This is your unsaved draft from earlier.')).toBeVisible();
-    await button(later, 'Discard').tap();
-    await expect(side(later, 'Answer')).toHaveValue(saved);
-    await button(later, 'Undo').tap();
-    await expect(side(later, 'Answer')).toHaveValue(TYPED);
-    await button(later, 'Discard').tap();
+    await buttonNamed(later, 'Discard').tap();
+    await expect(cardSideField(later, 'Answer')).toHaveValue(saved);
+    await buttonNamed(later, 'Undo').tap();
+    await expect(cardSideField(later, 'Answer')).toHaveValue(TYPED);
+    await buttonNamed(later, 'Discard').tap();
     await openForm(later);
-    await expect(side(later, 'Answer')).toHaveValue(saved);
+    await expect(cardSideField(later, 'Answer')).toHaveValue(saved);
     await expect(later.getByText(/^Unsaved draft/)).toHaveCount(0);
   });
 }
@@ -74,26 +74,26 @@ for (const [name, openForm] of Object.entries(forms)) {
 test('a blank card offers a draft with its tags, and takes nothing from it unasked', async ({ page }) => {
   const newCardWith = async (tag: string) => {
     await open(page, `cards/?tag=${tag}`);
-    await button(page, 'New card').first().tap();
+    await buttonNamed(page, 'New card').first().tap();
   };
   await newCardWith('networks');
-  await side(page, 'Question').fill('What is a subnet?');
+  await cardSideField(page, 'Question').fill('What is a subnet?');
   await page.keyboard.press('Escape');
 
   await newCardWith('databases');
-  await expect(side(page, 'Question')).toHaveValue('');
+  await expect(cardSideField(page, 'Question')).toHaveValue('');
   await expect(page.getByText('Unsaved draft: “What is a subnet?”, tagged networks')).toBeVisible();
-  await side(page, 'Question').fill(QUESTION);
-  await side(page, 'Answer').fill(TYPED);
+  await cardSideField(page, 'Question').fill(QUESTION);
+  await cardSideField(page, 'Answer').fill(TYPED);
   await saveCard(page);
   await expect(page.getByRole('list', { name: 'Cards' })).toContainText(QUESTION);
 
   await newCardWith('databases');
-  await side(page, 'Question').fill('What is an index?');
+  await cardSideField(page, 'Question').fill('What is an index?');
   await continueDraft(page);
-  await expect(side(page, 'Question')).toHaveValue('What is a subnet?');
-  await expect(side(page, 'Question')).toBeFocused();
-  await side(page, 'Answer').fill('A part of a network.');
+  await expect(cardSideField(page, 'Question')).toHaveValue('What is a subnet?');
+  await expect(cardSideField(page, 'Question')).toBeFocused();
+  await cardSideField(page, 'Answer').fill('A part of a network.');
   await saveCard(page);
   await open(page, 'cards/?tag=networks');
   await expect(page.getByRole('list', { name: 'Cards' })).toContainText('What is a subnet?');
@@ -102,42 +102,42 @@ test('a blank card offers a draft with its tags, and takes nothing from it unask
 });
 
 test('closing the file chooser leaves the editor open', async ({ page }) => {
-  await beginCard(page, QUESTION, TYPED);
+  await fillNewCard(page, QUESTION, TYPED);
   await page.getByRole('dialog').locator('input[type=file]').first().dispatchEvent('cancel');
-  await side(page, 'Question').fill('What does a witness hold?');
-  await expect(side(page, 'Answer')).toHaveValue(TYPED);
+  await cardSideField(page, 'Question').fill('What does a witness hold?');
+  await expect(cardSideField(page, 'Answer')).toHaveValue(TYPED);
 });
 
 test('the picture of a draft is not unused, and the draft is gone once it is saved', async ({ page }) => {
-  await beginCard(page, QUESTION, TYPED);
-  await choosePicture(page, pictureFile(1));
-  await expect(side(page, 'Answer')).toHaveValue(/\(image:/);
+  await fillNewCard(page, QUESTION, TYPED);
+  await chooseImage(page, createImageFile(1));
+  await expect(cardSideField(page, 'Answer')).toHaveValue(/\(image:/);
   await page.keyboard.press('Escape');
   await open(page, 'you/settings/');
   await page.locator('details:has(button:text("Remove unused images")) > summary').first().tap();
-  await button(page, 'Remove unused images').tap();
+  await buttonNamed(page, 'Remove unused images').tap();
   await expect(page.getByText('Every image is on a card.').first()).toBeVisible();
   await newCard(page);
   await continueDraft(page);
   await saveCard(page);
-  await expectPicture(await openCard(page, QUESTION), 1);
+  await expectImage(await openOwnCard(page, QUESTION), 1);
   await newCard(page);
-  await expect(side(page, 'Question')).toHaveValue('');
+  await expect(cardSideField(page, 'Question')).toHaveValue('');
   await expect(page.getByText(/^Unsaved draft/)).toHaveCount(0);
 });
 
 test('two tabs that each write a new card keep both drafts', async ({ page, context }) => {
   const other = await context.newPage();
   await newCard(other);
-  await beginCard(page, 'The first question?', 'One.');
-  await side(other, 'Question').fill('The second question?');
-  await side(other, 'Answer').fill('Two.');
+  await fillNewCard(page, 'The first question?', 'One.');
+  await cardSideField(other, 'Question').fill('The second question?');
+  await cardSideField(other, 'Answer').fill('Two.');
   await other.close();
   const later = await closeAndReopen(page, context);
   for (const question of ['The second question?', 'The first question?']) {
     await newCard(later);
     await continueDraft(later);
-    await expect(side(later, 'Question')).toHaveValue(question);
+    await expect(cardSideField(later, 'Question')).toHaveValue(question);
     await saveCard(later);
   }
 });
@@ -146,19 +146,19 @@ test('an edit in a forgotten tab does not replace what another tab has saved, an
   page,
   context,
 }) => {
-  await beginCard(page, QUESTION, 'A server.');
+  await fillNewCard(page, QUESTION, 'A server.');
   await saveCard(page);
   await editOwnCard(page);
   const other = await context.newPage();
   await editOwnCard(other);
-  await side(other, 'Answer').fill('A tiebreaker.');
+  await cardSideField(other, 'Answer').fill('A tiebreaker.');
   await saveCard(other);
-  await side(page, 'Answer').fill(TYPED);
+  await cardSideField(page, 'Answer').fill(TYPED);
 
   const later = await closeAndReopen(page, context);
   await editOwnCard(later);
   await saveCard(later);
-  const details = await openCard(later, QUESTION);
+  const details = await openOwnCard(later, QUESTION);
   await expect(details).toContainText(TYPED);
   await expect(details).toContainText('A tiebreaker.');
 });
@@ -183,14 +183,14 @@ test('a review keeps what was typed when the app closes, even an answer that is 
 
 test('a card that an earlier release kept for this tab becomes a draft', async ({ page }) => {
   await open(page, 'cards/?from=mine');
-  const typed = { card: `new ${checksumOf('')}`, prompt: QUESTION, answer: TYPED, tags: 'raft' };
+  const typed = { card: `new ${computeChecksum('')}`, prompt: QUESTION, answer: TYPED, tags: 'raft' };
   await page.evaluate((json) => sessionStorage.setItem('quorum.typed', json), JSON.stringify(typed));
   await newCard(page);
   await continueDraft(page);
-  await expect(side(page, 'Answer')).toHaveValue(TYPED);
+  await expect(cardSideField(page, 'Answer')).toHaveValue(TYPED);
   await newCard(page);
   await continueDraft(page);
-  await expect(side(page, 'Question')).toHaveValue(QUESTION);
+  await expect(cardSideField(page, 'Question')).toHaveValue(QUESTION);
 });
 
 test('pasted rows survive Back and a reload until they are imported, and return if that is undone', async ({
@@ -202,19 +202,19 @@ test('pasted rows survive Back and a reload until they are imported, and return 
   await page.getByRole('link', { name: /^Import/ }).click();
   await page.getByText('Paste text instead').click();
   await field.fill(rows);
-  await button(page, 'Preview rows').click();
-  await button(page, 'Import 2 cards').waitFor();
+  await buttonNamed(page, 'Preview rows').click();
+  await buttonNamed(page, 'Import 2 cards').waitFor();
   await page.goBack();
-  await expect(button(page, 'Import 2 cards')).toBeHidden();
+  await expect(buttonNamed(page, 'Import 2 cards')).toBeHidden();
   await page.goForward();
   await expect(field).toHaveValue(rows);
   await open(page, 'cards/import/');
   await expect(field).toHaveValue(rows);
-  for (const name of ['Preview rows', 'Import 2 cards', 'Undo import']) await button(page, name).click();
+  for (const name of ['Preview rows', 'Import 2 cards', 'Undo import']) await buttonNamed(page, name).click();
   await expect(page.getByRole('main')).toContainText('Import undone');
   await open(page, 'cards/import/');
-  for (const name of ['Preview rows', 'Import 2 cards']) await button(page, name).click();
-  await button(page, 'Undo import').waitFor();
+  for (const name of ['Preview rows', 'Import 2 cards']) await buttonNamed(page, name).click();
+  await buttonNamed(page, 'Undo import').waitFor();
   await open(page, 'cards/import/');
   await expect(field).toHaveValue('');
 });

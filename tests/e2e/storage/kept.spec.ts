@@ -1,15 +1,15 @@
 /** Answers survive when the learner leaves the page, or updates in another tab. */
 import type { Page } from '@playwright/test';
 import type { Item } from '#content/questions/item.ts';
-import { expect, installed, open, started, test } from '../support/app-test.ts';
-import { newerDatabase, startScript, thisVersion } from '../support/builds.ts';
-import { answerItem, itemsLeft } from '../support/check-taker.ts';
-import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
+import { expect, waitForInstall, open, started, test } from '../support/app-test.ts';
+import { newerDatabaseVersion, readStartScriptUrl, thisVersion } from '../support/builds.ts';
+import { answerItem, readRemainingItems } from '../support/check-taker.ts';
+import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
 import { showAnswer } from '../support/learner.ts';
-import { lookForUpdate, runningScript, serveReplaceable, updatePrompt } from '../support/replaceable-site.ts';
-import { stored } from '#tests/e2e/support/database.ts';
+import { checkForNewVersion, runningScript, serveReplaceable, updatePrompt } from '../support/replaceable-site.ts';
+import { dumpDatabase } from '#tests/e2e/support/database.ts';
 
-const kinds = async (page: Page) => (await stored(page)).events.map(({ kind }) => kind);
+const kinds = async (page: Page) => (await dumpDatabase(page)).events.map(({ kind }) => kind);
 
 test('a section counts as read, and its last prompt as graded, even if the learner leaves the page at that very moment', async ({
   page,
@@ -37,33 +37,33 @@ test('a check can continue in an old tab while another tab upgrades the database
 }) => {
   const site = await serveReplaceable(thisVersion);
   try {
-    await fixDraws(context);
+    await fixCheckSeed(context);
     await open(page, `${site.url}check/5.1/`);
-    await installed(page);
+    await waitForInstall(page);
     await page.getByRole('button', { name: 'Start' }).click();
-    await expect.poll(() => itemsLeft(page, '5.1')).toHaveLength(10);
-    const [first, ...others] = (await itemsLeft(page, '5.1')).slice(0, 4);
+    await expect.poll(() => readRemainingItems(page, '5.1')).toHaveLength(10);
+    const [first, ...others] = (await readRemainingItems(page, '5.1')).slice(0, 4);
     const answer = async (item: Item | undefined) => {
       if (item) await answerItem(page, item, true, 'Think so');
       await page.getByRole('button', { name: 'Next', exact: true }).click();
     };
     await answer(first);
-    await expect.poll(() => itemsLeft(page, '5.1')).toHaveLength(9);
+    await expect.poll(() => readRemainingItems(page, '5.1')).toHaveLength(9);
 
-    const { version } = await stored(page);
+    const { version } = await dumpDatabase(page);
     const other = await context.newPage();
     await open(other, site.url);
-    await site.replace(newerDatabase);
-    await lookForUpdate(other);
+    await site.replace(newerDatabaseVersion);
+    await checkForNewVersion(other);
     await updatePrompt(other).click();
-    await expect(runningScript(other)).toHaveAttribute('href', startScript(newerDatabase));
+    await expect(runningScript(other)).toHaveAttribute('href', readStartScriptUrl(newerDatabaseVersion));
     await started(other);
-    await expect.poll(async () => (await stored(other)).version).toBeGreaterThan(version);
+    await expect.poll(async () => (await dumpDatabase(other)).version).toBeGreaterThan(version);
 
     for (const item of others) await answer(item);
     await expect(page.getByText('Any unsaved answers will then be saved.').first()).toBeVisible();
     await page.getByRole('button', { name: 'Reload' }).click();
-    await expect(runningScript(page)).toHaveAttribute('href', startScript(newerDatabase));
+    await expect(runningScript(page)).toHaveAttribute('href', readStartScriptUrl(newerDatabaseVersion));
     await expect(page.getByRole('img', { name: 'Question 5 of 10, 4 answered' })).toBeVisible();
     expect((await kinds(page)).filter((kind) => kind === 'checkAnswered')).toHaveLength(4);
   } finally {

@@ -1,9 +1,9 @@
 /** Somebody pastes a long text into a field. It is either saved whole, or it stays in the field with the reason. */
 import type { Locator, Page } from '@playwright/test';
-import { textOf, type WritingKind } from '#study/progress/writing/writing.ts';
+import { getFieldText, type WritingKind } from '#study/progress/writing/writing.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { overflow } from '../support/overflow.ts';
-import { storedRows } from '#tests/e2e/support/database.ts';
+import { findHorizontalOverflow } from '../support/overflow.ts';
+import { readStoredRows } from '#tests/e2e/support/database.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
@@ -18,11 +18,11 @@ async function paste(field: Locator, text: string): Promise<void> {
 }
 
 async function expectNothingCut(page: Page, field: Locator, kind: WritingKind, name: string): Promise<void> {
-  const saved = async () => (await storedRows(page, kind)).map((row) => textOf(row, name));
+  const saved = async () => (await readStoredRows(page, kind)).map((row) => getFieldText(row, name));
   const notice = page.locator('main p', { hasText: 'This text isn’t saved, because it has 40,001 characters' });
   await paste(field, textOfLength(40_001));
   await expect(notice).toBeInViewport();
-  expect(await overflow(page)).toEqual([]);
+  expect(await findHorizontalOverflow(page)).toEqual([]);
   await paste(field, textOfLength(9000));
   await expect(notice).toBeHidden();
   await expect.poll(saved).toEqual([textOfLength(9000)]);

@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { createProfileFolder, removeProfiles } from '#tests/support/browser-profile.ts';
-import { pngOf } from '#tests/support/images.ts';
+import { createNoisePng } from '#tests/support/images.ts';
 import { expect, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
-import { startKillable } from '../support/killable-browser.ts';
-import { button, expectPicture, openCard, writeCardWithPicture } from '../support/own-cards.ts';
-import { enterAccess, join, status, syncNow } from '../support/syncing.ts';
+import { startKillableBrowser } from '../support/killable-browser.ts';
+import { buttonNamed, expectImage, openOwnCard, writeCardWithImage } from '../support/own-cards.ts';
+import { submitSyncAccess, joinSync, syncStatusRegion, syncNow } from '../support/syncing.ts';
 
 test.use({ serviceWorkers: 'block' });
 
@@ -19,7 +19,7 @@ async function choose(page: Page, files: Readonly<Record<string, Buffer>>): Prom
 
 async function saveBackup(page: Page): Promise<Buffer> {
   await open(page, 'you/settings/');
-  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save a backup').tap()]);
+  const [download] = await Promise.all([page.waitForEvent('download'), buttonNamed(page, 'Save a backup').tap()]);
   return readFileSync(await download.path());
 }
 
@@ -58,7 +58,7 @@ test('an unpacked backup and an interrupted restore each say what is missing, an
   page,
   newDevice,
 }) => {
-  await writeCardWithPicture(page, 'Which log?', 'This one:', 4);
+  await writeCardWithImage(page, 'Which log?', 'This one:', 4);
   const zip = await saveBackup(page);
   const [, text = []] = Object.entries(unzipSync(zip)).find(([name]) => name.endsWith('.jsonl')) ?? [];
   const phone = await newDevice();
@@ -67,31 +67,31 @@ test('an unpacked backup and an interrupted restore each say what is missing, an
   await choose(phone, { 'quorum.jsonl': Buffer.from(text) });
   const missing = '1 image is missing, because this file contains only text. Choose the backup’s ZIP file instead.';
   await expect(phone.getByRole('dialog')).toContainText(missing);
-  await button(phone, 'Restore progress').tap();
+  await buttonNamed(phone, 'Restore progress').tap();
   await expect(main).toContainText(`Progress restored (1 answer or change). ${missing}`);
   await saveBackup(phone);
   await expect(main).toContainText('The backup is missing 1 image');
   await expect(main).toContainText('1 image on your cards isn’t on this device.');
 
   await choose(phone, { 'quorum.zip': zip });
-  await button(phone, 'Restore progress').waitFor();
+  await buttonNamed(phone, 'Restore progress').waitFor();
   await holdPictures(phone);
-  await button(phone, 'Restore progress').tap();
+  await buttonNamed(phone, 'Restore progress').tap();
   await workNoted(phone);
   await open(phone, '');
   await expect(main).toContainText('The restore of quorum.zip was interrupted, and 1 image is still missing');
   await phone.getByRole('link', { name: 'Restore again' }).tap();
   await choose(phone, { 'quorum.zip': zip });
-  await button(phone, 'Restore progress').tap();
+  await buttonNamed(phone, 'Restore progress').tap();
   await expect(main).toContainText('Your progress was already here. Added 1 image.');
   await expect(main).not.toContainText(/interrupted|(not|n’t) on this device/);
-  await expectPicture(await openCard(phone, 'Which log?'), 4);
+  await expectImage(await openOwnCard(phone, 'Which log?'), 4);
 });
 
 test('the start after a killed import says so, until the learner dismisses it', async ({ site }) => {
   test.skip(process.platform === 'win32', 'there are no process groups to kill');
   const folder = await createProfileFolder();
-  let browser = await startKillable(folder);
+  let browser = await startKillableBrowser(folder);
   try {
     let page = await browser.context.newPage();
     const databases = () => page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name));
@@ -100,20 +100,20 @@ test('the start after a killed import says so, until the learner dismisses it', 
     await open(page, `${site.url}cards/import/`);
     await choose(page, { 'deck.apkg': Buffer.from('Too many downloads, so try again tomorrow.') });
     await expect(page.locator('main')).toContainText('is named like a package but contains only text');
-    await choose(page, deckWith(pngOf(1), pngOf(2)));
-    await button(page, 'Import 2 cards').waitFor();
+    await choose(page, deckWith(createNoisePng(1), createNoisePng(2)));
+    await buttonNamed(page, 'Import 2 cards').waitFor();
     await holdPictures(page);
-    await button(page, 'Import 2 cards').click();
+    await buttonNamed(page, 'Import 2 cards').click();
     await workNoted(page);
     await browser.kill();
 
-    browser = await startKillable(folder);
+    browser = await startKillableBrowser(folder);
     page = await browser.context.newPage();
     await open(page, site.url);
     await expect(page.locator('main')).toContainText(
       'The import of raft.md was interrupted, and 2 images are still missing',
     );
-    await button(page, 'Dismiss').click();
+    await buttonNamed(page, 'Dismiss').click();
     await expect(page.locator('main')).not.toContainText('interrupted');
     await expect.poll(databases).not.toContain('quorum-unfinished-work');
   } finally {
@@ -132,15 +132,15 @@ test('behind a proxy with a limit, the picture that is too large is named and th
       ? { status: 413, headers: { 'access-control-allow-origin': '' } }
       : undefined;
   await open(page, 'cards/import/');
-  await choose(page, deckWith(pngOf(1, 950, 950), pngOf(2, 200, 200)));
-  await button(page, 'Import 2 cards').tap();
-  await button(page, 'Undo import').waitFor();
-  await enterAccess(page, (await github.newStorage()).access);
-  await expect(status(page)).toContainText('Quorum will try again soon');
+  await choose(page, deckWith(createNoisePng(1, 950, 950), createNoisePng(2, 200, 200)));
+  await buttonNamed(page, 'Import 2 cards').tap();
+  await buttonNamed(page, 'Undo import').waitFor();
+  await submitSyncAccess(page, (await github.newStorage()).access);
+  await expect(syncStatusRegion(page)).toContainText('Quorum will try again soon');
   expect([...github.repositories.values()].flatMap((files) => [...files.keys()]).join()).toContain('.img');
   await syncNow(page);
-  await expect(status(page)).toContainText('1 image seems too large for your storage');
-  await expect(status(page)).toContainText('An image of 0.9 MB on the card “Which log 0?”');
+  await expect(syncStatusRegion(page)).toContainText('1 image seems too large for your storage');
+  await expect(syncStatusRegion(page)).toContainText('An image of 0.9 MB on the card “Which log 0?”');
 });
 
 test('a picture whose upload is dropped twice is not blamed, and goes with the next sync', async ({
@@ -150,17 +150,17 @@ test('a picture whose upload is dropped twice is not blamed, and goes with the n
 }) => {
   github.interfere = ({ method, url, socket }) =>
     method === 'PUT' && url?.endsWith('.img') ? new Promise(() => void socket.destroy()) : undefined;
-  await join(page, code);
+  await joinSync(page, code);
   await open(page, 'cards/import/');
-  await choose(page, deckWith(pngOf(1, 400, 400), pngOf(2, 420, 420)));
-  await button(page, 'Import 2 cards').tap();
-  await button(page, 'Undo import').waitFor();
+  await choose(page, deckWith(createNoisePng(1, 400, 400), createNoisePng(2, 420, 420)));
+  await buttonNamed(page, 'Import 2 cards').tap();
+  await buttonNamed(page, 'Undo import').waitFor();
   await open(page, 'you/sync/');
-  await expect(status(page)).toContainText('Quorum will try again soon');
-  await expect(status(page)).not.toContainText('too large');
+  await expect(syncStatusRegion(page)).toContainText('Quorum will try again soon');
+  await expect(syncStatusRegion(page)).not.toContainText('too large');
   github.interfere = () => undefined;
   await page.evaluate(() => dispatchEvent(new Event('online')));
-  await expect(status(page)).toContainText('Sent 2 images.');
+  await expect(syncStatusRegion(page)).toContainText('Sent 2 images.');
 });
 
 test('a new answer is sent while the upload of a picture stalls', async ({ page, github, code }) => {
@@ -168,12 +168,12 @@ test('a new answer is sent while the upload of a picture stalls', async ({ page,
   let stalls = 0;
   github.interfere = ({ url }) => (url?.endsWith('.img') ? new Promise(() => void stalls++) : undefined);
   await open(page, 'cards/import/');
-  await choose(page, deckWith(pngOf(1, 900, 900), pngOf(2)));
-  await button(page, 'Import 2 cards').tap();
-  await button(page, 'Undo import').waitFor();
+  await choose(page, deckWith(createNoisePng(1, 900, 900), createNoisePng(2)));
+  await buttonNamed(page, 'Import 2 cards').tap();
+  await buttonNamed(page, 'Undo import').waitFor();
   await open(page, 'you/sync/');
   await page.getByLabel('Or paste the code').fill(code);
-  await button(page, 'Join').tap();
+  await buttonNamed(page, 'Join').tap();
   await expect.poll(() => stalls).toBe(1);
   const before = logWrites();
   const tabs = page.getByRole('navigation', { name: 'Main' });

@@ -2,9 +2,9 @@
 import type { Page } from '@playwright/test';
 import { expect, morningAfter, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
-import { beginCard, button, saveCard } from '../support/own-cards.ts';
+import { fillNewCard, buttonNamed, saveCard } from '../support/own-cards.ts';
 import { restoreStudiedWeeks } from '../support/studied-weeks.ts';
-import { join } from '../support/syncing.ts';
+import { joinSync } from '../support/syncing.ts';
 
 test.use({ serviceWorkers: 'block' });
 
@@ -28,7 +28,7 @@ async function rest(page: Page): Promise<void> {
     () => (navigator.clearAppBadge = async () => void Reflect.set(globalThis, 'hasChoresRun', true)),
   );
   await open(page, 'you/settings/');
-  await button(page, 'Ask the browser to keep it').waitFor();
+  await buttonNamed(page, 'Ask the browser to keep it').waitFor();
   await expect.poll(() => page.evaluate(() => 'hasChoresRun' in globalThis)).toBe(true);
   for (let turn = 0; turn < 10; turn++) {
     await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
@@ -42,8 +42,8 @@ test('an import asks for protection, and an empty log does not', async ({ page }
   await open(page, 'cards/import/');
   await page.getByText('Paste text instead').click();
   await page.getByLabel('paste rows').fill('Lease?\tA lock\nWAL?\tA log');
-  await button(page, 'Preview rows').tap();
-  await button(page, 'Import 2 cards').tap();
+  await buttonNamed(page, 'Preview rows').tap();
+  await buttonNamed(page, 'Import 2 cards').tap();
   await expect.poll(requests).toBe(1);
 });
 
@@ -55,17 +55,17 @@ test('a restore asks for protection, and the settings say that it was granted', 
 
 test('a device that joins asks for protection', async ({ page, newDevice, code }) => {
   const phone = await newDevice();
-  await beginCard(page, 'Lease?', 'A lock');
+  await fillNewCard(page, 'Lease?', 'A lock');
   await saveCard(page);
-  await join(page, code);
+  await joinSync(page, code);
   const requests = await answerWith(phone, 'no');
-  await join(phone, code);
+  await joinSync(phone, code);
   await expect.poll(requests).toBe(1);
 });
 
 test('a prompt that was ignored returns only after a month', async ({ page }) => {
   const requests = await answerWith(page, 'prompt');
-  await beginCard(page, 'Lease?', 'A lock');
+  await fillNewCard(page, 'Lease?', 'A lock');
   await saveCard(page);
   await expect.poll(requests).toBe(1);
   await page.clock.setFixedTime(morningAfter(2));

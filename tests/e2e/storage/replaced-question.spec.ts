@@ -1,15 +1,15 @@
 /** 37c2a1b7 asked a question about Kubernetes whose key was wrong. What learners stored with it keeps its meaning. */
 import type { Page } from '@playwright/test';
-import { situationsOf } from '#study/assessment/twins.ts';
+import { dedupeTwins } from '#study/assessment/twins.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { withSubstitutes } from '#study/assessment/check-attempt.ts';
+import { replaceRemovedItems } from '#study/assessment/check-attempt.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
-import { createLearner } from '#tests/support/scripted-learner.ts';
+import { createScriptedLearner } from '#tests/support/scripted-learner.ts';
 import { expect, firstMorning, open, test } from '../support/app-test.ts';
 import { answerItem } from '../support/check-taker.ts';
-import { checkBank } from '../support/course.ts';
-import { storedRows } from '#tests/e2e/support/database.ts';
+import { readCheckBank } from '../support/course.ts';
+import { readStoredRows } from '#tests/e2e/support/database.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -20,8 +20,8 @@ const itsObjective = 'name-the-difficulties';
 
 /** The events of an attempt that has drawn the replaced question last. The first `answered` answers were right. */
 function attemptOfLastRelease(answered: number): readonly EventBody[] {
-  const singles = situationsOf(checkBank(module).items).filter(({ kind }) => kind === 'single');
-  const others = checkBank(module).objectives.flatMap(({ id }) =>
+  const singles = dedupeTwins(readCheckBank(module).items).filter(({ kind }) => kind === 'single');
+  const others = readCheckBank(module).objectives.flatMap(({ id }) =>
     singles.filter(({ objective }) => objective === id).slice(0, id === itsObjective ? 1 : 2),
   );
   const items = [...others, { id: replaced, objective: itsObjective, card: 'etcd-majority-gone' }];
@@ -43,7 +43,7 @@ function attemptOfLastRelease(answered: number): readonly EventBody[] {
 }
 
 async function restore(page: Page, url: string, events: readonly EventBody[]): Promise<void> {
-  const learner = createLearner({} as ContentService, { at: firstMorning.getTime() - 3_600_000, offset: 0 });
+  const learner = createScriptedLearner({} as ContentService, { at: firstMorning.getTime() - 3_600_000, offset: 0 });
   await learner.append(...events);
   await restoreBackup(page, url, await learner.backup());
 }
@@ -71,9 +71,9 @@ test('whoever has missed the other question of its objective can still pass', as
   await open(page, `check/${module}/`);
   await page.getByRole('button', { name: 'Continue' }).click();
   await expect(page.getByRole('img', { name: '9 answered' })).toBeVisible();
-  const bank = checkBank(module);
-  const [stored] = await storedRows(page, 'check');
-  const item = bank.items.find(({ id }) => id === withSubstitutes(stored!, bank).items[9]);
+  const bank = readCheckBank(module);
+  const [stored] = await readStoredRows(page, 'check');
+  const item = bank.items.find(({ id }) => id === replaceRemovedItems(stored!, bank).items[9]);
   await answerItem(page, item!, true, 'Sure');
   await page.getByRole('button', { name: 'See results' }).click();
   await expect(page.getByRole('heading', { name: /^Passed.*9 of 10/ })).toBeVisible();

@@ -2,11 +2,18 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expect, open, started, test } from '../support/app-test.ts';
-import { counter, gradeButton, gradeCard, openCard, openReview, showAnswer } from '../support/learner.ts';
+import {
+  reviewCounter,
+  gradeButton,
+  gradeCard,
+  currentReviewCard,
+  openReview,
+  showAnswer,
+} from '../support/learner.ts';
 import { createProfile } from '../support/profile.ts';
 import { restoreStudiedWeeks, studiedMorning } from '../support/studied-weeks.ts';
-import { stored } from '#tests/e2e/support/database.ts';
-import { firstAnswer } from '../support/first-question.ts';
+import { dumpDatabase } from '#tests/e2e/support/database.ts';
+import { firstQuestionOption } from '../support/first-question.ts';
 
 /** Opens a version of the database on a page without the app, and keeps it open as a frozen tab would. */
 async function holdDatabase(page: Page, site: string, version: number): Promise<void> {
@@ -45,8 +52,8 @@ test('if an older tab blocks the database, the app says so, and works once that 
   await older.close();
   await page.getByRole('button', { name: 'Try again' }).click();
   await expect(words).toBeHidden();
-  await firstAnswer(page, true).click();
-  await expect.poll(async () => (await stored(page)).events.length).toBe(1);
+  await firstQuestionOption(page, true).click();
+  await expect.poll(async () => (await dumpDatabase(page)).events.length).toBe(1);
 });
 
 test('a database of a newer version is left as it is, and the app says so', async ({ page, context, site }) => {
@@ -95,8 +102,8 @@ async function gradeWhileFull(page: Page, origin: string): Promise<void> {
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 });
   await openReview(page);
-  const before = (await stored(page)).events.length;
-  await expect(counter(page)).toHaveText(/^1 of /);
+  const before = (await dumpDatabase(page)).events.length;
+  await expect(reviewCounter(page)).toHaveText(/^1 of /);
   const words = page
     .locator('main')
     .getByText('This device is out of space, so your last answer hasn’t been saved yet.');
@@ -105,14 +112,14 @@ async function gradeWhileFull(page: Page, origin: string): Promise<void> {
   await expect(words).toBeVisible();
   await page.getByRole('button', { name: 'Try again' }).click();
   await expect(words).toBeVisible();
-  await expect(counter(page)).toHaveText(/^1 of /);
-  expect((await stored(page)).events).toHaveLength(before);
+  await expect(reviewCounter(page)).toHaveText(/^1 of /);
+  expect((await dumpDatabase(page)).events).toHaveLength(before);
 
   await devtools.send('Storage.overrideQuotaForOrigin', { origin });
   await page.getByRole('button', { name: 'Try again' }).click();
-  await expect(counter(page)).toHaveText(/^2 of /);
+  await expect(reviewCounter(page)).toHaveText(/^2 of /);
   await expect(words).toHaveCount(0);
-  expect((await stored(page)).events).toHaveLength(before + 1);
+  expect((await dumpDatabase(page)).events).toHaveLength(before + 1);
   await gradeCard(page, 'Good');
 }
 
@@ -141,10 +148,10 @@ async function deleteEverything(page: Page): Promise<void> {
 test('a backup restores everything after the learner has deleted it', async ({ page, site }) => {
   await restoreStudiedWeeks(page, site.url);
   await open(page, 'you/settings/');
-  const before = await stored(page);
+  const before = await dumpDatabase(page);
   const backup = await saveBackup(page);
   await deleteEverything(page);
-  const empty = await stored(page);
+  const empty = await dumpDatabase(page);
   expect(empty.events).toEqual([]);
   expect(empty.rows).toEqual([]);
 
@@ -153,16 +160,16 @@ test('a backup restores everything after the learner has deleted it', async ({ p
   await expect(
     page.getByText(`Progress restored (${before.events.length} answers and changes).`).first(),
   ).toBeVisible();
-  const after = await stored(page);
+  const after = await dumpDatabase(page);
   expect(after.events).toEqual(before.events);
   expect(after.rows).toEqual(before.rows);
 
   await choose(page, backup);
   await add(page);
   await expect(page.getByText('Nothing was added, because everything').first()).toBeVisible();
-  expect(await stored(page)).toEqual(after);
+  expect(await dumpDatabase(page)).toEqual(after);
   await page.reload();
   await started(page);
   await openReview(page);
-  await expect(openCard(page)).toBeVisible();
+  await expect(currentReviewCard(page)).toBeVisible();
 });

@@ -2,12 +2,19 @@
 import { readFileSync } from 'node:fs';
 import type { BrowserContext, Page } from '@playwright/test';
 import { type FakeGitHub } from '#tests/support/sync/fake-github.ts';
-import { expect, installed, open } from '../support/app-test.ts';
+import { expect, waitForInstall, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
 import { gradeCard, openReview } from '../support/learner.ts';
-import { stored } from '#tests/e2e/support/database.ts';
-import { storeStudiedWeeks, studiedBackup, studiedMorning } from '../support/studied-weeks.ts';
-import { enterAccess, join, renameReview, shownCode, status, syncNow } from '../support/syncing.ts';
+import { dumpDatabase } from '#tests/e2e/support/database.ts';
+import { seedStudiedWeeks, getStudiedBackup, studiedMorning } from '../support/studied-weeks.ts';
+import {
+  submitSyncAccess,
+  joinSync,
+  renameDesignReview,
+  revealSyncCode,
+  syncStatusRegion,
+  syncNow,
+} from '../support/syncing.ts';
 
 /** Collects every request of pages and workers from now on. */
 function requestsOf(context: BrowserContext): readonly URL[] {
@@ -19,7 +26,7 @@ function requestsOf(context: BrowserContext): readonly URL[] {
 const writesTo = ({ requests }: FakeGitHub): number => requests.filter(({ method }) => method === 'PUT').length;
 
 async function restoreFile(page: Page): Promise<void> {
-  const file = { name: 'quorum.txt', mimeType: 'text/plain', buffer: Buffer.from(await studiedBackup()) };
+  const file = { name: 'quorum.txt', mimeType: 'text/plain', buffer: Buffer.from(await getStudiedBackup()) };
   await page.locator('input[type=file]').setInputFiles(file);
 }
 
@@ -36,7 +43,7 @@ test.describe(() => {
     const { access } = await github.newStorage();
     const urls = requestsOf(context);
     const origins = () => [...new Set(urls.map(({ origin }) => origin))];
-    await storeStudiedWeeks(page, site.url);
+    await seedStudiedWeeks(page, site.url);
     await open(page, '');
     await openReview(page);
     await gradeCard(page, 'Good');
@@ -46,15 +53,15 @@ test.describe(() => {
     await page.getByLabel('Or paste the code').waitFor();
     expect(origins()).toEqual([new URL(site.url).origin]);
 
-    await enterAccess(page, access);
-    await expect(status(page)).toContainText(/Sent \d+ answers and changes/);
+    await submitSyncAccess(page, access);
+    await expect(syncStatusRegion(page)).toContainText(/Sent \d+ answers and changes/);
     await expect(page.getByRole('heading', { name: 'Sync is on' })).toBeFocused();
     expect(origins()).toEqual([new URL(site.url).origin, github.url]);
     const asked = github.requests.length;
     expect(await page.evaluate((url) => fetch(url).then(String, () => 'blocked'), github.url)).toBe('blocked');
     expect(github.requests).toHaveLength(asked);
 
-    const code = await shownCode(page);
+    const code = await revealSyncCode(page);
     const [key = ''] = atob(code.split('.')[1] ?? '').split(' ');
     await open(page, 'you/settings/');
     const [download] = await Promise.all([
@@ -64,7 +71,7 @@ test.describe(() => {
     const files = [...github.repositories.values()].flatMap((repository) => [...repository.values()]).join();
     const everything = [
       readFileSync(await download.path(), 'utf8'),
-      JSON.stringify(await stored(page)),
+      JSON.stringify(await dumpDatabase(page)),
       files,
       ...urls,
     ].join();
@@ -74,9 +81,9 @@ test.describe(() => {
 });
 
 test('a second device joins from its first visit by scanning the code', async ({ page, browser, site, code }) => {
-  await storeStudiedWeeks(page, site.url);
-  await join(page, code);
-  await shownCode(page);
+  await seedStudiedWeeks(page, site.url);
+  await joinSync(page, code);
+  await revealSyncCode(page);
   const picture = await page.getByRole('img', { name: 'Sync QR code' }).screenshot();
 
   const phone = await browser.newPage({ baseURL: site.url });
@@ -100,10 +107,10 @@ test('a second device joins from its first visit by scanning the code', async ({
   await expect(phone.getByLabel('Or paste the code')).toHaveValue(code);
   expect(await phone.evaluate(() => Reflect.get(globalThis, 'camera').active)).toBe(false);
   await phone.getByRole('button', { name: 'Join', exact: true }).click();
-  await expect(status(phone)).toContainText(/Received \d+ answers and changes/);
+  await expect(syncStatusRegion(phone)).toContainText(/Received \d+ answers and changes/);
   await phone.getByRole('link', { name: 'Go to Today' }).click();
   await expect(phone.getByRole('link', { name: /^Synced today at/ })).toBeVisible();
-  expect((await stored(phone)).events).toEqual((await stored(page)).events);
+  expect((await dumpDatabase(phone)).events).toEqual((await dumpDatabase(page)).events);
   await phone.close();
 });
 
@@ -114,9 +121,9 @@ test('it syncs by itself after studying and when the network is back, and a sile
   github,
   code,
 }) => {
-  await storeStudiedWeeks(page, site.url);
-  await join(page, code);
-  await installed(page);
+  await seedStudiedWeeks(page, site.url);
+  await joinSync(page, code);
+  await waitForInstall(page);
   const { promise: released, resolve: release } = held();
   let asked = 0;
   github.interfere = () => {
@@ -169,39 +176,39 @@ test('missing CORS, a server that is down and an expired token each get their se
   const { access } = await github.newStorage();
   const main = page.locator('main');
   github.hasCors = false;
-  await enterAccess(page, access);
+  await submitSyncAccess(page, access);
   await expect(main).toContainText('responds, but doesn’t let this site read the response');
   github.hasCors = true;
   await page.getByRole('button', { name: 'Test and enable' }).click();
-  await expect(status(page)).toContainText('Synced');
+  await expect(syncStatusRegion(page)).toContainText('Synced');
 
   github.hasCors = false;
   github.interfere = () => ({ status: 502 });
   await syncNow(page);
-  await expect(status(page)).toContainText('may be down, because it worked before');
+  await expect(syncStatusRegion(page)).toContainText('may be down, because it worked before');
   github.hasCors = true;
   github.interfere = () => undefined;
 
   github.tokens.clear();
   await syncNow(page);
-  await expect(status(page)).toContainText('Quorum will try again soon');
+  await expect(syncStatusRegion(page)).toContainText('Quorum will try again soon');
   await syncNow(page);
-  await expect(status(page)).toContainText('The server says: Bad credentials');
-  await expect(status(page)).toContainText('rejected the token, which may be mistyped, expired or revoked');
+  await expect(syncStatusRegion(page)).toContainText('The server says: Bad credentials');
+  await expect(syncStatusRegion(page)).toContainText('rejected the token, which may be mistyped, expired or revoked');
   github.tokens.set('a-new-token', 'write');
   await page.getByRole('button', { name: 'Change token or URL' }).click();
   await page.getByLabel('Token', { exact: true }).fill('a-new-token');
   await page.getByRole('button', { name: 'Test and save' }).click();
-  await expect(status(page)).toContainText('Nothing new to sync');
+  await expect(syncStatusRegion(page)).toContainText('Nothing new to sync');
 
   await github.stop();
   await syncNow(page);
-  await expect(status(page)).toContainText('isn’t responding');
+  await expect(syncStatusRegion(page)).toContainText('isn’t responding');
 });
 
 test('one stray 401 asks for no repair, and sync goes on by itself', async ({ page, site, github, code }) => {
-  await storeStudiedWeeks(page, site.url);
-  await join(page, code);
+  await seedStudiedWeeks(page, site.url);
+  await joinSync(page, code);
   await openReview(page);
   github.interfere = ({ method }) =>
     method === 'PUT' ? { status: 401, body: { message: 'Bad credentials' } } : undefined;
@@ -227,14 +234,14 @@ test('Today begins with a text that has two versions and with a refused token, a
   github,
   code,
 }) => {
-  await storeStudiedWeeks(page, site.url);
-  await join(page, code);
+  await seedStudiedWeeks(page, site.url);
+  await joinSync(page, code);
   const phone = await browser.newPage({ baseURL: site.url });
   await phone.clock.setFixedTime(studiedMorning);
-  await join(phone, code);
+  await joinSync(phone, code);
   github.interfere = () => ({ status: 403 });
-  await renameReview(page, 'Named on the laptop');
-  await renameReview(phone, 'Named on the phone');
+  await renameDesignReview(page, 'Named on the laptop');
+  await renameDesignReview(phone, 'Named on the phone');
   github.interfere = () => undefined;
   for (const each of [phone, page]) {
     await open(each, 'you/sync/');
@@ -259,7 +266,7 @@ test('Today begins with a text that has two versions and with a refused token, a
   await page.getByRole('link', { name: 'Renew it' }).click();
   await page.getByRole('dialog').getByLabel('Token', { exact: true }).fill('a-new-token');
   await page.getByRole('button', { name: 'Test and save' }).click();
-  await expect(status(page)).toContainText('Sent 1 answer or change');
+  await expect(syncStatusRegion(page)).toContainText('Sent 1 answer or change');
   await open(page, '');
   await expect(page.getByRole('link', { name: /^Synced today at [\d:]+$/ })).toBeVisible();
   await expect(page.getByText('Sync has stopped')).toBeHidden();
@@ -271,14 +278,14 @@ test('an uploaded restore cannot be undone, and deleting everything unpairs the 
   github,
   code,
 }) => {
-  await join(page, code);
+  await joinSync(page, code);
   await page.getByRole('link', { name: 'Settings' }).click();
   await page.getByRole('button', { name: 'Restore a backup' }).waitFor();
   await restoreFile(page);
   await expect(page.getByRole('dialog')).toContainText('the restore can’t be undone');
   await page.getByRole('button', { name: 'Restore progress' }).click();
   await page.getByRole('button', { name: 'Undo this restore' }).waitFor();
-  const { events } = await stored(page);
+  const { events } = await dumpDatabase(page);
   const tab = await context.newPage();
   await open(tab, 'you/sync/');
   await expect.poll(() => writesTo(github)).toBe(2);
@@ -291,7 +298,7 @@ test('an uploaded restore cannot be undone, and deleting everything unpairs the 
   await expect(page.locator('main')).toContainText('Sync is off here');
   await expect(tab.getByRole('heading', { name: 'Join with a code' })).toBeVisible();
   expect(await page.evaluate(() => Object.keys(localStorage).filter((name) => name.includes('sync')))).toEqual([]);
-  expect((await stored(page)).events).toEqual([]);
-  await join(page, code);
-  expect((await stored(page)).events).toEqual(events);
+  expect((await dumpDatabase(page)).events).toEqual([]);
+  await joinSync(page, code);
+  expect((await dumpDatabase(page)).events).toEqual(events);
 });

@@ -1,11 +1,19 @@
 /** The same learner has the app open in two tabs. */
-import { expect, installed, open, test } from '../support/app-test.ts';
-import { counter, gradeCard, openCard, openReview, place, sectionIsOpen, turnPage } from '../support/learner.ts';
-import { storeStudiedWeeks } from '../support/studied-weeks.ts';
-import { stored } from '#tests/e2e/support/database.ts';
+import { expect, waitForInstall, open, test } from '../support/app-test.ts';
+import {
+  reviewCounter,
+  gradeCard,
+  currentReviewCard,
+  openReview,
+  stepIndicator,
+  waitForSection,
+  advanceStep,
+} from '../support/learner.ts';
+import { seedStudiedWeeks } from '../support/studied-weeks.ts';
+import { dumpDatabase } from '#tests/e2e/support/database.ts';
 
 test('a grade in one tab moves the counter in the other tab at once', async ({ page, context, site }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   const today = await context.newPage();
   await open(today, '');
   const offered = today.getByRole('link', { name: /^Review \d+ cards/ });
@@ -15,18 +23,18 @@ test('a grade in one tab moves the counter in the other tab at once', async ({ p
   await gradeCard(page, 'Good');
   await expect(offered).toHaveText(new RegExp(`\\b${before - 1} card`));
   await page.keyboard.press('u');
-  await expect(counter(page)).toHaveText(/^1 of /);
+  await expect(reviewCounter(page)).toHaveText(/^1 of /);
   await expect(offered).toHaveText(new RegExp(`\\b${before} cards`));
 });
 
 test('the learner can grade cards in both tabs, and no answer is lost', async ({ page, context, site }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   const other = await context.newPage();
   await openReview(page);
   await openReview(other);
-  const before = (await stored(page)).events.length;
+  const before = (await dumpDatabase(page)).events.length;
   for (let round = 0; round < 3; round++) await Promise.all([gradeCard(page, 'Good'), gradeCard(other, 'Hard')]);
-  const { events, head } = await stored(page);
+  const { events, head } = await dumpDatabase(page);
   expect(events).toHaveLength(before + 6);
   expect(head.events).toBe(before + 6);
   expect(new Set(events.map(({ device, seq }) => `${device} ${seq}`)).size).toBe(events.length);
@@ -45,21 +53,21 @@ test('when everything is deleted in one tab, it also disappears from the other, 
   context,
   site,
 }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   await open(page, '');
-  await installed(page);
+  await waitForInstall(page);
   const other = await context.newPage();
   await open(other, 'learn/5.1/no-clock-to-agree-on/');
-  await sectionIsOpen(other);
-  await expect(place(other)).not.toHaveAccessibleName(/^Step 1 of /);
+  await waitForSection(other);
+  await expect(stepIndicator(other)).not.toHaveAccessibleName(/^Step 1 of /);
   await open(page, 'you/settings/');
   await page.getByRole('button', { name: 'Delete everything…' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete everything' }).click();
   await expect(page.getByText('Everything has been deleted from this device.').first()).toBeVisible();
-  expect((await stored(page)).events).toHaveLength(0);
-  await turnPage(other);
-  await expect.poll(async () => (await stored(page)).events.length).toBe(1);
+  expect((await dumpDatabase(page)).events).toHaveLength(0);
+  await advanceStep(other);
+  await expect.poll(async () => (await dumpDatabase(page)).events.length).toBe(1);
   await open(other, 'review/');
-  await expect(openCard(other)).toBeHidden();
+  await expect(currentReviewCard(other)).toBeHidden();
   await expect(other.getByText('Nothing is due')).toBeVisible();
 });

@@ -2,11 +2,11 @@
 import type { Page } from '@playwright/test';
 import { databaseVersion } from '#device/storage/database.ts';
 import { shippedSchemas } from '#tests/device/storage/shipped-schemas.ts';
-import { eventAfter } from '#tests/support/histories.ts';
+import { buildNextEvent } from '#tests/support/histories.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { stored } from '#tests/e2e/support/database.ts';
+import { dumpDatabase } from '#tests/e2e/support/database.ts';
 
-const events = [eventAfter([], 'phone', { kind: 'conceptKept', concept: 'lease' }, 0)];
+const events = [buildNextEvent([], 'phone', { kind: 'conceptKept', concept: 'lease' }, 0)];
 
 async function createOldestDatabase(page: Page): Promise<void> {
   const { version, create } = shippedSchemas[0]!;
@@ -40,7 +40,7 @@ for (const [title, isWorkerMissing] of [
     if (isWorkerMissing) await context.route('**/upgrade-worker-*.js', (route) => route.abort());
     await open(page, 'you/');
     await expect(page.getByRole('link', { name: 'Course record' })).toBeVisible();
-    expect(await stored(page)).toMatchObject({ version: databaseVersion, events });
+    expect(await dumpDatabase(page)).toMatchObject({ version: databaseVersion, events });
     await expect(page.locator('html[data-upgraded]')).toHaveCount(isWorkerMissing ? 1 : 0);
   });
 }

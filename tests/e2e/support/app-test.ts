@@ -6,7 +6,7 @@ import { holdServiceWorker, releaseServiceWorker } from './hold-service-worker.t
 
 export { expect } from '@playwright/test';
 /** Paths must not start with a slash, so that they stay below the base path. */
-export { appStarted as started, openApp as open } from '#tests/support/browser.ts';
+export { waitForAppStart as started, openApp as open } from '#tests/support/browser.ts';
 
 /** A Monday morning in Berlin. Most tests take place then. */
 export const firstMorning = new Date('2026-03-02T09:00:00+01:00');
@@ -37,7 +37,7 @@ export const test = base.extend<object, WorkerFixtures>({
 });
 
 /** Lets the app install its service worker, and waits until the whole app is stored, so that it needs no network. */
-export async function installed(page: Page): Promise<void> {
+export async function waitForInstall(page: Page): Promise<void> {
   await releaseServiceWorker(page);
   await page.evaluate(async () => {
     await navigator.serviceWorker.ready;

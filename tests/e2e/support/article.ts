@@ -6,19 +6,20 @@ import { open } from './app-test.ts';
 export async function openArticle(page: Page, path: string): Promise<void> {
   await open(page, path);
   await expect(page.locator('[data-article=loaded]:focus-within')).toBeAttached();
-  await nextFrame(page);
+  await waitForNextFrame(page);
 }
 
 /** By then, the page has handled any scrolling. */
-export const nextFrame = (page: Page): Promise<void> =>
+export const waitForNextFrame = (page: Page): Promise<void> =>
   page.evaluate(() => new Promise((done) => new ResizeObserver(done).observe(document.body)).then(() => {}));
 
 export async function scrollToId(page: Page, id: string): Promise<void> {
   await page.locator(`[id="${id}"]`).evaluate((element) => element.scrollIntoView());
-  await nextFrame(page);
+  await waitForNextFrame(page);
 }
 
-export const optionsIn = (page: Page, id: string): Locator => page.locator(`[id="${id}"] [data-option] > button`);
+export const articleOptionButtons = (page: Page, id: string): Locator =>
+  page.locator(`[id="${id}"] [data-option] > button`);
 
 /** Has every answer shown, and opens the flashcards. */
 export async function readArticle(page: Page): Promise<void> {

@@ -7,7 +7,7 @@ import type { AxeResults, RunOptions } from 'axe-core';
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 /** Returns one line for each element that violates a rule. */
-export async function violationsOn(page: Page, options: RunOptions): Promise<readonly string[]> {
+export async function findAxeViolations(page: Page, options: RunOptions): Promise<readonly string[]> {
   // Load axe only once for each page, because it has half a megabyte.
   if (!(await page.evaluate(() => Reflect.has(window, 'axe')))) await page.evaluate(axe);
   const { violations } = await page.evaluate(

@@ -5,10 +5,10 @@
 import type { Locator, Page } from '@playwright/test';
 
 /** What a machine holds now. */
-export const machine = (page: Page, name: string): Locator => page.locator(`[data-machine][data-name="${name}"]`);
+export const boardMachine = (page: Page, name: string): Locator => page.locator(`[data-machine][data-name="${name}"]`);
 
 /** A node of the stage, a server’s log or a site on the map. */
-export const node = (page: Page, name: string): Locator => page.locator(`[data-board] button[title="${name}"]`);
+export const boardNode = (page: Page, name: string): Locator => page.locator(`[data-board] button[title="${name}"]`);
 
 /** The buttons of the messages that wait below the lanes. */
 export const waitingMessages = (page: Page): Locator => page.locator('[data-lane][data-kind=message]');
@@ -16,12 +16,12 @@ export const waitingMessages = (page: Page): Locator => page.locator('[data-lane
 /** The facts that a timeline marks as what went wrong. */
 export const brokenFacts = (page: Page): Locator => page.locator('[data-timeline] [data-tone=bad] > rect + text');
 
-export const action = (page: Page, label: string | RegExp): Locator =>
+export const boardAction = (page: Page, label: string | RegExp): Locator =>
   page.locator('[data-kind=action]', { hasText: label });
 
 /** Taps the target of a fault in a machine's lane. */
 export async function tapMachine(page: Page, name: string, verb: string | RegExp): Promise<void> {
-  const self = await machine(page, name).getAttribute('data-machine');
+  const self = await boardMachine(page, name).getAttribute('data-machine');
   await page.locator(`[data-lane="${self}"]`, { hasText: verb }).click();
 }
 
@@ -38,7 +38,7 @@ export async function tapMessage(page: Page, verb: 'Deliver' | 'Drop' | 'Duplica
 }
 
 /** Text on the board that is cut off, labels or targets that overlap, and targets that are too small, a sentence for each. */
-export const flawsOfBoard = (page: Page): Promise<readonly string[]> =>
+export const findBoardLayoutIssues = (page: Page): Promise<readonly string[]> =>
   page.locator('[data-board], [data-table] > [data-timeline]').evaluate((board) => {
     const flaws: string[] = [];
     const isSeen = (element: Element): boolean => element.checkVisibility({ visibilityProperty: true });
@@ -87,7 +87,7 @@ export const flawsOfBoard = (page: Page): Promise<readonly string[]> =>
   });
 
 /** The middle of a target, and whether all of it can be seen and touched without scrolling. */
-export const reachOf = (target: Locator): Promise<{ x: number; y: number; isInView: boolean }> =>
+export const measureTapTarget = (target: Locator): Promise<{ x: number; y: number; isInView: boolean }> =>
   target.evaluate((element) => {
     const { left, top, right, bottom } = element.getBoundingClientRect();
     const x = (left + right) / 2;
@@ -97,7 +97,7 @@ export const reachOf = (target: Locator): Promise<{ x: number; y: number; isInVi
   });
 
 /** The width of each column and the height of each row in the table of facts. */
-export const shapeOfFacts = (page: Page): Promise<string> =>
+export const measureFactsTable = (page: Page): Promise<string> =>
   page
     .locator('[data-facts] th')
     .evaluateAll((headings) =>

@@ -1,14 +1,15 @@
 /** Builds sites before the browsers start, so that two workers never build the same one. The argument says which. */
 import { ensureDist } from '#tests/support/built-site.ts';
-import { LAST_RELEASE, lacksHistory, OLDER_RELEASES, siteOfCommit } from '#tests/support/other-commits.ts';
-import { newerDatabase, nextVersion, nextVersionBelow, thisVersionBelow } from './builds.ts';
+import { LAST_RELEASE, isGitHistoryMissing, OLDER_RELEASES, ensureCommitSite } from '#tests/support/other-commits.ts';
+import { newerDatabaseVersion, nextVersion, nextVersionInSubfolder, thisVersionInSubfolder } from './builds.ts';
 
 const sitesOfCommits = (...commits: readonly string[]): readonly string[] =>
-  commits.filter((commit) => !lacksHistory(commit)).map(siteOfCommit);
+  commits.filter((commit) => !isGitHistoryMissing(commit)).map(ensureCommitSite);
 
 const builders: Readonly<Record<string, () => unknown>> = {
   this: ensureDist,
-  others: () => [thisVersionBelow, nextVersion, nextVersionBelow, newerDatabase].map(({ outDir }) => outDir),
+  others: () =>
+    [thisVersionInSubfolder, nextVersion, nextVersionInSubfolder, newerDatabaseVersion].map(({ outDir }) => outDir),
   last: () => sitesOfCommits(LAST_RELEASE),
   older: () => sitesOfCommits(...OLDER_RELEASES),
 };

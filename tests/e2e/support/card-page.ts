@@ -1,12 +1,12 @@
 /** Runs in the browser, where it shows notes as Anki would and cards as Quorum does, each in a shadow root of its own. */
 import { h, render } from 'preact';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
-import { sidesOf } from '#content/own-cards/own-card-sides.ts';
+import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
-import { loadFormatting, OwnText } from '#view/features/cards/own-card-side.tsx';
+import { loadMarkdownRenderer, OwnCardSide } from '#view/features/cards/own-card-side.tsx';
 import '#view/ui/styles/base.css';
 
-export type Shown = { readonly html: string; readonly css: string } | { readonly text: CardText };
+export type NoteOrCard = { readonly html: string; readonly css: string } | { readonly text: CardText };
 
 /** Takes away the design of both, and leaves a grid whose columns are 10 pixels wide, in lines that never wrap. */
 function gridStyles(): string {
@@ -24,8 +24,8 @@ function gridStyles(): string {
   }`.replaceAll(';', ' !important;');
 }
 
-async function show(all: readonly Shown[], ownStyles: string): Promise<void> {
-  await loadFormatting();
+async function show(all: readonly NoteOrCard[], ownStyles: string): Promise<void> {
+  await loadMarkdownRenderer();
   const grid = gridStyles();
   document.body.replaceChildren();
   for (const [index, shown] of all.entries()) {
@@ -39,8 +39,8 @@ async function show(all: readonly Shown[], ownStyles: string): Promise<void> {
     const side = root.querySelector('#qa')!;
     if ('html' in shown) side.innerHTML = shown.html;
     else {
-      const { prompt } = sidesOf({ id: ownCardId('key', 'front'), text: shown.text }, true);
-      render(h(OwnText, { stretches: prompt, isShown: true }), side);
+      const { prompt } = buildCardSides({ id: ownCardId('key', 'front'), text: shown.text }, true);
+      render(h(OwnCardSide, { stretches: prompt, isShown: true }), side);
     }
   }
 }

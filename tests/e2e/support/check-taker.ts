@@ -1,20 +1,20 @@
 /** Takes a check. It knows the right answers, and can also give a wrong one on purpose. */
 import { expect, type Page } from '@playwright/test';
-import { mark } from '#study/assessment/mark.ts';
+import { markResponse } from '#study/assessment/mark.ts';
 import type { AnswerForms } from '#study/assessment/response.ts';
 import type { Item } from '#content/questions/item.ts';
-import { drillHead, parseDrillId } from '#study/assessment/drill-metadata.ts';
-import { drillOf } from '#study/drills/build-drill.ts';
-import { responseTo } from '#tests/support/responses.ts';
-import { checkBank } from './course.ts';
+import { buildDrillMetadata, parseDrillId } from '#study/assessment/drill-metadata.ts';
+import { buildDrillFromHead } from '#study/drills/build-drill.ts';
+import { buildItemResponse } from '#tests/support/responses.ts';
+import { readCheckBank } from './course.ts';
 import { expectFocusOn } from './announcements.ts';
-import { storedRows } from './database.ts';
+import { readStoredRows } from './database.ts';
 
 type Sureness = 'Guess' | 'Think so' | 'Sure';
 
 /** Enters the right answer or a wrong one, in whatever form the item expects it. */
-export async function putTogether(page: Page, item: Item, isRight: boolean): Promise<void> {
-  const { chosen = [], order, matches, filled, value }: Partial<AnswerForms> = responseTo(item, isRight);
+export async function enterResponse(page: Page, item: Item, isRight: boolean): Promise<void> {
+  const { chosen = [], order, matches, filled, value }: Partial<AnswerForms> = buildItemResponse(item, isRight);
   for (const id of [chosen].flat()) await page.locator(`main :is(input, button)[value="${id}"]`).click();
   if (order) await putInOrder(page, order);
   if (value !== undefined) await page.getByRole('textbox').fill(String(value));
@@ -46,9 +46,9 @@ async function putInOrder(page: Page, steps: readonly string[]): Promise<void> {
 }
 
 /** The items of the open check that are not answered yet, in order, according to the log. */
-export async function itemsLeft(page: Page, module: string): Promise<readonly Item[]> {
-  const attempts = (await storedRows(page, 'check')).filter((row) => row.module === module && row.result === null);
-  const { items, drills } = checkBank(module);
+export async function readRemainingItems(page: Page, module: string): Promise<readonly Item[]> {
+  const attempts = (await readStoredRows(page, 'check')).filter((row) => row.module === module && row.result === null);
+  const { items, drills } = readCheckBank(module);
   return attempts
     .sort((one, other) => other.startedAt - one.startedAt)
     .slice(0, 1)
@@ -56,14 +56,14 @@ export async function itemsLeft(page: Page, module: string): Promise<readonly It
     .flatMap((id) => {
       const drill = parseDrillId(id, drills);
       return drill
-        ? [drillOf(drillHead(drill.family, drill.level, drill.seed))]
+        ? [buildDrillFromHead(buildDrillMetadata(drill.family, drill.level, drill.seed))]
         : items.filter((item) => item.id === id);
     });
 }
 
 /** The item that is open now, according to the log. */
-export async function openItem(page: Page, module: string): Promise<Item> {
-  const [item] = await itemsLeft(page, module);
+export async function readCurrentItem(page: Page, module: string): Promise<Item> {
+  const [item] = await readRemainingItems(page, module);
   if (item === undefined) throw new Error(`no item of ${module} is open`);
   return item;
 }
@@ -73,13 +73,13 @@ export async function openItem(page: Page, module: string): Promise<Item> {
  * wrong order that we want, and then there is no step to move.
  */
 export function canBeMissed(item: Item): boolean {
-  const wrong = responseTo(item, false);
-  return !('order' in wrong) && mark(item, wrong).score === 0;
+  const wrong = buildItemResponse(item, false);
+  return !('order' in wrong) && markResponse(item, wrong).score === 0;
 }
 
 /** Answers the open item, and says how sure the learner is. */
 export async function answerItem(page: Page, item: Item, isRight: boolean, sureness: Sureness): Promise<void> {
-  await putTogether(page, item, isRight);
+  await enterResponse(page, item, isRight);
   await page
     .getByRole('group', { name: /How sure are you/ })
     .getByRole('button', { name: sureness })
@@ -92,10 +92,10 @@ export async function answerItem(page: Page, item: Item, isRight: boolean, suren
 /** Takes a check with nine right answers, and returns the item that was answered wrongly while being sure. */
 export async function takeCheckMissingOne(page: Page, module: string): Promise<Item> {
   await page.getByRole('button', { name: /^(Start|New attempt)$/ }).click();
-  await expect.poll(async () => (await storedRows(page, 'check')).some(({ result }) => result === null)).toBe(true);
+  await expect.poll(async () => (await readStoredRows(page, 'check')).some(({ result }) => result === null)).toBe(true);
   let missed: Item | undefined;
   for (let number = 1; number <= 10; number++) {
-    const item = await openItem(page, module);
+    const item = await readCurrentItem(page, module);
     const isMiss = missed === undefined && canBeMissed(item);
     await answerItem(page, item, !isMiss, isMiss ? 'Sure' : 'Think so');
     if (isMiss) missed = item;

@@ -9,13 +9,13 @@ import type {
   ProvenPuzzle,
   ProvenRound,
   PuzzlePages,
-  TrackFront,
+  TrackFrontPage,
   TrackIndex,
 } from '#content/compiled.ts';
 import { thisVersion } from './builds.ts';
 
 /** Reads the file only when a test needs it, because Playwright loads the test files before the build is ready. */
-export function shipped<Content>(name: string, path = 'content', site = thisVersion.outDir): Content {
+export function readShippedContent<Content>(name: string, path = 'content', site = thisVersion.outDir): Content {
   const folder = join(site, path);
   const file = readdirSync(folder).find(
     (each) => each.startsWith(`${name}-`) && /^-\w+\.json$/.test(each.slice(name.length)),
@@ -24,22 +24,23 @@ export function shipped<Content>(name: string, path = 'content', site = thisVers
   return JSON.parse(readFileSync(join(folder, file), 'utf8')) as Content;
 }
 
-export const deck = (): Deck => shipped('cards');
-export const trackFront = (): TrackFront => shipped('front');
+export const readShippedDeck = (): Deck => readShippedContent('cards');
+export const readTrackFront = (): TrackFrontPage => readShippedContent('front');
 /** The modules that a learner can take, in order. */
-export const courseModules = (): TrackIndex['modules'] =>
-  shipped<TrackIndex>('track').modules.filter(({ status }) => status === 'complete');
-export const checkBank = (module: string): CheckBank => shipped(`check-${module}`);
-export const deeperBank = (module: string): CheckBank =>
-  shipped<{ bank: CheckBank }>(`deeper-${module}`, 'content/optional').bank;
-export const deeperSections = (module: string): ModuleContent['sections'] =>
-  shipped<ModuleContent>(`deeper-${module}`, 'content/optional').sections;
-export const moduleContent = (module: string): ModuleContent => shipped(`module-${module}`);
-export const conceptPages = (): ConceptPages => shipped('concepts');
-export const puzzlesOf = (module: string): readonly ProvenPuzzle[] => shipped<PuzzlePages>(`puzzles-${module}`).puzzles;
+export const readCourseModules = (): TrackIndex['modules'] =>
+  readShippedContent<TrackIndex>('track').modules.filter(({ status }) => status === 'complete');
+export const readCheckBank = (module: string): CheckBank => readShippedContent(`check-${module}`);
+export const readDeeperBank = (module: string): CheckBank =>
+  readShippedContent<{ bank: CheckBank }>(`deeper-${module}`, 'content/optional').bank;
+export const readDeeperSections = (module: string): ModuleContent['sections'] =>
+  readShippedContent<ModuleContent>(`deeper-${module}`, 'content/optional').sections;
+export const readModuleContent = (module: string): ModuleContent => readShippedContent(`module-${module}`);
+export const readConceptPages = (): ConceptPages => readShippedContent('concepts');
+export const readModulePuzzles = (module: string): readonly ProvenPuzzle[] =>
+  readShippedContent<PuzzlePages>(`puzzles-${module}`).puzzles;
 
-export function roundOf(puzzle: string, round: string): ProvenRound {
-  const all = ['5.1', '5.2', '5.3'].flatMap(puzzlesOf);
+export function readPuzzleRound(puzzle: string, round: string): ProvenRound {
+  const all = ['5.1', '5.2', '5.3'].flatMap(readModulePuzzles);
   const found = all.find(({ id }) => id === puzzle)?.rounds.find(({ id }) => id === round);
   if (!found) throw new Error(`There is no round ${round} in ${puzzle}.`);
   return found;

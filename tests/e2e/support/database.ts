@@ -1,14 +1,14 @@
 /** Reads the database directly, without the code of the app. */
 import type { Page } from '@playwright/test';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import type { Rows, Subject, SubjectKind } from '#study/progress/projections/rows.ts';
+import type { RowsByKind, Subject, SubjectKind } from '#study/progress/projections/rows.ts';
 
 interface StoredRow {
   readonly subject: Subject;
-  readonly row: Rows[SubjectKind];
+  readonly row: RowsByKind[SubjectKind];
 }
 
-export interface Stored {
+export interface DatabaseDump {
   readonly version: number;
   /** Sorted by id, because the order in the database depends on how the events got there. */
   readonly events: readonly LogEvent[];
@@ -17,15 +17,15 @@ export interface Stored {
 }
 
 /** Reads the whole database. */
-export const stored = (page: Page): Promise<Stored> => page.evaluate(readDatabase);
+export const dumpDatabase = (page: Page): Promise<DatabaseDump> => page.evaluate(dumpDatabaseInPage);
 
 /** Counts in the page, because sending the whole log would take longer than a grade. */
-export const storedGrades = (page: Page): Promise<number> =>
-  page.evaluate(`(${readDatabase.toString()})().then(({ events }) =>
+export const countStoredGrades = (page: Page): Promise<number> =>
+  page.evaluate(`(${dumpDatabaseInPage.toString()})().then(({ events }) =>
     events.filter(({ kind }) => kind === 'cardGraded').length)`);
 
 /** Runs in the page, so it cannot use anything from this file. */
-export async function readDatabase(): Promise<Stored> {
+export async function dumpDatabaseInPage(): Promise<DatabaseDump> {
   const done = <Value>(request: IDBRequest<Value>) =>
     new Promise<Value>((resolve, reject) => {
       request.addEventListener('success', () => resolve(request.result));
@@ -50,8 +50,8 @@ export async function readDatabase(): Promise<Stored> {
 }
 
 /** Keeps the log busy, as a slow disk would, so that the app's writes wait. The function that it returns ends that. */
-export async function holdLog(page: Page): Promise<() => Promise<void>> {
-  await stored(page);
+export async function blockLogWrites(page: Page): Promise<() => Promise<void>> {
+  await dumpDatabase(page);
   const hold = await page.evaluateHandle(async () => {
     const opening = indexedDB.open('quorum');
     await new Promise((resolve) => opening.addEventListener('success', resolve));
@@ -66,20 +66,26 @@ export async function holdLog(page: Page): Promise<() => Promise<void>> {
 }
 
 /** The stored row of one subject. */
-export async function storedRow<Kind extends SubjectKind>(
+export async function readStoredRow<Kind extends SubjectKind>(
   page: Page,
   kind: Kind,
   key: string,
-): Promise<Rows[Kind] | undefined> {
-  const { rows } = await stored(page);
-  return rows.find(({ subject }) => subject === `${kind}:${key}`)?.row as Rows[Kind] | undefined;
+): Promise<RowsByKind[Kind] | undefined> {
+  const { rows } = await dumpDatabase(page);
+  return rows.find(({ subject }) => subject === `${kind}:${key}`)?.row as RowsByKind[Kind] | undefined;
 }
 
 /** All stored rows of one kind. */
-export async function storedRows<Kind extends SubjectKind>(page: Page, kind: Kind): Promise<readonly Rows[Kind][]> {
-  return rowsOf(await stored(page), kind);
+export async function readStoredRows<Kind extends SubjectKind>(
+  page: Page,
+  kind: Kind,
+): Promise<readonly RowsByKind[Kind][]> {
+  return selectDumpRows(await dumpDatabase(page), kind);
 }
 
-export function rowsOf<Kind extends SubjectKind>({ rows }: Stored, kind: Kind): readonly Rows[Kind][] {
-  return rows.filter(({ subject }) => subject.startsWith(`${kind}:`)).map(({ row }) => row as Rows[Kind]);
+export function selectDumpRows<Kind extends SubjectKind>(
+  { rows }: DatabaseDump,
+  kind: Kind,
+): readonly RowsByKind[Kind][] {
+  return rows.filter(({ subject }) => subject.startsWith(`${kind}:`)).map(({ row }) => row as RowsByKind[Kind]);
 }

@@ -1,8 +1,8 @@
 /** Extends the app's `test` with a storage to sync through and with further devices, which end with the test. */
 import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
-import { codeOf, newKey } from '#device/services/sync/sync-code.ts';
-import { lacksHistory, siteOfCommit } from '#tests/support/other-commits.ts';
+import { encodeSyncCode, generateSyncKey } from '#device/services/sync/sync-code.ts';
+import { isGitHistoryMissing, ensureCommitSite } from '#tests/support/other-commits.ts';
 import { startFakeGitHub, type FakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { test as base } from './app-test.ts';
 
@@ -21,12 +21,13 @@ export const test = base.extend<Fixtures>({
     await use(github);
     await github.stop();
   },
-  code: async ({ github }, use) => use(codeOf({ access: (await github.newStorage()).access, key: newKey() })),
+  code: async ({ github }, use) =>
+    use(encodeSyncCode({ access: (await github.newStorage()).access, key: generateSyncKey() })),
   newDevice: async ({ browser, site }, use, testInfo) => {
     const opened: { readonly close: () => Promise<void> }[] = [];
     await use(async (release) => {
-      testInfo.skip(release !== undefined && lacksHistory(release), `The history does not have ${release}.`);
-      const old = release === undefined ? undefined : await serve({ root: siteOfCommit(release) });
+      testInfo.skip(release !== undefined && isGitHistoryMissing(release), `The history does not have ${release}.`);
+      const old = release === undefined ? undefined : await serve({ root: ensureCommitSite(release) });
       const context = await browser.newContext({ baseURL: (old ?? site).url });
       opened.push(context, ...(old ? [old] : []));
       return context.newPage();

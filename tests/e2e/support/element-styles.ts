@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 
 /** The position, size and look of the elements, with one line for each. */
-export const looksOf = (page: Page, selector = 'body *'): Promise<readonly string[]> =>
+export const captureElementStyles = (page: Page, selector = 'body *'): Promise<readonly string[]> =>
   page.evaluate((wanted) => {
     // The buttons fade in when `boot.js` has run.
     for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish();

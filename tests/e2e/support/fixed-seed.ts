@@ -1,7 +1,7 @@
 import type { BrowserContext } from '@playwright/test';
 
 /** Makes every check draw the same items, by fixing the seed. */
-export async function fixDraws(context: BrowserContext): Promise<void> {
+export async function fixCheckSeed(context: BrowserContext): Promise<void> {
   await context.addInitScript(() => {
     const original = crypto.getRandomValues.bind(crypto);
     // A seed is a single number. The ids of events use several, and have to stay random.

@@ -20,7 +20,7 @@ export async function holdServiceWorker(context: BrowserContext): Promise<void> 
 
 /** For tests that need the worker from the start, for example because they watch its install fail. */
 export async function allowServiceWorker(context: BrowserContext): Promise<void> {
-  await context.addInitScript(wantWorker);
+  await context.addInitScript(unblockWorkerInPage);
 }
 
 /** Lets this page and all later pages of its context register the worker. */
@@ -30,11 +30,11 @@ export async function releaseServiceWorker(page: Page): Promise<void> {
     throw new Error("This test waits for the service worker, but it runs with serviceWorkers: 'block'.");
   }
   await allowServiceWorker(page.context());
-  await page.evaluate(wantWorker);
+  await page.evaluate(unblockWorkerInPage);
 }
 
 /** Runs in the page, and only affects that page. */
-export function wantWorker(): void {
+export function unblockWorkerInPage(): void {
   Reflect.set(window, 'isWorkerWanted', true);
   dispatchEvent(new Event('workerwanted'));
 }

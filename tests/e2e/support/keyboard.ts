@@ -19,7 +19,7 @@ export async function tabTo(page: Page, target: Locator): Promise<void> {
 }
 
 /** Moves the focus to an element with Tab, and presses Enter. Like a click, it waits while the element is disabled. */
-export async function press(page: Page, target: Locator): Promise<void> {
+export async function pressWithKeyboard(page: Page, target: Locator): Promise<void> {
   await target.and(page.locator(':not([aria-disabled=true])')).first().waitFor();
   await tabTo(page, target);
   await page.keyboard.press('Enter');

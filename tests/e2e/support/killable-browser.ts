@@ -6,7 +6,7 @@ interface KillableBrowser extends Pick<DebuggableChromium, 'kill'> {
 }
 
 /** Starts Chromium with the profile in `folder`, so that a test can kill all its processes at once. */
-export async function startKillable(folder: string): Promise<KillableBrowser> {
+export async function startKillableBrowser(folder: string): Promise<KillableBrowser> {
   const { address, kill } = await startDebuggableChromium(folder);
   try {
     const [context] = (await chromium.connectOverCDP(address)).contexts();

@@ -4,7 +4,7 @@ import type { Item } from '#content/questions/item.ts';
 import { open } from './app-test.ts';
 
 /** Starts a check that asks only this item. The test must not let a service worker start, which would serve the real bank. */
-export async function askOnly(page: Page, bank: CheckBank, item: Item): Promise<void> {
+export async function startSingleItemCheck(page: Page, bank: CheckBank, item: Item): Promise<void> {
   // A drill goes into the bank like a question that an author wrote, so it needs an id like theirs.
   const json: CheckBank = {
     ...bank,

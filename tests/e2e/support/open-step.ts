@@ -1,12 +1,12 @@
 /** Finds steps by what they are, because their order and their words change with the course. */
 import type { Page } from '@playwright/test';
 import type { Lesson } from '#content/lessons/lesson.ts';
-import type { Ask, Step } from '#content/lessons/step.ts';
-import { optionsOfAsk } from '#tests/support/step-options.ts';
+import type { StepAction, Step } from '#content/lessons/step.ts';
+import { listAskOptions } from '#tests/support/step-options.ts';
 import { open } from './app-test.ts';
-import { deeperSections, moduleContent } from './course.ts';
-import { sectionIsOpen } from './learner.ts';
-import { stepIsReady } from './steps.ts';
+import { readDeeperSections, readModuleContent } from './course.ts';
+import { waitForSection } from './learner.ts';
+import { waitForStepReady } from './steps.ts';
 
 interface FoundStep {
   /** The address of its section. */
@@ -19,13 +19,13 @@ interface FoundStep {
 type IsWanted = (step: Step, at: number, section: Lesson) => boolean;
 
 const MODULES = ['5.1', '5.2', '5.3'];
-const coreSections = (): readonly Lesson[] => MODULES.flatMap((id) => moduleContent(id).sections);
+const coreSections = (): readonly Lesson[] => MODULES.flatMap((id) => readModuleContent(id).sections);
 
 /** The sections that are not written as texts, with those of the core first. */
-export const sectionsInSteps = (): readonly Lesson[] =>
-  [...coreSections(), ...MODULES.flatMap(deeperSections)].filter(({ steps }) => steps.every(({ page }) => !page));
+export const readStepSections = (): readonly Lesson[] =>
+  [...coreSections(), ...MODULES.flatMap(readDeeperSections)].filter(({ steps }) => steps.every(({ page }) => !page));
 
-export function coreSection(id: string): Lesson {
+export function readCoreSection(id: string): Lesson {
   const section = coreSections().find((each) => each.id === id);
   if (!section) throw new Error(`The core of the course has no section ${id}.`);
   return section;
@@ -33,7 +33,7 @@ export function coreSection(id: string): Lesson {
 
 /** The first main step that passes the test, or else the first extra one. */
 export function findStep(isWanted: IsWanted): FoundStep {
-  const all = sectionsInSteps().flatMap((section) =>
+  const all = readStepSections().flatMap((section) =>
     section.steps.flatMap((step, at) =>
       isWanted(step, at, section) ? { path: `learn/${section.module}/${section.id}/`, section, at, step } : [],
     ),
@@ -52,26 +52,26 @@ export async function goToStep(page: Page, { mainSteps }: Lesson, at: number): P
   await page.getByRole('button', { name, exact: true }).dispatchEvent('click');
 }
 
-const kindOf = ({ ask }: Step): Ask['kind'] | undefined => ask?.kind;
+const kindOf = ({ ask }: Step): StepAction['kind'] | undefined => ask?.kind;
 
 /** The actions that the course uses. The others are only tried on their samples, without a browser. */
-export const usedActions = (): readonly Ask['kind'][] => [
-  ...new Set(sectionsInSteps().flatMap(({ steps }) => steps.flatMap((step) => kindOf(step) ?? []))),
+export const listUsedActions = (): readonly StepAction['kind'][] => [
+  ...new Set(readStepSections().flatMap(({ steps }) => steps.flatMap((step) => kindOf(step) ?? []))),
 ];
 
 /** Opens a step with this action, or one that passes this test. A link to the step would show its answer. */
-export async function openStep(page: Page, wanted: Ask['kind'] | IsWanted): Promise<Step> {
+export async function openStep(page: Page, wanted: StepAction['kind'] | IsWanted): Promise<Step> {
   const { path, section, at, step } = findStep(typeof wanted === 'string' ? (each) => kindOf(each) === wanted : wanted);
   await open(page, path);
-  await sectionIsOpen(page);
+  await waitForSection(page);
   if (at > 0) await goToStep(page, section, at);
-  await stepIsReady(page, step);
-  await sectionIsOpen(page);
+  await waitForStepReady(page, step);
+  await waitForSection(page);
   return step;
 }
 
 /** One tap answers such a step, and a miss leaves it open. */
 export function hasThreeOptions(step: Step): boolean {
-  const options = step.ask && kindOf(step) === 'choose' ? optionsOfAsk(step.ask) : [];
+  const options = step.ask && kindOf(step) === 'choose' ? listAskOptions(step.ask) : [];
   return options.length === 3 && options.filter(({ isRight }) => isRight).length === 1;
 }

@@ -28,7 +28,7 @@ export async function playOutage(page: Page, look: (state: string) => Promise<vo
  * Says which targets are small or overlap, which labels overlap, are crossed by a line or leave the diagram, and whether
  * the page scrolls.
  */
-export function layoutFaults(page: Page, { mayScroll }: { readonly mayScroll: boolean }): Promise<string[]> {
+export function findOutageLayoutIssues(page: Page, { mayScroll }: { readonly mayScroll: boolean }): Promise<string[]> {
   return page.evaluate((isScrollingAllowed) => {
     // Explanations may scroll below the pinned diagram.
     const isAnswered = document.querySelector('[data-answered=true]') !== null;

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 
 /** The elements that make the page scroll sideways. */
-export const overflow = (page: Page): Promise<readonly string[]> =>
+export const findHorizontalOverflow = (page: Page): Promise<readonly string[]> =>
   page.evaluate(() => {
     const { clientWidth, scrollWidth } = document.documentElement;
     if (scrollWidth <= clientWidth) return [];
@@ -12,7 +12,7 @@ export const overflow = (page: Page): Promise<readonly string[]> =>
   });
 
 /** Waits for two frames: in the first one the page reacts to its new size, and in the second one the result is painted. */
-export async function resize(page: Page, width: number, height: number): Promise<void> {
+export async function resizeViewport(page: Page, width: number, height: number): Promise<void> {
   await page.setViewportSize({ width, height });
   await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
 }

@@ -1,33 +1,34 @@
 /** Does what learners do with a card of their own. Where a label has two wordings, the second is that of older releases. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { pngOf } from '#tests/support/images.ts';
+import { createNoisePng } from '#tests/support/images.ts';
 import { open } from './app-test.ts';
 
-export const button = (page: Page | Locator, name: string | RegExp) => page.getByRole('button', { name, exact: true });
-export const side = (page: Page, name: 'Question' | 'Answer') =>
+export const buttonNamed = (page: Page | Locator, name: string | RegExp) =>
+  page.getByRole('button', { name, exact: true });
+export const cardSideField = (page: Page, name: 'Question' | 'Answer') =>
   page.getByRole('textbox', { name: name === 'Answer' ? /^(Answer|Note|Remark)/ : /^Question/ });
-export const pictureFile = (seed: number) => ({
+export const createImageFile = (seed: number) => ({
   name: 'log.png',
   mimeType: 'image/png',
-  buffer: pngOf(seed, 200 + seed, 90),
+  buffer: createNoisePng(seed, 200 + seed, 90),
 });
 
-export async function beginCard(page: Page, question: string, answer: string): Promise<void> {
+export async function fillNewCard(page: Page, question: string, answer: string): Promise<void> {
   await open(page, 'cards/?from=mine');
-  await button(page, 'New card').first().tap();
-  await side(page, 'Question').fill(question);
-  await side(page, 'Answer').fill(answer);
+  await buttonNamed(page, 'New card').first().tap();
+  await cardSideField(page, 'Question').fill(question);
+  await cardSideField(page, 'Answer').fill(answer);
 }
 
-export const askForMarkdown = (page: Page): Promise<void> =>
+export const enableMarkdown = (page: Page): Promise<void> =>
   page.getByLabel(/Use Markdown|Format it with Markdown/).check();
 
-export async function choosePicture(
+export async function chooseImage(
   page: Page,
-  file: ReturnType<typeof pictureFile>,
+  file: ReturnType<typeof createImageFile>,
   way: string | RegExp = /^(Add image|Add a picture)$/,
 ): Promise<void> {
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, way).tap()]);
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), buttonNamed(page, way).tap()]);
   await chooser.setFiles(file);
 }
 
@@ -39,20 +40,20 @@ export async function saveCard(page: Page): Promise<void> {
     .waitFor();
 }
 
-export async function writeCardWithPicture(page: Page, question: string, answer: string, seed: number): Promise<void> {
-  await beginCard(page, question, answer);
-  await askForMarkdown(page);
-  await choosePicture(page, pictureFile(seed));
-  await expect(side(page, 'Answer')).toHaveValue(/\(image:/);
+export async function writeCardWithImage(page: Page, question: string, answer: string, seed: number): Promise<void> {
+  await fillNewCard(page, question, answer);
+  await enableMarkdown(page);
+  await chooseImage(page, createImageFile(seed));
+  await expect(cardSideField(page, 'Answer')).toHaveValue(/\(image:/);
   await saveCard(page);
 }
 
-export async function openCard(page: Page, question: string): Promise<Locator> {
+export async function openOwnCard(page: Page, question: string): Promise<Locator> {
   await open(page, 'cards/?from=mine');
   await page.getByRole('list', { name: 'Cards' }).getByRole('button', { name: question }).first().tap();
   return page.getByRole('dialog', { name: 'Your card', exact: true });
 }
 
 /** Each seed's picture has a width of its own. */
-export const expectPicture = (within: Locator, seed: number) =>
+export const expectImage = (within: Locator, seed: number) =>
   expect(within.locator('img').first()).toHaveJSProperty('naturalWidth', 200 + seed);

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 
 /** Collects everything that goes wrong on a page from now on. The list grows while the page is open. */
-export async function troubleOn(page: Page, site: string): Promise<readonly string[]> {
+export async function collectPageErrors(page: Page, site: string): Promise<readonly string[]> {
   const trouble: string[] = [];
   page.on('console', (message) => {
     if (message.type() === 'error' || message.type() === 'warning') trouble.push(`console: ${message.text()}`);

@@ -1,12 +1,12 @@
 /** Plays a puzzle with the keyboard, for the browser tests and the bench. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { ProvenRound } from '#content/compiled.ts';
-import { reasonFor } from '#simulation/puzzles/judge.ts';
+import { judgeClaimAnswer } from '#simulation/puzzles/judge.ts';
 import { openApp } from '#tests/support/browser.ts';
-import { press } from './keyboard.ts';
+import { pressWithKeyboard } from './keyboard.ts';
 import type { Claim } from '#content/puzzles/puzzle.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { sharedText, shareRun } from '#simulation/puzzles/shared-run.ts';
+import { encodeSharedRun, createSharedRun } from '#simulation/puzzles/shared-run.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -35,20 +35,25 @@ export async function openPuzzle(page: Page, url: string): Promise<void> {
 /** Opens the board of a round, counted from 0. */
 export async function openRound(page: Page, url: string, index: number): Promise<void> {
   await openApp(page, url);
-  await press(page, button(page, 'Story'));
-  await press(page, page.getByRole('dialog').getByRole('button', { name: `Round ${index + 1}` }));
+  await pressWithKeyboard(page, button(page, 'Story'));
+  await pressWithKeyboard(page, page.getByRole('dialog').getByRole('button', { name: `Round ${index + 1}` }));
   await page.getByText(`Round ${index + 1} of`).waitFor();
   if (index > 0) await page.locator('[data-goal] > p:focus').waitFor();
   await startRound(page);
 }
 
 /** Opens the board of any round, also one that its puzzle no longer lists. */
-export async function openByLink(page: Page, puzzle: string, { id }: ProvenRound, { system }: Game): Promise<void> {
-  const start = shareRun(system, { puzzle, round: id }, replayAll(system, []).replay);
+export async function openRoundByLink(
+  page: Page,
+  puzzle: string,
+  { id }: ProvenRound,
+  { system }: Game,
+): Promise<void> {
+  const start = createSharedRun(system, { puzzle, round: id }, replayAll(system, []).replay);
   // A page that is open follows the link too, which saves loading it for each round.
   if (page.url().endsWith(`/puzzles/${puzzle}/`)) {
-    await page.evaluate((hash) => location.assign(`#${hash}`), sharedText(start));
-  } else await openApp(page, `puzzles/${puzzle}/#${sharedText(start)}`);
+    await page.evaluate((hash) => location.assign(`#${hash}`), encodeSharedRun(start));
+  } else await openApp(page, `puzzles/${puzzle}/#${encodeSharedRun(start)}`);
   await startRound(page);
 }
 
@@ -57,34 +62,34 @@ export async function expectMoves(page: Page, made: number): Promise<void> {
   await page.getByText(new RegExp(`^${made} moves?$`)).waitFor();
 }
 
-export async function rightTarget(page: Page, claim: Claim): Promise<Locator> {
+export async function findCorrectClaimTarget(page: Page, claim: Claim): Promise<Locator> {
   if (!claim.facts) return button(page, claim.rules.find(({ why }) => why === undefined)!.text);
   const targets = page.locator('[data-target]');
   const names = await targets.evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel ?? ''));
-  return targets.nth(names.findIndex((words) => reasonFor(claim, words).why === undefined));
+  return targets.nth(names.findIndex((words) => judgeClaimAnswer(claim, words).why === undefined));
 }
 
 /** Says that the round is impossible, and gives a right answer. */
-export async function claimRightly(page: Page, { claim, reasons = [] }: ProvenRound): Promise<void> {
-  await press(page, button(page, 'Impossible'));
+export async function makeCorrectClaim(page: Page, { claim, reasons = [] }: ProvenRound): Promise<void> {
+  await pressWithKeyboard(page, button(page, 'Impossible'));
   if (claim) {
     // This comes once the try has played.
     await button(page, 'Keep trying').waitFor();
-    return press(page, await rightTarget(page, claim));
+    return pressWithKeyboard(page, await findCorrectClaimTarget(page, claim));
   }
   await page
     .getByRole('dialog')
     .getByRole('radio')
     .nth(reasons.findIndex(({ why }) => why === undefined))
     .check();
-  await press(page, button(page, 'It’s impossible'));
+  await pressWithKeyboard(page, button(page, 'It’s impossible'));
 }
 
 /** Wins an impossible round without a move, and waits until the device has proven it. */
-export async function refute(page: Page, round: ProvenRound): Promise<void> {
-  await claimRightly(page, round);
+export async function winImpossibleRound(page: Page, round: ProvenRound): Promise<void> {
+  await makeCorrectClaim(page, round);
   await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeFocused();
-  await press(page, page.locator('summary', { hasText: 'Replay and proof' }));
+  await pressWithKeyboard(page, page.locator('summary', { hasText: 'Replay and proof' }));
   await page
     .getByRole('main')
     .getByText(/^Your device checked all .* and the goal isn’t among them\.$/)

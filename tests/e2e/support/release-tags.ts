@@ -3,8 +3,8 @@ import type { TestDetails } from '@playwright/test';
 
 const inStep = (tag: string): TestDetails => ({ tag: ['@release', tag] });
 
-export const olderReleases = inStep('@older-releases');
-export const otherCourses = inStep('@other-courses');
-export const otherInstalls = inStep('@other-installs');
-export const largestImport = inStep('@largest-import');
-export const screenReader = inStep('@screen-reader');
+export const olderReleasesTag = inStep('@older-releases');
+export const otherCoursesTag = inStep('@other-courses');
+export const otherInstallsTag = inStep('@other-installs');
+export const largestImportTag = inStep('@largest-import');
+export const screenReaderTag = inStep('@screen-reader');

@@ -2,12 +2,12 @@
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { build, type Rolldown } from 'vite';
-import type { Shown } from './card-page.ts';
+import type { NoteOrCard } from './card-page.ts';
 
 const COLUMN_PIXELS = 10;
 
 /** Opens an empty page that can fetch nothing, with the code and the styles that show a card in the app. */
-export async function openJudge(page: Page): Promise<(all: readonly Shown[]) => Promise<readonly string[]>> {
+export async function openLineReader(page: Page): Promise<(all: readonly NoteOrCard[]) => Promise<readonly string[]>> {
   const [{ output }] = (await build({
     configFile: false,
     logLevel: 'error',

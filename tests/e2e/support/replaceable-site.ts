@@ -4,7 +4,7 @@ import { createServer, get, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { serve, type ServedSite } from '#build/serve.mjs';
-import { startScript, type Build } from './builds.ts';
+import { readStartScriptUrl, type SiteBuild } from './builds.ts';
 import { releaseServiceWorker } from './hold-service-worker.ts';
 
 /** Where an answer stops: before anything is sent, or after its headers and its first byte. */
@@ -13,7 +13,7 @@ type Stall = 'beforeHeaders' | 'inBody';
 export interface ReplaceableSite {
   readonly url: string;
   /** Replaces the site by another build, at the same address. */
-  readonly replace: (build: Build) => Promise<void>;
+  readonly replace: (build: SiteBuild) => Promise<void>;
   /** From now on, the answers for matching paths never end, as on a connection that has gone silent. */
   readonly stall: (paths: RegExp, where?: Stall) => void;
   /** The paths of the stalled requests that the browser still waits for. */
@@ -24,8 +24,8 @@ export interface ReplaceableSite {
 }
 
 /** Each build has a server of its own, and the browser talks to a proxy in front of them. */
-export async function serveReplaceable(build: Build): Promise<ReplaceableSite> {
-  const start = (next: Build): Promise<ServedSite> =>
+export async function serveReplaceable(build: SiteBuild): Promise<ReplaceableSite> {
+  const start = (next: SiteBuild): Promise<ServedSite> =>
     // Without `no-store`, the browser's own cache could hand out the old version's files and hide that they are gone.
     serve({ root: next.outDir, base: next.base, noStore: true });
   let site = await start(build);
@@ -77,11 +77,11 @@ export const updatePrompt = (page: Page): Locator =>
 /** The link to the script that started the page. Its address is different in every version. */
 export const runningScript = (page: Page): Locator => page.locator('link[data-late]').first();
 
-export const runs = (page: Page, build: Build): Promise<void> =>
-  expect(runningScript(page)).toHaveAttribute('href', startScript(build));
+export const expectRunningBuild = (page: Page, build: SiteBuild): Promise<void> =>
+  expect(runningScript(page)).toHaveAttribute('href', readStartScriptUrl(build));
 
 /** Looks for a new version, as a browser does at each navigation. Returns whether a new version is installed. */
-export async function lookForUpdate(page: Page): Promise<boolean> {
+export async function checkForNewVersion(page: Page): Promise<boolean> {
   await releaseServiceWorker(page);
   return page.evaluate(async () => {
     const registration = await navigator.serviceWorker.ready;
@@ -96,11 +96,11 @@ export async function lookForUpdate(page: Page): Promise<boolean> {
 }
 
 /** Whether a new version is installed but has not taken over yet. */
-export const isWaiting = (page: Page): Promise<boolean> =>
+export const hasWaitingWorker = (page: Page): Promise<boolean> =>
   page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null);
 
 /** The paths of all files that the service worker has stored. */
-export function keptFiles(page: Page): Promise<readonly string[]> {
+export function listCachedFiles(page: Page): Promise<readonly string[]> {
   return page.evaluate(async () => {
     const caches_ = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
     const requests = await Promise.all(caches_.map((cache) => cache.keys()));

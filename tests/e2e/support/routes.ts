@@ -1,5 +1,5 @@
 /** One address or more for every route of the app, and one that does not exist. */
-export const addresses = [
+export const routePaths = [
   '',
   'learn/',
   'learn/records/',

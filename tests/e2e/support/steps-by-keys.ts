@@ -1,13 +1,13 @@
 /** Answers steps with keys alone, first wrongly and then rightly, whatever their action is. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { Reader } from '#authoring/action-authoring.ts';
-import { actionOf } from '#authoring/actions.ts';
-import { rulesOf } from '#content/actions/actions.ts';
+import type { StepDriver } from '#authoring/action-authoring.ts';
+import { getActionAuthoring } from '#authoring/actions.ts';
+import { getActionRules } from '#content/actions/actions.ts';
 import type { Step } from '#content/lessons/step.ts';
-import { answerTo } from '#tests/support/step-answers.ts';
+import { buildStepAnswer } from '#tests/support/step-answers.ts';
 
 /** The keyboard alone and a screen reader have different ways to a control. */
-export interface Keys {
+export interface KeyboardDriver {
   /** Goes to a button and presses it. */
   readonly press: (button: Locator) => Promise<void>;
   readonly toggle: (checkbox: Locator) => Promise<void>;
@@ -19,26 +19,26 @@ export interface Keys {
 export async function missThenSolve(
   page: Page,
   { ask, why = '' }: Step,
-  keys: Keys,
+  keys: KeyboardDriver,
   onVerdict: (reason: string) => Promise<void>,
 ): Promise<void> {
-  const marking = ask && rulesOf(ask).marking;
+  const marking = ask && getActionRules(ask).marking;
   if (!ask || !marking) return;
   const reader = readerOf(page, keys);
   const answer = async (isRight: boolean): Promise<void> => {
-    const given = answerTo(ask, isRight);
-    await actionOf(ask).enter(reader, ask, given);
+    const given = buildStepAnswer(ask, isRight);
+    await getActionAuthoring(ask).enter(reader, ask, given);
     await expect(page.locator(`[data-verdict=${isRight}]`)).toBeFocused();
     await onVerdict(isRight ? why : (marking.mistake(ask, given).why ?? ''));
   };
   await answer(false);
   if (marking.hasOneTry?.(ask)) await reader.press('Ask me again');
-  else await actionOf(ask).retry?.(reader, ask);
+  else await getActionAuthoring(ask).retry?.(reader, ask);
   await expect(page.locator('main :focus')).toBeAttached();
   await answer(true);
 }
 
-function readerOf(page: Page, { press, toggle, turn }: Keys): Reader {
+function readerOf(page: Page, { press, toggle, turn }: KeyboardDriver): StepDriver {
   const named = (name: string) => page.getByRole('button', { name, exact: true });
   const options = page.locator('[data-option] > button');
   return {

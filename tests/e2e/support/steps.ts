@@ -1,43 +1,43 @@
 /** Works through the steps of a section, and says what is wrong with how a step looks. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { Reader } from '#authoring/action-authoring.ts';
-import { actionOf } from '#authoring/actions.ts';
-import { rulesOf } from '#content/actions/actions.ts';
-import { isJudged } from '#content/lessons/step-answers.ts';
-import type { Ask, Step } from '#content/lessons/step.ts';
-import { answerTo } from '#tests/support/step-answers.ts';
+import type { StepDriver } from '#authoring/action-authoring.ts';
+import { getActionAuthoring } from '#authoring/actions.ts';
+import { getActionRules } from '#content/actions/actions.ts';
+import { hasStepVerdict } from '#content/lessons/step-answers.ts';
+import type { StepAction, Step } from '#content/lessons/step.ts';
+import { buildStepAnswer } from '#tests/support/step-answers.ts';
 
-export const verdictOf = (page: Page) => page.locator('[data-verdict]');
+export const stepVerdict = (page: Page) => page.locator('[data-verdict]');
 
 /** The part of an open step that its action tells the tests to wait for, if there is one. */
-export function awaitedIn(page: Page, { ask }: Step): Locator | undefined {
-  const selector = ask && actionOf(ask).awaited;
+export function findAwaitedElement(page: Page, { ask }: Step): Locator | undefined {
+  const selector = ask && getActionAuthoring(ask).awaited;
   return selector === undefined ? undefined : page.locator(selector);
 }
 
 /** Waits until a step has everything that it loads. */
-export async function stepIsReady(page: Page, step: Step): Promise<void> {
+export async function waitForStepReady(page: Page, step: Step): Promise<void> {
   await expect(page.locator(`[id="${step.id}"]`)).toBeAttached();
-  const awaited = awaitedIn(page, step);
+  const awaited = findAwaitedElement(page, step);
   if (awaited) await expect(awaited).toBeVisible();
 }
 
 /** Answers the open step. After a miss, the question may still be open. */
 export async function answerStep(page: Page, step: Step, isRight: boolean): Promise<void> {
-  if (step.ask) await enterAnswer(page, step.ask, answerTo(step.ask, isRight));
-  if (isJudged(step)) await expect(verdictOf(page)).toHaveAttribute('data-verdict', String(isRight));
+  if (step.ask) await enterAnswer(page, step.ask, buildStepAnswer(step.ask, isRight));
+  if (hasStepVerdict(step)) await expect(stepVerdict(page)).toHaveAttribute('data-verdict', String(isRight));
 }
 
-export const enterAnswer = (page: Page, ask: Ask, answer: unknown): Promise<void> =>
-  actionOf(ask).enter(readerOf(page), ask, answer);
+export const enterAnswer = (page: Page, ask: StepAction, answer: unknown): Promise<void> =>
+  getActionAuthoring(ask).enter(readerOf(page), ask, answer);
 
 /** Does what a reader has to do after a miss, before giving another answer. */
-export async function tryAgain(page: Page, ask: Ask): Promise<void> {
-  if (rulesOf(ask).marking?.hasOneTry?.(ask)) await page.getByRole('button', { name: 'Ask me again' }).click();
-  else await actionOf(ask).retry?.(readerOf(page), ask);
+export async function retryStep(page: Page, ask: StepAction): Promise<void> {
+  if (getActionRules(ask).marking?.hasOneTry?.(ask)) await page.getByRole('button', { name: 'Ask me again' }).click();
+  else await getActionAuthoring(ask).retry?.(readerOf(page), ask);
 }
 
-const readerOf = (page: Page): Reader => ({
+const readerOf = (page: Page): StepDriver => ({
   // A term in the text is a button too, and may have the name of a target.
   press: (name) =>
     page
@@ -65,10 +65,10 @@ const readerOf = (page: Page): Reader => ({
       .dispatchEvent('click'),
 });
 
-export const flawsOfStep = (page: Page): Promise<string[]> => page.evaluate(flawsOfOpenStep);
+export const findStepLayoutIssues = (page: Page): Promise<string[]> => page.evaluate(findStepLayoutIssuesInPage);
 
 /** What scrolls, what overlaps, and what leaves the picture. It runs in the page. */
-export function flawsOfOpenStep(): string[] {
+export function findStepLayoutIssuesInPage(): string[] {
   const flaws: string[] = [];
   const { scrollHeight, scrollWidth } = document.documentElement;
   if (scrollHeight > innerHeight) flaws.push(`it is ${scrollHeight - innerHeight} px too tall`);

@@ -1,20 +1,20 @@
 /** A learner who has studied for three weeks. Their progress is restored from a backup, as on a new phone. */
 import { expect, type BrowserContext, type Page } from '@playwright/test';
-import { asUsual } from '#tools/screenshots/scene.ts';
-import { now, readCourse, studiedFor } from '#tools/screenshots/studied-weeks.ts';
-import { closedCourse } from '#tools/screenshots/tab-scenes.ts';
+import { noExtraStudy } from '#tools/screenshots/scene.ts';
+import { sceneTime, readSceneCourse, simulateSceneStudy } from '#tools/screenshots/studied-weeks.ts';
+import { finishCourse } from '#tools/screenshots/tab-scenes.ts';
 import { openApp, restoreBackup } from '#tests/support/browser.ts';
-import { root } from '#tests/support/built-site.ts';
+import { repositoryRoot } from '#tests/support/built-site.ts';
 
 /** The morning after these three weeks, when some cards are due. */
-export const studiedMorning = new Date(now.at);
+export const studiedMorning = new Date(sceneTime.at);
 
 let made: Promise<string> | undefined;
 
 /** The log of these weeks as a backup. */
-export function studiedBackup(): Promise<string> {
-  return (made ??= readCourse(root)
-    .then((course) => studiedFor(course, asUsual))
+export function getStudiedBackup(): Promise<string> {
+  return (made ??= readSceneCourse(repositoryRoot)
+    .then((course) => simulateSceneStudy(course, noExtraStudy))
     .then(({ backup }) => backup));
 }
 
@@ -27,7 +27,7 @@ async function restoreToTheEnd(page: Page, url: string, backup: string): Promise
 /** Restores the backup into an empty app, and sets the clock to the end of the three weeks. */
 export async function restoreStudiedWeeks(page: Page, url: string): Promise<void> {
   await page.context().clock.setFixedTime(studiedMorning);
-  await restoreToTheEnd(page, url, await studiedBackup());
+  await restoreToTheEnd(page, url, await getStudiedBackup());
 }
 
 /** What the browser has stored after such a restore, for each address of the app. */
@@ -37,7 +37,7 @@ const devices = new Map<string, Awaited<ReturnType<BrowserContext['storageState'
  * Like `restoreStudiedWeeks`, but only the first test of a worker goes through Settings, and the others get a copy of
  * its storage. Call it before the app is open, and open a page afterwards.
  */
-export async function storeStudiedWeeks(page: Page, url: string): Promise<void> {
+export async function seedStudiedWeeks(page: Page, url: string): Promise<void> {
   const context = page.context();
   const device = devices.get(url);
   if (device === undefined) {
@@ -52,8 +52,8 @@ export async function storeStudiedWeeks(page: Page, url: string): Promise<void> 
 }
 
 /** The same learner has also passed every check, read the closing section, and done the day's review. */
-export async function restoreFinished(page: Page, url: string, finish = closedCourse): Promise<void> {
-  const { backup } = await studiedFor(await readCourse(root), async (learner, course) => {
+export async function restoreFinishedCourse(page: Page, url: string, finish = finishCourse): Promise<void> {
+  const { backup } = await simulateSceneStudy(await readSceneCourse(repositoryRoot), async (learner, course) => {
     await finish(learner, course);
     await learner.review();
   });
@@ -62,7 +62,7 @@ export async function restoreFinished(page: Page, url: string, finish = closedCo
 }
 
 /** Takes Today's offer to review once a week. `day` is an option such as "On Mondays". */
-export async function chooseWeekly(page: Page, day: string): Promise<void> {
+export async function chooseWeeklyReview(page: Page, day: string): Promise<void> {
   await openApp(page, '');
   await page.getByRole('link', { name: 'Review once a week instead?' }).click();
   const saved = page.locator('dl > div', { hasText: 'Saved answers and changes' });

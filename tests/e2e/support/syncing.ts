@@ -1,9 +1,9 @@
 /** Does what learners do on the screen for sync. */
 import { expect, type Page } from '@playwright/test';
-import { accessFieldsOf } from '#device/services/sync/access-fields.ts';
+import { toAccessFields } from '#device/services/sync/access-fields.ts';
 import type { RemoteAccess } from '#device/sync/pairing.ts';
 import { open } from './app-test.ts';
-import { stored } from './database.ts';
+import { dumpDatabase } from './database.ts';
 
 const kinds = {
   github: 'GitHub repository',
@@ -12,8 +12,8 @@ const kinds = {
 };
 
 /** Fills the form of the first device, and sends it. */
-export async function enterAccess(page: Page, access: RemoteAccess): Promise<void> {
-  const { address } = accessFieldsOf(access);
+export async function submitSyncAccess(page: Page, access: RemoteAccess): Promise<void> {
+  const { address } = toAccessFields(access);
   await open(page, 'you/sync/');
   await page.getByRole('radio', { name: kinds[access.kind] }).check();
   const typed =
@@ -25,19 +25,19 @@ export async function enterAccess(page: Page, access: RemoteAccess): Promise<voi
 }
 
 /** The part of the screen that says how sync goes. */
-export const status = (page: Page) => page.getByRole('region', { name: 'Sync is on' });
+export const syncStatusRegion = (page: Page) => page.getByRole('region', { name: 'Sync is on' });
 
-export async function shownCode(page: Page): Promise<string> {
+export async function revealSyncCode(page: Page): Promise<string> {
   await page.getByRole('button', { name: /^Show (the )?code$/ }).click();
   return page.getByRole('dialog').getByRole('textbox', { name: 'Code' }).inputValue();
 }
 
 /** Joins with a code, and waits for the first sync. */
-export async function join(page: Page, code: string): Promise<void> {
+export async function joinSync(page: Page, code: string): Promise<void> {
   await open(page, 'you/sync/');
   await page.getByLabel('Or paste the code').fill(code);
   await page.getByRole('button', { name: 'Join', exact: true }).click();
-  await expect(status(page)).toContainText('Synced');
+  await expect(syncStatusRegion(page)).toContainText('Synced');
 }
 
 /** Taps Sync now on the open screen, and waits until that sync has ended. */
@@ -49,21 +49,21 @@ export async function syncNow(page: Page): Promise<void> {
 }
 
 /** Brings the log of one device to another, and checks that neither has a complaint about the other's files. */
-export async function exchange(from: Page, to: Page): Promise<void> {
+export async function syncBothDevices(from: Page, to: Page): Promise<void> {
   for (const page of [from, to]) {
     await open(page, 'you/sync/');
     await syncNow(page);
-    await expect(status(page)).toContainText('Synced');
-    await expect(status(page)).not.toContainText(/damaged|newer version|another key|larger than/);
+    await expect(syncStatusRegion(page)).toContainText('Synced');
+    await expect(syncStatusRegion(page)).not.toContainText(/damaged|newer version|another key|larger than/);
   }
-  await expect.poll(async () => (await stored(to)).events).toEqual((await stored(from)).events);
+  await expect.poll(async () => (await dumpDatabase(to)).events).toEqual((await dumpDatabase(from)).events);
 }
 
 /** Changes the name of the design review that the learner wrote in the three weeks, and waits until it is saved. */
-export async function renameReview(page: Page, text: string): Promise<void> {
+export async function renameDesignReview(page: Page, text: string): Promise<void> {
   await open(page, 'questions/review/');
   await page.getByRole('button', { name: /answered/ }).click();
   await page.getByLabel('Which system?').fill(text);
   await page.getByLabel('Which system?').blur();
-  await expect.poll(async () => JSON.stringify((await stored(page)).events)).toContain(text);
+  await expect.poll(async () => JSON.stringify((await dumpDatabase(page)).events)).toContain(text);
 }

@@ -31,14 +31,14 @@ export const test = base.extend({
   },
 });
 
-export const sentMessages = (page: Page): Promise<readonly string[]> => page.evaluate(() => workerMail.types);
+export const readSentWorkerMessages = (page: Page): Promise<readonly string[]> => page.evaluate(() => workerMail.types);
 
 /** Waits for the last thing that a page does by itself after its start. In 3c1a735d, that is to send PAGE_IDLE. */
-export const idleWorkDone = (page: Page): Promise<void> =>
-  expect.poll(async () => (await sentMessages(page)).join()).toMatch(/PAGE_RUNS|PAGE_IDLE/);
+export const waitForIdleWork = (page: Page): Promise<void> =>
+  expect.poll(async () => (await readSentWorkerMessages(page)).join()).toMatch(/PAGE_RUNS|PAGE_IDLE/);
 
 /** Keeps the new worker from taking over after a tap, as a browser may, until the returned function is called. */
-export async function delaySwitch(page: Page): Promise<() => Promise<void>> {
+export async function delayWorkerActivation(page: Page): Promise<() => Promise<void>> {
   await page.evaluate(() => (workerMail.delayedType = 'SKIP_WAITING'));
   return () => page.evaluate(() => workerMail.delayed.splice(0).forEach((send) => send()));
 }

@@ -3,20 +3,20 @@
  * sample that has one case of each kind, and the step "whole walks" of a release runs all cases.
  */
 import type { TestDetails } from '@playwright/test';
-import { sampleOrWhole } from '#tests/support/sweep.ts';
+import { chooseSweepSize } from '#tests/support/sweep.ts';
 
 /** Each case with the details for its test, whose tags say in which runs it takes part. */
-export function walk<Case>(
+export function tagWalkCases<Case>(
   cases: readonly Case[],
   kindsOf: (each: Case) => readonly string[],
 ): readonly (readonly [Case, TestDetails])[] {
   if (cases.length === 0) throw new Error('The walk has no cases.');
-  const sample = sampleOrWhole(oneOfEachKind(cases, kindsOf), cases);
+  const sample = chooseSweepSize(pickCoveringSample(cases, kindsOf), cases);
   return cases.map((each) => [each, { tag: sample.includes(each) ? '@walk' : ['@walk', '@release'] }]);
 }
 
 /** Takes the case with the most kinds that are still missing, until none is. */
-export function oneOfEachKind<Case>(
+export function pickCoveringSample<Case>(
   cases: readonly Case[],
   kindsOf: (each: Case) => readonly string[],
 ): readonly Case[] {
@@ -32,4 +32,4 @@ export function oneOfEachKind<Case>(
 }
 
 /** The optional keys of a piece of content switch on parts of its page, so they count as its kinds. */
-export const keysOf = (content: object): readonly string[] => Object.keys(content);
+export const listContentKeys = (content: object): readonly string[] => Object.keys(content);

@@ -1,10 +1,10 @@
 /** Says what is wrong with a study screen on a tablet or a laptop. */
 import type { Page } from '@playwright/test';
 
-export const TABLET = { width: 820, height: 1180 };
-export const LAPTOP = { width: 1366, height: 650 };
+export const TABLET_VIEWPORT = { width: 820, height: 1180 };
+export const LAPTOP_VIEWPORT = { width: 1366, height: 650 };
 
-export const flawsOfFrame = (page: Page): Promise<string[]> =>
+export const findWideLayoutIssues = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
     const flaws: string[] = [];
     const question = document.querySelector('[data-step] > p, [data-answered] h1');

@@ -1,14 +1,14 @@
 /** More cards are due than fit into the day's minutes. */
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { ankiPackage, FIRST_DAY } from '#tests/support/anki-packages.ts';
+import { buildAnkiPackage, ANKI_CREATION_DAY } from '#tests/support/anki-packages.ts';
 import { expect, firstMorning, open, test } from '../support/app-test.ts';
-import { counter, gradeCard, openReview } from '../support/learner.ts';
-import { button } from '../support/own-cards.ts';
-import { storedRows } from '#tests/e2e/support/database.ts';
+import { reviewCounter, gradeCard, openReview } from '../support/learner.ts';
+import { buttonNamed } from '../support/own-cards.ts';
+import { readStoredRows } from '#tests/e2e/support/database.ts';
 
 test.use({ serviceWorkers: 'block' });
 
-const due = Math.floor(Number(firstMorning) / DAY_MS) - 10 - FIRST_DAY;
+const due = Math.floor(Number(firstMorning) / DAY_MS) - 10 - ANKI_CREATION_DAY;
 const notes = Array.from({ length: 17 }, (_, index) => ({
   fields: [`Question ${index}?`, `Answer ${index}`],
   cards: [{ deck: 'Ops', type: 2, due, ivl: 50 }],
@@ -21,17 +21,17 @@ test('the review and Today say how many more cards are due, and the learner can 
   await page
     .locator('input[type=file]')
     .first()
-    .setInputFiles({ name: 'ops.apkg', mimeType: 'application/zip', buffer: ankiPackage(notes, 3) });
+    .setInputFiles({ name: 'ops.apkg', mimeType: 'application/zip', buffer: buildAnkiPackage(notes, 3) });
   await page.getByRole('radio', { name: /^Yes, continue/ }).check();
-  await button(page, 'Import 17 cards').click();
+  await buttonNamed(page, 'Import 17 cards').click();
   await page.getByRole('link', { name: 'See your cards' }).waitFor();
   await open(page, 'you/settings/');
   await page.evaluate(() => document.querySelectorAll('details').forEach((fold) => fold.setAttribute('open', '')));
   await page.getByLabel('Daily review limit').fill('5');
   await page.keyboard.press('Enter');
-  await expect.poll(async () => (await storedRows(page, 'settings'))[0]?.reviewMinutesPerDay).toBe(5);
+  await expect.poll(async () => (await readStoredRows(page, 'settings'))[0]?.reviewMinutesPerDay).toBe(5);
   const gradeAll = async (count: number) => {
-    await expect(counter(page)).toHaveText(`1 of ${count}`);
+    await expect(reviewCounter(page)).toHaveText(`1 of ${count}`);
     for (let graded = 0; graded < count; graded++) await gradeCard(page, 'Good');
   };
 
@@ -42,10 +42,10 @@ test('the review and Today say how many more cards are due, and the learner can 
   await page.getByRole('link', { name: 'Done', exact: true }).click();
   await expect(page.getByText('2 more cards are due,')).toBeVisible();
   await page.getByRole('link', { name: 'Study more' }).click();
-  await expect(counter(page)).toHaveText('1 of 2');
+  await expect(reviewCounter(page)).toHaveText('1 of 2');
   await open(page, 'review/');
-  await button(page, 'Study more').click();
+  await buttonNamed(page, 'Study more').click();
   await gradeAll(2);
   await expect(page.getByText('Done for today')).toBeVisible();
-  await expect(button(page, 'Study more')).toBeHidden();
+  await expect(buttonNamed(page, 'Study more')).toBeHidden();
 });

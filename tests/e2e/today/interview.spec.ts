@@ -1,11 +1,11 @@
 /** Somebody has an interview tomorrow, and prepares for it on a small phone without a network. */
 import type { Page } from '@playwright/test';
-import { expect, installed, morningAfter, open, test } from '../support/app-test.ts';
-import { deck, moduleContent } from '../support/course.ts';
-import { focusedSide, gradeCard, openReview, showAnswer } from '../support/learner.ts';
-import { overflow } from '../support/overflow.ts';
-import { button } from '../support/own-cards.ts';
-import { stored } from '#tests/e2e/support/database.ts';
+import { expect, waitForInstall, morningAfter, open, test } from '../support/app-test.ts';
+import { readShippedDeck, readModuleContent } from '../support/course.ts';
+import { focusedCardSide, gradeCard, openReview, showAnswer } from '../support/learner.ts';
+import { findHorizontalOverflow } from '../support/overflow.ts';
+import { buttonNamed } from '../support/own-cards.ts';
+import { dumpDatabase } from '#tests/e2e/support/database.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -15,36 +15,36 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
   page,
   context,
 }) => {
-  const ofModule = deck().cards.filter(({ module }) => module === '5.1');
+  const ofModule = readShippedDeck().cards.filter(({ module }) => module === '5.1');
   const core = ofModule.filter(({ isDeeper }) => !isDeeper).length;
   await open(page, 'learn/5.1/');
-  await installed(page);
+  await waitForInstall(page);
   await context.setOffline(true);
 
   await test.step('they cram a module that they have not read, and a miss comes back', async () => {
     await page.getByText('Cards and printing').tap();
     await page.getByRole('link', { name: 'Cram this module' }).tap();
     await expect(page.getByText(`0 of ${core} known`)).toBeVisible();
-    const missed = await focusedSide(page).textContent();
+    const missed = await focusedCardSide(page).textContent();
     for (const answer of ['Missed it', 'Got it', 'Got it', 'Got it']) await cram(page, answer);
-    await expect(focusedSide(page)).toHaveText(missed ?? '');
+    await expect(focusedCardSide(page)).toHaveText(missed ?? '');
     await page.reload();
     await expect(page.getByText(`3 of ${core} known`)).toBeVisible();
     await expect(page.getByText('Retry', { exact: true })).toBeVisible();
-    expect((await stored(page)).events.map(({ kind }) => kind)).toEqual(['cardsCrammed']);
+    expect((await dumpDatabase(page)).events.map(({ kind }) => kind)).toEqual(['cardsCrammed']);
   });
 
   await test.step('they write a card of their own, and cram it until it sticks', async () => {
     await page.getByRole('link', { name: 'Flashcards', exact: true }).tap();
-    await expect(button(page, '5.1')).toHaveAttribute('aria-pressed', 'true');
-    await button(page, 'New card').tap();
+    await expect(buttonNamed(page, '5.1')).toHaveAttribute('aria-pressed', 'true');
+    await buttonNamed(page, 'New card').tap();
     await page.getByLabel('Question', { exact: true }).fill('Why did <our> checkout go down?');
     await page.getByLabel('Answer', { exact: true }).fill('Retries without `backoff`.');
-    await button(page, 'Save').tap();
+    await buttonNamed(page, 'Save').tap();
     await expect(page.getByText('Added 1 card to the deck “Cards you wrote”.')).toBeFocused();
     await page.getByLabel('Search cards').fill('our checkout backoff');
     await expect(rows(page)).toHaveText(['Why did <our> checkout go down? Mine · new today']);
-    expect(await overflow(page)).toEqual([]);
+    expect(await findHorizontalOverflow(page)).toEqual([]);
     await page.getByRole('link', { name: 'Cram 1 card' }).tap();
     for (const answer of ['Missed it', 'Got it', 'Got it']) await cram(page, answer);
     await expect(page.locator(':focus')).toHaveAccessibleDescription(/^You knew 0 of 1 card on the first try/);
@@ -57,9 +57,9 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
     const [section, block] = card?.paragraph.split('#') ?? [];
     await open(page, `learn/5.1/${section}/#${block}`);
     const word = await page.locator(`#${block}`).first().evaluate(selectLongWord);
-    await button(page, 'Make a card').tap();
+    await buttonNamed(page, 'Make a card').tap();
     await expect(page.getByLabel('Question', { exact: true })).toHaveValue(new RegExp(`\\{\\{c1::${word}\\}\\}`));
-    await button(page, 'Save').tap();
+    await buttonNamed(page, 'Save').tap();
     await expect(page.getByRole('main').getByText('Added 1 card to the deck “Cards you wrote”.')).toBeVisible();
   });
 
@@ -71,7 +71,7 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
     await page.getByLabel('Ready by').fill('2026-03-03');
     await expect(page.getByText('Deadline: 3 March')).toBeVisible();
     await expect(page.getByText('not started yet')).toContainText(
-      `${moduleContent('5.1').sections.length} sections and 1 check left`,
+      `${readModuleContent('5.1').sections.length} sections and 1 check left`,
     );
     await page.getByRole('link', { name: 'See or cram the remaining cards' }).tap();
     await expect(page.getByRole('heading', { name: `${core} cards` })).toBeVisible();
@@ -83,7 +83,7 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
     await page.getByRole('link', { name: 'Why did <our> checkout go down?' }).tap();
     await expect(page.getByRole('dialog', { name: 'Your card' })).toContainText('Retries without backoff.');
     await openReview(page);
-    await expect(focusedSide(page)).toHaveText('Why did <our> checkout go down?');
+    await expect(focusedCardSide(page)).toHaveText('Why did <our> checkout go down?');
     await gradeCard(page, 'Good');
     await gradeCard(page, 'Good');
     await expect(page.getByText('You knew both')).toBeVisible();
@@ -92,7 +92,7 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
 
 async function cram(page: Page, answer: string): Promise<void> {
   await showAnswer(page);
-  await button(page, answer).tap();
+  await buttonNamed(page, answer).tap();
 }
 
 /** Runs in the page. Selects the first long word of a paragraph, as a long press would, and returns it. */

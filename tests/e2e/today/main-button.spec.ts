@@ -1,19 +1,19 @@
 /** A learner who never chooses a way: they answer what is asked, and otherwise press only the main button. */
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { cssNames } from '#build/css-names.ts';
-import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
-import { root } from '#tests/support/built-site.ts';
-import { plainText } from '#content/text/markup.ts';
+import { createClassNameGenerator } from '#build/css-names.ts';
+import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
+import { repositoryRoot } from '#tests/support/built-site.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { expect, morningAfter, open, test } from '../support/app-test.ts';
-import { answerItem, canBeMissed, itemsLeft } from '../support/check-taker.ts';
-import { conceptPages, courseModules, moduleContent } from '../support/course.ts';
-import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
-import { answerHook, sectionIsOpen, savedEnding } from '../support/learner.ts';
+import { answerItem, canBeMissed, readRemainingItems } from '../support/check-taker.ts';
+import { readConceptPages, readCourseModules, readModuleContent } from '../support/course.ts';
+import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
+import { answerOpeningQuestion, waitForSection, sectionSavedIndicator } from '../support/learner.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, contextOptions: { reducedMotion: 'reduce' } });
 
-const MAIN = `main .${cssNames(root, false)('go', join(root, 'src/view/ui/controls/button.module.css'))}`;
+const MAIN = `main .${createClassNameGenerator(repositoryRoot, false)('go', join(repositoryRoot, 'src/view/ui/controls/button.module.css'))}`;
 const MONTH_DAYS = 30;
 const CLOSING = '/learn/5.3/six-questions-for-a-checkout/';
 /** The learner fails this check once, and it comes back after two more days of the course. */
@@ -54,16 +54,16 @@ function pressOnce({ main, readingMs }: { main: string; readingMs: number }): 'e
 
 async function pressToTheEnding(page: Page): Promise<void> {
   for (let presses = 0; presses < MOST_PRESSES_ON_A_PAGE; presses++) {
-    const outcome = await page.waitForFunction(pressOnce, { main: MAIN, readingMs: SHORTEST_READING_MS });
+    const outcome = await page.waitForFunction(pressOnce, { main: MAIN, readingMs: MIN_READING_MS });
     if ((await outcome.jsonValue()) === 'ended') return;
   }
   throw new Error(`The main button goes in a circle on ${pathOf(page)}.`);
 }
 
 async function playSection(page: Page, met: Met): Promise<void> {
-  await sectionIsOpen(page);
+  await waitForSection(page);
   await pressToTheEnding(page);
-  await expect(savedEnding(page)).toBeVisible();
+  await expect(sectionSavedIndicator(page)).toBeVisible();
   met.puzzles.push(...(await linksIn(page.locator('[data-foot]').getByRole('link', { name: /^Puzzle: / }))));
   for (const sentence of await page.locator('[data-summary] dd').all()) {
     await expect(sentence).toBeInViewport();
@@ -74,8 +74,8 @@ async function playSection(page: Page, met: Met): Promise<void> {
 
 async function takeCheck(page: Page, module: string, mistakes: number): Promise<void> {
   await mainButton(page).click();
-  await expect.poll(() => itemsLeft(page, module)).toHaveLength(10);
-  const items = await itemsLeft(page, module);
+  await expect.poll(() => readRemainingItems(page, module)).toHaveLength(10);
+  const items = await readRemainingItems(page, module);
   const missed = items.filter(canBeMissed).slice(0, mistakes);
   for (const [index, item] of items.entries()) {
     await answerItem(page, item, !missed.includes(item), 'Sure');
@@ -112,19 +112,19 @@ async function studyForADay(page: Page, met: Met): Promise<void> {
 
 async function firstDay(page: Page): Promise<Met> {
   const met: Met = { pages: [], puzzles: [], questions: [], concepts: [] };
-  await fixDraws(page.context());
+  await fixCheckSeed(page.context());
   await open(page, '');
   await page.evaluate(() => dispatchEvent(new Event('beforeinstallprompt')));
   await expect(
     page.getByRole('group', { name: 'Installing' }).getByRole('button', { name: 'Install' }),
   ).toBeInViewport();
-  await answerHook(page, true);
+  await answerOpeningQuestion(page, true);
   await studyForADay(page, met);
   return met;
 }
 
 const coursePages = (): readonly string[] =>
-  courseModules().flatMap(({ id: module, sections, items }) =>
+  readCourseModules().flatMap(({ id: module, sections, items }) =>
     sections.map(({ id }) => `/learn/${module}/${id}/`).concat(items > 0 ? `/check/${module}/` : []),
   );
 
@@ -157,18 +157,20 @@ test(
     }
     expect(met.pages).toContain('/review/');
     expect(met.pages.filter((path) => path !== '/review/')).toEqual(pages);
-    const withPuzzle = courseModules()
-      .map(({ id }) => moduleContent(id))
+    const withPuzzle = readCourseModules()
+      .map(({ id }) => readModuleContent(id))
       .flatMap(({ sections, practice }) =>
         sections.filter(({ id }) => practice.some(({ tile, section }) => tile && section === id)),
       );
-    const handedOver = conceptPages().questions.filter(({ section }) => section).length;
+    const handedOver = readConceptPages().questions.filter(({ section }) => section).length;
     expect([new Set(met.puzzles).size, new Set(met.questions).size, met.questions.length]).toEqual([
       withPuzzle.length,
       handedOver,
       handedOver,
     ]);
-    const sentences = conceptPages().concepts.flatMap(({ summary }) => Object.values(summary ?? {}).map(plainText));
+    const sentences = readConceptPages().concepts.flatMap(({ summary }) =>
+      Object.values(summary ?? {}).map(markupToPlainText),
+    );
     expect(sentences).not.toEqual([]);
     expect(met.concepts.toSorted()).toEqual(sentences.toSorted());
 

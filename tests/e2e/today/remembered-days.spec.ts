@@ -1,13 +1,13 @@
 /** A returning learner finds Today in the first paint, as the last visit has drawn it, and only while that is true. */
 import type { Page } from '@playwright/test';
-import { codeOf, newKey } from '#device/services/sync/sync-code.ts';
-import { daysRemembered } from '#tests/support/browser.ts';
+import { encodeSyncCode, generateSyncKey } from '#device/services/sync/sync-code.ts';
+import { waitForRememberedDays } from '#tests/support/browser.ts';
 import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
-import { expect, installed, open, started, test } from '../support/app-test.ts';
-import { gradeCard, openCard, openReview, reviewAll } from '../support/learner.ts';
-import { looksOf } from '#tests/e2e/support/element-styles.ts';
-import { restoreStudiedWeeks, storeStudiedWeeks, studiedMorning } from '../support/studied-weeks.ts';
-import { join, syncNow } from '../support/syncing.ts';
+import { expect, waitForInstall, open, started, test } from '../support/app-test.ts';
+import { gradeCard, currentReviewCard, openReview, reviewAll } from '../support/learner.ts';
+import { captureElementStyles } from '#tests/e2e/support/element-styles.ts';
+import { restoreStudiedWeeks, seedStudiedWeeks, studiedMorning } from '../support/studied-weeks.ts';
+import { joinSync, syncNow } from '../support/syncing.ts';
 
 const reviewButton = (page: Page) => page.locator('main section div > a[href*="review/"]').first();
 const remembered = (page: Page) => page.locator('[data-remembered] > *');
@@ -39,13 +39,13 @@ const WORDS = `header, ${STACK} :is(p, h2, section div > a, .quiet, b, .kicker, 
 async function expectSameAfterStart(page: Page): Promise<string> {
   const startApp = await openWithout(page);
   await expect(remembered(page)).toHaveCount(2);
-  const first = await looksOf(page, STEPS);
+  const first = await captureElementStyles(page, STEPS);
   const words = await page.locator(WORDS).allTextContents();
   // A day that is done may have no button.
   const [label = ''] = await page.locator(`${STACK} section div > a`).allInnerTexts();
   await startApp();
   await logRead(page);
-  expect(await looksOf(page, STEPS)).toEqual(first);
+  expect(await captureElementStyles(page, STEPS)).toEqual(first);
   expect(await page.locator(WORDS).allTextContents()).toEqual(words);
   return label;
 }
@@ -64,7 +64,7 @@ for (const [device, viewport] of Object.entries({
 })) {
   test(`on a ${device}, nothing moves or changes when the app takes over after a restore`, async ({ page, site }) => {
     await restoreStudiedWeeks(page, site.url);
-    await daysRemembered(page);
+    await waitForRememberedDays(page);
     await page.setViewportSize(viewport);
     expect(await expectSameAfterStart(page)).toMatch(/^Review \d+ cards/);
   });
@@ -72,13 +72,13 @@ for (const [device, viewport] of Object.entries({
 
 test.describe('after three weeks of study', () => {
   test.beforeEach(async ({ page, site }) => {
-    await storeStudiedWeeks(page, site.url);
+    await seedStudiedWeeks(page, site.url);
     await open(page, 'you/settings/');
-    await daysRemembered(page);
+    await waitForRememberedDays(page);
   });
 
   test('the installed app has the button and its ring as soon as its page is parsed', async ({ page, context }) => {
-    await installed(page);
+    await waitForInstall(page);
     await context.setOffline(true);
     await page.addInitScript(() =>
       document.addEventListener('DOMContentLoaded', () => {
@@ -95,7 +95,7 @@ test.describe('after three weeks of study', () => {
     await open(page, '');
     await openReview(page);
     await reviewAll(page, 'Good');
-    await daysRemembered(page);
+    await waitForRememberedDays(page);
     expect(await expectSameAfterStart(page)).not.toMatch(/^Review/);
     await daysLater(page, 1);
     expect(await expectSameAfterStart(page)).toMatch(/^Review \d+ cards/);
@@ -125,7 +125,7 @@ test.describe('after three weeks of study', () => {
       Object.defineProperty(document, 'hidden', { value: true });
       document.dispatchEvent(new Event('visibilitychange'));
     });
-    await daysRemembered(page);
+    await waitForRememberedDays(page);
     await expectSameAfterStart(page);
     expect(await page.locator('main').innerText()).not.toContain(before);
   });
@@ -136,22 +136,22 @@ test.describe('after three weeks of study', () => {
     site,
   }) => {
     const github = await startFakeGitHub();
-    const code = codeOf({ access: (await github.newStorage()).access, key: newKey() });
-    await join(page, code);
+    const code = encodeSyncCode({ access: (await github.newStorage()).access, key: generateSyncKey() });
+    await joinSync(page, code);
     const laptop = await browser.newPage({ baseURL: site.url, serviceWorkers: 'block' });
     await laptop.clock.setFixedTime(studiedMorning);
-    await join(laptop, code);
+    await joinSync(laptop, code);
     await open(laptop, '');
     await openReview(laptop);
     await reviewAll(laptop, 'Good');
     await open(laptop, 'you/sync/');
     await syncNow(laptop);
 
-    await daysRemembered(page);
+    await waitForRememberedDays(page);
     const before = await keptDays(page);
     await syncNow(page);
     expect(await keptDays(page)).not.toBe(before);
-    await daysRemembered(page);
+    await waitForRememberedDays(page);
     const startApp = await openWithout(page);
     await expect(page.locator('[data-remembered=steps]')).toContainText(/done|enough/i);
     await expect(reviewButton(page)).toHaveCount(0);
@@ -194,7 +194,7 @@ test.describe('after three weeks of study', () => {
       await reviewButton(page).tap();
       await reviewButton(page).tap();
       await startApp();
-      await expect(openCard(page).locator(':focus')).toBeVisible();
+      await expect(currentReviewCard(page).locator(':focus')).toBeVisible();
       expect(await page.evaluate(() => performance.getEntriesByType('navigation')[0]?.name)).toBe(openedAt);
       await started(page);
       await gradeCard(page, 'Good');
@@ -229,7 +229,7 @@ test.describe('after three weeks of study', () => {
       await logRead(page);
       if (pointer === 'mouse') await page.mouse.up();
       else await devTools.send('Input.dispatchTouchEvent', { ...touch, type: 'touchEnd', touchPoints: [] });
-      await expect(openCard(page)).toBeVisible();
+      await expect(currentReviewCard(page)).toBeVisible();
     });
   }
 
@@ -237,6 +237,6 @@ test.describe('after three weeks of study', () => {
     await page.evaluate(() => localStorage.setItem('quorum.first', '{}'));
     await open(page, 'practise/');
     await expect(page.locator('html')).toHaveAttribute('data-returning');
-    await daysRemembered(page);
+    await waitForRememberedDays(page);
   });
 });

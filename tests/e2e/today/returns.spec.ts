@@ -1,15 +1,15 @@
 /** What the screens say about the coming reviews is what those reviews bring. */
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { now } from '#tools/screenshots/studied-weeks.ts';
+import { sceneTime } from '#tools/screenshots/studied-weeks.ts';
 import { expect, firstMorning, morningAfter, open, test } from '../support/app-test.ts';
-import { answerItem, canBeMissed, openItem } from '../support/check-taker.ts';
+import { answerItem, canBeMissed, readCurrentItem } from '../support/check-taker.ts';
 import { openArticle, scrollToId } from '../support/article.ts';
-import { deeperSections, moduleContent } from '../support/course.ts';
+import { readDeeperSections, readModuleContent } from '../support/course.ts';
 import { readSection, gradeCard } from '../support/learner.ts';
-import { button } from '../support/own-cards.ts';
-import { storedRows } from '#tests/e2e/support/database.ts';
-import { chooseWeekly, restoreFinished } from '../support/studied-weeks.ts';
+import { buttonNamed } from '../support/own-cards.ts';
+import { readStoredRows } from '#tests/e2e/support/database.ts';
+import { chooseWeeklyReview, restoreFinishedCourse } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
@@ -26,18 +26,18 @@ test('with a weekly review, a missed question, the cards, You and Settings all n
   context,
   site,
 }) => {
-  await restoreFinished(page, site.url);
-  await chooseWeekly(page, 'On Mondays');
+  await restoreFinishedCourse(page, site.url);
+  await chooseWeeklyReview(page, 'On Mondays');
   await open(page, 'check/5.1/');
-  await button(page, 'New attempt').tap();
-  await expect.poll(async () => (await storedRows(page, 'check')).some(({ result }) => result === null)).toBe(true);
-  let item = await openItem(page, '5.1');
+  await buttonNamed(page, 'New attempt').tap();
+  await expect.poll(async () => (await readStoredRows(page, 'check')).some(({ result }) => result === null)).toBe(true);
+  let item = await readCurrentItem(page, '5.1');
   while (!canBeMissed(item)) {
     await answerItem(page, item, true, 'Sure');
-    await button(page, 'Next').tap();
+    await buttonNamed(page, 'Next').tap();
     const { id } = item;
-    await expect.poll(async () => (await openItem(page, '5.1')).id).not.toBe(id);
-    item = await openItem(page, '5.1');
+    await expect.poll(async () => (await readCurrentItem(page, '5.1')).id).not.toBe(id);
+    item = await readCurrentItem(page, '5.1');
   }
   await answerItem(page, item, false, 'Think so');
   await expect(page.getByText(/It comes back in 5 days\./)).toBeVisible();
@@ -47,7 +47,7 @@ test('with a weekly review, a missed question, the cards, You and Settings all n
   const announced = await announcedFor(page, 'in 5 days');
   await open(page, 'you/settings/#weekly');
   await expect(page.getByText(`Your next review is on Monday 23 March, with ${announced} cards`)).toBeVisible();
-  await context.clock.setFixedTime(now.at + 5 * DAY_MS);
+  await context.clock.setFixedTime(sceneTime.at + 5 * DAY_MS);
   await open(page, '');
   await expect(page.getByRole('link', { name: new RegExp(`^Review ${announced} cards`) })).toBeVisible();
 });
@@ -56,7 +56,7 @@ test('the limit of new cards holds under a second filter, and the review says so
   await open(page, 'you/settings/');
   await page.getByLabel('New cards per day').fill('3');
   await page.getByLabel('New cards per day').blur();
-  await expect.poll(async () => (await storedRows(page, 'settings'))[0]?.newCardsPerDay).toBe(3);
+  await expect.poll(async () => (await readStoredRows(page, 'settings'))[0]?.newCardsPerDay).toBe(3);
   await open(page, 'cards/import/');
   const rows = Array.from({ length: 9 }, (_, index) => `Port ${index}?,Number ${index},net`);
   const buffer = Buffer.from(['Question,Answer,Tags', ...rows].join('\n'));
@@ -77,16 +77,16 @@ test('a glance at an optional section leaves the next core section on Today', as
   await context.clock.setFixedTime(firstMorning);
   await readSection(page);
   await context.clock.setFixedTime(firstMorning.getTime() + 60_000);
-  const { id: optional, steps } = deeperSections('5.1')[0]!;
+  const { id: optional, steps } = readDeeperSections('5.1')[0]!;
   await openArticle(page, `learn/5.1/${optional}/`);
   await scrollToId(page, steps[1]!.id);
   await expect
-    .poll(async () => (await storedRows(page, 'section')).find(({ section }) => section === optional)?.screen)
+    .poll(async () => (await readStoredRows(page, 'section')).find(({ section }) => section === optional)?.screen)
     .toBeGreaterThan(0);
   for (const days of [0, 30]) {
     await context.clock.setFixedTime(morningAfter(days).getTime() + 120_000);
     await open(page, '');
-    await expect(page.locator(`main a[href$="/${moduleContent('5.1').sections[1]?.id}/"]`).first()).toBeVisible();
+    await expect(page.locator(`main a[href$="/${readModuleContent('5.1').sections[1]?.id}/"]`).first()).toBeVisible();
     await expect(page.getByText('Go deeper')).toHaveCount(0);
   }
 });

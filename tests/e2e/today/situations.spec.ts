@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { now } from '#tools/screenshots/studied-weeks.ts';
+import { sceneTime } from '#tools/screenshots/studied-weeks.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { openCard } from '../support/learner.ts';
-import { chooseWeekly, restoreFinished } from '../support/studied-weeks.ts';
+import { currentReviewCard } from '../support/learner.ts';
+import { chooseWeeklyReview, restoreFinishedCourse } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
@@ -15,8 +15,8 @@ test('a finished learner sees what a weekly review costs, chooses it, and is lef
   page,
   site,
 }) => {
-  await restoreFinished(page, site.url);
-  await chooseWeekly(page, 'On Mondays');
+  await restoreFinishedCourse(page, site.url);
+  await chooseWeeklyReview(page, 'On Mondays');
   await expect(page.getByText(/You’ll forget more than with daily reviews/)).toBeVisible();
   await page.locator('summary', { hasText: 'reminder' }).tap();
   const [file] = await Promise.all([
@@ -26,14 +26,14 @@ test('a finished learner sees what a weekly review costs, chooses it, and is lef
   expect(readFileSync(await file.path(), 'utf8')).toMatch(/DTSTART:20260323T190000\r\n.*\r\nRRULE:FREQ=WEEKLY/);
   await expect(page.getByLabel('On Mondays at')).toBeVisible();
 
-  await page.context().clock.setFixedTime(now.at + 3 * DAY_MS);
+  await page.context().clock.setFixedTime(sceneTime.at + 3 * DAY_MS);
   await open(page, '');
   await expect(page.getByText('Your next review is on Monday 23 March')).toBeVisible();
   await expect(page.getByRole('link', { name: 'This week’s real outage' })).toBeVisible();
   await page.getByRole('link', { name: /^Review \d+ cards? now/ }).tap();
-  await expect(openCard(page)).toBeVisible();
+  await expect(currentReviewCard(page)).toBeVisible();
 
-  await page.context().clock.setFixedTime(now.at + 5 * DAY_MS);
+  await page.context().clock.setFixedTime(sceneTime.at + 5 * DAY_MS);
   await open(page, '');
   await expect(page.getByRole('link', { name: /^Review \d+ cards$/ })).toBeVisible();
   await expect(page.getByRole('list', { name: 'If you have time' })).toContainText('real outage');

@@ -1,7 +1,7 @@
 /** The line on Today that offers to install the app. A headless browser makes no offer, so the tests imitate it. */
 import type { Locator, Page } from '@playwright/test';
-import { expect, installed, open, test } from '../support/app-test.ts';
-import { button } from '../support/own-cards.ts';
+import { expect, waitForInstall, open, test } from '../support/app-test.ts';
+import { buttonNamed } from '../support/own-cards.ts';
 import { restoreStudiedWeeks } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
@@ -32,11 +32,11 @@ test('a first visit keeps an offer that comes before the app, says when it is re
   release();
   await page.unrouteAll({ behavior: 'wait' });
   await expect(line(page)).toContainText('Saving for offline use');
-  await installed(page);
+  await waitForInstall(page);
   await expect(line(page)).toContainText('Ready for offline use');
   await expect(line(page)).toBeInViewport({ ratio: 1 });
   expect(await places(page)).toEqual(before);
-  await button(page, 'Install').tap();
+  await buttonNamed(page, 'Install').tap();
   await expect(line(page)).toBeHidden();
   expect(await places(page)).toEqual(before);
   expect(await page.evaluate(() => localStorage.getItem('quorum.install-dismissed'))).toBe('yes');
@@ -45,18 +45,18 @@ test('a first visit keeps an offer that comes before the app, says when it is re
 test('after a declined offer, Install names the browser’s menu, and Settings has the offer too', async ({ page }) => {
   await open(page, '');
   await offerToInstall(page, 'dismissed');
-  await button(page, 'Install').press('Enter');
+  await buttonNamed(page, 'Install').press('Enter');
   await expect(page.getByRole('dialog')).toBeHidden();
-  await button(page, 'Install').press('Enter');
+  await buttonNamed(page, 'Install').press('Enter');
   await expect(page.getByRole('dialog')).toContainText('Open your browser’s menu');
   await page.keyboard.press('Escape');
-  await button(page, 'Dismiss the offer').press('Enter');
+  await buttonNamed(page, 'Dismiss the offer').press('Enter');
   await expect(line(page)).toBeHidden();
   await expect(page.locator('main :focus')).toBeVisible();
   await open(page, 'you/settings/');
   await offerToInstall(page, 'accepted');
   await page.getByText('Install Quorum').tap();
-  await button(page, 'Install').tap();
+  await buttonNamed(page, 'Install').tap();
   await expect(page.getByText('Quorum is installed')).toBeVisible();
 });
 
@@ -65,21 +65,21 @@ test('an iPhone gets the steps at once, and once more with a backup when there i
   const steps = page.getByRole('dialog').getByRole('listitem');
   await open(page, '');
   await expect(line(page).getByText('seven days')).toBeInViewport({ ratio: 1 });
-  await button(page, 'Install').tap();
+  await buttonNamed(page, 'Install').tap();
   await expect(steps).toHaveText([
     /Share.*inside the … menu.*View More.*Add to Home Screen.*Open as Web App/,
     /new icon/,
   ]);
-  await button(page, 'Close').tap();
-  await button(page, 'Dismiss the offer').tap();
+  await buttonNamed(page, 'Close').tap();
+  await buttonNamed(page, 'Dismiss the offer').tap();
 
   await restoreStudiedWeeks(page, site.url);
   await open(page, '');
   await expect(line(page).getByText('seven days')).toBeInViewport({ ratio: 1 });
-  await button(page, 'Install').tap();
+  await buttonNamed(page, 'Install').tap();
   await expect(steps).toHaveText([/^Save your progress.*Save a backup/, /Share/, /new icon/, /Restore a backup/]);
   const download = page.waitForEvent('download');
-  await button(page, 'Save a backup').tap();
+  await buttonNamed(page, 'Save a backup').tap();
   expect(await (await download).failure()).toBeNull();
 });
 
@@ -100,7 +100,7 @@ for (const viewport of [
     await expect(line(page)).toContainText('offline');
     await expect.poll(() => line(page).evaluate(isUncovered)).toBe(true);
     await page.locator('main section button').first().tap();
-    await button(page, 'Show answer').tap();
+    await buttonNamed(page, 'Show answer').tap();
     for (const part of [page.getByRole('link', { name: 'Start the first lesson' }), line(page)]) {
       await expect.poll(() => part.evaluate(isUncovered)).toBe(true);
     }

@@ -1,9 +1,9 @@
 /** The browser loses the cached files, but keeps the service worker. */
 import type { Page } from '@playwright/test';
-import { expect, installed, open, test } from '../support/app-test.ts';
+import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
 import { allowServiceWorker } from '#tests/e2e/support/hold-service-worker.ts';
-import { keptFiles, serveReplaceable } from '../support/replaceable-site.ts';
+import { listCachedFiles, serveReplaceable } from '../support/replaceable-site.ts';
 
 test.beforeEach(({ context }) => allowServiceWorker(context));
 
@@ -23,15 +23,15 @@ test('a visit with a network brings back every lost file, and the app works offl
   const site = await serveReplaceable(thisVersion);
   try {
     await open(page, site.url);
-    await installed(page);
-    const before = await keptFiles(page);
+    await waitForInstall(page);
+    const before = await listCachedFiles(page);
     // Settings says when the first downloads have ended, which would otherwise hide the loss.
     await open(page, `${site.url}you/settings/`);
     await expect(page.getByText(READY)).toBeVisible();
     await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
     await open(page, site.url);
     const lostFiles = async () => {
-      const now = await keptFiles(page);
+      const now = await listCachedFiles(page);
       return before.filter((file) => !now.includes(file));
     };
     await expect.poll(lostFiles).toEqual([]);

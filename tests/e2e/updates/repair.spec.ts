@@ -6,10 +6,10 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
-import { expect, installed, open, started, test } from '../support/app-test.ts';
-import { nextVersion, startScript, thisVersion } from '../support/builds.ts';
-import { stored } from '#tests/e2e/support/database.ts';
-import { allowServiceWorker, wantWorker } from '#tests/e2e/support/hold-service-worker.ts';
+import { expect, waitForInstall, open, started, test } from '../support/app-test.ts';
+import { nextVersion, readStartScriptUrl, thisVersion } from '../support/builds.ts';
+import { dumpDatabase } from '#tests/e2e/support/database.ts';
+import { allowServiceWorker, unblockWorkerInPage } from '#tests/e2e/support/hold-service-worker.ts';
 
 test.beforeEach(({ context }) => allowServiceWorker(context));
 
@@ -33,9 +33,9 @@ test('if a device has the pages of one version and the scripts of another, the a
   site,
 }) => {
   await open(page, 'you/settings/');
-  await installed(page);
+  await waitForInstall(page);
   await expect(page.getByText('Saved answers and changes')).toBeAttached();
-  const { device } = (await stored(page)).head;
+  const { device } = (await dumpDatabase(page)).head;
   await mixVersions(page);
 
   await page.context().setOffline(true);
@@ -44,12 +44,12 @@ test('if a device has the pages of one version and the scripts of another, the a
 
   await page.context().setOffline(false);
   await page.getByRole('button', { name: 'Try again' }).click();
-  await expect(page.locator('link[data-late]').first()).toHaveAttribute('href', startScript(thisVersion));
+  await expect(page.locator('link[data-late]').first()).toHaveAttribute('href', readStartScriptUrl(thisVersion));
   await started(page);
-  expect((await stored(page)).head.device).toBe(device);
+  expect((await dumpDatabase(page)).head.device).toBe(device);
   expect(await page.evaluate(() => caches.has('quorum-snapshots'))).toBe(true);
 
-  await installed(page);
+  await waitForInstall(page);
   await page.context().setOffline(true);
   await open(page, 'learn/');
   await expect(page.getByRole('heading', { level: 1, name: 'Distributed Systems' })).toBeVisible();
@@ -58,7 +58,7 @@ test('if a device has the pages of one version and the scripts of another, the a
 test('if a version cannot start, the app loads it once more and then explains the problem', async ({ page, site }) => {
   let visits = 0;
   page.on('framenavigated', () => visits++);
-  await page.route(`**${startScript(thisVersion)}`, (route) => route.fulfill({ status: 404 }));
+  await page.route(`**${readStartScriptUrl(thisVersion)}`, (route) => route.fulfill({ status: 404 }));
   await page.goto(site.url);
   await expect(page.getByRole('alert')).toContainText('Quorum still can’t start');
   expect(visits).toBe(2);
@@ -76,7 +76,7 @@ test('the app works offline from a host that rewrites every page', async ({ page
   const site = await serve({ root, noStore: true });
   try {
     await open(page, site.url);
-    await installed(page);
+    await waitForInstall(page);
   } finally {
     await site.close();
   }
@@ -102,7 +102,7 @@ test('the app works offline from a host that redirects every .html URL, as Cloud
   const url = `http://localhost:${(host.address() as AddressInfo).port}/`;
   try {
     await open(page, url);
-    await installed(page);
+    await waitForInstall(page);
   } finally {
     host.close().closeAllConnections();
   }
@@ -139,7 +139,7 @@ test('if a script is modified on its way, the app runs from the network, and the
       await open(page, `${site.url}you/settings/`);
       await expect(page.getByText('Saved answers and changes')).toBeAttached();
       await expect(notice).toBeHidden();
-      await page.evaluate(wantWorker);
+      await page.evaluate(unblockWorkerInPage);
       await expect.poll(failures).toBe(failed);
       await expect(page.getByRole('main')).toContainText('the host or the network changes the file boot.js');
     }

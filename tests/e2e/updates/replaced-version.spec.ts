@@ -3,10 +3,10 @@ import { appendFileSync, cpSync, readdirSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
-import { ankiPackage } from '#tests/support/anki-packages.ts';
-import { expect, installed, open, test as base } from '../support/app-test.ts';
+import { buildAnkiPackage } from '#tests/support/anki-packages.ts';
+import { expect, waitForInstall, open, test as base } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
-import { button } from '../support/own-cards.ts';
+import { buttonNamed } from '../support/own-cards.ts';
 
 const test = base.extend<{ host: { readonly url: string; readonly publish: () => void } }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of what a fixture needs from here
@@ -29,8 +29,8 @@ const test = base.extend<{ host: { readonly url: string; readonly publish: () =>
 const PUBLISHED = 'A new version of Quorum has been published';
 
 async function choosePackage(page: Page): Promise<void> {
-  const buffer = ankiPackage([{ fields: ['Lease?', 'A lock'], cards: [{ deck: 'Ops' }] }], 3, {});
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Choose a file').tap()]);
+  const buffer = buildAnkiPackage([{ fields: ['Lease?', 'A lock'], cards: [{ deck: 'Ops' }] }], 3, {});
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), buttonNamed(page, 'Choose a file').tap()]);
   await chooser.setFiles({ name: 'ops.apkg', mimeType: 'application/octet-stream', buffer });
 }
 
@@ -39,7 +39,7 @@ test('the import of a package asks for the update, and blames the connection onl
   host,
 }) => {
   await open(page, `${host.url}cards/import/`);
-  await installed(page);
+  await waitForInstall(page);
   host.publish();
   await page.context().setOffline(true);
   await choosePackage(page);
@@ -48,7 +48,7 @@ test('the import of a package asks for the update, and blames the connection onl
   await choosePackage(page);
   await expect(page.locator('main')).toContainText(PUBLISHED);
   await expect(page.locator('main')).not.toContainText('connection');
-  await expect(button(page, 'Update now')).toBeVisible();
+  await expect(buttonNamed(page, 'Update now')).toBeVisible();
 });
 
 test.describe(() => {
@@ -58,7 +58,7 @@ test.describe(() => {
     await page.route(/qr-scanner-|content\/optional\//, (route) => route.fulfill({ status: 404 }));
     await page.route('**/version.json', (route) => route.fulfill({ json: { id: 'newer' } }));
     await open(page, 'you/sync/');
-    await button(page, 'Scan code').tap();
+    await buttonNamed(page, 'Scan code').tap();
     await expect(page.getByRole('dialog')).toContainText(PUBLISHED);
     await open(page, 'design/');
     await page.locator('main a[href^="/design/"]').first().dispatchEvent('click');

@@ -1,7 +1,7 @@
 /** The note on Today that explains an update. `tests/long/last-release.spec.ts` gets it by really updating. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
-import { restoreStudiedWeeks, storeStudiedWeeks } from '../support/studied-weeks.ts';
+import { restoreStudiedWeeks, seedStudiedWeeks } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block', reducedMotion: 'reduce' });
 
@@ -27,7 +27,7 @@ test('a fresh install that restores a backup before the notes have loaded gets n
 });
 
 test('the note arrives late, moves nothing, leaves the button free, and can be dismissed', async ({ page, site }) => {
-  await storeStudiedWeeks(page, site.url);
+  await seedStudiedWeeks(page, site.url);
   await page.addInitScript((key) => localStorage.removeItem(key), SEEN_KEY);
   let release = (): void => {};
   const released = new Promise<void>((resolve) => (release = resolve));

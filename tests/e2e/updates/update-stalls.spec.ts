@@ -1,24 +1,24 @@
 /** An update meets a download that never ends, or its switch comes at a bad time. */
 import type { Locator, Page } from '@playwright/test';
-import { siteBytes } from '#build/site-bytes.ts';
-import { lacksHistory } from '#tests/support/other-commits.ts';
-import { expect, installed, open, started } from '../support/app-test.ts';
-import { lastRelease, nextVersion, plainTextRelease, startScript, thisVersion } from '../support/builds.ts';
-import type { Build } from '../support/builds.ts';
-import { answerItem, itemsLeft, openItem } from '../support/check-taker.ts';
-import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
+import { measureSiteBytes } from '#build/site-bytes.ts';
+import { isGitHistoryMissing } from '#tests/support/other-commits.ts';
+import { expect, waitForInstall, open, started } from '../support/app-test.ts';
+import { lastRelease, nextVersion, plainTextRelease, readStartScriptUrl, thisVersion } from '../support/builds.ts';
+import type { SiteBuild } from '../support/builds.ts';
+import { answerItem, readRemainingItems, readCurrentItem } from '../support/check-taker.ts';
+import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
 import {
-  isWaiting,
-  keptFiles,
-  lookForUpdate,
-  runs,
+  hasWaitingWorker,
+  listCachedFiles,
+  checkForNewVersion,
+  expectRunningBuild,
   serveReplaceable,
   updatePrompt,
   type ReplaceableSite,
 } from '../support/replaceable-site.ts';
-import { stored } from '#tests/e2e/support/database.ts';
-import { delaySwitch, idleWorkDone, sentMessages, test } from '../support/update-test.ts';
-import { olderReleases } from '../support/release-tags.ts';
+import { dumpDatabase } from '#tests/e2e/support/database.ts';
+import { delayWorkerActivation, waitForIdleWork, readSentWorkerMessages, test } from '../support/update-test.ts';
+import { olderReleasesTag } from '../support/release-tags.ts';
 
 // A download ends by itself after a minute, and no test may pass because it has waited for that.
 const soon = expect.configure({ timeout: 40_000 });
@@ -28,18 +28,18 @@ const NO_HISTORY = 'Releases are built from the history, which this copy of the 
 let site: ReplaceableSite;
 test.afterEach(() => site?.close());
 
-async function firstVisit(page: Page, build: Build, stalledPaths?: RegExp): Promise<void> {
+async function firstVisit(page: Page, build: SiteBuild, stalledPaths?: RegExp): Promise<void> {
   site = await serveReplaceable(build);
   if (stalledPaths) site.stall(stalledPaths);
   await open(page, `${site.url}learn/`);
-  await installed(page);
-  await idleWorkDone(page);
+  await waitForInstall(page);
+  await waitForIdleWork(page);
   if (stalledPaths) await expect.poll(site.stalled).toHaveLength(1);
 }
 
-async function release(page: Page, build: Build): Promise<void> {
+async function release(page: Page, build: SiteBuild): Promise<void> {
   await site.replace(build);
-  expect(await lookForUpdate(page)).toBe(true);
+  expect(await checkForNewVersion(page)).toBe(true);
   await expect(updatePrompt(page)).toBeVisible();
 }
 
@@ -59,7 +59,7 @@ async function startCheck(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(openQuestion(page)).toBeVisible();
   await expect(page.getByRole('complementary', { name: 'New version' })).toBeHidden();
-  await expect.poll(async () => (await stored(page)).events.map(({ kind }) => kind)).toContain('checkStarted');
+  await expect.poll(async () => (await dumpDatabase(page)).events.map(({ kind }) => kind)).toContain('checkStarted');
 }
 
 /** The locks that workers hold, and those that they wait for. */
@@ -82,21 +82,21 @@ test('no stalled download keeps an update from being installed, offered or appli
   await soon(updatePrompt(page)).toBeVisible();
 
   // The learner opens something that is not on the device yet, and its answer stops halfway.
-  const wanted = siteBytes(nextVersion.outDir).optional.findLast(({ file }) => optionalContent.test(file))?.file;
+  const wanted = measureSiteBytes(nextVersion.outDir).optional.findLast(({ file }) => optionalContent.test(file))?.file;
   site.stall(optionalContent, 'inBody');
   await page.evaluate((path) => fetch(path).then((response) => void response.text().catch(() => {})), `/${wanted}`);
   expect(site.stalled()).toContain(`/${wanted}`);
 
   await updatePrompt(page).click();
-  await soon(page.locator(`link[href="${startScript(nextVersion)}"]`)).toBeAttached();
+  await soon(page.locator(`link[href="${readStartScriptUrl(nextVersion)}"]`)).toBeAttached();
   await started(page);
 
   // The new version fetches what the old one had to leave.
-  await idleWorkDone(page);
+  await waitForIdleWork(page);
   site.recover();
   await expect(async () => {
     await open(page, `${site.url}learn/`);
-    await expect.poll(() => keptFiles(page), { timeout: 20_000 }).toContain(`/${wanted}`);
+    await expect.poll(() => listCachedFiles(page), { timeout: 20_000 }).toContain(`/${wanted}`);
   }).toPass();
 });
 
@@ -104,26 +104,26 @@ test('the tap shows that it was taken, and a switch that comes during a check is
   page,
   context,
 }) => {
-  await fixDraws(context);
+  await fixCheckSeed(context);
   await firstVisit(page, thisVersion);
   await release(page, nextVersion);
-  const switchNow = await delaySwitch(page);
+  const switchNow = await delayWorkerActivation(page);
   await updatePrompt(page).click();
   await expect(page.getByRole('button', { name: 'Updating…' })).toBeDisabled();
-  await expect.poll(() => sentMessages(page)).toContain('SKIP_WAITING');
+  await expect.poll(() => readSentWorkerMessages(page)).toContain('SKIP_WAITING');
 
   await startCheck(page);
   await switchNow();
-  await expect.poll(() => isWaiting(page)).toBe(false);
-  await answerItem(page, await openItem(page, '5.1'), true, 'Think so');
-  await expect.poll(() => itemsLeft(page, '5.1')).toHaveLength(9);
-  await runs(page, thisVersion);
+  await expect.poll(() => hasWaitingWorker(page)).toBe(false);
+  await answerItem(page, await readCurrentItem(page, '5.1'), true, 'Think so');
+  await expect.poll(() => readRemainingItems(page, '5.1')).toHaveLength(9);
+  await expectRunningBuild(page, thisVersion);
   // Any later message could have restarted the old worker.
-  expect(await sentMessages(page)).toEqual(['PAGE_RUNS', 'PREPARE_HANDOVER', 'SKIP_WAITING']);
+  expect(await readSentWorkerMessages(page)).toEqual(['PAGE_RUNS', 'PREPARE_HANDOVER', 'SKIP_WAITING']);
 
   await goTo(page, '/you/');
   await updatePrompt(page).click();
-  await runs(page, nextVersion);
+  await expectRunningBuild(page, nextVersion);
 });
 
 for (const [name, old, next] of [
@@ -133,9 +133,9 @@ for (const [name, old, next] of [
 ] as const) {
   test(
     `a page of ${name} keeps its chunks if the new worker takes over before the page is idle`,
-    old === plainTextRelease ? olderReleases : {},
+    old === plainTextRelease ? olderReleasesTag : {},
     async ({ page, context }) => {
-      test.skip(old !== thisVersion && lacksHistory(old.id), NO_HISTORY);
+      test.skip(old !== thisVersion && isGitHistoryMissing(old.id), NO_HISTORY);
       await firstVisit(page, old);
       await release(page, next);
       await page.addInitScript(() => {
@@ -153,32 +153,32 @@ for (const [name, old, next] of [
       await page.evaluate(async () =>
         (await navigator.serviceWorker.ready).waiting?.postMessage({ type: 'SKIP_WAITING', isPrepared: true }),
       );
-      await expect.poll(() => isWaiting(page)).toBe(false);
+      await expect.poll(() => hasWaitingWorker(page)).toBe(false);
 
       await site.close();
       await context.setOffline(true);
       await page.evaluate(() => dispatchEvent(new Event('becomeidle')));
-      await idleWorkDone(page);
+      await waitForIdleWork(page);
       // 3c1a735d cannot notice a switch that it has missed, so it gets the new version at its next start.
       if (old !== plainTextRelease) await expect(updatePrompt(page)).toBeVisible();
       // The worker handles its events in order, so it has begun to delete files by the end of this request, if ever.
       await page.evaluate(() => fetch('/boot.js').then(({ ok }) => ok));
       await expect.poll(() => locksOf(page, 'held')).toEqual([]);
-      expect(await keptFiles(page)).toContain(startScript(old));
+      expect(await listCachedFiles(page)).toContain(readStartScriptUrl(old));
       await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Practise' }).click();
       await expect(page.getByRole('heading', { level: 1 })).toHaveText('Practise');
-      await runs(page, old);
+      await expectRunningBuild(page, old);
       await open(page, site.url);
-      await runs(page, next);
+      await expectRunningBuild(page, next);
     },
   );
 }
 
 test(
   '3c1a735d gets this version in spite of a stalled download, and is not reloaded during a check',
-  olderReleases,
+  olderReleasesTag,
   async ({ page }) => {
-    test.skip(lacksHistory(plainTextRelease.id), NO_HISTORY);
+    test.skip(isGitHistoryMissing(plainTextRelease.id), NO_HISTORY);
     await firstVisit(page, plainTextRelease, optionalContent);
     await release(page, thisVersion);
     expect(site.stalled()).toHaveLength(1);
@@ -188,19 +188,19 @@ test(
     await expect.poll(() => locksOf(page, 'pending'), { intervals: [50] }).toHaveLength(1);
     await expect.poll(() => locksOf(page, 'pending')).toEqual([]);
     await startCheck(page);
-    const { events } = await stored(page);
+    const { events } = await dumpDatabase(page);
     site.recover();
     await expect.poll(() => locksOf(page, 'held')).toEqual([]);
     await expect(openQuestion(page)).toBeVisible();
 
     await goTo(page, '/learn/');
     await expect(learnersPlace(page)).toBeVisible();
-    expect(await isWaiting(page)).toBe(true);
-    await runs(page, plainTextRelease);
+    expect(await hasWaitingWorker(page)).toBe(true);
+    await expectRunningBuild(page, plainTextRelease);
     await updatePrompt(page).click();
-    await runs(page, thisVersion);
+    await expectRunningBuild(page, thisVersion);
     await started(page);
-    await expect.poll(() => keptFiles(page)).not.toContain(startScript(plainTextRelease));
-    expect((await stored(page)).events).toEqual(events);
+    await expect.poll(() => listCachedFiles(page)).not.toContain(readStartScriptUrl(plainTextRelease));
+    expect((await dumpDatabase(page)).events).toEqual(events);
   },
 );

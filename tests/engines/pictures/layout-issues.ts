@@ -1,8 +1,8 @@
 /** What is wrong with a picture as the browser has laid it out. Each function runs in the page, so it stands alone. */
-import type { NamedPart } from './target-locations.ts';
+import type { TargetLocation } from './target-locations.ts';
 
 /** The target of a step has to fill the part that it names, to stay within it, and to get a tap on it. */
-export function misplacedTargets(parts: readonly NamedPart[]): readonly string[] {
+export function findMisplacedTargets(parts: readonly TargetLocation[]): readonly string[] {
   // The frame of a row stands a little outside it, so that it touches no words.
   const SLACK_PX = 4;
   const scene = document.querySelector('[data-step] [data-scene]')!;
@@ -10,7 +10,7 @@ export function misplacedTargets(parts: readonly NamedPart[]): readonly string[]
     const { left, top, right, bottom } = element.getBoundingClientRect();
     return [left, top, right, bottom];
   };
-  const edgesOfPart = (part: NamedPart): readonly number[] => {
+  const edgesOfPart = (part: TargetLocation): readonly number[] => {
     if (part.kind === 'area') {
       const canvas = scene.querySelector<SVGSVGElement>('svg[role=img]')!;
       const { left, top, width } = canvas.getBoundingClientRect();
@@ -41,7 +41,7 @@ export function misplacedTargets(parts: readonly NamedPart[]): readonly string[]
 }
 
 /** The target of a claim stands in the row, the cell or the element that it names. One for a row fills it. */
-export function misplacedClaims(): readonly string[] {
+export function findMisplacedClaims(): readonly string[] {
   const SLACK_PX = 2;
   const targets = [...document.querySelectorAll('[data-target], [data-option] > button')];
   if (targets.length === 0) return ['there is no target'];
@@ -63,7 +63,7 @@ export function misplacedClaims(): readonly string[] {
   });
 }
 
-export const unstruckCells = (): readonly string[] =>
+export const findUnstruckCells = (): readonly string[] =>
   [...document.querySelectorAll('[data-scene] [data-tone=struck]')]
     .filter((cell) => getComputedStyle(cell).textDecorationLine !== 'line-through')
     .map((cell) => `“${cell.textContent}” is not struck through`);

@@ -4,25 +4,25 @@
  */
 import { writeFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
-import { isJudged } from '#content/lessons/step-answers.ts';
-import { flawsOfOpenStep } from '../../e2e/support/steps.ts';
-import { oneOfEachKind } from '../../e2e/support/walk.ts';
-import type { Device } from '../device.ts';
+import { hasStepVerdict } from '#content/lessons/step-answers.ts';
+import { findStepLayoutIssuesInPage } from '../../e2e/support/steps.ts';
+import { pickCoveringSample } from '../../e2e/support/walk.ts';
+import type { EngineDevice } from '../device.ts';
 import { test } from '../engine-test.ts';
-import type { Screen } from '../screen-driver.ts';
-import { type ClaimCase, claimsIn, modules, type StepCase, stepsIn } from './cases.ts';
-import { misplacedClaims, misplacedTargets, unstruckCells } from './layout-issues.ts';
+import type { ScreenDriver } from '../screen-driver.ts';
+import { type ClaimCase, listClaimCases, moduleIds, type StepCase, listStepCases } from './cases.ts';
+import { findMisplacedClaims, findMisplacedTargets, findUnstruckCells } from './layout-issues.ts';
 
 type Photograph = (name: string) => Promise<void>;
 
 const noPhotograph: Photograph = () => Promise.resolve();
 const photographOf =
-  ({ picture }: Device): Photograph =>
+  ({ picture }: EngineDevice): Photograph =>
   async (name) =>
     writeFile(test.info().outputPath(`${name}.png`), await picture());
 
 /** Presses one of these buttons until the page has what the selector finds, and then lets it come to rest. */
-async function reach(screen: Screen, selector: string, buttons: readonly string[] = []): Promise<void> {
+async function reach(screen: ScreenDriver, selector: string, buttons: readonly string[] = []): Promise<void> {
   const attempt = `(async () => {
     const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
     const isThere = () => document.querySelector(${JSON.stringify(selector)}) !== null;
@@ -38,31 +38,31 @@ async function reach(screen: Screen, selector: string, buttons: readonly string[
   await expect.poll(() => screen.evaluate<boolean>(attempt), { message: selector, intervals: [50] }).toBe(true);
 }
 
-const flawsFrom = <Given>(screen: Screen, find: (given: Given) => readonly string[], given?: Given) =>
+const flawsFrom = <Given>(screen: ScreenDriver, find: (given: Given) => readonly string[], given?: Given) =>
   screen.evaluate<readonly string[]>(`(${find.toString()})(${JSON.stringify(given)})`);
 
-async function checkStep(screen: Screen, url: string, each: StepCase, photograph: Photograph): Promise<void> {
+async function checkStep(screen: ScreenDriver, url: string, each: StepCase, photograph: Photograph): Promise<void> {
   const { name, path, step, parts } = each;
   const loadsPicture = step.ask?.kind === 'move' || step.ask?.kind === 'predict';
   const look = async (state: string): Promise<void> => {
     if (!step.page) await screen.evaluate('scrollTo(0, 0)');
     // The tests in Chromium see to it that a step fits the height of a phone.
-    const flaws = (await flawsFrom(screen, flawsOfOpenStep)).filter((flaw) => !flaw.endsWith('too tall'));
-    expect.soft([...flaws, ...(await flawsFrom(screen, unstruckCells))], `${name}, ${state}`).toEqual([]);
+    const flaws = (await flawsFrom(screen, findStepLayoutIssuesInPage)).filter((flaw) => !flaw.endsWith('too tall'));
+    expect.soft([...flaws, ...(await flawsFrom(screen, findUnstruckCells))], `${name}, ${state}`).toEqual([]);
     await photograph(`${name}--${state}`);
   };
   await screen.open(`${url}${path}`);
   await reach(screen, `[id="${step.id}"]`);
-  if (isJudged(step) && !step.isGuess) await reach(screen, '[data-step][data-state]', ['Show answer']);
+  if (hasStepVerdict(step) && !step.isGuess) await reach(screen, '[data-step][data-state]', ['Show answer']);
   if (loadsPicture) await reach(screen, '[data-step] :is([data-board], svg[role=img])');
   await look('told');
   if (parts.length === 0) return;
   await reach(screen, '[data-step]:not([data-state]) [data-scene] button', ['Ask me again']);
   await look('asked');
-  expect.soft(await flawsFrom(screen, misplacedTargets, parts), name).toEqual([]);
+  expect.soft(await flawsFrom(screen, findMisplacedTargets, parts), name).toEqual([]);
 }
 
-async function checkClaim(screen: Screen, url: string, each: ClaimCase, photograph: Photograph): Promise<void> {
+async function checkClaim(screen: ScreenDriver, url: string, each: ClaimCase, photograph: Photograph): Promise<void> {
   // The rounds of a puzzle share their page.
   const address = `${url}${each.path}`;
   if ((await screen.evaluate('location.href')) !== address) await screen.open(address);
@@ -74,7 +74,7 @@ async function checkClaim(screen: Screen, url: string, each: ClaimCase, photogra
     .toMatch(new RegExp(`^${each.round}\\b`));
   await reach(screen, '[data-target], [data-option]', ['Start', 'Impossible', 'Go to the question']);
   await photograph(each.name);
-  expect.soft(await flawsFrom(screen, misplacedClaims), each.name).toEqual([]);
+  expect.soft(await flawsFrom(screen, findMisplacedClaims), each.name).toEqual([]);
   await reach(screen, '[data-moves]', ['Keep trying']);
 }
 
@@ -85,26 +85,27 @@ test(
   { tag: '@submission' },
   async ({ site, newDevice }) => {
     const { screen } = await newDevice();
-    const claims = (await Promise.all(modules.map(claimsIn))).flat();
-    for (const step of oneOfEachKind(modules.flatMap(stepsIn), ({ kinds }) => kinds)) {
+    const claims = (await Promise.all(moduleIds.map(listClaimCases))).flat();
+    for (const step of pickCoveringSample(moduleIds.flatMap(listStepCases), ({ kinds }) => kinds)) {
       await checkStep(screen, site.url, step, noPhotograph);
     }
-    for (const claim of oneOfEachKind(claims, ({ kinds }) => kinds)) {
+    for (const claim of pickCoveringSample(claims, ({ kinds }) => kinds)) {
       await checkClaim(screen, site.url, claim, noPhotograph);
     }
   },
 );
 
-for (const module of modules) {
+for (const module of moduleIds) {
   test(`every step of ${module} is drawn right, with its targets`, { tag: '@walk' }, async ({ site, newDevice }) => {
     test.slow();
     const device = await newDevice();
-    for (const step of stepsIn(module)) await checkStep(device.screen, site.url, step, photographOf(device));
+    for (const step of listStepCases(module)) await checkStep(device.screen, site.url, step, photographOf(device));
   });
 
   test(`every claim of ${module} has its targets in place`, { tag: '@walk' }, async ({ site, newDevice }) => {
     test.slow();
     const device = await newDevice();
-    for (const claim of await claimsIn(module)) await checkClaim(device.screen, site.url, claim, photographOf(device));
+    for (const claim of await listClaimCases(module))
+      await checkClaim(device.screen, site.url, claim, photographOf(device));
   });
 }

@@ -1,47 +1,56 @@
 /** Works out from the content alone where the part stands that a target names. */
-import { indexOfCell } from '#content/figures/picture-changes.ts';
+import { findCellIndex } from '#content/figures/picture-changes.ts';
 import type { StepPicture } from '#content/figures/picture.ts';
-import type { Target } from '#content/lessons/step.ts';
-import { type Drawable, isTable, layOut, partOf, type Table } from '#view/figures/pictures/lay-out-picture.ts';
-import { type Area, USUAL_PX } from '#view/figures/pictures/sketch.ts';
+import type { PointTarget } from '#content/lessons/step.ts';
+import {
+  type DrawablePicture,
+  isTableOrLogs,
+  layOutPicture,
+  getTargetPartId,
+  type TableOrLogsPicture,
+} from '#view/figures/pictures/lay-out-picture.ts';
+import { type PartArea, DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/sketch.ts';
 
 /** Rows and columns are counted without their headings. An area is in the units of its canvas. */
-export type NamedPart = { readonly name: string } & (
+export type TargetLocation = { readonly name: string } & (
   | { readonly kind: 'row'; readonly row: number }
   | { readonly kind: 'heading'; readonly column: number }
   | { readonly kind: 'cell'; readonly row: number; readonly column: number }
-  | { readonly kind: 'area'; readonly area: Area }
+  | { readonly kind: 'area'; readonly area: PartArea }
 );
 
-export function namedParts(states: readonly StepPicture[], targets: readonly Target[]): readonly NamedPart[] {
+export function locateTargets(
+  states: readonly StepPicture[],
+  targets: readonly PointTarget[],
+): readonly TargetLocation[] {
   const [opening] = states;
   if (!opening) return [];
   return targets.map((target) =>
-    isTable(opening) ? inTable(opening, target) : onCanvas(opening, states, targets, target),
+    isTableOrLogs(opening) ? inTable(opening, target) : onCanvas(opening, states, targets, target),
   );
 }
 
-function inTable({ rows, columns = [] }: Table, target: Target): NamedPart {
+function inTable({ rows, columns = [] }: TableOrLogsPicture, target: PointTarget): TargetLocation {
   const { name } = target;
-  const [id = '', key] = partOf(target).split('.');
+  const [id = '', key] = getTargetPartId(target).split('.');
   const columnIds = columns.map((column) => column.id);
   const row = rows.findIndex((each) => each.id === id);
   if (row < 0) return { name, kind: 'heading', column: columnIds.indexOf(id) };
   return key === undefined
     ? { name, kind: 'row', row }
-    : { name, kind: 'cell', row, column: indexOfCell(key, columnIds) };
+    : { name, kind: 'cell', row, column: findCellIndex(key, columnIds) };
 }
 
 function onCanvas(
-  opening: Drawable,
+  opening: DrawablePicture,
   states: readonly StepPicture[],
-  targets: readonly Target[],
-  target: Target,
-): NamedPart {
-  const { areaOf, reach } = layOut(opening, states, targets, USUAL_PX);
+  targets: readonly PointTarget[],
+  target: PointTarget,
+): TargetLocation {
+  const { areaOf, reach } = layOutPicture(opening, states, targets, DEFAULT_PICTURE_WIDTH_PX);
   const area = areaOf(target);
   if (!area) throw new Error(`The picture has no part for “${target.name}”.`);
   // A small part has a target that is large enough for a finger.
-  const size: Area['size'] = [Math.max(reach, area.size[0]), Math.max(reach, area.size[1])];
+  const size: PartArea['size'] = [Math.max(reach, area.size[0]), Math.max(reach, area.size[1])];
   return { name: target.name, kind: 'area', area: { at: area.at, size } };
 }

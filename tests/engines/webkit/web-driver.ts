@@ -3,7 +3,7 @@
 /** The key that the standard uses for a reference to an element. */
 const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';
 
-export interface Session {
+export interface WebDriverSession {
   readonly navigate: (url: string) => Promise<void>;
   readonly back: () => Promise<void>;
   /** Evaluates an expression in the page. If the result is a promise, it waits for the value. */
@@ -20,7 +20,7 @@ export interface Session {
 }
 
 /** Starts a browser through the driver that listens at `address`. */
-export async function startSession(address: string, capabilities: object): Promise<Session> {
+export async function startWebDriverSession(address: string, capabilities: object): Promise<WebDriverSession> {
   const { sessionId } = await send<{ sessionId: string }>(`${address}/session`, 'POST', {
     capabilities: { alwaysMatch: capabilities },
   });

@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { expect } from '@playwright/test';
-import { type EngineBrowser, type Folders, phone } from '../engine-browser.ts';
-import { startSession } from './web-driver.ts';
+import { type EngineBrowser, type BrowserFolders, phoneViewport } from '../engine-browser.ts';
+import { startWebDriverSession } from './web-driver.ts';
 
 /** Starts WebKitGTK, which has the same engine as the browsers on iPhones, on a virtual screen. */
-export async function startWebKit({ profile, downloads }: Folders): Promise<EngineBrowser> {
+export async function startWebKit({ profile, downloads }: BrowserFolders): Promise<EngineBrowser> {
   const screen = spawn('Xvfb', ['-displayfd', '3', '-nolisten', 'tcp'], {
     stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
   });
@@ -28,10 +28,10 @@ export async function startWebKit({ profile, downloads }: Folders): Promise<Engi
   try {
     const address = `http://127.0.0.1:${port}`;
     await expect(() => fetch(`${address}/status`)).toPass();
-    const session = await startSession(address, {
+    const session = await startWebDriverSession(address, {
       'webkitgtk:browserOptions': {
         binary: join(import.meta.dirname, 'browser.py'),
-        args: [profile, downloads, String(phone.width), String(phone.height)],
+        args: [profile, downloads, String(phoneViewport.width), String(phoneViewport.height)],
       },
     });
     return {

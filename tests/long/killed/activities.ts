@@ -2,24 +2,24 @@
 import type { Page } from '@playwright/test';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
-import { eventId } from '#study/progress/log/event-order.ts';
-import { isKnown } from '#study/progress/projections/subjects.ts';
-import { writeBackup } from '#device/storage/backup-text.ts';
-import { expect, installed, started } from '../../e2e/support/app-test.ts';
-import { startScript, type Build } from '../../e2e/support/builds.ts';
-import { moduleContent } from '../../e2e/support/course.ts';
-import { openCard } from '../../e2e/support/learner.ts';
-import { lookForUpdate, runningScript, updatePrompt } from '../../e2e/support/replaceable-site.ts';
-import { rowsOf, type Stored } from '#tests/e2e/support/database.ts';
-import { studiedBackup, studiedMorning } from '../../e2e/support/studied-weeks.ts';
-import { hurry } from './random-input.ts';
+import { formatEventId } from '#study/progress/log/event-order.ts';
+import { isKnownEvent } from '#study/progress/projections/subjects.ts';
+import { serialiseBackup } from '#device/storage/backup-text.ts';
+import { expect, waitForInstall, started } from '../../e2e/support/app-test.ts';
+import { readStartScriptUrl, type SiteBuild } from '../../e2e/support/builds.ts';
+import { readModuleContent } from '../../e2e/support/course.ts';
+import { currentReviewCard } from '../../e2e/support/learner.ts';
+import { checkForNewVersion, runningScript, updatePrompt } from '../../e2e/support/replaceable-site.ts';
+import { selectDumpRows, type DatabaseDump } from '#tests/e2e/support/database.ts';
+import { getStudiedBackup, studiedMorning } from '../../e2e/support/studied-weeks.ts';
+import { startRandomInput } from './random-input.ts';
 
 /** What an activity can use between two kills. */
-export interface Sitting {
+export interface ActivityContext {
   readonly page: Page;
   readonly random: () => number;
   /** Releases a new version. */
-  readonly release: () => Promise<Build>;
+  readonly release: () => Promise<SiteBuild>;
   /** Called with each text by which the screen says that something is saved. */
   readonly onShown: (words: string) => void;
 }
@@ -27,32 +27,32 @@ export interface Sitting {
 interface Aftermath {
   /** The texts by which the screen said that something is saved, in order. */
   readonly shown: readonly string[];
-  readonly before: Stored;
-  readonly after: Stored;
+  readonly before: DatabaseDump;
+  readonly after: DatabaseDump;
   /** The start script of the version that is running now. */
   readonly running: string;
 }
 
-export interface Activity {
+export interface KillTestActivity {
   readonly name: string;
-  readonly path: (before: Stored) => string;
+  readonly path: (before: DatabaseDump) => string;
   /** What the learner does before the browser may be killed. */
   readonly begin?: (page: Page) => Promise<void>;
   /** Where the screen says that something is saved, and how the text looks. */
   readonly promise?: { readonly selector: string; readonly words: RegExp };
   /** The latest time for a kill, because the activity is usually finished by then. */
   readonly longestMs: number;
-  readonly go: (sitting: Sitting) => Promise<void>;
+  readonly go: (sitting: ActivityContext) => Promise<void>;
   /** Describes what was shown as saved but is lost. Empty if nothing is lost. */
   readonly lost: (aftermath: Aftermath) => string;
 }
 
-const reading: Activity = {
+const reading: KillTestActivity = {
   name: 'reading a section',
   path: (before) => `learn/${openSection(before).module}/${openSection(before).id}/`,
   promise: { selector: '[data-foot] a[data-primary]', words: /\w/ },
   longestMs: 3000,
-  go: ({ page, random }) => hurry(page, random),
+  go: ({ page, random }) => startRandomInput(page, random),
   lost: ({ shown, before, after }) => {
     if (shown.length === 0) return '';
     const section = openSection(before);
@@ -64,7 +64,7 @@ const reading: Activity = {
   },
 };
 
-const reviewing: Activity = {
+const reviewing: KillTestActivity = {
   name: 'reviewing',
   path: () => 'review/',
   promise: { selector: 'main header p', words: /^\d+ of \d+( · retry \d+)?/ },
@@ -72,11 +72,11 @@ const reviewing: Activity = {
   begin: async (page) => {
     // After a check, the review starts with a question that was missed.
     const instead = page.getByRole('button', { name: 'Show the card instead' });
-    await expect(openCard(page).or(instead)).toBeVisible();
+    await expect(currentReviewCard(page).or(instead)).toBeVisible();
     if (await instead.isVisible()) await instead.click();
-    await expect(openCard(page)).toBeVisible();
+    await expect(currentReviewCard(page)).toBeVisible();
   },
-  go: ({ page, random }) => hurry(page, random),
+  go: ({ page, random }) => startRandomInput(page, random),
   lost: ({ shown, before, after }) => {
     // The counter moves with each grade and with each undo, once they are saved.
     const kept = added(before, after).filter(({ kind }) => kind === 'cardGraded' || kind === 'gradeUndone').length;
@@ -84,7 +84,7 @@ const reviewing: Activity = {
   },
 };
 
-const checking: Activity = {
+const checking: KillTestActivity = {
   name: 'taking a check',
   path: ({ events }) => `check/${modules[events.length % modules.length]}/`,
   promise: { selector: 'main [role=img]', words: /^Question/m },
@@ -94,10 +94,10 @@ const checking: Activity = {
       .getByRole('button', { name: /^(Start|Continue|New attempt)$/ })
       .last()
       .click(),
-  go: ({ page, random }) => hurry(page, random),
+  go: ({ page, random }) => startRandomInput(page, random),
   lost: ({ shown, before, after }) => {
     const module = modules[before.events.length % modules.length];
-    const attempts = rowsOf(after, 'check').filter((row) => row.module === module);
+    const attempts = selectDumpRows(after, 'check').filter((row) => row.module === module);
     const latest = attempts.toSorted((one, other) => other.startedAt - one.startedAt)[0];
     const promised = Math.max(0, ...shown.map(answersPromised));
     const kept = latest?.answers.length ?? 0;
@@ -109,7 +109,7 @@ const checking: Activity = {
 const answersPromised = (words: string): number =>
   Number(/^Question \d+ of \d+, (\d+) answered/m.exec(words)?.[1] ?? 0);
 
-const merging: Activity = {
+const merging: KillTestActivity = {
   name: 'merging a backup',
   path: () => 'you/settings/',
   promise: { selector: 'main', words: /Progress restored \(\d+ answers/ },
@@ -132,21 +132,25 @@ const merging: Activity = {
 /** A part of the same log with other ids, as a backup from another phone. */
 async function otherPhone(random: () => number): Promise<string> {
   const device = `phone${Math.floor(random() * 1e9).toString(36)}`;
-  const events = (await studiedBackup()).trimEnd().split('\n').slice(1);
+  const events = (await getStudiedBackup()).trimEnd().split('\n').slice(1);
   const some = events.slice(0, 50 + Math.floor(random() * 300)).map((line) => JSON.parse(line) as LogEvent);
-  const theirs = some.map((event) => ({ ...event, device, id: eventId({ device, seq: event.seq, nonce: 'killed' }) }));
-  return writeBackup(theirs, device, studiedMorning.getTime());
+  const theirs = some.map((event) => ({
+    ...event,
+    device,
+    id: formatEventId({ device, seq: event.seq, nonce: 'killed' }),
+  }));
+  return serialiseBackup(theirs, device, studiedMorning.getTime());
 }
 
-const updating: Activity = {
+const updating: KillTestActivity = {
   name: 'updating',
   path: () => '',
   longestMs: 4000,
   // The kills before may all have come too early for that, and a page that is not installed reloads after a release.
-  begin: installed,
+  begin: waitForInstall,
   go: async ({ page, release, onShown }) => {
-    const version = startScript(await release());
-    await lookForUpdate(page);
+    const version = readStartScriptUrl(await release());
+    await checkForNewVersion(page);
     await updatePrompt(page).click();
     await expect(runningScript(page)).toHaveAttribute('href', version);
     await started(page);
@@ -155,19 +159,19 @@ const updating: Activity = {
   lost: ({ shown, running }) => (shown.includes(running) || shown.length === 0 ? '' : `version ${shown.join()}`),
 };
 
-export const activities = [reading, reviewing, checking, merging, updating] as const;
+export const killTestActivities = [reading, reviewing, checking, merging, updating] as const;
 
 const modules = ['5.1', '5.2', '5.3'];
 
 /** The first section that the learner has not read yet. */
-function openSection(before: Stored): Lesson {
-  const read = new Set(rowsOf(before, 'section').flatMap(({ section, isRead }) => (isRead ? [section] : [])));
-  const section = modules.flatMap((module) => moduleContent(module).sections).find(({ id }) => !read.has(id));
+function openSection(before: DatabaseDump): Lesson {
+  const read = new Set(selectDumpRows(before, 'section').flatMap(({ section, isRead }) => (isRead ? [section] : [])));
+  const section = modules.flatMap((module) => readModuleContent(module).sections).find(({ id }) => !read.has(id));
   if (section === undefined) throw new Error('every section is read');
   return section;
 }
 
-function added(before: Stored, after: Stored): readonly ProgressEvent[] {
+function added(before: DatabaseDump, after: DatabaseDump): readonly ProgressEvent[] {
   const known = new Set(before.events.map(({ id }) => id));
-  return after.events.filter(isKnown).filter(({ id }) => !known.has(id));
+  return after.events.filter(isKnownEvent).filter(({ id }) => !known.has(id));
 }

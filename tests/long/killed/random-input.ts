@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test';
 const KEYS = '    1234su';
 
 /** Watches the elements that match `selector`. Whenever their text changes and matches `words`, it calls `onShown`. */
-export async function watch(
+export async function watchElementText(
   page: Page,
   { selector, words }: { readonly selector: string; readonly words: RegExp },
   onShown: (words: string) => void,
@@ -31,7 +31,7 @@ export async function watch(
 }
 
 /** Answers everything on the page at random, and presses random keys 20 to 200 times a second. */
-export async function hurry(page: Page, random: () => number): Promise<void> {
+export async function startRandomInput(page: Page, random: () => number): Promise<void> {
   const keys = Array.from({ length: 1000 }, () => KEYS.charAt(Math.floor(random() * KEYS.length)));
   await page.evaluate(hurryInPage, { keys, everyMs: 5 + Math.floor(random() * 45) });
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
-import { launchOptions } from '#tests/support/browser.ts';
+import { getLaunchOptions } from '#tests/support/browser.ts';
 import { startDesktop, type Desktop } from './desktop.ts';
 
 export interface Utterance {
@@ -29,7 +29,7 @@ export async function startOrca(): Promise<Orca> {
   const desktop = await startDesktop();
   try {
     const said = await listen(desktop);
-    const { args = [], ...options } = await launchOptions();
+    const { args = [], ...options } = await getLaunchOptions();
     const browser = await chromium.launch({
       ...options,
       headless: false,

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { alternativesFor } from '#simulation/design/alternatives.ts';
-import { answersFor } from '#simulation/design/answers.ts';
+import { findAlternatives } from '#simulation/design/alternatives.ts';
+import { computeDesignAnswers } from '#simulation/design/answers.ts';
 import type { FaultKind } from '#simulation/design/faults.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
-import { ranked } from '#simulation/design/risks.ts';
+import { rankAnswers } from '#simulation/design/risks.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
-import { listedModel } from './fault-list-model.ts';
+import { faultListModel } from './fault-list-model.ts';
 
 const setUpOf = (settings: SettingValues, ruledOut: FaultKind[] = []) => ({
-  model: listedModel.id,
-  settings: completeSettings(listedModel, settings),
+  model: faultListModel.id,
+  settings: completeSettings(faultListModel, settings),
   ruledOut,
 });
-const answersOf = (settings: SettingValues) => answersFor(listedModel, setUpOf(settings)).answers;
+const answersOf = (settings: SettingValues) => computeDesignAnswers(faultListModel, setUpOf(settings)).answers;
 
 function helpOf(settings: SettingValues, changes: SettingValues[], ruledOut: FaultKind[] = []) {
   const setUp = setUpOf(settings, ruledOut);
@@ -21,7 +21,7 @@ function helpOf(settings: SettingValues, changes: SettingValues[], ruledOut: Fau
     against: ['loss', 'outage'],
     cases: [{ when: {}, set }],
   }));
-  return alternativesFor(listedModel, setUp, answersFor(listedModel, setUp).answers, rules);
+  return findAlternatives(faultListModel, setUp, computeDesignAnswers(faultListModel, setUp).answers, rules);
 }
 const offered = (...asked: Parameters<typeof helpOf>) => helpOf(...asked).map(({ changes }) => changes.join());
 
@@ -62,7 +62,7 @@ test('a change helps if it takes away one of the faults that are enough, or the 
 
 test('where a loss takes two faults, every pair is known, and a change helps if it takes one away', () => {
   const both = 'cut+cut,crash A+cut';
-  expect(ranked(answersOf({ loss: both }))[0]?.pairs).toEqual([
+  expect(rankAnswers(answersOf({ loss: both }))[0]?.pairs).toEqual([
     ['crash', 'cut'],
     ['cut', 'cut'],
   ]);
@@ -77,5 +77,5 @@ test('the price names a server that becomes critical, although one crash was eno
 
 test('loss ranks before outages and passing effects, even if it takes more faults', () => {
   const answers = answersOf({ loss: 'cut+cut+cut', outage: 'cut', passing: 'cut' });
-  expect(ranked(answers).map(({ question }) => question.id)).toEqual(['loss', 'outage', 'passing']);
+  expect(rankAnswers(answers).map(({ question }) => question.id)).toEqual(['loss', 'outage', 'passing']);
 });

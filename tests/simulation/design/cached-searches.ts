@@ -4,7 +4,7 @@
  */
 import type { createHarmFinder } from '#simulation/design/harm-finder.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
-import { configOf as kafkaConfigOf, consumersConfigOf } from '#simulation/design/models/kafka/settings.ts';
+import { toKafkaConfig as kafkaConfigOf, toConsumerGroupConfig } from '#simulation/design/models/kafka/settings.ts';
 
 type CreateFinder = typeof createHarmFinder;
 
@@ -12,12 +12,12 @@ type CreateFinder = typeof createHarmFinder;
 function inputOf(model: string, settings: SettingValues, question: string): unknown {
   if (model === 'postgresql' && question !== 'staleRead') return { ...settings, reads: null };
   if (model !== 'kafka') return settings;
-  if (question === 'consumersStop') return consumersConfigOf(settings);
+  if (question === 'consumersStop') return toConsumerGroupConfig(settings);
   return question === 'writesStop' ? kafkaConfigOf(settings) : { ...kafkaConfigOf(settings), controllers: null };
 }
 
 /** Only the moves are remembered, so every set-up still tells and replays them with its own rules. */
-export function withRememberedSearches(create: CreateFinder): CreateFinder {
+export function withCachedSearches(create: CreateFinder): CreateFinder {
   const resultsByInput = new Map<string, Map<string, unknown>>();
   return (model, setUp) => {
     const finder = create(model, setUp);

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { alternativesFor } from '#simulation/design/alternatives.ts';
+import { findAlternatives } from '#simulation/design/alternatives.ts';
 import type { ChangeRule } from '#simulation/design/change-rules.ts';
-import { answersFor } from '#simulation/design/answers.ts';
-import { combinationsFor } from '#simulation/design/combinations.ts';
+import { computeDesignAnswers } from '#simulation/design/answers.ts';
+import { findCombinations } from '#simulation/design/combinations.ts';
 import type { SettingCondition } from '#simulation/design/condition.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
-import { listedModel } from './fault-list-model.ts';
+import { faultListModel } from './fault-list-model.ts';
 
 const rule = (id: string, when: SettingCondition, set: SettingValues, against = ['outage']): ChangeRule => ({
   id,
@@ -15,10 +15,10 @@ const rule = (id: string, when: SettingCondition, set: SettingValues, against = 
 });
 
 function combined(settings: SettingValues, ...rules: ChangeRule[]) {
-  const setUp = { model: listedModel.id, settings: completeSettings(listedModel, settings), ruledOut: [] };
-  const { answers } = answersFor(listedModel, setUp);
-  const help = alternativesFor(listedModel, setUp, answers, rules);
-  return combinationsFor(listedModel, setUp, answers, rules, help).alternatives.map(({ changes }) => changes);
+  const setUp = { model: faultListModel.id, settings: completeSettings(faultListModel, settings), ruledOut: [] };
+  const { answers } = computeDesignAnswers(faultListModel, setUp);
+  const help = findAlternatives(faultListModel, setUp, answers, rules);
+  return findCombinations(faultListModel, setUp, answers, rules, help).alternatives.map(({ changes }) => changes);
 }
 
 const prepare = rule('prepare', {}, { passing: 'cut+cut' }, ['passing']);

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
 import { lockModel } from '#simulation/design/models/lock/model.ts';
-import { setUpFragment, setUpOfFragment } from '#simulation/design/config-link.ts';
+import { toConfigFragment, parseConfigFragment } from '#simulation/design/config-link.ts';
 
 const link = 'service=consensus&lease=60&work=1&renewal=never&fencing=checked&without=pause,cut&v=1';
 
 const refusalOf = (fragment: string) => {
-  const read = setUpOfFragment(lockModel, fragment);
+  const read = parseConfigFragment(lockModel, fragment);
   return read.ok ? null : read.error;
 };
 
 test('a link of version 1 opens, and is written the same way again', () => {
-  const read = setUpOfFragment(lockModel, link);
+  const read = parseConfigFragment(lockModel, link);
   expect(read).toMatchObject({
     value: { settings: { service: 'consensus', lease: '60' }, ruledOut: ['pause', 'cut'] },
   });
-  expect(read.ok && setUpFragment(lockModel, read.value)).toBe(link);
+  expect(read.ok && toConfigFragment(lockModel, read.value)).toBe(link);
 });
 
 test('a link that is cut short anywhere is refused', () => {

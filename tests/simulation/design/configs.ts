@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
-import { randomFrom, shuffled } from '#base/random.ts';
+import { createRandom, shuffle } from '#base/random.ts';
 import { designText, type DesignText } from '#content/simulations/design.ts';
 import { designModels } from '#simulation/design/catalog.ts';
 import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
 
-export const models = await Promise.all(Object.values(designModels).map((load) => load()));
+export const allDesignModels = await Promise.all(Object.values(designModels).map((load) => load()));
 
 const prose = new Map<string, DesignText>();
 
-export function proseOf({ id }: DesignModel): DesignText {
+export function readDesignText({ id }: DesignModel): DesignText {
   const file = `content/distributed-systems/designs/${id}.json`;
   const text = prose.get(id) ?? designText.parse(JSON.parse(readFileSync(file, 'utf8')));
   prose.set(id, text);
@@ -16,7 +16,7 @@ export function proseOf({ id }: DesignModel): DesignText {
 }
 
 /** Every combination that the form offers and the model does not refuse. */
-export function offeredSettings(model: DesignModel): SettingValues[] {
+export function listOfferedSettings(model: DesignModel): SettingValues[] {
   let all: SettingValues[] = [{}];
   for (const { id, choices } of model.settings) {
     all = all.flatMap((earlier) => {
@@ -27,5 +27,5 @@ export function offeredSettings(model: DesignModel): SettingValues[] {
   return all.filter((settings) => !model.refusal?.(settings));
 }
 
-export const sampledSettings = (model: DesignModel, count: number, seed = 1): SettingValues[] =>
-  shuffled(offeredSettings(model), randomFrom(seed)).slice(0, count);
+export const sampleOfferedSettings = (model: DesignModel, count: number, seed = 1): SettingValues[] =>
+  shuffle(listOfferedSettings(model), createRandom(seed)).slice(0, count);

@@ -43,7 +43,7 @@ const system: DesignSystem<string[], string> = {
 };
 
 /** A model whose settings simply list the faults that do each harm: `cut+cut,crash A` means two cuts, or a crash of A. */
-export const listedModel: DesignModel = {
+export const faultListModel: DesignModel = {
   id: 'listed',
   settings: harms.map(([id]) =>
     fixedSetting(

@@ -1,12 +1,12 @@
 /** How a team operates is a question of the form, and never a comparison. */
 import { expect, test } from 'vitest';
-import { changedSettings, settingsAfter } from '#simulation/design/change-rules.ts';
+import { applySettingChanges, applyChangeRule } from '#simulation/design/change-rules.ts';
 import { redisModel } from '#simulation/design/models/redis/model.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
-import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
-import { models, offeredSettings, proseOf } from './configs.ts';
+import { listUnseenLosses } from '#simulation/design/unseen-losses.ts';
+import { allDesignModels, listOfferedSettings, readDesignText } from './configs.ts';
 
-const operating = models.flatMap((model) =>
+const operating = allDesignModels.flatMap((model) =>
   model.settings.filter((setting) => setting.operating).map((setting) => ({ model, setting })),
 );
 
@@ -23,18 +23,20 @@ test('every field about restarting, promoting, fencing or repairing a server is 
 });
 
 test.each(operating)('no change in our course sets $setting.id of $model.id', ({ model, setting }) => {
-  const named = (proseOf(model).advice ?? []).flatMap(({ cases }) => cases.flatMap(({ set }) => Object.keys(set)));
+  const named = (readDesignText(model).advice ?? []).flatMap(({ cases }) =>
+    cases.flatMap(({ set }) => Object.keys(set)),
+  );
   expect(named).not.toContain(setting.id);
 });
 
 test('a change from an earlier course that holds a master back does not apply, even beside a real setting', () => {
   const cases = [{ when: {}, set: { persistence: 'always', restart: 'held' } }];
-  expect(settingsAfter(redisModel, completeSettings(redisModel), { id: 'a', against: [], cases })).toBeNull();
+  expect(applyChangeRule(redisModel, completeSettings(redisModel), { id: 'a', against: [], cases })).toBeNull();
 });
 
 test('a first replica comes without a failover that nobody has arranged', () => {
   const single = completeSettings(redisModel, { replicas: '0' });
-  expect(changedSettings(redisModel, single, { replicas: '1' })).toMatchObject({
+  expect(applySettingChanges(redisModel, single, { replicas: '1' })).toMatchObject({
     failover: 'none',
     'empty-start': 'automatic',
   });
@@ -63,7 +65,7 @@ test.each([
   ['redis', { restart: 'automatic' }, /restarts automatically.*replicas then resync from it/],
   ['etcd', { repair: 'force' }, /a different survivor.*second cluster/],
 ])('%s with %o names the losses that the model does not see', (id, answer, words) => {
-  expect(unseenLossesOf(id, answer).join(' ')).toMatch(words);
-  const model = models.find((each) => each.id === id) ?? expect.fail(`There is no model ${id}.`);
-  expect(offeredSettings(model)).toContainEqual(expect.objectContaining(answer));
+  expect(listUnseenLosses(id, answer).join(' ')).toMatch(words);
+  const model = allDesignModels.find((each) => each.id === id) ?? expect.fail(`There is no model ${id}.`);
+  expect(listOfferedSettings(model)).toContainEqual(expect.objectContaining(answer));
 });

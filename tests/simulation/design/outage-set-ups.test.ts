@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { outage } from '#content/outages/outage.ts';
-import { answersFor } from '#simulation/design/answers.ts';
+import { computeDesignAnswers } from '#simulation/design/answers.ts';
 import { designModels } from '#simulation/design/catalog.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
 
@@ -29,7 +29,7 @@ test.each(linked)('the set-up that $id links to suffers the harm of its report',
   const model = await designModels[wanted.id as keyof typeof designModels]!();
   const { question, fault, step } = reports[id as keyof typeof reports];
   const ruledOut = model.faults.filter((kind) => kind !== fault);
-  const { answers } = answersFor(model, {
+  const { answers } = computeDesignAnswers(model, {
     model: model.id,
     settings: completeSettings(model, wanted.settings),
     ruledOut,

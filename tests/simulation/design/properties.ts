@@ -1,24 +1,30 @@
 import { expect } from 'vitest';
-import { alternativesFor } from '#simulation/design/alternatives.ts';
-import { answersFor, faultsNeeded, singleFaults, type DesignAnswer, type Finding } from '#simulation/design/answers.ts';
-import { holds } from '#simulation/design/condition.ts';
-import type { AnyHarmSearch, DesignModel, SettingValues, SetUp } from '#simulation/design/model.ts';
-import { countOf, easiestFinding } from '#simulation/design/risks.ts';
-import { setUpFragment, setUpOfFragment } from '#simulation/design/config-link.ts';
+import { findAlternatives } from '#simulation/design/alternatives.ts';
+import {
+  computeDesignAnswers,
+  countFaultsNeeded,
+  listSingleFaults,
+  type DesignAnswer,
+  type Finding,
+} from '#simulation/design/answers.ts';
+import { matchesCondition } from '#simulation/design/condition.ts';
+import type { AnyHarmSearch, DesignModel, SettingValues, DesignConfig } from '#simulation/design/model.ts';
+import { countFindingFaults, getEasiestFinding } from '#simulation/design/risks.ts';
+import { toConfigFragment, parseConfigFragment } from '#simulation/design/config-link.ts';
 import { createStateGraph } from '#simulation/design/state-graph.ts';
-import { proseOf } from './configs.ts';
+import { readDesignText } from './configs.ts';
 
 /** Checks the laws for one set-up. `turn` chooses the kind of fault that is ruled out for the comparison. */
-export function checkLaws(model: DesignModel, settings: SettingValues, turn: number): void {
-  const setUp: SetUp = { model: model.id, settings, ruledOut: [] };
-  const name = `${model.id}#${setUpFragment(model, setUp)}`;
-  expect(setUpOfFragment(model, setUpFragment(model, setUp)), name).toEqual({ ok: true, value: setUp });
+export function expectDesignProperties(model: DesignModel, settings: SettingValues, turn: number): void {
+  const setUp: DesignConfig = { model: model.id, settings, ruledOut: [] };
+  const name = `${model.id}#${toConfigFragment(model, setUp)}`;
+  expect(parseConfigFragment(model, toConfigFragment(model, setUp)), name).toEqual({ ok: true, value: setUp });
   const searches = model.searches(settings);
   for (const system of new Set(Object.values(searches).map((one) => one.system))) {
     const graph = createStateGraph(system);
     expect(graph.canReach(graph.start, system.hasSucceeded), `${name} can succeed without a fault`).toBe(true);
   }
-  const { answers } = answersFor(model, setUp);
+  const { answers } = computeDesignAnswers(model, setUp);
   for (const { question, servers, others, zone } of answers) {
     for (const finding of [servers, ...others, zone]) {
       if (finding) checkReplay(model, searches[question.id] as AnyHarmSearch, finding, `${name} ${question.id}`);
@@ -34,17 +40,19 @@ export function checkLaws(model: DesignModel, settings: SettingValues, turn: num
     }
   }
   for (const { question } of answers) {
-    const fitting = proseOf(model).assumes?.[question.id]?.find(({ when = {} }) => holds(when, settings));
+    const fitting = readDesignText(model).assumes?.[question.id]?.find(({ when = {} }) =>
+      matchesCondition(when, settings),
+    );
     expect(fitting, `${name} says what could lower the count of ${question.id}`).toBeDefined();
   }
   checkAlternatives(model, setUp, answers, name);
   const ruledOut = model.faults.filter((_, index) => index === turn % model.faults.length);
-  const withFewerKinds = answersFor(model, { ...setUp, ruledOut }).answers;
+  const withFewerKinds = computeDesignAnswers(model, { ...setUp, ruledOut }).answers;
   checkImplications(withFewerKinds, `${name} without ${ruledOut.join()}`);
   withFewerKinds.forEach((fewer, index) => {
     for (const scope of ['servers', 'zone'] as const) {
-      const withAll = faultsNeeded(answers[index] as typeof fewer, scope);
-      expect(faultsNeeded(fewer, scope), `${name} without ${ruledOut.join()}`).toBeGreaterThanOrEqual(withAll);
+      const withAll = countFaultsNeeded(answers[index] as typeof fewer, scope);
+      expect(countFaultsNeeded(fewer, scope), `${name} without ${ruledOut.join()}`).toBeGreaterThanOrEqual(withAll);
     }
   });
 }
@@ -53,15 +61,27 @@ function checkImplications(answers: readonly DesignAnswer[], name: string): void
   for (const answer of answers) {
     for (const implied of answers.filter(({ question }) => answer.question.implies?.includes(question.id))) {
       const which = `${name}: ${answer.question.id} implies ${implied.question.id}`;
-      expect(countOf(implied.servers), which).toBeLessThanOrEqual(countOf(answer.servers));
-      expect(countOf(easiestFinding(implied)), which).toBeLessThanOrEqual(countOf(easiestFinding(answer)));
+      expect(countFindingFaults(implied.servers), which).toBeLessThanOrEqual(countFindingFaults(answer.servers));
+      expect(countFindingFaults(getEasiestFinding(implied)), which).toBeLessThanOrEqual(
+        countFindingFaults(getEasiestFinding(answer)),
+      );
     }
   }
 }
 
 /** Holds each alternative to its complete answers, of which `alternativesFor` only searches a part. */
-function checkAlternatives(model: DesignModel, setUp: SetUp, answers: readonly DesignAnswer[], name: string): void {
-  for (const { changes, settings, gains } of alternativesFor(model, setUp, answers, proseOf(model).advice ?? [])) {
+function checkAlternatives(
+  model: DesignModel,
+  setUp: DesignConfig,
+  answers: readonly DesignAnswer[],
+  name: string,
+): void {
+  for (const { changes, settings, gains } of findAlternatives(
+    model,
+    setUp,
+    answers,
+    readDesignText(model).advice ?? [],
+  )) {
     for (const { id, operating } of model.settings) {
       if (operating && id in settings) {
         expect(settings[id], `${name}: ${changes.join()} leaves ${id} alone`).toBe(
@@ -69,13 +89,15 @@ function checkAlternatives(model: DesignModel, setUp: SetUp, answers: readonly D
         );
       }
     }
-    const changed = answersFor(model, { ...setUp, settings }).answers;
+    const changed = computeDesignAnswers(model, { ...setUp, settings }).answers;
     for (const after of changed.filter(({ question }) => question.severity === 'loss')) {
       const before = answers.find(({ question }) => question === after.question);
       const which = `${name}: ${changes.join()} makes ${after.question.id} no easier`;
-      expect(countOf(after.servers), which).toBeGreaterThanOrEqual(countOf(before?.servers ?? null));
-      expect(countOf(easiestFinding(after)), which).toBeGreaterThanOrEqual(
-        countOf(before ? easiestFinding(before) : null),
+      expect(countFindingFaults(after.servers), which).toBeGreaterThanOrEqual(
+        countFindingFaults(before?.servers ?? null),
+      );
+      expect(countFindingFaults(getEasiestFinding(after)), which).toBeGreaterThanOrEqual(
+        countFindingFaults(before ? getEasiestFinding(before) : null),
       );
     }
     for (const { before, scope, question } of gains) {
@@ -84,15 +106,22 @@ function checkAlternatives(model: DesignModel, setUp: SetUp, answers: readonly D
       const after = changed.find((answer) => answer.question.id === question);
       if (after === undefined) continue;
       const isCauseGone =
-        singleFaults(before).some((kind) => !singleFaults(after).includes(kind)) ||
+        listSingleFaults(before).some((kind) => !listSingleFaults(after).includes(kind)) ||
         after.pairs.length < before.pairs.length;
-      expect(countOf(after[scope]) > countOf(before[scope]) || (scope === 'servers' && isCauseGone), which).toBe(true);
+      expect(
+        countFindingFaults(after[scope]) > countFindingFaults(before[scope]) || (scope === 'servers' && isCauseGone),
+        which,
+      ).toBe(true);
     }
   }
 }
 
 /** A model that leaves out moves to save time must give the same counts and causes as it does with all of them. */
-export function checkPruning(model: DesignModel, settings: SettingValues, ruledOut: SetUp['ruledOut']): void {
+export function expectLosslessPruning(
+  model: DesignModel,
+  settings: SettingValues,
+  ruledOut: DesignConfig['ruledOut'],
+): void {
   const searches = (wanted: SettingValues) => {
     const systems = new Map();
     const entries = Object.entries(model.searches(wanted)).map(([id, { system, ...rest }]) => {
@@ -103,13 +132,13 @@ export function checkPruning(model: DesignModel, settings: SettingValues, ruledO
   };
   const setUp = { model: model.id, settings, ruledOut };
   const countsOf = (searched: DesignModel) =>
-    answersFor(searched, setUp).answers.map((answer) => ({
+    computeDesignAnswers(searched, setUp).answers.map((answer) => ({
       question: answer.question.id,
-      servers: countOf(answer.servers),
-      zone: countOf(answer.zone),
-      causes: singleFaults(answer).toSorted(),
+      servers: countFindingFaults(answer.servers),
+      zone: countFindingFaults(answer.zone),
+      causes: listSingleFaults(answer).toSorted(),
     }));
-  expect(countsOf(model), `${model.id}#${setUpFragment(model, setUp)}`).toEqual(countsOf({ ...model, searches }));
+  expect(countsOf(model), `${model.id}#${toConfigFragment(model, setUp)}`).toEqual(countsOf({ ...model, searches }));
 }
 
 function checkReplay(model: DesignModel, { system, isHarmed }: AnyHarmSearch, finding: Finding, name: string): void {

@@ -1,26 +1,30 @@
 import { expect, test } from 'vitest';
-import { plainText } from '#content/text/markup.ts';
-import { settingsAfter } from '#simulation/design/change-rules.ts';
-import { holds } from '#simulation/design/condition.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { applyChangeRule } from '#simulation/design/change-rules.ts';
+import { matchesCondition } from '#simulation/design/condition.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
-import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
-import { models, offeredSettings, proseOf } from './configs.ts';
+import { listUnseenLosses } from '#simulation/design/unseen-losses.ts';
+import { allDesignModels, listOfferedSettings, readDesignText } from './configs.ts';
 
-test.each(models)('every field of $id says how to read its value from a live system', (model) => {
-  expect(Object.keys(proseOf(model).lookUp ?? {}).toSorted()).toEqual(model.settings.map(({ id }) => id).toSorted());
+test.each(allDesignModels)('every field of $id says how to read its value from a live system', (model) => {
+  expect(Object.keys(readDesignText(model).lookUp ?? {}).toSorted()).toEqual(
+    model.settings.map(({ id }) => id).toSorted(),
+  );
 });
 
-test.each(models)('what could lower a count of $id is one sentence that fits under it', (model) => {
-  const texts = Object.values(proseOf(model).assumes ?? {}).flatMap((list) => list.map(({ text }) => plainText(text)));
+test.each(allDesignModels)('what could lower a count of $id is one sentence that fits under it', (model) => {
+  const texts = Object.values(readDesignText(model).assumes ?? {}).flatMap((list) =>
+    list.map(({ text }) => markupToPlainText(text)),
+  );
   expect(texts.length).toBeGreaterThanOrEqual(model.questions.length);
   expect(texts.filter((text) => text.split(' ').length > 28 || /[.?!] [A-Z]/.test(text))).toEqual([]);
 });
 
-test.each(models)(
+test.each(allDesignModels)(
   'a sentence under a count of $id that needs fewer faults says that it is outside the model',
   (model) => {
-    const texts = Object.values(proseOf(model).assumes ?? {}).flatMap((list) => list.map(({ text }) => text));
+    const texts = Object.values(readDesignText(model).assumes ?? {}).flatMap((list) => list.map(({ text }) => text));
     const lower = texts.filter((text) =>
       /no fault|without any fault|One (crash|fault|lost disk|network partition) (is enough|can be enough|can lose)/i.test(
         text,
@@ -30,21 +34,22 @@ test.each(models)(
   },
 );
 
-test.each(models)('every case of the advice for $id applies to some set-up', (model) => {
-  const all = offeredSettings(model);
-  const advice = proseOf(model).advice ?? [];
+test.each(allDesignModels)('every case of the advice for $id applies to some set-up', (model) => {
+  const all = listOfferedSettings(model);
+  const advice = readDesignText(model).advice ?? [];
   expect(advice).not.toEqual([]);
   const unused = advice.flatMap((one) =>
     one.cases.flatMap((each, index) => {
       const isUsed = (settings: SettingValues) =>
-        one.cases.find(({ when }) => holds(when, settings)) === each && settingsAfter(model, settings, one) !== null;
+        one.cases.find(({ when }) => matchesCondition(when, settings)) === each &&
+        applyChangeRule(model, settings, one) !== null;
       return all.some(isUsed) ? [] : `${one.id}, case ${index}`;
     }),
   );
   expect(unused).toEqual([]);
 });
 
-test.each(models)('the form of $id starts with all servers in one zone', (model) => {
+test.each(allDesignModels)('the form of $id starts with all servers in one zone', (model) => {
   expect(completeSettings(model)['zones'] ?? '').not.toContain('+');
 });
 
@@ -58,19 +63,23 @@ test.each<[string, string, SettingValues, RegExp]>([
   ['retry', 'doneTwice', { key: 'same' }, /expired/],
   ['kafka', 'lostWrite', { replicas: '3', acks: 'all', minInSync: '1' }, /min\.insync\.replicas=1/],
 ])('no special case of %s hides a general condition for %s with %o', (id, question, wanted, words) => {
-  const model = models.find((each) => each.id === id)!;
-  const matching = offeredSettings(model).filter((settings) =>
+  const model = allDesignModels.find((each) => each.id === id)!;
+  const matching = listOfferedSettings(model).filter((settings) =>
     Object.keys(wanted).every((key) => settings[key] === wanted[key]),
   );
-  const assumptions = proseOf(model).assumes![question]!;
-  const shown = new Set(matching.map((settings) => assumptions.find(({ when = {} }) => holds(when, settings))!));
+  const assumptions = readDesignText(model).assumes![question]!;
+  const shown = new Set(
+    matching.map((settings) => assumptions.find(({ when = {} }) => matchesCondition(when, settings))!),
+  );
   expect(shown.size).toBeGreaterThan(0);
-  for (const { asLongAs } of shown) expect([asLongAs, ...unseenLossesOf(id, wanted)].join(' ')).toMatch(words);
+  for (const { asLongAs } of shown) expect([asLongAs, ...listUnseenLosses(id, wanted)].join(' ')).toMatch(words);
 });
 
 test('keys that don’t outlive the last retry come with a warning', () => {
-  const withKey = offeredSettings(models.find(({ id }) => id === 'retry')!).filter(({ key }) => key === 'same');
-  const warned = withKey.filter((settings) => unseenLossesOf('retry', settings).length > 0);
+  const withKey = listOfferedSettings(allDesignModels.find(({ id }) => id === 'retry')!).filter(
+    ({ key }) => key === 'same',
+  );
+  const warned = withKey.filter((settings) => listUnseenLosses('retry', settings).length > 0);
   expect(warned).not.toEqual([]);
   expect(warned).toEqual(withKey.filter(({ lifetime, lastRetry }) => Number(lifetime) <= Number(lastRetry)));
 });

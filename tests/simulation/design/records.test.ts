@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { faultsInReplay, predictionFor } from '#authoring/field/designs/prediction.ts';
+import { countFaultsInReplay, predictCounterexample } from '#authoring/field/designs/prediction.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
-import { records } from '../../support/records.ts';
-import { models } from './configs.ts';
+import { recordedRuns } from '../../support/records.ts';
+import { allDesignModels } from './configs.ts';
 
 const modelOf = (wanted: string) =>
-  models.find(({ id }) => id === wanted) ?? expect.fail(`There is no model ${wanted}.`);
+  allDesignModels.find(({ id }) => id === wanted) ?? expect.fail(`There is no model ${wanted}.`);
 
 /** The records whose run the model still allows, although its search now finds another one first. */
 const overtaken: string[] = [];
 
-const played = records.flatMap(({ id, design }) => (design ? [{ id, design }] : []));
+const played = recordedRuns.flatMap(({ id, design }) => (design ? [{ id, design }] : []));
 
 test.each(played)('the model still predicts what real servers showed in $id', ({ id, design }) => {
   const model = modelOf(design.model);
@@ -20,12 +20,12 @@ test.each(played)('the model still predicts what real servers showed in $id', ({
   expect(settings, 'The form no longer offers the set-up that was played.').toMatchObject(design.settings);
   expect(change, 'The form no longer offers the change that was played.').toMatchObject(design.change);
 
-  const faults = faultsInReplay(model, settings, question, moves);
+  const faults = countFaultsInReplay(model, settings, question, moves);
   expect(faults, 'The model denies a harm that real servers showed.').not.toBeNull();
-  expect(faultsInReplay(model, change, question, moves), 'The change no longer prevents that run.').toBeNull();
+  expect(countFaultsInReplay(model, change, question, moves), 'The change no longer prevents that run.').toBeNull();
 
   const ruledOut = model.faults.filter((kind) => design.ruledOut.includes(kind));
-  const finding = predictionFor(model, { ...design, settings, ruledOut });
+  const finding = predictCounterexample(model, { ...design, settings, ruledOut });
   expect(finding.faults.length).toBeLessThanOrEqual(faults ?? 0);
   const isSameRun = finding.steps.map(({ move }) => JSON.stringify(move)).join() === moves.join();
   expect(isSameRun, 'If the search is right to find another run, list the record as overtaken.').toBe(
@@ -34,7 +34,7 @@ test.each(played)('the model still predicts what real servers showed in $id', ({
 });
 
 test('a record quotes a changed setting as the form labels it', () => {
-  const quotes = records.flatMap(({ design, facts }) => {
+  const quotes = recordedRuns.flatMap(({ design, facts }) => {
     if (!design) return [];
     const labels = modelOf(design.model).settings.flatMap(({ label, choices }) =>
       choices(design.change).map((choice) => `“${label}: ${choice.label}”`),

@@ -1,15 +1,15 @@
 /** The riskier of two answers in the form never gets the calmer verdict. */
 import { expect, test } from 'vitest';
-import { answerWithin } from '#simulation/design/answers.ts';
-import { holds } from '#simulation/design/condition.ts';
+import { computeAnswer } from '#simulation/design/answers.ts';
+import { matchesCondition } from '#simulation/design/condition.ts';
 import { createHarmFinder } from '#simulation/design/harm-finder.ts';
 import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
-import { countOf, easiestFinding } from '#simulation/design/risks.ts';
-import { setUpFragment } from '#simulation/design/config-link.ts';
+import { countFindingFaults, getEasiestFinding } from '#simulation/design/risks.ts';
+import { toConfigFragment } from '#simulation/design/config-link.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
-import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
-import { sampleOrWhole } from '#tests/support/sweep.ts';
-import { models, proseOf, sampledSettings } from './configs.ts';
+import { listUnseenLosses } from '#simulation/design/unseen-losses.ts';
+import { chooseSweepSize } from '#tests/support/sweep.ts';
+import { allDesignModels, readDesignText, sampleOfferedSettings } from './configs.ts';
 
 /** For each field, the answers from the riskiest to the safest for the data. `*` stands for every other answer. */
 const orders: Readonly<Record<string, readonly string[]>> = {
@@ -69,10 +69,11 @@ function riskierThan(model: DesignModel, safer: SettingValues): readonly Setting
 
 const lossesOf = ({ questions }: DesignModel) => questions.filter(({ severity }) => severity === 'loss');
 const linkOf = (model: DesignModel, settings: SettingValues): string =>
-  setUpFragment(model, { model: model.id, settings, ruledOut: [] });
+  toConfigFragment(model, { model: model.id, settings, ruledOut: [] });
 
 const fewestOutside = (model: DesignModel, settings: SettingValues, question: string): number =>
-  proseOf(model).assumes?.[question]?.find(({ when = {} }) => holds(when, settings))?.fewestFaults ?? Infinity;
+  readDesignText(model).assumes?.[question]?.find(({ when = {} }) => matchesCondition(when, settings))?.fewestFaults ??
+  Infinity;
 
 /** The count that a warning names in words, if any. */
 function countIn(text: string): number {
@@ -84,8 +85,12 @@ function countIn(text: string): number {
     : Infinity;
 }
 
-const MOST_SET_UPS = sampleOrWhole(1000, Infinity);
-const offered = models.map((model) => ({ id: model.id, model, all: sampledSettings(model, MOST_SET_UPS) }));
+const MOST_SET_UPS = chooseSweepSize(1000, Infinity);
+const offered = allDesignModels.map((model) => ({
+  id: model.id,
+  model,
+  all: sampleOfferedSettings(model, MOST_SET_UPS),
+}));
 
 test.each(offered)('the orders of $id name only answers that its form has', ({ id, all }) => {
   const unknown = (orders[id] ?? expect.fail(`${id} has no orders.`)).filter((order) => {
@@ -97,7 +102,7 @@ test.each(offered)('the orders of $id name only answers that its form has', ({ i
 
 test.each(offered)('a riskier answer about $id has no fewer and no milder warnings', ({ model, all }) => {
   const isCalmer = (riskier: SettingValues, safer: SettingValues): boolean =>
-    unseenLossesOf(model.id, riskier).length < unseenLossesOf(model.id, safer).length ||
+    listUnseenLosses(model.id, riskier).length < listUnseenLosses(model.id, safer).length ||
     lossesOf(model).some(({ id }) => fewestOutside(model, riskier, id) > fewestOutside(model, safer, id));
   const calmer = all.flatMap((safer) =>
     riskierThan(model, safer)
@@ -112,16 +117,16 @@ test.each([
   ['redis', { replicas: '0' }],
   ['etcd', { members: '1' }],
 ])('a single server of %s is warned too', (id, wanted) => {
-  const model = models.find((each) => each.id === id) ?? expect.fail(`There is no model ${id}.`);
-  expect(unseenLossesOf(id, completeSettings(model, wanted))).not.toEqual([]);
+  const model = allDesignModels.find((each) => each.id === id) ?? expect.fail(`There is no model ${id}.`);
+  expect(listUnseenLosses(id, completeSettings(model, wanted))).not.toEqual([]);
 });
 
 test.each(offered)('a headline of $id knows every count that its small print names', ({ model, all }) => {
-  const assumptions = Object.values(proseOf(model).assumes ?? {}).flat();
+  const assumptions = Object.values(readDesignText(model).assumes ?? {}).flat();
   expect(assumptions.filter(({ text, fewestFaults = Infinity }) => countIn(text) < fewestFaults)).toEqual([]);
   const unknown = all.filter((settings) => {
     const known = Math.min(...lossesOf(model).map(({ id }) => fewestOutside(model, settings, id)));
-    return unseenLossesOf(model.id, settings).some((text) => countIn(text) < known);
+    return listUnseenLosses(model.id, settings).some((text) => countIn(text) < known);
   });
   expect(unknown.slice(0, 3)).toEqual([]);
 });
@@ -129,7 +134,7 @@ test.each(offered)('a headline of $id knows every count that its small print nam
 test.each(offered)('a saved review of $id, which only has the link, names the same losses', ({ model, all }) => {
   const differing = all.filter((settings) => {
     const linked = Object.fromEntries(new URLSearchParams(linkOf(model, settings)));
-    return unseenLossesOf(model.id, linked).join() !== unseenLossesOf(model.id, settings).join();
+    return listUnseenLosses(model.id, linked).join() !== listUnseenLosses(model.id, settings).join();
   });
   expect(differing.slice(0, 3)).toEqual([]);
 });
@@ -147,11 +152,13 @@ test.each([
   ['retry', 'key=same'],
   ['outbox', 'publish=outbox&ids=atomic'],
 ])('%s with %s takes no fewer faults to lose data than with a riskier answer', (id, careful) => {
-  const model = models.find((each) => each.id === id) ?? expect.fail(`There is no model ${id}.`);
+  const model = allDesignModels.find((each) => each.id === id) ?? expect.fail(`There is no model ${id}.`);
   const fewest = (settings: SettingValues): number => {
     const finder = createHarmFinder(model, { model: id, settings, ruledOut: ['lostZone'] });
     const asked = lossesOf(model).filter((question) => question.id in finder.searches);
-    return Math.min(...asked.map((question) => countOf(easiestFinding(answerWithin(finder, question, 2)))));
+    return Math.min(
+      ...asked.map((question) => countFindingFaults(getEasiestFinding(computeAnswer(finder, question, 2)))),
+    );
   };
   const safer = completeSettings(model, Object.fromEntries(new URLSearchParams(careful)));
   const count = fewest(safer);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { zoneOfEachServer, zonesSetting } from '#simulation/design/zones.ts';
+import { parseZonePlacement, zonesSetting } from '#simulation/design/zones.ts';
 
 const setting = (firstServer?: string) => zonesSetting(({ servers }) => Number(servers), firstServer);
 const placements = (servers: string, firstServer?: string) =>
@@ -13,7 +13,7 @@ test('servers that are alike can be placed in up to three zones, each way once',
 
 test('it matters which zone has the primary', () => {
   expect(placements('3', 'The primary')).toEqual(['3', '2+1', '1+2', '1+1+1']);
-  expect(zoneOfEachServer('1+2')).toEqual([0, 1, 1]);
+  expect(parseZonePlacement('1+2')).toEqual([0, 1, 1]);
 });
 
 test('more servers stay in as many zones as the learner has chosen', () => {

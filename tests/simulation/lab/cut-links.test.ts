@@ -1,9 +1,15 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { linkOf, nodesCutOff, reconnecting, splitsAmong, type NodePair } from '#simulation/lab/cut-links.ts';
+import {
+  toNodePair,
+  findCutOffNodes,
+  findLinksToReconnect,
+  findNetworkSplits,
+  type NodePair,
+} from '#simulation/lab/cut-links.ts';
 
 const linksOf = (all: readonly number[]): NodePair[] =>
-  all.flatMap((one, index) => all.slice(index + 1).map((other) => linkOf(one, other)));
+  all.flatMap((one, index) => all.slice(index + 1).map((other) => toNodePair(one, other)));
 
 const nodes = [0, 1, 2, 3, 4];
 const without = (cuts: readonly NodePair[], healed: readonly NodePair[]) => ({
@@ -13,7 +19,7 @@ const without = (cuts: readonly NodePair[], healed: readonly NodePair[]) => ({
 test('splits explain every cut exactly once, and nothing else', () => {
   fc.assert(
     fc.property(fc.subarray([...linksOf(nodes)]), (cuts) => {
-      const links = splitsAmong({ cuts }, nodes).flatMap((split) => split.links);
+      const links = findNetworkSplits({ cuts }, nodes).flatMap((split) => split.links);
       expect(links.map(String).toSorted()).toEqual(cuts.map(String).toSorted());
     }),
   );
@@ -21,7 +27,7 @@ test('splits explain every cut exactly once, and nothing else', () => {
 
 test('a network that is cut in two is one split', () => {
   const cuts = [0, 1].flatMap((one) => [2, 3, 4].map((other): NodePair => [one, other]));
-  expect(splitsAmong({ cuts }, nodes).map(({ sides }) => sides)).toEqual([
+  expect(findNetworkSplits({ cuts }, nodes).map(({ sides }) => sides)).toEqual([
     [
       [0, 1],
       [2, 3, 4],
@@ -31,14 +37,14 @@ test('a network that is cut in two is one split', () => {
 
 test('a node that is reconnected reaches everybody except for those who are cut off themselves', () => {
   const cuts = linksOf(nodes).filter((link) => link.includes(3) || link.includes(4));
-  expect(nodesCutOff({ cuts }, nodes)).toEqual([3, 4]);
-  const after = without(cuts, reconnecting({ cuts }, 3, nodes));
-  expect(nodesCutOff(after, nodes)).toEqual([4]);
+  expect(findCutOffNodes({ cuts }, nodes)).toEqual([3, 4]);
+  const after = without(cuts, findLinksToReconnect({ cuts }, 3, nodes));
+  expect(findCutOffNodes(after, nodes)).toEqual([4]);
   expect(after.cuts).toHaveLength(4);
 });
 
 test('the first of several nodes that all were cut off reaches the others again', () => {
   const cuts = linksOf(nodes);
-  const after = without(cuts, reconnecting({ cuts }, 2, nodes));
+  const after = without(cuts, findLinksToReconnect({ cuts }, 2, nodes));
   expect(after.cuts.filter((link) => link.includes(2))).toEqual([]);
 });

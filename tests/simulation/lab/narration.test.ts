@@ -2,27 +2,27 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { whatIfsFile } from '#content/simulations/what-if.ts';
-import { kindOf, summaryOf } from '#simulation/lab/guides/guide.ts';
+import { classifyMessage, getNodeSummary } from '#simulation/lab/guides/guide.ts';
 import { createLabRun } from '#simulation/lab/lab-run.ts';
-import { countdownAt, flightsAt, momentOf } from '#simulation/lab/moment.ts';
-import { leaseBarsAt } from '#simulation/lab/pictures/lease-bars.ts';
-import { logGridAt } from '#simulation/lab/pictures/log-grid.ts';
-import { firstSettings, type LabSettings } from '#simulation/lab/lab-settings.ts';
-import { takeTo, type StartedRun } from '#simulation/lab/start-run.ts';
-import { catalog } from '#simulation/protocols/catalog.ts';
-import { labWindow } from '#view/screens/lab/diagram-window.ts';
-import { messagesAt, pillSize } from '#view/screens/lab/stage/drawn-messages.ts';
-import { boxesOf, looksAt } from '#view/screens/lab/stage/node-appearance.ts';
-import { overlap } from '#view/figures/stage/stage-geometry.ts';
-import { setUpOf } from '#tests/view/screens/lab/open-lab.ts';
+import { getNodeCountdown, listInFlightMessages, getLabMoment } from '#simulation/lab/moment.ts';
+import { layOutLeaseBars } from '#simulation/lab/pictures/lease-bars.ts';
+import { layOutLogGrid } from '#simulation/lab/pictures/log-grid.ts';
+import { initialLabSettings, type LabSettings } from '#simulation/lab/lab-settings.ts';
+import { advanceRunTo, type StartedRun } from '#simulation/lab/start-run.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
+import { buildDiagramWindow } from '#view/screens/lab/diagram-window.ts';
+import { layOutStageMessages, pillSize } from '#view/screens/lab/stage/drawn-messages.ts';
+import { getNodeBoundingBoxes, computeNodeAppearances } from '#view/screens/lab/stage/node-appearance.ts';
+import { boxesOverlap } from '#view/figures/stage/stage-geometry.ts';
+import { loadTestLabConfig } from '#tests/view/screens/lab/open-lab.ts';
 
 const file = new URL('../../../content/distributed-systems/what-ifs.json', import.meta.url);
 const { whatIfs } = whatIfsFile.parse(JSON.parse(readFileSync(file, 'utf8')));
 
 async function ran(settings: LabSettings, until: number): Promise<StartedRun> {
-  const setUp = await setUpOf(settings);
+  const setUp = await loadTestLabConfig(settings);
   const run = createLabRun(setUp);
-  takeTo(run, until);
+  advanceRunTo(run, until);
   return { setUp, run };
 }
 const answered = (id: string) => {
@@ -31,31 +31,36 @@ const answered = (id: string) => {
 };
 const told = ({ run }: StartedRun) => run.kept().flatMap(({ event }) => event?.text ?? []);
 const awayAndBack = (node: number, from: number, until: number): LabSettings => ({
-  ...firstSettings,
+  ...initialLabSettings,
   faults: [
     { at: from, kind: 'cut', node },
     { at: until, kind: 'heal', node },
   ],
 });
 
-test.each(Object.keys(catalog))('%s is told in whole sentences, and its guide names facts that exist', async (id) => {
-  const runs = await Promise.all(whatIfs.filter(({ protocol }) => protocol === id).map((each) => answered(each.id)));
-  const sentences = runs.flatMap(told);
-  for (const text of sentences) {
-    expect(text).toMatch(/^\S.{8,220}\.$/);
-    expect(text).not.toMatch(/undefined|null|NaN|\[object| {2}|\.\.|now has “|[Tt]he the /);
-  }
-  expect(sentences.filter((text) => /, (so|because) /.test(text))).not.toEqual([]);
-  const facts = runs.flatMap(({ setUp, run }) =>
-    run.kept().flatMap(({ world }) => setUp.order.flatMap((node) => summaryOf(setUp.config, world, node).facts ?? [])),
-  );
-  const { guide } = runs[0]!.setUp;
-  expect(guide.about).toMatch(/^[A-Z].{30,104}\.$/);
-  const filled = new Set(facts.flatMap(({ column }) => column ?? []));
-  expect(filled).toEqual(new Set(Object.keys(guide.columns ?? {})));
-  const placed = new Set(facts.map(({ column, name }) => `${column} ${name}`));
-  expect(Object.entries(guide.columns ?? {}).filter((heading) => !placed.has(heading.join(' ')))).toEqual([]);
-});
+test.each(Object.keys(protocolCatalog))(
+  '%s is told in whole sentences, and its guide names facts that exist',
+  async (id) => {
+    const runs = await Promise.all(whatIfs.filter(({ protocol }) => protocol === id).map((each) => answered(each.id)));
+    const sentences = runs.flatMap(told);
+    for (const text of sentences) {
+      expect(text).toMatch(/^\S.{8,220}\.$/);
+      expect(text).not.toMatch(/undefined|null|NaN|\[object| {2}|\.\.|now has “|[Tt]he the /);
+    }
+    expect(sentences.filter((text) => /, (so|because) /.test(text))).not.toEqual([]);
+    const facts = runs.flatMap(({ setUp, run }) =>
+      run
+        .kept()
+        .flatMap(({ world }) => setUp.order.flatMap((node) => getNodeSummary(setUp.config, world, node).facts ?? [])),
+    );
+    const { guide } = runs[0]!.setUp;
+    expect(guide.about).toMatch(/^[A-Z].{30,104}\.$/);
+    const filled = new Set(facts.flatMap(({ column }) => column ?? []));
+    expect(filled).toEqual(new Set(Object.keys(guide.columns ?? {})));
+    const placed = new Set(facts.map(({ column, name }) => `${column} ${name}`));
+    expect(Object.entries(guide.columns ?? {}).filter((heading) => !placed.has(heading.join(' ')))).toEqual([]);
+  },
+);
 
 test('when a server returns with a higher term, the lab says that the leader steps down, and why', async () => {
   const sentences = told(await ran(awayAndBack(2, 600, 3000), 4500));
@@ -71,7 +76,9 @@ test('when a server returns with a higher term, the lab says that the leader ste
 });
 
 test('a leader that learns a higher term from a bystander names the server that began it', async () => {
-  const sentences = told(await ran({ ...firstSettings, faults: [{ at: 900, kind: 'cut', node: 1, other: 2 }] }, 1500));
+  const sentences = told(
+    await ran({ ...initialLabSettings, faults: [{ at: 900, kind: 'cut', node: 1, other: 2 }] }, 1500),
+  );
   expect(sentences.find((text) => text.includes('steps down'))).toMatch(
     /^B steps down, because it sees [ADE]’s higher term 2, from an election that C started\.$/,
   );
@@ -90,27 +97,27 @@ test('a node that is named by a common noun gets its article, unless the run giv
   );
 });
 
-test.each(Object.keys(catalog))('on a phone, no two nodes or labels of %s cover each other', async (id) => {
+test.each(Object.keys(protocolCatalog))('on a phone, no two nodes or labels of %s cover each other', async (id) => {
   const room = { width: 324, height: 244 };
   const started = await answered(whatIfs.find(({ protocol }) => protocol === id)!.id);
   for (const [index, { event }] of started.run.kept().entries()) {
     if (event === null) continue;
-    const moment = momentOf(started, index);
-    const looks = looksAt(moment, room);
-    const pills = messagesAt(moment, looks, room, true).flatMap(({ at, label }) =>
+    const moment = getLabMoment(started, index);
+    const looks = computeNodeAppearances(moment, room);
+    const pills = layOutStageMessages(moment, looks, room, true).flatMap(({ at, label }) =>
       label === null ? [] : [[at, pillSize(label)] as const],
     );
-    const boxes = [...looks.flatMap(boxesOf), ...pills];
-    const covered = boxes.filter((box, place) => boxes.slice(0, place).some((other) => overlap(box, other)));
+    const boxes = [...looks.flatMap(getNodeBoundingBoxes), ...pills];
+    const covered = boxes.filter((box, place) => boxes.slice(0, place).some((other) => boxesOverlap(box, other)));
     expect(covered, event.text).toEqual([]);
   }
 });
 
 test('the entry of a leader that was cut off is told and shown as overwritten, however long the logs have grown', async () => {
   const cuts = (at: number, kind: 'cut' | 'heal') => [0, 2, 3, 4].map((other) => ({ at, kind, node: 1, other }));
-  const started = await ran({ ...firstSettings, faults: [...cuts(900, 'cut'), ...cuts(4000, 'heal')] }, 4400);
+  const started = await ran({ ...initialLabSettings, faults: [...cuts(900, 'cut'), ...cuts(4000, 'heal')] }, 4400);
   const overwrite = told(started).find((text) => text.includes('overwrites'));
-  const { columns, rows } = logGridAt(momentOf(started, null), 7);
+  const { columns, rows } = layOutLogGrid(getLabMoment(started, null), 7);
   expect(rows.map(({ struck }) => struck.size)).toEqual([0, 1, 0, 0, 0]);
   const [index, cell] = [...rows[1]!.struck][0]!;
   expect(cell.tag).toBe('1');
@@ -120,21 +127,25 @@ test('the entry of a leader that was cut off is told and shown as overwritten, h
 });
 
 test('a ring runs down to the moment at which its timer fires, and a message moves on until it arrives', async () => {
-  const setUp = await setUpOf(firstSettings);
+  const setUp = await loadTestLabConfig(initialLabSettings);
   const started = { setUp, run: createLabRun(setUp) };
-  const lefts = [0, 1, 2, 3, 4].map((node) => countdownAt(momentOf(started, null), node)!.left);
-  takeTo(started.run, 100);
-  expect(countdownAt(momentOf(started, null), 0)).toMatchObject({ name: 'election timer', left: lefts[0]! - 100 });
+  const lefts = [0, 1, 2, 3, 4].map((node) => getNodeCountdown(getLabMoment(started, null), node)!.left);
+  advanceRunTo(started.run, 100);
+  expect(getNodeCountdown(getLabMoment(started, null), 0)).toMatchObject({
+    name: 'election timer',
+    left: lefts[0]! - 100,
+  });
   started.run.advanceToEvent(300, () => true);
   expect(started.run.now()).toBe(Math.min(...lefts));
-  const ways = () => flightsAt(momentOf(started, null)).flatMap(({ packet, way }) => (packet.from === 1 ? way : []));
+  const ways = () =>
+    listInFlightMessages(getLabMoment(started, null)).flatMap(({ packet, way }) => (packet.from === 1 ? way : []));
   expect(ways()).toEqual([0, 0, 0, 0]);
-  takeTo(started.run, started.run.now() + 4);
+  advanceRunTo(started.run, started.run.now() + 4);
   for (const way of ways()) expect(way).toBeGreaterThan(0.25);
 });
 
 test('a holder that is paused beyond its lease has a bar at the same time as its successor', async () => {
-  const { rows, now } = leaseBarsAt(momentOf(await answered('zookeeper-pause'), null));
+  const { rows, now } = layOutLeaseBars(getLabMoment(await answered('zookeeper-pause'), null));
   const current = rows.map(({ bars }) => bars.filter(({ until }) => until === now).map(({ kind }) => kind));
   expect(current.filter((kinds) => kinds.includes('inCharge')).map((kinds) => kinds.join())).toEqual([
     'inCharge,stopped',
@@ -150,9 +161,9 @@ test.each(['raft', 'primary-backup'])('the diagram of %s has no heartbeats and n
   const { setUp, run } = started;
   run.advanceToEvent(3000, () => true);
   expect(
-    run.kept().some(({ move, world }) => 'packet' in move && kindOf(setUp, world, move.packet) === 'routine'),
+    run.kept().some(({ move, world }) => 'packet' in move && classifyMessage(setUp, world, move.packet) === 'routine'),
   ).toBe(true);
-  const labels = labWindow(momentOf(started, null)).run.events.flatMap((event) =>
+  const labels = buildDiagramWindow(getLabMoment(started, null)).run.events.flatMap((event) =>
     'label' in event ? event.label : [],
   );
   expect(labels).toContainEqual(expect.stringMatching(/^stores x\d+/));

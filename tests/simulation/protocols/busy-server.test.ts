@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { busyServerEntry } from '#simulation/protocols/busy-server/entry.ts';
 import { schedule } from '#simulation/simulator/schedule.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
-import { brokenStory, expectGolden, SEEDS } from '../../support/protocol-runs.ts';
+import { formatBrokenRuleTranscript, expectGolden, SETTLING_SEED_COUNT } from '../../support/protocol-runs.ts';
 
 /** How many of three customers are served in each of the runs, without repeats. */
 function customersServed(broken?: string): readonly number[] {
   const { config, timed } = busyServerEntry.example(broken, 4);
-  const served = Array.from({ length: SEEDS }, (_, seed) => {
+  const served = Array.from({ length: SETTLING_SEED_COUNT }, (_, seed) => {
     for (const { at, world } of schedule(config, seed, timed)) {
       if (at > 40) {
         return world.history.filter((event) => event.kind === 'returned' && event.response === 'served').length;
@@ -38,6 +38,6 @@ describe('a busy server', () => {
   });
 
   it('matches the recorded transcript', () => {
-    expectGolden(busyServerEntry, [brokenStory(busyServerEntry, 'ignoresDeadlines')]);
+    expectGolden(busyServerEntry, [formatBrokenRuleTranscript(busyServerEntry, 'ignoresDeadlines')]);
   });
 });

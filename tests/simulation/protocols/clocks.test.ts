@@ -3,12 +3,12 @@ import {
   clockCondition,
   clocksEntry,
   isEffectBeforeCause,
-  isOrderInvented,
+  hasOrderedConcurrentEvents,
 } from '#simulation/protocols/clocks/entry.ts';
 import { clocks, type Clocks } from '#simulation/protocols/clocks/protocol.ts';
 import {
   compareTimestamps,
-  mergedTimestamp,
+  mergeTimestamps,
   nextTimestamp,
   type ClockKind,
 } from '#simulation/protocols/clocks/timestamps.ts';
@@ -16,7 +16,13 @@ import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
 import { noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
-import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
+import {
+  formatBrokenRuleTranscript,
+  expectGolden,
+  searchForViolation,
+  formatTitledTranscript,
+  takeTimedMoves,
+} from '../../support/protocol-runs.ts';
 
 const sound = clocksEntry.example();
 const proof = searchForViolation(sound);
@@ -53,7 +59,7 @@ describe('clocks', () => {
   });
 
   it('put concurrent events in order, unless they are vector clocks', () => {
-    expect((['lamport', 'hybrid', 'vector'] as const).map((kind) => reach(kind, isOrderInvented))).toEqual([
+    expect((['lamport', 'hybrid', 'vector'] as const).map((kind) => reach(kind, hasOrderedConcurrentEvents))).toEqual([
       'found',
       'found',
       'impossible',
@@ -74,12 +80,12 @@ describe('clocks', () => {
 
   it('match the recorded transcript', () => {
     expectGolden(clocksEntry, [
-      story(
+      formatTitledTranscript(
         'Lamport clocks: each receipt moves past the stamp of its message',
         sound.config,
-        timedMoves(sound.config, 1, sound.timed, 20),
+        takeTimedMoves(sound.config, 1, sound.timed, 20),
       ),
-      ...broken.map((rule) => brokenStory(clocksEntry, rule)),
+      ...broken.map((rule) => formatBrokenRuleTranscript(clocksEntry, rule)),
     ]);
   });
 });
@@ -88,7 +94,7 @@ describe('a hybrid timestamp', () => {
   it('takes the time of the clock if that is later, and otherwise counts up', () => {
     expect(nextTimestamp('hybrid', [5, 2], 0, 7)).toEqual([7, 0]);
     expect(nextTimestamp('hybrid', [5, 2], 0, 5)).toEqual([5, 3]);
-    expect(nextTimestamp('hybrid', mergedTimestamp('hybrid', [5, 2], [9, 4]), 0, 7)).toEqual([9, 5]);
+    expect(nextTimestamp('hybrid', mergeTimestamps('hybrid', [5, 2], [9, 4]), 0, 7)).toEqual([9, 5]);
     expect(compareTimestamps('hybrid', [9, 1], [9, 0])).toBe('after');
   });
 });

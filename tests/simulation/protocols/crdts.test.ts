@@ -14,7 +14,13 @@ import { textCrdt, type TextUpdate } from '#simulation/protocols/shared-text/pro
 import { twoPhaseSetEntry } from '#simulation/protocols/two-phase-set/entry.ts';
 import { twoPhaseSet, type SetUpdate } from '#simulation/protocols/two-phase-set/protocol.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
-import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
+import {
+  formatBrokenRuleTranscript,
+  expectGolden,
+  searchForViolation,
+  formatTitledTranscript,
+  takeTimedMoves,
+} from '../../support/protocol-runs.ts';
 
 const entries: readonly CatalogEntry[] = [
   gCounterEntry,
@@ -36,8 +42,8 @@ describe('conflict-free replicated data types', () => {
   it.each(proofs)('$name matches the recorded transcript', ({ entry }) => {
     const { config, timed } = entry.example();
     expectGolden(entry, [
-      story('Losses and duplicates, and all agree', config, timedMoves(config, 5, timed, 20)),
-      ...Object.keys(entry.brokenRules).map((rule) => brokenStory(entry, rule)),
+      formatTitledTranscript('Losses and duplicates, and all agree', config, takeTimedMoves(config, 5, timed, 20)),
+      ...Object.keys(entry.brokenRules).map((rule) => formatBrokenRuleTranscript(entry, rule)),
     ]);
   });
 });

@@ -1,9 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { etcdLeaseEntry, ownersOfNothing } from '#simulation/protocols/etcd-lease/entry.ts';
+import { etcdLeaseEntry, findStaleLockHolders } from '#simulation/protocols/etcd-lease/entry.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
-import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
+import {
+  formatBrokenRuleTranscript,
+  expectGolden,
+  searchForViolation,
+  formatTitledTranscript,
+  takeTimedMoves,
+} from '../../support/protocol-runs.ts';
 
 const sound = etcdLeaseEntry.example();
 const proof = searchForViolation(sound);
@@ -15,7 +21,7 @@ describe('a lock in etcd', () => {
   });
 
   it('can disappear while its owner is still working, so two clients can believe that they hold it', () => {
-    const vanished = search(systemOf(sound.config, sound.within), (world) => ownersOfNothing(world).length > 0, {
+    const vanished = search(systemOf(sound.config, sound.within), (world) => findStaleLockHolders(world).length > 0, {
       limit: 50_000,
     });
     expect(vanished.kind).toBe('found');
@@ -49,12 +55,12 @@ describe('a lock in etcd', () => {
     const link = { latency: [1, 2], loss: 0, duplication: 0 } as const;
     const timed = { link, links: [slower], thinkTime: [0, 0], faults } as const;
     expectGolden(etcdLeaseEntry, [
-      story(
+      formatTitledTranscript(
         'An owner is paused past its lease; its write is refused',
         sound.config,
-        timedMoves(sound.config, 1, timed, 40),
+        takeTimedMoves(sound.config, 1, timed, 40),
       ),
-      ...broken.map((rule) => brokenStory(etcdLeaseEntry, rule)),
+      ...broken.map((rule) => formatBrokenRuleTranscript(etcdLeaseEntry, rule)),
     ]);
   });
 });

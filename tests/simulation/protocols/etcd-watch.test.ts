@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { etcdWatchEntry } from '#simulation/protocols/etcd-watch/entry.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
-import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
+import {
+  formatBrokenRuleTranscript,
+  expectGolden,
+  searchForViolation,
+  formatTitledTranscript,
+  takeTimedMoves,
+} from '../../support/protocol-runs.ts';
 
 const sound = etcdWatchEntry.example();
 const proof = searchForViolation(sound);
@@ -26,12 +32,12 @@ describe('a watch of etcd', () => {
 
   it('matches the recorded transcript', () => {
     expectGolden(etcdWatchEntry, [
-      story(
+      formatTitledTranscript(
         'Told “compacted”, the watcher lists, then watches',
         sound.config,
-        timedMoves(sound.config, 8, { ...sound.timed, thinkTime: [2, 4] }, 12),
+        takeTimedMoves(sound.config, 8, { ...sound.timed, thinkTime: [2, 4] }, 12),
       ),
-      ...broken.map((rule) => brokenStory(etcdWatchEntry, rule)),
+      ...broken.map((rule) => formatBrokenRuleTranscript(etcdWatchEntry, rule)),
     ]);
   });
 });

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { gossipEntry, informed } from '#simulation/protocols/gossip/entry.ts';
-import { allKnow, gossipRounds, type GossipRounds } from '#simulation/protocols/gossip/rounds.ts';
+import { gossipEntry, countInformedNodes } from '#simulation/protocols/gossip/entry.ts';
+import { isEveryoneInformed, gossipRounds, type GossipRounds } from '#simulation/protocols/gossip/rounds.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
-  brokenStory,
+  formatBrokenRuleTranscript,
   expectGolden,
   runTimed,
   searchForViolation,
-  story,
-  timedMoves,
+  formatTitledTranscript,
+  takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
 const sound = gossipEntry.example();
@@ -28,7 +28,7 @@ const byCount = ({ round, knew, told, chooser }: GossipRounds): GossipRounds => 
   return { round, knew: low, told: news - low, chooser: count(knew & (2 ** chooser - 1)) };
 };
 const allIn = (size: number, rounds: number) =>
-  search(gossipRounds(size), (state) => allKnow(size, state), {
+  search(gossipRounds(size), (state) => isEveryoneInformed(size, state), {
     limit: 100_000,
     representative: byCount,
     allow: (_, { round }) => round < rounds,
@@ -57,7 +57,7 @@ describe('gossip', () => {
   it('leaves some node out in some runs if nodes lose interest in spreading the rumour', () => {
     const careless = gossipEntry.example('losesInterest');
     const left = Array.from({ length: 40 }, (_, seed) => runTimed({ ...careless, invariants: [] }, seed, 400)).filter(
-      (world) => world && informed(world) < 3,
+      (world) => world && countInformedNodes(world) < 3,
     );
     expect(left.length).toBeGreaterThan(0);
   });
@@ -75,12 +75,12 @@ describe('gossip', () => {
 
   it('matches the recorded transcript', () => {
     expectGolden(gossipEntry, [
-      story(
+      formatTitledTranscript(
         'Eight nodes hear a rumour',
         eight.config,
-        timedMoves(eight.config, 2, { link: { latency: [1, 2], loss: 0, duplication: 0 } }, 40),
+        takeTimedMoves(eight.config, 2, { link: { latency: [1, 2], loss: 0, duplication: 0 } }, 40),
       ),
-      ...broken.map((rule) => brokenStory(gossipEntry, rule)),
+      ...broken.map((rule) => formatBrokenRuleTranscript(gossipEntry, rule)),
     ]);
   });
 });

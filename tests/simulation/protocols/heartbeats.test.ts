@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { boundedDelays, heartbeatsEntry, wrongSuspicions } from '#simulation/protocols/heartbeats/entry.ts';
+import { boundedDelays, heartbeatsEntry, findWrongSuspicions } from '#simulation/protocols/heartbeats/entry.ts';
 import { heartbeats, type Heartbeats } from '#simulation/protocols/heartbeats/protocol.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import { schedule } from '#simulation/simulator/schedule.ts';
@@ -8,12 +8,12 @@ import { systemOf } from '#simulation/simulator/system.ts';
 import { noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
-  brokenStory,
+  formatBrokenRuleTranscript,
   expectGolden,
   runTimed,
   searchForViolation,
-  story,
-  timedMoves,
+  formatTitledTranscript,
+  takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
 const sound = heartbeatsEntry.example();
@@ -28,7 +28,7 @@ const watch = (options: Parameters<typeof heartbeats>[0], pauses = 0): RunConfig
   sheltered: [0],
   comparesHistory: false,
 });
-const accused = (world: World<Heartbeats>) => wrongSuspicions(world).length > 0;
+const accused = (world: World<Heartbeats>) => findWrongSuspicions(world).length > 0;
 const accuse = (timeout: number, delay: number, pauses = 0) =>
   search(systemOf(watch({ timeout }, pauses), boundedDelays({ delay, horizon: 10 })), accused, { limit: 200_000 });
 
@@ -98,8 +98,12 @@ describe('heartbeats', () => {
   it('match the recorded transcript', () => {
     const short = { ...sound.timed, faults: [{ at: 2.5, move: { kind: 'crash', node: 1 } as const }] };
     expectGolden(heartbeatsEntry, [
-      story('B crashes, and its silence is noticed', sound.config, timedMoves(sound.config, 1, short, 34)),
-      ...broken.map((rule) => brokenStory(heartbeatsEntry, rule)),
+      formatTitledTranscript(
+        'B crashes, and its silence is noticed',
+        sound.config,
+        takeTimedMoves(sound.config, 1, short, 34),
+      ),
+      ...broken.map((rule) => formatBrokenRuleTranscript(heartbeatsEntry, rule)),
     ]);
   });
 });

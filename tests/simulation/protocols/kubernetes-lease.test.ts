@@ -1,9 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { actingLeaders, leaseElectionEntry } from '#simulation/protocols/kubernetes-lease/entry.ts';
+import { findActingLeaders, leaseElectionEntry } from '#simulation/protocols/kubernetes-lease/entry.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
-import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
+import {
+  formatBrokenRuleTranscript,
+  expectGolden,
+  searchForViolation,
+  formatTitledTranscript,
+  takeTimedMoves,
+} from '../../support/protocol-runs.ts';
 
 const sound = leaseElectionEntry.example();
 const proof = searchForViolation(sound);
@@ -15,7 +21,7 @@ describe('leader election with a Kubernetes Lease', () => {
   });
 
   it('does not stop two leaders from acting at once, because there is no fencing', () => {
-    const overlap = search(systemOf(sound.config, sound.within), (world) => actingLeaders(world).length > 1, {
+    const overlap = search(systemOf(sound.config, sound.within), (world) => findActingLeaders(world).length > 1, {
       limit: 50_000,
     });
     expect(overlap.kind).toBe('found');
@@ -62,12 +68,12 @@ describe('leader election with a Kubernetes Lease', () => {
 
   it('matches the recorded transcript', () => {
     expectGolden(leaseElectionEntry, [
-      story(
+      formatTitledTranscript(
         'A leader is paused; the other takes the Lease',
         sound.config,
-        timedMoves(sound.config, 1, sound.timed, 90),
+        takeTimedMoves(sound.config, 1, sound.timed, 90),
       ),
-      ...broken.map((rule) => brokenStory(leaseElectionEntry, rule)),
+      ...broken.map((rule) => formatBrokenRuleTranscript(leaseElectionEntry, rule)),
     ]);
   });
 });

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { replicaSetEntry } from '#simulation/protocols/kubernetes-replica-set/entry.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
-  brokenStory,
+  formatBrokenRuleTranscript,
   expectGolden,
   searchForViolation,
-  story,
-  timedMoves,
-  unsettled,
+  formatTitledTranscript,
+  takeTimedMoves,
+  findUnsettledSeeds,
 } from '../../support/protocol-runs.ts';
 
 const sound = replicaSetEntry.example();
@@ -21,7 +21,7 @@ describe('a Kubernetes controller and its cache', () => {
 
   it('corrects a mistake that it made because of an outdated cache, because it looks at the state again', () => {
     const careless = replicaSetEntry.example('readsOldCache');
-    expect(unsettled({ ...careless, invariants: [] }, 800)).toEqual([]);
+    expect(findUnsettledSeeds({ ...careless, invariants: [] }, 800)).toEqual([]);
   });
 
   it('shows which pods exist, which of them the cache knows, and what the controller has asked for', () => {
@@ -42,13 +42,17 @@ describe('a Kubernetes controller and its cache', () => {
     const timed = { link: { latency: [1, 2], loss: 0, duplication: 0 }, links: [slowNews] } as const;
     const config = { ...careless.config, requests: [] };
     expectGolden(replicaSetEntry, [
-      story('A pod is lost, and replaced', sound.config, timedMoves(sound.config, 1, sound.timed, 45)),
-      story(
+      formatTitledTranscript(
+        'A pod is lost, and replaced',
+        sound.config,
+        takeTimedMoves(sound.config, 1, sound.timed, 45),
+      ),
+      formatTitledTranscript(
         'The news is slow: an old cache makes a pod too many, and the loop takes it away',
         config,
-        timedMoves(config, 3, timed, 32),
+        takeTimedMoves(config, 3, timed, 32),
       ),
-      ...broken.map((rule) => brokenStory(replicaSetEntry, rule)),
+      ...broken.map((rule) => formatBrokenRuleTranscript(replicaSetEntry, rule)),
     ]);
   });
 });

@@ -1,16 +1,26 @@
 import { describe, expect, it } from 'vitest';
-import { isDb0Stuck, runningDb0, statefulSetEntry } from '#simulation/protocols/kubernetes-stateful-set/entry.ts';
+import {
+  isDb0Stuck,
+  listRunningDb0Uids,
+  statefulSetEntry,
+} from '#simulation/protocols/kubernetes-stateful-set/entry.ts';
 import type { StatefulSet } from '#simulation/protocols/kubernetes-stateful-set/protocol.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
 import type { World } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
-import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
+import {
+  formatBrokenRuleTranscript,
+  expectGolden,
+  searchForViolation,
+  formatTitledTranscript,
+  takeTimedMoves,
+} from '../../support/protocol-runs.ts';
 
 const sound = statefulSetEntry.example();
 const proof = searchForViolation(sound);
 const broken = Object.keys(statefulSetEntry.brokenRules);
-const isTwice = (world: World<StatefulSet>) => runningDb0(world).length > 1;
+const isTwice = (world: World<StatefulSet>) => listRunningDb0Uids(world).length > 1;
 
 describe('a Kubernetes StatefulSet', () => {
   it(`never runs db-0 twice as long as nobody force-deletes it, in all ${proof.states} states of two lives of db-0`, () => {
@@ -24,9 +34,9 @@ describe('a Kubernetes StatefulSet', () => {
 
   it('waits forever for a node that is permanently cut off, and starts no replacement for its pod', () => {
     const faults = [{ at: 60, move: { kind: 'cut', between: [0, 1] } }] as const;
-    const run = timedMoves(sound.config, 1, { ...sound.timed, faults }, 300);
+    const run = takeTimedMoves(sound.config, 1, { ...sound.timed, faults }, 300);
     const last = run.at(-1)?.world;
-    expect(last && [isDb0Stuck(last), runningDb0(last)]).toEqual([true, [1]]);
+    expect(last && [isDb0Stuck(last), listRunningDb0Uids(last)]).toEqual([true, [1]]);
   });
 
   it('shows where db-0 should run, and where it does', () => {
@@ -54,12 +64,12 @@ describe('a Kubernetes StatefulSet', () => {
     ] as const;
     const timed = { link: { latency: [1, 2], loss: 0, duplication: 0 }, faults } as const;
     expectGolden(statefulSetEntry, [
-      story(
+      formatTitledTranscript(
         'Node A is cut off: its db-0 is marked for deletion, and waited for',
         config,
-        timedMoves(config, 1, timed, 50),
+        takeTimedMoves(config, 1, timed, 50),
       ),
-      ...broken.map((rule) => brokenStory(statefulSetEntry, rule)),
+      ...broken.map((rule) => formatBrokenRuleTranscript(statefulSetEntry, rule)),
     ]);
   });
 });

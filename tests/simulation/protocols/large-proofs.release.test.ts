@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { paxosConfig, paxosEntry } from '#simulation/protocols/paxos/entry.ts';
 import type { Paxos } from '#simulation/protocols/paxos/messages.ts';
 import type { PaxosBrokenRule } from '#simulation/protocols/paxos/protocol.ts';
-import { leadersOf, raftConfig, raftEntry } from '#simulation/protocols/raft/entry.ts';
+import { findRaftLeaders, raftConfig, raftEntry } from '#simulation/protocols/raft/entry.ts';
 import { raftInvariants } from '#simulation/protocols/raft/invariants.ts';
 import type { Raft } from '#simulation/protocols/raft/messages.ts';
 import type { RaftOptions } from '#simulation/protocols/raft/server.ts';
@@ -79,7 +79,7 @@ describe('Raft with Pre-Vote and CheckQuorum', () => {
       const result = searchForViolation(example);
       expect(result.kind).toBe('impossible');
       // The bounds are wide enough for a second leader, and for harm if a rule is missing.
-      const isSecondTerm = (world: World<Raft>) => leadersOf(world).some(({ term }) => term === 2);
+      const isSecondTerm = (world: World<Raft>) => findRaftLeaders(world).some(({ term }) => term === 2);
       expect(search(systemOf(example.config, example.within), isSecondTerm, { limit: 400_000 }).kind).toBe('found');
       expect(searchForViolation(bounded({ ...options, broken: 'noLogCheckOnVotes' }, fires, 4)).kind).toBe('found');
     },
@@ -90,7 +90,7 @@ describe('Raft with Pre-Vote and CheckQuorum', () => {
     const example = { ...bounded(both, 3, 3), config: raftConfig({ servers: 3, ...both }, { fires: 3 }) };
     const result = searchForViolation(example);
     expect(result.kind).toBe('impossible');
-    const isSecondTerm = (world: World<Raft>) => leadersOf(world).some(({ term }) => term === 2);
+    const isSecondTerm = (world: World<Raft>) => findRaftLeaders(world).some(({ term }) => term === 2);
     expect(search(systemOf(example.config, example.within), isSecondTerm, { limit: 400_000 }).kind).toBe('found');
   });
 });

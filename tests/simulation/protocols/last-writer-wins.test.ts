@@ -3,7 +3,13 @@ import { isLostEverywhere, lastWriterWinsEntry } from '#simulation/protocols/las
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
-import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
+import {
+  formatBrokenRuleTranscript,
+  expectGolden,
+  searchForViolation,
+  formatTitledTranscript,
+  takeTimedMoves,
+} from '../../support/protocol-runs.ts';
 
 const sound = lastWriterWinsEntry.example();
 const proof = searchForViolation(sound);
@@ -31,12 +37,12 @@ describe('last writer wins', () => {
   it('matches the recorded transcript', () => {
     const { clockRates: _, ...still } = sound.timed;
     expectGolden(lastWriterWinsEntry, [
-      story(
+      formatTitledTranscript(
         'Two write at the same time by their clocks, and one write is gone',
         sound.config,
-        timedMoves(sound.config, 3, still, 20),
+        takeTimedMoves(sound.config, 3, still, 20),
       ),
-      ...broken.map((rule) => brokenStory(lastWriterWinsEntry, rule)),
+      ...broken.map((rule) => formatBrokenRuleTranscript(lastWriterWinsEntry, rule)),
     ]);
   });
 });

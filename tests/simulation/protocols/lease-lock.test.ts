@@ -1,13 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { believedHolders, leaseLockEntry, leaseLockConfig } from '#simulation/protocols/lease-lock/entry.ts';
+import { findBelievedLockHolders, leaseLockEntry, leaseLockConfig } from '#simulation/protocols/lease-lock/entry.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
-import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
+import {
+  formatBrokenRuleTranscript,
+  expectGolden,
+  searchForViolation,
+  formatTitledTranscript,
+  takeTimedMoves,
+} from '../../support/protocol-runs.ts';
 
 const sound = leaseLockEntry.example();
 const proof = searchForViolation(sound);
-const both = search(systemOf(sound.config), (world) => believedHolders(world).length === 2, { limit: 50_000 });
+const both = search(systemOf(sound.config), (world) => findBelievedLockHolders(world).length === 2, { limit: 50_000 });
 
 describe('a lock with a lease', () => {
   it(`never accepts an old write after a newer one in all ${proof.states} states of two clients and two ticks`, () => {
@@ -16,7 +22,9 @@ describe('a lock with a lease', () => {
 
   it('never makes two clients believe that they hold it while no clock moves', () => {
     const agreeing = leaseLockConfig({ duration: 2 }, ['x', 'y'], { fires: 6 });
-    const result = search(systemOf(agreeing), (world) => believedHolders(world).length === 2, { limit: 50_000 });
+    const result = search(systemOf(agreeing), (world) => findBelievedLockHolders(world).length === 2, {
+      limit: 50_000,
+    });
     expect(result.kind).toBe('impossible');
   });
 
@@ -25,7 +33,8 @@ describe('a lock with a lease', () => {
     const ticking = leaseLockConfig({ duration: 1 }, ['x', 'y'], { ticks: 3, fires: 1 });
     const found = search(
       systemOf(ticking),
-      (world) => believedHolders(world).length === 2 && overstayers?.(world) === 1 && clocksApart?.(world) === 0,
+      (world) =>
+        findBelievedLockHolders(world).length === 2 && overstayers?.(world) === 1 && clocksApart?.(world) === 0,
       { limit: 50_000 },
     );
     expect(found.kind === 'found' && found.path.length).toBe(10);
@@ -71,22 +80,26 @@ describe('a lock with a lease', () => {
       { at: 4.5, move: { kind: 'resume', node: 3 } },
     ] as const;
     expectGolden(leaseLockEntry, [
-      story('One after the other', sound.config, timedMoves(sound.config, 1, { ...calm, faults: [] }, 29)),
-      story(
+      formatTitledTranscript(
+        'One after the other',
+        sound.config,
+        takeTimedMoves(sound.config, 1, { ...calm, faults: [] }, 29),
+      ),
+      formatTitledTranscript(
         'The first holder pauses, and its token is too old',
         sound.config,
-        timedMoves(sound.config, 1, { ...calm, faults: paused }, 48),
+        takeTimedMoves(sound.config, 1, { ...calm, faults: paused }, 48),
       ),
       ...(both.kind === 'found'
         ? [
-            story(
+            formatTitledTranscript(
               'Two believe they hold it',
               sound.config,
               both.path.map((move) => ({ move })),
             ),
           ]
         : []),
-      brokenStory(leaseLockEntry, 'noFencingToken'),
+      formatBrokenRuleTranscript(leaseLockEntry, 'noFencingToken'),
     ]);
   });
 });

@@ -1,7 +1,12 @@
 import { describe, it } from 'vitest';
 import { outboxEntry } from '#simulation/protocols/outbox/entry.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
-import { brokenStory, expectGolden, story, timedMoves } from '../../support/protocol-runs.ts';
+import {
+  formatBrokenRuleTranscript,
+  expectGolden,
+  formatTitledTranscript,
+  takeTimedMoves,
+} from '../../support/protocol-runs.ts';
 
 const sound = outboxEntry.example();
 
@@ -18,8 +23,12 @@ describe('an outbox', () => {
 
   it('matches the recorded transcript', () => {
     expectGolden(outboxEntry, [
-      story('An order, and a shop that crashes', sound.config, timedMoves(sound.config, 1, sound.timed, 20)),
-      ...Object.keys(outboxEntry.brokenRules).map((rule) => brokenStory(outboxEntry, rule)),
+      formatTitledTranscript(
+        'An order, and a shop that crashes',
+        sound.config,
+        takeTimedMoves(sound.config, 1, sound.timed, 20),
+      ),
+      ...Object.keys(outboxEntry.brokenRules).map((rule) => formatBrokenRuleTranscript(outboxEntry, rule)),
     ]);
   });
 });

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { chosenValues, highestBallot, paxosEntry, paxosConfig } from '#simulation/protocols/paxos/entry.ts';
+import { findChosenValues, highestBallot, paxosEntry, paxosConfig } from '#simulation/protocols/paxos/entry.ts';
 import { paxos } from '#simulation/protocols/paxos/protocol.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
-import { loneNode } from '#tests/study/drills/isolated-node.ts';
+import { createIsolatedNode } from '#tests/study/drills/isolated-node.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
-  SEEDS,
-  brokenStory,
+  SETTLING_SEED_COUNT,
+  formatBrokenRuleTranscript,
   expectGolden,
   runTimed,
-  story,
-  timedMoves,
-  unsettled,
-  counterexampleOf,
+  formatTitledTranscript,
+  takeTimedMoves,
+  findUnsettledSeeds,
+  requireCounterexample,
 } from '../../support/protocol-runs.ts';
 
 const sound = paxosEntry.example();
@@ -22,13 +22,13 @@ const duel = [['x'], [], ['z']];
  * For each rule, the shortest way to choose two values without it. One search takes a second, so the tests share them.
  */
 const rules = Object.keys(paxosEntry.brokenRules);
-const paths = new Map(rules.map((rule) => [rule, counterexampleOf(paxosEntry.example(rule))]));
+const paths = new Map(rules.map((rule) => [rule, requireCounterexample(paxosEntry.example(rule))]));
 /**
  * C and A take turns with ballots 3, 4, 6 and 7, and none succeeds. The limit of four messages keeps the search short.
  */
 const undecided = search(
   systemOf(paxosConfig({}, duel, { fires: 2 }), ({ network }) => network.length <= 4),
-  (world) => highestBallot(world) >= 7 && chosenValues(world).length === 0,
+  (world) => highestBallot(world) >= 7 && findChosenValues(world).length === 0,
   { limit: 400_000 },
 );
 
@@ -39,7 +39,7 @@ describe('Paxos', () => {
     const overwritten = search(
       system,
       (world) =>
-        chosenValues(world).length > 1 &&
+        findChosenValues(world).length > 1 &&
         world.nodes.every(({ volatile, durable }) => volatile?.chosen !== 'x' && durable.accepted?.value !== 'x'),
       { limit: 100_000 },
     );
@@ -52,10 +52,10 @@ describe('Paxos', () => {
   });
 
   it('has told both clients the same value by 800 ms, which is 640 ms after the last fault', () => {
-    expect(unsettled(sound, 800)).toEqual([]);
-    for (let seed = 0; seed < SEEDS; seed++) {
+    expect(findUnsettledSeeds(sound, 800)).toEqual([]);
+    for (let seed = 0; seed < SETTLING_SEED_COUNT; seed++) {
       const world = runTimed(sound, seed, 800);
-      expect(world && chosenValues(world).length, `seed ${seed}`).toBe(1);
+      expect(world && findChosenValues(world).length, `seed ${seed}`).toBe(1);
     }
   });
 
@@ -77,23 +77,23 @@ describe('Paxos', () => {
   it('matches the recorded transcript', () => {
     const calm = { ...sound.timed, link: { latency: [5, 15], loss: 0, duplication: 0 }, faults: [] } as const;
     expectGolden(paxosEntry, [
-      story('Two proposers, and one value', sound.config, timedMoves(sound.config, 1, calm, 40)),
+      formatTitledTranscript('Two proposers, and one value', sound.config, takeTimedMoves(sound.config, 1, calm, 40)),
       ...(undecided.kind === 'found'
         ? [
-            story(
+            formatTitledTranscript(
               'A duel: four ballots, and nothing chosen',
               sound.config,
               undecided.path.map((move) => ({ move })),
             ),
           ]
         : []),
-      ...rules.map((rule) => brokenStory(paxosEntry, rule, paths.get(rule))),
+      ...rules.map((rule) => formatBrokenRuleTranscript(paxosEntry, rule, paths.get(rule))),
     ]);
   });
 });
 
 it('an acceptor that has accepted a ballot refuses lower ones, even if it never saw the Prepare', () => {
-  const acceptor = loneNode(paxos(), 0, 3);
+  const acceptor = createIsolatedNode(paxos(), 0, 3);
   expect(acceptor.receive({ kind: 'Accept', ballot: 5, value: 'new' }, 1)).toEqual([{ kind: 'Accepted', ballot: 5 }]);
   expect(acceptor.receive({ kind: 'Accept', ballot: 3, value: 'old' }, 2)).toEqual([
     { kind: 'Reject', ballot: 3, promised: 5 },

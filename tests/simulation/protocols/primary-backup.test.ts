@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { lostWrites, primaryBackupEntry } from '#simulation/protocols/primary-backup/entry.ts';
+import { findLostWrites, primaryBackupEntry } from '#simulation/protocols/primary-backup/entry.ts';
 import { primaryBackup, type ReplicationMode } from '#simulation/protocols/primary-backup/protocol.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
-import { noFaults, type Budget } from '#simulation/simulator/world.ts';
+import { noFaults, type FaultBudget } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
-  SEEDS,
-  brokenStory,
+  SETTLING_SEED_COUNT,
+  formatBrokenRuleTranscript,
   expectGolden,
-  story,
-  timedMoves,
-  unsettled,
-  counterexampleOf,
+  formatTitledTranscript,
+  takeTimedMoves,
+  findUnsettledSeeds,
+  requireCounterexample,
 } from '../../support/protocol-runs.ts';
 
 const sound = primaryBackupEntry.example();
@@ -24,18 +24,18 @@ const withoutIdlePackets = sound.withoutIdlePackets!;
 const stories = new Map(
   Object.keys(primaryBackupEntry.brokenRules).map((rule) => {
     const representative = rule === 'oldPrimaryIsHeeded' ? undefined : withoutIdlePackets;
-    const path = counterexampleOf(primaryBackupEntry.example(rule), representative);
-    return [rule, brokenStory(primaryBackupEntry, rule, path)];
+    const path = requireCounterexample(primaryBackupEntry.example(rule), representative);
+    return [rule, formatBrokenRuleTranscript(primaryBackupEntry, rule, path)];
   }),
 );
 
-const lose = (mode: ReplicationMode, budget: Partial<Budget>) => {
+const lose = (mode: ReplicationMode, budget: Partial<FaultBudget>) => {
   const config = {
     ...sound.config,
     protocol: primaryBackup({ replicas: 3, mode }),
     budget: { ...noFaults, ...budget },
   };
-  return search(systemOf(config), (world) => lostWrites(world).length > 0, {
+  return search(systemOf(config), (world) => findLostWrites(world).length > 0, {
     limit: 100_000,
     representative: withoutIdlePackets,
   });
@@ -50,7 +50,7 @@ describe('primary and backups', () => {
 
   it('do not count a write as lost if the newest primary has stepped down while an older one still believes that it leads', () => {
     const config = { ...sound.config, budget: { ...noFaults, fires: 3 } };
-    const found = search(systemOf(config), (world) => lostWrites(world).length > 0, {
+    const found = search(systemOf(config), (world) => findLostWrites(world).length > 0, {
       limit: 50_000,
       allow: (move) => move.kind !== 'fire' || move.timer === 'promote',
       representative: withoutIdlePackets,
@@ -73,7 +73,7 @@ describe('primary and backups', () => {
     const protocol = primaryBackup({ replicas: 3, mode: 'synchronous' });
     const faults = [{ at: 0, move: { kind: 'crash', node: 2 } as const }];
     const stuck = { ...sound, config: { ...sound.config, protocol }, timed: { ...sound.timed, faults } };
-    expect(unsettled(stuck, 1_000).length).toBe(SEEDS);
+    expect(findUnsettledSeeds(stuck, 1_000).length).toBe(SETTLING_SEED_COUNT);
   });
 
   it('show who leads which epoch, and whose log has the write', () => {
@@ -90,10 +90,10 @@ describe('primary and backups', () => {
   it('match the recorded transcript', () => {
     const early = { ...sound.timed, faults: [{ at: 12, move: { kind: 'crash', node: 0 } as const }] };
     expectGolden(primaryBackupEntry, [
-      story(
+      formatTitledTranscript(
         'The primary crashes, and a majority brings the write along',
         sound.config,
-        timedMoves(sound.config, 126, early, 18),
+        takeTimedMoves(sound.config, 126, early, 18),
       ),
       ...stories.values(),
     ]);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { catalog } from '#simulation/protocols/catalog.ts';
-import { exampleOf, type Variation } from '#simulation/protocols/kit/variation.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
+import { buildExample, type ExampleVariation } from '#simulation/protocols/kit/variation.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
@@ -11,7 +11,7 @@ type Sees = (name: string) => number | boolean | string | undefined;
 type Rule = readonly [
   claim: string,
   id: string,
-  variation: Variation,
+  variation: ExampleVariation,
   goal: (sees: Sees) => boolean,
   isPossible: boolean,
 ];
@@ -302,8 +302,8 @@ const rules: readonly Rule[] = [
 ];
 
 it.each(rules)('%s (%s)', async (_, id, variation, goal, isPossible) => {
-  const entry = await catalog[id]?.();
-  const varied = entry && exampleOf(entry, variation);
+  const entry = await protocolCatalog[id]?.();
+  const varied = entry && buildExample(entry, variation);
   if (!varied?.ok) throw new Error(JSON.stringify(varied));
   const { config, within, withoutIdlePackets } = varied.value;
   const meets = (world: World<AnyProtocol>) => goal((name) => entry?.observations?.[name]?.(world));

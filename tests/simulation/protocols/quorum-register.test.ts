@@ -3,9 +3,9 @@ import { quorumRegisterEntry } from '#simulation/protocols/quorum-register/entry
 import type { QuorumRegister } from '#simulation/protocols/quorum-register/messages.ts';
 import { quorumRegister, type QuorumRegisterOptions } from '#simulation/protocols/quorum-register/protocol.ts';
 import {
-  linearizabilityViolation,
-  readsGoneBack,
-  staleReads,
+  findLinearizabilityViolation,
+  findNonMonotonicReads,
+  findStaleReads,
   type RegisterRequest,
 } from '#simulation/protocols/kit/families/register-history.ts';
 import { initialWorld } from '#simulation/simulator/apply.ts';
@@ -14,13 +14,13 @@ import { systemOf } from '#simulation/simulator/system.ts';
 import { noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
-  brokenStory,
+  formatBrokenRuleTranscript,
   expectGolden,
   searchForViolation,
-  story,
-  timedMoves,
-  unsettled,
-  counterexampleOf,
+  formatTitledTranscript,
+  takeTimedMoves,
+  findUnsettledSeeds,
+  requireCounterexample,
 } from '../../support/protocol-runs.ts';
 
 const sound = quorumRegisterEntry.example();
@@ -43,7 +43,7 @@ const cluster = (
 });
 const reach = (config: RunConfig<QuorumRegister>, goal: (world: World<QuorumRegister>) => boolean) =>
   search(systemOf(config), goal, { limit: 100_000, representative: withoutIdlePackets }).kind;
-const isStale = (world: World<QuorumRegister>) => staleReads(world).length > 0;
+const isStale = (world: World<QuorumRegister>) => findStaleReads(world).length > 0;
 
 describe('a quorum register', () => {
   it(`with write-back is linearizable in all ${proof.states} states of a write and two reads on three replicas`, () => {
@@ -62,12 +62,12 @@ describe('a quorum register', () => {
 
   it('can show one client the new value and then the old one, although R + W is more than N', () => {
     const config = cluster({}, [write('x')], [read, read]);
-    expect(reach(config, (world) => readsGoneBack(world).length > 0)).toBe('found');
+    expect(reach(config, (world) => findNonMonotonicReads(world).length > 0)).toBe('found');
   });
 
   it('puts two writers in the right order only if they first ask for the latest version', () => {
     const writers = (asksVersion: boolean) => cluster({ asksVersion }, [write('x')], [write('y'), read]);
-    const isFaulty = (world: World<QuorumRegister>) => linearizabilityViolation(world) !== null;
+    const isFaulty = (world: World<QuorumRegister>) => findLinearizabilityViolation(world) !== null;
     const oneAfterTheOther = (asksVersion: boolean) =>
       search(systemOf(writers(asksVersion)), isFaulty, {
         limit: 100_000,
@@ -100,7 +100,7 @@ describe('a quorum register', () => {
       { at: 300, move: { kind: 'heal', between: [0, 4] } as const },
       { at: 300, move: { kind: 'heal', between: [1, 4] } as const },
     ];
-    expect(unsettled({ ...sloppy, invariants: [], timed: { ...sloppy.timed, faults } }, 2_000)).toEqual([]);
+    expect(findUnsettledSeeds({ ...sloppy, invariants: [], timed: { ...sloppy.timed, faults } }, 2_000)).toEqual([]);
   });
 
   it('shows what each replica holds, and what a reader has been told so far', () => {
@@ -125,13 +125,17 @@ describe('a quorum register', () => {
 
   it('matches the recorded transcript', () => {
     expectGolden(quorumRegisterEntry, [
-      story(
+      formatTitledTranscript(
         'A write, and reads that store what they found',
         sound.config,
-        timedMoves(sound.config, 1, sound.timed, 30),
+        takeTimedMoves(sound.config, 1, sound.timed, 30),
       ),
       ...broken.map((rule) =>
-        brokenStory(quorumRegisterEntry, rule, counterexampleOf(quorumRegisterEntry.example(rule), withoutIdlePackets)),
+        formatBrokenRuleTranscript(
+          quorumRegisterEntry,
+          rule,
+          requireCounterexample(quorumRegisterEntry.example(rule), withoutIdlePackets),
+        ),
       ),
     ]);
   });

@@ -1,19 +1,19 @@
 /** The lab may only say what is true of the servers at this moment. */
 import { expect, test } from 'vitest';
-import { causeInRaft } from '#simulation/protocols/raft/explain-availability.ts';
+import { explainRaftAvailability } from '#simulation/protocols/raft/explain-availability.ts';
 import { raftEntry, raftConfig } from '#simulation/protocols/raft/entry.ts';
 import type { Raft } from '#simulation/protocols/raft/messages.ts';
-import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { World } from '#simulation/simulator/world.ts';
-import { movesSaid } from '../../support/protocol-runs.ts';
+import { resolveMoveSentences } from '../../support/protocol-runs.ts';
 
 const config = raftConfig({ servers: 5 }, { fires: 9, crashes: 9, cuts: 99 }, ['x']);
 const after = (world: World<Raft>, ...moves: readonly Move<Raft>[]) =>
-  moves.reduce((before, move) => apply(config, before, move), world);
+  moves.reduce((before, move) => applyMove(config, before, move), world);
 const elected = after(
   initialWorld(config),
-  ...movesSaid(config, [
+  ...resolveMoveSentences(config, [
     'A’s election timer fires',
     'Deliver RequestVote(term 1) from A to B',
     'Deliver RequestVote(term 1) from A to C',
@@ -23,7 +23,7 @@ const elected = after(
 );
 const crash = (node: number): Move<Raft> => ({ kind: 'crash', node });
 const cut = (one: number, other: number): Move<Raft> => ({ kind: 'cut', between: [one, other] });
-const why = (world: World<Raft>) => causeInRaft(world, 5);
+const why = (world: World<Raft>) => explainRaftAvailability(world, 5);
 
 test('without a violation there is nothing to explain', () => {
   expect(raftEntry.cause?.(elected, 5)).toBeNull();

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordedMessage, RecordedRun } from '#content/figures/record.ts';
-import type { LogEntry, Raft, RaftMessage } from '#simulation/protocols/raft/messages.ts';
+import type { RaftLogEntry, Raft, RaftMessage } from '#simulation/protocols/raft/messages.ts';
 import { raft } from '#simulation/protocols/raft/protocol.ts';
-import { records } from '../../support/records.ts';
+import { recordedRuns } from '../../support/records.ts';
 
 const protocol = raft({ servers: 3 });
-const withMessages = records.filter(({ messages }) => messages);
+const withMessages = recordedRuns.filter(({ messages }) => messages);
 
 type Server = Pick<ReturnType<Raft['step']>, 'durable' | 'volatile'>;
 
 /** What etcd's entries contain makes no difference here, so each stands for a client's write. */
-const entriesOf = (terms: readonly number[]): LogEntry[] =>
+const entriesOf = (terms: readonly number[]): RaftLogEntry[] =>
   terms.map((term) => ({ term, value: '', client: 3, operation: 0 }));
 
 /** The message as our own Raft sends it, or `null` for heartbeats and read checks, which etcd sends separately. */

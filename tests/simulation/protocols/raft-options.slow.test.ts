@@ -1,13 +1,13 @@
 /** Pre-Vote and CheckQuorum cure what they are meant to cure. `large-proofs.release.test.ts` shows that they keep Raft safe. */
 import { expect, test } from 'vitest';
-import { leadersOf, raftConfig } from '#simulation/protocols/raft/entry.ts';
+import { findRaftLeaders, raftConfig } from '#simulation/protocols/raft/entry.ts';
 import { raftInvariants } from '#simulation/protocols/raft/invariants.ts';
 import type { Raft } from '#simulation/protocols/raft/messages.ts';
 import type { RaftOptions } from '#simulation/protocols/raft/server.ts';
-import { anyFault } from '#simulation/simulator/scripted-faults.ts';
-import { startRun } from '#simulation/simulator/schedule.ts';
+import { unlimitedFaults } from '#simulation/simulator/scripted-faults.ts';
+import { startTimedRun } from '#simulation/simulator/schedule.ts';
 import type { World } from '#simulation/simulator/world.ts';
-import { violationIn } from '../../support/protocol-runs.ts';
+import { findInvariantViolation } from '../../support/protocol-runs.ts';
 
 type Options = Pick<RaftOptions, 'preVote' | 'checkQuorum'>;
 const both = { preVote: true, checkQuorum: true };
@@ -17,23 +17,23 @@ const writes = Array.from({ length: 40 }, (_, index) => `v${index}`);
 
 /** Three servers that have elected a leader, with a client that keeps writing. The invariants are checked throughout. */
 function cluster(options: Options, seed: number, values: readonly string[] = writes) {
-  const config = raftConfig({ servers: 3, ...options }, anyFault, values);
-  const run = startRun(config, seed, { link: { latency: [5, 15], loss: 0, duplication: 0 }, thinkTime: [20, 60] });
+  const config = raftConfig({ servers: 3, ...options }, unlimitedFaults, values);
+  const run = startTimedRun(config, seed, { link: { latency: [5, 15], loss: 0, duplication: 0 }, thinkTime: [20, 60] });
   let world!: World<Raft>;
   const until = (time: number) => {
     for (let next = run.next(time); next; next = run.next(time)) {
       world = next.world;
-      expect(violationIn({ invariants: raftInvariants }, world)).toBeNull();
+      expect(findInvariantViolation({ invariants: raftInvariants }, world)).toBeNull();
     }
     return world;
   };
-  const [leader] = leadersOf(until(1500));
+  const [leader] = findRaftLeaders(until(1500));
   const [middle, far] = [0, 1, 2].filter((node) => node !== leader!.node) as [number, number];
   const links = (kind: 'cut' | 'heal', node: number, ...others: number[]) => {
     for (const other of others) run.make({ kind, between: [Math.min(node, other), Math.max(node, other)] });
   };
   const stillLeads = (time: number) =>
-    leadersOf(until(time)).some(({ node, term }) => node === leader!.node && term === leader!.term);
+    findRaftLeaders(until(time)).some(({ node, term }) => node === leader!.node && term === leader!.term);
   return { leader: leader!.node, middle, far, until, links, stillLeads };
 }
 

@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
-import { hasSettled, leadersOf, raftEntry, raftConfig } from '#simulation/protocols/raft/entry.ts';
-import { movesOfFigure8 } from '#simulation/protocols/raft/figure-8.ts';
+import { createRaftSettledCheck, findRaftLeaders, raftEntry, raftConfig } from '#simulation/protocols/raft/entry.ts';
+import { figure8Moves } from '#simulation/protocols/raft/figure-8.ts';
 import { raftInvariants } from '#simulation/protocols/raft/invariants.ts';
 import type { Raft } from '#simulation/protocols/raft/messages.ts';
 import { raft } from '#simulation/protocols/raft/protocol.ts';
-import { initialWorld, apply } from '#simulation/simulator/apply.ts';
+import { initialWorld, applyMove } from '#simulation/simulator/apply.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
 import type { World } from '#simulation/simulator/world.ts';
-import { loneNode } from '#tests/study/drills/isolated-node.ts';
+import { createIsolatedNode } from '#tests/study/drills/isolated-node.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
-  brokenStory,
+  formatBrokenRuleTranscript,
   expectGolden,
-  violationIn,
-  movesSaid,
+  findInvariantViolation,
+  resolveMoveSentences,
   runTimed,
-  story,
-  timedMoves,
-  unsettled,
+  formatTitledTranscript,
+  takeTimedMoves,
+  findUnsettledSeeds,
 } from '../../support/protocol-runs.ts';
 
 const sound = raftEntry.example();
@@ -27,21 +27,21 @@ const elections = { config: raftConfig({ servers: 3 }, { fires: 2 }), invariants
 
 /** The cluster for timed runs, in which timers may fire as often as they like. */
 const busy = raftConfig({ servers: 3 }, {}, ['x', 'y', 'z']);
-const cluster = { ...sound, config: busy, hasSettled: hasSettled(busy) };
+const cluster = { ...sound, config: busy, hasSettled: createRaftSettledCheck(busy) };
 
 /** The moves of figure 8, with the correct protocol or one that commits entries of old terms by counting copies. */
 const figure8 = (broken?: 'commitsOldTerms') => {
   const { config: careless } = raftEntry.example('commitsOldTerms');
   const config = { ...careless, protocol: raft({ servers: 5, broken }) };
-  return { config, moves: movesSaid(config, movesOfFigure8) };
+  return { config, moves: resolveMoveSentences(config, figure8Moves) };
 };
 /**
  * The first broken invariant, whether A ever committed an entry as the leader, and the values in A's log at the end.
  */
 const outcomeOf = ({ config, moves }: ReturnType<typeof figure8>) => {
   const worlds = [initialWorld(config)];
-  for (const move of moves) worlds.push(apply(config, worlds.at(-1) as World<Raft>, move));
-  const [violation] = worlds.flatMap((world) => violationIn({ invariants: raftInvariants }, world) ?? []);
+  for (const move of moves) worlds.push(applyMove(config, worlds.at(-1) as World<Raft>, move));
+  const [violation] = worlds.flatMap((world) => findInvariantViolation({ invariants: raftInvariants }, world) ?? []);
   const hasCommitted = worlds.some(({ nodes: [a] }) => a?.volatile?.role === 'leader' && a.volatile.commitIndex > 0);
   return { violation, hasCommitted, holds: worlds.at(-1)?.nodes[0]?.durable.log.map(({ value }) => value) };
 };
@@ -60,13 +60,13 @@ describe('Raft', () => {
   });
 
   it('can have two leaders at the same moment, of different terms', () => {
-    const two = search(systemOf(elections.config), (world) => leadersOf(world).length > 1, { limit: 50_000 });
+    const two = search(systemOf(elections.config), (world) => findRaftLeaders(world).length > 1, { limit: 50_000 });
     expect(two.kind).toBe('found');
   });
 
   it('can let an old leader commit an entry after its successor was elected, if a majority had stored it before', () => {
     const { observations: { committed, committedByOldLeader } = {} } = raftEntry;
-    const isLate = (world: World<Raft>): boolean => committed?.(world) === 0 || leadersOf(world).length > 1;
+    const isLate = (world: World<Raft>): boolean => committed?.(world) === 0 || findRaftLeaders(world).length > 1;
     const late = search(systemOf(sound.config, isLate), (world) => committedByOldLeader?.(world) === 1, {
       limit: 50_000,
       representative: withoutIdlePackets,
@@ -75,7 +75,7 @@ describe('Raft', () => {
   });
 
   it('has one leader and one log, and has answered its client, 2 seconds after the last fault', () => {
-    expect(unsettled(cluster, 3300)).toEqual([]);
+    expect(findUnsettledSeeds(cluster, 3300)).toEqual([]);
   });
 
   it('keeps its leader as long as messages arrive, because heartbeats restart the election timers', () => {
@@ -83,7 +83,7 @@ describe('Raft', () => {
     const timed = { ...calm, link: { latency: [5, 15], loss: 0, duplication: 0 } } as const;
     const early = runTimed({ ...cluster, timed }, 1, 1000);
     const late = runTimed({ ...cluster, timed }, 1, 5000);
-    expect(late && leadersOf(late)).toEqual(early && leadersOf(early));
+    expect(late && findRaftLeaders(late)).toEqual(early && findRaftLeaders(early));
   });
 
   it('shows the votes and logs of its servers, and that a crash spares only what is on disk', () => {
@@ -116,12 +116,16 @@ describe('Raft', () => {
     const { config, timed } = cluster;
     const careful = figure8();
     expectGolden(raftEntry, [
-      story('An election, then three requests', config, timedMoves(config, 1, { ...timed, thinkTime: [0, 0] }, 75)),
+      formatTitledTranscript(
+        'An election, then three requests',
+        config,
+        takeTimedMoves(config, 1, { ...timed, thinkTime: [0, 0] }, 75),
+      ),
       ...Object.keys(raftEntry.brokenRules).map((rule) =>
         // This run has too many moves for a search, so it follows figure 8. `raft-steps.ts` searches in larger steps.
-        brokenStory(raftEntry, rule, rule === 'commitsOldTerms' ? figure8(rule).moves : undefined),
+        formatBrokenRuleTranscript(raftEntry, rule, rule === 'commitsOldTerms' ? figure8(rule).moves : undefined),
       ),
-      story(
+      formatTitledTranscript(
         'Figure 8 again, with all rules: x is not committed, and may go',
         careful.config,
         careful.moves.map((move) => ({ move })),
@@ -131,7 +135,7 @@ describe('Raft', () => {
 });
 
 it('a candidate counts a vote once, however often the network delivers it', () => {
-  const candidate = loneNode(raft({ servers: 5 }), 0, 5);
+  const candidate = createIsolatedNode(raft({ servers: 5 }), 0, 5);
   candidate.handle({ kind: 'timer', timer: 'election' });
   const rolesAfter = [1, 1, 1, 2].map((voter) => {
     candidate.receive({ kind: 'Vote', term: 1, voteGranted: true }, voter);

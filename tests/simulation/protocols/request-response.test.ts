@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
-  chargedTwice,
+  findDoubleCharges,
   hasGivenUp,
   requestResponseEntry,
   totalChargedByServer,
@@ -8,9 +8,15 @@ import {
 import { requestResponse, type RequestResponse } from '#simulation/protocols/request-response/protocol.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
-import { noFaults, type Budget, type RunConfig, type World } from '#simulation/simulator/world.ts';
+import { noFaults, type FaultBudget, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
-import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
+import {
+  formatBrokenRuleTranscript,
+  expectGolden,
+  searchForViolation,
+  formatTitledTranscript,
+  takeTimedMoves,
+} from '../../support/protocol-runs.ts';
 
 const sound = requestResponseEntry.example();
 const proof = searchForViolation({
@@ -21,7 +27,7 @@ const broken = Object.keys(requestResponseEntry.brokenRules);
 
 const purchase = (
   options: Parameters<typeof requestResponse>[0],
-  budget: Partial<Budget>,
+  budget: Partial<FaultBudget>,
 ): RunConfig<RequestResponse> => ({
   protocol: requestResponse(options),
   size: 2,
@@ -39,7 +45,7 @@ describe('request and response', () => {
   });
 
   it('can charge twice because of a mere retry, without a lost message or a crash', () => {
-    const isTwice = (world: World<RequestResponse>) => chargedTwice(world).length > 0;
+    const isTwice = (world: World<RequestResponse>) => findDoubleCharges(world).length > 0;
     const careless = reach(purchase({ retries: 1, broken: 'noIdempotencyKey' }, {}), isTwice);
     expect(careless.kind === 'found' && careless.path.map(({ kind }) => kind)).toEqual([
       'request',
@@ -77,12 +83,12 @@ describe('request and response', () => {
 
   it('matches the recorded transcript', () => {
     expectGolden(requestResponseEntry, [
-      story(
+      formatTitledTranscript(
         'The question is lost, then the answer; the second retry finds its key',
         sound.config,
-        timedMoves(sound.config, 3, sound.timed, 20),
+        takeTimedMoves(sound.config, 3, sound.timed, 20),
       ),
-      ...broken.map((rule) => brokenStory(requestResponseEntry, rule)),
+      ...broken.map((rule) => formatBrokenRuleTranscript(requestResponseEntry, rule)),
     ]);
   });
 });

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { sessionReadsEntry } from '#simulation/protocols/session-reads/entry.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
-  brokenStory,
+  formatBrokenRuleTranscript,
   expectGolden,
   searchForViolation,
-  story,
-  timedMoves,
-  counterexampleOf,
+  formatTitledTranscript,
+  takeTimedMoves,
+  requireCounterexample,
 } from '../../support/protocol-runs.ts';
 
 const sound = sessionReadsEntry.example();
@@ -48,12 +48,16 @@ describe('reads from followers', () => {
 
   it('match the recorded transcript', () => {
     expectGolden(sessionReadsEntry, [
-      story('A post, and who is behind keeps silent', sound.config, timedMoves(sound.config, 3, sound.timed, 30)),
+      formatTitledTranscript(
+        'A post, and who is behind keeps silent',
+        sound.config,
+        takeTimedMoves(sound.config, 3, sound.timed, 30),
+      ),
       ...Object.keys(sessionReadsEntry.brokenRules).map((rule) =>
-        brokenStory(
+        formatBrokenRuleTranscript(
           sessionReadsEntry,
           rule,
-          counterexampleOf(sessionReadsEntry.example(rule), sessionReadsEntry.example(rule).withoutIdlePackets),
+          requireCounterexample(sessionReadsEntry.example(rule), sessionReadsEntry.example(rule).withoutIdlePackets),
         ),
       ),
     ]);

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { linearizabilityViolation } from '#simulation/protocols/kit/families/register-history.ts';
-import { isAvailable, onlyWhileSplit, splitLinkEntry } from '#simulation/protocols/split-link/entry.ts';
+import { findLinearizabilityViolation } from '#simulation/protocols/kit/families/register-history.ts';
+import { isAvailable, isPartitionedOrUnstarted, splitLinkEntry } from '#simulation/protocols/split-link/entry.ts';
 import { splitLink, type SplitLink } from '#simulation/protocols/split-link/protocol.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
 import { noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
-  SEEDS,
-  brokenStory,
+  SETTLING_SEED_COUNT,
+  formatBrokenRuleTranscript,
   expectGolden,
   runTimed,
   searchForViolation,
-  story,
-  timedMoves,
-  unsettled,
+  formatTitledTranscript,
+  takeTimedMoves,
+  findUnsettledSeeds,
 } from '../../support/protocol-runs.ts';
 
 const sound = splitLinkEntry.example();
@@ -31,11 +31,15 @@ const choice: RunConfig<SplitLink> = {
 /** Whether the write was acknowledged before the read began, and the read is over too. */
 const isWriteThenRead = ({ history }: World<SplitLink>): boolean =>
   history.length === 4 && history.at(0)?.node === 2 && history.at(1)?.kind === 'returned' && history.at(2)?.node === 3;
-const isLinearizable = (world: World<SplitLink>) => linearizabilityViolation(world) === null;
+const isLinearizable = (world: World<SplitLink>) => findLinearizabilityViolation(world) === null;
 const whileSplit = (goal: (world: World<SplitLink>) => boolean) =>
-  search(systemOf(choice, onlyWhileSplit), (world) => onlyWhileSplit(world) && isWriteThenRead(world) && goal(world), {
-    limit: 100_000,
-  });
+  search(
+    systemOf(choice, isPartitionedOrUnstarted),
+    (world) => isPartitionedOrUnstarted(world) && isWriteThenRead(world) && goal(world),
+    {
+      limit: 100_000,
+    },
+  );
 
 describe('a split link', () => {
   it(`keeps replicas that refuse linearizable in all ${proof.states} states of two writes, two reads and a loss`, () => {
@@ -59,8 +63,8 @@ describe('a split link', () => {
   });
 
   it('leaves no client waiting after 300 units of time, and replicas that answered on their own agree again by then', () => {
-    expect(unsettled(sound, 300)).toEqual([]);
-    for (let seed = 0; seed < SEEDS; seed++) {
+    expect(findUnsettledSeeds(sound, 300)).toEqual([]);
+    for (let seed = 0; seed < SETTLING_SEED_COUNT; seed++) {
       const world = runTimed({ ...available, invariants: [] }, seed, 300);
       expect(world).toSatisfy(isAvailable);
       expect(world?.nodes[0]?.durable).toEqual(world?.nodes[1]?.durable);
@@ -81,8 +85,12 @@ describe('a split link', () => {
 
   it('matches the recorded transcript', () => {
     expectGolden(splitLinkEntry, [
-      story('The link is cut, and B refuses', sound.config, timedMoves(sound.config, 1, sound.timed, 24)),
-      brokenStory(splitLinkEntry, 'answersAlone'),
+      formatTitledTranscript(
+        'The link is cut, and B refuses',
+        sound.config,
+        takeTimedMoves(sound.config, 1, sound.timed, 24),
+      ),
+      formatBrokenRuleTranscript(splitLinkEntry, 'answersAlone'),
     ]);
   });
 });

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import {
-  blockedParticipants,
+  findBlockedParticipants,
   twoPhaseCommitEntry,
   twoPhaseCommitConfig,
 } from '#simulation/protocols/two-phase-commit/entry.ts';
-import { coordinator } from '#simulation/protocols/two-phase-commit/protocol.ts';
+import { coordinatorNode } from '#simulation/protocols/two-phase-commit/protocol.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
-  brokenStory,
+  formatBrokenRuleTranscript,
   expectGolden,
   runTimed,
   searchForViolation,
-  story,
-  timedMoves,
+  formatTitledTranscript,
+  takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
 const sound = twoPhaseCommitEntry.example();
@@ -24,7 +24,7 @@ const bounded = (unwilling: number[]) =>
 const proofs = [bounded([]), bounded([2])];
 const stuck = search(
   systemOf(twoPhaseCommitConfig(2, {}, { crashes: 1 })),
-  (world) => blockedParticipants(world).length === 2,
+  (world) => findBlockedParticipants(world).length === 2,
   {
     limit: 10_000,
   },
@@ -36,12 +36,15 @@ describe('two-phase commit', () => {
   });
 
   it('stays blocked as long as the coordinator is down, and finishes when it is back', () => {
-    const crash = { at: 16, move: { kind: 'crash', node: coordinator } } as const;
+    const crash = { at: 16, move: { kind: 'crash', node: coordinatorNode } } as const;
     const calm = { link: { latency: [5, 15], loss: 0, duplication: 0 }, faults: [crash] } as const;
     const waiting = runTimed({ ...sound, timed: calm }, 1, 10_000);
-    expect(waiting && blockedParticipants(waiting)).toEqual([1, 2]);
+    expect(waiting && findBlockedParticipants(waiting)).toEqual([1, 2]);
     const repaired = runTimed(
-      { ...sound, timed: { ...calm, faults: [crash, { at: 10_000, move: { kind: 'restart', node: coordinator } }] } },
+      {
+        ...sound,
+        timed: { ...calm, faults: [crash, { at: 10_000, move: { kind: 'restart', node: coordinatorNode } }] },
+      },
       1,
       10_300,
     );
@@ -64,18 +67,18 @@ describe('two-phase commit', () => {
     const calm = { link: { latency: [5, 15], loss: 0, duplication: 0 } } as const;
     const unwilling = twoPhaseCommitConfig(2, { unwilling: [2] }, {});
     expectGolden(twoPhaseCommitEntry, [
-      story('All vote yes', sound.config, timedMoves(sound.config, 1, calm, 20)),
-      story('One votes no', unwilling, timedMoves(unwilling, 1, calm, 20)),
+      formatTitledTranscript('All vote yes', sound.config, takeTimedMoves(sound.config, 1, calm, 20)),
+      formatTitledTranscript('One votes no', unwilling, takeTimedMoves(unwilling, 1, calm, 20)),
       ...(stuck.kind === 'found'
         ? [
-            story(
+            formatTitledTranscript(
               'Blocked: nobody who is up knows the outcome',
               sound.config,
               stuck.path.map((move) => ({ move })),
             ),
           ]
         : []),
-      brokenStory(twoPhaseCommitEntry, 'participantAbortsAlone'),
+      formatBrokenRuleTranscript(twoPhaseCommitEntry, 'participantAbortsAlone'),
     ]);
   });
 });

@@ -1,7 +1,12 @@
 import { describe, it } from 'vitest';
 import { twoVersionsEntry } from '#simulation/protocols/two-versions/entry.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
-import { brokenStory, expectGolden, story, timedMoves } from '../../support/protocol-runs.ts';
+import {
+  formatBrokenRuleTranscript,
+  expectGolden,
+  formatTitledTranscript,
+  takeTimedMoves,
+} from '../../support/protocol-runs.ts';
 
 const sound = twoVersionsEntry.example();
 
@@ -23,8 +28,8 @@ describe('two versions that share an order', () => {
 
   it('match the recorded transcript', () => {
     expectGolden(twoVersionsEntry, [
-      story('Both change the order', sound.config, timedMoves(sound.config, 2, sound.timed, 20)),
-      ...Object.keys(twoVersionsEntry.brokenRules).map((rule) => brokenStory(twoVersionsEntry, rule)),
+      formatTitledTranscript('Both change the order', sound.config, takeTimedMoves(sound.config, 2, sound.timed, 20)),
+      ...Object.keys(twoVersionsEntry.brokenRules).map((rule) => formatBrokenRuleTranscript(twoVersionsEntry, rule)),
     ]);
   });
 });

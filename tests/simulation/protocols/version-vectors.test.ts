@@ -1,12 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { siblingsAt, versionVectorsEntry } from '#simulation/protocols/version-vectors/entry.ts';
+import { listSiblingValues, versionVectorsEntry } from '#simulation/protocols/version-vectors/entry.ts';
 import { versionVectors, type VersionVectors } from '#simulation/protocols/version-vectors/protocol.ts';
-import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
 import { noFaults, type NodeState, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
-import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
+import {
+  formatBrokenRuleTranscript,
+  expectGolden,
+  searchForViolation,
+  formatTitledTranscript,
+  takeTimedMoves,
+} from '../../support/protocol-runs.ts';
 
 const sound = versionVectorsEntry.example();
 const proof = searchForViolation(sound);
@@ -35,10 +41,14 @@ describe('version vectors', () => {
   });
 
   it('keep concurrent writes as siblings, until a client that has read both replaces them with one value', () => {
-    const siblings = reach((world) => siblingsAt(world, 0).join() === 'x,y' && siblingsAt(world, 1).join() === 'x,y');
+    const siblings = reach(
+      (world) => listSiblingValues(world, 0).join() === 'x,y' && listSiblingValues(world, 1).join() === 'x,y',
+    );
     const resolved = reach(
       (world) =>
-        siblingsAt(world, 0).join() === 'xy' && siblingsAt(world, 1).join() === 'xy' && world.requestsMade[1] === 1,
+        listSiblingValues(world, 0).join() === 'xy' &&
+        listSiblingValues(world, 1).join() === 'xy' &&
+        world.requestsMade[1] === 1,
     );
     expect([siblings.kind, resolved.kind]).toEqual(['found', 'found']);
   });
@@ -49,7 +59,7 @@ describe('version vectors', () => {
     expect(search(systemOf(sound.config), (world) => count(world) > 0, { limit: 100_000 }).kind).toBe('impossible');
     const written = search(systemOf(puzzle), ({ requestsMade }) => requestsMade[0] === 3, { limit: 100_000 });
     if (written.kind !== 'found') throw new Error(written.kind);
-    const world = written.path.reduce((before, move) => apply(puzzle, before, move), initialWorld(puzzle));
+    const world = written.path.reduce((before, move) => applyMove(puzzle, before, move), initialWorld(puzzle));
     const [node, ...others] = world.nodes as [NodeState<VersionVectors>, ...NodeState<VersionVectors>[]];
     const siblings = [...node.durable.siblings, { value: 'x', id: 0, count: 1 }];
     const wrong = { ...world, nodes: [{ ...node, durable: { ...node.durable, siblings } }, ...others] };
@@ -69,12 +79,12 @@ describe('version vectors', () => {
 
   it('match the recorded transcript', () => {
     expectGolden(versionVectorsEntry, [
-      story(
+      formatTitledTranscript(
         'Siblings, and who has read them writes over them',
         sound.config,
-        timedMoves(sound.config, 2, sound.timed, 24),
+        takeTimedMoves(sound.config, 2, sound.timed, 24),
       ),
-      ...broken.map((rule) => brokenStory(versionVectorsEntry, rule)),
+      ...broken.map((rule) => formatBrokenRuleTranscript(versionVectorsEntry, rule)),
     ]);
   });
 });

@@ -1,9 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { clientsWithLock, zooKeeperEntry } from '#simulation/protocols/zookeeper/entry.ts';
+import { findClientsWithLock, zooKeeperEntry } from '#simulation/protocols/zookeeper/entry.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
-import { brokenStory, expectGolden, story, timedMoves } from '../../support/protocol-runs.ts';
+import {
+  formatBrokenRuleTranscript,
+  expectGolden,
+  formatTitledTranscript,
+  takeTimedMoves,
+} from '../../support/protocol-runs.ts';
 
 const sound = zooKeeperEntry.example();
 const broken = Object.keys(zooKeeperEntry.brokenRules);
@@ -11,7 +16,7 @@ const broken = Object.keys(zooKeeperEntry.brokenRules);
 describe('the lock recipe of ZooKeeper', () => {
   it('can make two clients believe that they hold the lock if a session expires while its client holds it', () => {
     expect(
-      search(systemOf(sound.config, sound.within), (world) => clientsWithLock(world).length > 1, { limit: 50_000 })
+      search(systemOf(sound.config, sound.within), (world) => findClientsWithLock(world).length > 1, { limit: 50_000 })
         .kind,
     ).toBe('found');
   });
@@ -63,12 +68,12 @@ describe('the lock recipe of ZooKeeper', () => {
       faults,
     } as const;
     expectGolden(zooKeeperEntry, [
-      story(
+      formatTitledTranscript(
         'The holder is paused past its session; the next one holds the lock, and both believe it',
         config,
-        timedMoves(config, 4, timed, 51),
+        takeTimedMoves(config, 4, timed, 51),
       ),
-      ...broken.map((rule) => brokenStory(zooKeeperEntry, rule)),
+      ...broken.map((rule) => formatBrokenRuleTranscript(zooKeeperEntry, rule)),
     ]);
   });
 });

@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
 import {
-  conditionErrors,
-  liveErrors,
-  liveText,
-  testOf,
+  findConditionErrors,
+  findUnknownObservations,
+  interpolateObservations,
+  compileCondition,
   type ConditionScope,
 } from '#simulation/puzzles/game-condition.ts';
 
@@ -36,7 +36,7 @@ const conditions = fc.letrec<{ condition: Condition }>((tie) => ({
   ),
 })).condition;
 
-const holds = (condition: Condition, tide: Tide): boolean => testOf(condition, scope)(tide);
+const holds = (condition: Condition, tide: Tide): boolean => compileCondition(condition, scope)(tide);
 
 describe('conditions follow the laws of logic:', () => {
   test('a double negation changes nothing', () =>
@@ -73,7 +73,7 @@ describe('conditions follow the laws of logic:', () => {
   test('a condition that uses only existing names has no errors', () =>
     fc.assert(
       fc.property(conditions, (one) => {
-        expect(conditionErrors(one, scope, calm)).toEqual([]);
+        expect(findConditionErrors(one, scope, calm)).toEqual([]);
       }),
     ));
 });
@@ -85,24 +85,28 @@ test('a condition can ask for a broken invariant', () => {
 
 test('unknown names are reported, however deeply they are nested, together with the names that exist', () => {
   const deep: Condition = { all: [{ not: { any: [{ atLeast: 1, of: 'depth' }, { breaks: 'Dry hands' }] } }] };
-  expect(conditionErrors(deep, scope, calm)).toEqual([
+  expect(findConditionErrors(deep, scope, calm)).toEqual([
     '“depth” is not observed; what is: height, isHigh, wind',
     'there is no invariant “Dry hands”; there are Dry feet',
   ]);
 });
 
 test('a value of the wrong type is reported', () => {
-  expect(conditionErrors({ is: 'high', of: 'isHigh' }, scope, calm)).toEqual(['“isHigh” is a boolean, not a string']);
-  expect(conditionErrors({ atLeast: 1, of: 'wind' }, scope, calm)).toEqual(['“wind” is a string, not a number']);
+  expect(findConditionErrors({ is: 'high', of: 'isHigh' }, scope, calm)).toEqual([
+    '“isHigh” is a boolean, not a string',
+  ]);
+  expect(findConditionErrors({ atLeast: 1, of: 'wind' }, scope, calm)).toEqual(['“wind” is a string, not a number']);
 });
 
 test('the live sentence of a round contains observed values, and words that agree with them', () => {
   const live = 'The {wind} wind has raised it {height} {height: foot|feet}; it {isHigh: is|is not} high.';
-  expect(liveText(live, scope, calm)).toBe('The north wind has raised it 0 feet; it is not high.');
-  expect(liveText(live, scope, { height: 1, isHigh: true, wind: 'south' })).toBe(
+  expect(interpolateObservations(live, scope, calm)).toBe('The north wind has raised it 0 feet; it is not high.');
+  expect(interpolateObservations(live, scope, { height: 1, isHigh: true, wind: 'south' })).toBe(
     'The south wind has raised it 1 foot; it is high.',
   );
-  expect(liveText('{isHigh}', scope, calm)).toBe('no');
-  expect(liveErrors(live, scope)).toEqual([]);
-  expect(liveErrors('It is {depth}.', scope)).toEqual(['“depth” is not observed; what is: height, isHigh, wind']);
+  expect(interpolateObservations('{isHigh}', scope, calm)).toBe('no');
+  expect(findUnknownObservations(live, scope)).toEqual([]);
+  expect(findUnknownObservations('It is {depth}.', scope)).toEqual([
+    '“depth” is not observed; what is: height, isHigh, wind',
+  ]);
 });

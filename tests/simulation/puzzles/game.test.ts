@@ -1,21 +1,21 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { gameFor, catalogEntries } from '#authoring/loaded-protocols.ts';
+import { createGameSync, loadedProtocols } from '#authoring/loaded-protocols.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { games } from '#simulation/puzzles/games/game-catalog.ts';
+import { gameCatalog } from '#simulation/puzzles/games/game-catalog.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
-import { gameOfShop, playSaid, walk } from './shop-game.ts';
+import { createShopGame, playSentences, playChoices } from './shop-game.ts';
 
 const errorOf = (system: Partial<PuzzleSystem>) => {
-  const game = gameFor({ protocol: 'request-response', ...system });
+  const game = createGameSync({ protocol: 'request-response', ...system });
   return game.ok ? undefined : game.error;
 };
 
 describe('a game', () => {
   test('offers only the moves that the puzzle allows, and says so in its bounds', () => {
-    const game = gameOfShop({ moves: ['request', 'fire: retry timer'] });
-    const { states } = playSaid(game, ['Customer pays 20']);
+    const game = createShopGame({ moves: ['request', 'fire: retry timer'] });
+    const { states } = playSentences(game, ['Customer pays 20']);
     expect(game.system.moves(states[1]).map((step) => game.say(states[1], step))).toEqual([
       'Customer’s request times out',
     ]);
@@ -24,8 +24,8 @@ describe('a game', () => {
   });
 
   test('gives each move names for its kind, its message or timer, and its nodes', () => {
-    const game = gameOfShop();
-    const { states } = playSaid(game, ['Customer pays 20']);
+    const game = createShopGame();
+    const { states } = playSentences(game, ['Customer pays 20']);
     expect(game.system.moves(states[1]).flatMap(game.namesOf)).toEqual(
       expect.arrayContaining(['deliver', 'deliver: Pay', 'deliver to Shop', 'drop from Customer', 'fire at Customer']),
     );
@@ -54,23 +54,23 @@ describe('a game', () => {
 });
 
 const systems: readonly PuzzleSystem[] = [
-  ...[...catalogEntries].flatMap(([protocol, { brokenRules }]) => [
+  ...[...loadedProtocols].flatMap(([protocol, { brokenRules }]) => [
     { protocol },
     ...Object.keys(brokenRules).map((broken) => ({ protocol, broken })),
   ]),
-  ...Object.keys(games).map((protocol) => ({ protocol })),
+  ...Object.keys(gameCatalog).map((protocol) => ({ protocol })),
 ];
 
 test.each(systems.map((system) => [system.protocol, system.broken ?? 'all its rules', system] as const))(
   'in %s with %s, equal states give equal observations, and every move has a name',
   (_, _rule, system) => {
-    const game = gameFor(system);
+    const game = createGameSync(system);
     if (!game.ok) throw new Error(game.error.reason);
     const { system: played, observations, namesOf } = game.value;
     const seenByKey = new Map<string, string>();
     fc.assert(
       fc.property(fc.array(fc.nat(50), { maxLength: 25 }), (choices) => {
-        const { states, moves } = walk(game.value, choices);
+        const { states, moves } = playChoices(game.value, choices);
         for (const state of states) {
           const seen = canonicalJson(Object.entries(observations).map(([name, observe]) => [name, observe(state)]));
           const key = played.key(state);

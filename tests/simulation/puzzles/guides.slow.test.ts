@@ -2,23 +2,28 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { proveGuide } from '#authoring/prove/prove-guide.ts';
-import { withSharedGuide } from '#authoring/shared-guide.ts';
+import { mergeSharedGuide } from '#authoring/shared-guide.ts';
 import type { ProvenRound } from '#content/compiled.ts';
-import { applyAction, beginAttempt, lossIn, type CurrentAttempt } from '#simulation/puzzles/attempt.ts';
+import {
+  applyAttemptAction,
+  startRoundAttempt,
+  findLosingTap,
+  type RoundAttempt,
+} from '#simulation/puzzles/attempt.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
-import { hintAlong } from '#simulation/puzzles/guide/hint.ts';
-import { choicesIn, offerAt } from '#simulation/puzzles/guide/guided-offer.ts';
-import { endOf } from '#simulation/puzzles/guide/taps.ts';
-import { startOf } from '#simulation/puzzles/round-paths.ts';
+import { chooseHintTap } from '#simulation/puzzles/guide/hint.ts';
+import { listTapChoices, buildGuidedOffer } from '#simulation/puzzles/guide/guided-offer.ts';
+import { tapEndIndex } from '#simulation/puzzles/guide/taps.ts';
+import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
-import { sampleOrWhole, sampleUntilRelease } from '#tests/support/sweep.ts';
-import { gameOf, isSearchedQuickly, puzzles } from './course-rounds.ts';
+import { chooseSweepSize, sampleUntilRelease } from '#tests/support/sweep.ts';
+import { buildRoundGame, isQuickToSearch, coursePuzzles } from './course-rounds.ts';
 
-const allPlays = puzzles.flatMap((puzzle) =>
+const allPlays = coursePuzzles.flatMap((puzzle) =>
   puzzle.rounds.map((written) => {
-    const round = withSharedGuide(written, puzzle) as ProvenRound;
-    const game = gameOf(written);
-    return [`${puzzle.id} / ${round.id}`, { round, game, start: startOf(game, round) }] as const;
+    const round = mergeSharedGuide(written, puzzle) as ProvenRound;
+    const game = buildRoundGame(written);
+    return [`${puzzle.id} / ${round.id}`, { round, game, start: resolveOpeningPath(game, round) }] as const;
   }),
 );
 const onTimeline = allPlays.filter(([, { game }]) => game.picture.kind === 'worlds');
@@ -30,7 +35,7 @@ test('every round on a timeline has a guide, except one that is too large to che
   ]);
 });
 
-test.each(sampleUntilRelease(plays, 10, ([, { round }]) => isSearchedQuickly(round)))(
+test.each(sampleUntilRelease(plays, 10, ([, { round }]) => isQuickToSearch(round)))(
   'the solver confirms the stored check of the guide of %s',
   (_, play) => expect(proveGuide(play, 2_000_000).proof).toEqual(play.round.guideProof),
   // The duel of two proposers takes minutes.
@@ -44,12 +49,12 @@ test('the guides explain at least nine in ten losing moves along the shortest so
   expect(shares.filter(([explained, all]) => explained < 0.9 * all)).toEqual([]);
 });
 
-function afterTaps(play: RoundInPlay, wanted: readonly number[]): CurrentAttempt {
+function afterTaps(play: RoundInPlay, wanted: readonly number[]): RoundAttempt {
   return wanted.reduce((attempt, pick) => {
-    const choices = choicesIn(offerAt(play, play.round.guide, lastState(attempt.play.replay)));
+    const choices = listTapChoices(buildGuidedOffer(play, play.round.guide, lastState(attempt.play.replay)));
     const choice = choices[pick % choices.length];
-    return choice ? applyAction(play, attempt, choice) : attempt;
-  }, beginAttempt(play));
+    return choice ? applyAttemptAction(play, attempt, choice) : attempt;
+  }, startRoundAttempt(play));
 }
 
 describe.each(plays)('%s', (_, play) => {
@@ -60,23 +65,23 @@ describe.each(plays)('%s', (_, play) => {
       fc.property(fc.array(fc.nat(20), { minLength: 3, maxLength: 10 }), (wanted) => {
         const attempt = afterTaps(play, wanted);
         const path = attempt.play.replay.indexes;
-        const reloaded = beginAttempt(play, { path, hints: 0, wrongClaims: 0 });
-        expect(endOf(reloaded.taps.at(-1))).toBe(path.length);
-        expect(lossIn(reloaded)?.mistake?.written).toBe(lossIn(attempt)?.mistake?.written);
+        const reloaded = startRoundAttempt(play, { path, hints: 0, wrongClaims: 0 });
+        expect(tapEndIndex(reloaded.taps.at(-1))).toBe(path.length);
+        expect(findLosingTap(reloaded)?.mistake?.written).toBe(findLosingTap(attempt)?.mistake?.written);
         expect(attempt.taps.map(({ says, mistake }) => `${says} ${mistake?.why}`).join()).not.toMatch(/[{}]/);
       }),
-      { numRuns: sampleOrWhole(8, 300), seed: 1 },
+      { numRuns: chooseSweepSize(8, 300), seed: 1 },
     );
   });
 
   test.runIf(truth.kind === 'possible')('is solved by its hints, each of which points at a button on the board', () => {
     const path = guideProof!.path!;
-    let attempt = beginAttempt(play);
+    let attempt = startRoundAttempt(play);
     while (!attempt.isSolved) {
       const { replay } = attempt.play;
-      const hint = hintAlong(play, replay, path.slice(replay.indexes.length));
+      const hint = chooseHintTap(play, replay, path.slice(replay.indexes.length));
       expect(hint.kind).not.toBe('singleMoves');
-      attempt = applyAction(play, attempt, hint);
+      attempt = applyAttemptAction(play, attempt, hint);
       expect(attempt.play.replay.indexes).toEqual(path.slice(0, attempt.play.replay.indexes.length));
     }
   });

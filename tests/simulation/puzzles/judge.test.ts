@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
 import type { Round } from '#content/puzzles/puzzle.ts';
-import { goalParts, isClean, isClaimRight } from '#simulation/puzzles/judge.ts';
-import { gameOfShop, playSaid } from './shop-game.ts';
+import { evaluateGoalParts, isCleanSolve, isRoundImpossible } from '#simulation/puzzles/judge.ts';
+import { createShopGame, playSentences } from './shop-game.ts';
 
 const round: Pick<Round, 'parts'> = {
   parts: [
@@ -14,17 +14,17 @@ const asked = ['Customer pays 20'];
 const delivered = [...asked, 'Customer’s request to pay 20 (try 1) reaches Shop'];
 
 test('each part of the goal shows its value and whether it is reached', () => {
-  const game = gameOfShop();
-  expect(goalParts(game, round, playSaid(game, asked))).toEqual([
+  const game = createShopGame();
+  expect(evaluateGoalParts(game, round, playSentences(game, asked))).toEqual([
     { text: 'charged 0 times', isReached: false },
     { text: 'it knows nothing', isReached: false },
   ]);
-  expect(goalParts(game, round, playSaid(game, delivered))).toMatchObject([
+  expect(evaluateGoalParts(game, round, playSentences(game, delivered))).toMatchObject([
     { text: 'charged 1 time', isReached: true },
     { isReached: false },
   ]);
-  const silent = playSaid(game, [...delivered, 'Customer’s request times out', 'Customer’s request times out']);
-  expect(goalParts(game, round, silent)).toMatchObject([
+  const silent = playSentences(game, [...delivered, 'Customer’s request times out', 'Customer’s request times out']);
+  expect(evaluateGoalParts(game, round, silent)).toMatchObject([
     { isReached: true },
     { text: 'it knows cannot know', isReached: true },
   ]);
@@ -32,12 +32,12 @@ test('each part of the goal shows its value and whether it is reached', () => {
 
 test('the claim that a round is impossible is right if that was proven', () => {
   const proven = (kind: string) => ({ truth: { kind } }) as unknown as ProvenRound;
-  expect(isClaimRight(proven('impossible'))).toBe(true);
-  expect(isClaimRight(proven('possible'))).toBe(false);
+  expect(isRoundImpossible(proven('impossible'))).toBe(true);
+  expect(isRoundImpossible(proven('possible'))).toBe(false);
 });
 
 test('a solve is clean if the player used no hints and made no wrong claim', () => {
-  expect(isClean({ hints: 0, wrongClaims: 0 })).toBe(true);
-  expect(isClean({ hints: 1, wrongClaims: 0 })).toBe(false);
-  expect(isClean({ hints: 0, wrongClaims: 1 })).toBe(false);
+  expect(isCleanSolve({ hints: 0, wrongClaims: 0 })).toBe(true);
+  expect(isCleanSolve({ hints: 1, wrongClaims: 0 })).toBe(false);
+  expect(isCleanSolve({ hints: 0, wrongClaims: 1 })).toBe(false);
 });

@@ -3,16 +3,16 @@
  * this shows that the system does its job within the same limits, and that a weaker one can be solved within them.
  */
 import { describe, expect, test } from 'vitest';
-import { catalogEntries } from '#authoring/loaded-protocols.ts';
+import { loadedProtocols } from '#authoring/loaded-protocols.ts';
 import type { Condition, PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { testOf } from '#simulation/puzzles/game-condition.ts';
-import { gameOf as gameOfEntry } from '#simulation/puzzles/load-game.ts';
+import { compileCondition } from '#simulation/puzzles/game-condition.ts';
+import { createGame as gameOfEntry } from '#simulation/puzzles/load-game.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
-import { gameOf, isSearchedQuickly, rounds } from './course-rounds.ts';
+import { buildRoundGame, isQuickToSearch, courseRounds } from './course-rounds.ts';
 
 interface Control {
   /** What the system is there for, or the nearest thing to the goal that it can do. */
@@ -29,7 +29,7 @@ const writeAndRead = all(atLeast(1, 'writesAcknowledged'), atLeast(1, 'readsAnsw
 
 /** A shop that answers a payment without charging for it. The catalog has no such broken rule. */
 function shopThatOnlyAnswers(): CatalogEntry {
-  const entry = catalogEntries.get('request-response') as CatalogEntry;
+  const entry = loadedProtocols.get('request-response') as CatalogEntry;
   const example: CatalogEntry['example'] = (...variation) => {
     const real = entry.example(...variation);
     const { protocol } = real.config;
@@ -133,24 +133,27 @@ const controls: Readonly<Record<string, Control>> = {
 
 function expectReached(game: Game, goal: Condition): void {
   const { searched, representative } = game;
-  const result = search(searched, testOf(goal, game), { limit: 100_000, ...(representative && { representative }) });
+  const result = search(searched, compileCondition(goal, game), {
+    limit: 100_000,
+    ...(representative && { representative }),
+  });
   expect(result.kind).toBe('found');
 }
 
 const limitsOf = ({ picture }: Game) => (picture.kind === 'worlds' ? [picture.config.size, picture.config.budget] : []);
 
-const impossible = rounds.filter(([, , { truth }]) => truth?.kind === 'impossible');
+const impossible = courseRounds.filter(([, , { truth }]) => truth?.kind === 'impossible');
 
 test('every round that cannot be solved has its control', () => {
   expect(impossible.map(([puzzle, id]) => `${puzzle}/${id}`).toSorted()).toEqual(Object.keys(controls).toSorted());
 });
 
-describe.each(sampleUntilRelease(impossible, 6, ([, , round]) => isSearchedQuickly(round)))(
+describe.each(sampleUntilRelease(impossible, 6, ([, , round]) => isQuickToSearch(round)))(
   '%s / %s',
   (puzzle, id, round) => {
     const { good, weaker } = controls[`${puzzle}/${id}`] as Control;
 
-    test('the good outcome is reachable within the same limits', () => expectReached(gameOf(round), good));
+    test('the good outcome is reachable within the same limits', () => expectReached(buildRoundGame(round), good));
 
     test('a weaker version can be solved within them', () => {
       const { goal = round.goal, entry, options, ...change } = weaker;
@@ -158,8 +161,8 @@ describe.each(sampleUntilRelease(impossible, 6, ([, , round]) => isSearchedQuick
       const { withoutIdle: _withoutIdle, ...plain } = round.system;
       const system = { ...plain, ...change, options: { ...plain.options, ...options } };
       const changed = entry && gameOfEntry(entry, system);
-      const game = changed?.ok ? changed.value : gameOf({ system });
-      expect(limitsOf(game)).toEqual(limitsOf(gameOf(round)));
+      const game = changed?.ok ? changed.value : buildRoundGame({ system });
+      expect(limitsOf(game)).toEqual(limitsOf(buildRoundGame(round)));
       expectReached(game, goal);
     });
   },

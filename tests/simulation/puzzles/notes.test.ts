@@ -2,10 +2,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { puzzle, type Round } from '#content/puzzles/puzzle.ts';
-import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
+import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
-import { loadedGame } from '#tests/support/loaded-game.ts';
+import { loadGameOrThrow } from '#tests/support/loaded-game.ts';
 
 const folder = new URL('../../../content/distributed-systems/puzzles/', import.meta.url);
 const puzzles = readdirSync(folder).map((file) =>
@@ -18,8 +18,8 @@ const rounds = new Map<string, Round>(
 /** The boards along the shortest way of a round, or along its good try. */
 async function boardsOf(id: string): Promise<readonly BoardState[]> {
   const round = rounds.get(id)!;
-  const game = await loadedGame(round.system);
-  const path = round.truth?.kind === 'possible' ? round.truth.path : nearMissOf(game, round);
+  const game = await loadGameOrThrow(round.system);
+  const path = round.truth?.kind === 'possible' ? round.truth.path : resolveNearMissPath(game, round);
   return replayAll(game.system, path).replay.states.map(game.board);
 }
 
@@ -86,7 +86,7 @@ test('every repair of Paxos that breaks ends with both chosen values, even if no
   for (const { key, path } of attacks) {
     const on = kit!.switches.filter(({ id }) => key.includes(id));
     const options = Object.assign({}, system.options, ...on.map((each) => each.system.options));
-    const game = await loadedGame(Object.assign({}, system, ...on.map((each) => each.system), { options }));
+    const game = await loadGameOrThrow(Object.assign({}, system, ...on.map((each) => each.system), { options }));
     const { notes = [] } = game.board(replayAll(game.system, path).replay.states.at(-1));
     expect(notes.toSorted(), key).toEqual([
       expect.stringMatching(/^x chosen by \w.* and \w( in ballot \d)?$/),

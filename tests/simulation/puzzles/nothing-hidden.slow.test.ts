@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { boardMoves } from '#simulation/puzzles/board-moves.ts';
-import { distinctLabel } from '#view/figures/board/chips.ts';
-import { tagsOf } from '#view/figures/board/node-tags.ts';
+import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
+import { getDistinctMessageLabel } from '#view/figures/board/chips.ts';
+import { buildNodeTags } from '#view/figures/board/node-tags.ts';
 import type { Round } from '#content/puzzles/puzzle.ts';
-import { liveText, testOf } from '#simulation/puzzles/game-condition.ts';
+import { interpolateObservations, compileCondition } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
-import { gameOf, puzzles, rounds } from './course-rounds.ts';
-import { budgetIn, faultsOf, timersLeft } from '#view/figures/timeline/budgets.ts';
-import { FAULTS } from '#view/figures/timeline/faults.ts';
+import { buildRoundGame, coursePuzzles, courseRounds } from './course-rounds.ts';
+import { getWorldBudget, listBudgetedFaults, describeTimersLeft } from '#view/figures/timeline/budgets.ts';
+import { FAULT_BUTTONS } from '#view/figures/timeline/faults.ts';
 
 /** So many positions of each round are compared, in the order of their distance from its first one. */
 const POSITIONS = 400;
@@ -18,15 +18,19 @@ const unnumbered = (label: string) => label.replace(/request \d/, 'request');
 
 /** What a sighted player sees of a position, and where each move that is offered there leads. */
 function positionOf(game: Game, { goal, parts }: Round, hides: readonly string[], state: unknown) {
-  const isGoal = testOf(goal, game);
+  const isGoal = compileCondition(goal, game);
   const board = game.board(state);
   const messageLook = (key: string) => {
     const message = board.messages.find((each) => each.key === key)!;
-    return `${message.from} ${message.to} ${message.isIdle ? `idle ${message.brief}` : unnumbered(distinctLabel([message], board.messages))}`;
+    return `${message.from} ${message.to} ${message.isIdle ? `idle ${message.brief}` : unnumbered(getDistinctMessageLabel([message], board.messages))}`;
   };
-  const nodes = board.nodes.map((node) => [node.status, node.summary.isInCharge, tagsOf(node, undefined, hides, [])]);
+  const nodes = board.nodes.map((node) => [
+    node.status,
+    node.summary.isInCharge,
+    buildNodeTags(node, undefined, hides, []),
+  ]);
   const steps = game.system.moves(state);
-  const moves = (isGoal(state) ? [] : boardMoves(game, state, isGoal)).map(
+  const moves = (isGoal(state) ? [] : listBoardMoves(game, state, isGoal)).map(
     ({ index, sentence, handles: [handle] }) => ({
       sentence,
       step: steps[index],
@@ -40,9 +44,9 @@ function positionOf(game: Game, { goal, parts }: Round, hides: readonly string[]
     board.cuts,
     board.messages.map(({ key }) => messageLook(key)).toSorted(),
     moves.flatMap((move) => (move.isButton ? [move.look] : [])).toSorted(),
-    timersLeft(game, state),
-    faultsOf(game).map((fault) => budgetIn(state)[FAULTS[fault].budget]),
-    parts.map(({ text, when }) => [liveText(text, game, state), testOf(when, game)(state)]),
+    describeTimersLeft(game, state),
+    listBudgetedFaults(game).map((fault) => getWorldBudget(state)[FAULT_BUTTONS[fault].budget]),
+    parts.map(({ text, when }) => [interpolateObservations(text, game, state), compileCondition(when, game)(state)]),
     isGoal(state),
   ]);
   return { state, look, moves };
@@ -50,7 +54,7 @@ function positionOf(game: Game, { goal, parts }: Round, hides: readonly string[]
 
 /** The ways to two positions that look the same and behave differently, if there are any. */
 function lookalikes(round: Round, hides: readonly string[]) {
-  const game = gameOf(round);
+  const game = buildRoundGame(round);
   const first = game.system.init();
   const queue = [{ ...positionOf(game, round, hides, first), way: [] as string[] }];
   const known = new Map(queue.map((position) => [game.system.key(first), position]));
@@ -75,9 +79,9 @@ function lookalikes(round: Round, hides: readonly string[]) {
   return [];
 }
 
-test.each(sampleUntilRelease(rounds, 8))(
+test.each(sampleUntilRelease(courseRounds, 8))(
   '%s / %s: positions that look the same offer the same moves with the same results',
   (id, _round, round) => {
-    expect(lookalikes(round, puzzles.find((puzzle) => puzzle.id === id)?.hides ?? [])).toEqual([]);
+    expect(lookalikes(round, coursePuzzles.find((puzzle) => puzzle.id === id)?.hides ?? [])).toEqual([]);
   },
 );

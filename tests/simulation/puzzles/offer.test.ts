@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
-import { offerAt } from '#simulation/puzzles/guide/guided-offer.ts';
+import { buildGuidedOffer } from '#simulation/puzzles/guide/guided-offer.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
-import { gameOfShop, playSaid } from './shop-game.ts';
+import { createShopGame, playSentences } from './shop-game.ts';
 
 const delivery = 'Customer’s request to pay 20 (try 1) reaches Shop';
 
@@ -11,13 +11,13 @@ test.each([
   [delivery, 1],
   ['Customer’s request times out', 0],
 ])('a hint brings “%s” out from under More, and nothing else', (sentence, messages) => {
-  const play = { game: gameOfShop(), round: fixturePuzzle.rounds[0] as ProvenRound, start: [] };
-  const state = lastState(playSaid(play.game, ['Customer pays 20']));
+  const play = { game: createShopGame(), round: fixturePuzzle.rounds[0] as ProvenRound, start: [] };
+  const state = lastState(playSentences(play.game, ['Customer pays 20']));
   const guide = { actions: [], faults: [], more: [delivery] };
-  const plain = offerAt(play, guide, state);
+  const plain = buildGuidedOffer(play, guide, state);
   expect(plain).toMatchObject({ moves: [], board: { messages: [] } });
 
-  const hinted = offerAt(play, guide, state, plain.allMoves.find((move) => move.sentence === sentence)!.index);
+  const hinted = buildGuidedOffer(play, guide, state, plain.allMoves.find((move) => move.sentence === sentence)!.index);
   expect(hinted.moves).toMatchObject([{ sentence }]);
   expect(hinted.board.messages).toHaveLength(messages);
 });

@@ -1,11 +1,11 @@
 /** A round's opening mustn't show progress that the player hasn't made, or give away whether the round can be solved. */
 import { expect, test } from 'vitest';
 import type { Round } from '#content/puzzles/puzzle.ts';
-import { goalParts } from '#simulation/puzzles/judge.ts';
-import { startOf } from '#simulation/puzzles/round-paths.ts';
+import { evaluateGoalParts } from '#simulation/puzzles/judge.ts';
+import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 import { isPinned } from '#tests/support/pinned-course.ts';
-import { gameOf, puzzles as allPuzzles } from './course-rounds.ts';
+import { buildRoundGame, coursePuzzles as allPuzzles } from './course-rounds.ts';
 
 const puzzles = allPuzzles.filter(({ id }) => isPinned(id));
 const rounds = puzzles.flatMap((puzzle) => puzzle.rounds);
@@ -13,9 +13,11 @@ const isPossible = ({ truth }: Round): boolean => truth?.kind === 'possible';
 
 test('no checklist item starts out ticked', () => {
   const ticked = rounds.flatMap((round) => {
-    const game = gameOf(round);
-    const { replay } = replayAll(game.system, startOf(game, round));
-    return goalParts(game, round, replay).flatMap(({ text, isReached }) => (isReached ? `${round.id}: ${text}` : []));
+    const game = buildRoundGame(round);
+    const { replay } = replayAll(game.system, resolveOpeningPath(game, round));
+    return evaluateGoalParts(game, round, replay).flatMap(({ text, isReached }) =>
+      isReached ? `${round.id}: ${text}` : [],
+    );
   });
   expect(ticked).toEqual([]);
 });

@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { testOf } from '#simulation/puzzles/game-condition.ts';
-import { MOST_STATES } from '#simulation/puzzles/prove.ts';
+import { compileCondition } from '#simulation/puzzles/game-condition.ts';
+import { MAX_PROOF_STATES } from '#simulation/puzzles/prove.ts';
 import { pathToGoalInSlices, type PathToGoal } from '#simulation/puzzles/path-to-goal.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
-import { walk } from './shop-game.ts';
-import { gameOf, rounds } from './course-rounds.ts';
+import { playChoices } from './shop-game.ts';
+import { buildRoundGame, courseRounds } from './course-rounds.ts';
 
-function pathToGoal(game: Game, goal: Condition, made: readonly number[], limit = MOST_STATES): PathToGoal {
+function pathToGoal(game: Game, goal: Condition, made: readonly number[], limit = MAX_PROOF_STATES): PathToGoal {
   const steps = pathToGoalInSlices(game, goal, made, { limit });
   for (;;) {
     const { done, value } = steps.next();
@@ -51,11 +51,11 @@ function distances({ system }: Game, isGoal: (state: unknown) => boolean): Reado
   return away;
 }
 
-const candidates = rounds.filter(([, , { truth }]) => truth?.kind === 'possible' && truth.states <= MOST);
+const candidates = courseRounds.filter(([, , { truth }]) => truth?.kind === 'possible' && truth.states <= MOST);
 const chosen = sampleUntilRelease(candidates, 10);
 const small = chosen.flatMap(([puzzle, id, round]) => {
-  const game = gameOf(round);
-  const away = distances(game, testOf(round.goal, game));
+  const game = buildRoundGame(round);
+  const away = distances(game, compileCondition(round.goal, game));
   return away ? [[puzzle, id, round, game, away] as const] : [];
 });
 
@@ -82,7 +82,7 @@ test.each(small)(
     const choices = fc.array(fc.nat(50), { maxLength: 15 });
     fc.assert(
       fc.property(choices, (wanted) => {
-        const { states, indexes } = walk(game, wanted);
+        const { states, indexes } = playChoices(game, wanted);
         const left = states.map((state) => away.get(game.system.key(state)));
         const answer = pathToGoal(game, goal, indexes);
         if (left.at(-1) === undefined) {
@@ -90,7 +90,7 @@ test.each(small)(
           return;
         }
         expect(answer).toMatchObject({ kind: 'open', path: { length: left.at(-1) } });
-        const end = walk(game, [...indexes, ...(answer.kind === 'open' ? answer.path : [])]).states.at(-1);
+        const end = playChoices(game, [...indexes, ...(answer.kind === 'open' ? answer.path : [])]).states.at(-1);
         expect(away.get(game.system.key(end))).toBe(0);
       }),
       { numRuns: 12 },

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { proveRound } from '#authoring/prove/prove-round.ts';
-import { roundIssues } from '#authoring/prove/puzzle-issues.ts';
-import { gameFor } from '#authoring/loaded-protocols.ts';
+import { checkRoundGame } from '#authoring/prove/puzzle-issues.ts';
+import { createGameSync } from '#authoring/loaded-protocols.ts';
 import type { Condition, PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import type { Round, Trap } from '#content/puzzles/puzzle.ts';
-import { MOST_STATES, moveSentences, reaches } from '#simulation/puzzles/prove.ts';
-import { gameOfShop, shop } from './shop-game.ts';
+import type { Round, PuzzleTrap } from '#content/puzzles/puzzle.ts';
+import { MAX_PROOF_STATES, describeMovePath, pathReachesGoal } from '#simulation/puzzles/prove.ts';
+import { createShopGame, shopSystem } from './shop-game.ts';
 
 const charged: Condition = { atLeast: 1, of: 'charges' };
-const round = (goal: Condition, traps: readonly Trap[] = []): Round => ({
+const round = (goal: Condition, traps: readonly PuzzleTrap[] = []): Round => ({
   id: 'round',
   ask: 'Do it.',
   parts: [],
-  system: shop,
+  system: shopSystem,
   goal,
   prediction: { prompt: 'What?', options: [], answer: 'a' },
   traps: [...traps],
@@ -20,28 +20,28 @@ const round = (goal: Condition, traps: readonly Trap[] = []): Round => ({
   explanation: ['So.'],
   reasons: [{ text: 'The shop answers at once.' }],
 });
-const prove = (goal: Condition, traps: readonly Trap[] = [], limit = 10_000) =>
-  proveRound(gameOfShop(), round(goal, traps), { limit });
+const prove = (goal: Condition, traps: readonly PuzzleTrap[] = [], limit = 10_000) =>
+  proveRound(createShopGame(), round(goal, traps), { limit });
 
 describe('a proof', () => {
   test('of a round that can be solved is a shortest solution, which can be played', () => {
     const { truth } = prove(charged);
     if (truth?.kind !== 'possible') throw new Error('it can be done');
-    expect(moveSentences(gameOfShop(), truth.path)).toEqual([
+    expect(describeMovePath(createShopGame(), truth.path)).toEqual([
       'Customer pays 20',
       'Customer’s request to pay 20 (try 1) reaches Shop',
     ]);
     expect(truth.par).toBe(2);
-    expect(reaches(gameOfShop(), charged, truth.path)).toBe(true);
-    expect(reaches(gameOfShop(), charged, [0])).toBe(false);
-    expect(reaches(gameOfShop(), charged, [99])).toBe(false);
+    expect(pathReachesGoal(createShopGame(), charged, truth.path)).toBe(true);
+    expect(pathReachesGoal(createShopGame(), charged, [0])).toBe(false);
+    expect(pathReachesGoal(createShopGame(), charged, [99])).toBe(false);
   });
 
   test('of an impossible round states its bounds, and is the same every time', () => {
     const never: Condition = { atLeast: 2, of: 'charges' };
     const { truth } = prove(never);
     expect(truth).toMatchObject({ kind: 'impossible', digest: expect.stringMatching(/^[0-9a-f]{16}$/) });
-    expect(truth?.kind === 'impossible' && truth.bounds).toEqual(gameOfShop().bounds);
+    expect(truth?.kind === 'impossible' && truth.bounds).toEqual(createShopGame().bounds);
     expect(prove(never).truth).toEqual(truth);
   });
 
@@ -59,7 +59,7 @@ describe('a trap', () => {
   });
 
   test('is also proven to fail if it avoids certain states and all solutions need one of them', () => {
-    const silent: Trap = { id: 'silent', text: 'Nobody asks.', without: { atLeast: 1, of: 'packets' } };
+    const silent: PuzzleTrap = { id: 'silent', text: 'Nobody asks.', without: { atLeast: 1, of: 'packets' } };
     expect(prove(charged, [silent]).truth).toBeDefined();
   });
 
@@ -79,7 +79,7 @@ test('treating equal nodes as interchangeable makes the search smaller, but does
   };
   const stale: Condition = { atLeast: 1, of: 'staleReads' };
   const [whole, reduced] = [system, { ...system, symmetric: true, withoutIdle: true } as const].map((each) => {
-    const game = gameFor(each);
+    const game = createGameSync(each);
     if (!game.ok) throw new Error(game.error.reason);
     return proveRound(game.value, round(stale), { limit: 50_000 }).proof;
   });
@@ -91,7 +91,9 @@ test('a proof that is too long for a phone counts as a mistake in the puzzle', (
   const { truth } = prove(charged);
   if (!truth) throw new Error('it can be done');
   const reasonsWith = (states: number) =>
-    roundIssues({ file: '', path: '', value: { ...round(charged), truth: { ...truth, states } } });
-  expect(reasonsWith(MOST_STATES)).toEqual([]);
-  expect(reasonsWith(MOST_STATES + 1)).toMatchObject([{ reason: expect.stringContaining('too long for a phone') }]);
+    checkRoundGame({ file: '', path: '', value: { ...round(charged), truth: { ...truth, states } } });
+  expect(reasonsWith(MAX_PROOF_STATES)).toEqual([]);
+  expect(reasonsWith(MAX_PROOF_STATES + 1)).toMatchObject([
+    { reason: expect.stringContaining('too long for a phone') },
+  ]);
 });

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { testOf } from '#simulation/puzzles/game-condition.ts';
-import { restOf } from '#simulation/puzzles/remaining-deliveries.ts';
+import { compileCondition } from '#simulation/puzzles/game-condition.ts';
+import { findRemainingDeliveries } from '#simulation/puzzles/remaining-deliveries.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
-import { gameOf, rounds } from './course-rounds.ts';
+import { buildRoundGame, courseRounds } from './course-rounds.ts';
 
-const offers = rounds.flatMap(([puzzle, id, round]) => {
+const offers = courseRounds.flatMap(([puzzle, id, round]) => {
   if (round.truth?.kind !== 'possible') return [];
   const { path } = round.truth;
-  const game = gameOf(round);
-  const isGoal = testOf(round.goal, game);
+  const game = buildRoundGame(round);
+  const isGoal = compileCondition(round.goal, game);
   return replayAll(game.system, path).replay.states.flatMap((state, position) => {
-    const rest = restOf(game, state, isGoal);
+    const rest = findRemainingDeliveries(game, state, isGoal);
     return rest.length === 0 ? [] : [{ name: `${puzzle}, ${id}`, game, isGoal, path, position, rest }];
   });
 });
@@ -27,9 +27,9 @@ test('the rest consists of deliveries, which are released moves, and on a shorte
 });
 
 test('the rest is not offered while the order of the messages decides the round', () => {
-  const [, , round] = rounds.find(([puzzle]) => puzzle === 'reading-the-past')!;
-  const game = gameOf(round);
+  const [, , round] = courseRounds.find(([puzzle]) => puzzle === 'reading-the-past')!;
+  const game = buildRoundGame(round);
   const written = lastState(replayAll(game.system, [0]).replay);
   expect(game.board(written).messages).toHaveLength(3);
-  expect(restOf(game, written, testOf(round.goal, game))).toEqual([]);
+  expect(findRemainingDeliveries(game, written, compileCondition(round.goal, game))).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { reworded } from '#simulation/puzzles/story-wording.ts';
+import { replacePhrasesDeep } from '#simulation/puzzles/story-wording.ts';
 
 test.each([
   ['the backups of a backup', { backup: 'follower' }, 'the backups of a follower'],
@@ -8,10 +8,10 @@ test.each([
   ['A·1 (1+0)', { '·': ':', ' (1+0)': '' }, 'A:1'],
   ['as it was', {}, 'as it was'],
 ])('“%s” with the words %j reads “%s”', (text, words, shown) => {
-  expect(reworded(text, words)).toBe(shown);
+  expect(replacePhrasesDeep(text, words)).toBe(shown);
 });
 
 test('what identifies a message is never reworded', () => {
   const message = { key: 'answer', kind: 'answer', brief: 'answer', age: 1 };
-  expect(reworded([message], { answer: 'reply' })).toEqual([{ ...message, brief: 'reply' }]);
+  expect(replacePhrasesDeep([message], { answer: 'reply' })).toEqual([{ ...message, brief: 'reply' }]);
 });

@@ -1,28 +1,28 @@
 /** What the screen of a round says must agree with its game, whichever way the player takes. */
 import { describe, expect, test } from 'vitest';
-import { positionGraph } from '#authoring/prove/position-graph.ts';
+import { buildPositionGraph } from '#authoring/prove/position-graph.ts';
 import type { ProvenRound } from '#content/compiled.ts';
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
 import type { Round } from '#content/puzzles/puzzle.ts';
-import { boardMoves } from '#simulation/puzzles/board-moves.ts';
+import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { testOf } from '#simulation/puzzles/game-condition.ts';
-import { BEYOND_LIMITS, withRefusals } from '#simulation/puzzles/forbidden-moves.ts';
-import { startOf } from '#simulation/puzzles/round-paths.ts';
+import { compileCondition } from '#simulation/puzzles/game-condition.ts';
+import { BEYOND_LIMITS_MESSAGE, withForbiddenMoves } from '#simulation/puzzles/forbidden-moves.ts';
+import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 import { search } from '#simulation/simulator/search.ts';
-import { randomFrom } from '#base/random.ts';
+import { createRandom } from '#base/random.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
-import { gameOf, rounds } from './course-rounds.ts';
+import { buildRoundGame, courseRounds } from './course-rounds.ts';
 
 const WALKS = 36;
 const WALK_MOVES = 25;
 
 /** The positions of the stored solution, and of seeded walks that leave it after any number of moves. */
 function positionsOf(game: Game, { goal, truth }: Round): readonly unknown[] {
-  const isGoal = testOf(goal, game);
+  const isGoal = compileCondition(goal, game);
   const stored = replayAll(game.system, truth?.kind === 'possible' ? truth.path : []).replay.states;
-  const random = randomFrom(27);
+  const random = createRandom(27);
   const positions = new Map(stored.map((state) => [game.system.key(state), state]));
   for (let walk = 0; walk < WALKS; walk++) {
     let state = stored[walk % stored.length];
@@ -42,14 +42,14 @@ function positionsOf(game: Game, { goal, truth }: Round): readonly unknown[] {
 /** The observations that count the machines which the board marks as being in charge. */
 const inCharge = ['leaders', 'believedHolders', 'primaries'];
 
-describe.each(sampleUntilRelease(rounds, 16))('%s / %s', (_, _id, round) => {
+describe.each(sampleUntilRelease(courseRounds, 16))('%s / %s', (_, _id, round) => {
   test('the checklist, the machines and the refused moves agree in every position that is tried', () => {
-    const game = withRefusals(gameOf(round), round);
-    const isGoal = testOf(round.goal, game);
+    const game = withForbiddenMoves(buildRoundGame(round), round);
+    const isGoal = compileCondition(round.goal, game);
     const errors = new Set<string>();
     for (const state of positionsOf(game, round)) {
       const { nodes, messages } = game.board(state);
-      const isTicked = round.parts.every(({ when }) => testOf(when, game)(state));
+      const isTicked = round.parts.every(({ when }) => compileCondition(when, game)(state));
       if (round.parts.length > 0 && isTicked !== isGoal(state)) {
         errors.add(`all parts ticked: ${isTicked}, unlike the goal`);
       }
@@ -65,10 +65,10 @@ describe.each(sampleUntilRelease(rounds, 16))('%s / %s', (_, _id, round) => {
       if (isGoal(state)) continue;
       const forbidden = game.forbidden?.(state) ?? [];
       for (const { handle, rule } of forbidden) {
-        if (rule === BEYOND_LIMITS) errors.add(`no rule for ${JSON.stringify(handle)}`);
+        if (rule === BEYOND_LIMITS_MESSAGE) errors.add(`no rule for ${JSON.stringify(handle)}`);
       }
       const handles = [
-        ...boardMoves(game, state, isGoal).flatMap((move) => move.handles),
+        ...listBoardMoves(game, state, isGoal).flatMap((move) => move.handles),
         ...forbidden.map(({ handle }) => handle),
       ];
       for (const { key, noun, to, from } of messages) {
@@ -84,26 +84,26 @@ describe.each(sampleUntilRelease(rounds, 16))('%s / %s', (_, _id, round) => {
 });
 
 /** Walks can miss the few positions in which it matters that a condition of the goal isn't on the checklist. */
-const withUnlistedCondition = rounds.filter(([, , { goal, parts, truth }]) => {
+const withUnlistedCondition = courseRounds.filter(([, , { goal, parts, truth }]) => {
   const isListed = (condition: Condition) => JSON.stringify(parts).includes(JSON.stringify(condition));
   return truth?.kind === 'possible' && parts.length > 0 && 'all' in goal && !goal.all.every(isListed);
 });
 
 test.each(withUnlistedCondition)('no position of %s / %s has a full checklist but no win', (_, _id, round) => {
-  const game = gameOf(round);
-  const play = { game, round: round as ProvenRound, start: startOf(game, round) };
-  const isTicked = testOf({ all: round.parts.map(({ when }) => when) }, game);
-  const { positions } = positionGraph(play, 100_000)!;
+  const game = buildRoundGame(round);
+  const play = { game, round: round as ProvenRound, start: resolveOpeningPath(game, round) };
+  const isTicked = compileCondition({ all: round.parts.map(({ when }) => when) }, game);
+  const { positions } = buildPositionGraph(play, 100_000)!;
   expect(positions.filter(({ state, distance }) => isTicked(state) && distance > 0).length).toBe(0);
 });
 
 const atLeast = (count: number, of: string): Condition => ({ atLeast: count, of });
 const atMost = (count: number, of: string): Condition => ({ atMost: count, of });
-const roundOf = (id: string) => rounds.find((each) => each[1] === id)?.[2] as Round;
+const roundOf = (id: string) => courseRounds.find((each) => each[1] === id)?.[2] as Round;
 
 /** The ends of all shortest solutions. */
 function shortestEnds(game: Game, goal: Condition): readonly unknown[] {
-  const isGoal = testOf(goal, game);
+  const isGoal = compileCondition(goal, game);
   const { moves, apply, key, init } = game.searched;
   const seen = new Set<string>();
   let layer = [init()];
@@ -132,10 +132,10 @@ describe('the right answer to a guess', () => {
     ['two-believers', atMost(1, 'holders')],
   ])('holds at the end of every shortest solution of %s', (id, claim) => {
     const round = roundOf(id);
-    const game = gameOf(round);
+    const game = buildRoundGame(round);
     const ends = shortestEnds(game, round.goal);
     expect(ends.length).toBeGreaterThan(0);
-    expect(ends.every(testOf(claim, game))).toBe(true);
+    expect(ends.every(compileCondition(claim, game))).toBe(true);
   });
 
   test.each([
@@ -144,9 +144,9 @@ describe('the right answer to a guess', () => {
     ['two-rounds', 'informed', 4],
     ['spread-wide', 'leaderlessTerms', 1],
   ])('names the most that can happen in %s: %s of %i', (id, observation, most) => {
-    const game = gameOf(roundOf(id));
+    const game = buildRoundGame(roundOf(id));
     const reach = (count: number) => {
-      const isReached = testOf(atLeast(count, observation), game);
+      const isReached = compileCondition(atLeast(count, observation), game);
       return search(game.system, (state) => game.isWithin(state) && isReached(state), { limit: 10_000 }).kind;
     };
     expect([reach(most), reach(most + 1)]).toEqual(['found', 'impossible']);
@@ -155,7 +155,7 @@ describe('the right answer to a guess', () => {
 
 test('a leader is told why it may not commit an entry from an earlier term', () => {
   const round = roundOf('own-term-first');
-  const game = withRefusals(gameOf(round), round);
+  const game = withForbiddenMoves(buildRoundGame(round), round);
   const state = [
     'S1 wins an election with the votes of S1 and S2',
     'S1 appends a new entry to its log',

@@ -1,27 +1,29 @@
 /** A round has to tell the player everything that it judges them by. */
 import { expect, test } from 'vitest';
-import { withSharedGuide } from '#authoring/shared-guide.ts';
+import { mergeSharedGuide } from '#authoring/shared-guide.ts';
 import type { ProvenRound } from '#content/compiled.ts';
-import { beginAttempt, lossIn } from '#simulation/puzzles/attempt.ts';
-import { testOf } from '#simulation/puzzles/game-condition.ts';
-import { goalParts } from '#simulation/puzzles/judge.ts';
-import { startOf } from '#simulation/puzzles/round-paths.ts';
+import { startRoundAttempt, findLosingTap } from '#simulation/puzzles/attempt.ts';
+import { compileCondition } from '#simulation/puzzles/game-condition.ts';
+import { evaluateGoalParts } from '#simulation/puzzles/judge.ts';
+import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
-import { playSaid } from './shop-game.ts';
-import { gameOf, puzzles } from './course-rounds.ts';
+import { playSentences } from './shop-game.ts';
+import { buildRoundGame, coursePuzzles } from './course-rounds.ts';
 
-const rounds = puzzles.flatMap((puzzle) => puzzle.rounds.map((round) => withSharedGuide(round, puzzle) as ProvenRound));
+const rounds = coursePuzzles.flatMap((puzzle) =>
+  puzzle.rounds.map((round) => mergeSharedGuide(round, puzzle) as ProvenRound),
+);
 
 function after(id: string, sentences: readonly string[]) {
   const round = rounds.find((each) => each.id === id)!;
-  const game = gameOf(round);
-  const replay = playSaid(game, [...(round.start ?? []), ...sentences]);
+  const game = buildRoundGame(round);
+  const replay = playSentences(game, [...(round.start ?? []), ...sentences]);
   const kept = { path: replay.indexes, hints: 0, wrongClaims: 0 };
   return {
     ask: round.ask,
-    isSolved: testOf(round.goal, game)(lastState(replay)),
-    isTicked: round.parts.length > 0 && goalParts(game, round, replay).every(({ isReached }) => isReached),
-    why: lossIn(beginAttempt({ round, game, start: startOf(game, round) }, kept))?.mistake?.why,
+    isSolved: compileCondition(round.goal, game)(lastState(replay)),
+    isTicked: round.parts.length > 0 && evaluateGoalParts(game, round, replay).every(({ isReached }) => isReached),
+    why: findLosingTap(startRoundAttempt({ round, game, start: resolveOpeningPath(game, round) }, kept))?.mistake?.why,
   };
 }
 

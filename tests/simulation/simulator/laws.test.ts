@@ -1,15 +1,22 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
-import { createKeys } from '#simulation/simulator/world-keys.ts';
-import { moves } from '#simulation/simulator/moves.ts';
-import { backTo, indexesOf, play, replayAll, startReplay, lastState } from '#simulation/simulator/replay.ts';
+import { createWorldKeyFunction } from '#simulation/simulator/world-keys.ts';
+import { listPossibleMoves } from '#simulation/simulator/moves.ts';
+import {
+  truncateReplay,
+  findMoveIndexes,
+  extendReplay,
+  replayAll,
+  startReplay,
+  lastState,
+} from '#simulation/simulator/replay.ts';
 import type { Move } from '#simulation/simulator/move.ts';
-import { schedule, type Happening } from '#simulation/simulator/schedule.ts';
+import { schedule, type TimedMove } from '#simulation/simulator/schedule.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
-import { noFaults, type Budget, type World } from '#simulation/simulator/world.ts';
-import { type Toy, toyConfig } from './toy-protocol.ts';
+import { noFaults, type FaultBudget, type World } from '#simulation/simulator/world.ts';
+import { type ToyProtocol, toyConfig } from './toy-protocol.ts';
 
 const faults = { ...noFaults, crashes: 1, drops: 1, duplicates: 1, pauses: 1, cuts: 1, ticks: 1, fires: 3 };
 const config = toyConfig(2, { budget: faults, comparesHistory: true });
@@ -21,12 +28,12 @@ function walk(wanted: readonly number[]) {
   let replay = startReplay(system);
   for (const choice of wanted) {
     const count = system.moves(lastState(replay)).length;
-    replay = (count > 0 && play(system, replay, choice % count)) || replay;
+    replay = (count > 0 && extendReplay(system, replay, choice % count)) || replay;
   }
   return replay;
 }
 
-const contentOf = (world: World<Toy>): string => canonicalJson(system.toJson?.(world));
+const contentOf = (world: World<ToyProtocol>): string => canonicalJson(system.toJson?.(world));
 
 describe('laws of the simulator', () => {
   it('a list of indexes is played up to the first move that is not possible', () => {
@@ -38,7 +45,7 @@ describe('laws of the simulator', () => {
       fc.property(choices, (wanted) => {
         const world = lastState(walk(wanted));
         const before = contentOf(world);
-        for (const move of moves(config, world)) apply(config, world, move);
+        for (const move of listPossibleMoves(config, world)) applyMove(config, world, move);
         expect(contentOf(world)).toBe(before);
       }),
     );
@@ -63,15 +70,15 @@ describe('laws of the simulator', () => {
   });
 
   it('if histories are not kept, worlds that differ only in their history have the same key', () => {
-    const without = createKeys({ ...config, comparesHistory: false });
+    const without = createWorldKeyFunction({ ...config, comparesHistory: false });
     const world = initialWorld(config);
     const asked = lastState(walk([0]));
     expect(without({ ...world, history: asked.history })).toBe(without(world));
-    expect(createKeys(config)({ ...world, history: lastState(walk([2])).history })).toBeTypeOf('string');
+    expect(createWorldKeyFunction(config)({ ...world, history: lastState(walk([2])).history })).toBeTypeOf('string');
   });
 
   it('without faults and requests, nothing can happen', () => {
-    expect(moves(toyConfig(0), initialWorld(toyConfig(0)))).toEqual([]);
+    expect(listPossibleMoves(toyConfig(0), initialWorld(toyConfig(0)))).toEqual([]);
   });
 });
 
@@ -95,7 +102,7 @@ describe('the timed driver', () => {
     expect(new Set(Array.from({ length: 20 }, (_, seed) => traceOf(seed).join())).size).toBe(20);
   });
 
-  const anything = Object.fromEntries(Object.keys(noFaults).map((kind) => [kind, Infinity])) as unknown as Budget;
+  const anything = Object.fromEntries(Object.keys(noFaults).map((kind) => [kind, Infinity])) as unknown as FaultBudget;
   const free = toyConfig(3, { budget: anything, comparesHistory: true });
   const node = fc.nat(3);
   const fault = fc.oneof(
@@ -104,8 +111,8 @@ describe('the timed driver', () => {
   );
   const anyFaults = fc.array(fc.record({ at: fc.nat(60), move: fault }), { maxLength: 12 });
   /** The first 150 moves of a run with faults. The run must be cut off, because with ticking clocks it never ends. */
-  const runOf = (seed: number, faultsMade: readonly { at: number; move: Move<Toy> }[], isTicking = false) => {
-    const happenings: Happening<Toy>[] = [];
+  const runOf = (seed: number, faultsMade: readonly { at: number; move: Move<ToyProtocol> }[], isTicking = false) => {
+    const happenings: TimedMove<ToyProtocol>[] = [];
     const options = { ...timed, faults: faultsMade, ...(isTicking && { clockRates: [1, 0.5, 2, 1] }) };
     for (const happening of schedule(free, seed, options)) if (happenings.push(happening) >= 150) break;
     return happenings;
@@ -117,7 +124,9 @@ describe('the timed driver', () => {
         let world = initialWorld(free);
         let latest = 0;
         for (const { at, move, world: next } of runOf(seed, made, isTicking)) {
-          expect(moves(free, world).map((possible) => JSON.stringify(possible))).toContain(JSON.stringify(move));
+          expect(listPossibleMoves(free, world).map((possible) => JSON.stringify(possible))).toContain(
+            JSON.stringify(move),
+          );
           expect(at).toBeGreaterThanOrEqual(latest);
           latest = at;
           world = next;
@@ -143,16 +152,16 @@ describe('the timed driver', () => {
         const run = runOf(seed, made, isTicking);
         const worlds = [initialWorld(free), ...run.map(({ world }) => world)];
         const indexes =
-          indexesOf(
+          findMoveIndexes(
             freely,
             run.map(({ move }) => move),
           ) ?? [];
         expect(indexes).toHaveLength(run.length);
         const { replay } = replayAll(freely, indexes);
-        const back = backTo(replay, Math.min(to, run.length));
+        const back = truncateReplay(replay, Math.min(to, run.length));
         const forth = indexes
           .slice(back.moves.length)
-          .reduce((again, index) => play(freely, again, index) ?? again, back);
+          .reduce((again, index) => extendReplay(freely, again, index) ?? again, back);
         for (const again of [replay, forth]) {
           expect(again.indexes).toEqual(indexes);
           expect(again.states.map(freely.key)).toEqual(worlds.map(freely.key));

@@ -1,15 +1,15 @@
 /** When each move is possible, and exactly what it changes. Whole worlds are compared, so nothing else may change. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { apply, initialWorld, transition } from '#simulation/simulator/apply.ts';
+import { applyMove, initialWorld, computeTransition } from '#simulation/simulator/apply.ts';
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { Move } from '#simulation/simulator/move.ts';
-import { moves } from '#simulation/simulator/moves.ts';
-import type { Budget, NodeState, World } from '#simulation/simulator/world.ts';
-import { probeConfig, twoOfEach, type Order, type Probe } from './probe-protocol.ts';
+import { listPossibleMoves } from '#simulation/simulator/moves.ts';
+import type { FaultBudget, NodeState, World } from '#simulation/simulator/world.ts';
+import { probeConfig, twoOfEachFault, type ProbeEffect, type ProbeProtocol } from './probe-protocol.ts';
 
-type ProbeMove = Move<Probe>;
-type ProbeWorld = World<Probe>;
+type ProbeMove = Move<ProbeProtocol>;
+type ProbeWorld = World<ProbeProtocol>;
 
 const A = 0;
 const B = 1;
@@ -20,10 +20,10 @@ const links = [
   [A, C],
   [B, C],
 ] as const;
-const first: readonly Order[] = [send(B, 'x'), send(C, 'y'), setTimer('retry', 2, 5)];
+const first: readonly ProbeEffect[] = [send(B, 'x'), send(C, 'y'), setTimer('retry', 2, 5)];
 const config = probeConfig([[first, []], [[send(A, 'z'), respond(1, 'done')], []], []]);
 const after = (world: ProbeWorld, ...made: readonly ProbeMove[]) =>
-  made.reduce((now, move) => apply(config, now, move), world);
+  made.reduce((now, move) => applyMove(config, now, move), world);
 
 describe('the possible moves', () => {
   /** Every move that could be written down for this world, in the order that shared links rely on. */
@@ -86,11 +86,11 @@ describe('the possible moves', () => {
         const own = { ...config, budget, sheltered };
         let world = initialWorld(own);
         for (const choice of chosen) {
-          const possible = moves(own, world);
+          const possible = listPossibleMoves(own, world);
           expect(possible).toEqual(candidates(world).filter((move) => isAllowed(move, world, sheltered)));
           for (const move of candidates(world)) seen.add(`${move.kind} ${isAllowed(move, world, sheltered)}`);
           const move = possible[choice % possible.length];
-          if (move) world = apply(own, world, move);
+          if (move) world = applyMove(own, world, move);
         }
       }),
       { seed: 1, numRuns: 200 },
@@ -100,7 +100,9 @@ describe('the possible moves', () => {
 
   test('leave a message for a paused node waiting until the node resumes', () => {
     const receivers = (world: ProbeWorld) =>
-      moves(config, world).flatMap((move) => ('packet' in move && move.kind !== 'drop' ? move.packet.to : []));
+      listPossibleMoves(config, world).flatMap((move) =>
+        'packet' in move && move.kind !== 'drop' ? move.packet.to : [],
+      );
     const paused = after(initialWorld(config), { kind: 'request', node: A }, { kind: 'pause', node: B });
     expect(receivers(paused)).toEqual([C, C]);
     expect(receivers(after(paused, { kind: 'resume', node: B }))).toEqual([B, B, C, C]);
@@ -121,16 +123,16 @@ describe('the effect of', () => {
   /** A waits for its answer, two messages are in flight, and the clocks of A and B have ticked. */
   const busy: ProbeWorld = {
     ...after(initialWorld(config), { kind: 'request', node: A }, { kind: 'tick', node: A }, { kind: 'tick', node: B }),
-    budget: twoOfEach,
+    budget: twoOfEachFault,
   };
   const diskOfA = busy.nodes[A]?.durable ?? [];
-  const withNode = (world: ProbeWorld, id: number, change: Partial<NodeState<Probe>>): ProbeWorld => ({
+  const withNode = (world: ProbeWorld, id: number, change: Partial<NodeState<ProbeProtocol>>): ProbeWorld => ({
     ...world,
     nodes: world.nodes.map((node, index) => (index === id ? { ...node, ...change } : node)),
   });
-  const spent = (world: ProbeWorld, what: keyof Budget): ProbeWorld => ({
+  const spent = (world: ProbeWorld, what: keyof FaultBudget): ProbeWorld => ({
     ...world,
-    budget: { ...twoOfEach, [what]: 1 },
+    budget: { ...twoOfEachFault, [what]: 1 },
   });
 
   const received = withNode(busy, B, { durable: [{ kind: 'message', from: A, message: 'x', clock: 1 }], volatile: 1 });
@@ -178,16 +180,16 @@ describe('the effect of', () => {
     ['healing A–C', cut(AB, AC, BC), { kind: 'heal', between: AC }, cut(AB, BC), null],
   ])('%s is exactly this, and the world before stays as it was', (_, before, move, expected, stepped) => {
     const copy = structuredClone(before);
-    expect(moves(config, before)).toContainEqual(move);
-    const made = transition(config, before, move);
+    expect(listPossibleMoves(config, before)).toContainEqual(move);
+    const made = computeTransition(config, before, move);
     expect(made.after).toEqual(expected);
     expect(made.node).toBe(stepped);
     expect(before).toEqual(copy);
   });
 
-  const afterOrders = (...orders: readonly Order[]) => {
+  const afterOrders = (...orders: readonly ProbeEffect[]) => {
     const own = probeConfig([[orders], [], []]);
-    return apply(own, initialWorld(own), { kind: 'request', node: A });
+    return applyMove(own, initialWorld(own), { kind: 'request', node: A });
   };
 
   test('sending the same message twice is one packet', () => {
@@ -195,7 +197,7 @@ describe('the effect of', () => {
   });
 
   test('setting a timer again is to replace it, and of clearing one to leave the others', () => {
-    const timersAfter = (...orders: readonly Order[]) => afterOrders(...orders).nodes[A]?.timers;
+    const timersAfter = (...orders: readonly ProbeEffect[]) => afterOrders(...orders).nodes[A]?.timers;
     expect(timersAfter(setTimer('retry', 2, 5), setTimer('boot', 7))).toEqual([{ ...boot, least: 7, most: 7 }, retry]);
     expect(timersAfter(setTimer('retry', 2, 5), clearTimer('boot'))).toEqual([retry]);
   });

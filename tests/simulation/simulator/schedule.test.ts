@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { send } from '#simulation/simulator/effects.ts';
-import { startRun } from '#simulation/simulator/schedule.ts';
+import { startTimedRun } from '#simulation/simulator/schedule.ts';
 import type { ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
-import { probeConfig, type Probe } from './probe-protocol.ts';
+import { probeConfig, type ProbeProtocol } from './probe-protocol.ts';
 
 const taking = (time: number) => ({ latency: [time, time], loss: 0, duplication: 0 }) as const;
 const config = probeConfig([[[send(1, 'x'), send(2, 'x')]], [[send(0, 'x')]], []]);
 
 /** When each timer fires and each message arrives, in the first 30 units of time. */
-function timesOf(options: Partial<ScheduleOptions<Probe>>): Record<string, number> {
-  const { next } = startRun(config, 1, { link: taking(1), ...options });
+function timesOf(options: Partial<ScheduleOptions<ProbeProtocol>>): Record<string, number> {
+  const { next } = startTimedRun(config, 1, { link: taking(1), ...options });
   const times: Record<string, number> = {};
   for (let happening = next(30); happening; happening = next(30)) {
     const { move, at } = happening;

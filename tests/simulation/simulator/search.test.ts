@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { twoPhase, type TwoPhaseStep } from '#tests/support/two-phase-spec.ts';
+import { createTwoPhaseSpec, type TwoPhaseStep } from '#tests/support/two-phase-spec.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
-import { replayAll, indexesOf } from '#simulation/simulator/replay.ts';
+import { replayAll, findMoveIndexes } from '#simulation/simulator/replay.ts';
 import { search, searchInSlices } from '#simulation/simulator/search.ts';
 import { withSymmetry } from '#simulation/simulator/symmetry.ts';
 import { type System, systemOf } from '#simulation/simulator/system.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
-import { sampleOrWhole } from '#tests/support/sweep.ts';
-import { type Toy, toyConfig } from './toy-protocol.ts';
+import { chooseSweepSize } from '#tests/support/sweep.ts';
+import { type ToyProtocol, toyConfig } from './toy-protocol.ts';
 
 /** For each node, the nodes that its edges lead to. */
 type Graph = readonly (readonly number[])[];
@@ -50,7 +50,7 @@ describe('the search', () => {
         expect(result.path).toHaveLength(all[goal] as number);
         expect(result.path.reduce((node, to) => (graph[node]?.includes(to) ? to : -1), 0)).toBe(goal);
       }),
-      { numRuns: sampleOrWhole(400, 2_000) },
+      { numRuns: chooseSweepSize(400, 2_000) },
     );
   });
 
@@ -59,17 +59,20 @@ describe('the search', () => {
     [5, 8_832],
     [7, 296_448],
   ])('two-phase commit with %i resource managers has the %i states that Gray and Lamport count', (managers, states) => {
-    expect(search(twoPhase(managers), () => false, { limit: 300_000 })).toMatchObject({ kind: 'impossible', states });
+    expect(search(createTwoPhaseSpec(managers), () => false, { limit: 300_000 })).toMatchObject({
+      kind: 'impossible',
+      states,
+    });
   });
 
   it('finds as many worlds as a simple search that compares their content instead of their keys', () => {
     const config = toyConfig(2, { budget: { ...noFaults, crashes: 1, drops: 1, fires: 1 }, comparesHistory: true });
     const system = systemOf(config);
-    const contentOf = (world: World<Toy>) => canonicalJson(system.toJson?.(world));
+    const contentOf = (world: World<ToyProtocol>) => canonicalJson(system.toJson?.(world));
     const met = new Set([contentOf(system.init())]);
     let edges = 0;
     for (let layer = [system.init()]; layer.length > 0;) {
-      const next: World<Toy>[] = [];
+      const next: World<ToyProtocol>[] = [];
       for (const world of layer) {
         for (const move of system.moves(world)) {
           edges++;
@@ -94,19 +97,19 @@ describe('the search', () => {
       const result = search(system, () => false, { limit: 10_000, withDigest: true });
       return result.kind === 'impossible' ? result.digest : undefined;
     };
-    const forwards = twoPhase(3);
+    const forwards = createTwoPhaseSpec(3);
     const backwards = { ...forwards, moves: (state: number) => forwards.moves(state).toReversed() };
     expect(digestOf(forwards)).toMatch(/^[0-9a-f]{16}$/);
     expect(digestOf(backwards)).toBe(digestOf(forwards));
-    expect(digestOf(twoPhase(4))).not.toBe(digestOf(forwards));
+    expect(digestOf(createTwoPhaseSpec(4))).not.toBe(digestOf(forwards));
   });
 
   it('gives up at its limit and says so', () => {
-    expect(search(twoPhase(5), () => false, { limit: 100 })).toMatchObject({ kind: 'unknown', states: 100 });
+    expect(search(createTwoPhaseSpec(5), () => false, { limit: 100 })).toMatchObject({ kind: 'unknown', states: 100 });
   });
 
   it('can be stopped between two slices', () => {
-    const slices = searchInSlices(twoPhase(7), () => false, { limit: 300_000 });
+    const slices = searchInSlices(createTwoPhaseSpec(7), () => false, { limit: 300_000 });
     expect(slices.next()).toMatchObject({ done: false });
     expect(slices.next().value).toMatchObject({ depth: expect.any(Number) });
     slices.return({ kind: 'unknown', states: 0, edges: 0, depth: 0 });
@@ -114,7 +117,7 @@ describe('the search', () => {
   });
 
   it('uses only moves that are allowed', () => {
-    const result = search(twoPhase(3), () => false, {
+    const result = search(createTwoPhaseSpec(3), () => false, {
       limit: 1_000,
       allow: ({ action }) => action === 'RMChooseToAbort',
     });
@@ -125,7 +128,7 @@ describe('the search', () => {
 describe('a search that treats interchangeable nodes alike', () => {
   const alike = (broken?: 'countsTwice') =>
     toyConfig(3, { ...(broken && { broken }), budget: { ...noFaults, fires: 1 }, requests: [[], [1], [1], [1]] });
-  const isTooMuch = ({ nodes }: World<Toy>) => (nodes[0]?.durable.total ?? 0) > 3;
+  const isTooMuch = ({ nodes }: World<ToyProtocol>) => (nodes[0]?.durable.total ?? 0) > 3;
 
   it('is smaller, but gives the same answer', () => {
     const config = alike();
@@ -143,8 +146,8 @@ describe('a search that treats interchangeable nodes alike', () => {
     const few = search(withSymmetry(system, config, [[1, 2, 3]]), isTooMuch, { limit: 100_000 });
     if (all.kind !== 'found' || few.kind !== 'found') throw new Error('nothing found');
     expect(few.path).toHaveLength(all.path.length);
-    const replayed = replayAll(system, indexesOf(system, few.path) ?? []);
-    expect(isTooMuch(replayed.replay.states.at(-1) as World<Toy>)).toBe(true);
+    const replayed = replayAll(system, findMoveIndexes(system, few.path) ?? []);
+    expect(isTooMuch(replayed.replay.states.at(-1) as World<ToyProtocol>)).toBe(true);
   });
 
   it('refuses nodes whose clients make different requests', () => {

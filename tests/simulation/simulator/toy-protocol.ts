@@ -15,7 +15,7 @@ export interface ToyVolatile {
   readonly open: { readonly operation: number; readonly amount: number } | null;
   readonly tries: number;
 }
-export type Toy = Protocol<ToyDurable, ToyVolatile, ToyMessage, 'retry', number, number>;
+export type ToyProtocol = Protocol<ToyDurable, ToyVolatile, ToyMessage, 'retry', number, number>;
 
 const SERVER = 0;
 
@@ -25,7 +25,7 @@ const ask = (open: { readonly operation: number; readonly amount: number }) => [
 ];
 
 /** With `broken: 'countsTwice'`, a repeated `add` counts again. */
-export function toy({ broken }: { readonly broken?: 'countsTwice' } = {}): Toy {
+export function createToyProtocol({ broken }: { readonly broken?: 'countsTwice' } = {}): ToyProtocol {
   const memory: ToyVolatile = { open: null, tries: 0 };
   return {
     name: 'Toy counter',
@@ -83,11 +83,11 @@ export function toy({ broken }: { readonly broken?: 'countsTwice' } = {}): Toy {
 /** The counter and its clients. Each client adds once. */
 export function toyConfig(
   clients: number,
-  changes: Partial<RunConfig<Toy>> & { readonly broken?: 'countsTwice' } = {},
-): RunConfig<Toy> {
+  changes: Partial<RunConfig<ToyProtocol>> & { readonly broken?: 'countsTwice' } = {},
+): RunConfig<ToyProtocol> {
   const { broken, ...rest } = changes;
   return {
-    protocol: toy(broken === undefined ? {} : { broken }),
+    protocol: createToyProtocol(broken === undefined ? {} : { broken }),
     size: clients + 1,
     budget: noFaults,
     requests: [[], ...Array.from({ length: clients }, (_, client) => [client + 1])],

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { type Calibration, calibration } from '#study/assessment/calibration.ts';
+import { type Calibration, computeCalibration } from '#study/assessment/calibration.ts';
 import type { Confidence } from '#study/assessment/response.ts';
 
 function check(confidence: Confidence, right: number, of: number): Calibration {
   const none = { right: 0, of: 0 };
-  const all = calibration({ guess: none, think: none, sure: none, [confidence]: { right, of } });
+  const all = computeCalibration({ guess: none, think: none, sure: none, [confidence]: { right, of } });
   const found = all.find((one) => one.confidence === confidence);
   if (!found) throw new Error('every confidence has its calibration');
   return found;
 }
 
 test('each level of confidence has its share of right answers, and the least confident comes first', () => {
-  const all = calibration({ guess: { right: 1, of: 4 }, think: { right: 3, of: 6 }, sure: { right: 9, of: 9 } });
+  const all = computeCalibration({ guess: { right: 1, of: 4 }, think: { right: 3, of: 6 }, sure: { right: 9, of: 9 } });
   expect(all.map(({ confidence, share }) => [confidence, share])).toEqual([
     ['guess', 0.25],
     ['think', 0.5],

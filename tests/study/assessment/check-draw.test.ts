@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { asksTheSame, drawCheck, variantOf } from '#study/assessment/check-draw.ts';
+import { testsSameFact, drawCheckItems, findRelatedItem } from '#study/assessment/check-draw.ts';
 import type { Item } from '#content/questions/item.ts';
-import { itemOf } from './sample-items.ts';
+import { buildSingleChoiceItem } from './sample-items.ts';
 
 const OBJECTIVES = ['explain', 'predict', 'choose', 'reason', 'name'].map((id) => ({ id }));
 const idsOf = (items: readonly Item[]): string[] => items.map(({ id }) => id);
@@ -11,7 +11,7 @@ const idsOf = (items: readonly Item[]): string[] => items.map(({ id }) => id);
 function bankOf(...counts: readonly number[]): Item[] {
   return counts.flatMap((count, index) => {
     const objective = OBJECTIVES[index]?.id ?? '';
-    return Array.from({ length: count }, (_, number) => itemOf(`${objective}-${number}`, objective));
+    return Array.from({ length: count }, (_, number) => buildSingleChoiceItem(`${objective}-${number}`, objective));
   });
 }
 
@@ -25,7 +25,7 @@ test('a check has ten different items, and at least two for each objective', () 
     fc.property(counts, seed, (perObjective, drawn) => {
       const bank = bankOf(...perObjective);
       const objectives = OBJECTIVES.slice(0, perObjective.length);
-      const check = drawCheck(asking(bank, objectives), drawn);
+      const check = drawCheckItems(asking(bank, objectives), drawn);
       expect(new Set(idsOf(check)).size).toBe(Math.min(10, bank.length));
       for (const { id } of objectives) {
         expect(check.filter(({ objective }) => objective === id).length).toBeGreaterThanOrEqual(2);
@@ -36,8 +36,12 @@ test('a check has ten different items, and at least two for each objective', () 
 
 test('the same seed draws the same check, and another seed draws another one', () => {
   const bank = bankOf(8, 8, 8, 8, 8);
-  expect(idsOf(drawCheck(asking(bank, OBJECTIVES), 7))).toEqual(idsOf(drawCheck(asking(bank, OBJECTIVES), 7)));
-  expect(idsOf(drawCheck(asking(bank, OBJECTIVES), 7))).not.toEqual(idsOf(drawCheck(asking(bank, OBJECTIVES), 8)));
+  expect(idsOf(drawCheckItems(asking(bank, OBJECTIVES), 7))).toEqual(
+    idsOf(drawCheckItems(asking(bank, OBJECTIVES), 7)),
+  );
+  expect(idsOf(drawCheckItems(asking(bank, OBJECTIVES), 7))).not.toEqual(
+    idsOf(drawCheckItems(asking(bank, OBJECTIVES), 8)),
+  );
 });
 
 test('a retake repeats no item of the last check as long as the bank has others', () => {
@@ -45,54 +49,68 @@ test('a retake repeats no item of the last check as long as the bank has others'
     fc.property(seed, seed, (once, again) => {
       const bank = bankOf(6, 6, 6, 6);
       const objectives = OBJECTIVES.slice(0, 4);
-      const first = drawCheck(asking(bank, objectives), once);
+      const first = drawCheckItems(asking(bank, objectives), once);
       const seen = new Set(idsOf(first));
       const fewest = Math.min(
         ...objectives.map(({ id }) => bank.filter((item) => item.objective === id && !seen.has(item.id)).length),
       );
       fc.pre(fewest >= 2);
-      expect(idsOf(drawCheck(asking(bank, objectives), again, seen)).filter((id) => seen.has(id))).toEqual([]);
+      expect(idsOf(drawCheckItems(asking(bank, objectives), again, seen)).filter((id) => seen.has(id))).toEqual([]);
     }),
   );
 });
 
 test('if the learner has seen the whole bank, items are drawn again', () => {
   const bank = bankOf(3, 3, 3, 3);
-  expect(drawCheck(asking(bank, OBJECTIVES.slice(0, 4)), 1, new Set(idsOf(bank)))).toHaveLength(10);
+  expect(drawCheckItems(asking(bank, OBJECTIVES.slice(0, 4)), 1, new Set(idsOf(bank)))).toHaveLength(10);
 });
 
 test('a bank of fewer than ten items is asked completely', () => {
   const bank = bankOf(2, 1, 2, 1);
-  expect(idsOf(drawCheck(asking(bank, OBJECTIVES.slice(0, 4)), 3)).sort()).toEqual(idsOf(bank).sort());
+  expect(idsOf(drawCheckItems(asking(bank, OBJECTIVES.slice(0, 4)), 3)).sort()).toEqual(idsOf(bank).sort());
 });
 
 test('every item of the bank is drawn sooner or later', () => {
   const bank = bankOf(6, 6, 6, 6);
   const drawn = new Set(
-    Array.from({ length: 60 }, (_, index) => drawCheck(asking(bank, OBJECTIVES.slice(0, 4)), index)).flatMap(idsOf),
+    Array.from({ length: 60 }, (_, index) => drawCheckItems(asking(bank, OBJECTIVES.slice(0, 4)), index)).flatMap(
+      idsOf,
+    ),
   );
   expect(drawn.size).toBe(bank.length);
 });
 
-const missed = { ...itemOf('missed', 'reason', 'lease'), card: 'lease-expires', teaches: 'locks#expiry' };
+const missed = {
+  ...buildSingleChoiceItem('missed', 'reason', 'lease'),
+  card: 'lease-expires',
+  teaches: 'locks#expiry',
+};
 const other = { card: 'other-card', teaches: 'locks#other' };
-const sameConcept = { ...itemOf('same-concept', 'reason', 'lease'), ...other };
-const sameParagraph = { ...itemOf('same-paragraph', 'reason', 'lock'), ...other, teaches: missed.teaches };
-const sameCard = { ...itemOf('same-card', 'reason', 'lock'), ...other, card: missed.card };
-const sameObjective = { ...itemOf('same-objective', 'reason', 'lock'), ...other };
+const sameConcept = { ...buildSingleChoiceItem('same-concept', 'reason', 'lease'), ...other };
+const sameParagraph = {
+  ...buildSingleChoiceItem('same-paragraph', 'reason', 'lock'),
+  ...other,
+  teaches: missed.teaches,
+};
+const sameCard = { ...buildSingleChoiceItem('same-card', 'reason', 'lock'), ...other, card: missed.card };
+const sameObjective = { ...buildSingleChoiceItem('same-objective', 'reason', 'lock'), ...other };
 const bank = [missed, sameObjective, sameConcept, sameParagraph, sameCard];
 
 test('the variant of an item is about the same card, or else the same paragraph, or else the same concept', () => {
   for (let drawn = 0; drawn < 20; drawn++) {
-    expect(variantOf(missed, bank, drawn, new Set())).toBe(sameCard);
-    expect(variantOf(missed, bank, drawn, new Set(['same-card']))).toBe(sameParagraph);
-    expect(variantOf(missed, bank, drawn, new Set(['same-card', 'same-paragraph']))).toBe(sameConcept);
+    expect(findRelatedItem(missed, bank, drawn, new Set())).toBe(sameCard);
+    expect(findRelatedItem(missed, bank, drawn, new Set(['same-card']))).toBe(sameParagraph);
+    expect(findRelatedItem(missed, bank, drawn, new Set(['same-card', 'same-paragraph']))).toBe(sameConcept);
   }
-  expect([sameCard, sameParagraph, sameConcept].map((item) => asksTheSame(missed, item))).toEqual([true, true, false]);
+  expect([sameCard, sameParagraph, sameConcept].map((item) => testsSameFact(missed, item))).toEqual([
+    true,
+    true,
+    false,
+  ]);
 });
 
 test('an item that shares only the objective does not count as a variant', () => {
-  expect(variantOf(missed, [missed, sameObjective], 1, new Set())).toBeUndefined();
+  expect(findRelatedItem(missed, [missed, sameObjective], 1, new Set())).toBeUndefined();
 });
 
 test('at most two questions are drills, however their families are spread, and each objective still has two', () => {
@@ -100,7 +118,7 @@ test('at most two questions are drills, however their families are spread, and e
   fc.assert(
     fc.property(families, seed, (perObjective, drawn) => {
       const drills = bankOf(...perObjective);
-      const check = drawCheck(asking(bankOf(4, 4, 4, 4, 4), OBJECTIVES), drawn, new Set(), drills);
+      const check = drawCheckItems(asking(bankOf(4, 4, 4, 4, 4), OBJECTIVES), drawn, new Set(), drills);
       expect(drills.filter((drill) => check.includes(drill))).toHaveLength(Math.min(2, drills.length));
       for (const { id } of OBJECTIVES) expect(check.filter(({ objective }) => objective === id)).toHaveLength(2);
     }),
@@ -108,11 +126,11 @@ test('at most two questions are drills, however their families are spread, and e
 });
 
 test('every key concept is asked, even if drills could take all the places of its objective', () => {
-  const rare = itemOf('rare', 'explain', 'rare-concept');
+  const rare = buildSingleChoiceItem('rare', 'explain', 'rare-concept');
   const items = [rare, ...bankOf(6, 6, 6, 6, 6)];
   const drills = bankOf(2, 2, 2);
   for (let drawn = 0; drawn < 100; drawn++) {
-    const check = drawCheck(
+    const check = drawCheckItems(
       { items, objectives: OBJECTIVES, keyConcepts: [{ id: rare.concept, drilled: [] }] },
       drawn,
       new Set(),

@@ -1,20 +1,23 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { arrangeParts } from '#study/assessment/arrange-choices.ts';
-import { refersToOthers } from '#study/assessment/last-options.ts';
-import { compiledContent } from '#build/compiled-content.ts';
+import { arrangeItemChoices } from '#study/assessment/arrange-choices.ts';
+import { refersToOtherOptions } from '#study/assessment/last-options.ts';
+import { loadCompiledContent } from '#build/compiled-content.ts';
 import type { CheckBank } from '#content/compiled.ts';
-import { families } from '#study/drills/catalog.ts';
-import { levels } from '#study/assessment/drill-metadata.ts';
+import { drillFamilies } from '#study/drills/catalog.ts';
+import { drillLevels } from '#study/assessment/drill-metadata.ts';
 import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
-import { root } from '#tests/support/built-site.ts';
+import { repositoryRoot } from '#tests/support/built-site.ts';
 
-const files = compiledContent(root).files.map(({ name, json }) => ({ name, value: JSON.parse(json) as unknown }));
+const files = loadCompiledContent(repositoryRoot).files.map(({ name, json }) => ({
+  name,
+  value: JSON.parse(json) as unknown,
+}));
 const written = files.flatMap(({ name, value }) => (name.startsWith('check-') ? (value as CheckBank).items : []));
 
 function expectReferringLast(options: readonly { readonly text: string }[]) {
-  const first = options.findIndex(refersToOthers);
-  expect(first < 0 ? [] : options.slice(first).filter((option) => !refersToOthers(option))).toEqual([]);
+  const first = options.findIndex(refersToOtherOptions);
+  expect(first < 0 ? [] : options.slice(first).filter((option) => !refersToOtherOptions(option))).toEqual([]);
 }
 
 test.each([
@@ -30,17 +33,19 @@ test.each([
   ['Either 4 or 5', false],
   ['Both of them lead the same term', false],
   ['None of the confirmed orders', false],
-])('whether “%s” refers to the other options: %s', (text, expected) => expect(refersToOthers({ text })).toBe(expected));
+])('whether “%s” refers to the other options: %s', (text, expected) =>
+  expect(refersToOtherOptions({ text })).toBe(expected),
+);
 
 test('in every question and drill, whatever the seed, an option that refers to the others stays last', () => {
-  const drills = families.flatMap((family) => levels.map((level) => sampleDrill(family, level, 1)));
-  const items = [...written, ...drills].filter((item) => 'options' in item && item.options.some(refersToOthers));
+  const drills = drillFamilies.flatMap((family) => drillLevels.map((level) => sampleDrill(family, level, 1)));
+  const items = [...written, ...drills].filter((item) => 'options' in item && item.options.some(refersToOtherOptions));
   expect(items.map(({ id }) => id)).toEqual(
     expect.arrayContaining(['new-connection-for-each-call', 'break-the-retry/2/1', 'fix-the-lock/2/1']),
   );
   fc.assert(
     fc.property(fc.integer(), (seed) => {
-      for (const item of items) expectReferringLast(arrangeParts(item, seed).parts);
+      for (const item of items) expectReferringLast(arrangeItemChoices(item, seed).parts);
     }),
     { numRuns: 30 },
   );
@@ -56,6 +61,6 @@ test('in guesses, predictions, puzzles and the lab, an option that refers to the
       return key === 'bank' ? undefined : value;
     },
   );
-  expect(lists.filter((options) => options.some(refersToOthers)).length).toBeGreaterThan(10);
+  expect(lists.filter((options) => options.some(refersToOtherOptions)).length).toBeGreaterThan(10);
   lists.forEach(expectReferringLast);
 });

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { mark } from '#study/assessment/mark.ts';
-import type { Response } from '#study/assessment/item-kinds.ts';
-import { samples } from './sample-items.ts';
+import { markResponse } from '#study/assessment/mark.ts';
+import type { ItemResponse } from '#study/assessment/item-kinds.ts';
+import { sampleItems } from './sample-items.ts';
 
-function check(response: Response, score: number): void {
-  expect(mark(samples[response.kind], response)).toEqual({ isRight: score === 1, score });
+function check(response: ItemResponse, score: number): void {
+  expect(markResponse(sampleItems[response.kind], response)).toEqual({ isRight: score === 1, score });
 }
 
 test.each(['single', 'predict', 'hot-spot'] as const)(
@@ -45,7 +45,7 @@ test('an order scores the share of neighbouring steps that are in the right orde
 test('only the completely right order is marked right', () => {
   fc.assert(
     fc.property(fc.shuffledSubarray(['a', 'b', 'c', 'd'], { minLength: 4 }), (order) => {
-      expect(mark(samples.ordering, { kind: 'ordering', order }).isRight).toBe(order.join('') === 'abcd');
+      expect(markResponse(sampleItems.ordering, { kind: 'ordering', order }).isRight).toBe(order.join('') === 'abcd');
     }),
   );
 });
@@ -71,9 +71,9 @@ test('a number is right within the tolerance, including its bounds', () => {
 });
 
 test('an exact number allows for rounding errors of binary fractions, but for nothing more', () => {
-  const exact = { ...samples.numeric, tolerance: 0 };
-  expect(mark(exact, { kind: 'numeric', value: 0.1 + 0.2 }).isRight).toBe(true);
-  expect(mark(exact, { kind: 'numeric', value: 0.300001 }).isRight).toBe(false);
+  const exact = { ...sampleItems.numeric, tolerance: 0 };
+  expect(markResponse(exact, { kind: 'numeric', value: 0.1 + 0.2 }).isRight).toBe(true);
+  expect(markResponse(exact, { kind: 'numeric', value: 0.300001 }).isRight).toBe(false);
 });
 
 test('a cloze scores the share of blanks that are filled correctly', () => {
@@ -85,7 +85,7 @@ test('a cloze scores the share of blanks that are filled correctly', () => {
 test('every score is between 0 and 1, and only a score of 1 is right', () => {
   const ids = ['right', 'right-1', 'right-2', 'right-3', 'wrong-1', 'wrong-2', 'a', 'b', 'crash', 'cut', 'other'];
   const id = fc.constantFrom(...ids);
-  const response: fc.Arbitrary<Response> = fc.oneof(
+  const response: fc.Arbitrary<ItemResponse> = fc.oneof(
     fc.record({ kind: fc.constantFrom('single' as const, 'predict' as const, 'hot-spot' as const), chosen: id }),
     fc.record({ kind: fc.constant('multiple' as const), chosen: fc.array(id) }),
     fc.record({ kind: fc.constant('ordering' as const), order: fc.array(id) }),
@@ -95,7 +95,7 @@ test('every score is between 0 and 1, and only a score of 1 is right', () => {
   );
   fc.assert(
     fc.property(response, (given) => {
-      const { isRight, score } = mark(samples[given.kind], given);
+      const { isRight, score } = markResponse(sampleItems[given.kind], given);
       expect(score).toBeGreaterThanOrEqual(0);
       expect(score).toBeLessThanOrEqual(1);
       expect(isRight).toBe(score === 1);
@@ -104,5 +104,5 @@ test('every score is between 0 and 1, and only a score of 1 is right', () => {
 });
 
 test('a response of another kind is a programmer’s error, and not a wrong answer', () => {
-  expect(() => mark(samples.single, { kind: 'numeric', value: 1 })).toThrow('does not answer');
+  expect(() => markResponse(sampleItems.single, { kind: 'numeric', value: 1 })).toThrow('does not answer');
 });

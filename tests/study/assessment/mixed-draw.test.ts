@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { drawMixed, sectionOfItem } from '#study/assessment/mixed-draw.ts';
-import type { Item, ItemHead } from '#content/questions/item.ts';
-import { itemOf } from './sample-items.ts';
+import { drawMixedItems, getItemSectionId } from '#study/assessment/mixed-draw.ts';
+import type { Item, ItemMetadata } from '#content/questions/item.ts';
+import { buildSingleChoiceItem } from './sample-items.ts';
 
 const question = (id: string, section: string, concept: string): Item => ({
-  ...itemOf(id, 'explain', concept),
+  ...buildSingleChoiceItem(id, 'explain', concept),
   teaches: `${section}#text`,
 });
 const none: ReadonlySet<string> = new Set();
-const idsOf = (items: readonly ItemHead[]): string[] => items.map(({ id }) => id);
-const conceptsOf = (items: readonly ItemHead[]): string[] => items.map(({ concept }) => concept);
+const idsOf = (items: readonly ItemMetadata[]): string[] => items.map(({ id }) => id);
+const conceptsOf = (items: readonly ItemMetadata[]): string[] => items.map(({ concept }) => concept);
 
 const pools = fc
   .array(fc.record({ section: fc.constantFrom('a', 'b', 'c'), concept: fc.constantFrom('x', 'y', 'z') }))
@@ -19,7 +19,7 @@ const pools = fc
 test('two questions in a row are never on the same concept if there is another, and none is asked twice', () => {
   fc.assert(
     fc.property(pools, fc.integer(), (pool, seed) => {
-      const drawn = drawMixed(pool, seed, none);
+      const drawn = drawMixedItems(pool, seed, none);
       expect(drawn.length).toBeLessThanOrEqual(5);
       expect(new Set(idsOf(drawn)).size).toBe(drawn.length);
       if (new Set(conceptsOf(pool)).size === 1) return;
@@ -31,27 +31,28 @@ test('two questions in a row are never on the same concept if there is another, 
 
 test('a course with a single concept still gets five questions', () => {
   const pool = [...'1234567'].map((id) => question(id, 'a', 'x'));
-  expect(drawMixed(pool, 1, none)).toHaveLength(5);
+  expect(drawMixedItems(pool, 1, none)).toHaveLength(5);
 });
 
 test('five questions come from five sections, if the learner has read as many', () => {
   const pool = ['a', 'b', 'c', 'd', 'e'].flatMap((section) =>
     ['x', 'y'].map((concept) => question(`${section}-${concept}`, section, `${section}-${concept}`)),
   );
-  for (let seed = 0; seed < 50; seed++) expect(new Set(drawMixed(pool, seed, none).map(sectionOfItem)).size).toBe(5);
+  for (let seed = 0; seed < 50; seed++)
+    expect(new Set(drawMixedItems(pool, seed, none).map(getItemSectionId)).size).toBe(5);
 });
 
 test('a concept with many questions alternates with the others, even if they are few', () => {
   const pool = [...'12345']
     .map((id) => question(id, 'a', 'x'))
     .concat(question('6', 'a', 'y'), question('7', 'a', 'z'));
-  for (let seed = 0; seed < 50; seed++) expect(drawMixed(pool, seed, none)).toHaveLength(5);
+  for (let seed = 0; seed < 50; seed++) expect(drawMixedItems(pool, seed, none)).toHaveLength(5);
 });
 
 test('questions that were asked before only return when there are not enough others', () => {
   const pool = [...'1234567890'].map((id, index) => question(id, 'a', `concept-${index}`));
-  const first = idsOf(drawMixed(pool, 1, none));
-  const second = idsOf(drawMixed(pool, 2, new Set(first)));
+  const first = idsOf(drawMixedItems(pool, 1, none));
+  const second = idsOf(drawMixedItems(pool, 2, new Set(first)));
   expect(second.filter((id) => first.includes(id))).toEqual([]);
-  expect(drawMixed(pool, 3, new Set([...first, ...second]))).toHaveLength(5);
+  expect(drawMixedItems(pool, 3, new Set([...first, ...second]))).toHaveLength(5);
 });

@@ -3,30 +3,32 @@ import { expect, test } from 'vitest';
 import type { CheckBank } from '#content/compiled.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import {
-  nextItem,
-  resultOf,
+  findNextItem,
+  getAttemptResult,
   startAttempt,
-  variantAfter,
-  withAnswer,
-  withSubstitutes,
+  findFollowUpItem,
+  addCheckAnswer,
+  replaceRemovedItems,
 } from '#study/assessment/check-attempt.ts';
-import { soundFamily } from '#tests/authoring/fixture.ts';
-import { readingListAfter } from '#study/assessment/reading-list.ts';
-import { emptyBank, itemOf } from './sample-items.ts';
+import { validDrillFamily } from '#tests/authoring/fixture.ts';
+import { buildReadingList } from '#study/assessment/reading-list.ts';
+import { emptyBank, buildSingleChoiceItem } from './sample-items.ts';
 
 const objectives = ['a', 'b', 'c', 'd'].map((id) => ({ id, text: id }));
 const bank: CheckBank = {
   ...emptyBank,
   objectives,
-  items: Array.from({ length: 30 }, (_, index) => itemOf(`item-${index}`, objectives[index % 4]?.id ?? '')),
+  items: Array.from({ length: 30 }, (_, index) =>
+    buildSingleChoiceItem(`item-${index}`, objectives[index % 4]?.id ?? ''),
+  ),
 };
 
 /** Answers `count` items rightly. The attempt is read anew before each, as after a reload. */
 function answer(stored: CheckRow, from: CheckBank, count: number): CheckRow {
-  const item = count > 0 ? nextItem(withSubstitutes(stored, from), from) : undefined;
+  const item = count > 0 ? findNextItem(replaceRemovedItems(stored, from), from) : undefined;
   if (item === undefined) return stored;
   const given = { response: { kind: 'single', chosen: 'a' }, isRight: true, score: 1, confidence: 'sure' } as const;
-  return answer(withAnswer(stored, { ...given, item: item.id, objective: item.objective }), from, count - 1);
+  return answer(addCheckAnswer(stored, { ...given, item: item.id, objective: item.objective }), from, count - 1);
 }
 
 test('an open check still has ten questions and can be passed, whichever questions and objectives an update changes', () => {
@@ -39,7 +41,7 @@ test('an open check still has ten questions and can be passed, whichever questio
         objectives: [...bank.objectives, ...(hasNewObjective ? [{ id: 'new', text: 'new' }] : [])],
       };
       const finished = answer(answer(startAttempt(bank, [], seed, 0), bank, answered), updated, 99);
-      expect(resultOf(finished)).toMatchObject({ right: 10, of: 10, passed: true });
+      expect(getAttemptResult(finished)).toMatchObject({ right: 10, of: 10, passed: true });
       expect(new Set(finished.answers.map(({ item }) => item)).size).toBe(10);
     }),
     { seed: 24 },
@@ -50,13 +52,15 @@ test('a check still has ten questions after another release has asked substitute
   const drawn = startAttempt(bank, [], 1, 0);
   const other: CheckBank = { ...bank, items: bank.items.filter(({ id }) => !drawn.items.slice(0, 3).includes(id)) };
   const begun = answer(drawn, other, 9);
-  expect(withSubstitutes(begun, bank).items).toHaveLength(10);
-  expect(resultOf(answer(begun, bank, 99))).toMatchObject({ right: 10, of: 10 });
+  expect(replaceRemovedItems(begun, bank).items).toHaveLength(10);
+  expect(getAttemptResult(answer(begun, bank, 99))).toMatchObject({ right: 10, of: 10 });
 });
 
 test('a substitute has the objective of the question that it replaces, and stays the same after a reload', () => {
   const five = ['a', 'b', 'c', 'd', 'e'].map((id) => ({ id, text: id }));
-  const items = Array.from({ length: 40 }, (_, index) => itemOf(`item-${index}`, five[index % 5]?.id ?? ''));
+  const items = Array.from({ length: 40 }, (_, index) =>
+    buildSingleChoiceItem(`item-${index}`, five[index % 5]?.id ?? ''),
+  );
   const before: CheckBank = { ...bank, objectives: five, items };
   const objectivesOf = (ids: readonly string[]) =>
     ids.map((id) => items.find((item) => item.id === id)?.objective ?? '').toSorted();
@@ -68,7 +72,7 @@ test('a substitute has the objective of the question that it replaces, and stays
       const begun = answer(drawn, before, answered);
       const asked = answer(begun, updated, 99).answers.map(({ item }) => item);
       expect(objectivesOf(asked)).toEqual(objectivesOf(drawn.items));
-      expect(asked).toEqual(withSubstitutes(begun, updated).items);
+      expect(asked).toEqual(replaceRemovedItems(begun, updated).items);
     }),
     { seed: 24 },
   );
@@ -85,7 +89,7 @@ test('one miss does not fail an open check if an update moves its other question
         items: bank.items.map((item, index) => ({ ...item, objective: moved[index] ?? '' })),
         objectives: [...objectives, { id: 'new', text: 'new' }],
       };
-      expect(resultOf(answer(missed, updated, 99))).toMatchObject({ right: 9, of: 10, passed: true });
+      expect(getAttemptResult(answer(missed, updated, 99))).toMatchObject({ right: 9, of: 10, passed: true });
     }),
     { seed: 24 },
   );
@@ -93,7 +97,7 @@ test('one miss does not fail an open check if an update moves its other question
 
 const EXTRA = 'locks#fine-print';
 const families = ['a', 'b', 'c', 'd', 'a'].map((objective, index) => ({
-  ...soundFamily(),
+  ...validDrillFamily(),
   id: `family-${index}`,
   objective,
 }));
@@ -126,12 +130,12 @@ test('an attempt with five drills stays passable and keeps its score, wherever i
       };
       const before = { ...bank, drills: families };
       const finished = answer(answer(drawn, before, answered), updated, 99);
-      expect(resultOf(finished)).toMatchObject({ right: 10, of: 10, passed: true });
+      expect(getAttemptResult(finished)).toMatchObject({ right: 10, of: 10, passed: true });
       const substitutes = finished.answers.map(({ item }) => item).filter((id) => !drawn.items.includes(id));
       expect(substitutes.filter((id) => extra.includes(id))).toEqual([]);
       const stored = { ...answer(drawn, before, 99), result: { right: 10, of: 10, passed: true, at: 1 } };
-      expect(withSubstitutes(stored, updated)).toEqual(stored);
-      expect(resultOf(stored)).toMatchObject({ right: 10, of: 10, passed: true });
+      expect(replaceRemovedItems(stored, updated)).toEqual(stored);
+      expect(getAttemptResult(stored)).toMatchObject({ right: 10, of: 10, passed: true });
     }),
     { seed: 24 },
   );
@@ -144,11 +148,11 @@ test('a new check, the question after a miss and the reading list leave out what
   const updated: CheckBank = { ...all, drills: all.drills.map((family) => ({ ...family, cards: [missed.card] })) };
   const attempt = startAttempt(updated, [], 1, 0);
   expect(attempt.items.toSorted()).toEqual(bank.items.slice(0, 10).map(({ id }) => id));
-  expect(variantAfter(missed, attempt, updated, new Set())).toBeUndefined();
+  expect(findFollowUpItem(missed, attempt, updated, new Set())).toBeUndefined();
   const unread = updated.items.map(({ teaches }) => ({ id: teaches.split('#')[0]!, title: '' }));
   const older = answer({ ...attempt, items: extra.slice(0, 10) }, updated, 99);
   expect(
-    readingListAfter({ ...older, answers: older.answers.map((each) => ({ ...each, isRight: false })) }, updated, unread)
+    buildReadingList({ ...older, answers: older.answers.map((each) => ({ ...each, isRight: false })) }, updated, unread)
       .toRead,
   ).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import type { ItemKind } from '#study/assessment/item-rules.ts';
-import { forAuthors } from '#study/assessment/item-kinds.ts';
+import { itemAuthoring } from '#study/assessment/item-kinds.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item, ItemOf } from '#content/questions/item.ts';
 
@@ -12,16 +12,16 @@ const base = {
   prompt: 'Which?',
 } as const;
 
-export const kinds = Object.keys(forAuthors) as ItemKind[];
+export const allItemKinds = Object.keys(itemAuthoring) as ItemKind[];
 
 /** One item of each kind. The ids of the options say which are right. */
-export const samples = Object.fromEntries(
-  kinds.map((kind) => [kind, { kind, ...base, id: kind, ...forAuthors[kind].sample }]),
+export const sampleItems = Object.fromEntries(
+  allItemKinds.map((kind) => [kind, { kind, ...base, id: kind, ...itemAuthoring[kind].sample }]),
 ) as { readonly [Kind in ItemKind]: ItemOf<Kind> };
 
 /** A single-choice item for an objective and a concept. */
-export function itemOf(id: string, objective: string, concept = 'partial-failure'): Item {
-  return { ...samples.single, id, objective, concept };
+export function buildSingleChoiceItem(id: string, objective: string, concept = 'partial-failure'): Item {
+  return { ...sampleItems.single, id, objective, concept };
 }
 
 export const emptyBank: CheckBank = {

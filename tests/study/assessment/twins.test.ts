@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { drawMixed } from '#study/assessment/mixed-draw.ts';
-import { oneOfEachTwin, situationsOf } from '#study/assessment/twins.ts';
-import { randomFrom } from '#base/random.ts';
+import { drawMixedItems } from '#study/assessment/mixed-draw.ts';
+import { pickOnePerTwinPair, dedupeTwins } from '#study/assessment/twins.ts';
+import { createRandom } from '#base/random.ts';
 import type { CheckBank } from '#content/compiled.ts';
-import { startAttempt, variantAfter, withSubstitutes } from '#study/assessment/check-attempt.ts';
-import { emptyBank, itemOf } from './sample-items.ts';
+import { startAttempt, findFollowUpItem, replaceRemovedItems } from '#study/assessment/check-attempt.ts';
+import { emptyBank, buildSingleChoiceItem } from './sample-items.ts';
 
 const objectives = ['a', 'b', 'c', 'd'].map((id) => ({ id, text: id }));
 const twinOf = (number: number, side: string, other: string) => ({
-  ...itemOf(`${number}-${side}`, objectives[number % 4]!.id),
+  ...buildSingleChoiceItem(`${number}-${side}`, objectives[number % 4]!.id),
   concept: `concept-${number % 3}`,
   prompt: `Boat${number} sails.`,
   twin: { id: `${number}-${other}`, fact: side, instead: other, answer: other },
@@ -24,13 +24,15 @@ const situations = (ids: readonly string[]) => new Set(ids.map((id) => id.split(
 const forSeeds = (law: (seed: number) => void) => fc.assert(fc.property(fc.nat(), law), { seed: 52 });
 
 test('twins count as one situation, and a twin whose other half is absent stays', () => {
-  expect(situationsOf(items)).toHaveLength(14);
-  expect(situationsOf(items.slice(1))).toHaveLength(14);
+  expect(dedupeTwins(items)).toHaveLength(14);
+  expect(dedupeTwins(items.slice(1))).toHaveLength(14);
 });
 
 test('either twin can be drawn, but one that was seen gives way to the other', () => {
   const drawn = (seen: readonly string[]) =>
-    new Set([1, 2, 3, 4, 5, 6, 7, 8].map((seed) => oneOfEachTwin(items, randomFrom(seed), new Set(seen))[0]?.id));
+    new Set(
+      [1, 2, 3, 4, 5, 6, 7, 8].map((seed) => pickOnePerTwinPair(items, createRandom(seed), new Set(seen))[0]?.id),
+    );
   expect(drawn([])).toEqual(new Set(['0-x', '0-y']));
   expect(drawn(['0-x'])).toEqual(new Set(['0-y']));
   expect(drawn(['0-y'])).toEqual(new Set(['0-x']));
@@ -43,7 +45,7 @@ test('neither a check, a retake nor Mixed five holds both twins', () => {
     expect([situations(first.items).size, situations(retake.items).size]).toEqual([10, 10]);
     expect(situations([...first.items, ...retake.items]).size).toBe(14);
     expect(retake.items.filter((id) => first.items.includes(id))).toEqual([]);
-    expect(situations(drawMixed(items, seed, new Set()).map(({ id }) => id)).size).toBe(5);
+    expect(situations(drawMixedItems(items, seed, new Set()).map(({ id }) => id)).size).toBe(5);
   });
 });
 
@@ -51,9 +53,9 @@ test('neither a substitute nor an extra question is the twin of a question in th
   forSeeds((seed) => {
     const attempt = startAttempt(bank, [], seed, 0);
     const halfRetired = { ...attempt, items: attempt.items.map((id, index) => (index < 5 ? id : `gone-${index}`)) };
-    expect(situations(withSubstitutes(halfRetired, bank).items).size).toBe(10);
+    expect(situations(replaceRemovedItems(halfRetired, bank).items).size).toBe(10);
     const missed = items.find(({ id }) => id === attempt.items[0])!;
-    const extra = variantAfter(missed, attempt, bank, new Set());
+    const extra = findFollowUpItem(missed, attempt, bank, new Set());
     expect(situations([...attempt.items, extra!.id]).size).toBe(11);
   });
 });

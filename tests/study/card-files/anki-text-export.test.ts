@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
-import { type CardText, emptyCardText, partsOfPrompt } from '#content/own-cards/own-card.ts';
+import { type CardText, emptyCardText, listPromptVariants } from '#content/own-cards/own-card.ts';
 import { exportCards } from '#device/services/cards/card-export.ts';
 import { readFileText } from '#device/services/cards/card-file-text.ts';
-import { cardsIn } from '#tests/support/card-files.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { readGuessedTableCards } from '#tests/support/card-files.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const signs = ['=', '+', '-', '@', '＝', ';', '|', '"', "'", '#', '<', '&', '::', '\\', 'é', '😀', 'word'];
 const markup = ['<b>', '</b>', '<br>', '&amp;', '[sound:a.mp3]', '`', '```\n', '\n```', '```sh\n', '{{c1::', '}}'];
@@ -28,7 +28,7 @@ const side = fc.oneof(
   { weight: 4, arbitrary: joined([...signs, ...markup, ...gaps, ...unseen, ...names, ',', '?']) },
   { weight: 1, arbitrary: fc.constantFrom(...names) },
 );
-const hasGaps = ({ prompt }: Pick<CardText, 'prompt'>) => partsOfPrompt(prompt)[0] !== 'front';
+const hasGaps = ({ prompt }: Pick<CardText, 'prompt'>) => listPromptVariants(prompt)[0] !== 'front';
 const texts = fc.array(
   fc
     .record({
@@ -54,8 +54,8 @@ const fileOf = (some: readonly CardText[]) =>
 const runs = { seed: 1, numRuns: 1000 };
 
 async function readBack(file: string) {
-  const { text } = await valueOf(readFileText(new File([file], 'cards.txt')));
-  return (await cardsIn(text)).cards.map((card) => card.text);
+  const { text } = await unwrapValue(readFileText(new File([file], 'cards.txt')));
+  return (await readGuessedTableCards(text)).cards.map((card) => card.text);
 }
 
 test.each([

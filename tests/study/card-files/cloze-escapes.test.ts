@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
-import { sidesOf } from '#content/own-cards/own-card-sides.ts';
-import { partsOfText } from '#content/own-cards/own-card.ts';
-import { cardsIn } from '#tests/support/card-files.ts';
+import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
+import { listCardVariants } from '#content/own-cards/own-card.ts';
+import { readGuessedTableCards } from '#tests/support/card-files.ts';
 
 /** The question of each card with its gaps in brackets, first hidden and then shown. */
 async function asked(field: string, head = '#separator:tab\n#html:true\n') {
-  const { cards } = await cardsIn(`${head}${field}\tRemark`);
+  const { cards } = await readGuessedTableCards(`${head}${field}\tRemark`);
   return cards.flatMap(({ text }) =>
-    partsOfText(text).flatMap((part) =>
+    listCardVariants(text).flatMap((part) =>
       [false, true].map((isShown) =>
-        sidesOf({ id: ownCardId('key', part), text }, isShown)
+        buildCardSides({ id: ownCardId('key', part), text }, isShown)
           .prompt.flatMap(({ runs }) => runs.map((run) => (run.isGap ? `[${run.text}]` : run.text)))
           .join(''),
       ),
@@ -41,7 +41,9 @@ test('an escape is understood in an export that does not declare its HTML', asyn
 });
 
 test('a text gets no escapes where its gaps need none', async () => {
-  const { cards } = await cardsIn('#html:true\n{{c1::<span>:a</span>}} in std:<!-- -->:move\ta&#58;&#58;b');
+  const { cards } = await readGuessedTableCards(
+    '#html:true\n{{c1::<span>:a</span>}} in std:<!-- -->:move\ta&#58;&#58;b',
+  );
   expect(cards[0]?.text).toMatchObject({ prompt: '{{c1:::a}} in std::move', answer: 'a::b' });
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { summaryOf } from '#tests/support/card-files.ts';
+import { summariseCardFile } from '#tests/support/card-files.ts';
 
 const ROWS = [
   ['Lease', 'a lock that ends, unless it is renewed'],
@@ -13,12 +13,12 @@ const runs = ['---', '--', '::', '|', '||', '=>', '->', '=', ';;', '–', '—',
 
 test.each([...runs, ...runs.map((run) => ` ${run} `), ' - ', ' / '])('%j separates the sides', async (separator) => {
   const text = `\uFEFF${ROWS.map((sides) => sides.join(separator)).join('\r\n')}\r\n`;
-  expect((await summaryOf(text, 'terms.txt')).cards).toEqual(ROWS.map((sides) => sides.join(' → ')));
+  expect((await summariseCardFile(text, 'terms.txt')).cards).toEqual(ROWS.map((sides) => sides.join(' → ')));
 });
 
 test('an answer can have more lines and contain the separator, which is pointed out', async () => {
   expect(
-    await summaryOf('Term---Definition\nLease---a lock\nthat ends, soon\nRule---three dashes: ---, typed'),
+    await summariseCardFile('Term---Definition\nLease---a lock\nthat ends, soon\nRule---three dashes: ---, typed'),
   ).toMatchObject({
     cards: ['Lease → a lock\nthat ends, soon', 'Rule → three dashes: ---, typed'],
     remarks: ['continued 3', 'joined 4'],
@@ -34,7 +34,7 @@ test.each([
   ['a;;tag\nb;hint;tag\nc;;tag', ';'],
   ['{{c1::Raft}} elects\n{{c1::Paxos}} proposes', '\t'],
 ])('punctuation within the cells of %j is no separator', async (text, separator) => {
-  expect((await summaryOf(text, 'cards.csv')).separators).toEqual([separator]);
+  expect((await summariseCardFile(text, 'cards.csv')).separators).toEqual([separator]);
 });
 
 test.each([
@@ -42,11 +42,11 @@ test.each([
   ['Lease => a lock, timed\nQuorum => most, always', [' => ', ',']],
   ['Lease, a lock — timed\nQuorum, most — always', [',', ' — ']],
 ])('%j is ambiguous, so both separators are offered', async (text, separators) => {
-  expect(await summaryOf(text)).toMatchObject({ separators });
+  expect(await summariseCardFile(text)).toMatchObject({ separators });
 });
 
 test('a separator that the learner types is taken literally', async () => {
-  const { cards } = await summaryOf('"Once means (*) no retries', '', { separator: '(*)' });
+  const { cards } = await summariseCardFile('"Once means (*) no retries', '', { separator: '(*)' });
   expect(cards).toEqual(['"Once means → no retries']);
 });
 
@@ -64,7 +64,7 @@ test.each([
   ];
   for (const odd of sides) {
     const text = sides.map((row) => row.join(row === odd ? other : usual)).join('\n');
-    expect((await summaryOf(text)).cards).toEqual(sides.map((row) => row.join(' → ')));
+    expect((await summariseCardFile(text)).cards).toEqual(sides.map((row) => row.join(' → ')));
   }
 });
 
@@ -75,5 +75,7 @@ test.each([
     'continued 3',
   ]),
 ])('the preview says how the line %j was read', async (line, remark) => {
-  expect((await summaryOf(`Quorum -- Most\nLeader -- Writes\n${line}\nLog -- Entries`)).remarks).toEqual([remark]);
+  expect((await summariseCardFile(`Quorum -- Most\nLeader -- Writes\n${line}\nLog -- Entries`)).remarks).toEqual([
+    remark,
+  ]);
 });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { sharedFile } from '#study/card-files/anki-text-export.ts';
-import { ankiPackage } from '#tests/support/anki-packages.ts';
-import { readChosen } from '#tests/support/card-files.ts';
-import { readBytes } from '#tests/support/read-package.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { serialiseAnkiNotes } from '#study/card-files/anki-text-export.ts';
+import { buildAnkiPackage } from '#tests/support/anki-packages.ts';
+import { readCardFileText } from '#tests/support/card-files.ts';
+import { readPackageBytes } from '#tests/support/read-package.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const cards = [{ question: 'Owl?', answer: 'Hoots', title: 'A card' }];
 const json = JSON.stringify;
@@ -14,7 +14,7 @@ test.each([
   ['column.txt', 'Birds', '#deck column:1\nBirds::Owls\tOwl?\tHoots\nBirds::Gulls\tGull?\tCries'],
   ['column.csv', 'Wild birds', 'Deck,Question,Answer\nWild birds,Owl?,Hoots\nWild\u00a0birds,Gull?,Cries'],
   ['two-decks.csv', '', 'Deck,Question,Answer\nBirds,Owl?,Hoots\nTrees,Oak?,Acorns'],
-  ['export.txt', '', sharedFile([{ guid: 'quorum-a', type: 'Basic', front: 'Owl?', back: 'Hoots', tags: [] }])],
+  ['export.txt', '', serialiseAnkiNotes([{ guid: 'quorum-a', type: 'Basic', front: 'Owl?', back: 'Hoots', tags: [] }])],
   ['wrapped.json', 'Birds', json({ deck: { deckName: 'Birds', cards } })],
   ['decks.json', 'Nature', json({ title: 'Nature', decks: ['Birds', 'Trees'].map((name) => ({ name, cards })) })],
   ['list.json', '', json(cards)],
@@ -24,7 +24,7 @@ test.each([
   ['chapters.md', '', `# Birds\n\n${card}\n# Trees\n\n${card}`],
   ['question.md', '', '# Owl?\n\nHoots'],
 ])('%s declares the name "%s"', async (file, name, text) => {
-  expect((await valueOf(readChosen(text, file))).declaredName).toBe(name);
+  expect((await unwrapValue(readCardFileText(text, file))).declaredName).toBe(name);
 });
 
 test.each([
@@ -34,6 +34,6 @@ test.each([
   [['Birds', 'Trees'], ''],
   [['Default'], ''],
 ])('a package with the decks %j declares the name "%s"', async (decks, name) => {
-  const bytes = ankiPackage(decks.map((deck) => ({ fields: [deck, 'b'], cards: [{ deck }] })));
-  expect((await valueOf(readBytes(bytes, { leftOutDecks: ['Left out'] }))).declaredName).toBe(name);
+  const bytes = buildAnkiPackage(decks.map((deck) => ({ fields: [deck, 'b'], cards: [{ deck }] })));
+  expect((await unwrapValue(readPackageBytes(bytes, { leftOutDecks: ['Left out'] }))).declaredName).toBe(name);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { summaryOf } from '#tests/support/card-files.ts';
+import { summariseCardFile } from '#tests/support/card-files.ts';
 
 const items = [
   { question: 'Lease?', answer: 'A lock' },
@@ -22,7 +22,7 @@ test.each([
 ])('the text around %j is left out and listed', async (block) => {
   const text = `Sure, here are your cards:\n\n${block}\n\nGood luck, and do you want more?`;
   for (const name of ['', 'reply.txt', 'reply.md', 'reply.json']) {
-    expect(await summaryOf(text, name)).toMatchObject({
+    expect(await summariseCardFile(text, name)).toMatchObject({
       cards,
       remarks: ['around 1', `around ${text.split('\n').length}`],
     });
@@ -34,12 +34,12 @@ test.each([
   items.map((item, at) => `## Part ${at}\n${fenced('json', JSON.stringify([item]))}`).join('\n'),
   `Cards:\n${json}\nCount them with:\n${fenced('sh', 'jq length cards.json')}`,
 ])('%j gives all its cards', async (text) => {
-  expect(await summaryOf(text)).toMatchObject({ cards });
+  expect(await summariseCardFile(text)).toMatchObject({ cards });
 });
 
 test('a syntax error has the line number of the whole reply', async () => {
-  expect(await summaryOf(`Cards:\n\n${json.replace('?",', '?"')}`)).toMatchObject({ error: { line: 7 } });
-  expect(await summaryOf(`Cards:\n\n${json.slice(0, -10)}`)).toMatchObject({ error: { isCutOff: true } });
+  expect(await summariseCardFile(`Cards:\n\n${json.replace('?",', '?"')}`)).toMatchObject({ error: { line: 7 } });
+  expect(await summariseCardFile(`Cards:\n\n${json.slice(0, -10)}`)).toMatchObject({ error: { isCutOff: true } });
 });
 
 test.each([
@@ -51,7 +51,7 @@ test.each([
   `Format,"Like this:\n${json.replaceAll('"', '""')}\n"\nLease,A lock`,
   `Format -- Like this:\n${fenced('json', '[[1, 2]]')}\nLease -- A lock`,
 ])('the deck %j only has code in an answer', async (text) => {
-  expect((await summaryOf(text)).cards?.slice(0, 2)).toEqual([
+  expect((await summariseCardFile(text)).cards?.slice(0, 2)).toEqual([
     expect.stringMatching(/^Format/),
     expect.stringMatching(/^Lease/),
   ]);

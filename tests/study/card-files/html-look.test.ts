@@ -1,11 +1,11 @@
 /** What a field shows in Anki, sign by sign, against what our own parser makes of the Markdown that it has become. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { escapedHtml } from '#study/card-files/side-html.ts';
-import { htmlSide, inOneMarkup } from '#study/card-files/sides.ts';
-import { type CardNode, markdownNodes } from '#content/own-cards/markdown-nodes.ts';
+import { escapeCardHtml } from '#study/card-files/side-html.ts';
+import { parseHtmlSide, unifyMarkup } from '#study/card-files/sides.ts';
+import { type CardNode, parseCardMarkdown } from '#content/own-cards/markdown-nodes.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
-import { sidesOf } from '#content/own-cards/own-card-sides.ts';
+import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
 import { emptyCardText } from '#content/own-cards/own-card.ts';
 
 interface Sample {
@@ -35,7 +35,7 @@ const words = fc
     maxLength: 4,
   })
   .map((pieces) => pieces.join('').replaceAll(/:+/g, ':').replace(/:$/, ':.'))
-  .map((text): Sample => ({ html: escapedHtml(text), signs: signsOf(text) }));
+  .map((text): Sample => ({ html: escapeCardHtml(text), signs: signsOf(text) }));
 const MARKS = ['b', 'i', 'u', 's', 'sup', 'mark'];
 const withMarks = (inner: fc.Arbitrary<Sample>) =>
   several(
@@ -94,11 +94,11 @@ const written = (signs: Sample['signs']) => signs.map(([sign, ...marks]) => [sig
 test('a field keeps its words, its gaps and its marks', async () => {
   await fc.assert(
     fc.asyncProperty(field, async ({ html, signs }) => {
-      const { markup, texts } = inOneMarkup([await htmlSide(html, async () => undefined)]);
+      const { markup, texts } = unifyMarkup([await parseHtmlSide(html, async () => undefined)]);
       const text = { ...emptyCardText, markup, prompt: texts[0]?.text ?? '' };
-      const shown = sidesOf({ id: ownCardId('key', 1), text }, true).prompt.flatMap(({ kind, runs }) =>
+      const shown = buildCardSides({ id: ownCardId('key', 1), text }, true).prompt.flatMap(({ kind, runs }) =>
         (kind === 'markdown'
-          ? markdownNodes(runs, true)
+          ? parseCardMarkdown(runs, true)
           : runs.map((run) => ({ kind: 'words' as const, ...run }))
         ).flatMap((node) => shownSigns(node, kind === 'code' ? ['code'] : [])),
       );

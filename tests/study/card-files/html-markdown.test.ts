@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withFormulaTags } from '#study/card-files/formula-tags.ts';
-import { htmlSide } from '#study/card-files/sides.ts';
-import { clozeNumbers } from '#content/own-cards/clozes.ts';
+import { convertFormulasToTags } from '#study/card-files/formula-tags.ts';
+import { parseHtmlSide } from '#study/card-files/sides.ts';
+import { findClozeNumbers } from '#content/own-cards/clozes.ts';
 
 const ID = 'a'.repeat(32);
-const read = (html: string) => htmlSide(html, async (name) => (name === 'here.png' ? ID : undefined));
+const read = (html: string) => parseHtmlSide(html, async (name) => (name === 'here.png' ? ID : undefined));
 
 test.each([
   ['<b>Bold </b>and <i>so</i> <s>mutex</s> lease', '**Bold** and *so* ~~mutex~~ lease'],
@@ -91,7 +91,7 @@ test('whatever the tags, no word is lost and the gaps are those of the plain tex
     fc.asyncProperty(fc.array(piece, { maxLength: 12 }), async (pieces) => {
       const { plain, markdown = plain } = await read(pieces.map((each, index) => `${each}w${index}w`).join(''));
       expect(new Set(markdown.text.match(/w\d+w/g)).size).toBe(pieces.length);
-      expect(clozeNumbers(markdown.text)).toEqual(clozeNumbers(plain.text));
+      expect(findClozeNumbers(markdown.text)).toEqual(findClozeNumbers(plain.text));
     }),
     { seed: 1, numRuns: 500 },
   );
@@ -103,12 +103,12 @@ test('tags that are never closed cannot overflow the stack', async () => {
 
 test('a formula that is never closed cannot overflow the stack either', () => {
   const html = `\\(${'a'.repeat(15_000_000)}`;
-  expect(withFormulaTags(html) === html).toBe(true);
+  expect(convertFormulasToTags(html) === html).toBe(true);
 });
 
 test('a table keeps its rows and columns if a cell holds another table', async () => {
   const inner = '<table><tr><td>1</td><td>2</td></tr><tr><td>3</td></tr></table>';
   const html = `<table><tr><td>a</td><td>b</td></tr><tr><td>c</td><td>${inner}</td></tr></table>`;
-  const { markdown } = await htmlSide(html, async () => undefined);
+  const { markdown } = await parseHtmlSide(html, async () => undefined);
   expect(markdown?.text.split('\n').slice(2)).toEqual(['| a | b |', '| c | 1 2<br>3 |']);
 });

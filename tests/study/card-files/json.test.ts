@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { MOST_CARDS } from '#study/card-files/limits.ts';
-import { summaryOf } from '#tests/support/card-files.ts';
+import { MAX_IMPORT_CARDS } from '#study/card-files/limits.ts';
+import { summariseCardFile } from '#tests/support/card-files.ts';
 
 test.each([
   '[{"id": 1, "question": "Lease?", "answer": "A lock"}, {"id": 2, "question": "Quorum?", "answer": "Most"}]',
@@ -19,14 +19,17 @@ test.each([
   '```json\n[{"q": "Lease?", "a": "A lock"}, {"q": "Quorum?", "a": "Most"}]\n```\n',
 ])('%j gives its cards, as a file or pasted', async (text) => {
   for (const name of ['cards.json', 'cards.txt', '']) {
-    expect(await summaryOf(text, name)).toMatchObject({ cards: ['Lease? → A lock', 'Quorum? → Most'], remarks: [] });
+    expect(await summariseCardFile(text, name)).toMatchObject({
+      cards: ['Lease? → A lock', 'Quorum? → Most'],
+      remarks: [],
+    });
   }
 });
 
 test('values stay as they were typed', async () => {
   const answers = ['1.10', '12345678901234567890', '0', 'false', '"List<T> and *x*"', '["one", "two"]'];
   const text = `[${answers.map((answer, at) => `{"q": ${at}, "a": ${answer}, "__proto__": "x"}`).join()}]`;
-  expect((await summaryOf(text)).cards).toEqual([
+  expect((await summariseCardFile(text)).cards).toEqual([
     '0 → 1.10',
     '1 → 12345678901234567890',
     '2 → 0',
@@ -44,13 +47,13 @@ test.each([
     ['Lease? → A lock #Locks', 'Term? → A period #Raft'],
   ],
 ])('%j gives tags', async (text, cards) => {
-  expect(await summaryOf(text)).toMatchObject({ cards });
+  expect(await summariseCardFile(text)).toMatchObject({ cards });
 });
 
 test('whatever gives no card is pointed out', async () => {
   const text =
     '{"cards": [{"q": "Lease?", "a": "A lock"}, {"q": "Term?", "a": null}, "Hi"], "users": [{"id": 1, "name": "Ana"}]}';
-  expect((await summaryOf(text)).remarks?.toSorted()).toEqual(['noAnswer 2', 'notCard 3', 'otherList 0']);
+  expect((await summariseCardFile(text)).remarks?.toSorted()).toEqual(['noAnswer 2', 'notCard 3', 'otherList 0']);
 });
 
 test.each([
@@ -67,9 +70,13 @@ test.each([
   ['settings', '{"name": "app", "scripts": {"test": "vitest", "dev": "vite"}}', 'noJsonCards'],
   ['endless nesting', '['.repeat(100_000), 'noJsonCards'],
   ['a reformatted backup', '{"device": "d", "events": 1, "format": "quorum-backup"}\n{"id": "d-1", "at": 1}', 'backup'],
-  ['too many cards', JSON.stringify(Array.from({ length: MOST_CARDS + 1 }, (_, q) => ({ q, a: 'x' }))), 'tooMany'],
+  [
+    'too many cards',
+    JSON.stringify(Array.from({ length: MAX_IMPORT_CARDS + 1 }, (_, q) => ({ q, a: 'x' }))),
+    'tooMany',
+  ],
 ])('JSON with %s is rejected with its cause', async (_, text, error) => {
-  expect(await summaryOf(text, 'cards.json')).toMatchObject({ error });
+  expect(await summariseCardFile(text, 'cards.json')).toMatchObject({ error });
 });
 
 test.each([
@@ -77,5 +84,5 @@ test.each([
   ['{"a": 1 lacks?\tA brace', '{"a": 1 lacks? → A brace'],
   ['["a"];A list', '["a"] → A list'],
 ])('%j is a row that asks about JSON', async (text, card) => {
-  expect((await summaryOf(text)).cards).toEqual([card]);
+  expect((await summariseCardFile(text)).cards).toEqual([card]);
 });

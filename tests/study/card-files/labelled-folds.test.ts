@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { summaryOf } from '#tests/support/card-files.ts';
+import { summariseCardFile } from '#tests/support/card-files.ts';
 
 /** Two folds, of which the second asks about a term. */
 function foldsOf(question: string, answer: string): string {
@@ -18,7 +18,7 @@ test.each([
   ['Q: Lease?', '**A:**\n- a lock\n- a timer', 'Lease? → - a lock\n- a timer'],
   ['\nQ: Lease?\n', 'A: A lock', 'Lease? → A lock'],
 ])('the labels of %j and %j are removed', async (question, answer, card) => {
-  expect(await summaryOf(foldsOf(question, answer), 'deck.md')).toMatchObject({
+  expect(await summariseCardFile(foldsOf(question, answer), 'deck.md')).toMatchObject({
     cards: [card, card.replace('Lease', 'Term')],
     remarks: [],
   });
@@ -27,6 +27,6 @@ test.each([
 test.each(['A: one\nB: two', 'A. Lincoln', 'a:hover', 'A lock', '**Answer** the call', 'Back: the other side'])(
   'the answer %j has no label',
   async (answer) => {
-    expect((await summaryOf(foldsOf('Lease?', answer), 'deck.md')).cards?.[0]).toBe(`Lease? → ${answer}`);
+    expect((await summariseCardFile(foldsOf('Lease?', answer), 'deck.md')).cards?.[0]).toBe(`Lease? → ${answer}`);
   },
 );

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isMarkdown } from '#study/card-files/markdown/is-markdown.ts';
-import { readMarkdown } from '#study/card-files/markdown/markdown-cards.ts';
+import { readMarkdownCards } from '#study/card-files/markdown/markdown-cards.ts';
 import { markdownStyles } from '#study/card-files/markdown/card-styles.ts';
-import { markdownIn } from '#tests/support/card-files.ts';
+import { readMarkdownText } from '#tests/support/card-files.ts';
 
 const ID = 'a'.repeat(32);
 const read = (text: string) =>
-  markdownIn(text, { findImage: async (name) => (name.endsWith('here.png') ? ID : undefined) });
+  readMarkdownText(text, { findImage: async (name) => (name.endsWith('here.png') ? ID : undefined) });
 const sides = async (text: string) =>
   (await read(text))?.cards.map(({ text }) => `${text.prompt} ${text.isReversed ? '↔' : '→'} ${text.answer}`);
 
@@ -271,7 +271,7 @@ test('the headings of sections become tags in every style', async () => {
 test('text without any marks is not refused, and gives cards once the learner chooses a style', async () => {
   const text = 'Lease\nA lock\n\nQuorum\n\nMost';
   expect(await read(text)).toMatchObject({ cards: [], styles: { counts: new Map([['paragraphs', 2]]) } });
-  expect((await markdownIn(text, { style: 'paragraphs' }))?.cards.map((card) => card.text)).toMatchObject([
+  expect((await readMarkdownText(text, { style: 'paragraphs' }))?.cards.map((card) => card.text)).toMatchObject([
     { prompt: 'Lease', answer: 'A lock' },
     { prompt: 'Quorum', answer: 'Most' },
   ]);
@@ -291,7 +291,7 @@ test('the learner can choose another style, and is told how many cards each give
       ['obsidian', 3],
     ]),
   });
-  expect((await markdownIn(text, { style: 'obsidian' }))?.cards.map(({ text: { prompt } }) => prompt)).toEqual([
+  expect((await readMarkdownText(text, { style: 'obsidian' }))?.cards.map(({ text: { prompt } }) => prompt)).toEqual([
     'a',
     'c',
   ]);
@@ -327,7 +327,7 @@ test.each([
 test('too many cards are refused before any is made, and before the whole file is read', async () => {
   const fractions: number[] = [];
   const pictures: string[] = [];
-  const found = await readMarkdown([{ name: 'a.md', text: '## Why?\n![](a.png)\n'.repeat(200_000) }], {
+  const found = await readMarkdownCards([{ name: 'a.md', text: '## Why?\n![](a.png)\n'.repeat(200_000) }], {
     findImage: async (name) => void pictures.push(name),
     pause: async (fraction) => void fractions.push(fraction),
     now: { at: 0, offset: 0 },
@@ -374,7 +374,7 @@ test('in any style, each word of a file is on a card, in a tag or in a passage t
   await fc.assert(
     fc.asyncProperty(fc.array(starts, { maxLength: 10 }), styles, async (parts, style) => {
       const text = parts.map((start, index) => `${start}w${index}w`).join('\n');
-      const found = await markdownIn(text, { style });
+      const found = await readMarkdownText(text, { style });
       if (found === null || found.remarks.some(({ kind }) => kind === 'unknownFile')) return;
       const told = JSON.stringify([found.cards.map((card) => card.text), found.remarks.map(({ detail }) => detail)]);
       // A passage that is left out reaches at most to the next card.
@@ -402,7 +402,7 @@ test.each([
   ['README.md', 20, true],
 ])('%s with %i headings is a deck: %s', async (name, length, isDeck) => {
   const text = Array.from({ length }, (_, index) => `## Term ${index}\nIts meaning`).join('\n');
-  expect((await markdownIn(text, {}, name))?.cards).toHaveLength(isDeck ? length : 0);
+  expect((await readMarkdownText(text, {}, name))?.cards).toHaveLength(isDeck ? length : 0);
 });
 
 test.each([

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { readChosen, summaryOf } from '#tests/support/card-files.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { readCardFileText, summariseCardFile } from '#tests/support/card-files.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const options = ['Follower', 'Leader', 'Client'];
 const lettered = { A: 'Follower', B: 'Leader', C: 'Client' };
 const each = (make: (text: string, isCorrect: boolean, at: number) => unknown) =>
   options.map((text, at) => make(text, at === 1, at));
 const quiz = (...items: object[]): string => JSON.stringify(items.map((item) => ({ question: 'Who?', ...item })));
-const answersOf = async (...file: Parameters<typeof summaryOf>) =>
-  (await summaryOf(...file)).cards?.map((card) => card.replace('Who? → ', ''));
+const answersOf = async (...file: Parameters<typeof summariseCardFile>) =>
+  (await summariseCardFile(...file)).cards?.map((card) => card.replace('Who? → ', ''));
 
 test.each<object>([
   { answers: each((text, correct) => ({ text, correct })) },
@@ -35,7 +35,7 @@ test.each<object>([
   },
 ])('%j is answered by its correct option', async (item) => {
   for (const text of [quiz(item), `{"quiz": ${quiz(item)}}`, quiz(item).slice(1, -1)]) {
-    expect(await summaryOf(text)).toMatchObject({ cards: ['Who? → Leader'], remarks: ['options 1'] });
+    expect(await summariseCardFile(text)).toMatchObject({ cards: ['Who? → Leader'], remarks: ['options 1'] });
   }
 });
 
@@ -46,7 +46,7 @@ test.each([
   '| Question | Answer A | Answer B | Answer |\n|-|-|-|-|\n| Who? | Follower | Leader | b) |',
 ])('the sheet %j is answered by its correct option, and has no unused column', async (text) => {
   expect(await answersOf(text)).toEqual(['Leader']);
-  expect((await valueOf(readChosen(text))).guesses?.unused).toEqual([]);
+  expect((await unwrapValue(readCardFileText(text))).guesses?.unused).toEqual([]);
 });
 
 test('column A of a table among Markdown notes is not its answer', async () => {
@@ -92,7 +92,7 @@ test.each([
   [{ options }, options.join('\n'), 'noCorrectOption'],
   [{ answers: each((text) => ({ text, correct: false })) }, options.join('\n'), 'noCorrectOption'],
 ])('%j is pointed out instead of guessed', async (item, answer, kind) => {
-  expect(await summaryOf(quiz(item))).toMatchObject({ cards: [`Who? → ${answer}`], remarks: [`${kind} 1`] });
+  expect(await summariseCardFile(quiz(item))).toMatchObject({ cards: [`Who? → ${answer}`], remarks: [`${kind} 1`] });
 });
 
 test('a number is the answer itself if the options are only the wrong answers', async () => {
@@ -129,5 +129,5 @@ test.each([
   ['[{"command": "ls", "options": ["-l", "-a"], "description": "Lists"}]', 'ls → Lists'],
   ['Questions,Answers,Correct\nWho?,"The leader, always",1', 'Who? → The leader, always'],
 ])('%s is an ordinary card', async (text, card) => {
-  expect(await summaryOf(text)).toMatchObject({ cards: [card], remarks: [] });
+  expect(await summariseCardFile(text)).toMatchObject({ cards: [card], remarks: [] });
 });

@@ -1,12 +1,15 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readTable } from '#study/card-files/card-table.ts';
-import { partsOfText } from '#content/own-cards/own-card.ts';
-import { cardsIn } from '#tests/support/card-files.ts';
+import { listCardVariants } from '#content/own-cards/own-card.ts';
+import { readGuessedTableCards } from '#tests/support/card-files.ts';
 
-const sides = async (text: string) => (await cardsIn(text)).cards.map(({ text }) => `${text.prompt} → ${text.answer}`);
+const sides = async (text: string) =>
+  (await readGuessedTableCards(text)).cards.map(({ text }) => `${text.prompt} → ${text.answer}`);
 const remarks = async (text: string) =>
-  (await cardsIn(text)).remarks.map(({ row, kind, detail }) => `${row.number} ${kind} ${detail ?? ''}`.trim());
+  (await readGuessedTableCards(text)).remarks.map(({ row, kind, detail }) =>
+    `${row.number} ${kind} ${detail ?? ''}`.trim(),
+  );
 
 test.each([
   ['commas', 'Question,Answer\n"Safe, or live?",Safe\nPhases?,"prepare\ncommit"'],
@@ -86,7 +89,7 @@ test.each([
 });
 
 test('the guid, the note type and the tags of Anki are understood', async () => {
-  const { cards } = await cardsIn(
+  const { cards } = await readGuessedTableCards(
     [
       '#separator:tab\n#html:true\n#tags:all\n#guid column:1\n#notetype column:2\n#deck column:3\n#tags column:7',
       '"#a<&amp;,"\tCloze+\tD\t{{c1::a}} {{c1::b}} {{c3::c}} {{c0::d}}\t\t\tx::y z',
@@ -95,7 +98,7 @@ test('the guid, the note type and the tags of Anki are understood', async () => 
       'd\tBasic (optional reversed card)\tD\tQ\tA\t\t',
     ].join('\n'),
   );
-  expect(cards.map(({ identity, text }) => [identity, partsOfText(text), text.tags])).toEqual([
+  expect(cards.map(({ identity, text }) => [identity, listCardVariants(text), text.tags])).toEqual([
     ['#a<&amp;,', [1, 3], ['all', 'x::y', 'z', 'D']],
     ['b', ['front', 'back'], ['all', 'D']],
     ['c', ['front', 'back'], ['all', 'D']],
@@ -105,7 +108,7 @@ test('the guid, the note type and the tags of Anki are understood', async () => 
 
 test('without a guid, the note type and the question together are the identity of a card', async () => {
   const identities = async (...rows: string[]) =>
-    (await cardsIn(['#notetype column:1', ...rows].join('\n'))).cards.map(({ identity }) => identity);
+    (await readGuessedTableCards(['#notetype column:1', ...rows].join('\n'))).cards.map(({ identity }) => identity);
   const [basic, other] = await identities('Basic\tLease?\tA lock', 'Vocabulary\tLease?\tA lock');
   expect([basic, other]).toEqual(['Basic\nLease?', 'Vocabulary\nLease?']);
   expect(await identities('Basic\tLease?\tA lock that expires')).toEqual([basic]);
@@ -118,7 +121,7 @@ test.each([
   ['Topic,Question,Answer\nOn call,Q,A', ['On-call']],
   ['Why?\tSo\tA whole sentence.', []],
 ])('the tags of %j are found', async (text, tags) => {
-  expect((await cardsIn(text)).cards[0]?.text.tags).toEqual(tags);
+  expect((await readGuessedTableCards(text)).cards[0]?.text.tags).toEqual(tags);
 });
 
 test('every row and picture that is left out is named, by the row that a spreadsheet shows', async () => {
@@ -152,7 +155,9 @@ test.each([
   ['Key idea,In short', (index: number) => `Idea ${index},A sentence of rather many more words`, true],
   ['Lease,A lock', (index: number) => `Term ${index},A few words`, false],
 ])('a first row like %j is taken for names if it is unlike all others', async (first, row, isNames) => {
-  const { cards } = await cardsIn([first, ...Array.from({ length: 6 }, (_, index) => row(index))].join('\n'));
+  const { cards } = await readGuessedTableCards(
+    [first, ...Array.from({ length: 6 }, (_, index) => row(index))].join('\n'),
+  );
   expect(cards).toHaveLength(isNames ? 6 : 7);
 });
 
@@ -179,11 +184,11 @@ test.each([
   ['hi,hallo\ndog,Hund', 2],
   ['Deutsch,German\nfrançais,French\nespañol,Spanish', 3],
 ])('languages and numbered names in the first row of %j are told from cards', async (text, count) => {
-  expect((await cardsIn(text)).cards).toHaveLength(count);
+  expect((await readGuessedTableCards(text)).cards).toHaveLength(count);
 });
 
 test('a row is known by its question as the releases have read it', async () => {
-  const { cards } = await cardsIn('#html:true\n<p title="a<b">Why?</p><i hidden>So</i>\tSo');
+  const { cards } = await readGuessedTableCards('#html:true\n<p title="a<b">Why?</p><i hidden>So</i>\tSo');
   expect(cards.map(({ identity, text }) => [identity, text.prompt])).toEqual([['\n<p title="aWhy?\nSo', 'Why?']]);
 });
 
@@ -228,7 +233,7 @@ test('whatever the HTML of a row, each of its words is on its card or named', as
   await fc.assert(
     fc.asyncProperty(fc.array(piece, { maxLength: 8 }), async (pieces) => {
       const html = pieces.map((each, index) => `${each} w${index}w `).join('');
-      const { cards, remarks: named } = await cardsIn(`#html:true\n#separator:tab\nWhy?\tSo ${html}<br>`);
+      const { cards, remarks: named } = await readGuessedTableCards(`#html:true\n#separator:tab\nWhy?\tSo ${html}<br>`);
       const told = JSON.stringify([cards[0]?.text, named.map(({ detail }) => detail)]);
       const isLeftOut = cards.length === 0 && named.length > 0;
       expect(isLeftOut ? [] : [...pieces.keys()].filter((index) => !told.includes(`w${index}w`))).toEqual([]);
@@ -247,15 +252,17 @@ test('too many rows, columns and too long a header are each named', async () => 
 
 test('the limit counts cards, of which a row can give several', async () => {
   const row = `${Array.from({ length: 100 }, (_, index) => `{{c${index + 1}::x}}`).join('')}\n`;
-  expect((await cardsIn(row.repeat(200))).cards).toHaveLength(200);
-  await expect(cardsIn(`${row.repeat(200)}One\tmore`)).rejects.toThrow('too many cards');
+  expect((await readGuessedTableCards(row.repeat(200))).cards).toHaveLength(200);
+  await expect(readGuessedTableCards(`${row.repeat(200)}One\tmore`)).rejects.toThrow('too many cards');
 });
 
 test('lines of prose give no fragments because one of them has a comma', async () => {
-  expect((await cardsIn('A majority, so two sets overlap\nA lock\nThe first one\nEvery node')).cards).toEqual([]);
+  expect(
+    (await readGuessedTableCards('A majority, so two sets overlap\nA lock\nThe first one\nEvery node')).cards,
+  ).toEqual([]);
 });
 
-const inGuessedHtml = (cell: string) => cardsIn(`How?\t${cell}\nAn ampersand?\tAs &amp;`);
+const inGuessedHtml = (cell: string) => readGuessedTableCards(`How?\t${cell}\nAn ampersand?\tAs &amp;`);
 
 test.each([
   ['cp <source> <target>', 'cp <source> <target>'],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { summaryOf } from '#tests/support/card-files.ts';
+import { summariseCardFile } from '#tests/support/card-files.ts';
 
 test.each([
   '"FRONTSIDE";"BACKSIDE"',
@@ -18,18 +18,21 @@ test.each([
   'My deck\nFrontside;Backside',
   '#separator:semicolon\nFrontside;Backside',
 ])('%j is a header', async (header) => {
-  expect((await summaryOf(`${header}\nOwl;Hoots`)).cards).toEqual(['Owl → Hoots']);
+  expect((await summariseCardFile(`${header}\nOwl;Hoots`)).cards).toEqual(['Owl → Hoots']);
 });
 
 test.each(['one;two', '1;2', 'inside;outside', 'backside;Hintern', 'avant;before'])('%j is a card', async (row) => {
-  expect((await summaryOf(`${row}\nOwl;Hoots`)).cards).toHaveLength(2);
+  expect((await summariseCardFile(`${row}\nOwl;Hoots`)).cards).toHaveLength(2);
 });
 
 test('the learner can still import such a header as a card', async () => {
-  expect((await summaryOf('Frontside;Backside\nOwl;Hoots', '', { hasNames: false })).cards).toHaveLength(2);
+  expect((await summariseCardFile('Frontside;Backside\nOwl;Hoots', '', { hasNames: false })).cards).toHaveLength(2);
 });
 
 test('the rows below such a header keep their HTML, their second lines and their tags', async () => {
   const text = 'Frontside\tBackside\nOwl\tHoots<br>at night\tbirds\nGull\tCries\tbirds\nall day';
-  expect((await summaryOf(text)).cards).toEqual(['Owl → Hoots\nat night #birds', 'Gull → Cries\nall day #birds']);
+  expect((await summariseCardFile(text)).cards).toEqual([
+    'Owl → Hoots\nat night #birds',
+    'Gull → Cries\nall day #birds',
+  ]);
 });

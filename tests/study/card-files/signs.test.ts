@@ -2,15 +2,18 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { FileCards } from '#study/card-files/file-card.ts';
-import { escapedHtml, sideHtml } from '#study/card-files/side-html.ts';
+import { escapeCardHtml, renderSideHtml } from '#study/card-files/side-html.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
-import { sidesOf } from '#content/own-cards/own-card-sides.ts';
-import { cardsIn, markdownIn } from '#tests/support/card-files.ts';
+import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
+import { readGuessedTableCards, readMarkdownText } from '#tests/support/card-files.ts';
 
 /** The HTML of each card's answer, without the paragraph around it. */
 const answersOf = (read: FileCards | null): readonly string[] =>
   (read?.cards ?? []).map(({ text }) =>
-    sideHtml(sidesOf({ id: ownCardId('key', 'front'), text }, true).answer, true, new Map()).replaceAll(/<\/?p>/g, ''),
+    renderSideHtml(buildCardSides({ id: ownCardId('key', 'front'), text }, true).answer, true, new Map()).replaceAll(
+      /<\/?p>/g,
+      '',
+    ),
   );
 const remarksOf = (read: FileCards | null) => read?.remarks.map(({ kind, detail = '' }) => `${kind} ${detail}`.trim());
 const HEAD = '| Question | Answer |\n|---|---|\n';
@@ -18,23 +21,23 @@ const inCell = (text: string): string => text.replaceAll('|', '\\|');
 
 /** Files of each kind that have one card with this answer, which follows something else in its line. */
 const inLine: Readonly<Record<string, (answer: string) => Promise<FileCards | null>>> = {
-  labels: (answer) => markdownIn(`Q: Why?\nA: ${answer}\n`),
-  Obsidian: (answer) => markdownIn(`#flashcards\n\nWhy? :: ${answer}\n`),
-  tables: (answer) => markdownIn(`# Deck\n## Part\n${HEAD}| Why? | ${inCell(answer)} |\n`),
-  'one table': (answer) => cardsIn(`${HEAD}| Why? | ${inCell(answer)} |\n`),
-  CSV: (answer) => cardsIn(`Question,Answer\nWhy?,"${answer.replaceAll('"', '""')}"\n`),
-  Anki: (answer) => cardsIn(`#separator:tab\n#html:true\nWhy?\t<div>${escapedHtml(answer)}</div>\n`),
+  labels: (answer) => readMarkdownText(`Q: Why?\nA: ${answer}\n`),
+  Obsidian: (answer) => readMarkdownText(`#flashcards\n\nWhy? :: ${answer}\n`),
+  tables: (answer) => readMarkdownText(`# Deck\n## Part\n${HEAD}| Why? | ${inCell(answer)} |\n`),
+  'one table': (answer) => readGuessedTableCards(`${HEAD}| Why? | ${inCell(answer)} |\n`),
+  CSV: (answer) => readGuessedTableCards(`Question,Answer\nWhy?,"${answer.replaceAll('"', '""')}"\n`),
+  Anki: (answer) => readGuessedTableCards(`#separator:tab\n#html:true\nWhy?\t<div>${escapeCardHtml(answer)}</div>\n`),
 };
 const readers: typeof inLine = {
   ...inLine,
-  headings: (answer) => markdownIn(`## Why?\n\n${answer}\n`),
-  Logseq: (answer) => markdownIn(`- Why? #card\n\t- ${answer}\n`),
+  headings: (answer) => readMarkdownText(`## Why?\n\n${answer}\n`),
+  Logseq: (answer) => readMarkdownText(`- Why? #card\n\t- ${answer}\n`),
 };
 
 async function expectAsTyped(answer: string, kinds = readers): Promise<void> {
   for (const [kind, read] of Object.entries(kinds)) {
     const found = await read(answer);
-    expect([answersOf(found), remarksOf(found)], kind).toEqual([[escapedHtml(answer)], []]);
+    expect([answersOf(found), remarksOf(found)], kind).toEqual([[escapeCardHtml(answer)], []]);
   }
 }
 
@@ -103,22 +106,24 @@ test.each([
 test.each(['> [!note]', '<!--ID: 17-->', '![[a.png]]', 'TARGET DECK: Ops'])(
   'the marks of Obsidian apply in a file that has %j',
   async (sign) => {
-    const read = await markdownIn(`${sign}\n\nQ: Why?\nA: ==So==, [[node]]s, 是==共识==算法\n`);
+    const read = await readMarkdownText(`${sign}\n\nQ: Why?\nA: ==So==, [[node]]s, 是==共识==算法\n`);
     expect(answersOf(read)).toEqual(['<mark>So</mark>, nodes, 是<mark>共识</mark>算法']);
   },
 );
 
 test('a line that begins like another tool’s label stays in its answer, unless the file is that tool’s', async () => {
-  const acid = await markdownIn(
+  const acid = await readMarkdownText(
     'Q: ACID?\nA: Atomicity\nC: Consistency\n\nQ: Refs?\nA: Two\nTags: names that never move',
   );
   expect(answersOf(acid)).toEqual(['Atomicity\nC: Consistency', 'Two\nTags: names that never move']);
-  const hashcards = await markdownIn('Q: Why?\nA: So\n\nC: [Raft] elects a leader.');
+  const hashcards = await readMarkdownText('Q: Why?\nA: So\n\nC: [Raft] elects a leader.');
   expect([answersOf(hashcards), remarksOf(hashcards)]).toEqual([['So'], ['noCard']]);
 });
 
 test.each(['', '\n', '\r\n\r\n\r\n'])('tables give their rows in a file that ends with %j', async (end) => {
-  const read = await markdownIn(`## Raft\n\n${HEAD}| a | b |\n| c | d |\n\n\n\n## Paxos\n\n${HEAD}| e | f |${end}`);
+  const read = await readMarkdownText(
+    `## Raft\n\n${HEAD}| a | b |\n| c | d |\n\n\n\n## Paxos\n\n${HEAD}| e | f |${end}`,
+  );
   expect(answersOf(read)).toEqual(['b', 'd', 'f']);
 });
 
@@ -128,29 +133,29 @@ test.each([
   ['a || b', 'a || b', ['joined']],
 ])('the bars of %j stay in their cell', async (cell, html, remarks) => {
   const table = `${HEAD}| Why? | ${cell} |\n`;
-  for (const read of [await markdownIn(`## Part\n${table}`), await cardsIn(table)]) {
+  for (const read of [await readMarkdownText(`## Part\n${table}`), await readGuessedTableCards(table)]) {
     expect([answersOf(read), remarksOf(read)]).toEqual([[html], remarks]);
   }
-  expect(answersOf(await markdownIn(`## Which?\nThese:\n\n\n\n${table}`))[0]).toContain(`<td>${html}</td>`);
+  expect(answersOf(await readMarkdownText(`## Which?\nThese:\n\n\n\n${table}`))[0]).toContain(`<td>${html}</td>`);
 });
 
 test.each([
-  [markdownIn, 'Q: Which?\nA: one\nB: two\nC: three\nAnswer: B', 'Which?\nA: one\nB: two\nC: three', 'Which?'],
+  [readMarkdownText, 'Q: Which?\nA: one\nB: two\nC: three\nAnswer: B', 'Which?\nA: one\nB: two\nC: three', 'Which?'],
   [
-    markdownIn,
+    readMarkdownText,
     'It ==stops== if i==n or a==b #flashcards',
     'It {{c1::stops}} if i==n or a==b',
     'It {{c1::stops}} if i{{c2::n or a}}b',
   ],
-  [markdownIn, `${HEAD}| Is \`a | b\` safe? | No |`, 'Is `a | b` safe?', 'Is `a'],
-  [cardsIn, `${HEAD}| Is \`a | b\` safe? | No |`, 'Is `a | b` safe?', 'Is `a'],
-  [cardsIn, `${HEAD}|"Safe"|No|`, '"Safe"', 'Safe'],
+  [readMarkdownText, `${HEAD}| Is \`a | b\` safe? | No |`, 'Is `a | b` safe?', 'Is `a'],
+  [readGuessedTableCards, `${HEAD}| Is \`a | b\` safe? | No |`, 'Is `a | b` safe?', 'Is `a'],
+  [readGuessedTableCards, `${HEAD}|"Safe"|No|`, '"Safe"', 'Safe'],
 ])('a question that 25a6339a misread is also known by what it read (%#)', async (read, text, prompt, former) => {
   const [card] = (await read(text))?.cards ?? [];
   expect([card?.text.prompt, card?.formerIdentities?.[0]]).toEqual([prompt, `\n${former}`]);
 });
 
-const field = (html: string) => cardsIn(`#separator:tab\n#html:true\nWhy?\t${html}\n`);
+const field = (html: string) => readGuessedTableCards(`#separator:tab\n#html:true\nWhy?\t${html}\n`);
 const overlined = (html: string): string => `<span style="text-decoration: overline">${html}</span>`;
 
 test.each([

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { rowsIn } from '#study/card-files/source-rows.ts';
+import { parseDelimitedRows } from '#study/card-files/source-rows.ts';
 
 const cellsOf = (text: string, separator = ',') =>
-  Array.from(rowsIn(text.split('\n'), separator), ({ cells }) => cells.join('|'));
+  Array.from(parseDelimitedRows(text.split('\n'), separator), ({ cells }) => cells.join('|'));
 
 test('whatever a spreadsheet quotes comes back as it was', () => {
   const cell = fc.string({ unit: fc.constantFrom('a', ' ', '"', ',', ';', '\t', '\n') });
@@ -11,7 +11,7 @@ test('whatever a spreadsheet quotes comes back as it was', () => {
   fc.assert(
     fc.property(sheet, fc.constantFrom(',', ';', '\t'), (rows, separator) => {
       const text = rows.map((row) => row.map((each) => `"${each.replaceAll('"', '""')}"`).join(separator)).join('\n');
-      expect(Array.from(rowsIn(text.split('\n'), separator), ({ cells }) => cells)).toEqual(rows);
+      expect(Array.from(parseDelimitedRows(text.split('\n'), separator), ({ cells }) => cells)).toEqual(rows);
     }),
   );
 });
@@ -34,7 +34,11 @@ test.each([
 });
 
 test('a row keeps its number and its line after a cell with line breaks', () => {
-  expect([...rowsIn(['a,"b', '', 'c"', 'd,e'], ',')].at(-1)).toEqual({ number: 2, line: 3, cells: ['d', 'e'] });
+  expect([...parseDelimitedRows(['a,"b', '', 'c"', 'd,e'], ',')].at(-1)).toEqual({
+    number: 2,
+    line: 3,
+    cells: ['d', 'e'],
+  });
 });
 
 test('a mark that stays open for thousands of lines does not swallow them', () => {

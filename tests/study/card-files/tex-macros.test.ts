@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { withoutMacros } from '#study/card-files/tex-macros.ts';
-import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
-import { ankiPackage } from '#tests/support/anki-packages.ts';
-import { readBytes } from '#tests/support/read-package.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { expandTexMacros } from '#study/card-files/tex-macros.ts';
+import { fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
+import { buildAnkiPackage } from '#tests/support/anki-packages.ts';
+import { readPackageBytes } from '#tests/support/read-package.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const tex = String.raw;
 
@@ -15,17 +15,17 @@ test.each([
   [tex`\def\next{n+1}`, tex`2^\next`, '2^{n+1 }'],
   [tex`\def\loop{\loop\loop}`, tex`\loop`, tex`\loop`],
 ])('%s shows nothing, and is written out in the other side', (definitions, used, written) => {
-  expect(withoutMacros([`$${definitions}$ What?`, `$${used}$`])).toEqual(['What?', `$${written}$`]);
+  expect(expandTexMacros([`$${definitions}$ What?`, `$${used}$`])).toEqual(['What?', `$${written}$`]);
 });
 
 test('a macro does not end the gap that it stands in, and code keeps its definitions', () => {
   const code = '`$\\def\\a{b}$`';
-  const [side = ''] = withoutMacros([tex`$\def\R{\bar{\mathbb{R}}}$ $x \in {{c1::\R}}$ ${code}`]);
-  expect(filledIn(parseClozes(side))).toBe(tex`$x \in \bar{\mathbb{R} } $ ${code}`);
+  const [side = ''] = expandTexMacros([tex`$\def\R{\bar{\mathbb{R}}}$ $x \in {{c1::\R}}$ ${code}`]);
+  expect(fillClozes(parseClozes(side))).toBe(tex`$x \in \bar{\mathbb{R} } $ ${code}`);
 });
 
 test('a note of a package that begins with its macros begins with its question', async () => {
   const fields = [tex`\(\newcommand{\E}{\mathbb E}\)<br>What is \(\E[X]\)?`, tex`\(\E X\)`];
-  const { cards } = await valueOf(readBytes(ankiPackage([{ fields }])));
+  const { cards } = await unwrapValue(readPackageBytes(buildAnkiPackage([{ fields }])));
   expect(cards[0]?.text).toMatchObject({ prompt: tex`What is $\mathbb E [X]$?`, answer: tex`$\mathbb E  X$` });
 });

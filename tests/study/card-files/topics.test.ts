@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { markdownIn } from '#tests/support/card-files.ts';
+import { readMarkdownText } from '#tests/support/card-files.ts';
 
-const tagsIn = async (text: string) => (await markdownIn(text))?.cards.map((card) => card.text.tags.join());
+const tagsIn = async (text: string) => (await readMarkdownText(text))?.cards.map((card) => card.text.tags.join());
 
 test.each([
   ...['Card %', 'Flashcard #%', '**Card % of 2**', 'Question %', 'Q%', '%.'].map((heading) => [heading, 'Raft']),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { summaryOf } from '#tests/support/card-files.ts';
+import { summariseCardFile } from '#tests/support/card-files.ts';
 
 const CARDS = [
   ['The capital of France', 'Paris.'],
@@ -15,7 +15,7 @@ test.each([
   ['rules', '\n\n---\n\n', '\n'],
 ])('with %s between cards, no question needs a question mark', async (_, gap, newline) => {
   const text = CARDS.map((sides) => sides.join('\n\n')).join(gap);
-  expect(await summaryOf(`\uFEFF${text.replaceAll('\n', newline)}`, 'quiz.txt')).toMatchObject({
+  expect(await summariseCardFile(`\uFEFF${text.replaceAll('\n', newline)}`, 'quiz.txt')).toMatchObject({
     cards: CARDS.map((sides) => sides.join(' → ')),
     remarks: ['readAsQuestion 1'],
   });
@@ -26,7 +26,7 @@ test.each([
   ['answers right below their questions', 'Lease?\nA lock\n\nName a log.\nWAL\n\nQuorum?\nMost', 4],
   ['no blank lines', 'Lease?\nA lock\nName a log.\nWAL\nQuorum?\nMost', 3],
 ])('with %s, a prompt starts a card and is pointed out', async (_, text, line) => {
-  expect(await summaryOf(text)).toMatchObject({
+  expect(await summariseCardFile(text)).toMatchObject({
     cards: ['Lease? → A lock', 'Name a log. → WAL', 'Quorum? → Most'],
     remarks: [`readAsQuestion ${line}`],
   });
@@ -34,11 +34,13 @@ test.each([
 
 test('a doubtful paragraph stays in its answer and is pointed out, unless the learner says that it asks', async () => {
   const text = 'Lease?\n\nA lock\n\nThe capital of France\n\nParis\n\nQuorum?\n\nMost';
-  expect(await summaryOf(text)).toMatchObject({
+  expect(await summariseCardFile(text)).toMatchObject({
     cards: ['Lease? → A lock\n\nThe capital of France\n\nParis', 'Quorum? → Most'],
     remarks: ['readAsAnswer 5'],
   });
-  expect((await summaryOf(text, '', { doubtfulLines: 'questions' })).cards).toContain('The capital of France → Paris');
+  expect((await summariseCardFile(text, '', { doubtfulLines: 'questions' })).cards).toContain(
+    'The capital of France → Paris',
+  );
 });
 
 test.each([
@@ -47,7 +49,7 @@ test.each([
   'A lock\n\n```\nName the key\n\n\nName the value\n```',
   'Name the holder, then wait.\n\nThat is all.',
 ])('the answer %j stays complete', async (answer) => {
-  expect(await summaryOf(`Lease?\n\n${answer}\n\nQuorum?\n\nMost\n\nTerm?\n\nA period`)).toMatchObject({
+  expect(await summariseCardFile(`Lease?\n\n${answer}\n\nQuorum?\n\nMost\n\nTerm?\n\nA period`)).toMatchObject({
     cards: [`Lease? → ${answer}`, 'Quorum? → Most', 'Term? → A period'],
     remarks: [],
   });
@@ -56,7 +58,7 @@ test.each([
 test('a question can have several lines, or a sentence that sets its scene', async () => {
   const text =
     'Lease?\n\nA lock\n\n\nA leader crashes.\n\nWhat next?\n\nA vote\n\n\nTwo of five fail.\nSay who is left.\n\nThree';
-  expect((await summaryOf(text)).cards).toEqual([
+  expect((await summariseCardFile(text)).cards).toEqual([
     'Lease? → A lock',
     'A leader crashes.\n\nWhat next? → A vote',
     'Two of five fail.\nSay who is left. → Three',
@@ -64,12 +66,12 @@ test('a question can have several lines, or a sentence that sets its scene', asy
 });
 
 test('a list without any question mark is not split at its commas', async () => {
-  expect(await summaryOf('Lease\nA lock, timed\n\nQuorum\nMost, always', 'terms.txt')).toMatchObject({
+  expect(await summariseCardFile('Lease\nA lock, timed\n\nQuorum\nMost, always', 'terms.txt')).toMatchObject({
     cards: ['Lease → A lock, timed', 'Quorum → Most, always'],
     remarks: [],
   });
 });
 
 test('rows stay rows if they come in groups', async () => {
-  expect((await summaryOf('dog,chien\ncat,chat\n\nred,rouge\nblue,bleu')).cards).toHaveLength(4);
+  expect((await summariseCardFile('dog,chien\ncat,chat\n\nred,rouge\nblue,bleu')).cards).toHaveLength(4);
 });

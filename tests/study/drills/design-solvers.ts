@@ -1,12 +1,12 @@
 /** Solves the drills about designs from the rules that the course teaches, without a model and without the stored runs. */
-import { arrangeParts } from '#study/assessment/arrange-choices.ts';
+import { arrangeItemChoices } from '#study/assessment/arrange-choices.ts';
 import type { Item } from '#content/questions/item.ts';
-import type { DrillSetUp } from '#study/drills/designs/subject.ts';
+import type { DrillConfig } from '#study/drills/designs/subject.ts';
 import type { ChangeCase } from '#study/drills/designs/which-change.ts';
 import type { FaultCase } from '#study/drills/designs/which-fault.ts';
 
 /** Whether each threat can come true. */
-type Harms = (setUp: DrillSetUp) => Readonly<Record<string, boolean>>;
+type Harms = (setUp: DrillConfig) => Readonly<Record<string, boolean>>;
 
 export const retryHarms: Harms = ({ key, saved, lifetime, lastRetry }) => {
   const isForgotten = key !== 'same' || Number(lastRetry) > Number(lifetime);
@@ -59,7 +59,7 @@ export const cassandraHarms: Harms = (setUp) => {
 export const changeSolver =
   (harms: Harms) =>
   ({ setUp, demand, changes }: ChangeCase): readonly string[] => {
-    const isMet = (one: DrillSetUp) => demand.threats.every((threat) => harms(one)[threat] === false);
+    const isMet = (one: DrillConfig) => demand.threats.every((threat) => harms(one)[threat] === false);
     return isMet(setUp) ? ['None is needed'] : changes.filter(({ after }) => isMet(after)).map((one) => one.proposal);
   };
 
@@ -67,7 +67,7 @@ export const changeSolver =
 export const faultSolver =
   (harms: Harms) =>
   ({ setUp }: FaultCase, _offered: readonly string[], drill: Item): readonly string[] => {
-    const { parts } = arrangeParts(drill, 0);
+    const { parts } = arrangeItemChoices(drill, 0);
     const possible = parts.filter(({ id }) => harms(setUp)[id]);
     const right = possible.length > 0 ? possible : parts.filter(({ id }) => id === 'already-safe');
     return right.map(({ text }) => text);

@@ -1,19 +1,19 @@
 /** What must hold for every family of drills. `guessing.slow.test.ts` adds the law that needs many more seeds. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { arrangeParts } from '#study/assessment/arrange-choices.ts';
+import { arrangeItemChoices } from '#study/assessment/arrange-choices.ts';
 import { item as itemSchema, type Item } from '#content/questions/item.ts';
-import { situationOf } from '#study/drills/build-drill.ts';
+import { generateSituation } from '#study/drills/build-drill.ts';
 import { sampleDrill } from './sample-drill.ts';
-import { levels } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '#study/drills/family.ts';
-import { collisionsIn } from '#view/figures/pictures/collisions.ts';
-import { isTable, layOut } from '#view/figures/pictures/lay-out-picture.ts';
-import { USUAL_PX } from '#view/figures/pictures/sketch.ts';
-import { sampleOrWhole } from '#tests/support/sweep.ts';
-import { wholeQuestion } from '#content/questions/question-text.ts';
-import { comparable, rightTexts } from './guessers.ts';
+import { drillLevels } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '#study/drills/family.ts';
+import { findSceneCollisions } from '#view/figures/pictures/collisions.ts';
+import { isTableOrLogs, layOutPicture } from '#view/figures/pictures/lay-out-picture.ts';
+import { DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/sketch.ts';
+import { chooseSweepSize } from '#tests/support/sweep.ts';
+import { getFullQuestionText } from '#content/questions/question-text.ts';
+import { normaliseDrillAnswer, getCorrectAnswerTexts } from './guessers.ts';
 
-const SEEDS = Number(process.env['DRILL_SEEDS'] ?? sampleOrWhole(200, 10_000));
+const SEEDS = Number(process.env['DRILL_SEEDS'] ?? chooseSweepSize(200, 10_000));
 
 /** The number of characters that fits a phone. */
 const longest = { prompt: 260, option: 64, explanation: 340 };
@@ -24,10 +24,10 @@ const MOST_ROWS = 6;
  * family's code, by brute force or with the simulator.
  */
 export function testFamily<Situation>(
-  family: Family<Situation>,
+  family: DrillFamily<Situation>,
   solve: (situation: Situation, offered: readonly string[], drill: Item) => readonly string[],
 ): void {
-  describe.each(levels)(`${family.id}, level %i:`, { timeout: 600_000 }, (level) => {
+  describe.each(drillLevels)(`${family.id}, level %i:`, { timeout: 600_000 }, (level) => {
     let drills: readonly Item[] = [];
     beforeAll(() => {
       drills = Array.from({ length: Math.max(SEEDS, 200) }, (_, seed) => sampleDrill(family, level, seed));
@@ -36,8 +36,10 @@ export function testFamily<Situation>(
 
     test('exactly those options are right that an independent solution finds', () => {
       for (const [seed, drill] of drills.slice(0, SEEDS).entries()) {
-        const solved = solve(situationOf(family, level, seed), offeredBy(drill), drill);
-        expect(comparable(drill, rightTexts(drill)), drill.id).toBe(comparable(drill, solved));
+        const solved = solve(generateSituation(family, level, seed), offeredBy(drill), drill);
+        expect(normaliseDrillAnswer(drill, getCorrectAnswerTexts(drill)), drill.id).toBe(
+          normaliseDrillAnswer(drill, solved),
+        );
       }
     });
 
@@ -50,7 +52,7 @@ export function testFamily<Situation>(
         .slice(0, 200)
         .map((drill) =>
           JSON.stringify([
-            wholeQuestion(drill),
+            getFullQuestionText(drill),
             drill.picture,
             'run' in drill && drill.run,
             offeredBy(drill).toSorted(),
@@ -61,23 +63,26 @@ export function testFamily<Situation>(
   });
 }
 
-const offeredBy = (drill: Item): readonly string[] => arrangeParts(drill, 0).parts.map(({ text }) => text);
+const offeredBy = (drill: Item): readonly string[] => arrangeItemChoices(drill, 0).parts.map(({ text }) => text);
 
 function faultsOf(drill: Item): readonly string[] {
-  const { parts } = arrangeParts(drill, 0);
+  const { parts } = arrangeItemChoices(drill, 0);
   // The dots in a network's places are empty positions, not full stops.
   const json = JSON.stringify(drill, (key, value: unknown) => (key === 'places' ? undefined : value));
   const explanations = [drill.solution?.text ?? '', ...(json.match(/(?<="why":")[^"]*/g) ?? [])];
-  const rightCount = rightTexts(drill).length;
+  const rightCount = getCorrectAnswerTexts(drill).length;
   const holds = {
-    'the prompt is too long': wholeQuestion(drill).length <= longest.prompt,
+    'the prompt is too long': getFullQuestionText(drill).length <= longest.prompt,
     'an option is too long': parts.every(({ text }) => text.length <= longest.option),
     'an explanation is too long': explanations.every((text) => text.length <= longest.explanation),
     'an explanation is not a sentence': explanations.every((text) => /^[^a-z].* .*\.$/.test(text)),
     'the grid has too many rows':
       !drill.picture || !('rows' in drill.picture) || drill.picture.rows.length <= MOST_ROWS,
     'labels collide in a picture': [drill.picture, drill.solution?.picture].every(
-      (picture) => !picture || isTable(picture) || collisionsIn(layOut(picture, [picture], [], USUAL_PX)).length === 0,
+      (picture) =>
+        !picture ||
+        isTableOrLogs(picture) ||
+        findSceneCollisions(layOutPicture(picture, [picture], [], DEFAULT_PICTURE_WIDTH_PX)).length === 0,
     ),
     'its diagram has no axis for the times that it names':
       !('run' in drill) || drill.run.timeAxis !== undefined || !/\b(at|time) \d|\d (ms|seconds?|units)\b/i.test(json),

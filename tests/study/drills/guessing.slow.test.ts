@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
-import { families } from '#study/drills/catalog.ts';
-import { levels } from '#study/assessment/drill-metadata.ts';
-import { sampleOrWhole, sampleUntilRelease } from '#tests/support/sweep.ts';
-import { pointsFromChance } from './guessers.ts';
+import { drillFamilies } from '#study/drills/catalog.ts';
+import { drillLevels } from '#study/assessment/drill-metadata.ts';
+import { chooseSweepSize, sampleUntilRelease } from '#tests/support/sweep.ts';
+import { scoreGuessers } from './guessers.ts';
 import { sampleDrill } from './sample-drill.ts';
 
 /** With fewer than 1,500 drills, luck alone would often move a guesser by five points. */
-const SEEDS = Math.max(1500, Number(process.env['DRILL_SEEDS'] ?? sampleOrWhole(1500, 10_000)));
+const SEEDS = Math.max(1500, Number(process.env['DRILL_SEEDS'] ?? chooseSweepSize(1500, 10_000)));
 
-const cases = families.flatMap((family) => levels.map((level) => [family.id, level, family] as const));
+const cases = drillFamilies.flatMap((family) => drillLevels.map((level) => [family.id, level, family] as const));
 
 test.each(sampleUntilRelease(cases, 6))(
   '%s, level %i: guessing by length, position, tone or size scores within five points of chance',
   (_, level, family) => {
     const drills = Array.from({ length: SEEDS }, (_, seed) => sampleDrill(family, level, seed));
-    expect(Object.entries(pointsFromChance(drills)).filter(([, points]) => Math.abs(points) > 5)).toEqual([]);
+    expect(Object.entries(scoreGuessers(drills)).filter(([, points]) => Math.abs(points) > 5)).toEqual([]);
   },
 );

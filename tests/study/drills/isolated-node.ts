@@ -1,7 +1,7 @@
 import type { NodeEvent, Protocol } from '#simulation/simulator/protocol.ts';
 
 /** One node of a real protocol, to which a test hands each event itself. */
-export function loneNode<Durable, Volatile, Message, Timer extends string, Request, Response>(
+export function createIsolatedNode<Durable, Volatile, Message, Timer extends string, Request, Response>(
   protocol: Protocol<Durable, Volatile, Message, Timer, Request, Response>,
   self: number,
   size: number,

@@ -1,20 +1,22 @@
 /** The log holds only the id of a drill, so an id has to keep giving the question that was asked. */
 import { expect, test } from 'vitest';
 import { hashText } from '#base/random.ts';
-import { families } from '#study/drills/catalog.ts';
-import { levels } from '#study/assessment/drill-metadata.ts';
-import { situationOf } from '#study/drills/build-drill.ts';
-import { rightTexts } from './guessers.ts';
+import { drillFamilies } from '#study/drills/catalog.ts';
+import { drillLevels } from '#study/assessment/drill-metadata.ts';
+import { generateSituation } from '#study/drills/build-drill.ts';
+import { getCorrectAnswerTexts } from './guessers.ts';
 import { sampleDrill } from './sample-drill.ts';
 
-const aboutDesigns = families.filter((family) => Object.hasOwn(situationOf(family, 1, 0) as object, 'setUp'));
+const aboutDesigns = drillFamilies.filter((family) =>
+  Object.hasOwn(generateSituation(family, 1, 0) as object, 'setUp'),
+);
 
 test('the same ids still give the same questions about designs, with the same right answers', () => {
   const digests = aboutDesigns.map((family) => {
-    const drills = levels.flatMap((level) =>
+    const drills = drillLevels.flatMap((level) =>
       Array.from({ length: 20 }, (_, seed) => {
-        const { prompt, grid } = family.ask(situationOf(family, level, seed));
-        return [prompt, grid, rightTexts(sampleDrill(family, level, seed))];
+        const { prompt, grid } = family.ask(generateSituation(family, level, seed));
+        return [prompt, grid, getCorrectAnswerTexts(sampleDrill(family, level, seed))];
       }),
     );
     return [family.id, hashText(JSON.stringify(drills))];
@@ -33,6 +35,6 @@ test('the same ids still give the same questions about designs, with the same ri
 
 test.each(aboutDesigns)('the good news is right in about a third of the drills of $id', (family) => {
   const drills = Array.from({ length: 300 }, (_, seed) => sampleDrill(family, 2, seed));
-  const safe = drills.filter((drill) => /^(None|Neither) /.test(rightTexts(drill).join()));
+  const safe = drills.filter((drill) => /^(None|Neither) /.test(getCorrectAnswerTexts(drill).join()));
   expect(Math.abs(safe.length / drills.length - 1 / 3)).toBeLessThan(0.08);
 });

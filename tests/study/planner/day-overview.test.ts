@@ -2,29 +2,29 @@
 import { beforeEach, expect, test } from 'vitest';
 import {
   content,
-  core,
+  coreSections,
   learner,
-  offers,
-  pathOf,
-  plan,
+  readOffers,
+  sectionPath,
+  readPlan,
   resetLearner,
   studyFor,
-  tasks,
+  readTaskKinds,
 } from '#tests/support/planned-day.ts';
 
 beforeEach(resetLearner);
 
 test('a day is the review and one step, after which the next section and the new cards are only offered', async () => {
   await studyFor(3);
-  expect(await tasks()).toEqual(['review', 'course']);
+  expect(await readTaskKinds()).toEqual(['review', 'course']);
   expect(await learner.finishDay()).toHaveLength(2);
-  expect(await tasks()).toEqual(['reviewDone', 'courseDone']);
-  expect(await offers()).toEqual([pathOf(core[4]!), 'newCards', 'puzzle']);
+  expect(await readTaskKinds()).toEqual(['reviewDone', 'courseDone']);
+  expect(await readOffers()).toEqual([sectionPath(coreSections[4]!), 'newCards', 'puzzle']);
 });
 
 test('somebody who follows the course is offered every core puzzle on the day of its section, and never an extra', async () => {
   const offered = new Map<string, string>();
-  for (let step = (await plan()).step; step; step = (await plan()).step) {
+  for (let step = (await readPlan()).step; step; step = (await readPlan()).step) {
     await learner.finishDay();
     const puzzle = (await learner.day()).offers.find((offer) => offer.kind === 'puzzle')?.puzzle;
     if (puzzle && !offered.has(puzzle.id)) offered.set(puzzle.id, step.kind === 'section' ? step.section.id : '');

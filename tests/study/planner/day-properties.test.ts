@@ -1,23 +1,23 @@
 /** What holds for every day, however the learner studies, on the real course. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { randomFrom } from '#base/random.ts';
-import { reviewAction } from '#view/features/cards/study-actions.ts';
-import { comingWords } from '#view/features/day/outlook-text.ts';
+import { createRandom } from '#base/random.ts';
+import { getReviewAction } from '#view/features/cards/study-actions.ts';
+import { describeUpcomingPlan } from '#view/features/day/outlook-text.ts';
 import { hasWeekday } from '#study/planner/deadline-pace.ts';
-import { cardsToStart, deadlineCards } from '#study/planner/new-cards.ts';
-import { reviewOf } from '#study/planner/review.ts';
+import { listUnstartedCourseCards, getDeadlineCards } from '#study/planner/new-cards.ts';
+import { buildReview } from '#study/planner/review.ts';
 import type { SettingName } from '#study/progress/log/settings.ts';
-import { filterCards, noFilter } from '#device/services/cards/card-filter.ts';
+import { filterCards, emptyCardFilter } from '#device/services/cards/card-filter.ts';
 import { readCardList } from '#device/services/cards/card-list.ts';
-import { countDecks } from '#device/services/cards/decks.ts';
+import { countCardsByDeck } from '#device/services/cards/decks.ts';
 import { createDailyLearner, type DailyLearner } from '#tests/support/daily-learner.ts';
 import { importCards, numberedCards } from '#tests/support/own-cards.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { sampleOf, sampleOrWhole } from '#tests/support/sweep.ts';
-import { pinnedContent } from '#tests/support/pinned-course.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { sampleCases, chooseSweepSize } from '#tests/support/sweep.ts';
+import { createPinnedContent } from '#tests/support/pinned-course.ts';
 
-const content = pinnedContent();
+const content = createPinnedContent();
 const [{ modules, keyConcepts }, deck, { puzzles }] = await Promise.all([
   content.track(),
   content.deck(),
@@ -29,7 +29,7 @@ const core = placesOf('sections');
 const closing = { module: '5.3', section: 'six-questions-for-a-checkout' };
 
 let learner: DailyLearner;
-const asked = async () => reviewOf((await learner.day()).collection!).entries.map(({ card }) => card);
+const asked = async () => buildReview((await learner.day()).collection!).entries.map(({ card }) => card);
 const set = (name: SettingName, value: string | number) => learner.log({ kind: 'settingChanged', name, value });
 const postpone = (card: string) => learner.log({ kind: 'cardBuried', card, until: learner.today() + 1 });
 /** The files overlap, so some cards are in several imports. */
@@ -107,7 +107,7 @@ function forAnyLearner(
   lookAtNight?: (daysLater: number) => Promise<void>,
 ) {
   const law = fc.asyncProperty(anyStart, fc.array(anyDay, { minLength: 8, maxLength: 8 }), async (start, days) => {
-    const random = randomFrom(start.seed);
+    const random = createRandom(start.seed);
     learner = await createDailyLearner(content, () => (random() < 0.8 ? 'good' : 'again'));
     await set('reviewMinutesPerDay', start.minutes);
     await set('reviewOn', start.reviewOn);
@@ -134,7 +134,7 @@ function forAnyLearner(
 
 test('a finished day stays finished, whatever is studied next, also under a deadline', async () => {
   const looks = { all: 0, underDeadline: 0 };
-  await forAnyLearner(sampleOrWhole(20, 300), async (wasDone) => {
+  await forAnyLearner(chooseSweepSize(20, 300), async (wasDone) => {
     if (!wasDone) return;
     const { open, deadline } = (await learner.day()).plan;
     expect(open).toEqual([]);
@@ -146,12 +146,12 @@ test('a finished day stays finished, whatever is studied next, also under a dead
 
 test('the decks add up to all cards and to Today’s review, and each button reviews its deck’s share', async () => {
   let askedInAll = 0;
-  await forAnyLearner(sampleOrWhole(8, 150), async () => {
+  await forAnyLearner(chooseSweepSize(8, 150), async () => {
     const review = (await learner.day()).plan.open.find((task) => task.kind === 'review');
     const today = review ? review.cards + review.retries : 0;
     askedInAll += today;
-    const list = await valueOf(readCardList(learner.services));
-    const decks = countDecks(list);
+    const list = await unwrapValue(readCardList(learner.services));
+    const decks = countCardsByDeck(list);
     const shown = [
       'deeper',
       'written',
@@ -159,13 +159,13 @@ test('the decks add up to all cards and to Today’s review, and each button rev
       ...list.imports.map(({ id }) => `import:${id}`),
     ];
     const sumOf = (count: 'today' | 'cards') => shown.reduce((sum, id) => sum + (decks.get(id)?.[count] ?? 0), 0);
-    expect([sumOf('today'), sumOf('cards')]).toEqual([today, filterCards(list, noFilter).length]);
-    expect(filterCards(list, { ...noFilter, show: 'due' })).toHaveLength(today);
+    expect([sumOf('today'), sumOf('cards')]).toEqual([today, filterCards(list, emptyCardFilter).length]);
+    expect(filterCards(list, { ...emptyCardFilter, show: 'due' })).toHaveLength(today);
     for (const [id, count] of [
       ['', today],
       ...shown.map((each) => [each, decks.get(each)?.today ?? 0] as const),
     ] as const) {
-      const label = reviewAction(list, { ...noFilter, deck: id })?.label ?? '';
+      const label = getReviewAction(list, { ...emptyCardFilter, deck: id })?.label ?? '';
       expect(label).toMatch(count > 0 ? new RegExp(`^Review (up to )?${count} cards?$`) : /^(Study \d+ more cards?)?$/);
     }
   });
@@ -178,7 +178,7 @@ test('tomorrow asks for what a finished day has announced', async () => {
     Number(new RegExp(`^Tomorrow: [^.]*?(\\d+|a) ${noun}`).exec(words)?.[1]?.replace('a', '1') ?? 0);
   const compare = async (daysLater: number) => {
     await learner.finishDay();
-    const words = comingWords((await learner.day()).collection!);
+    const words = describeUpcomingPlan((await learner.day()).collection!);
     announced.add(words);
     // Tomorrow is a day off, so the plan names its next day instead.
     if (words.startsWith('Your plan continues on')) return learner.wait(daysLater);
@@ -194,38 +194,38 @@ test('tomorrow asks for what a finished day has announced', async () => {
     }
     learner.wait(daysLater - 1);
   };
-  await forAnyLearner(sampleOrWhole(8, 150), async () => {}, compare);
+  await forAnyLearner(chooseSweepSize(8, 150), async () => {}, compare);
   expect([...announced].join()).toMatch(/\d sections/);
 });
 
 const rhythms = Array.from({ length: 14 }, (_, index) => index + 1);
 
-test.each([...new Set([7, ...sampleOf(rhythms, 3)])])(
+test.each([...new Set([7, ...sampleCases(rhythms, 3)])])(
   'studying every %d days starts every main card in the end',
   (daysApart) => {
     const law = fc.asyncProperty(fc.nat(), fc.constantFrom(0, 0.1, 0.35), async (seed, misses) => {
-      const random = randomFrom(seed);
+      const random = createRandom(seed);
       learner = await createDailyLearner(content, () => (random() < misses ? 'again' : 'good'));
-      const unseen = async () => cardsToStart((await learner.day()).collection!).length;
+      const unseen = async () => listUnstartedCourseCards((await learner.day()).collection!).length;
       for (let visit = 0; visit < 90 && (await unseen()) > 0; visit++) {
         await learner.finishDay();
         learner.wait(daysApart);
       }
       expect(await unseen()).toBe(0);
     });
-    return fc.assert(law, { seed: daysApart, numRuns: sampleOrWhole(1, 6), endOnFailure: true });
+    return fc.assert(law, { seed: daysApart, numRuns: chooseSweepSize(1, 6), endOnFailure: true });
   },
 );
 
 const allPatterns = Array.from({ length: 127 }, (_, index) => index + 1);
 const SUNDAY_ONLY = 0b100_0000;
 
-test.each([...new Set([SUNDAY_ONLY, ...sampleOf(allPatterns, 3)])])(
+test.each([...new Set([SUNDAY_ONLY, ...sampleCases(allPatterns, 3)])])(
   'studying on the chosen weekdays %d meets deadlines of 7, 14 and 28 days, from whichever of them it starts',
   async (pattern) => {
     const firstDays = [0, 1, 2, 3, 4, 5, 6].filter((weekday) => hasWeekday(pattern, weekday));
     for (const days of [7, 14, 28]) {
-      for (const first of sampleOf(firstDays, 2)) {
+      for (const first of sampleCases(firstDays, 2)) {
         learner = await createDailyLearner(content);
         learner.wait(first);
         await set('readyBy', learner.today() + days - 1);
@@ -250,7 +250,7 @@ test('a deadline’s daily share depends on the settings and on what’s left, a
   };
   const getShares = async () => {
     const { plan, collection } = await learner.day();
-    return [plan.deadline?.stepsAhead, deadlineCards(collection!).perDay];
+    return [plan.deadline?.stepsAhead, getDeadlineCards(collection!).perDay];
   };
   const anyVisit = fc.record({ choice: anyChoice, gapDays: fc.integer({ min: 1, max: 9 }) });
   const law = fc.asyncProperty(fc.array(anyVisit, { minLength: 1, maxLength: 8 }), anyChoice, async (visits, last) => {
@@ -270,5 +270,5 @@ test('a deadline’s daily share depends on the settings and on what’s left, a
     await choose(last);
     expect(sharesAfterVisits).toEqual(await getShares());
   });
-  return fc.assert(law, { seed: 1, numRuns: sampleOrWhole(20, 300), endOnFailure: true });
+  return fc.assert(law, { seed: 1, numRuns: chooseSweepSize(20, 300), endOnFailure: true });
 });

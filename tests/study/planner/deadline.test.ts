@@ -1,25 +1,25 @@
 /** The day's plan with a deadline, on the real course. */
 import { beforeEach, describe, expect, test } from 'vitest';
-import { randomFrom } from '#base/random.ts';
+import { createRandom } from '#base/random.ts';
 import { formatStepsLeft } from '#view/features/day/deadline-text.ts';
-import { comingWords } from '#view/features/day/outlook-text.ts';
-import { cardsToStart } from '#study/planner/new-cards.ts';
-import { queueOf } from '#study/planner/review.ts';
+import { describeUpcomingPlan } from '#view/features/day/outlook-text.ts';
+import { listUnstartedCourseCards } from '#study/planner/new-cards.ts';
+import { getReviewQueue } from '#study/planner/review.ts';
 import { recallProbability } from '#study/scheduling/forgetting-curve.ts';
 import { hasMissedChosenDays } from '#study/planner/missed-days.ts';
 import {
-  begin,
-  core,
+  startSection,
+  coreSections,
   learner,
   modules,
-  next,
-  pathOf,
-  plan,
+  readNextStepPath,
+  sectionPath,
+  readPlan,
   replaceLearner,
   resetLearner,
-  set,
+  changeSetting,
   studyFor,
-  tasks,
+  readTaskKinds,
 } from '#tests/support/planned-day.ts';
 
 beforeEach(resetLearner);
@@ -32,18 +32,18 @@ describe('a deadline', () => {
     [3, 9],
     [14, 3],
   ])('of %d days asks for %d steps at first, and for every section, check and card in time', async (days, steps) => {
-    await set('reviewMinutesPerDay', 60);
-    await set('readyBy', learner.today() + days - 1);
-    expect((await plan()).open).toMatchObject([{ moreSteps: { length: steps - 1 } }]);
+    await changeSetting('reviewMinutesPerDay', 60);
+    await changeSetting('readyBy', learner.today() + days - 1);
+    expect((await readPlan()).open).toMatchObject([{ moreSteps: { length: steps - 1 } }]);
     await studyFor(days);
     const { rows, collection } = await learner.day();
-    expect([rows.isCoursePassed, cardsToStart(collection!)]).toEqual([true, []]);
+    expect([rows.isCoursePassed, listUnstartedCourseCards(collection!)]).toEqual([true, []]);
   });
 
   test('adds each required section’s cards to the review, which is only ticked after the last', async () => {
-    await set('readyBy', learner.today() + 9);
-    const seen = [await tasks()];
-    await learner.finishDay(async () => seen.push(await tasks()));
+    await changeSetting('readyBy', learner.today() + 9);
+    const seen = [await readTaskKinds()];
+    await learner.finishDay(async () => seen.push(await readTaskKinds()));
     const section = [
       ['reviewLater', 'course'],
       ['review', 'course'],
@@ -58,12 +58,12 @@ describe('a deadline', () => {
     [30, 15],
     [90, 15],
   ])('of %d days at %d minutes announces another review today only if one follows', async (days, minutes) => {
-    await set('readyBy', learner.today() + days - 1);
-    await set('reviewMinutesPerDay', minutes);
+    await changeSetting('readyBy', learner.today() + days - 1);
+    await changeSetting('reviewMinutesPerDay', minutes);
     for (let day = 0; day < 4; day++) {
-      if ((await tasks())[0] === 'review') await learner.review();
-      const isListed = (await tasks()).includes('reviewLater');
-      const isAnnounced = comingWords((await learner.day()).collection!).includes('today’s review');
+      if ((await readTaskKinds())[0] === 'review') await learner.review();
+      const isListed = (await readTaskKinds()).includes('reviewLater');
+      const isAnnounced = describeUpcomingPlan((await learner.day()).collection!).includes('today’s review');
       const follows = (await learner.finishDay()).some(({ kind }) => kind === 'review');
       expect([isListed, isAnnounced]).toEqual([follows, follows]);
       learner.wait(1);
@@ -71,34 +71,34 @@ describe('a deadline', () => {
   });
 
   test('puts the review after the sections on the last day, with the new cards first', async () => {
-    await set('readyBy', learner.today() + 3);
+    await changeSetting('readyBy', learner.today() + 3);
     await studyFor(3);
-    expect(await tasks()).toEqual(['course', 'review']);
-    const { entries } = queueOf((await learner.day()).collection!);
+    expect(await readTaskKinds()).toEqual(['course', 'review']);
+    const { entries } = getReviewQueue((await learner.day()).collection!);
     expect(entries.filter(({ isNew }) => isNew).length).toBeGreaterThan(entries.length / 2);
   });
 
   test('shares its work among the days of somebody who has chosen one a week', async () => {
-    await set('readyBy', learner.today() + 84);
-    await set('readyByWeekdays', MONDAY);
-    await set('reviewMinutesPerDay', 30);
+    await changeSetting('readyBy', learner.today() + 84);
+    await changeSetting('readyByWeekdays', MONDAY);
+    await changeSetting('reviewMinutesPerDay', 30);
     const steps = [];
     for (let visit = 0; visit < 13; visit++) {
       steps.push((await learner.finishDay()).filter(({ kind }) => kind === 'course').length);
       learner.wait(7);
     }
     const { rows, collection } = await learner.day();
-    expect([rows.isCoursePassed, cardsToStart(collection!), Math.max(...steps)]).toEqual([true, [], 3]);
+    expect([rows.isCoursePassed, listUnstartedCourseCards(collection!), Math.max(...steps)]).toEqual([true, [], 3]);
   });
 
   test('assumes daily study until days are chosen, however rarely the learner has come', async () => {
     await studyFor(2, 7);
-    await set('readyBy', learner.today() + 6);
-    expect((await plan()).open).toMatchObject([{ kind: 'review' }, { moreSteps: { length: 4 } }]);
+    await changeSetting('readyBy', learner.today() + 6);
+    expect((await readPlan()).open).toMatchObject([{ kind: 'review' }, { moreSteps: { length: 4 } }]);
   });
 
   test('spreads a break over the remaining days, and is still met', async () => {
-    await set('readyBy', learner.today() + 27);
+    await changeSetting('readyBy', learner.today() + 27);
     await studyFor(3);
     learner.wait(14);
     const steps = [];
@@ -112,23 +112,23 @@ describe('a deadline', () => {
   test('gets no closer by rereading a section or retaking a passed check', async () => {
     await learner.check('5.1', 10);
     await studyFor(2);
-    await set('readyBy', learner.today() + 4);
-    const { stepsAhead } = (await plan()).deadline!;
+    await changeSetting('readyBy', learner.today() + 4);
+    const { stepsAhead } = (await readPlan()).deadline!;
     await learner.check('5.1', 10);
-    for (const { module, section } of core.slice(0, modules[0]!.sections.length + 1)) {
+    for (const { module, section } of coreSections.slice(0, modules[0]!.sections.length + 1)) {
       await learner.read(module, section);
     }
-    expect((await plan()).deadline).toMatchObject({ stepsAhead });
+    expect((await readPlan()).deadline).toMatchObject({ stepsAhead });
   });
 
   test('asks about the days after two chosen ones are missed in a week, until they’re chosen again', async () => {
-    await set('readyBy', learner.today() + 60);
-    await set('readyByWeekdays', MONDAY_WEDNESDAY_FRIDAY);
+    await changeSetting('readyBy', learner.today() + 60);
+    await changeSetting('readyByWeekdays', MONDAY_WEDNESDAY_FRIDAY);
     const askedOn = [];
     // The learner misses the first Wednesday, and then everything from the second Wednesday on.
     for (let day = 0; day <= 15; day++) {
       if ([0, 4, 7].includes(day)) await learner.finishDay();
-      if (day === 14) await set('readyByWeekdays', MONDAY_WEDNESDAY_FRIDAY);
+      if (day === 14) await changeSetting('readyByWeekdays', MONDAY_WEDNESDAY_FRIDAY);
       const { rows, today } = await learner.day();
       if (hasMissedChosenDays(rows, today)) askedOn.push(day);
       learner.wait(1);
@@ -137,35 +137,37 @@ describe('a deadline', () => {
   });
 
   test('says when the plan continues before a day off', async () => {
-    await set('readyBy', learner.today() + 60);
-    await set('readyByWeekdays', MONDAY_WEDNESDAY_FRIDAY);
+    await changeSetting('readyBy', learner.today() + 60);
+    await changeSetting('readyByWeekdays', MONDAY_WEDNESDAY_FRIDAY);
     await learner.finishDay();
-    expect(comingWords((await learner.day()).collection!)).toBe('Your plan continues on Wednesday 25 November.');
+    expect(describeUpcomingPlan((await learner.day()).collection!)).toBe(
+      'Your plan continues on Wednesday 25 November.',
+    );
   });
 
   test('leaves a skipped section that a failed check brings back until tomorrow', async () => {
-    await set('readyByModule', '5.1');
-    await set('readyBy', learner.today());
+    await changeSetting('readyByModule', '5.1');
+    await changeSetting('readyBy', learner.today());
     await learner.skip('5.1');
-    await learner.log({ kind: 'sectionMarked', ...core[2]!, isKnown: false });
-    expect(await next()).toBe(pathOf(core[2]!));
+    await learner.log({ kind: 'sectionMarked', ...coreSections[2]!, isKnown: false });
+    expect(await readNextStepPath()).toBe(sectionPath(coreSections[2]!));
     await learner.check('5.1', 6);
     await learner.finishDay();
-    await begin(core[2]!);
+    await startSection(coreSections[2]!);
     const { isDone, rows } = await learner.day();
-    expect([isDone, rows.known.has(core[2]!.section)]).toEqual([true, false]);
+    expect([isDone, rows.known.has(coreSections[2]!.section)]).toEqual([true, false]);
     learner.wait(1);
-    expect(await next()).toBe(pathOf(core[2]!));
+    expect(await readNextStepPath()).toBe(sectionPath(coreSections[2]!));
   });
 
   test('doesn’t reopen a long day when the learner reads or skips more', async () => {
-    await set('readyBy', learner.today() + 27);
-    await set('reviewMinutesPerDay', 60);
+    await changeSetting('readyBy', learner.today() + 27);
+    await changeSetting('reviewMinutesPerDay', 60);
     await studyFor(1, 17);
     await learner.finishDay();
-    await learner.take((await plan()).step!);
+    await learner.take((await readPlan()).step!);
     for (const { id } of modules) await learner.skip(id);
-    expect((await plan()).open).toEqual([]);
+    expect((await readPlan()).open).toEqual([]);
   });
 
   // The limits are the means of release 1.4.0 over twenty such learners.
@@ -174,31 +176,31 @@ describe('a deadline', () => {
     [10, 13],
     [14, 5],
   ])('of %d days leaves at most %d cards unseen within the usual time limit', async (days, most) => {
-    const random = randomFrom(days);
+    const random = createRandom(days);
     await replaceLearner((row, today) => {
       const recall = row?.memory ? recallProbability(row.memory, today - (row.lastDay ?? today)) : 0.8;
       return random() < recall ? 'good' : 'again';
     });
-    await set('readyBy', learner.today() + days - 1);
+    await changeSetting('readyBy', learner.today() + days - 1);
     await studyFor(days);
-    expect(cardsToStart((await learner.day()).collection!).length).toBeLessThanOrEqual(most);
+    expect(listUnstartedCourseCards((await learner.day()).collection!).length).toBeLessThanOrEqual(most);
   });
 
   test('leads into its module until the date has passed', async () => {
     await learner.finishDay();
-    await set('readyBy', learner.today());
-    await set('readyByModule', '5.2');
+    await changeSetting('readyBy', learner.today());
+    await changeSetting('readyByModule', '5.2');
     const minutes = modules[1]!.sections.reduce((sum, section) => sum + section.minutes, 5);
-    expect((await plan()).open.at(-1)).toMatchObject({ step: { module: { id: '5.2' } }, minutes });
+    expect((await readPlan()).open.at(-1)).toMatchObject({ step: { module: { id: '5.2' } }, minutes });
     learner.wait(1);
-    expect(await next()).toBe(pathOf(core[1]!));
+    expect(await readNextStepPath()).toBe(sectionPath(coreSections[1]!));
   });
 
   test('says what is left per day, before, during and after a day’s share', async () => {
-    await set('readyByModule', '5.1');
-    await set('readyBy', learner.today() + 2);
+    await changeSetting('readyByModule', '5.1');
+    await changeSetting('readyBy', learner.today() + 2);
     const said = new Set<string>();
-    const listen = async () => said.add(formatStepsLeft((await plan()).deadline!));
+    const listen = async () => said.add(formatStepsLeft((await readPlan()).deadline!));
     for (let day = 0; day < 3; day++) {
       await listen();
       await learner.finishDay(listen);
@@ -214,8 +216,8 @@ describe('a deadline', () => {
   });
 
   test('for a module that no longer exists is ignored', async () => {
-    await set('readyByModule', 'gone');
-    await set('readyBy', learner.today() + 60);
-    expect((await plan()).deadline).toBeNull();
+    await changeSetting('readyByModule', 'gone');
+    await changeSetting('readyBy', learner.today() + 60);
+    expect((await readPlan()).deadline).toBeNull();
   });
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type MixedCard, mixed } from '#study/planner/interleave.ts';
+import { type CardWithConcept, interleaveConcepts } from '#study/planner/interleave.ts';
 
 const CONCEPTS = ['lease', 'lock', 'quorum', 'clock', 'gossip'];
 const concept = fc.constantFrom(...CONCEPTS);
@@ -14,15 +14,15 @@ const lookAlikes = fc
   );
 const after = fc.option(concept, { nil: undefined });
 
-const cardsOf = (letters: string): MixedCard[] =>
+const cardsOf = (letters: string): CardWithConcept[] =>
   [...letters].map((letter, index) => ({ card: `${letter}${index}`, concept: letter }));
-const lettersOf = (order: readonly MixedCard[]): string => order.map((card) => card.concept).join('');
+const lettersOf = (order: readonly CardWithConcept[]): string => order.map((card) => card.concept).join('');
 
 test('mixing neither loses nor adds a card', () => {
   fc.assert(
     fc.property(cards, lookAlikes, after, (given, alike, last) => {
-      const names = (list: readonly MixedCard[]): string[] => list.map(({ card }) => card).sort();
-      expect(names(mixed(given, alike, last))).toEqual(names(given));
+      const names = (list: readonly CardWithConcept[]): string[] => list.map(({ card }) => card).sort();
+      expect(names(interleaveConcepts(given, alike, last))).toEqual(names(given));
     }),
   );
 });
@@ -30,7 +30,7 @@ test('mixing neither loses nor adds a card', () => {
 test('two cards of the same concept follow each other only if no other concept is left', () => {
   fc.assert(
     fc.property(cards, lookAlikes, after, (given, alike, last) => {
-      const order = mixed(given, alike, last);
+      const order = interleaveConcepts(given, alike, last);
       for (const [index, card] of order.entries()) {
         const before = index === 0 ? last : order[index - 1]?.concept;
         const doesAnotherRemain = order.slice(index).some((other) => other.concept !== before);
@@ -46,7 +46,7 @@ test('if no concept has more than half of the cards, its cards never follow each
     fc.property(cards, lookAlikes, (given, alike) => {
       const most = Math.max(0, ...CONCEPTS.map((name) => given.filter((card) => card.concept === name).length));
       fc.pre(most * 2 <= given.length + 1);
-      const order = mixed(given, alike);
+      const order = interleaveConcepts(given, alike);
       for (const [index, card] of order.entries()) expect(card.concept).not.toBe(order[index + 1]?.concept);
     }),
     { numRuns: 1000 },
@@ -56,9 +56,9 @@ test('if no concept has more than half of the cards, its cards never follow each
 test('cards of the same concept keep their order', () => {
   fc.assert(
     fc.property(cards, lookAlikes, after, (given, alike, last) => {
-      const order = mixed(given, alike, last);
+      const order = interleaveConcepts(given, alike, last);
       for (const name of CONCEPTS) {
-        const own = (list: readonly MixedCard[]): string[] =>
+        const own = (list: readonly CardWithConcept[]): string[] =>
           list.flatMap((card) => (card.concept === name ? [card.card] : []));
         expect(own(order)).toEqual(own(given));
       }
@@ -71,18 +71,18 @@ test('cards of look-alike concepts come right after each other', () => {
     ['a', ['d']],
     ['d', ['a']],
   ]);
-  expect(lettersOf(mixed(cardsOf('abcdef'), alike))).toBe('adbcef');
-  expect(lettersOf(mixed(cardsOf('aabbccdd'), alike))).toBe('adadbcbc');
+  expect(lettersOf(interleaveConcepts(cardsOf('abcdef'), alike))).toBe('adbcef');
+  expect(lettersOf(interleaveConcepts(cardsOf('aabbccdd'), alike))).toBe('adadbcbc');
 });
 
 test('without look-alikes, the concepts take turns', () => {
-  expect(lettersOf(mixed(cardsOf('aaabbbccc'), new Map()))).toBe('abcabcabc');
+  expect(lettersOf(interleaveConcepts(cardsOf('aaabbbccc'), new Map()))).toBe('abcabcabc');
 });
 
 test('if one concept has half of the cards, they are spread over the whole queue', () => {
   expect(
     lettersOf(
-      mixed(
+      interleaveConcepts(
         cardsOf('bcdaaaa'),
         new Map([
           ['b', ['c']],

@@ -1,9 +1,9 @@
 /** Which days count as a break, on the real course. */
 import { beforeEach, describe, expect, test } from 'vitest';
-import { activeDays } from '#study/planner/recent-days.ts';
-import { seenName } from '#study/progress/course/played-steps.ts';
-import { firstHalfPrompt } from '#study/progress/course/split-sections.ts';
-import { learner, plan, resetLearner, studyFor } from '#tests/support/planned-day.ts';
+import { listActiveDays } from '#study/planner/recent-days.ts';
+import { seenStepKey } from '#study/progress/course/played-steps.ts';
+import { firstHalfPromptKey } from '#study/progress/course/split-sections.ts';
+import { learner, readPlan, resetLearner, studyFor } from '#tests/support/planned-day.ts';
 
 beforeEach(resetLearner);
 
@@ -24,16 +24,16 @@ test.each([
       }),
   ],
   ['cramming', 1, () => learner.log({ kind: 'cardsCrammed' })],
-  ['passing over an extra step', 0, () => prompted(`any#${seenName('one')}`)],
-  ['skipping half a section', 0, () => prompted(firstHalfPrompt('any'))],
+  ['passing over an extra step', 0, () => prompted(`any#${seenStepKey('one')}`)],
+  ['skipping half a section', 0, () => prompted(firstHalfPromptKey('any'))],
 ])('%s adds %d to the days of study, but doesn’t end a break', async (_what, added, act) => {
   await studyFor(3);
   learner.wait(4);
   await act();
   learner.wait(1);
   const { rows, today } = await learner.day();
-  expect(activeDays(rows.days, today)).toHaveLength(3 + added);
-  expect((await plan()).open[0]).toMatchObject({ cards: 5, isWelcome: true });
+  expect(listActiveDays(rows.days, today)).toHaveLength(3 + added);
+  expect((await readPlan()).open[0]).toMatchObject({ cards: 5, isWelcome: true });
 });
 
 describe('days with nothing due', () => {
@@ -47,7 +47,7 @@ describe('days with nothing due', () => {
     const dueDays = (await learner.day()).rows.cardRows.map(({ dueDay }) => dueDay!);
     expect(Math.min(...dueDays) - learner.today()).toBeGreaterThan(14);
     learner.wait(Math.min(...dueDays) + lateDays - learner.today());
-    return (await plan()).open[0];
+    return (await readPlan()).open[0];
   }
 
   test.each([0, 3])('aren’t a break for someone who is %d days late', async (lateDays) => {

@@ -1,44 +1,44 @@
 import { beforeEach, expect, test } from 'vitest';
 import { countDueCards } from '#study/planner/due-cards.ts';
-import { narrowedTo } from '#study/planner/filtered-review.ts';
+import { narrowCollection } from '#study/planner/filtered-review.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
-import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
+import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { readReview } from '#tests/support/read-review.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { append, grade } from '#tests/support/studying.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
 
 const content = fixtureContent();
 const { id: item, card } = (await content.check('9.1'))!.items[0]!;
 let services: FakeServices;
 
 const miss = (change = {}) =>
-  append(services, { kind: 'questionAnswered', item, module: '9.1', card, isRight: false, ...change });
+  appendTestEvents(services, { kind: 'questionAnswered', item, module: '9.1', card, isRight: false, ...change });
 const readMissed = async () => (await readReview(services)).missed.map((each) => each.item);
 
 /** Grades the card on another device that runs 1.7.0, and returns a function that syncs the grade. */
 async function gradeOnOldDevice(given: Grade, gradedCard = card) {
-  const { isCardOnly: _, ...body } = cardGraded(
-    await valueOf(previewGrades(services, gradedCard, 1)),
+  const { isCardOnly: _, ...body } = createCardGradedEvent(
+    await unwrapValue(previewGrades(services, gradedCard, 1)),
     given,
     'review',
     0,
   );
   const now = services.clock.now();
   const event = { id: `old-${now.at}-x`, device: 'old', seq: now.at, ...now, tick: now.at, ...body };
-  return () => valueOf(services.progress.merge([event]));
+  return () => unwrapValue(services.progress.merge([event]));
 }
 
 beforeEach(async () => {
   services = fakeServices(content);
-  await grade(services, card, 'again');
+  await appendGrade(services, card, 'again');
 });
 
 test('recalling the card only puts its missed question off until the next day', async () => {
   await miss();
   services.pass({ days: 1 });
-  await grade(services, card, 'easy');
+  await appendGrade(services, card, 'easy');
   expect(await readMissed()).toEqual([]);
   services.pass({ days: 1 });
   expect(await readMissed()).toEqual([item]);
@@ -51,18 +51,18 @@ test.each<[string, Grade[], string[]]>([
   await miss();
   services.pass({ days: 1 });
   // This device comes first, and shows the card instead of the question.
-  await grade(services, card, 'hard');
+  await appendGrade(services, card, 'hard');
   const syncs = [];
   for (const given of grades) {
     services.pass({ ms: 60_000 });
     syncs.push(await gradeOnOldDevice(given));
   }
   services.pass({ days: 1 });
-  await grade(services, card, 'again');
+  await appendGrade(services, card, 'again');
   services.pass({ days: 1 });
   expect(await readMissed()).toEqual([item]);
   for (const sync of syncs) await sync();
-  await append(services, { kind: 'cardReset', card });
+  await appendTestEvents(services, { kind: 'cardReset', card });
   expect(await readMissed()).toEqual(left);
 });
 
@@ -82,7 +82,7 @@ test('a miss that an earlier release settled through a card that’s now retired
 test('a retired question stops once its card is recalled', async () => {
   await miss({ item: 'retired' });
   services.pass({ days: 1 });
-  await grade(services, card, 'easy');
+  await appendGrade(services, card, 'easy');
   services.pass({ days: 1 });
   expect((await readReview(services)).entries).toEqual([]);
 });
@@ -96,11 +96,11 @@ test('a miss under a clock that was a year ahead doesn’t wait for a year', asy
 
 test('a question’s card is asked once although it’s also new, and only counts in its own deck', async () => {
   services = fakeServices(content);
-  await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  await appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
   await miss({ card: 'retired' });
   services.pass({ days: 1 });
   const { entries, collection } = await readReview(services);
   expect(entries.filter((entry) => entry.card === card)).toHaveLength(1);
-  const countIn = (id: string) => countDueCards(narrowedTo(collection, new Set([id])));
+  const countIn = (id: string) => countDueCards(narrowCollection(collection, new Set([id])));
   expect([countIn(card), countIn('another-card')]).toEqual([1, 0]);
 });

@@ -1,6 +1,6 @@
 /** Exact examples, with learners who never forget, so that each figure can be worked out by hand. */
 import { expect, test } from 'vitest';
-import { outlook } from '#study/planner/outlook.ts';
+import { simulateOutlook } from '#study/planner/outlook.ts';
 import { defaultSettings } from '#study/progress/log/settings.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 
@@ -21,9 +21,9 @@ test.each([
   [5, 2.5],
   [7, 3],
 ])('at three cards a day, %d due cards make %d reviews a day over two days', (count, reviewsPerDay) => {
-  expect(outlook(once, { ...planWith(3), cards: dueCards(count) }, 2)).toEqual({ reviewsPerDay });
+  expect(simulateOutlook(once, { ...planWith(3), cards: dueCards(count) }, 2)).toEqual({ reviewsPerDay });
 });
 
 test('a recalled card gets a day off, as it does in a real review', () => {
-  expect(outlook(askingEvery(1), { ...planWith(3), cards: dueCards(1) }, 10).reviewsPerDay).toBe(0.5);
+  expect(simulateOutlook(askingEvery(1), { ...planWith(3), cards: dueCards(1) }, 10).reviewsPerDay).toBe(0.5);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { recentDays } from '#study/planner/recent-days.ts';
+import { getRecentActivity } from '#study/planner/recent-days.ts';
 import type { DayRow } from '#study/progress/projections/rows.ts';
 
 const TODAY = 20_500;
@@ -14,7 +14,7 @@ const row = (day: number, graded = 1): DayRow => ({
   hasOtherAnswers: false,
   reviewMs: 0,
 });
-const days = (...rows: readonly DayRow[]) => recentDays(rows, TODAY);
+const days = (...rows: readonly DayRow[]) => getRecentActivity(rows, TODAY);
 
 test('the row begins with the first day of study', () => {
   expect(days()).toEqual([false]);

@@ -1,9 +1,9 @@
 import { beforeEach, expect, test } from 'vitest';
-import { wayAfterSection } from '#view/features/day/next-action.tsx';
+import { getActionAfterSection } from '#view/features/day/next-action.tsx';
 import { createDailyLearner, type DailyLearner } from '#tests/support/daily-learner.ts';
-import { pinnedContent } from '#tests/support/pinned-course.ts';
+import { createPinnedContent } from '#tests/support/pinned-course.ts';
 
-const content = pinnedContent();
+const content = createPinnedContent();
 const deck = await content.deck();
 const raftCards = (section: string) =>
   deck.cards
@@ -65,7 +65,9 @@ test('a redo leaves the day finished, and rests all sections for three days and 
   const cards = [...logCards.slice(0, 3), ...commitCards.slice(0, 2)];
   await miss(cards);
   await learner.read('5.2', (await findOffer())!.section.id);
-  expect(wayAfterSection(await learner.day(), 'raft-copies-a-log', true)).toMatchObject({ label: 'Done for today' });
+  expect(getActionAfterSection(await learner.day(), 'raft-copies-a-log', true)).toMatchObject({
+    label: 'Done for today',
+  });
   const offered = [];
   for (let day = 0; day <= 14; day++) {
     offered.push((await findOffer())?.section.id);

@@ -1,18 +1,18 @@
 /** The day's plan after a failed check, on the real course. */
 import { beforeEach, describe, expect, test } from 'vitest';
-import { stepWords } from '#view/features/day/task-labels.ts';
-import { pathOfStep } from '#study/progress/course/next-step.ts';
+import { describeCourseStep } from '#view/features/day/task-labels.ts';
+import { getCourseStepPath } from '#study/progress/course/next-step.ts';
 import { findRetakeTime } from '#study/planner/retake-time.ts';
 import {
-  core,
+  coreSections,
   learner,
   modules,
-  next,
-  offers,
-  pathOf,
-  plan,
+  readNextStepPath,
+  readOffers,
+  sectionPath,
+  readPlan,
   resetLearner,
-  set,
+  changeSetting,
   studyFor,
 } from '#tests/support/planned-day.ts';
 
@@ -27,7 +27,9 @@ describe('a failed check', () => {
 
   /** Follows Today and fails every check. Returns the paths of the steps, and "review" for each review. */
   const failDay = async () =>
-    (await learner.finishDay(undefined, 6)).map((task) => (task.kind === 'course' ? pathOfStep(task.step) : 'review'));
+    (await learner.finishDay(undefined, 6)).map((task) =>
+      task.kind === 'course' ? getCourseStepPath(task.step) : 'review',
+    );
 
   test.each([1, 7])(
     'comes back once, after the review of the third course day, with visits %d days apart',
@@ -46,32 +48,35 @@ describe('a failed check', () => {
     await studyFor(2);
     await learner.review();
     learner.wait(1);
-    expect(await next()).toBe('/check/5.1/');
-    await learner.read(core[9]!.module, core[9]!.section);
+    expect(await readNextStepPath()).toBe('/check/5.1/');
+    await learner.read(coreSections[9]!.module, coreSections[9]!.section);
     learner.wait(1);
-    expect(await next()).toBe(pathOf(core[10]!));
+    expect(await readNextStepPath()).toBe(sectionPath(coreSections[10]!));
   });
 
   test.each([
     ['another check that is open', () => learner.check('5.2', 3, 3)],
-    ['a deadline’s last day', () => set('readyBy', learner.today())],
-    ['another module’s deadline', () => set('readyByModule', '5.2').then(() => set('readyBy', learner.today() + 30))],
+    ['a deadline’s last day', () => changeSetting('readyBy', learner.today())],
+    [
+      'another module’s deadline',
+      () => changeSetting('readyByModule', '5.2').then(() => changeSetting('readyBy', learner.today() + 30)),
+    ],
   ])('gives way to %s', async (_what, prepare) => {
     await studyFor(2);
     await prepare();
-    expect((await plan()).step?.module.id).toBe('5.2');
+    expect((await readPlan()).step?.module.id).toBe('5.2');
   });
 
   test('follows the review on the day of its deadline, which ends even if it’s failed or begun again', async () => {
-    await set('readyByModule', '5.1');
-    await set('readyBy', learner.today());
+    await changeSetting('readyByModule', '5.1');
+    await changeSetting('readyBy', learner.today());
     expect(await failDay()).toEqual(['review', '/check/5.1/']);
     await learner.check('5.1', 3, 3);
     expect((await learner.day()).isDone).toBe(true);
   });
 
   test('is asked for once on the last day of the course’s deadline, like the other checks', async () => {
-    await set('readyBy', learner.today());
+    await changeSetting('readyBy', learner.today());
     const checks = (await failDay()).filter((path) => path.startsWith('/check/'));
     expect(checks.toSorted()).toEqual(modules.map(({ id }) => `/check/${id}/`));
   });
@@ -89,18 +94,22 @@ describe('the day of a failure', () => {
   test.each([
     ['afterTwoDays', 3, async () => {}],
     ['tomorrow', 1, passOthers],
-    ['tomorrow', 1, () => set('readyByModule', '5.1').then(() => set('readyBy', learner.today() + 9))],
-    ['afterReading', 2, () => learner.log({ kind: 'sectionMarked', ...core[2]!, isKnown: false })],
-    ['afterOtherSteps', core.length - modules[0]!.sections.length + 3, failBefore],
+    [
+      'tomorrow',
+      1,
+      () => changeSetting('readyByModule', '5.1').then(() => changeSetting('readyBy', learner.today() + 9)),
+    ],
+    ['afterReading', 2, () => learner.log({ kind: 'sectionMarked', ...coreSections[2]!, isKnown: false })],
+    ['afterOtherSteps', coreSections.length - modules[0]!.sections.length + 3, failBefore],
   ])('says “%s” if Today asks for the check again %d days later', async (time, daysLater, prepare) => {
     await learner.skip('5.1');
     await prepare();
     await learner.check('5.1', 6);
     expect(findRetakeTime(modules[0]!, await learner.day())).toBe(time);
-    expect(await offers()).not.toContain('/check/5.1/');
+    expect(await readOffers()).not.toContain('/check/5.1/');
     learner.wait(1);
     await studyFor(daysLater - 1);
-    expect([await next(), (await learner.day()).rows.passed.has('5.1')]).toEqual(['/check/5.1/', false]);
+    expect([await readNextStepPath(), (await learner.day()).rows.passed.has('5.1')]).toEqual(['/check/5.1/', false]);
   });
 });
 
@@ -110,7 +119,7 @@ describe('an attempt that can no longer be passed', () => {
   test('is replaced by a new one if the check is the next step', async () => {
     await learner.skip('5.1');
     await learner.check('5.1', 0, 3);
-    expect(stepWords((await plan()).step!, (await learner.day()).rows)).toMatchObject(lostAttempt);
+    expect(describeCourseStep((await readPlan()).step!, (await learner.day()).rows)).toMatchObject(lostAttempt);
   });
 
   test('doesn’t hold up the course if it’s a retake, and a new one is offered', async () => {
@@ -119,7 +128,9 @@ describe('an attempt that can no longer be passed', () => {
     learner.wait(1);
     await learner.check('5.1', 0, 3);
     const day = await learner.day();
-    const offered = day.offers.flatMap((offer) => (offer.kind === 'step' ? stepWords(offer.step, day.rows) : []));
+    const offered = day.offers.flatMap((offer) =>
+      offer.kind === 'step' ? describeCourseStep(offer.step, day.rows) : [],
+    );
     expect([day.plan.step?.module.id, offered]).toMatchObject(['5.2', [lostAttempt]]);
   });
 });

@@ -2,35 +2,42 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assert } from '#base/assert.ts';
-import { emptyCardText, partsOfText } from '#content/own-cards/own-card.ts';
+import { emptyCardText, listCardVariants } from '#content/own-cards/own-card.ts';
 import type { Collection } from '#study/planner/collection.ts';
-import { reviewOf } from '#study/planner/review.ts';
+import { buildReview } from '#study/planner/review.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { weekdays } from '#study/progress/log/settings.ts';
 import { grades, type Grade } from '#study/scheduling/memory.ts';
-import { describeDue, studyDayOf } from '#study/scheduling/study-day.ts';
+import { describeDue, toStudyDay } from '#study/scheduling/study-day.ts';
 import { readFilteredReview } from '#device/services/cards/read-filtered-review.ts';
-import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
-import { askedCards } from '#study/planner/day-plan.ts';
-import { nextReview, returnDay, whenAskedAgain, whenMissReturns } from '#study/planner/return-days.ts';
+import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
+import { getPlannedReviewCards } from '#study/planner/day-plan.ts';
+import {
+  findNextReview,
+  findCardReturnDay,
+  describeCardReturn,
+  describeMissedQuestionReturn,
+} from '#study/planner/return-days.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
-import { importCards, incoming } from '#tests/support/own-cards.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { importCards, incomingCard } from '#tests/support/own-cards.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const content = fixtureContent(withManyCards(20));
-const cardsIn = (collection: Collection): string[] => askedCards(collection).map(({ card }) => card);
+const cardsIn = (collection: Collection): string[] => getPlannedReviewCards(collection).map(({ card }) => card);
 
 function createStudy() {
   const services = fakeServices(content);
-  const append = (...bodies: EventBody[]) => valueOf(services.progress.append(bodies, services.clock.now()));
-  const collection = () => valueOf(readCollection(services));
+  const append = (...bodies: EventBody[]) => unwrapValue(services.progress.append(bodies, services.clock.now()));
+  const collection = () => unwrapValue(readCollection(services));
   const grade = async (card: string, given: Grade, forgetting?: number) =>
-    append(cardGraded(await valueOf(previewGrades(services, card, 1, forgetting)), given, 'review', 3000));
+    append(
+      createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1, forgetting)), given, 'review', 3000),
+    );
   const review = async (asked: Collection) => {
-    for (const card of cardsIn(asked)) await grade(card, 'good', reviewOf(asked).forgetting);
+    for (const card of cardsIn(asked)) await grade(card, 'good', buildReview(asked).forgetting);
   };
   const miss = async (card: string) => {
     await grade(card, 'again');
@@ -38,12 +45,12 @@ function createStudy() {
   };
   /** Cards that another app has scheduled for so many days from now. */
   const importDue = (inDays: readonly number[]) => {
-    const today = studyDayOf(services.clock.now());
+    const today = toStudyDay(services.clock.now());
     const memory = (days: number) => ({ stability: 30, difficulty: 5, lastDay: today - 30, dueDay: today + days });
-    const [part] = partsOfText({ ...emptyCardText, prompt: 'Old?', answer: 'Yes' });
+    const [part] = listCardVariants({ ...emptyCardText, prompt: 'Old?', answer: 'Yes' });
     assert(part !== undefined, 'a text has a card');
     const cards = inDays.map((days, index) => ({
-      ...incoming({ prompt: `Old ${index}?`, answer: 'Yes' }),
+      ...incomingCard({ prompt: `Old ${index}?`, answer: 'Yes' }),
       schedules: [{ part, memory: memory(days), isSuspended: false }],
     }));
     return importCards(services, cards);
@@ -75,12 +82,12 @@ type History = typeof histories extends fc.Arbitrary<infer Value> ? Value : neve
 async function studyAfter({ deadlineIn, hasRead, twoWayCards, imported, steps, ...pace }: History) {
   const study = createStudy();
   const { services, append } = study;
-  const today = () => studyDayOf(services.clock.now());
+  const today = () => toStudyDay(services.clock.now());
   for (const [name, value] of Object.entries({ ...pace, readyBy: deadlineIn === null ? 0 : today() + deadlineIn })) {
     await append({ kind: 'settingChanged', name, value } as EventBody);
   }
   if (hasRead) await append({ kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
-  const twoWay = (index: number) => incoming({ prompt: `Front ${index}`, answer: 'Back', isReversed: true });
+  const twoWay = (index: number) => incomingCard({ prompt: `Front ${index}`, answer: 'Back', isReversed: true });
   if (twoWayCards > 0) {
     await importCards(
       services,
@@ -102,7 +109,7 @@ async function studyAfter({ deadlineIn, hasRead, twoWayCards, imported, steps, .
 test('a day brings what was announced for it, if the learner does nothing in between', () => {
   const law = fc.asyncProperty(histories, card, async (history, missed) => {
     const { services, collection, miss } = await studyAfter(history);
-    const saidAtOnce = whenMissReturns(await collection(), missed);
+    const saidAtOnce = describeMissedQuestionReturn(await collection(), missed);
     await miss(missed);
     const before = await collection();
     const days: Collection[] = [];
@@ -112,19 +119,20 @@ test('a day brings what was announced for it, if the learner does nothing in bet
     }
     const firstWith = (id: string) => days.find((day) => cardsIn(day).includes(id));
 
-    const next = nextReview(before);
-    const first = days.find((day) => reviewOf(day).entries.length > 0);
-    if (first) expect([next?.today, next && reviewOf(next).entries]).toEqual([first.today, reviewOf(first).entries]);
+    const next = findNextReview(before);
+    const first = days.find((day) => buildReview(day).entries.length > 0);
+    if (first)
+      expect([next?.today, next && buildReview(next).entries]).toEqual([first.today, buildReview(first).entries]);
     else expect(next?.today ?? Infinity).toBeGreaterThan(before.today + days.length);
 
-    const said = whenAskedAgain(before, missed);
+    const said = describeCardReturn(before, missed);
     const real = firstWith(missed);
     if (said !== 'in a later review') {
       expect([saidAtOnce, said]).toEqual(Array(2).fill(real ? describeDue(real.today, before.today) : null));
     }
 
     for (const row of before.rows.values()) {
-      const due = returnDay(before, row, before.today + 1);
+      const due = findCardReturnDay(before, row, before.today + 1);
       const asked = firstWith(row.card);
       if (due === null) continue;
       expect(asked?.today ?? Infinity).toBeGreaterThanOrEqual(due);
@@ -141,13 +149,15 @@ test.each(['?tag=net', '?tag=net&show=new', '?show=new', '?q=late', '?tag=net&q=
     const { services, append, grade } = createStudy();
     await append({ kind: 'settingChanged', name: 'newCardsPerDay', value: 3 });
     const cardOf = (word: string, index: number) =>
-      incoming({ prompt: `${word} ${index}?`, answer: 'Yes', tags: [word, 'net'] });
+      incomingCard({ prompt: `${word} ${index}?`, answer: 'Yes', tags: [word, 'net'] });
     await importCards(services, ['early', 'early', 'early', 'late', 'late', 'late'].map(cardOf));
-    const first = await valueOf(readFilteredReview(services, '?tag=net'));
+    const first = await unwrapValue(readFilteredReview(services, '?tag=net'));
     expect(first.entries).toHaveLength(3);
     for (const { card: id } of first.entries) await grade(id, 'good');
-    expect((await valueOf(readFilteredReview(services, query))).entries).toEqual([]);
+    expect((await unwrapValue(readFilteredReview(services, query))).entries).toEqual([]);
     services.pass({ days: 1 });
-    expect((await valueOf(readFilteredReview(services, query))).entries.filter(({ isNew }) => isNew)).toHaveLength(3);
+    expect((await unwrapValue(readFilteredReview(services, query))).entries.filter(({ isNew }) => isNew)).toHaveLength(
+      3,
+    );
   },
 );

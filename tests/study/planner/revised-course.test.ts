@@ -1,30 +1,30 @@
 /** A learner studies the fixture, and then an update splits its section and moves, removes and adds cards and questions. */
 import { expect, test } from 'vitest';
 import { countDueCards } from '#study/planner/due-cards.ts';
-import { cardsToStart } from '#study/planner/new-cards.ts';
-import { reviewOf } from '#study/planner/review.ts';
-import { moduleState } from '#study/progress/course/module-state.ts';
-import { nextStep } from '#study/progress/course/next-step.ts';
+import { listUnstartedCourseCards } from '#study/planner/new-cards.ts';
+import { buildReview } from '#study/planner/review.ts';
+import { computeModuleState } from '#study/progress/course/module-state.ts';
+import { findNextCourseStep } from '#study/progress/course/next-step.ts';
 import { loadMissedQuestions } from '#view/screens/review/load-questions.ts';
 import { readFilteredReview } from '#device/services/cards/read-filtered-review.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
-import { soundFixture, type Fixture } from '#tests/authoring/fixture.ts';
+import { validFixture, type CourseFixture } from '#tests/authoring/fixture.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { createLearner, type Learner } from '#tests/support/scripted-learner.ts';
+import { createScriptedLearner, type ScriptedLearner } from '#tests/support/scripted-learner.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { readReview } from '#tests/support/read-review.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const now = { at: Date.UTC(2026, 11, 26, 12), offset: 0 };
 const place = { section: 'two-harbours', module: '9.1' };
 
-const update = (learner: Learner, change: (fixture: Fixture) => void): ContentService =>
+const update = (learner: ScriptedLearner, change: (fixture: CourseFixture) => void): ContentService =>
   (learner.services.content = fixtureContent(change));
-const collectionOf = (learner: Learner) => valueOf(readCollection(learner.services));
+const collectionOf = (learner: ScriptedLearner) => unwrapValue(readCollection(learner.services));
 
 /** The second half gets a new id, and takes the card `reply-is-lost` with it. */
-function split({ section, deeper, module, cards }: Fixture): void {
+function split({ section, deeper, module, cards }: CourseFixture): void {
   // The fixture writes every entry of `deeper` to a file, and module.json decides whether it belongs to the core.
   deeper.push({ ...section, id: 'second-half' });
   module.sections.push('second-half');
@@ -32,8 +32,8 @@ function split({ section, deeper, module, cards }: Fixture): void {
 }
 
 /** Has read the section a month ago, and has graded one of its cards. */
-async function reader(): Promise<Learner> {
-  const learner = createLearner(fixtureContent(), now);
+async function reader(): Promise<ScriptedLearner> {
+  const learner = createScriptedLearner(fixtureContent(), now);
   learner.goTo(30);
   await learner.grade('reply-is-lost', 1, 'recall', 'good');
   await learner.append({ kind: 'sectionRead', ...place });
@@ -51,8 +51,8 @@ test('a passed module stays passed and is not offered again when it gains a sect
   const { modules } = await content.track();
   const { studyRows } = await collectionOf(learner);
   expect(modules[0]?.sections).toHaveLength(2);
-  expect(moduleState(modules[0]!, studyRows)).toMatchObject({ state: 'passed', best: { right: 9 } });
-  expect(nextStep(modules, studyRows)).toBeNull();
+  expect(computeModuleState(modules[0]!, studyRows)).toMatchObject({ state: 'passed', best: { right: 9 } });
+  expect(findNextCourseStep(modules, studyRows)).toBeNull();
 });
 
 test('a card that moves to the unread half of a section stays in the reviews, with its schedule', async () => {
@@ -61,7 +61,7 @@ test('a card that moves to the unread half of a section stays in the reviews, wi
   update(learner, split);
   const after = await collectionOf(learner);
   expect(after.cards.get('reply-is-lost')?.section).toBe('second-half');
-  expect(reviewOf(after).entries).toContainEqual({ card: 'reply-is-lost', isNew: false });
+  expect(buildReview(after).entries).toContainEqual({ card: 'reply-is-lost', isNew: false });
   expect(after.rows).toEqual(before.rows);
 });
 
@@ -70,7 +70,7 @@ test('a card that is removed is neither asked nor counted as due', async () => {
   expect(countDueCards(await collectionOf(learner))).toBe(1);
   update(learner, (fixture) => void (fixture.cards = fixture.cards.filter(({ id }) => id !== 'reply-is-lost')));
   const collection = await collectionOf(learner);
-  expect(reviewOf(collection).entries.map(({ card }) => card)).not.toContain('reply-is-lost');
+  expect(buildReview(collection).entries.map(({ card }) => card)).not.toContain('reply-is-lost');
   expect(countDueCards(collection)).toBe(0);
 });
 
@@ -97,8 +97,8 @@ test.each([
   learner.goTo(0);
   await learner.review('easy');
   const collection = await collectionOf(learner);
-  const filtered = await valueOf(readFilteredReview(learner.services, '?from=course'));
-  expect([reviewOf(collection).entries, filtered.entries, countDueCards(collection)]).toEqual([[], [], 0]);
+  const filtered = await unwrapValue(readFilteredReview(learner.services, '?from=course'));
+  expect([buildReview(collection).entries, filtered.entries, countDueCards(collection)]).toEqual([[], [], 0]);
 });
 
 test('new cards of a finished section join the reviews a few each day, until all have come', async () => {
@@ -108,25 +108,25 @@ test('new cards of a finished section join the reviews a few each day, until all
     learner.goTo(daysAgo);
     const { entries, collection } = await readReview(learner.services);
     expect(entries.filter(({ isNew }) => isNew)).toHaveLength(
-      Math.min(cardsToStart(collection).length, collection.settings.newCardsPerDay),
+      Math.min(listUnstartedCourseCards(collection).length, collection.settings.newCardsPerDay),
     );
     await learner.review('easy');
   }
-  expect(cardsToStart(await collectionOf(learner))).toEqual([]);
+  expect(listUnstartedCourseCards(await collectionOf(learner))).toEqual([]);
 });
 
-const { id: missedItem, card: missedCard } = soundFixture().items[0]!;
+const { id: missedItem, card: missedCard } = validFixture().items[0]!;
 
-function relink(fixture: Fixture): void {
+function relink(fixture: CourseFixture): void {
   for (const item of fixture.items) item.card = 'water-is-between';
 }
 
-function retire(fixture: Fixture): void {
+function retire(fixture: CourseFixture): void {
   relink(fixture);
   fixture.cards = fixture.cards.filter(({ id }) => id !== missedCard);
 }
 
-test.each<[string, (fixture: Fixture) => unknown, string, string[]]>([
+test.each<[string, (fixture: CourseFixture) => unknown, string, string[]]>([
   ['has another card by now comes back in that card’s place', relink, 'water-is-between', [missedItem]],
   ['has lost its card comes back in its new card’s place', retire, 'water-is-between', [missedItem]],
   ['was removed leaves its card to be asked', ({ items }) => items.shift(), missedCard, []],

@@ -1,26 +1,26 @@
 import { expect, test } from 'vitest';
 import { countDueCards } from '#study/planner/due-cards.ts';
-import { reviewForMore, reviewOf } from '#study/planner/review.ts';
+import { buildStudyMoreReview, buildReview } from '#study/planner/review.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { weekdays } from '#study/progress/log/settings.ts';
-import { lastReviewDay, nextReviewDay } from '#study/planner/rhythm.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
-import { cardGraded, previewGrades, returnWords } from '#device/services/study/grading.ts';
-import { weekdayName } from '#view/features/formatting/format-date.ts';
+import { getLastReviewDay, getNextReviewDay } from '#study/planner/rhythm.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
+import { createCardGradedEvent, previewGrades, describeNextReview } from '#device/services/study/grading.ts';
+import { formatWeekday } from '#view/features/formatting/format-date.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 /** On a Sunday, the learner has chosen Sundays, and has answered ten of thirty cards. */
 async function weeklyLearner() {
   const services = fakeServices(fixtureContent(withManyCards(30)));
-  const append = (...bodies: EventBody[]) => valueOf(services.progress.append(bodies, services.clock.now()));
-  const collection = () => valueOf(readCollection(services));
+  const append = (...bodies: EventBody[]) => unwrapValue(services.progress.append(bodies, services.clock.now()));
+  const collection = () => unwrapValue(readCollection(services));
   const review = async () => {
-    for (const { card } of reviewOf(await collection()).entries) {
-      await append(cardGraded(await valueOf(previewGrades(services, card, 1)), 'good', 'review', 3000));
+    for (const { card } of buildReview(await collection()).entries) {
+      await append(createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1)), 'good', 'review', 3000));
     }
   };
   await append(
@@ -28,14 +28,14 @@ async function weeklyLearner() {
     { kind: 'settingChanged', name: 'reviewOn', value: 'sunday' },
   );
   await review();
-  return { services, append, collection, review, count: async () => reviewOf(await collection()).entries.length };
+  return { services, append, collection, review, count: async () => buildReview(await collection()).entries.length };
 }
 
 test.each(weekdays)('the reviews of somebody who has chosen %s fall on that weekday', (reviewOn) => {
   for (let day = 20_500; day < 20_507; day++) {
-    const last = lastReviewDay({ reviewOn, readyBy: 0 }, day);
-    const next = nextReviewDay({ reviewOn, readyBy: 0 }, day);
-    expect([last, next].map((each) => weekdayName(each).toLowerCase())).toEqual([reviewOn, reviewOn]);
+    const last = getLastReviewDay({ reviewOn, readyBy: 0 }, day);
+    const next = getNextReviewDay({ reviewOn, readyBy: 0 }, day);
+    expect([last, next].map((each) => formatWeekday(each).toLowerCase())).toEqual([reviewOn, reviewOn]);
     expect(last <= day && day <= next && next - last <= 7).toBe(true);
   }
 });
@@ -69,8 +69,8 @@ test('a weekly review has the minutes of the whole week', async () => {
 test('the waiting cards can be asked early, and a deadline or another choice brings back daily reviews', async () => {
   const { services, append, count } = await weeklyLearner();
   services.pass({ days: 4 });
-  expect(reviewForMore(await valueOf(readCollection(services))).entries).toHaveLength(10);
-  await append({ kind: 'settingChanged', name: 'readyBy', value: studyDayOf(services.clock.now()) + 9 });
+  expect(buildStudyMoreReview(await unwrapValue(readCollection(services))).entries).toHaveLength(10);
+  await append({ kind: 'settingChanged', name: 'readyBy', value: toStudyDay(services.clock.now()) + 9 });
   expect(await count()).toBe(12);
   await append(
     { kind: 'settingChanged', name: 'readyBy', value: 0 },
@@ -81,7 +81,7 @@ test('the waiting cards can be asked early, and a deadline or another choice bri
 
 test('a button names the review in which the card returns, while the card keeps its own due day', async () => {
   const { services } = await weeklyLearner();
-  const preview = await valueOf(previewGrades(services, 'watch-25', 1));
-  expect(returnWords(preview, 'good')).toBe('in 7 days');
+  const preview = await unwrapValue(previewGrades(services, 'watch-25', 1));
+  expect(describeNextReview(preview, 'good')).toBe('in 7 days');
   expect(preview.dueDays.good - preview.today).toBeLessThan(7);
 });

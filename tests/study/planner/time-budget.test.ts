@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { collectionOf } from '#study/planner/collection.ts';
-import { dueCourseCards } from '#study/planner/due-cards.ts';
+import { buildCollection } from '#study/planner/collection.ts';
+import { listDueCourseCards } from '#study/planner/due-cards.ts';
 import { fillSlots } from '#study/planner/time-budget.ts';
-import { mixedGroups } from '#study/planner/queue-order.ts';
-import { isAfterPause } from '#study/planner/recent-days.ts';
+import { interleaveGroups } from '#study/planner/queue-order.ts';
+import { isAfterBreak } from '#study/planner/recent-days.ts';
 import { dayProjection } from '#study/progress/projections/day-projection.ts';
 import { recallProbability } from '#study/scheduling/forgetting-curve.ts';
 import type { ReviewCard } from '#study/scheduling/next-day.ts';
@@ -46,10 +46,10 @@ type QueueRequest = typeof request;
 /** Gathers the due cards, fills the slots and orders them. */
 function reviewQueue({ cards, newCards, slots, lastStudyDay }: QueueRequest) {
   const cardRows = cards.map((row) => ({ ...row, major: 1 }));
-  const collection = collectionOf(deck as never, { cardRows } as never, TODAY);
-  const isGentle = isAfterPause(lastStudyDay === null ? [] : [dayProjection.initial(String(lastStudyDay))], TODAY);
-  return mixedGroups(
-    fillSlots({ due: dueCourseCards(collection, []), fresh: newCards, isGentle }, slots, TODAY),
+  const collection = buildCollection(deck as never, { cardRows } as never, TODAY);
+  const isGentle = isAfterBreak(lastStudyDay === null ? [] : [dayProjection.initial(String(lastStudyDay))], TODAY);
+  return interleaveGroups(
+    fillSlots({ due: listDueCourseCards(collection, []), fresh: newCards, isGentle }, slots, TODAY),
     collection,
   );
 }

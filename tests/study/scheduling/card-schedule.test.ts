@@ -2,17 +2,17 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   type CardMemory,
-  dueDay,
-  isPossiblePromise,
-  memoryDigest,
-  nextMemory,
+  computeDueDay,
+  isPlausibleDueDay,
+  computeMemoryDigest,
+  computeNextMemory,
 } from '#study/scheduling/card-schedule.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
-import { fuzzRange, LONGEST_INTERVAL_DAYS } from '#study/scheduling/fuzz.ts';
+import { computeFuzzRange, MAX_INTERVAL_DAYS } from '#study/scheduling/fuzz.ts';
 import { type Grade, grades } from '#study/scheduling/memory.ts';
 
 const TODAY = 20_500;
-const LONGEST_DAY = TODAY + LONGEST_INTERVAL_DAYS;
+const LONGEST_DAY = TODAY + MAX_INTERVAL_DAYS;
 
 const newCard: CardMemory = { card: 'lease', memory: null, lastDay: null, latestDay: null, reps: 0 };
 
@@ -45,7 +45,7 @@ const load = fc.option(
 
 /** The due day that each grade would give. */
 function dueDays(card: CardMemory, wanted: number, perDay: ReadonlyMap<number, number> | undefined) {
-  const due = (grade: Grade) => dueDay(fsrs, card, TODAY, grade, wanted, perDay);
+  const due = (grade: Grade) => computeDueDay(fsrs, card, TODAY, grade, wanted, perDay);
   return { again: due('again'), hard: due('hard'), good: due('good'), easy: due('easy') };
 }
 
@@ -77,7 +77,7 @@ test('a better grade never brings a card back sooner, and Easy always brings it 
 test('a card that was graded Again returns the next study day', () => {
   fc.assert(
     fc.property(anyCard, retention, load, (card, wanted, perDay) => {
-      expect(dueDay(fsrs, card, TODAY, 'again', wanted, perDay)).toBe(TODAY + 1);
+      expect(computeDueDay(fsrs, card, TODAY, 'again', wanted, perDay)).toBe(TODAY + 1);
     }),
   );
 });
@@ -86,9 +86,9 @@ test('a card that was graded Good returns within the fuzz around the ideal inter
   fc.assert(
     fc.property(introduced, retention, load, (card, wanted, perDay) => {
       const elapsed = Math.max(0, TODAY - card.lastDay);
-      const raw = fsrs.intervalDays(nextMemory(fsrs, card, TODAY, 'good'), wanted);
-      const range = fuzzRange(Math.min(Math.max(Math.round(raw), 1), LONGEST_INTERVAL_DAYS), elapsed);
-      const days = dueDay(fsrs, card, TODAY, 'good', wanted, perDay) - TODAY;
+      const raw = fsrs.intervalDays(computeNextMemory(fsrs, card, TODAY, 'good'), wanted);
+      const range = computeFuzzRange(Math.min(Math.max(Math.round(raw), 1), MAX_INTERVAL_DAYS), elapsed);
+      const days = computeDueDay(fsrs, card, TODAY, 'good', wanted, perDay) - TODAY;
       expect(days).toBeGreaterThanOrEqual(range.least);
       expect(days).toBeLessThanOrEqual(range.most);
     }),
@@ -105,9 +105,9 @@ test('cards that were learnt together come back on different days, because the f
       latestDay: TODAY - 30,
       reps: 4,
     };
-    days.add(dueDay(fsrs, card, TODAY, 'good', 0.9));
+    days.add(computeDueDay(fsrs, card, TODAY, 'good', 0.9));
   }
-  const { least, most } = fuzzRange(
+  const { least, most } = computeFuzzRange(
     Math.round(fsrs.intervalDays(fsrs.next({ stability: 30, difficulty: 5 }, 30, 'good'), 0.9)),
     30,
   );
@@ -124,24 +124,24 @@ test('Good chooses the day with the fewest cards, or of several such days the on
     latestDay: TODAY - 30,
     reps: 4,
   };
-  const ideal = Math.round(fsrs.intervalDays(nextMemory(fsrs, card, TODAY, 'good'), 0.9));
-  const { least, most } = fuzzRange(ideal, 30);
+  const ideal = Math.round(fsrs.intervalDays(computeNextMemory(fsrs, card, TODAY, 'good'), 0.9));
+  const { least, most } = computeFuzzRange(ideal, 30);
   const full = new Map(Array.from({ length: most - least + 1 }, (_, index) => [TODAY + least + index, 20] as const));
 
-  expect(dueDay(fsrs, card, TODAY, 'good', 0.9, new Map())).toBe(TODAY + ideal);
-  expect(dueDay(fsrs, card, TODAY, 'good', 0.9, full)).toBe(TODAY + ideal);
-  expect(dueDay(fsrs, card, TODAY, 'good', 0.9, new Map([...full, [TODAY + most, 19]]))).toBe(TODAY + most);
+  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, new Map())).toBe(TODAY + ideal);
+  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, full)).toBe(TODAY + ideal);
+  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, new Map([...full, [TODAY + most, 19]]))).toBe(TODAY + most);
   const twoLight = new Map([...full, [TODAY + ideal - 1, 3], [TODAY + ideal + 1, 3]]);
-  expect(dueDay(fsrs, card, TODAY, 'good', 0.9, twoLight)).toBe(TODAY + ideal - 1);
-  expect(dueDay(fsrs, card, TODAY, 'good', 0.9, new Map([[TODAY + ideal, 1]]))).toBe(TODAY + ideal - 1);
+  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, twoLight)).toBe(TODAY + ideal - 1);
+  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, new Map([[TODAY + ideal, 1]]))).toBe(TODAY + ideal - 1);
 });
 
 test('if the clock was set back, no time counts as passed', () => {
   fc.assert(
     fc.property(introduced, fc.constantFrom(...grades), fc.nat(3000), (card, grade, back) => {
-      const state = nextMemory(fsrs, card, card.lastDay - back, grade);
+      const state = computeNextMemory(fsrs, card, card.lastDay - back, grade);
       expect(state).toEqual(fsrs.next(card.memory, 0, grade));
-      expect(dueDay(fsrs, card, card.lastDay - back, grade, 0.9)).toBeGreaterThan(card.lastDay - back);
+      expect(computeDueDay(fsrs, card, card.lastDay - back, grade, 0.9)).toBeGreaterThan(card.lastDay - back);
     }),
   );
 });
@@ -149,13 +149,13 @@ test('if the clock was set back, no time counts as passed', () => {
 test('every day that a grade button can promise is accepted as possible, but a day that is a year later is not', () => {
   fc.assert(
     fc.property(anyCard, retention, load, fc.constantFrom(...grades), (card, wanted, load, grade) => {
-      const after = nextMemory(fsrs, card, TODAY, grade);
-      const promised = dueDay(fsrs, card, TODAY, grade, wanted, load);
-      expect(isPossiblePromise(fsrs, after, TODAY, promised, wanted)).toBe(true);
+      const after = computeNextMemory(fsrs, card, TODAY, grade);
+      const promised = computeDueDay(fsrs, card, TODAY, grade, wanted, load);
+      expect(isPlausibleDueDay(fsrs, after, TODAY, promised, wanted)).toBe(true);
     }),
   );
-  const after = nextMemory(fsrs, newCard, TODAY, 'good');
-  expect(isPossiblePromise(fsrs, after, TODAY, TODAY + 365, 0.9)).toBe(false);
+  const after = computeNextMemory(fsrs, newCard, TODAY, 'good');
+  expect(isPlausibleDueDay(fsrs, after, TODAY, TODAY + 365, 0.9)).toBe(false);
 });
 
 test('if the clock was slow during the last grade, time counts from the latest day on which the card was seen', () => {
@@ -166,24 +166,26 @@ test('if the clock was slow during the last grade, time counts from the latest d
     latestDay: TODAY,
     reps: 2,
   };
-  expect(nextMemory(fsrs, card, TODAY + 1, 'good')).toEqual(
-    nextMemory(fsrs, { ...card, lastDay: TODAY }, TODAY + 1, 'good'),
+  expect(computeNextMemory(fsrs, card, TODAY + 1, 'good')).toEqual(
+    computeNextMemory(fsrs, { ...card, lastDay: TODAY }, TODAY + 1, 'good'),
   );
-  expect(nextMemory(fsrs, card, TODAY - 364, 'good')).toEqual(
-    nextMemory(fsrs, { ...card, latestDay: TODAY - 365 }, TODAY - 364, 'good'),
+  expect(computeNextMemory(fsrs, card, TODAY - 364, 'good')).toEqual(
+    computeNextMemory(fsrs, { ...card, latestDay: TODAY - 365 }, TODAY - 364, 'good'),
   );
 });
 
 test('Hard does not count as forgotten, so it never lowers the stability', () => {
   fc.assert(
     fc.property(introduced, (card) => {
-      expect(nextMemory(fsrs, card, TODAY, 'hard').stability).toBeGreaterThanOrEqual(card.memory.stability - 1e-8);
+      expect(computeNextMemory(fsrs, card, TODAY, 'hard').stability).toBeGreaterThanOrEqual(
+        card.memory.stability - 1e-8,
+      );
     }),
   );
 });
 
 test('a new card that is graded Good comes back in two days, as FSRS says', () => {
-  expect(nextMemory(fsrs, newCard, TODAY, 'good').stability).toBeCloseTo(2.3065, 6);
+  expect(computeNextMemory(fsrs, newCard, TODAY, 'good').stability).toBeCloseTo(2.3065, 6);
   expect(dueDays(newCard, 0.9, undefined)).toMatchObject({ again: TODAY + 1, hard: TODAY + 1, good: TODAY + 2 });
 });
 
@@ -203,7 +205,7 @@ test('the digest depends on the memory, the last day and the number of grades', 
     { ...card, reps: 4 },
     { ...card, memory: null },
   ];
-  expect(new Set([card, ...others].map(memoryDigest)).size).toBe(others.length + 1);
+  expect(new Set([card, ...others].map(computeMemoryDigest)).size).toBe(others.length + 1);
 });
 
 test('the digest ignores tiny differences in how browsers compute', () => {
@@ -215,13 +217,13 @@ test('the digest ignores tiny differences in how browsers compute', () => {
     reps: 3,
   };
   const elsewhere = { ...card, memory: { stability: 12.34567 + 1e-8, difficulty: 5.6789 - 1e-8 } };
-  expect(memoryDigest(elsewhere)).toBe(memoryDigest(card));
+  expect(computeMemoryDigest(elsewhere)).toBe(computeMemoryDigest(card));
 });
 
 test('digests never change, because the logs of learners contain them', () => {
-  expect(memoryDigest(newCard)).toBe('l8pepi');
+  expect(computeMemoryDigest(newCard)).toBe('l8pepi');
   expect(
-    memoryDigest({
+    computeMemoryDigest({
       card: 'lease',
       memory: { stability: 12.5, difficulty: 5 },
       lastDay: TODAY,

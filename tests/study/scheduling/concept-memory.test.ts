@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { measuredCards } from '#study/scheduling/concept-memory.ts';
+import { selectMeasuredCards } from '#study/scheduling/concept-memory.ts';
 
 test('a concept is measured by the cards of main steps, unless it has only optional ones', () => {
   const optional = [{ isDeeper: true as const }, { isDeeper: true as const, extraStep: 'section#step' }];
-  expect(measuredCards([{}, ...optional])).toEqual([{}]);
-  expect(measuredCards(optional)).toEqual(optional);
+  expect(selectMeasuredCards([{}, ...optional])).toEqual([{}]);
+  expect(selectMeasuredCards(optional)).toEqual(optional);
 });

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { answerCram, doneCount, openIndex, startCram } from '#study/scheduling/cram.ts';
+import { answerCram, countFinishedCramCards, getCurrentCramIndex, startCram } from '#study/scheduling/cram.ts';
 
 /** Gives these answers, and knows every card after them. Returns what was asked. */
 function play(size: number, answers: readonly boolean[]) {
   const asked: { readonly place: number; readonly isKnown: boolean }[] = [];
   let cram = startCram(size);
-  for (let index = openIndex(cram); index !== undefined; index = openIndex(cram)) {
+  for (let index = getCurrentCramIndex(cram); index !== undefined; index = getCurrentCramIndex(cram)) {
     const isKnown = answers[asked.length] ?? true;
     asked.push({ place: index, isKnown });
     cram = answerCram(cram, isKnown);
@@ -24,7 +24,7 @@ test('a round ends when every card was known at once, or twice in a row after it
   fc.assert(
     fc.property(fc.nat(12), fc.array(fc.boolean(), { maxLength: 60 }), (size, answers) => {
       const { asked, cram } = play(size, answers);
-      expect(doneCount(cram)).toBe(size);
+      expect(countFinishedCramCards(cram)).toBe(size);
       for (let index = 0; index < size; index++) {
         const own = asked.flatMap((each) => (each.place === index ? [each.isKnown ? 'k' : 'm'] : [])).join('');
         expect(own).toMatch(/^(k|(mk?)*mkk)$/);

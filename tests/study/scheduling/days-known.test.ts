@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { daysKnownAfter } from '#study/scheduling/days-known.ts';
+import { updateDaysKnown } from '#study/scheduling/days-known.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
 
 const check = (...days: readonly Grade[][]) =>
   days.reduce(
-    (before, grades) => grades.reduce((known, grade, index) => daysKnownAfter(known, grade, index === 0), before),
+    (before, grades) => grades.reduce((known, grade, index) => updateDaysKnown(known, grade, index === 0), before),
     0,
   );
 

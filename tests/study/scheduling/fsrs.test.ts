@@ -3,7 +3,7 @@ import { createEmptyCard, FSRSAlgorithm, fsrs as fullScheduler, Rating, get_fuzz
 import { expect, test } from 'vitest';
 import { recallProbability } from '#study/scheduling/forgetting-curve.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
-import { fuzzRange, LONGEST_INTERVAL_DAYS } from '#study/scheduling/fuzz.ts';
+import { computeFuzzRange, MAX_INTERVAL_DAYS } from '#study/scheduling/fuzz.ts';
 import { type Grade, grades, type MemoryState } from '#study/scheduling/memory.ts';
 
 const DAY_MS = 86_400_000;
@@ -103,9 +103,9 @@ test('the forgetting curve is the same as in ts-fsrs', () => {
 
 test('the fuzz has the same range as in ts-fsrs', () => {
   fc.assert(
-    fc.property(fc.integer({ min: 3, max: LONGEST_INTERVAL_DAYS }), fc.nat(40_000), (intervalDays, elapsedDays) => {
-      const { min_ivl, max_ivl } = get_fuzz_range(intervalDays, elapsedDays, LONGEST_INTERVAL_DAYS);
-      expect(fuzzRange(intervalDays, elapsedDays)).toEqual({ least: min_ivl, most: max_ivl });
+    fc.property(fc.integer({ min: 3, max: MAX_INTERVAL_DAYS }), fc.nat(40_000), (intervalDays, elapsedDays) => {
+      const { min_ivl, max_ivl } = get_fuzz_range(intervalDays, elapsedDays, MAX_INTERVAL_DAYS);
+      expect(computeFuzzRange(intervalDays, elapsedDays)).toEqual({ least: min_ivl, most: max_ivl });
     }),
   );
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { dayStartMs, describeDue, localDateOf, studyDayOf } from '#study/scheduling/study-day.ts';
+import { dayStartMs, describeDue, toLocalDate, toStudyDay } from '#study/scheduling/study-day.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -12,15 +12,15 @@ function local(text: string, offset: number): number {
   return Date.parse(`${text}Z`) - offset * MINUTE_MS;
 }
 
-const dayOf = (text: string, offset: number): number => studyDayOf({ at: local(text, offset), offset });
+const dayOf = (text: string, offset: number): number => toStudyDay({ at: local(text, offset), offset });
 
 test('the study day ends at exactly 04:00, in any time zone', () => {
   fc.assert(
     fc.property(day, offsets, (studyDay, offset) => {
       const start = dayStartMs(studyDay, offset);
-      expect(studyDayOf({ at: start, offset })).toBe(studyDay);
-      expect(studyDayOf({ at: start - 1, offset })).toBe(studyDay - 1);
-      expect(studyDayOf({ at: start + 24 * HOUR_MS - 1, offset })).toBe(studyDay);
+      expect(toStudyDay({ at: start, offset })).toBe(studyDay);
+      expect(toStudyDay({ at: start - 1, offset })).toBe(studyDay - 1);
+      expect(toStudyDay({ at: start + 24 * HOUR_MS - 1, offset })).toBe(studyDay);
     }),
   );
   expect(dayOf('2026-05-02T03:59:59.999', 120)).toBe(dayOf('2026-05-01T12:00', 120));
@@ -44,18 +44,18 @@ test('a traveller’s study day follows the calendar of the place where they are
   const tokyo = local('2026-05-01T12:00', 540);
   const sanFrancisco = local('2026-05-01T15:00', -420);
   expect(sanFrancisco - tokyo).toBe(19 * HOUR_MS);
-  expect(studyDayOf({ at: sanFrancisco, offset: -420 })).toBe(studyDayOf({ at: tokyo, offset: 540 }));
+  expect(toStudyDay({ at: sanFrancisco, offset: -420 })).toBe(toStudyDay({ at: tokyo, offset: 540 }));
   // A flight in the other direction may skip a study day, but never goes back by one.
   expect(dayOf('2026-05-03T06:00', 540) - dayOf('2026-05-01T20:00', -420)).toBe(2);
 });
 
 test('a study day has the date on which it begins', () => {
-  expect(localDateOf(-1)).toEqual({ year: 1969, month: 12, day: 31 });
-  expect(localDateOf(11_016)).toEqual({ year: 2000, month: 2, day: 29 });
+  expect(toLocalDate(-1)).toEqual({ year: 1969, month: 12, day: 31 });
+  expect(toLocalDate(11_016)).toEqual({ year: 2000, month: 2, day: 29 });
   fc.assert(
     fc.property(day, (studyDay) => {
       const date = new Date(studyDay * 24 * HOUR_MS);
-      expect(localDateOf(studyDay)).toEqual({
+      expect(toLocalDate(studyDay)).toEqual({
         year: date.getUTCFullYear(),
         month: date.getUTCMonth() + 1,
         day: date.getUTCDate(),
@@ -66,7 +66,7 @@ test('a study day has the date on which it begins', () => {
 });
 
 test('after midnight, the date is still that of the evening before', () => {
-  expect(localDateOf(dayOf('2028-03-01T01:30', 60))).toEqual({ year: 2028, month: 2, day: 29 });
+  expect(toLocalDate(dayOf('2028-03-01T01:30', 60))).toEqual({ year: 2028, month: 2, day: 29 });
 });
 
 test.each([

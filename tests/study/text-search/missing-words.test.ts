@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Findable } from '#study/text-search/search-documents.ts';
+import type { SearchDocument } from '#study/text-search/search-documents.ts';
 import { hasWord } from '#study/text-search/has-word.ts';
 import { searchCourse } from '#study/text-search/rank.ts';
-import { indexOf } from '#tests/support/course-index.ts';
+import { buildIndexAtOnce } from '#tests/support/course-index.ts';
 
 const texts = [
   'The clerk stamped the ticket, and the author observed it.',
@@ -10,11 +10,11 @@ const texts = [
   'We retry the message, and drain the idempotent harbour.',
   'The raft needs help. '.repeat(20),
 ];
-const findables = texts.map((text, at): Findable => ({
+const findables = texts.map((text, at): SearchDocument => ({
   ...{ kind: 'concept', title: `${at}`, path: `/${at}/`, words: '', about: '' },
   passages: [{ text }],
 }));
-const index = indexOf(findables, [['harbour', 'safe haven']]);
+const index = buildIndexAtOnce(findables, [['harbour', 'safe haven']]);
 
 function outcomeOf(query: string, ownText = '') {
   const own = { hasWord: (word: string) => hasWord(ownText, word), closestTo: () => [] };

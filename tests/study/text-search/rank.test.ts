@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { answeringPassage } from '#study/text-search/best-passage.ts';
-import type { Findable } from '#study/text-search/search-documents.ts';
+import { findBestPassage } from '#study/text-search/best-passage.ts';
+import type { SearchDocument } from '#study/text-search/search-documents.ts';
 import { searchCourse } from '#study/text-search/rank.ts';
-import { indexOf } from '#tests/support/course-index.ts';
+import { buildIndexAtOnce } from '#tests/support/course-index.ts';
 
-const ranked = (all: readonly Findable[], query: string, synonyms: string[][] = []) =>
-  searchCourse(indexOf(all, synonyms), query).found;
+const ranked = (all: readonly SearchDocument[], query: string, synonyms: string[][] = []) =>
+  searchCourse(buildIndexAtOnce(all, synonyms), query).found;
 
-const entry = (title: string, { text, ...more }: Partial<Findable> & { text?: string } = {}): Findable => ({
+const entry = (title: string, { text, ...more }: Partial<SearchDocument> & { text?: string } = {}): SearchDocument => ({
   kind: 'concept',
   title,
   path: `/${title}/`,
@@ -17,7 +17,7 @@ const entry = (title: string, { text, ...more }: Partial<Findable> & { text?: st
   passages: text === undefined ? [] : [{ id: 'only', text }],
   ...more,
 });
-const titles = (entries: readonly Findable[]) => entries.map(({ title }) => title);
+const titles = (entries: readonly SearchDocument[]) => entries.map(({ title }) => title);
 
 const index = [
   entry('Clocks', { text: 'What a lease rests on.' }),
@@ -79,7 +79,7 @@ test('kinds are mixed by how well they match, and so are the learner’s own tex
     entry('Mine', { kind: 'note', text: 'Which anchor for a storm? Ask on the ferry.' }),
     entry('Other', { kind: 'note', text: 'Buy milk.' }),
   ];
-  const { found } = searchCourse(indexOf(entries, []), 'where do I anchor a ferry in a storm', {
+  const { found } = searchCourse(buildIndexAtOnce(entries, []), 'where do I anchor a ferry in a storm', {
     hasWord: () => false,
     closestTo: () => own,
   });
@@ -91,8 +91,8 @@ test('a result quotes the sentence that answers, and not the one that asks', () 
   const tides = entry('Tides', {
     text: 'Ships wait. Why does the water rise? The moon makes the water rise. Then they sail.',
   });
-  const { terms } = searchCourse(indexOf([tides], []), 'why does water rise');
-  expect(answeringPassage(tides, terms)).toEqual({
+  const { terms } = searchCourse(buildIndexAtOnce([tides], []), 'why does water rise');
+  expect(findBestPassage(tides, terms)).toEqual({
     id: 'only',
     text: 'The moon makes the water rise. Then they sail.',
   });
@@ -119,7 +119,7 @@ test('whatever has a word is found by it, and only once', () => {
 });
 
 test('no query makes the search fail', () => {
-  const built = indexOf(index, [['lease', 'time to live']]);
+  const built = buildIndexAtOnce(index, [['lease', 'time to live']]);
   fc.assert(fc.property(fc.string({ unit: 'grapheme' }), (query) => Array.isArray(searchCourse(built, query).found)));
   expect(searchCourse(built, 'constructor __proto__').found).toEqual([]);
 });

@@ -1,7 +1,7 @@
 /** Makes buckets on a real S3 server, as their owner would. */
 import { AwsClient } from 'aws4fetch';
-import { corsRuleFor } from '#view/screens/sync/cors-rule.ts';
-import { type StorageServer, succeeded } from './storage-server.ts';
+import { buildCorsRule } from '#view/screens/sync/cors-rule.ts';
+import { type StorageServer, readTextOrThrow } from './storage-server.ts';
 
 interface AccessKey {
   readonly accessKeyId: string;
@@ -17,8 +17,8 @@ interface BucketServer {
   readonly create: (bucket: string) => Promise<unknown>;
 }
 
-export function bucketsAt({ url, region, origin, keys, create }: BucketServer): StorageServer['newStorage'] {
-  const asOwner = clientAt(url, region, keys.owner);
+export function createBucketFactory({ url, region, origin, keys, create }: BucketServer): StorageServer['newStorage'] {
+  const asOwner = createSignedS3Client(url, region, keys.owner);
   let count = 0;
   return async () => {
     const bucket = `progress-${++count}`;
@@ -40,15 +40,15 @@ export function bucketsAt({ url, region, origin, keys, create }: BucketServer): 
 }
 
 /** Returns a function that sends a signed request, and rejects if the server refuses it. */
-export function clientAt(url: string, region: string, { accessKeyId, secret }: AccessKey) {
+export function createSignedS3Client(url: string, region: string, { accessKeyId, secret }: AccessKey) {
   const client = new AwsClient({ accessKeyId, secretAccessKey: secret, service: 's3', region, retries: 0 });
   return (method: string, path: string, body?: string): Promise<string> =>
-    succeeded(client.fetch(`${url}/${path}`, { method, ...(body !== undefined && { body }) }));
+    readTextOrThrow(client.fetch(`${url}/${path}`, { method, ...(body !== undefined && { body }) }));
 }
 
 /** The rule that the screen shows, in the XML that the API takes. */
 function corsXml(origin: string): string {
-  const elements = Object.entries(corsRuleFor(origin)).flatMap(([name, value]) =>
+  const elements = Object.entries(buildCorsRule(origin)).flatMap(([name, value]) =>
     (Array.isArray(value) ? value.map((one) => [name.slice(0, -1), one]) : [[name, value]]).map(
       ([tag, text]) => `<${tag}>${text}</${tag}>`,
     ),

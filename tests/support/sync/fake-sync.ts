@@ -4,28 +4,28 @@ import { failed, ok } from '#base/result.ts';
 import type { Services } from '#device/services/services.ts';
 import {
   createSync,
-  type RunningSync,
-  type RunTask,
-  type SyncDependencies,
+  type SyncScheduler,
+  type SyncTaskRunner,
+  type SyncServiceDependencies,
 } from '#device/services/sync/create-sync.ts';
-import type { SyncSwitch } from '#device/services/lazy-sync.ts';
+import type { LazySync } from '#device/services/lazy-sync.ts';
 import { openKnownFiles } from '#device/sync/known-files.ts';
-import { addressOf, type RemoteAccess } from '#device/sync/pairing.ts';
+import { getRemoteUrl, type RemoteAccess } from '#device/sync/pairing.ts';
 import type { Remote } from '#device/sync/remote.ts';
-import { importKey } from '#device/sync/sealing.ts';
+import { importSyncKey } from '#device/sync/sealing.ts';
 import { sync } from '#device/sync/sync.ts';
 import { testConnection } from '#device/sync/test-connection.ts';
 import { newToken } from '#device/storage/new-token.ts';
 
-export interface FakeSync extends SyncSwitch {
-  readonly service: RunningSync;
+export interface FakeSync extends LazySync {
+  readonly service: SyncScheduler;
   readonly kept: Map<string, string>;
   /** The timers that are waiting, with their delays. */
   readonly timers: Map<() => void, number>;
 }
 
 export function fakeSync(
-  services: Pick<SyncDependencies, 'progress' | 'clock' | 'device'> & Pick<Services, 'images'>,
+  services: Pick<SyncServiceDependencies, 'progress' | 'clock' | 'device'> & Pick<Services, 'images'>,
   remoteAt: (access: RemoteAccess) => Remote,
 ): FakeSync {
   const { progress } = services;
@@ -65,12 +65,12 @@ export function fakeSync(
         images: services.images,
         knownBundles,
         remote: remoteAt(access),
-        address: addressOf(access),
-        key: await importKey(key),
+        address: getRemoteUrl(access),
+        key: await importSyncKey(key),
         network: { wait: async () => {}, random: () => 0 },
         onProgress,
       };
-      const stopped = new Promise<Awaited<ReturnType<RunTask>>>((resolve) =>
+      const stopped = new Promise<Awaited<ReturnType<SyncTaskRunner>>>((resolve) =>
         stop.addEventListener('abort', () => resolve(failed({ kind: 'no-worker' }))),
       );
       return Promise.race([stopped, task === 'test' ? testConnection(parts) : sync(parts, task)]);

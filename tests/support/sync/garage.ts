@@ -5,9 +5,9 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { bucketsAt } from './buckets.ts';
+import { createBucketFactory } from './buckets.ts';
 import { installServer } from './install-servers.ts';
-import { freePorts, LOOPBACK, runServer, type StorageServer } from './storage-server.ts';
+import { findFreePorts, LOOPBACK, runServer, type StorageServer } from './storage-server.ts';
 
 /** Garage refuses every other region, and no address tells this one. */
 const region = 'garage';
@@ -34,7 +34,7 @@ const newAccessKey = () => ({
 export async function startGarage(origin = 'https://quorum.example'): Promise<StorageServer> {
   const program = join(installServer('garage'), 'garage');
   const folder = mkdtempSync(join(tmpdir(), 'quorum-garage-'));
-  const [s3Port = 0, rpcPort = 0] = await freePorts(2);
+  const [s3Port = 0, rpcPort = 0] = await findFreePorts(2);
   const env = { HOME: folder, GARAGE_CONFIG_FILE: join(folder, 'garage.toml') };
   writeFileSync(env.GARAGE_CONFIG_FILE, settings(folder, s3Port, rpcPort));
   const garage = async (...words: readonly string[]) => (await promisify(execFile)(program, words, { env })).stdout;
@@ -52,5 +52,8 @@ export async function startGarage(origin = 'https://quorum.example'): Promise<St
     await garage('bucket', 'allow', '--key', 'learner', '--read', '--write', bucket);
     await garage('bucket', 'allow', '--key', 'reader', '--read', bucket);
   };
-  return { stop, newStorage: bucketsAt({ url: `http://${LOOPBACK}:${s3Port}`, region, origin, keys, create }) };
+  return {
+    stop,
+    newStorage: createBucketFactory({ url: `http://${LOOPBACK}:${s3Port}`, region, origin, keys, create }),
+  };
 }

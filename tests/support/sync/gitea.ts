@@ -3,9 +3,9 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { giteaCorsFor } from '#view/screens/sync/cors-rule.ts';
+import { buildGiteaCorsConfig } from '#view/screens/sync/cors-rule.ts';
 import { installServer } from './install-servers.ts';
-import { freePorts, LOOPBACK, runServer, type StorageServer, succeeded } from './storage-server.ts';
+import { findFreePorts, LOOPBACK, runServer, type StorageServer, readTextOrThrow } from './storage-server.ts';
 
 const USER = 'learner';
 const PASSWORD = 'only-for-this-test';
@@ -32,14 +32,14 @@ ENABLED = false
 ENABLED = false
 [log]
 LEVEL = Warn
-${giteaCorsFor(origin).join('\n')}
+${buildGiteaCorsConfig(origin).join('\n')}
 `;
 
 /** It allows pages from `origin`, and no others. */
 export async function startGitea(origin = 'https://quorum.example'): Promise<StorageServer> {
   const bin = installServer('gitea');
   const folder = mkdtempSync(join(tmpdir(), 'quorum-gitea-'));
-  const [port = 0] = await freePorts(1);
+  const [port = 0] = await findFreePorts(1);
   writeFileSync(join(folder, 'app.ini'), settings(folder, port, origin));
   const env = { PATH: `${bin}${delimiter}${process.env['PATH']}`, HOME: folder, USER: userInfo().username };
   const gitea = join(bin, 'gitea');
@@ -56,7 +56,7 @@ export async function startGitea(origin = 'https://quorum.example'): Promise<Sto
 
   const headers = { authorization: `Basic ${btoa(`${USER}:${PASSWORD}`)}`, 'content-type': 'application/json' };
   const asOwner = (method: string, path: string, body: object = {}): Promise<string> =>
-    succeeded(fetch(api + path, { method, headers, body: JSON.stringify(body) }));
+    readTextOrThrow(fetch(api + path, { method, headers, body: JSON.stringify(body) }));
   const tokenFor = async (scope: string): Promise<string> =>
     JSON.parse(await asOwner('POST', `/users/${USER}/tokens`, { name: scope, scopes: [scope] })).sha1;
   const token = await tokenFor('write:repository');

@@ -14,7 +14,7 @@ const folderOf = (name: ServerName): string =>
 const markOf = (name: ServerName): string => join(folderOf(name), 'installed');
 
 /** Why the tests of a server are skipped, or `null` if they run. In CI they always run, and fail without the server. */
-export function reasonToSkip(name: ServerName): string | null {
+export function getServerSkipReason(name: ServerName): string | null {
   if (process.env['CI'] || existsSync(markOf(name)) || findProgram(['micromamba']) !== undefined) return null;
   return `Sync was not tested against ${name}, because the tests install it with micromamba, which is not on the PATH. You can get micromamba from https://mamba.readthedocs.io.`;
 }

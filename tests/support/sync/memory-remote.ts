@@ -11,7 +11,7 @@ export interface MemoryRemote extends Remote {
 }
 
 /** A repository refuses to replace a version that it no longer has, whereas in a bucket the last write wins. */
-export function memoryRemote(like: 'repository' | 'bucket' = 'repository'): MemoryRemote {
+export function createMemoryRemote(like: 'repository' | 'bucket' = 'repository'): MemoryRemote {
   const files: MemoryRemote['files'] = new Map();
   const calls: string[] = [];
   let versions = 0;

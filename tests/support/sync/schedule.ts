@@ -3,21 +3,21 @@
  * so that anything can happen in between: another device's sync, an error, a lost answer, or the end of its process.
  */
 import { expect } from 'vitest';
-import { type Random, randomFrom } from '#base/random.ts';
+import { type Random, createRandom } from '#base/random.ts';
 import { failed } from '#base/result.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { replay } from '#study/progress/projections/replay.ts';
-import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
-import { textOf } from '#study/progress/writing/writing.ts';
+import { replayLog } from '#study/progress/projections/replay.ts';
+import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
+import { getFieldText } from '#study/progress/writing/writing.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
 import type { RemoteError } from '#device/sync/remote.ts';
-import type { SyncParts } from '#device/sync/sync-types.ts';
+import type { SyncDependencies } from '#device/sync/sync-types.ts';
 import { sync } from '#device/sync/sync.ts';
-import { gradeOf } from '../histories.ts';
-import { freshBrowser, valueOf } from '../stores.ts';
-import { type MemoryRemote, memoryRemote } from './memory-remote.ts';
-import { MORNING_MS, type SyncingDevice, syncingDevice } from './syncing-device.ts';
+import { buildGradeEvent } from '../histories.ts';
+import { resetIndexedDb, unwrapValue } from '../stores.ts';
+import { type MemoryRemote, createMemoryRemote } from './memory-remote.ts';
+import { MORNING_MS, type SyncingDevice, createSyncingDevice } from './syncing-device.ts';
 
 const STEPS = 160;
 const HOUR_MS = 3_600_000;
@@ -75,7 +75,7 @@ function startSync(world: World, { parts }: SyncingDevice): () => Promise<boolea
       return value;
     };
   const error = async () => failed(pick(random, faults));
-  const paused: SyncParts = {
+  const paused: SyncDependencies = {
     ...parts,
     log: { ...parts.log, merge: stepped(parts.log.merge), find: stepped(parts.log.find) },
     remote: {
@@ -104,17 +104,17 @@ async function study(world: World, { store, events }: SyncingDevice, step: numbe
   let bodies: readonly EventBody[];
   if (random() < 0.6) {
     bodies = [
-      gradeOf(await events(), pick(random, ['a', 'b', 'c', 'd']), pick(random, ['again', 'good'] as const), at),
+      buildGradeEvent(await events(), pick(random, ['a', 'b', 'c', 'd']), pick(random, ['again', 'good'] as const), at),
     ];
   } else {
     const key = pick(random, NOTES);
     const text = `Typed in step ${step}${random() < 0.15 ? '.'.repeat(70_000) : ''}`;
-    const shown = await valueOf(store.row('note', key));
-    typed.get(key)?.delete(textOf(shown, 'text'));
+    const shown = await unwrapValue(store.row('note', key));
+    typed.get(key)?.delete(getFieldText(shown, 'text'));
     typed.get(key)?.add(text);
-    bodies = textsWritten('note', [editOf(key, shown, { text })], `version${step}`);
+    bodies = buildTextsWrittenEvents('note', [buildWritingEdit(key, shown, { text })], `version${step}`);
   }
-  for (const { id } of await valueOf(store.append(bodies, { at, offset: 0 }))) recorded.add(id);
+  for (const { id } of await unwrapValue(store.append(bodies, { at, offset: 0 }))) recorded.add(id);
 }
 
 async function disturbStorage(world: World): Promise<void> {
@@ -128,13 +128,17 @@ async function disturbStorage(world: World): Promise<void> {
 }
 
 /** Throws unless all devices end with every event and every text. Adds what has happened to `counts`. */
-export async function runSchedule(seed: number, counts: Record<string, number>): Promise<void> {
-  freshBrowser();
-  const random = randomFrom(seed);
-  const remote = memoryRemote(seed % 2 === 0 ? 'repository' : 'bucket');
+export async function runRandomSyncSchedule(seed: number, counts: Record<string, number>): Promise<void> {
+  resetIndexedDb();
+  const random = createRandom(seed);
+  const remote = createMemoryRemote(seed % 2 === 0 ? 'repository' : 'bucket');
   const typed = new Map(NOTES.map((key) => [key, new Set<string>()]));
   const world: World = { random, remote, delayed: [], typed, recorded: new Set(), counts };
-  const devices = [await syncingDevice(remote), await syncingDevice(remote), await syncingDevice(remote)];
+  const devices = [
+    await createSyncingDevice(remote),
+    await createSyncingDevice(remote),
+    await createSyncingDevice(remote),
+  ];
   const running = new Map<SyncingDevice, () => Promise<boolean>>();
   for (let step = 0; step < STEPS; step++) {
     const device = pick(random, devices);
@@ -150,21 +154,21 @@ export async function runSchedule(seed: number, counts: Record<string, number>):
   }
 
   // The syncs that are still running are killed, and then each device syncs twice in peace.
-  for (const device of devices) await valueOf(device.sync());
-  for (const device of devices) expect(await valueOf(device.sync())).toMatchObject({ sent: 0, troubles: [] });
-  const newcomer = await syncingDevice(remote);
-  await valueOf(newcomer.sync());
+  for (const device of devices) await unwrapValue(device.sync());
+  for (const device of devices) expect(await unwrapValue(device.sync())).toMatchObject({ sent: 0, troubles: [] });
+  const newcomer = await createSyncingDevice(remote);
+  await unwrapValue(newcomer.sync());
   const log = await newcomer.events();
   expect(new Set(log.filter(({ kind }) => kind !== 'clockCorrected').map(({ id }) => id))).toEqual(world.recorded);
   const sorted = (rows: readonly unknown[]) => rows.map((row) => JSON.stringify(row)).sort();
-  const replayed = sorted([...replay(log, fsrs).values()]);
+  const replayed = sorted([...replayLog(log, fsrs).values()]);
   for (const { events, store } of devices) {
     expect(await events()).toEqual(log);
-    expect(sorted((await Promise.all([...allSubjectKinds].map((kind) => valueOf(store.rows(kind))))).flat())).toEqual(
-      replayed,
-    );
+    expect(
+      sorted((await Promise.all([...allSubjectKinds].map((kind) => unwrapValue(store.rows(kind))))).flat()),
+    ).toEqual(replayed);
     for (const [key, texts] of typed) {
-      const versions = (await valueOf(store.row('note', key)))?.versions ?? [];
+      const versions = (await unwrapValue(store.row('note', key)))?.versions ?? [];
       expect(versions.map(({ text }) => text)).toEqual(expect.arrayContaining([...texts]));
     }
   }

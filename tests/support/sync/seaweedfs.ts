@@ -2,9 +2,9 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { bucketsAt, clientAt } from './buckets.ts';
+import { createBucketFactory, createSignedS3Client } from './buckets.ts';
 import { installServer } from './install-servers.ts';
-import { freePorts, LOOPBACK, runServer, type StorageServer } from './storage-server.ts';
+import { findFreePorts, LOOPBACK, runServer, type StorageServer } from './storage-server.ts';
 
 const region = 'us-east-1';
 const rights = {
@@ -26,7 +26,7 @@ export async function startSeaweedFs(origin = 'https://quorum.example'): Promise
   const folder = mkdtempSync(join(tmpdir(), 'quorum-weed-'));
   writeFileSync(join(folder, 's3.json'), JSON.stringify({ identities }));
   const names = ['s3', 'master', 'volume', 'filer'].flatMap((part) => [`${part}.port`, `${part}.port.grpc`]);
-  const ports = await freePorts(names.length);
+  const ports = await findFreePorts(names.length);
   const options = {
     ...Object.fromEntries(names.map((name, index) => [name, ports[index]])),
     dir: folder,
@@ -45,7 +45,7 @@ export async function startSeaweedFs(origin = 'https://quorum.example'): Promise
   };
   const url = `http://${LOOPBACK}:${ports[0]}`;
   const keys = { owner: keyOf('owner'), learner: keyOf('learner'), reader: keyOf('reader') };
-  const asOwner = clientAt(url, region, keys.owner);
+  const asOwner = createSignedS3Client(url, region, keys.owner);
   const stop = await runServer(
     [weed, 'server', ...Object.entries(options).map(([name, value]) => `-${name}=${value}`)],
     { folder, env: { HOME: folder, WEED_MASTER_VOLUME_GROWTH_COPY_1: '1' } },
@@ -55,5 +55,8 @@ export async function startSeaweedFs(origin = 'https://quorum.example'): Promise
       return true;
     },
   );
-  return { stop, newStorage: bucketsAt({ url, region, origin, keys, create: (bucket) => asOwner('PUT', bucket) }) };
+  return {
+    stop,
+    newStorage: createBucketFactory({ url, region, origin, keys, create: (bucket) => asOwner('PUT', bucket) }),
+  };
 }

@@ -37,7 +37,7 @@ export const loopbackNetwork: SyncNetwork = {
   random: () => Math.random(),
 };
 
-export async function freePorts(count: number): Promise<readonly number[]> {
+export async function findFreePorts(count: number): Promise<readonly number[]> {
   const servers = Array.from({ length: count }, () => createServer().listen(0, LOOPBACK));
   await Promise.all(servers.map((server) => once(server, 'listening')));
   const ports = servers.map((server) => (server.address() as AddressInfo).port);
@@ -75,7 +75,7 @@ export async function runServer(
   return stop;
 }
 
-export async function succeeded(asked: Promise<Response>): Promise<string> {
+export async function readTextOrThrow(asked: Promise<Response>): Promise<string> {
   const response = await asked;
   const text = await response.text();
   if (!response.ok) throw new Error(`${response.url} answered ${response.status}: ${text}`);

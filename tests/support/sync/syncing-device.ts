@@ -1,27 +1,27 @@
 /** A device with the real log, the real cache of known files and the real sync, in Node. */
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { imageMarkdown } from '#content/own-cards/card-images.ts';
-import { textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import type { CardImage } from '#device/storage/image-file.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
 import { toBase64 } from '#device/sync/base64.ts';
 import { openKnownFiles } from '#device/sync/known-files.ts';
 import type { Remote } from '#device/sync/remote.ts';
-import { importKey } from '#device/sync/sealing.ts';
-import type { SyncParts } from '#device/sync/sync-types.ts';
+import { importSyncKey } from '#device/sync/sealing.ts';
+import type { SyncDependencies } from '#device/sync/sync-types.ts';
 import { sync } from '#device/sync/sync.ts';
 import { openSyncedLog } from '#device/sync/synced-log.ts';
-import { gradeOf } from '../histories.ts';
-import { memoryImages } from '../images.ts';
-import { openStore, testDependencies, valueOf } from '../stores.ts';
+import { buildGradeEvent } from '../histories.ts';
+import { createMemoryImageStore } from '../images.ts';
+import { openTestStore, fakeDatabaseDependencies, unwrapValue } from '../stores.ts';
 
-export const keyOf = (byte: number): string => toBase64(new Uint8Array(32).fill(byte));
+export const buildSyncKey = (byte: number): string => toBase64(new Uint8Array(32).fill(byte));
 
 export const MORNING_MS = Date.UTC(2026, 2, 2, 8);
 
 export interface SyncingDevice {
   readonly store: ProgressStore;
-  readonly parts: SyncParts & { readonly knownFiles: ReturnType<typeof openKnownFiles> };
+  readonly parts: SyncDependencies & { readonly knownFiles: ReturnType<typeof openKnownFiles> };
   readonly sync: (isThorough?: boolean, nowMs?: number) => ReturnType<typeof sync>;
   /** Records that the learner keeps this concept. */
   readonly keep: (concept: string) => Promise<unknown>;
@@ -33,20 +33,20 @@ export interface SyncingDevice {
 
 let devices = 0;
 
-export async function syncingDevice(
+export async function createSyncingDevice(
   remote: Remote,
-  changes: Partial<Omit<SyncParts, 'knownFiles'>> = {},
+  changes: Partial<Omit<SyncDependencies, 'knownFiles'>> = {},
 ): Promise<SyncingDevice> {
   const name = `device-${++devices}`;
-  const store = openStore({ name });
+  const store = openTestStore({ name });
   const parts = {
-    log: openSyncedLog({ ...testDependencies(), name }),
+    log: openSyncedLog({ ...fakeDatabaseDependencies(), name }),
     knownFiles: openKnownFiles(`${name}-sync`),
-    images: memoryImages(),
+    images: createMemoryImageStore(),
     knownBundles: openKnownFiles(`${name}-bundles`),
     remote,
     address: 'https://storage.example',
-    key: await importKey(keyOf(1)),
+    key: await importSyncKey(buildSyncKey(1)),
     network: { wait: async () => {}, random: () => 0.5 },
     onProgress: () => {},
     ...changes,
@@ -55,20 +55,22 @@ export async function syncingDevice(
     store,
     parts,
     sync: (isThorough = false, nowMs = MORNING_MS) => sync(parts, { isThorough, nowMs }),
-    keep: (concept) => valueOf(store.append([{ kind: 'conceptKept', concept }], { at: MORNING_MS, offset: 0 })),
+    keep: (concept) => unwrapValue(store.append([{ kind: 'conceptKept', concept }], { at: MORNING_MS, offset: 0 })),
     writeCard: async (key, images) => {
-      await valueOf(parts.images.add(images));
+      await unwrapValue(parts.images.add(images));
       const texts = { markup: 'markdown', prompt: key, answer: images.map(({ id }) => imageMarkdown(id)).join('') };
-      return valueOf(store.append(textsWritten('ownCard', [{ key, texts }], key), { at: MORNING_MS, offset: 0 }));
+      return unwrapValue(
+        store.append(buildTextsWrittenEvents('ownCard', [{ key, texts }], key), { at: MORNING_MS, offset: 0 }),
+      );
     },
-    imageIds: async () => [...(await valueOf(parts.images.sizes())).keys()].sort(),
-    events: () => valueOf(store.events()),
+    imageIds: async () => [...(await unwrapValue(parts.images.sizes())).keys()].sort(),
+    events: () => unwrapValue(store.events()),
   };
 }
 
 /** The log of a device that graded one of 300 cards every minute, up to the morning of the tests. */
-export function earlierGrades(count: number, device = 'old'): readonly LogEvent[] {
-  const good = gradeOf([], 'any', 'good', MORNING_MS);
+export function buildPastGrades(count: number, device = 'old'): readonly LogEvent[] {
+  const good = buildGradeEvent([], 'any', 'good', MORNING_MS);
   return Array.from({ length: count }, (_, index) => {
     const seq = index + 1;
     const at = MORNING_MS - (count - index) * 60_000;

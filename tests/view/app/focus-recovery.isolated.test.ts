@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { beforeAll, expect, test, vi } from 'vitest';
-import { keepFocus } from '#view/app/focus-recovery.ts';
+import { startFocusRecovery } from '#view/app/focus-recovery.ts';
 
-beforeAll(keepFocus);
+beforeAll(startFocusRecovery);
 
 /** Focuses the button, replaces it, and waits until these words have the focus. */
 async function check(html: string, replacement: string, words: string): Promise<void> {

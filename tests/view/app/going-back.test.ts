@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { createRouter } from '#view/app/router.ts';
-import { returnTo, viewpointNow } from '#view/app/scroll-and-focus.ts';
+import { restorePagePosition, capturePagePosition } from '#view/app/scroll-and-focus.ts';
 
 afterEach(() => document.body.replaceChildren());
 
@@ -10,9 +10,9 @@ test('of several folds with the same title, only the one that was open is opened
   const folds = () => [...document.querySelectorAll('details')];
   document.body.innerHTML = page;
   folds()[1]!.open = true;
-  const viewpoint = viewpointNow(null);
+  const viewpoint = capturePagePosition(null);
   document.body.innerHTML = page;
-  onTestFinished(returnTo(viewpoint));
+  onTestFinished(restorePagePosition(viewpoint));
   expect(folds().map(({ open }) => open)).toEqual([false, true, false]);
 });
 
@@ -20,9 +20,9 @@ test('if the control can’t take the focus until the page has loaded, the title
   document.body.innerHTML = '<main><h1>Progress</h1><button>Open</button></main>';
   const placeholder = document.querySelector('button')!;
   const loaded = placeholder.cloneNode(true);
-  const viewpoint = viewpointNow(placeholder);
+  const viewpoint = capturePagePosition(placeholder);
   placeholder.disabled = true;
-  onTestFinished(returnTo(viewpoint));
+  onTestFinished(restorePagePosition(viewpoint));
   expect(document.activeElement?.tagName).toBe('H1');
   placeholder.replaceWith(loaded);
   await expect.poll(() => document.activeElement).toBe(loaded);

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { keepRememberingDays } from '#view/app/remember-days.ts';
+import { startRememberingDays } from '#view/app/remember-days.ts';
 import { readFirstPaint } from '#device/services/device/first-paint.ts';
-import { areDaysKept } from '#device/services/device/remembered-days.ts';
+import { hasRememberedDays } from '#device/services/device/remembered-days.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 
 test('the days are remembered for a learner who has begun, but is not yet marked as returning', async () => {
@@ -10,6 +10,6 @@ test('the days are remembered for a learner who has begun, but is not yet marked
   const { progress, clock } = services;
   await progress.append([{ kind: 'drillAnswered', family: 'quorums', level: 1, isRight: true }], clock.now());
   expect(readFirstPaint().isReturning).toBeUndefined();
-  keepRememberingDays(services, () => false);
-  await expect.poll(areDaysKept).toBe(true);
+  startRememberingDays(services, () => false);
+  await expect.poll(hasRememberedDays).toBe(true);
 });

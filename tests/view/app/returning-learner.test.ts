@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test, vi } from 'vitest';
-import { followReturning } from '#view/app/returning-learner.ts';
+import { trackReturningLearner } from '#view/app/returning-learner.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 
 test('anything but a setting makes a learner a returning one, even a single drill', async () => {
@@ -8,7 +8,11 @@ test('anything but a setting makes a learner a returning one, even a single dril
   const { progress, clock } = services;
   const saveFirstPaint = vi.fn();
   const events = vi.fn(progress.events);
-  followReturning({ ...services, progress: { ...progress, events }, device: { ...services.device, saveFirstPaint } });
+  trackReturningLearner({
+    ...services,
+    progress: { ...progress, events },
+    device: { ...services.device, saveFirstPaint },
+  });
   await progress.append([{ kind: 'settingChanged', name: 'theme', value: 'dark' }], clock.now());
   await vi.waitFor(() => expect(events).toHaveResolved());
   expect(saveFirstPaint).not.toHaveBeenCalled();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { canonical } from '#view/app/canonical-path.ts';
+import { toCanonicalPath } from '#view/app/canonical-path.ts';
 import { matchRoute, routes } from '#view/app/routes.ts';
 
 test.each([
@@ -38,8 +38,8 @@ test('a path is recognized with a query, with a hash, with index.html, and witho
     '/learn/index.html',
     '/learn/index.html?x=1#y',
   ]) {
-    expect(canonical(path)).toBe('/learn/');
+    expect(toCanonicalPath(path)).toBe('/learn/');
   }
-  expect(canonical('/index.html')).toBe('/');
-  expect(canonical('')).toBe('/');
+  expect(toCanonicalPath('/index.html')).toBe('/');
+  expect(toCanonicalPath('')).toBe('/');
 });

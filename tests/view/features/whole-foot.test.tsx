@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { cleanup, render } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
-import { emptyDraft } from '#view/features/item/answer-draft.ts';
-import { useWholeFoot } from '#view/features/item/use-reveal-footer.ts';
+import { emptyAnswerDraft } from '#view/features/item/answer-draft.ts';
+import { useRevealFooter } from '#view/features/item/use-reveal-footer.ts';
 
 afterEach(() => {
   cleanup();
@@ -11,7 +11,7 @@ afterEach(() => {
 });
 
 function Answered() {
-  useWholeFoot(emptyDraft);
+  useRevealFooter(emptyAnswerDraft);
   return <div data-foot />;
 }
 

@@ -1,29 +1,29 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { drillOf } from '#study/drills/build-drill.ts';
-import { drillHead, type Level } from '#study/assessment/drill-metadata.ts';
+import { buildDrillFromHead } from '#study/drills/build-drill.ts';
+import { buildDrillMetadata, type DrillLevel } from '#study/assessment/drill-metadata.ts';
 import { conceptScreen } from '#view/screens/concepts/concept-screen.tsx';
-import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
+import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
 import { drillScreen } from '#view/screens/practise/drill-screen.tsx';
 import { mixedScreen } from '#view/screens/practise/mixed-screen.tsx';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
 import { SectionQuestions } from '#view/screens/lesson/section-questions.tsx';
 import { loadNewQuestion, loadMissedQuestions } from '#view/screens/review/load-questions.ts';
 import { reviewScreen } from '#view/screens/review/review-screen.tsx';
-import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
-import { addTwin, soundFamily } from '#tests/authoring/fixture.ts';
-import { rightTexts } from '#tests/study/drills/guessers.ts';
+import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
+import { addTwin, validDrillFamily } from '#tests/authoring/fixture.ts';
+import { getCorrectAnswerTexts } from '#tests/study/drills/guessers.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { readReview } from '#tests/support/read-review.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { append, grade } from '#tests/support/studying.ts';
-import { wholeQuestion } from '#content/questions/question-text.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
+import { getFullQuestionText } from '#content/questions/question-text.ts';
 
 const SEED = 4;
 const family = {
-  ...soundFamily(),
+  ...validDrillFamily(),
   concept: 'bridge',
   cards: ['reply-is-lost', 'ferry-needs-two', 'water-is-between'],
 } as const;
@@ -35,21 +35,21 @@ beforeEach(async () => {
     fixture.items = fixture.items.filter(({ kind }) => kind === 'single');
   });
   services = { ...fakeServices(content), newSeed: () => SEED };
-  await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  await appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
 });
 
 const grades = async () =>
-  (await valueOf(services.progress.events())).flatMap((event) => ('grade' in event ? [event.grade] : []));
+  (await unwrapValue(services.progress.events())).flatMap((event) => ('grade' in event ? [event.grade] : []));
 
 async function press(name: string | RegExp) {
   const button = await screen.findByRole('button', { name });
   await waitFor(() => expect(button.getAttribute('aria-disabled')).toBeNull());
-  services.pass({ ms: SHORTEST_READING_MS });
+  services.pass({ ms: MIN_READING_MS });
   fireEvent.click(button);
 }
 
-async function answerDrill(level: Level, isRight: boolean) {
-  const [right = ''] = rightTexts(drillOf(drillHead(family, level, SEED)));
+async function answerDrill(level: DrillLevel, isRight: boolean) {
+  const [right = ''] = getCorrectAnswerTexts(buildDrillFromHead(buildDrillMetadata(family, level, SEED)));
   const [option] = screen.getAllByRole('radio', { name: (name) => name.includes(right) === isRight });
   if (option) fireEvent.click(option);
   await press('Submit');
@@ -57,7 +57,7 @@ async function answerDrill(level: Level, isRight: boolean) {
 
 const crosses = () => document.querySelectorAll('[data-progress] [data-missed]');
 
-async function answerSet(levels: readonly Level[], isRight: boolean) {
+async function answerSet(levels: readonly DrillLevel[], isRight: boolean) {
   for (const [index, level] of levels.entries()) {
     expect(screen.getByText(`Level ${level} of 3`)).toBeTruthy();
     await answerDrill(level, isRight);
@@ -90,26 +90,29 @@ test('a reload keeps the place in a set, and counts no answer twice', async () =
 
 test('a family of drills goes on at the level where the learner left it', async () => {
   for (const level of [1, 1, 2, 2]) {
-    await append(services, { kind: 'drillAnswered', family: family.id, level, isRight: true });
+    await appendTestEvents(services, { kind: 'drillAnswered', family: family.id, level, isRight: true });
   }
   await renderScreen(drillScreen, { family: family.id }, services);
   expect(await screen.findByText(/^You’ll continue at level 3 of 3/)).toBeTruthy();
   await press('Start');
   await answerDrill(3, false);
-  await waitFor(async () => expect((await valueOf(services.progress.rows('day')))[0]?.questions).toBe(5));
+  await waitFor(async () => expect((await unwrapValue(services.progress.rows('day')))[0]?.questions).toBe(5));
 });
 
 test('the next review asks the missed questions themselves, and two about one card grade it once', async () => {
   const items = (await services.content.check('9.1'))?.items ?? [];
   const card = items[0]?.card ?? '';
   const missed = items.filter((item) => item.card === card).slice(0, 2);
-  await append(services, cardGraded(await valueOf(previewGrades(services, card, 1)), 'again', 'recall', 0));
+  await appendTestEvents(
+    services,
+    createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1)), 'again', 'recall', 0),
+  );
   for (const { id } of missed) {
-    await append(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
+    await appendTestEvents(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
   }
   services.pass({ days: 1 });
   await renderScreen(reviewScreen, {}, services);
-  for (const prompt of missed.map(wholeQuestion)) {
+  for (const prompt of missed.map(getFullQuestionText)) {
     await screen.findByRole('heading', { name: prompt });
     expect(screen.getByText('A question you missed')).toBeTruthy();
     fireEvent.click(screen.getByRole('radio', { name: /Engines ahead/ }));
@@ -127,8 +130,8 @@ test.each([
   'Card options suspends a missed question’s card %s the answer, and Undo returns to the question',
   async (_when, isAnswered) => {
     const { id, card } = (await services.content.check('9.1'))!.items[0]!;
-    await grade(services, card, 'again');
-    await append(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
+    await appendGrade(services, card, 'again');
+    await appendTestEvents(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
     services.pass({ days: 1 });
     await renderScreen(reviewScreen, {}, services);
     fireEvent.click(await screen.findByRole('radio', { name: /Engines astern/ }));
@@ -140,7 +143,7 @@ test.each([
     await press('Suspend');
     const notice = (await screen.findByText(/^Card suspended/, { ignore: '[aria-live] *, [aria-live]' }))
       .parentElement!;
-    expect((await valueOf(services.progress.row('card', card)))?.isSuspended).toBe(true);
+    expect((await unwrapValue(services.progress.row('card', card)))?.isSuspended).toBe(true);
     fireEvent.click(notice.querySelector('button')!);
     await screen.findByRole('button', { name: isAnswered ? 'Next' : 'Submit' });
     expect(notice.isConnected).toBe(false);
@@ -151,12 +154,15 @@ test('a missed twin returns as itself, so the same mistake is wrong again, and i
   services = { ...fakeServices(fixtureContent((fixture) => void addTwin(fixture))), newSeed: () => SEED };
   const [, missed] = ((await services.content.check('9.1'))?.items ?? []).filter((item) => item.twin);
   const { id, card } = missed!;
-  await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
-  await append(services, cardGraded(await valueOf(previewGrades(services, card, 1)), 'again', 'recall', 0));
-  await append(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
+  await appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  await appendTestEvents(
+    services,
+    createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1)), 'again', 'recall', 0),
+  );
+  await appendTestEvents(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
   services.pass({ days: 1 });
   await renderScreen(reviewScreen, {}, services);
-  await screen.findByRole('heading', { name: wholeQuestion(missed!) });
+  await screen.findByRole('heading', { name: getFullQuestionText(missed!) });
   expect(screen.getByText('A question you missed')).toBeTruthy();
   expect(screen.queryByText('With one fact changed')).toBeNull();
   fireEvent.click(screen.getByRole('radio', { name: /Engines ahead/ }));
@@ -196,9 +202,9 @@ test('Mixed five offers a drill after a miss, and has drills among its questions
 
 /** The learner has known three cards often enough for a drill, and now reviews the first of them. */
 async function reviewUntilDrill() {
-  await grade(services, 'reply-is-lost', 'good');
+  await appendGrade(services, 'reply-is-lost', 'good');
   services.pass({ days: 1 });
-  for (const card of family.cards) await grade(services, card, 'good');
+  for (const card of family.cards) await appendGrade(services, card, 'good');
   services.pass({ days: 30 });
   await renderScreen(reviewScreen, {}, services);
   await press('Show answer');
@@ -221,19 +227,22 @@ test('in a review, a drill grades its card as soon as it is answered, and undoin
   await press('Undo');
   expect(await screen.findByRole('group', { name: 'Card' })).toBeTruthy();
   expect(screen.getByText('2 of 3')).toBeTruthy();
-  await expect.poll(async () => (await valueOf(services.progress.events())).at(-1)?.kind).toBe('gradeUndone');
+  await expect.poll(async () => (await unwrapValue(services.progress.events())).at(-1)?.kind).toBe('gradeUndone');
 });
 
 test('missed drills all return, and their review gets no further one', async () => {
-  for (const card of family.cards) await grade(services, card, 'good');
+  for (const card of family.cards) await appendGrade(services, card, 'good');
   services.pass({ days: 4 });
   expect(await loadNewQuestion(services, await readReview(services))).toHaveLength(1);
   const [card] = family.cards;
-  await append(services, cardGraded(await valueOf(previewGrades(services, card, 1)), 'again', 'recall', 0));
+  await appendTestEvents(
+    services,
+    createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1)), 'again', 'recall', 0),
+  );
   for (const seed of [1, 2]) {
-    await append(services, {
+    await appendTestEvents(services, {
       kind: 'questionAnswered',
-      item: drillHead(family, 2, seed).id,
+      item: buildDrillMetadata(family, 2, seed).id,
       module: '9.1',
       card,
       isRight: false,

@@ -2,9 +2,9 @@
 /** What extra steps bring, and where they are offered, outside their lesson. */
 import { act, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import type { Day } from '#study/planner/day-overview.ts';
-import { queueOf } from '#study/planner/review.ts';
-import { studyPlanOf } from '#study/planner/outlook-input.ts';
+import type { DayOverview } from '#study/planner/day-overview.ts';
+import { getReviewQueue } from '#study/planner/review.ts';
+import { buildOutlookInput } from '#study/planner/outlook-input.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { createConceptModel } from '#view/screens/concepts/concept-model.ts';
 import { learnScreen } from '#view/screens/learn/learn-screen.tsx';
@@ -13,32 +13,32 @@ import { createMixedModel } from '#view/screens/practise/mixed-model.ts';
 import { loadNewQuestion } from '#view/screens/review/load-questions.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { readToday } from '#device/services/study/read-day.ts';
-import { filterCards, noFilter } from '#device/services/cards/card-filter.ts';
+import { filterCards, emptyCardFilter } from '#device/services/cards/card-filter.ts';
 import { readCardList } from '#device/services/cards/card-list.ts';
-import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
-import { soundFamily, soundFixture } from '#tests/authoring/fixture.ts';
-import { withExtraSteps } from '#tests/authoring/steps-fixture.ts';
+import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
+import { validDrillFamily, validFixture } from '#tests/authoring/fixture.ts';
+import { convertToStepsWithExtras } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { readReview } from '#tests/support/read-review.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 let services: FakeServices;
 beforeEach(() => {
   services = fakeServices(
     fixtureContent((fixture) => {
-      withExtraSteps(fixture);
-      fixture.drills.push({ ...soundFamily(), cards: ['ferry-needs-two'] });
+      convertToStepsWithExtras(fixture);
+      fixture.drills.push({ ...validDrillFamily(), cards: ['ferry-needs-two'] });
       fixture.items = fixture.items.filter(({ id }, index) => index === 0 || id === 'who-reads-the-letter');
     }),
   );
 });
 
 const append = (...bodies: readonly EventBody[]) =>
-  act(async () => void (await valueOf(services.progress.append(bodies, services.clock.now()))));
+  act(async () => void (await unwrapValue(services.progress.append(bodies, services.clock.now()))));
 const grade = async (card: string) =>
-  append(cardGraded(await valueOf(previewGrades(services, card, 1)), 'good', 'review', 3000));
-const asked = async () => queueOf(await valueOf(readCollection(services))).entries.map(({ card }) => card);
+  append(createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1)), 'good', 'review', 3000));
+const asked = async () => getReviewQueue(await unwrapValue(readCollection(services))).entries.map(({ card }) => card);
 const answer = (name: string): EventBody => ({
   kind: 'promptAnswered',
   prompt: `two-harbours#${name}`,
@@ -56,8 +56,8 @@ const passed: readonly EventBody[] = [
 const playedOne = answer('step:letter-and-reply');
 const playedOthers = [answer('seen:lose-the-receipt'), answer('why-wait')];
 
-async function today(): Promise<Day> {
-  const { dayAt } = await valueOf(readToday(services, (await services.content.track()).modules));
+async function today(): Promise<DayOverview> {
+  const { dayAt } = await unwrapValue(readToday(services, (await services.content.track()).modules));
   return dayAt(services.clock.now())!;
 }
 
@@ -67,10 +67,10 @@ test.each(Object.entries({ read, skipped, passed }))(
     await append(...events);
     expect(await asked()).toContain('ferry-needs-two');
     expect(await asked()).not.toContain('reply-is-lost');
-    const { toLearn } = studyPlanOf(await valueOf(readCollection(services)));
+    const { toLearn } = buildOutlookInput(await unwrapValue(readCollection(services)));
     await append(playedOne);
     expect(await asked()).toContain('reply-is-lost');
-    expect(studyPlanOf(await valueOf(readCollection(services))).toLearn).toBe(toLearn + 2);
+    expect(buildOutlookInput(await unwrapValue(readCollection(services))).toLearn).toBe(toLearn + 2);
   },
 );
 
@@ -81,13 +81,13 @@ test('a card that was begun stays in the reviews, although its step is extra now
 });
 
 test('the list of cards calls the card of an extra step optional', async () => {
-  const found = filterCards(await valueOf(readCardList(services)), { ...noFilter, from: 'optional' });
+  const found = filterCards(await unwrapValue(readCardList(services)), { ...emptyCardFilter, from: 'optional' });
   expect(found.map(({ card }) => card.id)).toContain('reply-is-lost');
   expect(found.map(({ card }) => card.id)).not.toContain('ferry-needs-two');
 });
 
 test('the page of a key concept offers only the main cards that it lists, and counts only the questions of the check', async () => {
-  const model = createConceptModel(services, soundFixture().concepts[0]!);
+  const model = createConceptModel(services, validFixture().concepts[0]!);
   const stop = model.watch();
   await waitFor(() => expect(model.items.value).toBe(1));
   await waitFor(() => expect(model.state.value?.waiting).toBe(model.state.value!.cards.length));

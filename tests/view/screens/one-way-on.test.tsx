@@ -3,44 +3,45 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Day } from '#study/planner/day-overview.ts';
-import { queueOf } from '#study/planner/review.ts';
+import type { DayOverview } from '#study/planner/day-overview.ts';
+import { getReviewQueue } from '#study/planner/review.ts';
 import { readToday } from '#device/services/study/read-day.ts';
-import { taskWords } from '#view/features/day/task-labels.ts';
-import type { Params, Screen } from '#view/features/page/screen.ts';
+import { describeTask } from '#view/features/day/task-labels.ts';
+import type { RouteParams, Screen } from '#view/features/page/screen.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { checkScreen } from '#view/screens/check/check-screen.tsx';
 import { learnScreen } from '#view/screens/learn/learn-screen.tsx';
 import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
 import { moduleScreen } from '#view/screens/module/module-screen.tsx';
 import { createReviewModel, type ReviewModel } from '#view/screens/review/review-model.ts';
-import { ReviewOver } from '#view/screens/review/review-end.tsx';
+import { ReviewEnd } from '#view/screens/review/review-end.tsx';
 import { courseEndScreen } from '#view/screens/progress/course-record-screen.tsx';
-import { youScreen } from '#view/screens/progress/progress-screen.tsx';
+import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
-import { valueOf } from '#tests/support/stores.ts';
-import { append } from '#tests/support/studying.ts';
-import { sampleOrWhole } from '#tests/support/sweep.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
+import { chooseSweepSize } from '#tests/support/sweep.ts';
 import buttonStyles from '#view/ui/controls/button.module.css';
-import { pathOfStep } from '#study/progress/course/next-step.ts';
+import { getCourseStepPath } from '#study/progress/course/next-step.ts';
 import { todayScreen } from '#view/screens/today/today-screen.tsx';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
-import { pinnedContent } from '#tests/support/pinned-course.ts';
+import { createPinnedContent } from '#tests/support/pinned-course.ts';
 
-const content = pinnedContent();
+const content = createPinnedContent();
 const { modules } = await content.track();
 const places = modules.flatMap(({ id, sections }) => sections.map((section) => ({ module: id, section: section.id })));
 type Place = (typeof places)[number];
 let services: FakeServices;
 
-const dayNow = async (): Promise<Day> => (await valueOf(readToday(services, modules))).dayAt(services.clock.now())!;
+const dayNow = async (): Promise<DayOverview> =>
+  (await unwrapValue(readToday(services, modules))).dayAt(services.clock.now())!;
 const mainButton = (): Element | null => document.querySelector(`[data-foot] .${buttonStyles.go}`);
 const mainPath = (): string | null | undefined => mainButton()?.getAttribute('href');
 const aheadPath = () => mainButton()?.previousElementSibling?.getAttribute('href');
 const text = (): string => document.body.textContent;
 const holds = (check: () => void): Promise<void> => waitFor(check, { interval: 5, onTimeout: (error) => error });
 
-async function show<Data>(shown: Screen<Data>, params: Params = {}, fragment = ''): Promise<void> {
+async function show<Data>(shown: Screen<Data>, params: RouteParams = {}, fragment = ''): Promise<void> {
   cleanup();
   history.replaceState(null, '', `/${fragment}`);
   await renderScreen(shown, params, services);
@@ -60,7 +61,7 @@ async function finish(place: Place): Promise<void> {
 
 async function log(...events: readonly EventBody[]): Promise<void> {
   services.pass({ ms: 60_000 });
-  await append(services, ...events);
+  await appendTestEvents(services, ...events);
 }
 
 /** Without a score, the attempt stays open. */
@@ -130,17 +131,17 @@ function workOn(work: string, place: Place): Promise<unknown> | undefined {
 
 /** Returns the kind of Today's step. */
 async function expectReviewToAgree(model: ReviewModel): Promise<string> {
-  const View = () => <ReviewOver model={model} review={model.state.value.review!} modules={modules} />;
+  const View = () => <ReviewEnd model={model} review={model.state.value.review!} modules={modules} />;
   await show({ load: async () => null, title: () => 'Review', View });
   const day = await dayNow();
   const [task] = day.plan.open;
   expect(text().includes('Done for today')).toBe(day.isDone);
-  if (queueOf(day.collection!).entries.length + day.left.due + day.left.toRetry > 0) {
+  if (getReviewQueue(day.collection!).entries.length + day.left.due + day.left.toRetry > 0) {
     expect(text()).not.toMatch(/cards are done|Nothing is due/);
   }
   if (day.left.due > 0) expect(text()).toContain(`${day.left.due} more card`);
-  if (task?.kind === 'review') expect(mainButton()?.textContent).toContain(taskWords(task, day.rows).label);
-  else expect(mainPath()).toBe(task ? taskWords(task, day.rows).path : '/');
+  if (task?.kind === 'review') expect(mainButton()?.textContent).toContain(describeTask(task, day.rows).label);
+  else expect(mainPath()).toBe(task ? describeTask(task, day.rows).path : '/');
   return task?.kind ?? 'done';
 }
 
@@ -155,9 +156,9 @@ async function expectEndingToAgree(place: Place): Promise<string> {
   const rereadingPath = isDone ? aheadPath() : mainPath();
   if (isDone) expect(mainPath()).toBe('/');
   if (isAhead) {
-    expect(mainPath()).toBe(isDone ? '/' : taskWords(plan.open[0]!, rows).path);
-    expect(aheadPath()).toContain(pathOfStep(plan.step!));
-  } else if (!isAgain) expect(mainPath()).toContain(pathOfStep(plan.step!));
+    expect(mainPath()).toBe(isDone ? '/' : describeTask(plan.open[0]!, rows).path);
+    expect(aheadPath()).toContain(getCourseStepPath(plan.step!));
+  } else if (!isAgain) expect(mainPath()).toContain(getCourseStepPath(plan.step!));
   else if (successor?.module !== place.module && !rows.passed.has(place.module)) {
     expect(rereadingPath).toContain(`/check/${place.module}/`);
   } else if (successor) expect(rereadingPath).toBe(`/learn/${successor.module}/${successor.section}/`);
@@ -168,14 +169,14 @@ async function expectEndingToAgree(place: Place): Promise<string> {
 async function expectCourseToAgree(): Promise<void> {
   const { plan, rows } = await dayNow();
   if (!plan.step || rows.isCoursePassed) return;
-  const path = pathOfStep(plan.step);
+  const path = getCourseStepPath(plan.step);
   await show(todayScreen);
   await holds(() => expect(document.querySelector(`section li [href^="${path}"]`)).not.toBeNull());
   await show(learnScreen);
   await holds(() => expect(document.querySelector('[data-next]')?.getAttribute('href')).toBe(path));
   await show(moduleScreen, { module: plan.step.module.id });
   await holds(() => expect(mainPath()).toBe(path));
-  await show(youScreen);
+  await show(progressScreen);
   await holds(() => expect(text()).toContain('Course record'));
   expect(document.querySelector(`[aria-label=Modules] [href="${path}"]`)).not.toBeNull();
 }
@@ -195,7 +196,7 @@ test('after any history, the endings, Learn, the module and You lead where Today
       await expectCourseToAgree();
       met.add(await expectEndingToAgree(last));
     }),
-    { seed: 1, numRuns: sampleOrWhole(12, 40), endOnFailure: true },
+    { seed: 1, numRuns: chooseSweepSize(12, 40), endOnFailure: true },
   );
   expect([...met]).toEqual(expect.arrayContaining(['done', 'course', 'review', 'first', 'again']));
 });

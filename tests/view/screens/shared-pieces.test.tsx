@@ -4,13 +4,13 @@ import { afterEach, expect, test } from 'vitest';
 import { Prose } from '#view/figures/prose.tsx';
 import { CardFace } from '#view/features/cards/card-face.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
-import { References } from '#view/features/reading/references-provider.tsx';
-import { storageErrorWords } from '#view/features/saving/describe-storage-error.ts';
+import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
+import { describeStorageError } from '#view/features/saving/describe-storage-error.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { ServicesContext } from '#device/services/services.ts';
-import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderWithServices } from '#tests/support/fake-services.tsx';
 import { LiveRegion } from '#view/ui/layout/live-region.tsx';
 
 afterEach(() => {
@@ -48,9 +48,9 @@ test('a text links to its concepts, and numbers its sources as the page does', (
     provenance: 'primary',
   } as const;
   render(
-    <References sources={[source]}>
+    <ReferencesProvider sources={[source]}>
       <Prose text="A [lease](concept:lease) ends [@book] [@other]." />
-    </References>,
+    </ReferencesProvider>,
   );
   expect(screen.getByRole('link', { name: 'lease' }).getAttribute('href')).toBe('/concepts/lease/');
   expect(screen.getByRole('link', { name: 'Source 1' }).getAttribute('href')).toBe('#source-book');
@@ -58,8 +58,8 @@ test('a text links to its concepts, and numbers its sources as the page does', (
 });
 
 test('the address of a paragraph is in its section or on the page of its concept', () => {
-  expect(pathOfParagraph('leases#expiry', '5.2')).toBe('/learn/5.2/leases/#expiry');
-  expect(pathOfParagraph('concept/lease#expiry', '5.2')).toBe('/concepts/lease/#expiry');
+  expect(getParagraphPath('leases#expiry', '5.2')).toBe('/learn/5.2/leases/#expiry');
+  expect(getParagraphPath('concept/lease#expiry', '5.2')).toBe('/concepts/lease/#expiry');
 });
 
 const errors: readonly [StorageError, RegExp][] = [
@@ -72,8 +72,8 @@ const errors: readonly [StorageError, RegExp][] = [
 ];
 
 test.each(errors)('a storage error is explained in words that say what to do: %o', async (error, words) => {
-  expect(storageErrorWords(error)).toMatch(words);
-  expect(storageErrorWords(error)).not.toContain('!');
+  expect(describeStorageError(error)).toMatch(words);
+  expect(describeStorageError(error)).not.toContain('!');
   let tries = 0;
   const services = fakeServices();
   const view = (now: StorageError | null) => (
@@ -95,7 +95,7 @@ test.each(errors)('a storage error is explained in words that say what to do: %o
 test('if a reload would lose answers, the notice warns against it', async () => {
   const services = fakeServices();
   const journal = { ...services.journal, survivesReload: () => false };
-  renderWith(
+  renderWithServices(
     { ...services, journal },
     <StorageNotice error={{ kind: 'newer', found: 3, known: 2 }} onRetry={() => {}} />,
   );

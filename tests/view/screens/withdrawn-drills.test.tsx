@@ -2,13 +2,13 @@
 /** Every screen that picks a seed skips the drills that approve of an idempotency key in memory. */
 import { fireEvent, screen } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { headOf, startAttempt, variantAfter } from '#study/assessment/check-attempt.ts';
-import { drillHead, type Level } from '#study/assessment/drill-metadata.ts';
+import { findItemMetadata, startAttempt, findFollowUpItem } from '#study/assessment/check-attempt.ts';
+import { buildDrillMetadata, type DrillLevel } from '#study/assessment/drill-metadata.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
-import { drillOf } from '#study/drills/build-drill.ts';
-import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
-import { draftOf } from '#view/features/item/answer-draft.ts';
+import { buildDrillFromHead } from '#study/drills/build-drill.ts';
+import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
+import { responseToDraft } from '#view/features/item/answer-draft.ts';
 import { createCheckModel } from '#view/screens/check/check-model.ts';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
 import { SectionQuestions } from '#view/screens/lesson/section-questions.tsx';
@@ -17,23 +17,23 @@ import { createMixedModel } from '#view/screens/practise/mixed-model.ts';
 import { mixedScreen } from '#view/screens/practise/mixed-screen.tsx';
 import { loadNewQuestion } from '#view/screens/review/load-questions.ts';
 import { loadQuestion } from '#device/services/study/load-question.ts';
-import { soundFamily } from '#tests/authoring/fixture.ts';
+import { validDrillFamily } from '#tests/authoring/fixture.ts';
 import { approvesKeyInMemory } from '#tests/study/drills/key-in-memory.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { readReview } from '#tests/support/read-review.ts';
-import { responseTo } from '#tests/support/responses.ts';
-import { append, grade } from '#tests/support/studying.ts';
+import { buildItemResponse } from '#tests/support/responses.ts';
+import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
 
 const family = {
-  ...soundFamily(),
+  ...validDrillFamily(),
   id: 'fix-the-retry',
   concept: 'bridge',
   cards: ['reply-is-lost', 'ferry-needs-two', 'water-is-between'],
 } as const;
 const seeds = Array.from({ length: 2000 }, (_, seed) => seed);
-const isWithdrawn = (level: Level, seed: number): boolean =>
-  approvesKeyInMemory(drillOf(drillHead(family, level, seed)));
+const isWithdrawn = (level: DrillLevel, seed: number): boolean =>
+  approvesKeyInMemory(buildDrillFromHead(buildDrillMetadata(family, level, seed)));
 const SEED = seeds.find((seed) => isWithdrawn(1, seed) && isWithdrawn(2, seed))!;
 const isDrill = ({ id }: Pick<Item, 'id'>): boolean => id.startsWith(`${family.id}/`);
 
@@ -47,7 +47,7 @@ beforeEach(async () => {
   });
   services = { ...fakeServices(content), newSeed: () => SEED };
   bank = (await content.check('9.1'))!;
-  await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  await appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
 });
 
 function expectSoundDrill(drill: Item | null | undefined): void {
@@ -56,13 +56,13 @@ function expectSoundDrill(drill: Item | null | undefined): void {
 }
 
 test('a new check stores the id of another drill', () => {
-  const { items } = startAttempt(bank, [], SEED, 0, drillOf);
-  expectSoundDrill(drillOf(items.map((id) => headOf(id, bank)!).find(isDrill)!));
+  const { items } = startAttempt(bank, [], SEED, 0, buildDrillFromHead);
+  expectSoundDrill(buildDrillFromHead(items.map((id) => findItemMetadata(id, bank)!).find(isDrill)!));
 });
 
 test('an open check and a missed question keep the drill that they stored', async () => {
-  const { id } = drillHead(family, 2, SEED);
-  await append(services, { kind: 'checkStarted', attempt: 'open', module: '9.1', items: [id] });
+  const { id } = buildDrillMetadata(family, 2, SEED);
+  await appendTestEvents(services, { kind: 'checkStarted', attempt: 'open', module: '9.1', items: [id] });
   const model = createCheckModel(services, bank);
   await model.load('');
   model.resume();
@@ -73,17 +73,19 @@ test('an open check and a missed question keep the drill that they stored', asyn
 });
 
 test('a miss in a check offers another drill', async () => {
-  const missed = drillOf(drillHead(family, 2, 0));
+  const missed = buildDrillFromHead(buildDrillMetadata(family, 2, 0));
   const open = { module: '9.1', items: [missed.id], answers: [], startedAt: 0, result: null };
   // The seed of the extra question comes from the attempt's id.
   const attempt = seeds
     .map(String)
-    .find((id) => approvesKeyInMemory(drillOf(variantAfter(missed, { ...open, attempt: id }, bank, new Set())!)))!;
-  await append(services, { kind: 'checkStarted', attempt, module: '9.1', items: open.items });
+    .find((id) =>
+      approvesKeyInMemory(buildDrillFromHead(findFollowUpItem(missed, { ...open, attempt: id }, bank, new Set())!)),
+    )!;
+  await appendTestEvents(services, { kind: 'checkStarted', attempt, module: '9.1', items: open.items });
   const model = createCheckModel(services, bank);
   await model.load('');
   model.resume();
-  model.change(draftOf(responseTo(missed, false)));
+  model.change(responseToDraft(buildItemResponse(missed, false)));
   model.answer('sure');
   expectSoundDrill(model.variant());
 });
@@ -108,7 +110,7 @@ test('the page of a family asks another drill, and resumes it after a reload', a
 });
 
 test('a review asks another drill', async () => {
-  for (const card of family.cards) await grade(services, card, 'good');
+  for (const card of family.cards) await appendGrade(services, card, 'good');
   services.pass({ days: 4 });
   const [drill] = await loadNewQuestion(services, await readReview(services));
   expectSoundDrill(drill?.item);
@@ -120,7 +122,7 @@ test('a miss at the end of a deeper section offers another drill', async () => {
   const View = () => <SectionQuestions bank={{ ...bank, drills: [] }} model={model} />;
   await renderScreen({ ...mixedScreen, View }, {}, services);
   fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));
-  services.pass({ ms: SHORTEST_READING_MS });
+  services.pass({ ms: MIN_READING_MS });
   fireEvent.click(await screen.findByRole('button', { name: 'Submit' }));
   await screen.findByRole('button', { name: 'Try a similar question' });
   expectSoundDrill(model.state.value.questions?.drill);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { contrast } from '#authoring/lint/hue-rules.ts';
+import { computeContrastRatio } from '#authoring/lint/hue-rules.ts';
 
 const css = readFileSync('src/view/ui/styles/tokens.css', 'utf8');
 
@@ -31,7 +31,7 @@ for (const [theme, tokens] of [
   ['dark', dark],
 ] as const) {
   test(`text has AA contrast on every background in the ${theme} theme`, () => {
-    const weak = pairs.filter(([words, paper]) => contrast(tokens[words] ?? '', tokens[paper] ?? '') < 4.5);
+    const weak = pairs.filter(([words, paper]) => computeContrastRatio(tokens[words] ?? '', tokens[paper] ?? '') < 4.5);
     expect(weak).toEqual([]);
   });
 }

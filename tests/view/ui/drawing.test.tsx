@@ -2,12 +2,12 @@
 import { render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import { ringLayout } from '#view/ui/drawing/ring-layout.ts';
+import { layOutRing } from '#view/ui/drawing/ring-layout.ts';
 
 test.each([0, 1, 2, 3, 6, 7, 8, 14, 40, 41, 99, 160, 161, 200, 1000])(
   'in a ring of %i nodes, none touches another, leaves the canvas or covers the centre',
   (count) => {
-    const { points, radius, wires } = ringLayout(count);
+    const { points, radius, wires } = layOutRing(count);
     expect(points).toHaveLength(count);
     const nearest = points.map(([x, y], index) =>
       Math.min(...points.slice(0, index).map(([otherX, otherY]) => Math.hypot(x - otherX, y - otherY))),

@@ -3,11 +3,11 @@ import { fireEvent, render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
-import { Grades } from '#view/ui/answers/grade-buttons.tsx';
+import { GradeButtons } from '#view/ui/answers/grade-buttons.tsx';
 import { announce, LiveRegion } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
-import { Rail } from '#view/ui/charts/progress-bar.tsx';
-import { Beads } from '#view/ui/drawing/progress-dots.tsx';
+import { ProgressBar } from '#view/ui/charts/progress-bar.tsx';
+import { ProgressDots } from '#view/ui/drawing/progress-dots.tsx';
 
 test('a disabled button keeps the focus, but does nothing and submits no form', () => {
   const done: string[] = [];
@@ -29,7 +29,7 @@ test('a disabled button keeps the focus, but does nothing and submits no form', 
 test('each of the four grades says when the card returns', () => {
   const graded: string[] = [];
   render(
-    <Grades
+    <GradeButtons
       due={{ again: '10 min', hard: 'in 4 days', good: 'in 9 days', easy: '3 weeks' }}
       onGrade={(grade) => graded.push(grade)}
     />,
@@ -48,8 +48,8 @@ test('each of the four grades says when the card returns', () => {
 test('progress is also described in words', () => {
   render(
     <>
-      <Beads beads={[{ isLit: true }]} label="Screen 3 of 5" />
-      <Rail value={1.4} label="Read of 5.2" />
+      <ProgressDots beads={[{ isLit: true }]} label="Screen 3 of 5" />
+      <ProgressBar value={1.4} label="Read of 5.2" />
     </>,
   );
   expect(screen.getByRole('img', { name: 'Screen 3 of 5' })).toBeTruthy();

@@ -1,26 +1,26 @@
 /** A backup whose cards have pictures is a ZIP file, which holds these and the same text as any other backup. */
 import { ok, type Result } from '#base/result.ts';
-import { imageIdsIn } from '#content/own-cards/card-images.ts';
+import { findImageIds } from '#content/own-cards/card-images.ts';
 import {
   type ArchiveError,
-  archiveIn,
-  fileWithImages,
+  openArchiveIfZip,
+  buildFileWithImages,
   type FileWithImages,
   type ImageArchive,
-  type StoredImages,
-  storeImagesOf,
+  type StoreImagesResult,
+  storeArchiveImages,
 } from '#device/services/images/image-files.ts';
 import type { ImageError } from '#device/services/images/image-service.ts';
 import type { Services } from '#device/services/services.ts';
-import { textOfBackup } from '#device/storage/backup-file.ts';
-import { notingInterruption } from './interruptions.ts';
+import { readBackupText } from '#device/storage/backup-file.ts';
+import { withInterruptionTracking } from './interruptions.ts';
 import type { BackupError, BackupSummary, RestoreReport } from './backup-service.ts';
 
 type Dependencies = Pick<Services, 'backup' | 'images'>;
 type Outcome<Value> = Promise<Result<Value, BackupError | ImageError | ArchiveError>>;
 
 /** The pictures that the cards of a backup show, but that neither the backup nor this device has. */
-export interface AbsentImages {
+export interface MissingBackupImages {
   readonly count: number;
   /** Only an `archive` can hold pictures. A `copy` is one that the app has made by itself. */
   readonly source: 'archive' | 'text' | 'copy';
@@ -28,24 +28,24 @@ export interface AbsentImages {
 
 const BACKUP_NAME = /\.jsonl$/i;
 
-export async function backupFile({
+export async function createBackupFile({
   backup,
   images,
 }: Dependencies): Promise<Result<FileWithImages & { readonly text: string }, BackupError>> {
   const saved = await backup.exportBackup();
   if (!saved.ok) return saved;
   const { name, text } = saved.value;
-  const file = await fileWithImages(images, imageIdsIn(text), name, () => text);
+  const file = await buildFileWithImages(images, findImageIds(text), name, () => text);
   return file.ok ? ok({ ...file.value, text }) : file;
 }
 
-const archiveOf = async (file: Blob | string): ReturnType<typeof archiveIn> =>
-  typeof file === 'string' ? ok(undefined) : archiveIn(file, BACKUP_NAME);
+const archiveOf = async (file: Blob | string): ReturnType<typeof openArchiveIfZip> =>
+  typeof file === 'string' ? ok(undefined) : openArchiveIfZip(file, BACKUP_NAME);
 
-export async function describeFile(
+export async function inspectBackupFile(
   { backup, images }: Dependencies,
   file: Blob | string,
-): Outcome<BackupSummary & { readonly images: number; readonly absent: AbsentImages }> {
+): Outcome<BackupSummary & { readonly images: number; readonly absent: MissingBackupImages }> {
   const opened = await archiveOf(file);
   if (!opened.ok) return opened;
   const archive = opened.value;
@@ -58,17 +58,17 @@ export async function describeFile(
   });
 }
 
-export async function restoreFile(
+export async function restoreBackupFile(
   services: Dependencies,
   file: Blob | string,
   onProgress: (fraction: number) => void,
-): Outcome<RestoreReport & { readonly images: StoredImages; readonly absent: AbsentImages }> {
+): Outcome<RestoreReport & { readonly images: StoreImagesResult; readonly absent: MissingBackupImages }> {
   const opened = await archiveOf(file);
   if (!opened.ok) return opened;
   const archive = opened.value;
   const fileName = file instanceof File ? file.name : '';
   const work = { kind: 'restore', fileName, imageIds: [...(archive?.sizes.keys() ?? [])] } as const;
-  const restored = await notingInterruption(work, () => restoreBoth(services, file, archive, onProgress));
+  const restored = await withInterruptionTracking(work, () => restoreBoth(services, file, archive, onProgress));
   return restored.ok ? ok({ ...restored.value, absent: await absentImages(services.images, file, archive) }) : restored;
 }
 
@@ -78,10 +78,10 @@ async function restoreBoth(
   file: Blob | string,
   archive: ImageArchive | undefined,
   onProgress: (fraction: number) => void,
-): Outcome<RestoreReport & { readonly images: StoredImages }> {
+): Outcome<RestoreReport & { readonly images: StoreImagesResult }> {
   const share = archive ? 0.7 : 0;
   const stored = archive
-    ? await storeImagesOf(archive, images, (done) => onProgress(share * done))
+    ? await storeArchiveImages(archive, images, (done) => onProgress(share * done))
     : ok({ added: [], damaged: 0 });
   if (!stored.ok) return stored;
   const restored = await backup.restore(archive?.text ?? file, (done) => onProgress(share + (1 - share) * done));
@@ -94,17 +94,17 @@ async function absentImages(
   images: Dependencies['images'],
   file: Blob | string,
   archive: ImageArchive | undefined,
-): Promise<AbsentImages> {
+): Promise<MissingBackupImages> {
   const plainSource = typeof file === 'string' ? 'copy' : 'text';
   const source = archive ? 'archive' : plainSource;
-  const read = await textOfBackup(archive?.text ?? file);
+  const read = await readBackupText(archive?.text ?? file);
   const text = read.ok ? read.value : '';
-  const notInFile = new Set(imageIdsIn(text).filter((id) => !archive?.sizes.has(id)));
+  const notInFile = new Set(findImageIds(text).filter((id) => !archive?.sizes.has(id)));
   if (notInFile.size === 0) return { count: 0, source };
   const sizes = await images.sizes();
   const absent = [...notInFile].filter((id) => !(sizes.ok && sizes.value.has(id)));
   if (absent.length === 0) return { count: 0, source };
   // Only now is it worth reading every line, to leave out the pictures that no card shows any more.
-  const shown = await (await import('#device/storage/backup-images.ts')).imagesShownIn(text);
+  const shown = await (await import('#device/storage/backup-images.ts')).findBackupImageIds(text);
   return { count: absent.filter((id) => shown.has(id)).length, source };
 }

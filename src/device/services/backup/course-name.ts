@@ -4,15 +4,15 @@ import type { TrackIndex } from '#content/compiled.ts';
 type Course = Pick<TrackIndex, 'id' | 'title'>;
 
 /** Every course that has chosen no id has `course`, so its title has to tell it from the others. */
-export function courseKeyOf({ id, title }: Course): string {
+export function getCourseKey({ id, title }: Course): string {
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu);
   return id === 'course' && words ? words.join('-').slice(0, 40) : id;
 }
 
-export const courseNameOf = (course: Course): string => `${courseKeyOf(course)}: ${course.title}`;
+export const formatCourseName = (course: Course): string => `${getCourseKey(course)}: ${course.title}`;
 
-export const titleIn = (name: string): string => name.replace(/^\S+: /, '');
+export const parseCourseTitle = (name: string): string => name.replace(/^\S+: /, '');
 
 /** An author may change either the id or the title, and it stays the same course. */
-export const isNameOf = (course: Course, name: string): boolean =>
-  name.startsWith(`${courseKeyOf(course)}: `) || titleIn(name) === course.title;
+export const matchesCourseName = (course: Course, name: string): boolean =>
+  name.startsWith(`${getCourseKey(course)}: `) || parseCourseTitle(name) === course.title;

@@ -3,11 +3,11 @@ import { signal } from '@preact/signals';
 import type { Result } from '#base/result.ts';
 import { storageName } from '#device/services/device/storage-names.ts';
 import type { ImageStore } from '#device/services/images/image-service.ts';
-import { interruptibly, isInterrupted } from '#device/storage/interruptible.ts';
+import { runInterruptibleAction, isInterrupted } from '#device/storage/interruptible.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import {
-  forgetUnfinishedWork,
-  noteUnfinishedWork,
+  clearUnfinishedWork,
+  saveUnfinishedWork,
   readUnfinishedWork,
   type UnfinishedWork,
 } from '#device/storage/unfinished-work.ts';
@@ -24,35 +24,35 @@ export const interruption = signal<Interruption | null>(null);
 const withoutNote = (): undefined => undefined;
 
 /** Runs the work, and leaves a note if the page is closed or frozen before the work ends. */
-export function notingInterruption<Value, ExpectedError>(
+export function withInterruptionTracking<Value, ExpectedError>(
   work: UnfinishedWork,
   run: () => Promise<Result<Value, ExpectedError>>,
 ): Promise<Result<Value, ExpectedError | StorageError>> {
-  return interruptibly(() =>
+  return runInterruptibleAction(() =>
     withLock('shared', async () => {
-      await noteUnfinishedWork(storageName('workDatabase'), work).catch(withoutNote);
+      await saveUnfinishedWork(storageName('workDatabase'), work).catch(withoutNote);
       interruption.value = null;
       const result = await run();
-      if (result.ok || !isInterrupted()) await forgetInterruption();
+      if (result.ok || !isInterrupted()) await clearInterruption();
       return result;
     }),
   );
 }
 
 /** Waits for work that is still running in another tab, so that it is not taken for an interrupted one. */
-export function findInterruption(images: ImageStore): Promise<void> {
+export function detectInterruption(images: ImageStore): Promise<void> {
   return withLock('exclusive', async () => {
     const work = await readUnfinishedWork(storageName('workDatabase')).catch(withoutNote);
-    if (work === undefined) return forgetInterruption();
+    if (work === undefined) return clearInterruption();
     const sizes = await images.sizes();
     const missingImages = sizes.ok ? work.imageIds.filter((id) => !sizes.value.has(id)).length : 0;
     interruption.value = { ...work, missingImages };
   });
 }
 
-export async function forgetInterruption(): Promise<void> {
+export async function clearInterruption(): Promise<void> {
   interruption.value = null;
-  await forgetUnfinishedWork(storageName('workDatabase')).catch(withoutNote);
+  await clearUnfinishedWork(storageName('workDatabase')).catch(withoutNote);
 }
 
 /** A page that came over plain HTTP has no locks, and a browser that denies storage refuses them. */

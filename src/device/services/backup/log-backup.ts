@@ -1,12 +1,12 @@
 import type { Result } from '#base/result.ts';
 import { failed, ok } from '#base/result.ts';
-import { textOfBackup } from '#device/storage/backup-file.ts';
-import { describeBackup, writeBackup } from '#device/storage/backup-text.ts';
+import { readBackupText } from '#device/storage/backup-file.ts';
+import { summariseBackup, serialiseBackup } from '#device/storage/backup-text.ts';
 import { isInterrupted } from '#device/storage/interruptible.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
 import type { RestoreError, RestoreReport } from '#device/storage/restore-backup.ts';
 import type { BackupService } from './backup-service.ts';
-import { courseKeyOf, courseNameOf } from './course-name.ts';
+import { getCourseKey, formatCourseName } from './course-name.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { Clock } from '#device/services/device/clock.ts';
@@ -33,13 +33,13 @@ export function createBackupService({ progress, clock, content, restoreInWorker 
       const { at, offset } = clock.now();
       const localDay = new Date(at + offset * 60_000).toISOString().slice(0, 10);
       const course = await content?.track().catch(nullIfUnavailable);
-      const text = writeBackup(log.value, summary.value.device, at, course ? courseNameOf(course) : undefined);
-      const name = course ? `quorum-${courseKeyOf(course)}` : 'quorum';
+      const text = serialiseBackup(log.value, summary.value.device, at, course ? formatCourseName(course) : undefined);
+      const name = course ? `quorum-${getCourseKey(course)}` : 'quorum';
       return ok({ name: `${name}-${localDay}.jsonl`, text, events: log.value.length });
     },
     describe: async (file) => {
-      const text = await textOfBackup(file);
-      return text.ok ? describeBackup(text.value) : text;
+      const text = await readBackupText(file);
+      return text.ok ? summariseBackup(text.value) : text;
     },
     restore: async (file, onProgress = () => {}) => {
       const restored = await restoreInWorker?.(file, onProgress);

@@ -1,15 +1,15 @@
 /** Exports the learner's grades as a table for other programs. For backups, see `log-backup.ts`. */
 import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
-import { isKnown } from '#study/progress/projections/subjects.ts';
-import { DAY_MS, studyDayOf, type StudyDay } from '#study/scheduling/study-day.ts';
+import { isKnownEvent } from '#study/progress/projections/subjects.ts';
+import { DAY_MS, toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
 
 /**
  * Every grade on a line of its own, including grades that were undone. `given_in` says whether it comes from a review,
  * the recall at the end of a section, a check, or a prediction before a puzzle. Days are written as dates, and times are
  * in UTC.
  */
-export function reviewLogCsv(events: readonly LogEvent[]): string {
-  const known = events.filter(isKnown);
+export function buildReviewLogCsv(events: readonly LogEvent[]): string {
+  const known = events.filter(isKnownEvent);
   const undone = new Set(known.flatMap((event) => (event.kind === 'gradeUndone' ? [event.target] : [])));
   const columns = 'event time offset_minutes study_day card revision given_in grade due_day elapsed_ms undone'.split(
     ' ',
@@ -17,7 +17,7 @@ export function reviewLogCsv(events: readonly LogEvent[]): string {
   const lines = known.flatMap((event) => {
     const graded = gradeIn(event);
     if (graded === null) return [];
-    const day = dateOf(studyDayOf(event));
+    const day = dateOf(toStudyDay(event));
     const { card, major, during, grade, dueDay, elapsedMs } = graded;
     const time = new Date(event.at).toISOString();
     return [

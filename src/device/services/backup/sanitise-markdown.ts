@@ -4,7 +4,7 @@
  * Code stays as it is, because a preview shows it literally. Backticks that open no code are escaped, so that a preview
  * finds code exactly where we did.
  */
-export function harmlessMarkdown(text: string): string {
+export function sanitiseMarkdown(text: string): string {
   const lines = withLeadingCodeFenced(
     text
       .replaceAll(/\r\n?/g, '\n')
@@ -28,7 +28,8 @@ export function harmlessMarkdown(text: string): string {
 }
 
 /** The same for words that stand within a line of the export, such as a name in a heading. */
-export const harmlessPhrase = (text: string): string => harmlessLine(text.replaceAll(/\s+/g, ' ').trim(), false);
+export const sanitiseInlineMarkdown = (text: string): string =>
+  harmlessLine(text.replaceAll(/\s+/g, ' ').trim(), false);
 
 /** Whether indented lines are code depends on what the export has put above them, whereas a fence always holds. */
 function withLeadingCodeFenced(text: string): string {

@@ -2,9 +2,9 @@ import type { Result } from '#base/result.ts';
 import type { RestoreError, RestoreReport } from '#device/storage/restore-backup.ts';
 import type { RestoreReply, RestoreRequest } from '#device/workers/log-worker.ts';
 import { askStorageWorker } from '../ask-storage-worker.ts';
-import type { WorkerFor } from '../ask-worker.ts';
+import type { TypedWorker } from '../ask-worker.ts';
 
-export type RestoreWorker = WorkerFor<RestoreRequest, RestoreReply>;
+export type RestoreWorker = TypedWorker<RestoreRequest, RestoreReply>;
 
 const startRestoreWorker = (): RestoreWorker =>
   new Worker(new URL('../../workers/log-worker.ts', import.meta.url), { type: 'module' });

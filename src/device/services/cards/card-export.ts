@@ -1,14 +1,14 @@
 /** The one file of cards that Quorum writes, for Anki or for a colleague's Quorum. It holds no schedules. */
-import { LARGEST_FILE_BYTES, MOST_CARDS } from '#study/card-files/limits.ts';
-import { noteOf } from '#study/card-files/own-note.ts';
-import { sharedFile, SUSPENDED_TAG } from '#study/card-files/anki-text-export.ts';
+import { MAX_IMPORT_FILE_BYTES, MAX_IMPORT_CARDS } from '#study/card-files/limits.ts';
+import { ownCardToAnkiNote } from '#study/card-files/own-note.ts';
+import { serialiseAnkiNotes, SUSPENDED_TAG } from '#study/card-files/anki-text-export.ts';
 import type { ImageFileNames } from '#study/card-files/side-html.ts';
-import { imageIdsIn } from '#content/own-cards/card-images.ts';
+import { findImageIds } from '#content/own-cards/card-images.ts';
 import type { DeckCard } from '#content/compiled.ts';
-import { keyOfOwnCard, ownCardId } from '#content/own-cards/own-card-id.ts';
-import { type CardText, type OwnCard, partsOfText } from '#content/own-cards/own-card.ts';
+import { getOwnCardKey, ownCardId } from '#content/own-cards/own-card-id.ts';
+import { type CardText, type OwnCard, listCardVariants } from '#content/own-cards/own-card.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import { courseNote } from './course-note.ts';
+import { courseCardToAnkiNote } from './course-note.ts';
 
 interface ExportedCards {
   readonly textWith: (fileNames: ImageFileNames) => string;
@@ -17,21 +17,26 @@ interface ExportedCards {
   readonly count: number;
 }
 
-export const canBeImported = (cards: number, text: string): boolean =>
-  cards <= MOST_CARDS && new Blob([text]).size <= LARGEST_FILE_BYTES;
+export const isWithinImportLimits = (cards: number, text: string): boolean =>
+  cards <= MAX_IMPORT_CARDS && new Blob([text]).size <= MAX_IMPORT_FILE_BYTES;
 
 /** Every note has an id of Quorum's, so Anki updates the notes of an earlier export and touches no others. */
 export function exportCards(cards: readonly (DeckCard | OwnCard)[], rows: ReadonlyMap<string, CardRow>): ExportedCards {
-  const texts = new Map(cards.flatMap((card) => ('text' in card ? [[keyOfOwnCard(card.id), card.text] as const] : [])));
-  const ofCourse = cards.flatMap((card) => ('text' in card ? [] : courseNote(card, rows.get(card.id))));
+  const texts = new Map(
+    cards.flatMap((card) => ('text' in card ? [[getOwnCardKey(card.id), card.text] as const] : [])),
+  );
+  const ofCourse = cards.flatMap((card) => ('text' in card ? [] : courseCardToAnkiNote(card, rows.get(card.id))));
   const tagged = (key: string, text: CardText): CardText => {
-    const isPutAway = partsOfText(text).every((part) => rows.get(ownCardId(key, part))?.isSuspended);
+    const isPutAway = listCardVariants(text).every((part) => rows.get(ownCardId(key, part))?.isSuspended);
     return isPutAway ? { ...text, tags: [...text.tags, SUSPENDED_TAG] } : text;
   };
   return {
     textWith: (fileNames) =>
-      sharedFile([...Array.from(texts, ([key, text]) => noteOf(key, tagged(key, text), fileNames)), ...ofCourse]),
-    images: [...texts.values()].flatMap(({ prompt, answer }) => imageIdsIn(prompt + answer)),
-    count: [...texts.values()].flatMap(partsOfText).length + ofCourse.length,
+      serialiseAnkiNotes([
+        ...Array.from(texts, ([key, text]) => ownCardToAnkiNote(key, tagged(key, text), fileNames)),
+        ...ofCourse,
+      ]),
+    images: [...texts.values()].flatMap(({ prompt, answer }) => findImageIds(prompt + answer)),
+    count: [...texts.values()].flatMap(listCardVariants).length + ofCourse.length,
   };
 }

@@ -1,9 +1,9 @@
 /** Reads the text of a file of cards, in whichever encoding it was saved, and recognises files that are not text. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { LARGEST_FILE_BYTES } from '#study/card-files/limits.ts';
+import { MAX_IMPORT_FILE_BYTES } from '#study/card-files/limits.ts';
 
 /** An `archive` is a ZIP file that may well be one of Anki's packages. */
-export type FileError =
+export type CardFileError =
   | 'archive'
   | 'workbook'
   | 'backup'
@@ -19,13 +19,16 @@ export interface FileText {
   readonly legacyEncoding: string;
 }
 
-export async function readFileText(file: File, legacyEncoding = 'windows-1252'): Promise<Result<FileText, FileError>> {
+export async function readFileText(
+  file: File,
+  legacyEncoding = 'windows-1252',
+): Promise<Result<FileText, CardFileError>> {
   try {
     const start = new Uint8Array(await file.slice(0, 4096).arrayBuffer());
     const wide = utf16Of(start);
     const error = errorOf(file.name, new TextDecoder(wide ?? 'utf-8').decode(start));
     if (error !== null) return failed(error);
-    if (file.size > LARGEST_FILE_BYTES) return failed('tooLarge');
+    if (file.size > MAX_IMPORT_FILE_BYTES) return failed('tooLarge');
     const bytes = await file.arrayBuffer();
     const text = new TextDecoder(wide ?? 'utf-8').decode(bytes);
     if (wide !== null || isUtf8(text)) return ok({ text, legacyEncoding: '' });
@@ -63,7 +66,7 @@ function isUtf8(text: string): boolean {
   return foreign > 4 * damaged;
 }
 
-function errorOf(name: string, start: string): FileError | null {
+function errorOf(name: string, start: string): CardFileError | null {
   // oxlint-disable-next-line no-control-regex -- these characters tell a binary file from text
   const isBinary = start.split(/[\0-\x06]/).length > 3;
   const hasPackageName = /\.(?:apkg|colpkg)$/i.test(name);

@@ -1,14 +1,32 @@
 /** Writes a planned import to the log, whole or not at all, and takes it out again. */
 import { ok, type Result } from '#base/result.ts';
-import { markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
-import { deckNamed } from '#study/progress/decks/deck-naming.ts';
+import { plainTextToMarkdown } from '#content/own-cards/markdown-escapes.ts';
+import { buildDeckNamedEvent } from '#study/progress/decks/deck-naming.ts';
 import type { EventBody, ImportedSchedule, WritingEdit } from '#study/progress/log/event.ts';
-import { importChanged, undoVersionOf } from '#study/progress/decks/imports.ts';
-import { deletionOf, editOf, inBatches, MOST_EDITS, textsWritten } from '#study/progress/writing/writing-edits.ts';
-import { isPresent, MARKUP_FIELD, textOf, type Texts, type WritingRow } from '#study/progress/writing/writing.ts';
+import { buildImportChangedEvents, toUndoVersion } from '#study/progress/decks/imports.ts';
+import {
+  buildDeleteEdit,
+  buildWritingEdit,
+  splitIntoEventBatches,
+  MAX_EDITS_PER_EVENT,
+  buildTextsWrittenEvents,
+} from '#study/progress/writing/writing-edits.ts';
+import {
+  hasWritingContent,
+  MARKUP_FIELD,
+  getFieldText,
+  type FieldTexts,
+  type WritingRow,
+} from '#study/progress/writing/writing.ts';
 import type { Services } from '#device/services/services.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
-import { changesHoldings, type ImportPlan, type PlannedText, renamesDeck, writtenSchedulesOf } from './import-plan.ts';
+import {
+  changesImportMembership,
+  type ImportPlan,
+  type PlannedText,
+  renamesDeck,
+  listSchedulesToWrite,
+} from './import-plan.ts';
 import { mapInSlices } from './time-slicing.ts';
 
 type ImportServices = Pick<Services, 'progress' | 'clock'>;
@@ -27,22 +45,24 @@ export async function applyImport(
   const rows = texts.flatMap(({ row, outcome }) => (row && outcome.kind !== 'deleted' ? row : []));
   const events: readonly EventBody[] = [
     ...(await packed(texts, (some) =>
-      textsWritten(
+      buildTextsWrittenEvents(
         'ownCard',
         some.map(({ outcome }) => outcome.edit),
         version,
       ),
     )),
-    ...(await packed(rows, (some) => inBatches(some).map((batch) => ({ kind: 'rowsImported', version, rows: batch })))),
-    ...(await packed(writtenSchedulesOf(plan), (some) => schedulesImported(some.map(({ after }) => after)))),
-    ...inBatches(pairs).map((batch) => ({ kind: 'cardsPaired' as const, version, pairs: batch })),
+    ...(await packed(rows, (some) =>
+      splitIntoEventBatches(some).map((batch) => ({ kind: 'rowsImported', version, rows: batch })),
+    )),
+    ...(await packed(listSchedulesToWrite(plan), (some) => schedulesImported(some.map(({ after }) => after)))),
+    ...splitIntoEventBatches(pairs).map((batch) => ({ kind: 'cardsPaired' as const, version, pairs: batch })),
     ...putsAway.map((card) => ({ kind: 'cardSuspended' as const, card })),
   ];
-  if (events.length === 0 && !changesHoldings(plan) && !renamesDeck(plan)) return ok(null);
-  const held = importChanged(plan.import, version, 'holds', plan.holds);
-  const released = releases.length > 0 ? importChanged(plan.import, version, 'releases', releases) : [];
+  if (events.length === 0 && !changesImportMembership(plan) && !renamesDeck(plan)) return ok(null);
+  const held = buildImportChangedEvents(plan.import, version, 'holds', plan.holds);
+  const released = releases.length > 0 ? buildImportChangedEvents(plan.import, version, 'releases', releases) : [];
   // Storing a name that the deck has anyway could hide one that the learner has typed on another device.
-  const named = plan.deckName === plan.impliedName ? [] : [deckNamed(plan.import, plan.deckName, version)];
+  const named = plan.deckName === plan.impliedName ? [] : [buildDeckNamedEvent(plan.import, plan.deckName, version)];
   return progress.append([...events, ...held, ...released, ...named], clock.now(), undefined, onProgress);
 }
 
@@ -61,8 +81,8 @@ export async function undoImport(
   const stored = new Map(rows.value.map((row) => [row.key, row]));
   const undo = (text: PlannedText): WritingEdit | null => undoOf(text, stored.get(text.key), version);
   const events = [
-    ...(await packed(texts, (some) => textsWritten('ownCard', some.map(undo), undoVersionOf(version)))),
-    ...(await packed(writtenSchedulesOf(plan), (some) => schedulesImported(some.map(({ before }) => before)))),
+    ...(await packed(texts, (some) => buildTextsWrittenEvents('ownCard', some.map(undo), toUndoVersion(version)))),
+    ...(await packed(listSchedulesToWrite(plan), (some) => schedulesImported(some.map(({ before }) => before)))),
     ...putsAway.map((card) => ({ kind: 'cardResumed' as const, card })),
     { kind: 'importUndone' as const, version },
   ];
@@ -73,32 +93,32 @@ export async function undoImport(
 const packed = <Item>(
   items: readonly Item[],
   pack: (some: readonly Item[]) => readonly EventBody[],
-): Promise<readonly EventBody[]> => mapInSlices(items, MOST_EDITS, pack);
+): Promise<readonly EventBody[]> => mapInSlices(items, MAX_EDITS_PER_EVENT, pack);
 
 const schedulesImported = (schedules: readonly ImportedSchedule[]): readonly EventBody[] =>
-  inBatches(schedules).map((cards) => ({ kind: 'schedulesImported', cards }));
+  splitIntoEventBatches(schedules).map((cards) => ({ kind: 'schedulesImported', cards }));
 
 function undoOf({ outcome, mine = {} }: PlannedText, row: WritingRow | undefined, version: string): WritingEdit | null {
-  if (outcome.edit === null || !isPresent(row)) return null;
-  if (outcome.kind === 'added') return row.versions.at(-1)?.version === version ? deletionOf(row) : null;
+  if (outcome.edit === null || !hasWritingContent(row)) return null;
+  if (outcome.kind === 'added') return row.versions.at(-1)?.version === version ? buildDeleteEdit(row) : null;
   const written = outcome.edit.texts ?? {};
-  const isAsImported = (field: string): boolean => textOf(row, field) === (written[field] ?? mine[field]);
+  const isAsImported = (field: string): boolean => getFieldText(row, field) === (written[field] ?? mine[field]);
   const earlier = Object.entries(mine).filter(([field]) => field in written && isAsImported(field));
-  const edit = editOf(row.key, row, withFittingMarkup(Object.fromEntries(earlier), row, mine));
+  const edit = buildWritingEdit(row.key, row, withFittingMarkup(Object.fromEntries(earlier), row, mine));
   if (outcome.kind !== 'restored' || !Object.keys(mine).every(isAsImported)) return edit;
-  return { ...edit, key: row.key, deletes: [...(deletionOf(row).deletes ?? []), undoVersionOf(version)] };
+  return { ...edit, key: row.key, deletes: [...(buildDeleteEdit(row).deletes ?? []), toUndoVersion(version)] };
 }
 
 /** If the learner has typed a side since the import changed the markup, the card is Markdown, and a plain side is rewritten. */
-function withFittingMarkup(earlier: Texts, row: WritingRow, mine: Texts): Texts {
+function withFittingMarkup(earlier: FieldTexts, row: WritingRow, mine: FieldTexts): FieldTexts {
   const sides = ['prompt', 'answer'];
-  const isTyped = (side: string): boolean => !(side in earlier) && textOf(row, side) !== mine[side];
-  if (textOf(row, MARKUP_FIELD) === mine[MARKUP_FIELD] || !sides.some(isTyped)) return earlier;
+  const isTyped = (side: string): boolean => !(side in earlier) && getFieldText(row, side) !== mine[side];
+  if (getFieldText(row, MARKUP_FIELD) === mine[MARKUP_FIELD] || !sides.some(isTyped)) return earlier;
   const inMarkdown = (side: string): string => {
     const [text = '', markup] = isTyped(side)
-      ? [textOf(row, side), textOf(row, MARKUP_FIELD)]
+      ? [getFieldText(row, side), getFieldText(row, MARKUP_FIELD)]
       : [mine[side], mine[MARKUP_FIELD]];
-    return markup ? text : markdownOfPlain(text);
+    return markup ? text : plainTextToMarkdown(text);
   };
   return {
     ...earlier,

@@ -1,18 +1,23 @@
 /** Every card of the course and of the learner, with where it stands. This reads all texts, so the daily path avoids it. */
 import { ok, type Result } from '#base/result.ts';
-import { plainWordsOf } from '#content/own-cards/card-plain-text.ts';
-import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
-import { plainText } from '#content/text/markup.ts';
+import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
+import { fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import type { Collection } from '#study/planner/collection.ts';
-import { deckNamesOf } from '#study/progress/decks/deck-naming.ts';
-import { type Import, importsOf, importsWithCards, noImports } from '#study/progress/decks/imports.ts';
+import { resolveDeckNames } from '#study/progress/decks/deck-naming.ts';
+import {
+  type DeckImport,
+  buildDeckImports,
+  selectImportsWithCards,
+  emptyImportsRow,
+} from '#study/progress/decks/imports.ts';
 import { compareText } from '#study/progress/log/event-order.ts';
-import { IMPORT_FIELD, isPresent, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
+import { IMPORT_FIELD, hasWritingContent, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
 import type { Services } from '#device/services/services.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { mapInSlices } from './time-slicing.ts';
-import { ownCardsOf, type StudyCard, shownWords } from './study-card.ts';
+import { writingToOwnCards, type StudyCard, getCardWording } from './study-card.ts';
 
 export interface ListedCard {
   readonly card: StudyCard;
@@ -24,7 +29,7 @@ export interface ListedCard {
   readonly isDeleted: boolean;
 }
 
-export interface ImportedDeck extends Import {
+export interface ImportedDeck extends DeckImport {
   /** As shown, so no other imported deck has it. */
   readonly name: string;
 }
@@ -33,7 +38,7 @@ export interface CardList {
   /** The learner's own cards, the newest first, and then those of the course in the order in which they are taught. */
   readonly cards: readonly ListedCard[];
   readonly own: readonly ListedCard[];
-  readonly imports: readonly Import[];
+  readonly imports: readonly DeckImport[];
   /** The imports that still have cards. */
   readonly importedDecks: readonly ImportedDeck[];
   readonly collection: Collection;
@@ -56,21 +61,21 @@ export async function readCardList(
   const names = new Map(collection.deck.concepts.map(({ id, name }) => [id, name]));
   const own = knownOwn ?? (await listOwnCards(writings.value, collection, names));
   const ofCourse = collection.deck.cards.map((card) => {
-    const shown = shownWords(card, collection.rows.get(card.id));
-    const texts = 'text' in shown ? [] : [shown.prompt, shown.answer ?? '', shown.note ?? ''].map(plainText);
-    const words = searchable([...texts, names.get(card.concept) ?? ''].join('\n'));
+    const shown = getCardWording(card, collection.rows.get(card.id));
+    const texts = 'text' in shown ? [] : [shown.prompt, shown.answer ?? '', shown.note ?? ''].map(markupToPlainText);
+    const words = normaliseCardSearchText([...texts, names.get(card.concept) ?? ''].join('\n'));
     return { card, words, fromImport: '', isDeleted: false };
   });
-  const ownWritings = writingsOf(own);
-  const imports = importsOf(ownWritings, importsRow.value ?? noImports);
-  const withCards = importsWithCards(imports, ownWritings);
-  const deckNames = deckNamesOf(withCards);
+  const ownWritings = getOwnCardWritings(own);
+  const imports = buildDeckImports(ownWritings, importsRow.value ?? emptyImportsRow);
+  const withCards = selectImportsWithCards(imports, ownWritings);
+  const deckNames = resolveDeckNames(withCards);
   const importedDecks = withCards.map((each) => ({ ...each, name: deckNames.get(each.id) ?? '' }));
   return ok({ cards: [...own, ...ofCourse], own, imports, importedDecks, collection });
 }
 
 /** The texts of the own cards among these, each once. */
-export const writingsOf = (listed: readonly ListedCard[]): readonly WritingRow[] => [
+export const getOwnCardWritings = (listed: readonly ListedCard[]): readonly WritingRow[] => [
   ...new Set(listed.flatMap(({ card }) => ('writing' in card ? card.writing : []))),
 ];
 
@@ -82,17 +87,20 @@ export async function listOwnCards(
 ): Promise<readonly ListedCard[]> {
   const indexes = new Map(ownCards.map((id, index) => [id, index]));
   const entriesOf = (writing: WritingRow) => {
-    const cards = ownCardsOf(writing, deck);
+    const cards = writingToOwnCards(writing, deck);
     const first = cards[0];
     if (!first || first.text.prompt === '') return [];
     const { markup, prompt, answer, tags } = first.text;
-    const asked = prompt.includes('{{c') ? filledIn(parseClozes(prompt)) : prompt;
-    const words = searchable(
-      [plainWordsOf(asked, markup), plainWordsOf(answer, markup), ...tags, conceptNames.get(first.concept) ?? ''].join(
-        '\n',
-      ),
+    const asked = prompt.includes('{{c') ? fillClozes(parseClozes(prompt)) : prompt;
+    const words = normaliseCardSearchText(
+      [
+        cardSideToPlainText(asked, markup),
+        cardSideToPlainText(answer, markup),
+        ...tags,
+        conceptNames.get(first.concept) ?? '',
+      ].join('\n'),
     );
-    const common = { words, fromImport: textOf(writing, IMPORT_FIELD), isDeleted: !isPresent(writing) };
+    const common = { words, fromImport: getFieldText(writing, IMPORT_FIELD), isDeleted: !hasWritingContent(writing) };
     return cards.map((card) => ({
       entry: { card, ...common },
       at: writing.createdAt,
@@ -108,4 +116,5 @@ export async function listOwnCards(
 }
 
 /** In lower case and without accents or vowel signs, as in the main search, so that "cafe" finds "Café". */
-export const searchable = (text: string): string => text.toLowerCase().normalize('NFD').replaceAll(/\p{M}/gu, '');
+export const normaliseCardSearchText = (text: string): string =>
+  text.toLowerCase().normalize('NFD').replaceAll(/\p{M}/gu, '');

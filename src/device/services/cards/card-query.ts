@@ -1,20 +1,22 @@
 /** Reads a search in the list of cards as Anki does: words, "whole phrases", `tag:` or `deck:`, and `-` before a filter. */
-import { type ImportedDeck, type ListedCard, searchable } from './card-list.ts';
-import { holdsCard } from './decks.ts';
+import { type ImportedDeck, type ListedCard, normaliseCardSearchText } from './card-list.ts';
+import { isCardInImport } from './decks.ts';
 
 type Test = (listed: ListedCard) => boolean;
 
 /** Phones type curly quotation marks. A phrase that is not closed yet runs to the end. */
 const TERM = /(?:["“”„][^"“”„]*["“”„]?|[^\s"“”„])+/g;
 
-export function testOfQuery(query: string, decks: readonly ImportedDeck[]): Test {
-  const tests = (searchable(query).match(TERM) ?? []).map((term) => testOfTerm(term, decks));
+export function createQueryMatcher(query: string, decks: readonly ImportedDeck[]): Test {
+  const tests = (normaliseCardSearchText(query).match(TERM) ?? []).map((term) => testOfTerm(term, decks));
   return (listed) => tests.every((test) => test(listed));
 }
 
 /** Searches a text that isn't a listed card, and so has no tags and no deck. */
 export function hasAllTerms(text: string, query: string): boolean {
-  return (searchable(query).match(TERM) ?? []).every((term) => testOfWords(unquote(term))(searchable(text)));
+  return (normaliseCardSearchText(query).match(TERM) ?? []).every((term) =>
+    testOfWords(unquote(term))(normaliseCardSearchText(text)),
+  );
 }
 
 /** `k8s::net` is under `k8s`, and under itself. */
@@ -37,8 +39,8 @@ function testOfTerm(term: string, decks: readonly ImportedDeck[]): Test {
 }
 
 function orInDeck(test: Test, decks: readonly ImportedDeck[], fitsName: (name: string) => boolean): Test {
-  const fitting = decks.filter(({ name }) => fitsName(searchable(name)));
-  return (listed) => test(listed) || fitting.some((deck) => holdsCard(deck, listed.card));
+  const fitting = decks.filter(({ name }) => fitsName(normaliseCardSearchText(name)));
+  return (listed) => test(listed) || fitting.some((deck) => isCardInImport(deck, listed.card));
 }
 
 function testOfWords(unquoted: string): (words: string) => boolean {
@@ -52,7 +54,7 @@ function testOfWords(unquoted: string): (words: string) => boolean {
 function testOfTag(wanted: string): Test {
   const known = new Map<string, boolean>();
   const fits = (tag: string): boolean => {
-    const isFit = known.get(tag) ?? fitsTag(searchable(tag), wanted);
+    const isFit = known.get(tag) ?? fitsTag(normaliseCardSearchText(tag), wanted);
     known.set(tag, isFit);
     return isFit;
   };

@@ -1,9 +1,9 @@
 /** Where a card stands: whether it is in the reviews, when it is due, and how likely the learner is to recall it now. */
-import { majorOf } from '#content/revision.ts';
+import { getMajorRevision } from '#content/revision.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import { isWeak } from '#study/progress/memory/weak-card.ts';
+import { isWeakCard } from '#study/progress/memory/weak-card.ts';
 import { recallProbability } from '#study/scheduling/forgetting-curve.ts';
-import { askedOn } from '#study/scheduling/next-day.ts';
+import { getNextShowDay } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { StudyCard } from './study-card.ts';
 
@@ -16,21 +16,21 @@ export type CardStatus =
 /** After so many missed days the review suggests editing a weak card, because asking it again has not helped. */
 const LEECH_DAYS = 5;
 
-export const keepsBeingMissed = (row: CardRow | undefined): row is CardRow =>
-  row !== undefined && row.missedDays >= LEECH_DAYS && isWeak(row);
+export const isLeech = (row: CardRow | undefined): row is CardRow =>
+  row !== undefined && row.missedDays >= LEECH_DAYS && isWeakCard(row);
 
 /** A card becomes new again when its content gets a new major revision. */
-export function statusOf(card: Pick<StudyCard, 'rev'>, row: CardRow | undefined, today: StudyDay): CardStatus {
+export function getCardStatus(card: Pick<StudyCard, 'rev'>, row: CardRow | undefined, today: StudyDay): CardStatus {
   if (row?.isSuspended) return { kind: 'suspended' };
-  const dueDay = row === undefined ? null : askedOn(row, today);
+  const dueDay = row === undefined ? null : getNextShowDay(row, today);
   if (row === undefined || row.memory === null || dueDay === null || row.lastDay === null) return { kind: 'new' };
-  if (row.major < majorOf(card)) return { kind: 'new' };
+  if (row.major < getMajorRevision(card)) return { kind: 'new' };
   return { kind: 'learning', dueDay, recall: recallProbability(row.memory, Math.max(0, today - row.lastDay)) };
 }
 
 /** Whether the card has been graded since its last major revision, even if it's suspended now. */
 export const isStarted = (card: Pick<StudyCard, 'rev'>, row: CardRow | undefined): boolean =>
-  row !== undefined && row.memory !== null && row.major >= majorOf(card);
+  row !== undefined && row.memory !== null && row.major >= getMajorRevision(card);
 
 export const isInReviews = (card: Pick<StudyCard, 'rev'>, row: CardRow | undefined): boolean =>
   isStarted(card, row) && !row?.isSuspended;

@@ -1,6 +1,6 @@
 import { ok, type Result } from '#base/result.ts';
-import { undoVersionOf } from '#study/progress/decks/imports.ts';
-import { isKnown } from '#study/progress/projections/subjects.ts';
+import { toUndoVersion } from '#study/progress/decks/imports.ts';
+import { isKnownEvent } from '#study/progress/projections/subjects.ts';
 import { IMPORT_FIELD } from '#study/progress/writing/writing.ts';
 import type { ProgressStore, StorageError } from '#device/services/study/progress-service.ts';
 
@@ -8,9 +8,9 @@ import type { ProgressStore, StorageError } from '#device/services/study/progres
 export async function readEditedKeys(progress: ProgressStore): Promise<Result<ReadonlySet<string>, StorageError>> {
   const read = await progress.events();
   if (!read.ok) return read;
-  const events = read.value.filter(isKnown);
+  const events = read.value.filter(isKnownEvent);
   const ofImports = new Set(
-    events.flatMap((event) => (event.kind === 'rowsImported' ? [event.version, undoVersionOf(event.version)] : [])),
+    events.flatMap((event) => (event.kind === 'rowsImported' ? [event.version, toUndoVersion(event.version)] : [])),
   );
   const edited = new Set<string>();
   for (const event of events) {

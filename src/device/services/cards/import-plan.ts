@@ -1,7 +1,7 @@
 /** What the plan of an import comes to, with the learner's choices. */
 import type { PlannedSchedule } from '#device/workers/import/import-schedules.ts';
 import type { ImportPlan } from '#device/workers/import/plan-import.ts';
-import type { Outcome, PlannedText } from '#device/workers/import/plan-text.ts';
+import type { TextOutcome, PlannedText } from '#device/workers/import/plan-text.ts';
 import { changesSides } from '#device/workers/import/planned-changes.ts';
 
 export type { ImportPlan, PlannedSchedule, PlannedText };
@@ -13,15 +13,15 @@ export const withoutSchedules = (plan: ImportPlan): ImportPlan => ({
 });
 
 /** A card that stays deleted takes no schedule. */
-export const schedulesOf = ({ texts }: ImportPlan): readonly PlannedSchedule[] =>
+export const listPlannedSchedules = ({ texts }: ImportPlan): readonly PlannedSchedule[] =>
   texts.flatMap(({ outcome, schedules }) => (outcome.kind === 'deleted' ? [] : schedules));
 
 /** Everything that the import writes about schedules. */
-export const writtenSchedulesOf = ({ texts }: ImportPlan): readonly PlannedSchedule[] =>
+export const listSchedulesToWrite = ({ texts }: ImportPlan): readonly PlannedSchedule[] =>
   texts.flatMap(({ outcome, schedules, shelving }) => (outcome.kind === 'deleted' ? [] : [...shelving, ...schedules]));
 
 /** The plan after the learner has chosen the other outcome for the texts with these keys. */
-export const withChoices = (plan: ImportPlan, keys: ReadonlySet<string>): ImportPlan => ({
+export const applyAlternativeOutcomes = (plan: ImportPlan, keys: ReadonlySet<string>): ImportPlan => ({
   ...plan,
   texts:
     keys.size === 0
@@ -30,19 +30,21 @@ export const withChoices = (plan: ImportPlan, keys: ReadonlySet<string>): Import
 });
 
 /** The texts that the file has reworded, as opposed to only moved or formatted. */
-export const rewordedOf = ({ texts }: ImportPlan): readonly PlannedText[] =>
+export const listRewordedTexts = ({ texts }: ImportPlan): readonly PlannedText[] =>
   texts.filter(({ pair }) => pair?.rewording);
 
 /** The texts whose sides the file changes without a question. */
-export const changedOf = ({ texts }: ImportPlan): readonly PlannedText[] =>
+export const listChangedTexts = ({ texts }: ImportPlan): readonly PlannedText[] =>
   texts.filter((text) => changesSides(text) && !text.conflict && !text.pair?.rewording);
 
 /** The keys of the paired texts that are other cards than their rows. `ticks` has what the learner has said, by key. */
-export const partedOf = (plan: ImportPlan, ticks: ReadonlyMap<string, boolean>): ReadonlySet<string> =>
-  new Set(rewordedOf(plan).flatMap(({ key, pair }) => ((ticks.get(key) ?? !pair?.rewording?.isDoubtful) ? [] : key)));
+export const findUnpairedKeys = (plan: ImportPlan, ticks: ReadonlyMap<string, boolean>): ReadonlySet<string> =>
+  new Set(
+    listRewordedTexts(plan).flatMap(({ key, pair }) => ((ticks.get(key) ?? !pair?.rewording?.isDoubtful) ? [] : key)),
+  );
 
 /** The plan in which the rows that were paired with these keys are other cards. */
-export function withPairsParted(plan: ImportPlan, keys: ReadonlySet<string>): ImportPlan {
+export function unpairTexts(plan: ImportPlan, keys: ReadonlySet<string>): ImportPlan {
   if (keys.size === 0) return plan;
   const parted = plan.texts.flatMap(({ key, pair }) =>
     keys.has(key) && pair?.rewording ? { key, ...pair.rewording } : [],
@@ -57,25 +59,25 @@ export function withPairsParted(plan: ImportPlan, keys: ReadonlySet<string>): Im
 }
 
 /** The plan of a learner who wants to put away the cards that the file no longer has. */
-export const withUnmatchedAway = (plan: ImportPlan): ImportPlan => ({
+export const suspendUnmatchedCards = (plan: ImportPlan): ImportPlan => ({
   ...plan,
   putsAway: plan.unmatched.flatMap(({ cards }) => cards),
 });
 
 /** Whether an import comes to hold texts that the learner has already, which then stay if their other import is removed. */
-export const changesHoldings = ({ holds, releases = [], doubt }: ImportPlan): boolean =>
+export const changesImportMembership = ({ holds, releases = [], doubt }: ImportPlan): boolean =>
   holds.length + releases.length > 0 && doubt === undefined;
 
 export const renamesDeck = ({ continuedName, deckName }: ImportPlan): boolean =>
   continuedName !== undefined && continuedName !== deckName;
 
 /** How many cards have each outcome. */
-export function countCards(texts: readonly PlannedText[]): Readonly<Record<Outcome['kind'], number>> {
+export function countCardsByOutcome(texts: readonly PlannedText[]): Readonly<Record<TextOutcome['kind'], number>> {
   const counts = { added: 0, restored: 0, updated: 0, unchanged: 0, kept: 0, deleted: 0 };
   for (const { outcome, cards } of texts) counts[outcome.kind] += cards;
   return counts;
 }
 
 /** The texts that the file makes much shorter, and that the learner may keep as they are. */
-export const shortenedOf = ({ texts }: ImportPlan): readonly PlannedText[] =>
+export const listShortenedTexts = ({ texts }: ImportPlan): readonly PlannedText[] =>
   texts.filter(({ conflict, outcome, otherwise }) => !conflict && outcome.kind === 'updated' && otherwise);

@@ -2,15 +2,21 @@
 import { ok, type Result } from '#base/result.ts';
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import type { Collection } from '#study/planner/collection.ts';
-import { type FilteredReview, filteredReview, isNewToday } from '#study/planner/filtered-review.ts';
-import { type Review, reviewOf } from '#study/planner/review.ts';
+import { type FilteredReview, buildFilteredReview, isNewToday } from '#study/planner/filtered-review.ts';
+import { type Review, buildReview } from '#study/planner/review.ts';
 import type { Services } from '#device/services/services.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
-import { type CardFilter, filterCards, filterOfQuery, pageOfFilter, queryOfFilter } from './card-filter.ts';
+import {
+  type CardFilter,
+  filterCards,
+  parseCardFilter,
+  getFilterReturnPage,
+  serialiseCardFilter,
+} from './card-filter.ts';
 import { type CardList, type ListedCard, readCardList } from './card-list.ts';
-import { deckIdOf } from './decks.ts';
-import { deckOf } from './study-card.ts';
+import { getCardDeckId } from './decks.ts';
+import { formatDeckTag } from './study-card.ts';
 
 interface ReviewFilter extends Pick<FilteredReview, 'isAtLimit' | 'isShareOfToday'> {
   readonly query: string;
@@ -29,16 +35,16 @@ export async function readFilteredReview(
   services: Pick<Services, 'content' | 'progress' | 'clock'>,
   query: string,
 ): Promise<Result<LoadedReview, StorageError>> {
-  const filter = filterOfQuery(query);
-  if (queryOfFilter(filter) === '') {
+  const filter = parseCardFilter(query);
+  if (serialiseCardFilter(filter) === '') {
     const read = await readCollection(services);
-    return read.ok ? ok({ ...reviewOf(read.value), collection: read.value }) : read;
+    return read.ok ? ok({ ...buildReview(read.value), collection: read.value }) : read;
   }
   const list = await readCardList(services);
-  return list.ok ? ok(reviewOfFilter(list.value, filter)) : list;
+  return list.ok ? ok(planReviewForFilter(list.value, filter)) : list;
 }
 
-export function reviewOfFilter(
+export function planReviewForFilter(
   list: CardList,
   filter: CardFilter,
   found = filterCards(list, filter),
@@ -46,10 +52,14 @@ export function reviewOfFilter(
   const { collection, imports } = list;
   const ids = new Set<string>();
   for (const { card, isDeleted } of found) {
-    if (!isDeleted && (filter.deck === '' || deckIdOf(card, imports) === filter.deck)) ids.add(card.id);
+    if (!isDeleted && (filter.deck === '' || getCardDeckId(card, imports) === filter.deck)) ids.add(card.id);
   }
-  const { isAtLimit, isShareOfToday, ...review } = filteredReview(collection, ids, countIntroduced(list, filter, ids));
-  const place = { query: queryOfFilter(filter), origin: pageOfFilter(filter) };
+  const { isAtLimit, isShareOfToday, ...review } = buildFilteredReview(
+    collection,
+    ids,
+    countIntroduced(list, filter, ids),
+  );
+  const place = { query: serialiseCardFilter(filter), origin: getFilterReturnPage(filter) };
   return { ...review, collection, filter: { ...place, ids, isAtLimit, isShareOfToday } };
 }
 
@@ -73,7 +83,7 @@ function countIntroduced(list: CardList, filter: CardFilter, found: ReadonlySet<
   // This runs for each key that is typed into the search, and naming the decks of thousands of cards is slow.
   if (outside.length === 0) return inScope.size;
   const deckKeyOf = ({ card }: ListedCard): string =>
-    isOwnCardId(card.id) ? `${deckIdOf(card, list.imports)} ${deckOf(card)}` : '';
+    isOwnCardId(card.id) ? `${getCardDeckId(card, list.imports)} ${formatDeckTag(card)}` : '';
   const decks = new Set(list.cards.filter(({ card }) => found.has(card.id)).map(deckKeyOf));
   return inScope.size + outside.filter((listed) => decks.has(deckKeyOf(listed))).length;
 }

@@ -1,6 +1,6 @@
 /** The cards that an update has removed from the course, and where Progress lists them. */
 import type { Tombstone } from '#content/ledger.ts';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import type { Collection } from '#study/planner/collection.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 
@@ -30,7 +30,13 @@ export function findRetiredCards({ deck, rows }: Collection): readonly RetiredCa
 export function findRetiredWordings(collection: Collection): readonly RetiredWording[] {
   return findRetiredCards(collection).flatMap(({ id, reworded }) =>
     reworded
-      ? [{ path: getRetiredCardPath(id), prompt: plainText(reworded.prompt), answer: plainText(reworded.answer) }]
+      ? [
+          {
+            path: getRetiredCardPath(id),
+            prompt: markupToPlainText(reworded.prompt),
+            answer: markupToPlainText(reworded.answer),
+          },
+        ]
       : [],
   );
 }

@@ -2,19 +2,19 @@
 import { failed } from '#base/result.ts';
 import { storageName } from '#device/services/device/storage-names.ts';
 import type { Services } from '#device/services/services.ts';
-import { newVersion } from '#device/services/study/version-id.ts';
+import { createVersionId } from '#device/services/study/version-id.ts';
 import type { LogReader } from '#device/storage/log-reader.ts';
-import type { NamedImage, ReadMedium } from '#device/storage/named-images.ts';
+import type { NamedImage, ReadMediaFile } from '#device/storage/named-images.ts';
 import type { ImportReply, ImportRequest } from '#device/workers/import-worker.ts';
-import { type PreviewPart, withParts } from '#device/workers/import/preview-chunks.ts';
-import type { CardsPreview, PlanChoices, Previewed } from '#device/workers/import/cards-preview.ts';
-import type { TableGuesses, TextChoices, TextError } from '#device/workers/import/text-cards.ts';
-import type { TextRequest } from '#device/workers/import/text-preview.ts';
+import { type PreviewChunk, mergePreviewChunks } from '#device/workers/import/preview-chunks.ts';
+import type { CardsPreview, PlanChoices, PreviewResult } from '#device/workers/import/cards-preview.ts';
+import type { TableGuesses, TextChoices, TextImportError } from '#device/workers/import/text-cards.ts';
+import type { TextPreviewRequest } from '#device/workers/import/text-preview.ts';
 import { askStorageWorker } from '../ask-storage-worker.ts';
-import type { WorkerFor } from '../ask-worker.ts';
+import type { TypedWorker } from '../ask-worker.ts';
 import type { ImportSource } from './import-source.ts';
-import { askPackageWorker, type ReaderError } from './package-service.ts';
-import { pauses } from './time-slicing.ts';
+import { askPackageWorker, type PackageReaderError } from './package-service.ts';
+import { createYielder } from './time-slicing.ts';
 
 export type { CardsPreview, TableGuesses };
 
@@ -24,9 +24,9 @@ export interface SourceChoices extends TextChoices, PlanChoices {
 }
 
 /** `noTextReader` means that the code which reads tables and Markdown could not be downloaded. */
-export type ReadingError = ReaderError | TextError | 'noTextReader';
+export type SourcePreviewError = PackageReaderError | TextImportError | 'noTextReader';
 
-export interface Reading {
+export interface SourcePreviewOptions {
   /** The pictures that an earlier reading of this source has found. */
   readonly knownImages: readonly NamedImage[];
   readonly onProgress: (fraction: number) => void;
@@ -34,42 +34,46 @@ export interface Reading {
   readonly signal: AbortSignal;
 }
 
-type Preview = Previewed<ReadingError>;
+type Preview = PreviewResult<SourcePreviewError>;
 
 export async function previewSource(
   services: Services,
   source: ImportSource,
   choices: SourceChoices,
-  listeners: Reading,
+  listeners: SourcePreviewOptions,
 ): Promise<Preview> {
   // A worker cannot upgrade the database or rebuild its rows, so the page reads from it first.
   const opened = await services.progress.row('settings', 'all');
   if (!opened.ok) return opened;
   const courseCards = (await services.content.deck()).cards.map(({ id }) => id);
   const now = services.clock.now();
-  const planning = { name: source.name, now, version: newVersion(services), choices, courseCards };
+  const planning = { name: source.name, now, version: createVersionId(services), choices, courseCards };
   const { knownImages } = listeners;
   if (source.kind !== 'package') {
     const request = { reading: { kind: source.kind, files: source.files, choices, knownImages, now }, planning };
     const previewed = await previewInWorker(request, source.medium, listeners);
     return previewed ?? previewOnThisThread(request, source.medium, services.progress, listeners);
   }
-  let parts: readonly PreviewPart[] = [];
+  let parts: readonly PreviewChunk[] = [];
   const reading = { file: source.file, leftOutDecks: choices.leftOutDecks ?? [], knownImages, now };
   const rest = await askPackageWorker(
     { kind: 'preview', reading, planning, database: storageName('database') },
     { ...listeners, onParts: (all) => (parts = all) },
   );
-  return rest ? withParts(rest, parts) : failed('noReader');
+  return rest ? mergePreviewChunks(rest, parts) : failed('noReader');
 }
 
-const startImportWorker = (): WorkerFor<ImportRequest, ImportReply> =>
+const startImportWorker = (): TypedWorker<ImportRequest, ImportReply> =>
   new Worker(new URL('../../workers/import-worker.ts', import.meta.url), { type: 'module' });
 
 /** Resolves with `null` if the worker fails. */
-const previewInWorker = (request: TextRequest, medium: ReadMedium, { onProgress, signal }: Reading) =>
+const previewInWorker = (
+  request: TextPreviewRequest,
+  medium: ReadMediaFile,
+  { onProgress, signal }: SourcePreviewOptions,
+) =>
   askStorageWorker<ImportRequest, ImportReply, Preview>(startImportWorker, (worker, resolve) => {
-    const parts: PreviewPart[] = [];
+    const parts: PreviewChunk[] = [];
     let sending: Promise<void> = Promise.resolve();
     const giveUp = (): void => resolve(failed('unreadable'));
     if (signal.aborted) return giveUp();
@@ -77,7 +81,7 @@ const previewInWorker = (request: TextRequest, medium: ReadMedium, { onProgress,
     worker.addEventListener('message', ({ data }) => {
       if (data.kind === 'progress') onProgress(data.fraction);
       else if (data.kind === 'part') parts.push(data);
-      else if (data.kind === 'done') resolve(withParts(data.answer, parts));
+      else if (data.kind === 'done') resolve(mergePreviewChunks(data.answer, parts));
       else {
         sending = sending
           .then(() => medium(data.name, data.mostBytes))
@@ -88,15 +92,15 @@ const previewInWorker = (request: TextRequest, medium: ReadMedium, { onProgress,
   });
 
 async function previewOnThisThread(
-  request: TextRequest,
-  medium: ReadMedium,
+  request: TextPreviewRequest,
+  medium: ReadMediaFile,
   log: LogReader,
-  { onProgress }: Reading,
+  { onProgress }: SourcePreviewOptions,
 ): Promise<Preview> {
   const reader = await import('#device/workers/import/text-preview.ts').catch(() => undefined);
   if (!reader) return failed('noTextReader');
   try {
-    return await reader.previewText(request, medium, log, pauses(onProgress));
+    return await reader.previewText(request, medium, log, createYielder(onProgress));
   } catch (error) {
     // A picture was moved after it was chosen.
     if (error instanceof DOMException) return failed('unreadable');

@@ -1,7 +1,7 @@
 const SLICE_MS = 20;
 
 /** Lets the page respond, and reports the progress, whenever work has gone on for longer than a moment. */
-export function pauses(onProgress: (fraction: number) => void = () => {}): (fraction: number) => Promise<void> {
+export function createYielder(onProgress: (fraction: number) => void = () => {}): (fraction: number) => Promise<void> {
   let since = performance.now();
   return async (fraction) => {
     if (performance.now() - since < SLICE_MS) return;
@@ -17,7 +17,7 @@ export async function mapInSlices<Item, Made>(
   size: number,
   make: (slice: readonly Item[]) => readonly Made[],
 ): Promise<readonly Made[]> {
-  const pause = pauses();
+  const pause = createYielder();
   const parts: (readonly Made[])[] = [];
   for (let from = 0; from < items.length; from += size) {
     if (from > 0) await pause(from / items.length);

@@ -14,7 +14,7 @@ import type {
   RecordPages,
   ReferencePages,
   SearchFile,
-  TrackFront,
+  TrackFrontPage,
   TrackIndex,
   UpdateNotes,
   WhatIfs,
@@ -31,19 +31,19 @@ export class ContentUnavailable extends Error {
  * The content of the course, in the parts that the build has made. Every function rejects with `ContentUnavailable` if
  * its file is neither in the cache nor available from the network.
  */
-export type ContentService = ReturnType<typeof namedContent>;
+export type ContentService = ReturnType<typeof createContentService>;
 
 /**
  * Finds the file for each part of the course. `read` loads a file by its name. The build has checked the files, so we
  * trust their types.
  */
-export function namedContent(names: ReadonlySet<string>, read: (name: string) => Promise<unknown>) {
+export function createContentService(names: ReadonlySet<string>, read: (name: string) => Promise<unknown>) {
   const readRequired = async <Value>(name: string) => (await read(name)) as Value;
   const readOptional = async <Value>(name: string) => (names.has(name) ? readRequired<Value>(name) : undefined);
   return {
     track: () => readRequired<TrackIndex>('track'),
     /** The content of the track page. */
-    front: () => readRequired<TrackFront>('front'),
+    front: () => readRequired<TrackFrontPage>('front'),
     /** `undefined` for a course that has none. */
     updateNotes: () => readOptional<UpdateNotes>('update-notes'),
     /** `undefined` for a module that is not in the track. */

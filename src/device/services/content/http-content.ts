@@ -1,4 +1,4 @@
-import { ContentUnavailable, namedContent, type ContentService } from './content-service.ts';
+import { ContentUnavailable, createContentService, type ContentService } from './content-service.ts';
 
 export interface ContentOrigin {
   /** For each file name, the hash in its path. The build provides this as `virtual:content`. */
@@ -12,7 +12,7 @@ export interface ContentOrigin {
 export const contentPath = (name: string, hash: string | undefined): string => `content/${name}-${hash}.json`;
 
 /** Requests each file only once. If a file could not be loaded, the next call requests it again. */
-export function fetchedContent({ files, base, fetch }: ContentOrigin): ContentService {
+export function createHttpContentService({ files, base, fetch }: ContentOrigin): ContentService {
   const requested = new Map<string, Promise<unknown>>();
   const read = (name: string): Promise<unknown> => {
     const known = requested.get(name);
@@ -22,7 +22,7 @@ export function fetchedContent({ files, base, fetch }: ContentOrigin): ContentSe
     file.catch(() => requested.delete(name));
     return file;
   };
-  return namedContent(new Set(Object.keys(files)), read);
+  return createContentService(new Set(Object.keys(files)), read);
 }
 
 async function fetchJson(url: string, fetch: ContentOrigin['fetch']): Promise<unknown> {

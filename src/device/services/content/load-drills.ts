@@ -1,7 +1,7 @@
-import type { DrillOf } from '#study/assessment/drill-metadata.ts';
+import type { DrillFactory } from '#study/assessment/drill-metadata.ts';
 
 /** Loads the families of drills. Resolves to `null` if their code is neither on the device nor available from the network. */
-export const loadDrills = (): Promise<DrillOf | null> =>
+export const loadDrills = (): Promise<DrillFactory | null> =>
   import.meta.env.WITHOUT_LAB
     ? Promise.resolve(null)
-    : import('#study/drills/build-drill.ts').then(({ drillOf }) => drillOf).catch(() => null);
+    : import('#study/drills/build-drill.ts').then(({ buildDrillFromHead }) => buildDrillFromHead).catch(() => null);

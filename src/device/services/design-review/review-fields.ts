@@ -1,28 +1,28 @@
 /** The fields of a design review: the system's name, an answer under the id of each question, and those named here. */
-import { checksumOf } from '#base/checksum.ts';
-import { plainText } from '#content/text/markup.ts';
-import type { Question, Trap } from '#content/track.ts';
-import { fieldNamesOf, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
+import { computeChecksum } from '#base/checksum.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import type { Question, QuestionTrap } from '#content/track.ts';
+import { listFieldNames, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
 
-export const SET_UP_PREFIX = 'set-up:';
+export const CONFIG_FIELD_PREFIX = 'set-up:';
 
 /** What the learner has said about a trap. These are words, because two devices may disagree and then show them. */
 export const TRAP_APPLIES = 'It applies to us';
 export const TRAP_RULED_OUT = 'Ruled out';
-export const ACCEPTED = 'Accepted';
+export const RISK_ACCEPTED = 'Accepted';
 
-export const trapField = ({ id }: Trap): string => `trap:${id}`;
+export const trapField = ({ id }: QuestionTrap): string => `trap:${id}`;
 
 /** `path` is the address of a finding's run. */
-export const acceptedField = (path: string): string => `accepted:${checksumOf(path)}`;
+export const acceptedField = (path: string): string => `accepted:${computeChecksum(path)}`;
 
 /** Adding the same set-up again replaces it. */
-export const setUpField = (path: string): string => SET_UP_PREFIX + checksumOf(path);
+export const configField = (path: string): string => CONFIG_FIELD_PREFIX + computeChecksum(path);
 
 /** Says what a version of a field holds, because a configuration's JSON and an empty tick mean nothing to a learner. */
-export function versionInWords(field: string, text: string): string {
+export function describeFieldVersion(field: string, text: string): string {
   if (field.startsWith('accepted:')) return text || 'Not accepted';
-  if (!field.startsWith(SET_UP_PREFIX)) return text;
+  if (!field.startsWith(CONFIG_FIELD_PREFIX)) return text;
   if (text === '') return 'Removed from the review';
   // Every release writes the title first.
   return `${/^\{"title":"([^"]+)"/.exec(text)?.[1] ?? 'The configuration'}, with the findings saved at that time`;
@@ -32,27 +32,30 @@ export function versionInWords(field: string, text: string): string {
 export const isAnswerField = (field: string): boolean => field !== 'system' && !field.includes(':');
 
 /** The ids of the questions that a review has answered, but that an update has removed from the course. */
-export const retiredQuestionsOf = (
+export const findRetiredQuestionIds = (
   review: WritingRow,
   questions: readonly { readonly id: string }[],
 ): readonly string[] =>
-  fieldNamesOf(review).filter(
-    (field) => isAnswerField(field) && textOf(review, field) !== '' && questions.every(({ id }) => id !== field),
+  listFieldNames(review).filter(
+    (field) => isAnswerField(field) && getFieldText(review, field) !== '' && questions.every(({ id }) => id !== field),
   );
 
-export const systemName = (system: string): string => system.trim() || 'Unnamed system';
+export const formatSystemName = (system: string): string => system.trim() || 'Unnamed system';
 
 /** The address names the open review, so that going back from a set-up leads to it again. */
 export const designReviewQuery = (key: string): string => `?review=${encodeURIComponent(key)}`;
 export const designReviewPath = (key: string): string => `/questions/review/${designReviewQuery(key)}`;
 
 /** What the learner calls the fields of answers and traps. */
-export const fieldLabels = (
+export const buildReviewFieldLabels = (
   questions: readonly Pick<Question, 'id' | 'text' | 'traps'>[],
 ): Readonly<Record<string, string>> =>
   Object.fromEntries(
     questions.flatMap(({ id, text, traps }) => [
       [id, `The answer to “${text}”`],
-      ...traps.map((trap) => [trapField(trap), `Your choice for the trap ${plainText(trap.text).replace(/”.*/, '”')}`]),
+      ...traps.map((trap) => [
+        trapField(trap),
+        `Your choice for the trap ${markupToPlainText(trap.text).replace(/”.*/, '”')}`,
+      ]),
     ]),
   );

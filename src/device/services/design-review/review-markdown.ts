@@ -1,27 +1,32 @@
 /** A design review as Markdown, for a design document. Everything that comes from the log is treated as the learner's text. */
-import { counted } from '#base/plural.ts';
-import { listed } from '#base/format-list.ts';
-import { rivalsOf, type WritingRow } from '#study/progress/writing/writing.ts';
-import { harmlessMarkdown, harmlessPhrase } from '#device/services/backup/sanitise-markdown.ts';
-import { retiredQuestionsOf, systemName } from './review-fields.ts';
+import { formatCount } from '#base/plural.ts';
+import { formatList } from '#base/format-list.ts';
+import { listConflictingVersions, type WritingRow } from '#study/progress/writing/writing.ts';
+import { sanitiseMarkdown, sanitiseInlineMarkdown } from '#device/services/backup/sanitise-markdown.ts';
+import { findRetiredQuestionIds, formatSystemName } from './review-fields.ts';
 import {
-  hostOf,
-  optionParts,
-  SOURCE_URL,
-  type OptionPart,
+  getUrlHost,
+  groupOptionDetails,
+  SOURCE_URL_PATTERN,
+  type OptionSection,
   type ReviewOption,
-  type ReviewSetUp,
+  type ReviewConfig,
 } from './review-options.ts';
-import { summaryOfReview, type AskedQuestion, type ReviewSummary, type Risk } from './review-summary.ts';
 import {
-  countCaveat,
+  summariseDesignReview,
+  type DesignReviewQuestion,
+  type DesignReviewSummary,
+  type ReviewRisk,
+} from './review-summary.ts';
+import {
+  describeRiskCountCaveat,
   OPTIONS_NOTE,
-  optionScope,
-  riskCount,
-  riskLabel,
-  searchNotes,
-  uncountedRisks,
-  warningsAbout,
+  describeOptionScope,
+  formatRiskCount,
+  formatRiskLabel,
+  listSearchNotes,
+  listUncountedRisks,
+  listConfigWarnings,
 } from './review-text.ts';
 
 /** Turns a path of the app into an address that works anywhere. */
@@ -29,19 +34,23 @@ type UrlOf = (path: string) => string;
 type Blocks = readonly string[];
 
 /** The risks and options come first, because they're what a reader has to decide on. The evidence is in the appendices. */
-export function designReviewMarkdown(review: WritingRow, questions: readonly AskedQuestion[], urlOf: UrlOf): string {
-  const summary = summaryOfReview(review, questions);
+export function designReviewMarkdown(
+  review: WritingRow,
+  questions: readonly DesignReviewQuestion[],
+  urlOf: UrlOf,
+): string {
+  const summary = summariseDesignReview(review, questions);
   const { risks, setUps } = summary;
   const options = setUps.flatMap((setUp) => setUp.options.flatMap((option) => optionBlocks(option, setUp, summary)));
   const blocks = [
-    `# Design review: ${systemName(versionsOf(review, 'system', harmlessPhrase).join(' / '))}`,
-    `Last saved ${localDate(review.changedAt)} · **${riskCount(summary)}.** ${countCaveat(summary)}${unfinishedWords(summary)}`,
+    `# Design review: ${formatSystemName(versionsOf(review, 'system', sanitiseInlineMarkdown).join(' / '))}`,
+    `Last saved ${localDate(review.changedAt)} · **${formatRiskCount(summary)}.** ${describeRiskCountCaveat(summary)}${unfinishedWords(summary)}`,
     ...setUps.flatMap((setUp) =>
-      warningsAbout(setUp).map((words) => `**${harmlessPhrase(`${setUp.name}: ${words}`)}**`),
+      listConfigWarnings(setUp).map((words) => `**${sanitiseInlineMarkdown(`${setUp.name}: ${words}`)}**`),
     ),
     ...riskTable(risks, urlOf),
-    line(searchNotes(summary).join(' ')),
-    ...uncountedRisks(summary).flatMap(({ heading, lines }) => under(`## ${heading}`, bullets(lines))),
+    line(listSearchNotes(summary).join(' ')),
+    ...listUncountedRisks(summary).flatMap(({ heading, lines }) => under(`## ${heading}`, bullets(lines))),
     ...under(`## Options\n\n${OPTIONS_NOTE}`, options),
     ...under('## Our answers', answerBlocks(review, summary)),
     ...setUps.flatMap((setUp) => appendix(setUp, risks, urlOf)),
@@ -50,21 +59,21 @@ export function designReviewMarkdown(review: WritingRow, questions: readonly Ask
 }
 
 /** A reader must not take a review that has only begun for a complete one. */
-function unfinishedWords({ questions }: ReviewSummary): string {
+function unfinishedWords({ questions }: DesignReviewSummary): string {
   const unanswered = questions.filter(({ isAnswered }) => !isAnswered).length;
   const unchecked = questions.flatMap(({ traps }) => traps.unchecked).length;
   const parts: string[] = [];
-  if (unanswered > 0) parts.push(counted(unanswered, 'unanswered question'));
-  if (unchecked > 0) parts.push(counted(unchecked, 'unchecked trap'));
-  return parts.length > 0 ? ` This review is unfinished, with ${listed(parts)}.` : '';
+  if (unanswered > 0) parts.push(formatCount(unanswered, 'unanswered question'));
+  if (unchecked > 0) parts.push(formatCount(unchecked, 'unchecked trap'));
+  return parts.length > 0 ? ` This review is unfinished, with ${formatList(parts)}.` : '';
 }
 
-function riskTable(risks: readonly Risk[], urlOf: UrlOf): Blocks {
+function riskTable(risks: readonly ReviewRisk[], urlOf: UrlOf): Blocks {
   if (risks.length === 0) return [];
   const header = ['#', 'Type', 'Risk', 'Caveat', 'Options', 'Status'];
   const rows = risks.map((risk) => [
     risk.number,
-    cell(riskLabel(risk)),
+    cell(formatRiskLabel(risk)),
     risk.finding ? `[${cell(risk.text, /[|[\]\\]/g)}](<${urlOf(risk.finding.path)}>)` : cell(risk.text),
     cell(risk.caveat),
     risk.options.map(({ letter }) => letter).join(', '),
@@ -75,42 +84,42 @@ function riskTable(risks: readonly Risk[], urlOf: UrlOf): Blocks {
 
 /** `delimiters` are the characters that could end the cell, or a link inside it. */
 const cell = (text: string, delimiters = /\|/g): string =>
-  harmlessPhrase(text.replaceAll(delimiters, (character) => `&#${character.codePointAt(0)};`));
+  sanitiseInlineMarkdown(text.replaceAll(delimiters, (character) => `&#${character.codePointAt(0)};`));
 
 /** A comparison begins with what differs and what that achieves, which it says even if another reads the same. */
 const OWN_DETAILS = 2;
 
 /** Combinations share their changes, so a paragraph is printed once, and later options refer to it. */
-function optionBlocks(option: ReviewOption, setUp: ReviewSetUp, summary: ReviewSummary): Blocks {
+function optionBlocks(option: ReviewOption, setUp: ReviewConfig, summary: DesignReviewSummary): Blocks {
   const earlier = setUp.options.slice(0, setUp.options.indexOf(option));
   const printedIn = option.details.map((detail, index) =>
     index < OWN_DETAILS ? undefined : earlier.find(({ details }) => details.includes(detail)),
   );
-  const parts = optionParts(option.details.filter((_, index) => !printedIn[index]));
+  const parts = groupOptionDetails(option.details.filter((_, index) => !printedIn[index]));
   const others = earlier.filter((other) => printedIn.includes(other)).map(({ letter }) => letter);
-  const pointer = `**It also has costs and pitfalls that are listed under ${others.length > 1 ? 'options' : 'option'} ${listed(others)}.**`;
+  const pointer = `**It also has costs and pitfalls that are listed under ${others.length > 1 ? 'options' : 'option'} ${formatList(others)}.**`;
   return [
-    `### Option ${option.letter}: ${harmlessPhrase(option.title)}`,
-    line(optionScope(option, setUp, summary)),
+    `### Option ${option.letter}: ${sanitiseInlineMarkdown(option.title)}`,
+    line(describeOptionScope(option, setUp, summary)),
     others.length > 0 ? pointer : '',
     parts.flatMap(partBullets).join('\n'),
   ];
 }
 
-function partBullets({ label, paragraphs }: OptionPart): Blocks {
-  const texts = paragraphs.map((text) => text.replaceAll(SOURCE_URL, (url) => `[${hostOf(url)}](${url})`));
+function partBullets({ label, paragraphs }: OptionSection): Blocks {
+  const texts = paragraphs.map((text) => text.replaceAll(SOURCE_URL_PATTERN, (url) => `[${getUrlHost(url)}](${url})`));
   if (label === '') return bullets(texts);
   if (texts.length === 1) return bullets([`**${label}:** ${texts[0]}`]);
   return [`- **${label}:**`, ...texts.map((text) => `  - ${line(text)}`)];
 }
 
 /** An answer with several versions has them all. Traps that apply are in the table instead. */
-function answerBlocks(review: WritingRow, { questions }: ReviewSummary): Blocks {
+function answerBlocks(review: WritingRow, { questions }: DesignReviewSummary): Blocks {
   const answerTo = (field: string): Blocks =>
     versionsOf(review, field).flatMap((text, index) =>
       index === 0 ? text : ['*Another version, from a different device:*', text],
     );
-  const retired = retiredQuestionsOf(
+  const retired = findRetiredQuestionIds(
     review,
     questions.map(({ question }) => question),
   );
@@ -125,12 +134,12 @@ function answerBlocks(review: WritingRow, { questions }: ReviewSummary): Blocks 
   ];
 }
 
-function appendix(setUp: ReviewSetUp, risks: readonly Risk[], urlOf: UrlOf): Blocks {
+function appendix(setUp: ReviewConfig, risks: readonly ReviewRisk[], urlOf: UrlOf): Blocks {
   const stories = risks.flatMap(({ number, finding }) =>
     finding?.setUp === setUp && finding.details.length > 0 ? `**Risk ${number}:** ${finding.details.join(' ')}` : [],
   );
   return [
-    `## Appendix: ${harmlessPhrase(setUp.name)}`,
+    `## Appendix: ${sanitiseInlineMarkdown(setUp.name)}`,
     `A model of [this configuration](<${urlOf(setUp.path)}>) was searched on ${localDate(setUp.at)}.`,
     ...bullets(setUp.settings),
     ...under('### How each risk happens', bullets(stories)),
@@ -138,12 +147,12 @@ function appendix(setUp: ReviewSetUp, risks: readonly Risk[], urlOf: UrlOf): Blo
   ];
 }
 
-const versionsOf = (review: WritingRow, field: string, harmless = harmlessMarkdown): Blocks =>
-  rivalsOf(review, field)
+const versionsOf = (review: WritingRow, field: string, harmless = sanitiseMarkdown): Blocks =>
+  listConflictingVersions(review, field)
     .map(({ text }) => harmless(text))
     .filter(Boolean);
 
-const line = (text: string): string => harmlessMarkdown(text.replaceAll(/\s+/g, ' '));
+const line = (text: string): string => sanitiseMarkdown(text.replaceAll(/\s+/g, ' '));
 const bullets = (texts: readonly string[]): Blocks =>
   texts.length > 0 ? [texts.map((text) => `- ${line(text)}`).join('\n')] : [];
 const under = (heading: string, blocks: Blocks): Blocks => (blocks.length > 0 ? [heading, ...blocks] : []);

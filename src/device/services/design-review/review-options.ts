@@ -1,19 +1,19 @@
 /** The alternatives that were saved with a review's configurations, as lettered options. */
-import type { FiledAlternative, FiledFinding, HeldSetUp } from './saved-config.ts';
+import type { SavedAlternative, SavedFinding, LoadedDesignConfig } from './saved-config.ts';
 
-export interface ReviewSetUp extends HeldSetUp {
+export interface ReviewConfig extends LoadedDesignConfig {
   /** Its title, with a number if the review has several configurations of the same product. */
   readonly name: string;
   readonly options: readonly ReviewOption[];
 }
 
-export interface ReviewOption extends FiledAlternative {
+export interface ReviewOption extends SavedAlternative {
   readonly letter: string;
   /** What the search found to get worse, as in "but it gets easier to stop writes". Can be empty. */
   readonly setback: string;
 }
 
-export interface OptionPart {
+export interface OptionSection {
   /** Empty if its paragraphs were saved without a label. */
   readonly label: string;
   readonly paragraphs: readonly string[];
@@ -23,10 +23,10 @@ export const CHANGE_LABEL = 'What differs';
 export const PITFALL_LABEL = 'Before you change this';
 
 /** Sources are stored as "name (URL)". Their links show the host, so that stored text can't disguise where they lead. */
-export const SOURCE_URL = /(https:\/\/[\w.-]+\/[^\s()]*)(?=\)[;.])/g;
-export const hostOf = (url: string): string => url.split('/')[2] ?? '';
+export const SOURCE_URL_PATTERN = /(https:\/\/[\w.-]+\/[^\s()]*)(?=\)[;.])/g;
+export const getUrlHost = (url: string): string => url.split('/')[2] ?? '';
 
-export function withOptions(setUps: readonly HeldSetUp[]): readonly ReviewSetUp[] {
+export function addReviewOptions(setUps: readonly LoadedDesignConfig[]): readonly ReviewConfig[] {
   const alternatives = setUps.flatMap(({ advice = [] }) => advice);
   return setUps.map((setUp) => ({
     ...setUp,
@@ -43,14 +43,14 @@ export function withOptions(setUps: readonly HeldSetUp[]): readonly ReviewSetUp[
  * The only stored link from a finding to an option is the option's quoted title. The older sentence "What helps" doesn't
  * count, because it could list changes that only help together.
  */
-export const namesOption = (detail: string, { title }: FiledAlternative): boolean =>
+export const mentionsOption = (detail: string, { title }: SavedAlternative): boolean =>
   detail.includes('verdict is better with') && detail.includes(`“${title}”`);
 
-export const optionsAgainst = ({ details }: FiledFinding, { options }: ReviewSetUp): readonly ReviewOption[] =>
-  options.filter((option) => details.some((detail) => namesOption(detail, option)));
+export const findOptionsForFinding = ({ details }: SavedFinding, { options }: ReviewConfig): readonly ReviewOption[] =>
+  options.filter((option) => details.some((detail) => mentionsOption(detail, option)));
 
 /** Groups the paragraphs by their labels, with the pitfalls directly under the change. */
-export function optionParts(details: readonly string[]): readonly OptionPart[] {
+export function groupOptionDetails(details: readonly string[]): readonly OptionSection[] {
   const byLabel = new Map<string, readonly string[]>([
     [CHANGE_LABEL, []],
     [PITFALL_LABEL, []],
@@ -62,7 +62,7 @@ export function optionParts(details: readonly string[]): readonly OptionPart[] {
   return [...byLabel].flatMap(([label, paragraphs]) => (paragraphs.length > 0 ? { label, paragraphs } : []));
 }
 
-function nameOf(setUp: HeldSetUp, all: readonly HeldSetUp[]): string {
+function nameOf(setUp: LoadedDesignConfig, all: readonly LoadedDesignConfig[]): string {
   const alike = all.filter(({ title }) => title === setUp.title);
   return alike.length > 1 ? `${setUp.title} (${alike.indexOf(setUp) + 1})` : setUp.title;
 }
@@ -71,7 +71,7 @@ function nameOf(setUp: HeldSetUp, all: readonly HeldSetUp[]): string {
 const letterAt = (index: number): string =>
   (index < 26 ? '' : letterAt(Math.floor(index / 26) - 1)) + String.fromCodePoint(65 + (index % 26));
 
-function setbackOf(alternative: FiledAlternative, { findings }: HeldSetUp): string {
-  const mention = findings.flatMap(({ details }) => details).find((detail) => namesOption(detail, alternative));
+function setbackOf(alternative: SavedAlternative, { findings }: LoadedDesignConfig): string {
+  const mention = findings.flatMap(({ details }) => details).find((detail) => mentionsOption(detail, alternative));
   return mention?.split(`“${alternative.title}”`)[1]?.match(/^ \((but [^)]*)\)/)?.[1] ?? '';
 }

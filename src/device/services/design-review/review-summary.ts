@@ -1,28 +1,34 @@
 /** Turns what a design review stores into one numbered list of risks, which the screen and the export share. */
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import type { Question } from '#content/track.ts';
-import { textOf, type WritingRow } from '#study/progress/writing/writing.ts';
-import { setUpsOf, type FiledFinding } from './saved-config.ts';
+import { getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
+import { parseSavedConfigs, type SavedFinding } from './saved-config.ts';
 import { acceptedField, TRAP_APPLIES, TRAP_RULED_OUT, trapField } from './review-fields.ts';
-import { namesOption, optionsAgainst, withOptions, type ReviewOption, type ReviewSetUp } from './review-options.ts';
+import {
+  mentionsOption,
+  findOptionsForFinding,
+  addReviewOptions,
+  type ReviewOption,
+  type ReviewConfig,
+} from './review-options.ts';
 
-export type AskedQuestion = Pick<Question, 'id' | 'text' | 'traps' | 'findings'>;
+export type DesignReviewQuestion = Pick<Question, 'id' | 'text' | 'traps' | 'findings'>;
 
-export interface ReviewSummary {
-  readonly setUps: readonly ReviewSetUp[];
+export interface DesignReviewSummary {
+  readonly setUps: readonly ReviewConfig[];
   readonly questions: readonly QuestionSummary[];
   /** Harms that the search found and traps that apply, worst first. Accepting a risk doesn't move it. */
-  readonly risks: readonly Risk[];
+  readonly risks: readonly ReviewRisk[];
 }
 
 export interface QuestionSummary {
-  readonly question: AskedQuestion;
+  readonly question: DesignReviewQuestion;
   readonly isAnswered: boolean;
   /** The texts of its traps, by what the learner has said about them. */
   readonly traps: Readonly<Record<'applying' | 'ruledOut' | 'unchecked', readonly string[]>>;
 }
 
-export interface Risk {
+export interface ReviewRisk {
   readonly number: number;
   readonly kind: RiskKind;
   readonly text: string;
@@ -32,7 +38,7 @@ export interface Risk {
   /** The ID of the question that it's relevant to. */
   readonly question: string | undefined;
   /** Absent for a trap. */
-  readonly finding?: FiledFinding & { readonly setUp: ReviewSetUp };
+  readonly finding?: SavedFinding & { readonly setUp: ReviewConfig };
 }
 
 /** In list order. Nobody knows how bad an outdated finding is, so it comes first. */
@@ -40,15 +46,15 @@ const riskKinds = ['outOfDate', 'loss', 'outage', 'trap', 'passing'] as const;
 export type RiskKind = (typeof riskKinds)[number];
 
 type FieldReader = (field: string) => string;
-type UnnumberedRisk = Omit<Risk, 'number'>;
+type UnnumberedRisk = Omit<ReviewRisk, 'number'>;
 
 /** `text` reads a field, so that a form can pass what is being typed. */
-export function summaryOfReview(
+export function summariseDesignReview(
   review: WritingRow,
-  asked: readonly AskedQuestion[],
-  text: FieldReader = (field) => textOf(review, field),
-): ReviewSummary {
-  const setUps = withOptions(setUpsOf(review).filter(({ field }) => text(field) !== ''));
+  asked: readonly DesignReviewQuestion[],
+  text: FieldReader = (field) => getFieldText(review, field),
+): DesignReviewSummary {
+  const setUps = addReviewOptions(parseSavedConfigs(review).filter(({ field }) => text(field) !== ''));
   const questions = asked.map((question) => summaryOfQuestion(question, text));
   const risks = [...setUps.flatMap((setUp) => foundRisks(setUp, asked, text)), ...questions.flatMap(trapRisks)]
     .toSorted(worstFirst)
@@ -56,9 +62,9 @@ export function summaryOfReview(
   return { setUps, questions, risks };
 }
 
-function summaryOfQuestion(question: AskedQuestion, text: FieldReader): QuestionSummary {
+function summaryOfQuestion(question: DesignReviewQuestion, text: FieldReader): QuestionSummary {
   const marked = (fits: (mark: string) => boolean): readonly string[] =>
-    question.traps.filter((trap) => fits(text(trapField(trap)))).map((trap) => plainText(trap.text));
+    question.traps.filter((trap) => fits(text(trapField(trap)))).map((trap) => markupToPlainText(trap.text));
   return {
     question,
     isAnswered: text(question.id).trim() !== '',
@@ -70,12 +76,16 @@ function summaryOfQuestion(question: AskedQuestion, text: FieldReader): Question
   };
 }
 
-function foundRisks(setUp: ReviewSetUp, asked: readonly AskedQuestion[], text: FieldReader): readonly UnnumberedRisk[] {
+function foundRisks(
+  setUp: ReviewConfig,
+  asked: readonly DesignReviewQuestion[],
+  text: FieldReader,
+): readonly UnnumberedRisk[] {
   return setUp.findings
     .filter(({ path }) => path !== '')
     .map((finding) => {
-      const options = optionsAgainst(finding, setUp);
-      const details = finding.details.filter((detail) => !options.some((option) => namesOption(detail, option)));
+      const options = findOptionsForFinding(finding, setUp);
+      const details = finding.details.filter((detail) => !options.some((option) => mentionsOption(detail, option)));
       return {
         ...splitCaveat(finding.headline, /^(.*?\.) (.*)/s),
         kind: setUp.isOutOfDate ? 'outOfDate' : (riskKinds.find((kind) => kind === finding.rank) ?? 'loss'),
@@ -97,7 +107,7 @@ const trapRisks = ({ question, traps }: QuestionSummary): readonly UnnumberedRis
     question: question.id,
   }));
 
-function splitCaveat(whole: string, pattern: RegExp): Pick<Risk, 'text' | 'caveat'> {
+function splitCaveat(whole: string, pattern: RegExp): Pick<ReviewRisk, 'text' | 'caveat'> {
   const [, text = whole, caveat = ''] = pattern.exec(whole) ?? [];
   return { text, caveat };
 }

@@ -1,10 +1,10 @@
 /** The wording that a design review's screen and its export share. */
-import { counted } from '#base/plural.ts';
-import { listed } from '#base/format-list.ts';
-import { UNSEEN_LOSSES } from '#simulation/design/unseen-losses.ts';
-import type { ReviewOption, ReviewSetUp } from './review-options.ts';
-import type { ReviewSummary, Risk, RiskKind } from './review-summary.ts';
-import { WITHDRAWN_ADVICE } from './withdrawn-advice.ts';
+import { formatCount } from '#base/plural.ts';
+import { formatList } from '#base/format-list.ts';
+import { UNSEEN_LOSSES_HEADING } from '#simulation/design/unseen-losses.ts';
+import type { ReviewOption, ReviewConfig } from './review-options.ts';
+import type { DesignReviewSummary, ReviewRisk, RiskKind } from './review-summary.ts';
+import { WITHDRAWN_ADVICE_WARNING } from './withdrawn-advice.ts';
 
 export const OPTIONS_NOTE =
   'These are comparisons, not recommendations. An option can reduce a risk without removing it, and a combination may also affect risks that it doesn’t list.';
@@ -24,18 +24,18 @@ const kindNames: Readonly<Record<RiskKind, string>> = {
 };
 
 /** "PostgreSQL · Outage" */
-export const riskLabel = ({ kind, finding }: Risk): string =>
+export const formatRiskLabel = ({ kind, finding }: ReviewRisk): string =>
   finding ? `${finding.setUp.name} · ${kindNames[kind]}` : kindNames[kind];
 
 /** "4 open risks, 1 accepted" */
-export function riskCount({ risks }: ReviewSummary): string {
+export function formatRiskCount({ risks }: DesignReviewSummary): string {
   if (risks.length === 0) return 'No risks recorded';
   const accepted = risks.filter(({ isAccepted }) => isAccepted).length;
-  return counted(risks.length - accepted, 'open risk') + (accepted > 0 ? `, ${accepted} accepted` : '');
+  return formatCount(risks.length - accepted, 'open risk') + (accepted > 0 ? `, ${accepted} accepted` : '');
 }
 
 /** Follows the count, so that a low count is never taken for the whole story. */
-export function countCaveat({ setUps, risks }: ReviewSummary): string {
+export function describeRiskCountCaveat({ setUps, risks }: DesignReviewSummary): string {
   if (setUps.some((setUp) => notFoundIn(setUp, true).length > 0)) {
     return 'That doesn’t count the known risks outside the model, which are listed below.';
   }
@@ -48,38 +48,45 @@ export function countCaveat({ setUps, risks }: ReviewSummary): string {
 }
 
 /** How far the counts can be trusted, including whether each model was compared with real servers. */
-export const searchNotes = (summary: ReviewSummary): readonly string[] =>
+export const listSearchNotes = (summary: DesignReviewSummary): readonly string[] =>
   summary.setUps.length > 0 ? [SEARCH_NOTE, ...linesOf(summary, ({ limits }) => limits.slice(0, 1))] : [];
 
 /** What has no run, and so no place among the numbered risks. */
-export const uncountedRisks = (
-  summary: ReviewSummary,
+export const listUncountedRisks = (
+  summary: DesignReviewSummary,
 ): readonly { readonly heading: string; readonly lines: readonly string[] }[] =>
   [
-    { heading: UNSEEN_LOSSES, lines: linesOf(summary, ({ unseenLosses }) => unseenLosses) },
+    { heading: UNSEEN_LOSSES_HEADING, lines: linesOf(summary, ({ unseenLosses }) => unseenLosses) },
     { heading: 'Other risks outside the model', lines: linesOf(summary, (setUp) => notFoundIn(setUp, true)) },
     { heading: 'Not found, but not ruled out', lines: linesOf(summary, (setUp) => notFoundIn(setUp, false)) },
   ].filter(({ lines }) => lines.length > 0);
 
 /** "PostgreSQL: does better on risks 1 and 2 in the model, but it gets easier to stop writes." */
-export function optionScope(option: ReviewOption, { name }: ReviewSetUp, { risks }: ReviewSummary): string {
+export function describeOptionScope(
+  option: ReviewOption,
+  { name }: ReviewConfig,
+  { risks }: DesignReviewSummary,
+): string {
   const numbers = risks.filter(({ options }) => options.includes(option)).map(({ number }) => number);
   if (numbers.length === 0) return name;
-  const against = `${numbers.length > 1 ? 'risks' : 'risk'} ${listed(numbers)}`;
+  const against = `${numbers.length > 1 ? 'risks' : 'risk'} ${formatList(numbers)}`;
   return `${name}: does better on ${against} in the model${option.setback && `, ${option.setback}`}.`;
 }
 
 /** What a reader has to know about a configuration before trusting its findings, or after following its advice. */
-export const warningsAbout = ({ isOutOfDate, hasWithdrawnAdvice }: ReviewSetUp): readonly string[] => [
+export const listConfigWarnings = ({ isOutOfDate, hasWithdrawnAdvice }: ReviewConfig): readonly string[] => [
   ...(isOutOfDate ? [OUT_OF_DATE] : []),
-  ...(hasWithdrawnAdvice ? [WITHDRAWN_ADVICE] : []),
+  ...(hasWithdrawnAdvice ? [WITHDRAWN_ADVICE_WARNING] : []),
 ];
 
-const notFoundIn = ({ findings, isOutOfDate }: ReviewSetUp, isKnownOutside: boolean): readonly string[] =>
+const notFoundIn = ({ findings, isOutOfDate }: ReviewConfig, isKnownOutside: boolean): readonly string[] =>
   findings
     .filter(({ path, faults }) => path === '' && (faults !== undefined) === isKnownOutside)
     .map(({ headline }) => (isOutOfDate ? `(Out of date) ${headline}` : headline));
 
 /** Each line names its configuration if there are several. */
-const linesOf = ({ setUps }: ReviewSummary, textsOf: (setUp: ReviewSetUp) => readonly string[]): readonly string[] =>
+const linesOf = (
+  { setUps }: DesignReviewSummary,
+  textsOf: (setUp: ReviewConfig) => readonly string[],
+): readonly string[] =>
   setUps.flatMap((setUp) => textsOf(setUp).map((text) => (setUps.length > 1 ? `${setUp.name}: ${text}` : text)));

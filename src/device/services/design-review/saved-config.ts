@@ -3,26 +3,32 @@
  * exported without any model, and what somebody has signed off does not change with an update.
  */
 import { modelRevisions } from '#simulation/design/revisions.ts';
-import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
-import { fieldNamesOf, rivalsOf, textOf, type Texts, type WritingRow } from '#study/progress/writing/writing.ts';
-import { acceptedField, SET_UP_PREFIX, setUpField } from './review-fields.ts';
-import { withoutWithdrawnWords } from './withdrawn-advice.ts';
+import { listUnseenLosses } from '#simulation/design/unseen-losses.ts';
+import {
+  listFieldNames,
+  listConflictingVersions,
+  getFieldText,
+  type FieldTexts,
+  type WritingRow,
+} from '#study/progress/writing/writing.ts';
+import { acceptedField, CONFIG_FIELD_PREFIX, configField } from './review-fields.ts';
+import { removeWithdrawnAdvice } from './withdrawn-advice.ts';
 
 /** In all its texts, backticks mark code. */
-export interface FiledSetUp {
+export interface SavedDesignConfig {
   readonly title: string;
   readonly path: string;
   readonly settings: readonly string[];
   /** First what the model is based on, then which faults were excluded and what it leaves out. */
   readonly limits: readonly string[];
-  readonly findings: readonly FiledFinding[];
+  readonly findings: readonly SavedFinding[];
   /** The revision of the model that found them. A set-up without one has the first. */
   readonly revision?: number;
   /** The set-ups that it was compared with, under the name that every release reads. */
-  readonly advice?: readonly FiledAlternative[];
+  readonly advice?: readonly SavedAlternative[];
 }
 
-export interface FiledAlternative {
+export interface SavedAlternative {
   readonly title: string;
   /** Each can start with a label such as "Cost:". Line breaks separate paragraphs, and earlier releases ignore them. */
   readonly details: readonly string[];
@@ -30,7 +36,7 @@ export interface FiledAlternative {
   readonly steps: readonly unknown[];
 }
 
-export interface FiledFinding {
+export interface SavedFinding {
   /** In every release, the first sentence gives the fault count and the rest is its caveat. */
   readonly headline: string;
   /**
@@ -50,7 +56,7 @@ export interface FiledFinding {
   readonly faults?: number;
 }
 
-export interface HeldSetUp extends FiledSetUp {
+export interface LoadedDesignConfig extends SavedDesignConfig {
   readonly field: string;
   /** When it was added, in UTC ms. */
   readonly at: number;
@@ -63,16 +69,16 @@ export interface HeldSetUp extends FiledSetUp {
 }
 
 /** In the order in which they were added. A field that does not hold a set-up is left out, since a backup can hold anything. */
-export const setUpsOf = (review: WritingRow): readonly HeldSetUp[] =>
-  fieldNamesOf(review)
-    .filter((field) => field.startsWith(SET_UP_PREFIX))
+export const parseSavedConfigs = (review: WritingRow): readonly LoadedDesignConfig[] =>
+  listFieldNames(review)
+    .filter((field) => field.startsWith(CONFIG_FIELD_PREFIX))
     .flatMap((field) => {
-      const latest = rivalsOf(review, field).find(({ text }) => text !== '');
+      const latest = listConflictingVersions(review, field).find(({ text }) => text !== '');
       const setUp = parsed(latest?.text ?? '');
       if (!latest || !isFiledSetUp(setUp)) return [];
       return {
         ...setUp,
-        ...withoutWithdrawnWords(setUp),
+        ...removeWithdrawnAdvice(setUp),
         field,
         at: latest.at,
         isOutOfDate: isOutOfDate(setUp),
@@ -82,31 +88,32 @@ export const setUpsOf = (review: WritingRow): readonly HeldSetUp[] =>
 
 const modelOf = (path: string): string => path.split('/')[2] ?? '';
 
-const isOutOfDate = ({ path, revision = 1 }: FiledSetUp): boolean =>
+const isOutOfDate = ({ path, revision = 1 }: SavedDesignConfig): boolean =>
   !import.meta.env.WITHOUT_LAB && revision < (modelRevisions[modelOf(path)] ?? 1);
 
-const unseenLossesIn = ({ path }: FiledSetUp): readonly string[] =>
+const unseenLossesIn = ({ path }: SavedDesignConfig): readonly string[] =>
   import.meta.env.WITHOUT_LAB
     ? []
-    : unseenLossesOf(modelOf(path), Object.fromEntries(new URLSearchParams(path.split('#')[1])));
+    : listUnseenLosses(modelOf(path), Object.fromEntries(new URLSearchParams(path.split('#')[1])));
 
 /**
  * The fields that add a set-up to a review, or replace it there. A risk was accepted as it was worded then, so it is open
  * again if it now reads differently.
  */
-export function textsForAdding(setUp: FiledSetUp, review: WritingRow | undefined): Texts {
-  const earlier = (review ? setUpsOf(review) : []).find(({ path }) => path === setUp.path)?.findings ?? [];
+export function buildAddConfigFields(setUp: SavedDesignConfig, review: WritingRow | undefined): FieldTexts {
+  const earlier = (review ? parseSavedConfigs(review) : []).find(({ path }) => path === setUp.path)?.findings ?? [];
   const changed = setUp.findings.filter(
     ({ path, headline }) => path !== '' && !earlier.some((one) => one.path === path && one.headline === headline),
   );
   const reopened = changed.map(({ path }) => [acceptedField(path), ''] as const);
-  return { ...Object.fromEntries(reopened), [setUpField(setUp.path)]: JSON.stringify(setUp) };
+  return { ...Object.fromEntries(reopened), [configField(setUp.path)]: JSON.stringify(setUp) };
 }
 
 /** How many of the review's accepted risks would be open again after adding the set-up. */
-export const reopenedCount = (setUp: FiledSetUp, review: WritingRow): number =>
-  Object.entries(textsForAdding(setUp, review)).filter(([field, text]) => text === '' && textOf(review, field) !== '')
-    .length;
+export const countReopenedRisks = (setUp: SavedDesignConfig, review: WritingRow): number =>
+  Object.entries(buildAddConfigFields(setUp, review)).filter(
+    ([field, text]) => text === '' && getFieldText(review, field) !== '',
+  ).length;
 
 function parsed(text: string): unknown {
   try {
@@ -122,7 +129,7 @@ const areTexts = (value: unknown): boolean => areAll(value, isText);
 /** It can neither leave the app nor end a link in Markdown. */
 const isDesignPath = (value: unknown): boolean => isText(value) && /^\/design\/[\w/?#&=%,.*~!'()-]*$/.test(value);
 
-function isFiledSetUp(value: unknown): value is FiledSetUp {
+function isFiledSetUp(value: unknown): value is SavedDesignConfig {
   const { title, path, settings, limits, findings, advice = [] } = Object(value) as Record<string, unknown>;
   const isWhole = isText(title) && isDesignPath(path) && areTexts(settings) && areTexts(limits);
   return isWhole && areAll(findings, isFiledFinding) && areAll(advice, isFiledAlternative);

@@ -3,7 +3,7 @@
  * reader's target. Those words stay in the log, but are no longer shown or exported. None of them was typed by the learner.
  */
 
-export const WITHDRAWN_ADVICE =
+export const WITHDRAWN_ADVICE_WARNING =
   'Advice that was saved with this configuration is no longer shown, because following it could lose data.';
 
 /** The texts of a filed set-up that can hold such words. */
@@ -38,7 +38,7 @@ const WITHDRAWN_TITLES = [
 const ADVICE = /^(What helps: |The smallest change that helps)/;
 const JUDGEMENT = /too remote to be worth the price of a change\.$|^We do not recommend |another choice for “/;
 
-export function withoutWithdrawnWords<Finding extends FindingWords, Advice extends { readonly title: string }>(
+export function removeWithdrawnAdvice<Finding extends FindingWords, Advice extends { readonly title: string }>(
   setUp: FiledWords<Finding, Advice>,
 ): FiledWords<Finding, Advice> & { readonly hasWithdrawnAdvice: boolean } {
   const { revision = 1, limits, findings, advice = [] } = setUp;

@@ -1,7 +1,7 @@
-import { designReplies, type DesignReply, type DesignRequest } from '#simulation/design/replies.ts';
-import { askWorker, type WorkerFor } from '../ask-worker.ts';
+import { generateDesignReplies, type DesignReply, type DesignRequest } from '#simulation/design/replies.ts';
+import { askWorker, type TypedWorker } from '../ask-worker.ts';
 
-type DesignWorker = WorkerFor<DesignRequest, DesignReply>;
+type DesignWorker = TypedWorker<DesignRequest, DesignReply>;
 
 interface DesignSearchOptions {
   /** It is never called once the signal has aborted. */
@@ -27,7 +27,7 @@ export async function searchDesign(request: DesignRequest, { onReply, signal }: 
     worker.postMessage(request);
   });
   if (hasEnded) return;
-  for await (const reply of designReplies(request)) {
+  for await (const reply of generateDesignReplies(request)) {
     if (signal.aborted) return;
     onReply(reply);
     // Lets the page paint the reply and respond to taps before the search goes on.

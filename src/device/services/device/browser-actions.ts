@@ -2,7 +2,7 @@
 import type { StorageState } from './device-service.ts';
 import { fetchReceivedFile } from '#device/services/backup/received-file.ts';
 
-export async function storageState(): Promise<StorageState> {
+export async function readStorageState(): Promise<StorageState> {
   const [estimate, isPersisted] = await Promise.all([
     navigator.storage?.estimate?.(),
     navigator.storage?.persisted?.(),
@@ -14,7 +14,7 @@ export async function storageState(): Promise<StorageState> {
   };
 }
 
-export const persist = async (): Promise<boolean> => (await navigator.storage?.persist?.()) ?? false;
+export const requestPersistentStorage = async (): Promise<boolean> => (await navigator.storage?.persist?.()) ?? false;
 
 export function downloadFile(name: string, type: string, content: string | Blob): void {
   const url = URL.createObjectURL(typeof content === 'string' ? new Blob([content], { type }) : content);

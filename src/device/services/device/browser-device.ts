@@ -1,9 +1,9 @@
 import { signal, type Signal } from '@preact/signals';
-import type { DeviceService, KnownLog } from './device-service.ts';
+import type { DeviceService, LogLossDetector } from './device-service.ts';
 import { readFirstPaint, saveFirstPaint } from './first-paint.ts';
 import { hasSeparateStorage } from './separate-storage.ts';
 
-export type BrowserDevice = DeviceService & KnownLog;
+export type BrowserDevice = DeviceService & LogLossDetector;
 
 /** This code is seldom needed, so it is loaded when it is first called. */
 const actions = () => import('./browser-actions.ts');
@@ -21,17 +21,17 @@ export function createBrowserDevice(): BrowserDevice {
   const wasEmptied = signal(false);
   // Read this first, because the app soon stores that somebody has studied here.
   const hadStudied = readFirstPaint().isReturning === true;
-  let loading: Promise<KnownLog> | undefined;
+  let loading: Promise<LogLossDetector> | undefined;
   const knownLog = () =>
-    (loading ??= import('#device/services/backup/log-loss-detector.ts').then(({ createKnownLog }) =>
-      createKnownLog(wasEmptied, hadStudied),
+    (loading ??= import('#device/services/backup/log-loss-detector.ts').then(({ createLogLossDetector }) =>
+      createLogLossDetector(wasEmptied, hadStudied),
     ));
 
   return {
     install,
     promptInstall,
-    storage: async () => (await actions()).storageState(),
-    persist: async () => (await actions()).persist(),
+    storage: async () => (await actions()).readStorageState(),
+    persist: async () => (await actions()).requestPersistentStorage(),
     downloadFile: (name, type, text) => void actions().then(({ downloadFile }) => downloadFile(name, type, text)),
     takeReceivedFile: async () => (await actions()).takeReceivedFile(),
     isVersionReplaced,

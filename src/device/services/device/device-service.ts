@@ -10,7 +10,7 @@ export interface StorageState {
 }
 
 /** Remembers this device's log outside the database, to notice when the browser has deleted the database. */
-export interface KnownLog {
+export interface LogLossDetector {
   /** Compares the log in the database that was just opened with the log that this device had before. */
   readonly compareLog: (log: StoreSummary) => void;
   /**
@@ -27,7 +27,7 @@ export interface KnownLog {
  * What the app needs from the device: installing, storage, files, and a copy of the settings for the first
  * paint.
  */
-export interface DeviceService extends Pick<KnownLog, 'acceptLog' | 'forgetLog'> {
+export interface DeviceService extends Pick<LogLossDetector, 'acceptLog' | 'forgetLog'> {
   /** True if the browser has emptied its storage, so that the log is not the one that this device had before. */
   readonly wasEmptied: ReadonlySignal<boolean>;
   /**

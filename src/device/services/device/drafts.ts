@@ -4,7 +4,7 @@
  * closed. Every change gets a key of its own and removes the one before, so two tabs never overwrite each other's text.
  */
 import { newToken } from '#device/storage/new-token.ts';
-import { keepText, keptText } from './web-storage.ts';
+import { writeWebStorage, readWebStorage } from './web-storage.ts';
 import { storageName } from './storage-names.ts';
 
 interface StoredDraft {
@@ -35,10 +35,10 @@ export function openDraft<Value>(subject: string): Draft<Value> {
 }
 
 /** Begins another draft of this subject, and leaves the earlier ones as they are. */
-export const newDraft = <Value>(subject: string): Draft<Value> => draftFrom(subject, undefined);
+export const createDraft = <Value>(subject: string): Draft<Value> => draftFrom(subject, undefined);
 
 /** Every draft whose subject begins with `prefix`, the latest first. */
-export function draftsAbout<Value>(prefix: string): readonly Draft<Value>[] {
+export function findDraftsByPrefix<Value>(prefix: string): readonly Draft<Value>[] {
   const found = allDrafts().filter(([, { subject }]) => subject.startsWith(prefix));
   return found.toReversed().map((stored) => draftFrom(stored[1].subject, stored));
 }
@@ -67,17 +67,19 @@ function draftFrom<Value>(
 }
 
 /** All drafts as one text, in which the pictures that they name can be found. */
-export const textOfDrafts = (): string => JSON.stringify(allDrafts());
+export const serialiseAllDrafts = (): string => JSON.stringify(allDrafts());
 
 export function removeAllDrafts(): void {
   for (const [key] of allDrafts()) removeDraft(key);
 }
 
 /** The card that an earlier release kept for this tab, if it has this name. It is handed out only once. */
-export function takeOlderDraft(name: string): object | undefined {
-  const { card, ...fields } = (parsed(keptText('sessionStorage', 'typedWords')) ?? {}) as { readonly card?: string };
+export function takeLegacyDraft(name: string): object | undefined {
+  const { card, ...fields } = (parsed(readWebStorage('sessionStorage', 'typedWords')) ?? {}) as {
+    readonly card?: string;
+  };
   if (card !== name) return undefined;
-  keepText('sessionStorage', 'typedWords', null);
+  writeWebStorage('sessionStorage', 'typedWords', null);
   return fields;
 }
 

@@ -1,6 +1,6 @@
 /** Keeps what the first paint needs in `localStorage`, where `public/boot.js` reads it before anything else runs. */
 import type { Settings } from '#study/progress/log/settings.ts';
-import { keepText, keptText } from './web-storage.ts';
+import { writeWebStorage, readWebStorage } from './web-storage.ts';
 
 /**
  * A copy of the settings, which is there before the log has been read. Each one is an attribute of the page's root
@@ -12,7 +12,7 @@ const paper = { light: '#faf8f3', dark: '#15161a' } as const;
 
 export function readFirstPaint(): FirstPaint {
   try {
-    const kept: unknown = JSON.parse(keptText('localStorage', 'firstPaint') ?? '{}');
+    const kept: unknown = JSON.parse(readWebStorage('localStorage', 'firstPaint') ?? '{}');
     return typeof kept === 'object' && kept !== null ? kept : {};
   } catch {
     // The text is not valid, so the first paint follows the system's settings.
@@ -25,7 +25,7 @@ export function saveFirstPaint(change: FirstPaint): void {
   const first = { ...readFirstPaint(), ...change };
   showFirstPaint(first);
   // If storage is denied or full, this page looks right, but the next one starts with the default look.
-  keepText('localStorage', 'firstPaint', JSON.stringify(first));
+  writeWebStorage('localStorage', 'firstPaint', JSON.stringify(first));
 }
 
 function showFirstPaint({ isReturning = false, textSize: text = 'normal', ...look }: FirstPaint): void {

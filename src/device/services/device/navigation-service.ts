@@ -11,17 +11,17 @@ export interface NavigationService {
   readonly back: () => void;
   readonly reload: () => void;
   /** A prerendered page is the same for every address, so read this in an effect and not in the first render. */
-  readonly address: () => Address;
+  readonly address: () => UrlParts;
   /** Changes parts of the address, without a new entry and without telling any listener. */
-  readonly rewriteAddress: (change: AddressChange) => void;
+  readonly rewriteAddress: (change: UrlChange) => void;
   /** Listens for another fragment or query of the open page, and for links to it. Returns a function that stops this. */
-  readonly onAddressChange: (listener: (address: Address) => void) => () => void;
+  readonly onAddressChange: (listener: (address: UrlParts) => void) => () => void;
   /** What the current entry holds under this key. */
-  readonly entryState: <Value>(key: EntryKey<Value>) => Value | undefined;
+  readonly entryState: <Value>(key: HistoryStateKey<Value>) => Value | undefined;
   /** Puts a value into the current entry, where the screen finds it again when the learner comes back. */
-  readonly setEntryState: <Value>(key: EntryKey<Value>, value: Value | undefined) => void;
+  readonly setEntryState: <Value>(key: HistoryStateKey<Value>, value: Value | undefined) => void;
   /** Puts a value into the entry that is about to be opened. Call it before `go`, or in the `onClick` of a link. */
-  readonly handOver: <Value>(key: EntryKey<Value>, value: Value) => void;
+  readonly handOver: <Value>(key: HistoryStateKey<Value>, value: Value) => void;
   /**
    * Hides the update prompt while the learner is in the middle of a card, a check or a puzzle. Returns a function that
    * allows the prompt again.
@@ -29,7 +29,7 @@ export interface NavigationService {
   readonly holdUpdates: () => () => void;
 }
 
-export interface Address {
+export interface UrlParts {
   /** Empty, or with its `?`. */
   readonly query: string;
   /** Without its `#`. */
@@ -37,10 +37,10 @@ export interface Address {
 }
 
 /** A part that is `undefined` stays as it is. */
-export type AddressChange = { readonly [Part in keyof Address]?: string | undefined };
+export type UrlChange = { readonly [Part in keyof UrlParts]?: string | undefined };
 
 /** Names a value in a history entry and gives it a type. Values outlast a reload, so they must be plain data. */
-export interface EntryKey<Value> {
+export interface HistoryStateKey<Value> {
   readonly name: string;
   /** For a value that is not plain data. It ends with the page, and only the entry that set it last has it. */
   readonly isInMemory?: boolean;
@@ -49,7 +49,7 @@ export interface EntryKey<Value> {
 }
 
 /** The screen that the learner has left to look something up, and that the page offers a way back to. */
-export const CAME_FROM: EntryKey<string> = { name: 'left' };
+export const CAME_FROM: HistoryStateKey<string> = { name: 'left' };
 
 /** The address of one of the app's paths, including the base path that the app is served from. Every link uses this. */
 export function href(path: string): string {

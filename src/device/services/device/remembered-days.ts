@@ -3,7 +3,7 @@
  * paint. It is true only for the log that it was made from, so every change of the log has to forget it.
  */
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import { keepText, keptText } from './web-storage.ts';
+import { writeWebStorage, readWebStorage } from './web-storage.ts';
 
 /** The HTML for each element of Today that has the attribute `data-remembered`. */
 export type RememberedDay = Readonly<Record<'week' | 'steps', string>>;
@@ -17,10 +17,10 @@ interface RememberedDays {
 }
 
 /** If storage is denied or full, the next start shows Today only when it has read the log. */
-export function keepDays(days: RememberedDays): void {
-  if (!keepText('localStorage', 'rememberedDays', JSON.stringify(days))) forgetDays();
+export function saveRememberedDays(days: RememberedDays): void {
+  if (!writeWebStorage('localStorage', 'rememberedDays', JSON.stringify(days))) clearRememberedDays();
 }
 
-export const forgetDays = (): void => void keepText('localStorage', 'rememberedDays', null);
+export const clearRememberedDays = (): void => void writeWebStorage('localStorage', 'rememberedDays', null);
 
-export const areDaysKept = (): boolean => keptText('localStorage', 'rememberedDays') !== null;
+export const hasRememberedDays = (): boolean => readWebStorage('localStorage', 'rememberedDays') !== null;

@@ -1,4 +1,4 @@
-import { dayStartMs, studyDayOf } from '#study/scheduling/study-day.ts';
+import { dayStartMs, toStudyDay } from '#study/scheduling/study-day.ts';
 import { systemClock } from './clock.ts';
 
 /** Timers stand still while a device sleeps, and the clock or the time zone can be changed, so one timer is not enough. */
@@ -8,15 +8,15 @@ const LONGEST_WAIT_MS = 30_000;
  * Calls `listener` when what a screen shows may have become outdated without any change of the log: when the learner
  * returns to the app, and when the study day changes. Returns a function that stops this.
  */
-export function onTimePassed(listener: () => void): () => void {
+export function onReturnOrDayChange(listener: () => void): () => void {
   if (typeof document === 'undefined') return () => {};
-  let day = studyDayOf(systemClock.now());
+  let day = toStudyDay(systemClock.now());
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const look = (hasReturned: boolean) => {
     const now = systemClock.now();
     const dayBefore = day;
-    day = studyDayOf(now);
+    day = toStudyDay(now);
     clearTimeout(timer);
     timer = setTimeout(lookAtDay, Math.min(dayStartMs(day + 1, now.offset) - now.at, LONGEST_WAIT_MS));
     if (hasReturned || day !== dayBefore) listener();

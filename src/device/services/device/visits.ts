@@ -2,9 +2,9 @@
  * Keeps one record for each visit to a section, a check, an outage or a round of practice: the place, and whatever is not
  * submitted yet. The records are in `localStorage`, because a write there is finished before the page can be closed. No backup or sync has them.
  */
-import { checksumOf } from '#base/checksum.ts';
-import { keepText } from './web-storage.ts';
-import type { EntryKey, NavigationService } from './navigation-service.ts';
+import { computeChecksum } from '#base/checksum.ts';
+import { writeWebStorage } from './web-storage.ts';
+import type { HistoryStateKey, NavigationService } from './navigation-service.ts';
 import { storageName } from './storage-names.ts';
 
 export interface VisitRecord<Visit> {
@@ -18,13 +18,13 @@ export interface VisitRecord<Visit> {
 /** Raise this when a kind of visit gets another shape, so that the older records are dropped. */
 const FORMAT = 1;
 
-const IS_VISITED: EntryKey<boolean> = { name: 'isVisited' };
+const IS_VISITED: HistoryStateKey<boolean> = { name: 'isVisited' };
 
 /** The records that the browser has refused to store, which last as long as the page. */
 const inMemory = new Map<string, string>();
 
 /** `subject` says what is visited, for example `section <id>`. `content` is everything that the visit refers to. */
-export function visitRecord<Visit>(
+export function openVisitRecord<Visit>(
   navigation: NavigationService,
   subject: string,
   content: unknown,
@@ -32,7 +32,8 @@ export function visitRecord<Visit>(
   const key = keyPrefix() + subject;
   let digest: string | undefined;
   /** Covers the visit too, so that a damaged record is dropped like an outdated one. */
-  const checksumWith = (json: string): string => checksumOf((digest ??= digestOf([FORMAT, content])) + json);
+  const checksumWith = (json: string): string =>
+    computeChecksum((digest ??= computeContentDigest([FORMAT, content])) + json);
   const isReturn = (): boolean => navigation.entryState(IS_VISITED) === true;
   return {
     isReturn,
@@ -48,12 +49,12 @@ export function visitRecord<Visit>(
   };
 }
 
-export const digestOf = (content: unknown): string => checksumOf(JSON.stringify(content));
+export const computeContentDigest = (content: unknown): string => computeChecksum(JSON.stringify(content));
 
 export function removeAllVisits(): void {
   inMemory.clear();
   // The first question keeps its tries as a bare text, so that the first page need not load this file.
-  keepText('localStorage', 'firstTries', null);
+  writeWebStorage('localStorage', 'firstTries', null);
   try {
     for (const key of Object.keys(localStorage)) if (key.startsWith(keyPrefix())) localStorage.removeItem(key);
   } catch {

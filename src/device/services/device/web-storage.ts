@@ -8,7 +8,7 @@ type Area = 'localStorage' | 'sessionStorage';
 type Name = Parameters<typeof storageName>[0];
 
 /** `null` if nothing is kept under this name. */
-export function keptText(area: Area, name: Name): string | null {
+export function readWebStorage(area: Area, name: Name): string | null {
   try {
     return globalThis[area].getItem(storageName(name));
   } catch {
@@ -17,7 +17,7 @@ export function keptText(area: Area, name: Name): string | null {
 }
 
 /** Returns whether the text is kept now. `null` removes it. */
-export function keepText(area: Area, name: Name, text: string | null): boolean {
+export function writeWebStorage(area: Area, name: Name, text: string | null): boolean {
   try {
     if (text === null) globalThis[area].removeItem(storageName(name));
     else globalThis[area].setItem(storageName(name), text);

@@ -1,6 +1,6 @@
 /** Lets the images of cards travel with a file. A file that needs none stays the plain text that it always was. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { storageErrorOf } from '#device/storage/errors.ts';
+import { toStorageError } from '#device/storage/errors.ts';
 import type { ArchiveError, ImageArchive } from '#device/storage/image-archive.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import type { CardImage, ImageError, ImageStore } from './image-service.ts';
@@ -16,7 +16,7 @@ export interface FileWithImages {
 }
 
 /** `text` gets the name of each image's file by its id. */
-export async function fileWithImages(
+export async function buildFileWithImages(
   store: ImageStore,
   named: Iterable<string>,
   name: string,
@@ -46,12 +46,15 @@ export async function fileWithImages(
       : ok({ name: name.replace(/\.\w+$/, '.zip'), content, images, missing: ids.size - images });
   } catch (thrown) {
     // A browser that has no room for the file reports that like a failed download.
-    return failed(thrown instanceof TypeError ? { kind: 'quota' } : storageErrorOf(thrown));
+    return failed(thrown instanceof TypeError ? { kind: 'quota' } : toStorageError(thrown));
   }
 }
 
 /** Resolves with `undefined` for a file that is no ZIP file. */
-export async function archiveIn(file: Blob, textName: RegExp): Promise<Result<ImageArchive | undefined, ArchiveError>> {
+export async function openArchiveIfZip(
+  file: Blob,
+  textName: RegExp,
+): Promise<Result<ImageArchive | undefined, ArchiveError>> {
   const start = await file
     .slice(0, 4)
     .text()
@@ -60,18 +63,18 @@ export async function archiveIn(file: Blob, textName: RegExp): Promise<Result<Im
   return (await import('#device/storage/image-archive.ts')).openImageArchive(file, textName);
 }
 
-export interface StoredImages {
+export interface StoreImagesResult {
   /** The ids of those that were new. */
   readonly added: readonly string[];
   readonly damaged: number;
 }
 
 /** Stores the images of an archive, or none of them if there is no room. A damaged image is left out. */
-export async function storeImagesOf(
+export async function storeArchiveImages(
   archive: ImageArchive,
   store: ImageStore,
   onProgress: (fraction: number) => void,
-): Promise<Result<StoredImages, ImageError>> {
+): Promise<Result<StoreImagesResult, ImageError>> {
   const [room, sizes] = await Promise.all([store.checkRoom(archive.sizes), store.sizes()]);
   if (!room.ok) return room;
   if (!sizes.ok) return sizes;

@@ -5,7 +5,7 @@ import type { CardImage } from './image-service.ts';
  * An address for an `img` element, to be given back with `URL.revokeObjectURL`. An SVG file may hold scripts, which would
  * run as this site if somebody opened its `blob:` address in a tab, so it gets a `data:` address, which belongs to no site.
  */
-export const imageUrlOf = ({ type, bytes }: Pick<CardImage, 'type' | 'bytes'>): string =>
+export const createImageSrc = ({ type, bytes }: Pick<CardImage, 'type' | 'bytes'>): string =>
   type === 'image/svg+xml'
     ? `data:${type};base64,${toBase64(bytes)}`
     : URL.createObjectURL(new Blob([bytes], { type }));

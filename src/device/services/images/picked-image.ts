@@ -1,11 +1,11 @@
 /** Makes an image for a card out of what the learner has chosen, pasted or photographed. */
 import { failed, type Result } from '#base/result.ts';
-import { LARGEST_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
-import { type CardImage, type ImageFileError, imageOf } from '#device/storage/image-file.ts';
-import { imageUrlOf } from './image-url.ts';
+import { MAX_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
+import { type CardImage, type ImageFileError, parseImageFile } from '#device/storage/image-file.ts';
+import { createImageSrc } from './image-url.ts';
 
 /** Larger than any photo of a phone, and small enough to be read into its memory. */
-export const LARGEST_PICKED_BYTES = 50_000_000;
+export const MAX_PICKED_IMAGE_BYTES = 50_000_000;
 /** Enough to read a photographed whiteboard. */
 const LONGEST_SIDE_PIXELS = 2400;
 /** A long screenshot keeps this width, so that its text stays legible, as far as a phone's canvas can hold it. */
@@ -16,17 +16,17 @@ const LONGEST_CANVAS_PIXELS = 15_000;
  * A photo is drawn anew, which makes it smaller and drops the place where it was taken. So is anything that is too large,
  * or of a kind that only this browser reads. Every other image keeps its bytes.
  */
-export async function pickedImage(file: Blob): Promise<Result<CardImage, ImageFileError>> {
-  if (file.size > LARGEST_PICKED_BYTES) return failed({ kind: 'image-too-large' });
+export async function preparePickedImage(file: Blob): Promise<Result<CardImage, ImageFileError>> {
+  if (file.size > MAX_PICKED_IMAGE_BYTES) return failed({ kind: 'image-too-large' });
   const bytes = new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer(0)));
-  const image = await imageOf(bytes);
+  const image = await parseImageFile(bytes);
   const element = new Image();
-  element.src = imageUrlOf(image.ok ? image.value : { type: '', bytes });
+  element.src = createImageSrc(image.ok ? image.value : { type: '', bytes });
   try {
     await element.decode();
     const isPhoto =
-      image.ok && image.value.type === 'image/jpeg' && (bytes.length > LARGEST_IMAGE_BYTES / 5 || hasExif(bytes));
-    return image.ok && !isPhoto ? image : await imageOf(await redrawn(element));
+      image.ok && image.value.type === 'image/jpeg' && (bytes.length > MAX_IMAGE_BYTES / 5 || hasExif(bytes));
+    return image.ok && !isPhoto ? image : await parseImageFile(await redrawn(element));
   } catch {
     return failed({ kind: 'not-an-image' });
   } finally {

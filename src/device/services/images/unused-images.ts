@@ -1,10 +1,10 @@
 import { ok, type Result } from '#base/result.ts';
-import { imageIdsIn } from '#content/own-cards/card-images.ts';
-import { imagesNamedBy } from '#study/progress/decks/images-in-use.ts';
-import { isPresent } from '#study/progress/writing/writing.ts';
-import { textOfDrafts } from '#device/services/device/drafts.ts';
+import { findImageIds } from '#content/own-cards/card-images.ts';
+import { collectCardImageIds } from '#study/progress/decks/images-in-use.ts';
+import { hasWritingContent } from '#study/progress/writing/writing.ts';
+import { serialiseAllDrafts } from '#device/services/device/drafts.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
-import { interruptibly } from '#device/storage/interruptible.ts';
+import { runInterruptibleAction } from '#device/storage/interruptible.ts';
 import type { Services } from '../services.ts';
 import type { ImageError } from './image-service.ts';
 
@@ -14,12 +14,12 @@ export async function removeUnusedImages(
   ids: readonly string[],
 ): Promise<Result<number, StorageError | ImageError>> {
   if (ids.length === 0) return ok(0);
-  return interruptibly(async () => {
+  return runInterruptibleAction(async () => {
     // A draft that is saved in the meantime becomes a card, so the drafts are read first.
-    const inDrafts = new Set(imageIdsIn(textOfDrafts()));
+    const inDrafts = new Set(findImageIds(serialiseAllDrafts()));
     const rows = await progress.rows('ownCard');
     if (!rows.ok) return rows;
-    const onCards = imagesNamedBy(rows.value.filter(isPresent));
+    const onCards = collectCardImageIds(rows.value.filter(hasWritingContent));
     const unused = ids.filter((id) => !onCards.has(id) && !inDrafts.has(id));
     const removed = await images.remove(unused);
     return removed.ok ? ok(unused.length) : removed;

@@ -2,15 +2,20 @@
  * Turns an answer into the event that also grades its card. The due day depends on the card's memory, so this happens
  * only when the answer is written to the log.
  */
-import { checkOutcome } from '#study/assessment/check-result.ts';
+import { getGradeForCheckAnswer } from '#study/assessment/check-result.ts';
 import type { Confidence } from '#study/assessment/response.ts';
 import { ok, type Result } from '#base/result.ts';
-import { majorOf } from '#content/revision.ts';
+import { getMajorRevision } from '#content/revision.ts';
 import type { EventBody, GradeOutcome } from '#study/progress/log/event.ts';
-import { memoryDigest } from '#study/scheduling/card-schedule.ts';
-import { dueOn } from '#study/scheduling/next-day.ts';
+import { computeMemoryDigest } from '#study/scheduling/card-schedule.ts';
+import { getEffectiveDueDay } from '#study/scheduling/next-day.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
-import { cardGraded, memoryOf, previewGrades, type GradePreview } from '#device/services/study/grading.ts';
+import {
+  createCardGradedEvent,
+  getMemoryBeforeGrade,
+  previewGrades,
+  type GradePreview,
+} from '#device/services/study/grading.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { Services } from '../services.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
@@ -23,7 +28,7 @@ type Dependencies = Pick<Services, 'progress' | 'content'>;
  * The events to write for an entry of the journal. There are none if it answers an item of a check that another tab or
  * device has answered or finished in the meantime.
  */
-export async function completeEvents(
+export async function completePendingEvents(
   entry: JournalEntry,
   services: Dependencies,
 ): Promise<Result<readonly EventBody[], StorageError>> {
@@ -52,7 +57,7 @@ async function completeEvent(
   switch (answer.kind) {
     case 'recallAnswered': {
       const preview = await previewAt(answer.card, answer.major);
-      return preview.ok ? ok(cardGraded(preview.value, answer.grade, 'recall', answer.elapsedMs)) : preview;
+      return preview.ok ? ok(createCardGradedEvent(preview.value, answer.grade, 'recall', answer.elapsedMs)) : preview;
     }
     case 'itemAnswered': {
       const preview = await previewAt(answer.card, answer.major);
@@ -65,7 +70,7 @@ async function completeEvent(
       const card = deck?.cards.find(({ id }) => id === answer.card);
       // If the prediction has no card, or if the deck is not on this device, it is written without changing a card.
       if (!card) return ok({ ...answer, kind: 'puzzlePredicted', major: 1, outcome: null });
-      const major = majorOf(card);
+      const major = getMajorRevision(card);
       const preview = await previewAt(card.id, major);
       if (!preview.ok) return preview;
       return ok({ ...answer, kind: 'puzzlePredicted', major, outcome: outcomeOfAnswer(answer, preview.value) });
@@ -81,11 +86,13 @@ function outcomeOfAnswer(
   preview: GradePreview,
 ): GradeOutcome | null {
   const { row, today, retention, dueDays } = preview;
-  const before = memoryOf(preview.card, preview.major, row);
+  const before = getMemoryBeforeGrade(preview.card, preview.major, row);
   const isIntroduced = before.memory !== null;
   // A suspended card is never due.
-  const dueDay = row === undefined || row.isSuspended ? null : dueOn(row, today);
+  const dueDay = row === undefined || row.isSuspended ? null : getEffectiveDueDay(row, today);
   const isDue = isIntroduced && dueDay !== null && dueDay <= today;
-  const grade = checkOutcome({ isRight, confidence, isIntroduced, isDue });
-  return grade && { grade, dueDay: dueDays[grade], memoryBefore: memoryDigest(before), retention, isCardOnly: true };
+  const grade = getGradeForCheckAnswer({ isRight, confidence, isIntroduced, isDue });
+  return (
+    grade && { grade, dueDay: dueDays[grade], memoryBefore: computeMemoryDigest(before), retention, isCardOnly: true }
+  );
 }

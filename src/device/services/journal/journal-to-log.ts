@@ -13,7 +13,7 @@ export async function moveEntryToLog(
   entry: JournalEntry,
 ): Promise<Result<readonly ProgressEvent[], StorageError>> {
   const bodies = entry.events.some(isUnscheduled)
-    ? await (await import('./complete-event.ts')).completeEvents(entry, services)
+    ? await (await import('./complete-event.ts')).completePendingEvents(entry, services)
     : ok(entry.events as readonly EventBody[]);
   if (!bodies.ok) return bodies;
   const written = bodies.value.length > 0 ? await services.progress.append(bodies.value, entry, entry.token) : ok([]);

@@ -1,16 +1,16 @@
-import type { WorkerAnswer, WorkerQuestion, SearchReply } from '#device/workers/protocol-search.ts';
-import { askWorker, type WorkerFor } from '../ask-worker.ts';
+import type { SearchWorkerResult, SearchWorkerRequest, SearchReply } from '#device/workers/protocol-search.ts';
+import { askWorker, type TypedWorker } from '../ask-worker.ts';
 import type {
   ProofOutcome,
-  ProofQuestion,
+  ProofRequest,
   SearchOptions,
   SearchOutcome,
-  SearchQuestion,
+  ProtocolSearchRequest,
   PathOutcome,
-  PathQuestion,
+  PathRequest,
 } from './search-service.ts';
 
-export type SearchWorker = WorkerFor<WorkerQuestion, SearchReply>;
+export type SearchWorker = TypedWorker<SearchWorkerRequest, SearchReply>;
 
 /** Even a slow phone expands this many worlds well within 50 ms, so the page still responds at once. */
 const WORLDS_PER_SLICE = 50;
@@ -20,27 +20,27 @@ const startSearchWorker = (): SearchWorker =>
   new Worker(new URL('../../workers/search-worker.ts', import.meta.url), { type: 'module' });
 
 type Start = (() => SearchWorker) | null;
-type Outcome = WorkerAnswer | { readonly kind: 'stopped' };
+type Outcome = SearchWorkerResult | { readonly kind: 'stopped' };
 
 /**
  * Searches in a worker, which ends with the search. If there is no worker or if it fails, searches on this thread in
  * slices.
  */
-export const runSearch = (question: SearchQuestion, options: SearchOptions, start: Start = startSearchWorker) =>
+export const runSearch = (question: ProtocolSearchRequest, options: SearchOptions, start: Start = startSearchWorker) =>
   answerTo(question, options, start) as Promise<SearchOutcome>;
 
 /** Like `runSearch`, but for the goal of a puzzle. */
-export const runProof = (question: ProofQuestion, options: SearchOptions, start: Start = startSearchWorker) =>
+export const runProof = (question: ProofRequest, options: SearchOptions, start: Start = startSearchWorker) =>
   answerTo(question, options, start) as Promise<ProofOutcome>;
 
 /** Like `runSearch`, but for the path from a player's position to the goal. */
-export const runPathSearch = (question: PathQuestion, options: SearchOptions, start: Start = startSearchWorker) =>
+export const runPathSearch = (question: PathRequest, options: SearchOptions, start: Start = startSearchWorker) =>
   answerTo(question, options, start) as Promise<PathOutcome>;
 
-async function answerTo(question: WorkerQuestion, options: SearchOptions, start: Start): Promise<Outcome> {
+async function answerTo(question: SearchWorkerRequest, options: SearchOptions, start: Start): Promise<Outcome> {
   const { onProgress, signal } = options;
   if (signal.aborted) return { kind: 'stopped' };
-  const answer = await askWorker<WorkerQuestion, SearchReply, Outcome>(start, (worker, resolve) => {
+  const answer = await askWorker<SearchWorkerRequest, SearchReply, Outcome>(start, (worker, resolve) => {
     signal.addEventListener('abort', () => resolve({ kind: 'stopped' }), { once: true });
     worker.addEventListener('message', ({ data }) => {
       if (data.kind === 'answer') resolve(data.answer);
@@ -51,9 +51,12 @@ async function answerTo(question: WorkerQuestion, options: SearchOptions, start:
   return answer ?? searchOnThisThread(question, options);
 }
 
-async function searchOnThisThread(question: WorkerQuestion, { onProgress, signal }: SearchOptions): Promise<Outcome> {
-  const { answering } = await import('#device/workers/protocol-search.ts');
-  const steps = answering(question, WORLDS_PER_SLICE);
+async function searchOnThisThread(
+  question: SearchWorkerRequest,
+  { onProgress, signal }: SearchOptions,
+): Promise<Outcome> {
+  const { runSearchRequest } = await import('#device/workers/protocol-search.ts');
+  const steps = runSearchRequest(question, WORLDS_PER_SLICE);
   for (let slice = 1; ; slice++) {
     if (signal.aborted) return { kind: 'stopped' };
     const step = await steps.next();

@@ -2,7 +2,7 @@ import { DAY_MS } from '#study/scheduling/study-day.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
 import type { BackupService } from '#device/services/backup/backup-service.ts';
 import type { Clock } from '#device/services/device/clock.ts';
-import { keepSnapshot } from './save-snapshot.ts';
+import { saveSnapshot } from './save-snapshot.ts';
 import { deleteSnapshots, listSnapshots, readSnapshot, type SnapshotCache } from './snapshot-cache.ts';
 import type { SnapshotReason } from './snapshot.ts';
 import type { SnapshotService } from './snapshot-service.ts';
@@ -29,7 +29,7 @@ export function createSnapshotService({ progress, backup, clock, openCache }: De
     const copy = await backup.exportBackup();
     if (!copy.ok) return false;
     const { device } = summary.value;
-    return succeeds(async () => keepSnapshot(await openCache(), { ...copy.value, device }, reason, clock.now().at));
+    return succeeds(async () => saveSnapshot(await openCache(), { ...copy.value, device }, reason, clock.now().at));
   };
   const list = () => withFallback([], async () => listSnapshots(await openCache()));
 

@@ -1,22 +1,22 @@
-import { surplusSnapshots, type SnapshotReason } from './snapshot.ts';
+import { selectSnapshotsToDelete, type SnapshotReason } from './snapshot.ts';
 import { deleteSnapshots, listSnapshots, writeSnapshot, type SnapshotCache } from './snapshot-cache.ts';
 
 /** A backup, and what its first line says about it. */
-export interface LogCopy {
+export interface SnapshotContent {
   readonly text: string;
   readonly device: string;
   readonly events: number;
 }
 
 /** Saves a copy, then deletes the copies that are no longer needed. Rejects if the device has no room. */
-export async function keepSnapshot(
+export async function saveSnapshot(
   cache: SnapshotCache,
-  { text, device, events }: LogCopy,
+  { text, device, events }: SnapshotContent,
   reason: SnapshotReason,
   at: number,
 ): Promise<void> {
   await writeSnapshot(cache, { at, reason, device, events, digest: await digestOfEvents(text) }, text);
-  await deleteSnapshots(cache, surplusSnapshots(await listSnapshots(cache)));
+  await deleteSnapshots(cache, selectSnapshotsToDelete(await listSnapshots(cache)));
 }
 
 /**

@@ -19,7 +19,7 @@ const MOST_SNAPSHOTS = 5;
  * The copies to delete, so that at most five stay. The latest copy of each log and the latest one from before a restore
  * are the last to go, because nothing else can take a learner back to that point.
  */
-export function surplusSnapshots(snapshots: readonly Snapshot[]): readonly Snapshot[] {
+export function selectSnapshotsToDelete(snapshots: readonly Snapshot[]): readonly Snapshot[] {
   const latestFirst = snapshots.toSorted((one, other) => other.at - one.at);
   const distinct = latestFirst.filter(
     ({ digest }, index) => latestFirst.findIndex((other) => other.digest === digest) === index,

@@ -1,20 +1,20 @@
-import { inOrder } from '#study/progress/log/event-order.ts';
-import { eventsAtAnyVersion, readAnyVersion } from '#device/storage/any-version.ts';
-import { writeBackup } from '#device/storage/backup-text.ts';
+import { sortEvents } from '#study/progress/log/event-order.ts';
+import { readEventsAtAnyVersion, readAnyVersion } from '#device/storage/any-version.ts';
+import { serialiseBackup } from '#device/storage/backup-text.ts';
 import { systemClock } from '#device/services/device/clock.ts';
 import { storageName } from '#device/services/device/storage-names.ts';
-import { keepSnapshot } from './save-snapshot.ts';
+import { saveSnapshot } from './save-snapshot.ts';
 import { openSnapshotCache } from './snapshot-cache.ts';
 
 /** Copies the log as an older version of the app has left it. Rejects if the device has no room. */
-export async function keepOldLog(): Promise<void> {
+export async function snapshotBeforeUpgrade(): Promise<void> {
   const log = await readAnyVersion(storageName('database'), async (connection) => ({
     head: await connection.get('meta', 'head'),
-    events: inOrder(await eventsAtAnyVersion(connection)),
+    events: sortEvents(await readEventsAtAnyVersion(connection)),
   }));
   if (!log?.head || log.events.length === 0) return;
   const { at } = systemClock.now();
   const { device } = log.head;
-  const copy = { text: writeBackup(log.events, device, at), device, events: log.events.length };
-  await keepSnapshot(await openSnapshotCache(), copy, 'upgrade', at);
+  const copy = { text: serialiseBackup(log.events, device, at), device, events: log.events.length };
+  await saveSnapshot(await openSnapshotCache(), copy, 'upgrade', at);
 }

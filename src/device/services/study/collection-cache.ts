@@ -3,7 +3,7 @@
  * again. The collection is dropped at the first change of the log, in this tab or another, and when its day is over.
  */
 import type { Collection } from '#study/planner/collection.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import type { Services } from '#device/services/services.ts';
 
 interface Counting {
@@ -15,7 +15,7 @@ interface Counting {
 const countings = new WeakMap<Services['progress'], Counting>();
 
 /** Call this before reading the log, so that no change is missed. It returns a function that keeps the collection. */
-export function beginCounting(progress: Services['progress']): (collection: Collection) => void {
+export function startCollectionCache(progress: Services['progress']): (collection: Collection) => void {
   countings.get(progress)?.stop();
   const counting: Counting = { isOutdated: false, stop: progress.subscribe(() => (counting.isOutdated = true)) };
   countings.set(progress, counting);
@@ -23,7 +23,7 @@ export function beginCounting(progress: Services['progress']): (collection: Coll
 }
 
 /** Call this when Today closes. A review that opens in its place takes the collection before the timer drops it. */
-export function endCounting(progress: Services['progress']): void {
+export function stopCollectionCache(progress: Services['progress']): void {
   const counting = countings.get(progress);
   setTimeout(() => {
     counting?.stop();
@@ -32,14 +32,14 @@ export function endCounting(progress: Services['progress']): void {
 }
 
 /** The collection that was counted last, if it is still true. It is handed out only once. */
-export function takeCountedCollection({
+export function takeCachedCollection({
   progress,
   clock,
 }: Pick<Services, 'progress' | 'clock'>): Collection | undefined {
   const counting = countings.get(progress);
   counting?.stop();
   countings.delete(progress);
-  return !counting?.isOutdated && counting?.collection?.today === studyDayOf(clock.now())
+  return !counting?.isOutdated && counting?.collection?.today === toStudyDay(clock.now())
     ? counting.collection
     : undefined;
 }

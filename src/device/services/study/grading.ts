@@ -2,18 +2,18 @@
 import type { Result } from '#base/result.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import { reviewDayOf, type Rhythm } from '#study/planner/rhythm.ts';
+import { getReviewDayForDueDay, type ReviewRhythm } from '#study/planner/rhythm.ts';
 import {
   type CardMemory,
-  dueDay,
-  elapsedDays,
-  leastDaysAfterGood,
-  memoryDigest,
+  computeDueDay,
+  countDaysSinceGrade,
+  getMinDaysAfterGood,
+  computeMemoryDigest,
 } from '#study/scheduling/card-schedule.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { grades, type Grade } from '#study/scheduling/memory.ts';
-import { correctedRetention } from '#study/scheduling/forgetting-ratio.ts';
-import { describeDue, studyDayOf, type Instant, type StudyDay } from '#study/scheduling/study-day.ts';
+import { adjustRetention } from '#study/scheduling/forgetting-ratio.ts';
+import { describeDue, toStudyDay, type Instant, type StudyDay } from '#study/scheduling/study-day.ts';
 import type { StorageError } from './progress-service.ts';
 import type { Services } from '../services.ts';
 import { readSettings } from './read-settings.ts';
@@ -26,7 +26,7 @@ export interface GradePreview {
   readonly row: CardRow | undefined;
   readonly today: StudyDay;
   readonly retention: number;
-  readonly rhythm: Rhythm;
+  readonly rhythm: ReviewRhythm;
   readonly dueDays: Readonly<Record<Grade, StudyDay>>;
 }
 
@@ -34,7 +34,7 @@ export interface GradePreview {
 const BALANCED_DAYS = 90;
 
 /** A card's memory before its next grade. If the content has a newer major revision, the card counts as new. */
-export function memoryOf(card: string, major: number, row: CardRow | undefined): CardMemory {
+export function getMemoryBeforeGrade(card: string, major: number, row: CardRow | undefined): CardMemory {
   if (row === undefined || row.memory === null || row.major < major) {
     return { card, memory: null, lastDay: null, latestDay: null, reps: 0 };
   }
@@ -51,7 +51,7 @@ export async function previewGrades(
   major: number,
   forgetting = 1,
 ): Promise<Result<GradePreview, StorageError>> {
-  const today = studyDayOf(clock.now());
+  const today = toStudyDay(clock.now());
   const [row, dueCounts, settings] = await Promise.all([
     progress.row('card', card),
     progress.dueCounts(today + 1, today + BALANCED_DAYS),
@@ -59,7 +59,7 @@ export async function previewGrades(
   ]);
   if (!row.ok) return row;
   if (!dueCounts.ok) return dueCounts;
-  const retention = correctedRetention(settings.retention, forgetting);
+  const retention = adjustRetention(settings.retention, forgetting);
   return {
     ok: true,
     value: withDueDays({ card, major, row: row.value, today, retention, rhythm: settings }, dueCounts.value),
@@ -67,28 +67,28 @@ export async function previewGrades(
 }
 
 /** The preview for a grade that is given at `time`, because a card can stay open for days. */
-export function previewAt(preview: GradePreview, time: Instant): GradePreview {
-  const today = studyDayOf(time);
+export function refreshGradePreview(preview: GradePreview, time: Instant): GradePreview {
+  const today = toStudyDay(time);
   return today === preview.today ? preview : withDueDays({ ...preview, today });
 }
 
 /** `dueCounts` says how many cards are due on each of the coming days. */
 function withDueDays(facts: Omit<GradePreview, 'dueDays'>, dueCounts?: ReadonlyMap<StudyDay, number>): GradePreview {
-  const before = memoryOf(facts.card, facts.major, facts.row);
-  const least = leastDaysAfterGood(elapsedDays(before, facts.today));
+  const before = getMemoryBeforeGrade(facts.card, facts.major, facts.row);
+  const least = getMinDaysAfterGood(countDaysSinceGrade(before, facts.today));
   const days = grades.map((grade) => [
     grade,
-    dueDay(fsrs, before, facts.today, grade, facts.retention, dueCounts, least),
+    computeDueDay(fsrs, before, facts.today, grade, facts.retention, dueCounts, least),
   ]);
   return { ...facts, dueDays: Object.fromEntries(days) as Record<Grade, StudyDay> };
 }
 
 /** When the card would be asked again: "in 9 days". With a weekly review, that is the first one after it becomes due. */
-export const returnWords = ({ rhythm, dueDays, today }: GradePreview, grade: Grade): string =>
-  describeDue(reviewDayOf(rhythm, dueDays[grade], today), today);
+export const describeNextReview = ({ rhythm, dueDays, today }: GradePreview, grade: Grade): string =>
+  describeDue(getReviewDayForDueDay(rhythm, dueDays[grade], today), today);
 
 /** The event for a grade, with the due day that its button showed. */
-export function cardGraded(
+export function createCardGradedEvent(
   preview: GradePreview,
   grade: Grade,
   during: 'review' | 'recall',
@@ -103,7 +103,7 @@ export function cardGraded(
     elapsedMs,
     grade,
     dueDay: preview.dueDays[grade],
-    memoryBefore: memoryDigest(memoryOf(card, major, preview.row)),
+    memoryBefore: computeMemoryDigest(getMemoryBeforeGrade(card, major, preview.row)),
     retention,
     isCardOnly: true,
   };

@@ -1,2 +1,2 @@
 /** Screens can't import storage, so they get these from here. */
-export { interruptibly, isInterrupted } from '#device/storage/interruptible.ts';
+export { runInterruptibleAction, isInterrupted } from '#device/storage/interruptible.ts';

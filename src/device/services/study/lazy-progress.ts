@@ -6,7 +6,7 @@ import type { ProgressStore, StorageError } from '#device/storage/progress-store
  * before the code has loaded still hears of every change. If the code cannot be loaded, the call returns an error, and
  * the next call tries again.
  */
-export function lazyProgress(load: () => Promise<ProgressStore>): ProgressStore {
+export function createLazyProgressStore(load: () => Promise<ProgressStore>): ProgressStore {
   let loading: Promise<ProgressStore> | undefined;
   /** For each listener that subscribed before the store was loaded, a function that subscribes it to the store. */
   const waiting = new Set<(store: ProgressStore) => void>();

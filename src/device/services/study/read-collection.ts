@@ -1,6 +1,6 @@
 import { ok, type Result } from '#base/result.ts';
-import { type Collection, type StudyRows, collectionOf } from '#study/planner/collection.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { type Collection, type StudyRows, buildCollection } from '#study/planner/collection.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import type { Services } from '#device/services/services.ts';
 import type { StorageError } from './progress-service.ts';
 import { readStanding } from './read-standing.ts';
@@ -14,7 +14,7 @@ export async function readCollection(
   cards?: CardsRead,
 ): Promise<Result<Collection, StorageError>> {
   const [deck, rows] = await Promise.all([services.content.deck(), readStudyRows(services, cards)]);
-  return rows.ok ? ok(collectionOf(deck, rows.value, studyDayOf(services.clock.now()))) : rows;
+  return rows.ok ? ok(buildCollection(deck, rows.value, toStudyDay(services.clock.now()))) : rows;
 }
 
 export async function readStudyRows(

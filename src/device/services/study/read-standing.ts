@@ -1,5 +1,5 @@
 import { ok, type Result } from '#base/result.ts';
-import { standingOf, type Standing } from '#study/progress/course/standing.ts';
+import { computeStanding, type Standing } from '#study/progress/course/standing.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { Services } from '../services.ts';
 import type { StorageError } from './progress-service.ts';
@@ -21,5 +21,5 @@ export async function readStanding({
   if (!prompts.ok) return prompts;
   if (!order.ok) return order;
   const rows = { sections: sections.value, checks: checks.value, prompts: prompts.value, order: order.value };
-  return ok(standingOf(track?.modules ?? [], rows));
+  return ok(computeStanding(track?.modules ?? [], rows));
 }

@@ -3,14 +3,14 @@ import type { EventBody, ProgressEvent } from '#study/progress/log/event.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
 import type { AppendReply, AppendRequest, LogNames } from '#device/workers/log-worker.ts';
 import { askStorageWorker } from '../ask-storage-worker.ts';
-import type { WorkerFor } from '../ask-worker.ts';
+import type { TypedWorker } from '../ask-worker.ts';
 
 type Append = ProgressStore['append'];
 
 /** An event of an import has up to 100 KB. Sending so few does not delay a frame. */
 const EVENTS_PER_MESSAGE = 4;
 
-const startLogWorker = (): WorkerFor<AppendRequest, AppendReply> =>
+const startLogWorker = (): TypedWorker<AppendRequest, AppendReply> =>
   new Worker(new URL('../../workers/log-worker.ts', import.meta.url), { type: 'module' });
 
 /** Resolves with `null` if the worker fails. The caller can then repeat the call with the same token. */

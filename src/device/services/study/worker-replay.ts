@@ -1,9 +1,9 @@
 import type { LogEvent } from '#study/progress/log/event.ts';
-import type { Replayed } from '#study/progress/projections/replay.ts';
+import type { ReplayedRows } from '#study/progress/projections/replay.ts';
 import type { RebuildReply, RebuildRequest } from '#device/workers/log-replay.ts';
-import { askWorker, type WorkerFor } from '../ask-worker.ts';
+import { askWorker, type TypedWorker } from '../ask-worker.ts';
 
-export type ReplayWorker = WorkerFor<RebuildRequest, RebuildReply>;
+export type ReplayWorker = TypedWorker<RebuildRequest, RebuildReply>;
 
 /** How many events one message to the worker contains. Sending so few does not delay a frame. */
 const EVENTS_PER_MESSAGE = 2000;
@@ -16,7 +16,7 @@ export function replayInWorker(
   events: readonly LogEvent[],
   onProgress: (fraction: number) => void,
   start: (() => ReplayWorker) | null = startReplayWorker,
-): Promise<Replayed | null> {
+): Promise<ReplayedRows | null> {
   return askWorker(start, (worker, resolve) => {
     let sent = 0;
     const sendNext = (): void => {

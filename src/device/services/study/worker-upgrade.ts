@@ -4,12 +4,12 @@
  */
 import type { UpgradeReply, UpgradeRequest } from '#device/storage/database.ts';
 import { askStorageWorker } from '../ask-storage-worker.ts';
-import type { WorkerFor } from '../ask-worker.ts';
+import type { TypedWorker } from '../ask-worker.ts';
 
 /** A worker also fails to load once a navigation has started. Waiting lets the page freeze before it tries the upgrade. */
 const FALLBACK_DELAY_MS = 1000;
 
-const startUpgradeWorker = (): WorkerFor<UpgradeRequest, UpgradeReply> =>
+const startUpgradeWorker = (): TypedWorker<UpgradeRequest, UpgradeReply> =>
   new Worker(new URL('../../workers/upgrade-worker.ts', import.meta.url), { type: 'module' });
 
 /** Resolves with `null` if the worker fails, so that the page can run the upgrade itself. */

@@ -5,27 +5,27 @@ import { DAY_MS } from '#study/scheduling/study-day.ts';
 import type { Services } from '#device/services/services.ts';
 import type { StoredKnownFiles } from '#device/sync/known-files.ts';
 import type { SyncProgress, SyncReport } from '#device/sync/sync-types.ts';
-import type { Tested } from '#device/sync/test-connection.ts';
+import type { ConnectionTestResult } from '#device/sync/test-connection.ts';
 import type { SyncRequest } from '#device/workers/sync-worker.ts';
-import { codeOf, readCode } from './sync-code.ts';
+import { encodeSyncCode, decodeSyncCode } from './sync-code.ts';
 import type { SyncFailure, SyncProblem, SyncService, SyncState, SyncStatus } from './sync-service.ts';
-import { pauseAfter, repeats, timeToWait } from './sync-backoff.ts';
-import { isUnconfirmed, statusIn } from './sync-status.ts';
+import { computeRetryDelayMs, isRepeatedFailure, getRemainingCooldownMs } from './sync-backoff.ts';
+import { isUnconfirmedFailure, parseSyncStatus } from './sync-status.ts';
 
-export type RunTask = (
+export type SyncTaskRunner = (
   request: Omit<SyncRequest, 'names'>,
   onProgress: (progress: SyncProgress) => void,
   stop: AbortSignal,
-) => Promise<Result<SyncReport | Tested, SyncProblem>>;
+) => Promise<Result<SyncReport | ConnectionTestResult, SyncProblem>>;
 
-export interface SyncDependencies extends Pick<Services, 'progress' | 'clock' | 'device'> {
+export interface SyncServiceDependencies extends Pick<Services, 'progress' | 'clock' | 'device'> {
   readonly build: string;
   /** Texts that all tabs share. `write` returns whether the text is kept. */
   readonly kept: {
     readonly read: (name: 'syncCode' | 'syncStatus') => string | null;
     readonly write: (name: 'syncCode' | 'syncStatus', text: string | null) => boolean;
   };
-  readonly runTask: RunTask;
+  readonly runTask: SyncTaskRunner;
   /** Runs `work` while no other tab syncs. */
   readonly alone: <Value>(work: () => Promise<Value>) => Promise<Value>;
   readonly knownFiles: Pick<StoredKnownFiles, 'holdsAny' | 'countStored' | 'clear'>;
@@ -34,7 +34,7 @@ export interface SyncDependencies extends Pick<Services, 'progress' | 'clock' | 
   readonly setTimer: (run: () => void, ms: number) => () => void;
 }
 
-export interface RunningSync extends SyncService {
+export interface SyncScheduler extends SyncService {
   /** Something suggests that the storage may have changed, or can be reached again. */
   readonly syncAutomatically: () => Promise<void>;
   /** Another tab has changed the kept texts. */
@@ -48,7 +48,7 @@ const PAUSE_MS = 45_000;
 /** How long a transfer of pictures may go on while the log waits for another sync. */
 const GIVE_WAY_MS = 10_000;
 
-export function createSync(dependencies: SyncDependencies): RunningSync {
+export function createSync(dependencies: SyncServiceDependencies): SyncScheduler {
   const { progress, clock, device, build, kept, runTask, alone, knownFiles, finishWriting, setTimer } = dependencies;
   const state = signal<SyncState>({ ...readKept(kept), isRunning: false, progress: null });
   const show = (change: Partial<SyncState>): void => void (state.value = { ...state.value, ...change });
@@ -80,7 +80,7 @@ export function createSync(dependencies: SyncDependencies): RunningSync {
     reread();
     const { pairing, worked, failed: last } = state.value;
     if (pairing === null) return;
-    const waitMs = timeToWait(last, clock.now().at, isAsked);
+    const waitMs = getRemainingCooldownMs(last, clock.now().at, isAsked);
     if (waitMs > 0) return retryIn(waitMs);
     const { signal: stopped } = (stop = new AbortController());
     // The page opens the database first, because only it keeps a copy before an upgrade.
@@ -93,7 +93,12 @@ export function createSync(dependencies: SyncDependencies): RunningSync {
     const isCodeKept = state.value.isCodeKept === true;
     if (!result.ok) {
       const since = last?.since ?? (result.error.kind === 'offline' ? undefined : at);
-      const failure = { problem: result.error, at, since, isRepeated: repeats(last, result.error, at, isAsked) };
+      const failure = {
+        problem: result.error,
+        at,
+        since,
+        isRepeated: isRepeatedFailure(last, result.error, at, isAsked),
+      };
       keepStatus({ ...(worked && { worked }), failed: failure, isCodeKept });
       retryAfter(failure);
     } else if ('stored' in result.value) {
@@ -106,7 +111,7 @@ export function createSync(dependencies: SyncDependencies): RunningSync {
   }
 
   /** Runs a sync, but gives up its pictures if they keep the next sync waiting. That one sends the log and tries them again. */
-  async function runGivingWay(asked: Parameters<RunTask>[0], stopped: AbortSignal): ReturnType<RunTask> {
+  async function runGivingWay(asked: Parameters<SyncTaskRunner>[0], stopped: AbortSignal): ReturnType<SyncTaskRunner> {
     const end = new AbortController();
     if (stopped.aborted) end.abort();
     stopped.addEventListener('abort', () => end.abort());
@@ -134,8 +139,8 @@ export function createSync(dependencies: SyncDependencies): RunningSync {
 
   function retryAfter(failure: SyncFailure): void {
     // A sync that was already waiting would come too soon to tell whether the refusal lasts.
-    if (isUnconfirmed(failure) && wanted?.isThorough === false) wanted = null;
-    retryIn(pauseAfter(failure, failures++));
+    if (isUnconfirmedFailure(failure) && wanted?.isThorough === false) wanted = null;
+    retryIn(computeRetryDelayMs(failure, failures++));
   }
 
   function retryIn(ms: number): void {
@@ -203,7 +208,7 @@ export function createSync(dependencies: SyncDependencies): RunningSync {
       const tested = await alone(() => runTask({ pairing, task: 'test' }, () => {}, new AbortController().signal));
       if (!tested.ok) return tested;
       const { located: access = pairing.access } = 'located' in tested.value ? tested.value : {};
-      if (!kept.write('syncCode', codeOf({ ...pairing, access }))) {
+      if (!kept.write('syncCode', encodeSyncCode({ ...pairing, access }))) {
         return failed({ kind: 'device', fault: { kind: 'denied' } });
       }
       keepStatus({ isCodeKept });
@@ -218,7 +223,7 @@ export function createSync(dependencies: SyncDependencies): RunningSync {
       const images = state.value.worked?.images?.unsent ?? 0;
       return log.ok ? ok(Math.max(0, log.value.events - stored.value) + images) : log;
     },
-    confirmCodeKept: () => keepStatus({ ...statusIn(kept.read('syncStatus')), isCodeKept: true }),
+    confirmCodeKept: () => keepStatus({ ...parseSyncStatus(kept.read('syncStatus')), isCodeKept: true }),
     disconnect: async () => {
       kept.write('syncCode', null);
       kept.write('syncStatus', null);
@@ -245,7 +250,7 @@ function withEarlierParts(report: SyncReport, earlier: SyncReport | undefined): 
   return { ...report, ...sums(report, earlier), images: { ...report.images, ...sums(report.images, earlier.images) } };
 }
 
-function readKept(kept: SyncDependencies['kept']): SyncStatus & Pick<SyncState, 'pairing'> {
-  const pairing = readCode(kept.read('syncCode') ?? '');
-  return pairing.ok ? { ...statusIn(kept.read('syncStatus')), pairing: pairing.value } : { pairing: null };
+function readKept(kept: SyncServiceDependencies['kept']): SyncStatus & Pick<SyncState, 'pairing'> {
+  const pairing = decodeSyncCode(kept.read('syncCode') ?? '');
+  return pairing.ok ? { ...parseSyncStatus(kept.read('syncStatus')), pairing: pairing.value } : { pairing: null };
 }

@@ -1,41 +1,41 @@
 /** Connects sync to the browser: its worker, the lock between tabs, and the moments at which it runs by itself. */
 import { failed } from '#base/result.ts';
-import { keepText, keptText } from '#device/services/device/web-storage.ts';
-import { forgetDays } from '#device/services/device/remembered-days.ts';
+import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
+import { clearRememberedDays } from '#device/services/device/remembered-days.ts';
 import { storageName } from '#device/services/device/storage-names.ts';
 import { whenIdle } from '#device/services/device/when-idle.ts';
 import { browserDependencies } from '#device/storage/browser-dependencies.ts';
 import { openKnownFiles } from '#device/sync/known-files.ts';
 import type { SyncReply, SyncRequest, SyncResult } from '#device/workers/sync-worker.ts';
-import { askWorker, type WorkerFor } from '../ask-worker.ts';
-import { createSync, type RunTask, type SyncDependencies } from './create-sync.ts';
+import { askWorker, type TypedWorker } from '../ask-worker.ts';
+import { createSync, type SyncTaskRunner, type SyncServiceDependencies } from './create-sync.ts';
 import type { SyncService } from './sync-service.ts';
-import { needsLearner } from './sync-status.ts';
+import { syncNeedsAttention } from './sync-status.ts';
 
 /** A window gets the focus whenever the learner comes from another one, which need not cost a request each time. */
 const FOCUS_GAP_MS = 60_000;
 
 export function openSync(
-  services: Pick<SyncDependencies, 'progress' | 'clock' | 'device' | 'finishWriting'>,
+  services: Pick<SyncServiceDependencies, 'progress' | 'clock' | 'device' | 'finishWriting'>,
 ): SyncService {
   const sync = createSync({
     ...services,
     build: import.meta.env.BUILD_ID,
     kept: {
-      read: (name) => keptText('localStorage', name),
-      write: (name, text) => keepText('localStorage', name, text),
+      read: (name) => readWebStorage('localStorage', name),
+      write: (name, text) => writeWebStorage('localStorage', name, text),
     },
     runTask,
     alone: (work) => navigator.locks.request(storageName('syncDatabase'), work),
     knownFiles: openKnownFiles(storageName('syncDatabase')),
     setTimer: browserDependencies.setTimer,
   });
-  let wasNeeded = needsLearner(sync.state.value);
+  let wasNeeded = syncNeedsAttention(sync.state.value);
   sync.state.subscribe((state) => {
     // A long merge is announced only at its end, which a page that is closed before never hears of. And Today has a
     // notice for as long as sync needs the learner.
-    if (state.progress?.step === 'merge' || needsLearner(state) !== wasNeeded) forgetDays();
-    wasNeeded = needsLearner(state);
+    if (state.progress?.step === 'merge' || syncNeedsAttention(state) !== wasNeeded) clearRememberedDays();
+    wasNeeded = syncNeedsAttention(state);
   });
   let returnedAt = 0;
   const onReturn = (): void => {
@@ -57,10 +57,10 @@ export function openSync(
   return sync;
 }
 
-const startWorker = (): WorkerFor<SyncRequest, SyncReply> =>
+const startWorker = (): TypedWorker<SyncRequest, SyncReply> =>
   new Worker(new URL('../../workers/sync-worker.ts', import.meta.url), { type: 'module' });
 
-const runTask: RunTask = async (request, onProgress, stop) => {
+const runTask: SyncTaskRunner = async (request, onProgress, stop) => {
   const names = {
     database: storageName('database'),
     imageDatabase: storageName('imageDatabase'),

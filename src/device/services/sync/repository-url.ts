@@ -1,6 +1,6 @@
 /** Reads the address of a repository in the forms that people paste. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { type AddressError, webUrlOf } from './web-url.ts';
+import { type RemoteUrlError, parseWebUrl } from './web-url.ts';
 
 type Kind = 'github' | 'gitea';
 
@@ -12,14 +12,14 @@ const PAGE =
   /^(src|raw|media|render|blame|commits?|compare|branches|tags|releases|issues|pulls|labels|milestones?|projects|wiki|activity|actions|packages|settings|graph|forks?|stars|watchers|find|search|archive|rss|_\w+)$/;
 
 /** Takes `owner/name` on GitHub, any page of a repository, its address in the API, or a command that clones it. */
-export function repositoryAt(
+export function parseRepositoryUrl(
   kind: Kind,
   typed: string,
-): Result<{ readonly api: string; readonly repository: string }, AddressError> {
+): Result<{ readonly api: string; readonly repository: string }, RemoteUrlError> {
   const address = typed.replace(/^(git|gh repo) clone\s+/, '');
   const isShort = /^[\w-]+\/[\w.-]+$/.test(address);
   if (isShort && kind === 'gitea') return failed('no-server');
-  const url = webUrlOf(isShort ? `github.com/${address}` : webFormOf(address));
+  const url = parseWebUrl(isShort ? `github.com/${address}` : webFormOf(address));
   if (!url.ok) return url;
   const { hostname, origin, pathname } = url.value;
   const isGitHubCom = /^((www|api|ssh)\.)?github\.(com|dev)$/.test(hostname);

@@ -1,7 +1,7 @@
 import { failed, ok, type Result } from '#base/result.ts';
 
 /** Why a pasted address does not lead to a storage. */
-export type AddressError =
+export type RemoteUrlError =
   | 'malformed'
   | 'has-password'
   | 'no-server'
@@ -11,7 +11,7 @@ export type AddressError =
   | 'unsupported-service';
 
 /** Reads an address of the web, which may lack its `https://`. */
-export function webUrlOf(typed: string): Result<URL, AddressError> {
+export function parseWebUrl(typed: string): Result<URL, RemoteUrlError> {
   try {
     const url = new URL(typed.includes('://') ? typed : `https://${typed}`);
     // This throws if a percent sign in the path stands for no character.
@@ -24,4 +24,4 @@ export function webUrlOf(typed: string): Result<URL, AddressError> {
 }
 
 /** The address without a user, a query or a slash at its end. */
-export const plainAddressOf = ({ origin, pathname }: URL): string => origin + pathname.replace(/\/+$/, '');
+export const toBaseUrl = ({ origin, pathname }: URL): string => origin + pathname.replace(/\/+$/, '');

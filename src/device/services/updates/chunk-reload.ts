@@ -1,4 +1,4 @@
-import { keepText, keptText } from '#device/services/device/web-storage.ts';
+import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
 import { storageName } from '#device/services/device/storage-names.ts';
 
 /**
@@ -31,7 +31,7 @@ async function isVersionGone(): Promise<boolean> {
  * Called once the page works. If a chunk is missing after that, it is a new problem, so the page may reload once more,
  * and `public/repair.js` may repair it again.
  */
-export function forgetChunkReload(): void {
+export function clearReloadFlags(): void {
   try {
     sessionStorage.removeItem(storageName('chunkReload'));
     sessionStorage.removeItem('quorum.repaired');
@@ -45,4 +45,4 @@ export function forgetChunkReload(): void {
  * the page could then reload for ever.
  */
 const markReload = (): boolean =>
-  keptText('sessionStorage', 'chunkReload') === null && keepText('sessionStorage', 'chunkReload', 'once');
+  readWebStorage('sessionStorage', 'chunkReload') === null && writeWebStorage('sessionStorage', 'chunkReload', 'once');

@@ -7,7 +7,7 @@ const FAILURES_IN_A_ROW = 3;
  * Some hosts change files on the way, and then no new version can be installed. Returns the name of such a file, or
  * `null` if there is none.
  */
-export async function refusedFile(leastFailures = FAILURES_IN_A_ROW): Promise<string | null> {
+export async function findRefusedFile(leastFailures = FAILURES_IN_A_ROW): Promise<string | null> {
   try {
     // The service worker leaves a note at this address (`src/device/service-worker/refused-file.ts`).
     const note = await caches.match(href('/refused-file'));

@@ -5,7 +5,7 @@ import { whenIdle } from '#device/services/device/when-idle.ts';
 import { askServiceWorker } from './ask-service-worker.ts';
 import { startScript } from './chunk-reload.ts';
 import { offlineError } from './offline-error.ts';
-import { refusedFile } from './refused-file.ts';
+import { findRefusedFile } from './refused-file.ts';
 
 const HOUR_MS = 60 * 60 * 1000;
 
@@ -79,7 +79,7 @@ async function activateWaiting(registration: ServiceWorkerRegistration): Promise
 async function noteFailedInstall(): Promise<void> {
   // A worker also becomes redundant when a newer one replaces it.
   if (isOursAndActive(await navigator.serviceWorker.getRegistration(href('/')))) return;
-  const file = await refusedFile(1);
+  const file = await findRefusedFile(1);
   offlineError.value = file === null ? { kind: 'failed' } : { kind: 'changed', file };
 }
 

@@ -5,7 +5,7 @@
 import type { UpdateNote } from '#content/track.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
-import { keepText, keptText } from '#device/services/device/web-storage.ts';
+import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
 import { ALL_UPDATE_NOTES } from '#device/services/device/skip-update-notes.ts';
 import { unseenUpdateNotes } from './unseen-update-notes.ts';
 
@@ -15,7 +15,7 @@ export async function loadUpdateNotes(content: ContentService): Promise<void> {
   // The next start tries again.
   if (file === null) return;
   const notes = file?.notes ?? [];
-  if (keptText('localStorage', 'seenUpdateNotes') === ALL_UPDATE_NOTES) saveSeenIds(notes.map(({ id }) => id));
+  if (readWebStorage('localStorage', 'seenUpdateNotes') === ALL_UPDATE_NOTES) saveSeenIds(notes.map(({ id }) => id));
   const seenIds = readSeenIds();
   unseenUpdateNotes.value = notes.filter(({ id }) => !seenIds.includes(id));
 }
@@ -28,7 +28,7 @@ export function dismissUpdateNotes(notes: readonly UpdateNote[]): void {
 
 function readSeenIds(): readonly string[] {
   try {
-    const ids: unknown = JSON.parse(keptText('localStorage', 'seenUpdateNotes') ?? '[]');
+    const ids: unknown = JSON.parse(readWebStorage('localStorage', 'seenUpdateNotes') ?? '[]');
     return Array.isArray(ids) ? ids : [];
   } catch {
     // If the stored text isn't valid, the worst outcome is that a note appears once more.
@@ -37,5 +37,5 @@ function readSeenIds(): readonly string[] {
 }
 
 function saveSeenIds(ids: readonly string[]): void {
-  keepText('localStorage', 'seenUpdateNotes', JSON.stringify(ids));
+  writeWebStorage('localStorage', 'seenUpdateNotes', JSON.stringify(ids));
 }

@@ -3,7 +3,7 @@
  * loaded once the page is idle.
  */
 import { signal, type ReadonlySignal } from '@preact/signals';
-import { forgetChunkReload } from './chunk-reload.ts';
+import { clearReloadFlags } from './chunk-reload.ts';
 import { offlineError } from './offline-error.ts';
 import type { Clock } from '#device/services/device/clock.ts';
 import { whenIdle } from '#device/services/device/when-idle.ts';
@@ -23,7 +23,7 @@ export function createUpdateService(clock: Clock): UpdateService {
   let activate = (): Promise<void> => Promise.resolve();
 
   const start = async () => {
-    forgetChunkReload();
+    clearReloadFlags();
     const { registerServiceWorker } = await import('./service-worker-bridge.ts');
     await registerServiceWorker(clock, (next) => {
       activate = next;

@@ -2,11 +2,11 @@
  * The keys of imported texts. A key comes from the identity of its row, which is an id or else the question, so several
  * texts can have one identity. `match-cards.ts` decides which of them a row is.
  */
-import { checksumOf } from '#base/checksum.ts';
-import { groupedBy } from '#base/group-by.ts';
+import { computeChecksum } from '#base/checksum.ts';
+import { groupBy } from '#base/group-by.ts';
 import type { IncomingCard } from '#study/card-files/file-card.ts';
-import { guidPrefix } from '#content/own-cards/own-card-id.ts';
-import { cardTextOf } from '#study/progress/decks/own-card-fields.ts';
+import { OWN_CARD_GUID_PREFIX } from '#content/own-cards/own-card-id.ts';
+import { writingToCardText } from '#study/progress/decks/own-card-fields.ts';
 import type { ImportsRow } from '#study/progress/projections/rows.ts';
 import type { WritingRow } from '#study/progress/writing/writing.ts';
 
@@ -33,7 +33,7 @@ export interface FileRows {
 /** The texts that the learner has or has deleted. */
 type Stored = ReadonlyMap<string, WritingRow>;
 
-export function rowsOfFile(incoming: readonly IncomingCard[], stored: Stored): FileRows {
+export function classifyFileRows(incoming: readonly IncomingCard[], stored: Stored): FileRows {
   const rows: FileRow[] = [];
   const repeated: number[] = [];
   const known: number[] = [];
@@ -57,29 +57,29 @@ export function rowsOfFile(incoming: readonly IncomingCard[], stored: Stored): F
 }
 
 /** The key in a guid of Quorum's own export. */
-export function exportedKeyOf(identity: string): string | undefined {
-  const key = identity.startsWith(guidPrefix) ? identity.slice(guidPrefix.length) : '';
+export function parseExportedKey(identity: string): string | undefined {
+  const key = identity.startsWith(OWN_CARD_GUID_PREFIX) ? identity.slice(OWN_CARD_GUID_PREFIX.length) : '';
   return /^[a-z0-9-]{1,40}$/.test(key) ? key : undefined;
 }
 
-const firstKeyOf = (identity: string): string => checksumOf(`0 ${identity}`);
+const firstKeyOf = (identity: string): string => computeChecksum(`0 ${identity}`);
 
 /** The first file that has an identity numbers its rows, as every release does, so all devices get the same keys from it. */
-export const numberedKeyOf = (identity: string, number: number): string =>
-  (number === 0 && exportedKeyOf(identity)) || checksumOf(`${number} ${identity}`);
+export const computeNumberedKey = (identity: string, number: number): string =>
+  (number === 0 && parseExportedKey(identity)) || computeChecksum(`${number} ${identity}`);
 
 /**
  * The key of a card whose identity a different text has already. It begins with the first key of that identity, so that
  * the text is still found after its answer has changed. Such a text may also have taken the key that we try first.
  */
-export function collidingKeyOf({ identity, text }: IncomingCard, isTaken: (key: string) => boolean): string {
-  let sum = checksumOf(JSON.stringify([text.prompt, text.answer]));
-  while (isTaken(`${firstKeyOf(identity)}-${sum}`)) sum = checksumOf(sum);
+export function computeCollisionKey({ identity, text }: IncomingCard, isTaken: (key: string) => boolean): string {
+  let sum = computeChecksum(JSON.stringify([text.prompt, text.answer]));
+  while (isTaken(`${firstKeyOf(identity)}-${sum}`)) sum = computeChecksum(sum);
   return `${firstKeyOf(identity)}-${sum}`;
 }
 
 /** The keys of the stored texts that a row may be, going by its identity. */
-export interface Namesakes {
+export interface IdentityCandidates {
   /** Those that were made from that identity. */
   readonly own: readonly string[];
   /** Those that such a row was paired with. */
@@ -87,16 +87,16 @@ export interface Namesakes {
 }
 
 /** `count` is the number of rows that have the identity now. Earlier files may have had more. */
-export function namesakeFinder(
+export function createCandidateFinder(
   writings: Stored,
   stored: Stored,
   { pairings }: ImportsRow,
-): (identity: string, count: number) => Namesakes {
-  const pairs = groupedBy(
+): (identity: string, count: number) => IdentityCandidates {
+  const pairs = groupBy(
     pairings.flatMap((pairing) => pairing.pairs),
     ({ row }) => row,
   );
-  const colliding = groupedBy(
+  const colliding = groupBy(
     [...new Set([...stored.keys(), ...pairs.keys()])].filter((key) => key.includes('-')),
     (key) => key.slice(0, key.indexOf('-')),
   );
@@ -104,7 +104,7 @@ export function namesakeFinder(
   return (identity, count) => {
     const keys = colliding.size === 0 ? [] : [...(colliding.get(firstKeyOf(identity)) ?? [])];
     for (let number = 0; ; number++) {
-      const key = numberedKeyOf(identity, number);
+      const key = computeNumberedKey(identity, number);
       if (number >= count && !writings.has(key) && !pairs.has(key)) break;
       keys.push(key);
     }
@@ -123,7 +123,7 @@ function unsplitIfKnown(card: IncomingCard, stored: Stored): IncomingCard {
 }
 
 /** `backs` has the indexes of the cards that have become the back of the card before them. */
-export function withKnownBacks<Card extends KeyedCard>(
+export function reconcileReversedCards<Card extends KeyedCard>(
   keyed: readonly Card[],
   stored: Stored,
 ): { readonly cards: readonly Card[]; readonly backs: readonly number[] } {
@@ -154,7 +154,7 @@ function withKnownBack(
     const schedules = (card.schedules ?? []).filter(({ part }) => part !== 'back');
     return { ...card, text: { ...card.text, isReversed: false }, schedules };
   }
-  if (next?.backOf !== card.identity || !row || !cardTextOf({ ...row, deletions: [] }).isReversed) return card;
+  if (next?.backOf !== card.identity || !row || !writingToCardText({ ...row, deletions: [] }).isReversed) return card;
   if (stored.has(firstKeyOf(next.identity))) return card;
   const ofBack = (next.schedules ?? []).map((schedule) => ({ ...schedule, part: 'back' as const }));
   return { ...card, text: { ...card.text, isReversed: true }, schedules: [...(card.schedules ?? []), ...ofBack] };
@@ -162,4 +162,6 @@ function withKnownBack(
 
 /** Until release 1.0.0d, the export of all cards had a row for each side or gap of a text. Returns the key of that text, or ''. */
 const keyOfWhole = (guid: string): string =>
-  guid.startsWith(guidPrefix) ? (/^([^.]+)\.(?:front|back|\d+)$/.exec(guid.slice(guidPrefix.length))?.[1] ?? '') : '';
+  guid.startsWith(OWN_CARD_GUID_PREFIX)
+    ? (/^([^.]+)\.(?:front|back|\d+)$/.exec(guid.slice(OWN_CARD_GUID_PREFIX.length))?.[1] ?? '')
+    : '';

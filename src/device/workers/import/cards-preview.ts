@@ -1,14 +1,14 @@
 /** Works out what importing the cards of a source would do, with the learner's choices. It writes nothing. */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { FileCard } from '#study/card-files/file-card.ts';
-import { MOST_CARDS, type Pause } from '#study/card-files/limits.ts';
-import type { Remark } from '#study/card-files/import-warning.ts';
-import type { Row } from '#study/card-files/source-rows.ts';
+import { MAX_IMPORT_CARDS, type YieldWithProgress } from '#study/card-files/limits.ts';
+import type { ImportWarning } from '#study/card-files/import-warning.ts';
+import type { SourceRow } from '#study/card-files/source-rows.ts';
 import { EDITED_TAG } from '#study/card-files/anki-text-export.ts';
 import type { LogReader } from '#device/storage/log-reader.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import type { PackageDeck } from '#device/workers/package/read-package.ts';
-import { type ImportPlan, type ImportStamp, planImport } from './plan-import.ts';
+import { type ImportPlan, type ImportContext, planImport } from './plan-import.ts';
 import { changesSides } from './planned-changes.ts';
 import type { TextCards } from './text-cards.ts';
 
@@ -17,11 +17,11 @@ export interface PlanChoices {
   readonly copiesCourse?: boolean;
   /** Whether rows without an answer come along, put away. */
   readonly takesUnanswered?: boolean;
-  readonly continues?: ImportStamp['continues'];
-  readonly updates?: ImportStamp['updates'];
+  readonly continues?: ImportContext['continues'];
+  readonly updates?: ImportContext['updates'];
 }
 
-export interface Planning extends Omit<ImportStamp, 'declaredName' | 'continues' | 'updates'> {
+export interface PlanOptions extends Omit<ImportContext, 'declaredName' | 'continues' | 'updates'> {
   readonly choices: PlanChoices;
   /** The ids of the course's cards. */
   readonly courseCards: readonly string[];
@@ -43,7 +43,7 @@ export interface CardsPreview extends Omit<SourceCards, 'cards' | 'declaredName'
   readonly plan: ImportPlan;
 }
 
-export type Previewed<ReadingError> = Result<CardsPreview, ReadingError | StorageError | 'tooMany'>;
+export type PreviewResult<ReadingError> = Result<CardsPreview, ReadingError | StorageError | 'tooMany'>;
 
 const FIRST_CARDS = 3;
 
@@ -51,11 +51,11 @@ const FIRST_CARDS = 3;
 const READING = 0.7;
 
 export async function previewCards<ReadingError>(
-  readSource: (pause: Pause) => Promise<Result<SourceCards, ReadingError>>,
-  planning: Planning,
+  readSource: (pause: YieldWithProgress) => Promise<Result<SourceCards, ReadingError>>,
+  planning: PlanOptions,
   log: LogReader,
-  pause: Pause,
-): Promise<Previewed<ReadingError>> {
+  pause: YieldWithProgress,
+): Promise<PreviewResult<ReadingError>> {
   const found = await readSource((fraction) => pause(READING * fraction));
   if (!found.ok) return found;
   const { cards: answered, remarks: allRemarks, declaredName, ...about } = found.value;
@@ -65,16 +65,18 @@ export async function previewCards<ReadingError>(
   );
   // They come last, so that a card with the same question keeps its key.
   const cards = takesUnanswered ? [...answered, ...unanswered] : answered;
-  if (cards.length > MOST_CARDS) return failed('tooMany');
+  if (cards.length > MAX_IMPORT_CARDS) return failed('tooMany');
 
   const courseGuids = new Set(planning.courseCards.map((id) => `quorum-${id}`));
   const ofCourse = cards.filter((card) => courseGuids.has(card.identity) && !card.text.tags.includes(EDITED_TAG));
-  const leftOut = new Map<Row, Remark['kind']>(copiesCourse ? [] : ofCourse.map(({ row }) => [row, 'ofCourse']));
+  const leftOut = new Map<SourceRow, ImportWarning['kind']>(
+    copiesCourse ? [] : ofCourse.map(({ row }) => [row, 'ofCourse']),
+  );
   const lacking = new Set(allRemarks.filter(({ kind }) => kind === 'media').map(({ row }) => row));
   const incoming = cards
     .filter(({ row }) => !leftOut.has(row))
     .map((card) => (lacking.has(card.row) ? { ...card, lacksPictures: true } : card));
-  const whilePlanning: Pause = (fraction) => pause(READING + (1 - READING) * fraction);
+  const whilePlanning: YieldWithProgress = (fraction) => pause(READING + (1 - READING) * fraction);
   const plan = await planImport(log, incoming, { ...planning, declaredName, continues, updates }, whilePlanning);
   if (!plan.ok) return plan;
   for (const kind of ['repeated', 'tooLong', 'known'] as const) {
@@ -83,9 +85,9 @@ export async function previewCards<ReadingError>(
 
   // A note can give several texts, and its remarks count as long as one of them comes along.
   const planned = new Map(plan.value.texts.map((text) => [incoming[text.index]?.row, text]));
-  const isOnDevice = ({ row, kind, media = [] }: Remark): boolean =>
+  const isOnDevice = ({ row, kind, media = [] }: ImportWarning): boolean =>
     kind === 'media' && (planned.get(row)?.keptPictures ?? 0) >= media.length;
-  const isTrue = (remark: Remark): boolean =>
+  const isTrue = (remark: ImportWarning): boolean =>
     !(takesUnanswered && remark.card) && (planned.has(remark.row) || !leftOut.has(remark.row)) && !isOnDevice(remark);
   const remarks = [
     ...[...allRemarks, ...webPicturesOf(answered)].filter(isTrue),
@@ -110,7 +112,7 @@ export async function previewCards<ReadingError>(
 }
 
 /** A picture that is only an address is never fetched, whichever kind of file names it. */
-const webPicturesOf = (cards: readonly FileCard[]): readonly Remark[] =>
+const webPicturesOf = (cards: readonly FileCard[]): readonly ImportWarning[] =>
   cards
     .filter(({ text }) => text.markup !== '' && /!\[[^[\]]*\]\(<?https?:/i.test(`${text.prompt} ${text.answer}`))
     .map(({ row }) => ({ row, kind: 'webPicture' }));

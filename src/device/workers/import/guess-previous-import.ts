@@ -1,14 +1,18 @@
 /** Guesses which of the learner's imports a file is a newer version of. */
-import { type Import, nameInLabel, PASTED } from '#study/progress/decks/imports.ts';
-import type { Matching } from './match-cards.ts';
+import { type DeckImport, parseImportLabelName, PASTED_IMPORT_NAME } from '#study/progress/decks/imports.ts';
+import type { CardMatchResult } from './match-cards.ts';
 
-export interface Guess {
-  readonly earlier: Import;
+export interface PreviousImportGuess {
+  readonly earlier: DeckImport;
   /** Whether the file has that import's name and one of its cards, so that it may join it without the learner's word. */
   readonly isLikely: boolean;
 }
 
-export function guessContinued(name: string, matching: Matching, imports: readonly Import[]): Guess | undefined {
+export function guessPreviousImport(
+  name: string,
+  matching: CardMatchResult,
+  imports: readonly DeckImport[],
+): PreviousImportGuess | undefined {
   const { cards, groups, inFile } = matching;
   const added = new Set(cards.filter(({ foundBy }) => !foundBy).map(({ index }) => index));
   const collisions = new Set(
@@ -20,7 +24,7 @@ export function guessContinued(name: string, matching: Matching, imports: readon
     const shared = [...earlier.keys].filter((key) => inFile.has(key)).length;
     // The same card says twice as much as the same question.
     const score = 2 * shared + [...earlier.keys].filter((key) => collisions.has(key) && !inFile.has(key)).length;
-    const isNamesake = name !== PASTED && stemOf(name) === stemOf(nameInLabel(earlier.label));
+    const isNamesake = name !== PASTED_IMPORT_NAME && stemOf(name) === stemOf(parseImportLabelName(earlier.label));
     return { earlier, score, isNamesake, isFirst: isNamesake && score > 0, isLikely: isNamesake && shared > 0 };
   });
   return rated

@@ -2,12 +2,12 @@
  * Finds in the log what each card's row said when it was last imported. A first import writes the whole row as the text
  * of the card, and a later one adds a `rowsImported` event, because the card may then differ from its row.
  */
-import { checksumOf } from '#base/checksum.ts';
-import { guidPrefix } from '#content/own-cards/own-card-id.ts';
+import { computeChecksum } from '#base/checksum.ts';
+import { OWN_CARD_GUID_PREFIX } from '#content/own-cards/own-card-id.ts';
 import type { EventOf, ImportedRow, LogEvent, WritingEdit } from '#study/progress/log/event.ts';
-import { undoVersionOf } from '#study/progress/decks/imports.ts';
-import { isKnown } from '#study/progress/projections/subjects.ts';
-import { IMPORT_FIELD, type Texts } from '#study/progress/writing/writing.ts';
+import { toUndoVersion } from '#study/progress/decks/imports.ts';
+import { isKnownEvent } from '#study/progress/projections/subjects.ts';
+import { IMPORT_FIELD, type FieldTexts } from '#study/progress/writing/writing.ts';
 
 /** The fields that a file and the learner can both change. The tags are merged one by one, and the markup follows the sides. */
 export const mergedFields = ['prompt', 'answer', 'reversed', 'concept'] as const;
@@ -20,42 +20,45 @@ export interface TextHistory {
   /** Every text that may have been typed by hand since then. */
   readonly typed: Set<string>;
   /** Every question and answer that the card has had, or that a row of it has had. The oldest comes first. */
-  readonly sides: Readonly<Record<Side, string[]>>;
+  readonly sides: Readonly<Record<SideName, string[]>>;
   /** Whether two devices have made it from rows with different answers before they synced, and no import has followed. */
   hasRivalRows: boolean;
 }
 
 export const SIDES = ['prompt', 'answer'] as const;
-export type Side = (typeof SIDES)[number];
-export type Sides = Readonly<Record<Side, string>>;
+export type SideName = (typeof SIDES)[number];
+export type SideTexts = Readonly<Record<SideName, string>>;
 
 /** The row of a text as it was last imported. */
-export const lastRowOf = (history: TextHistory | undefined, row: string): ImportedRow =>
-  history?.rows.get(row) ?? history?.first ?? importedRowOf(row, {});
+export const getLastImportedRow = (history: TextHistory | undefined, row: string): ImportedRow =>
+  history?.rows.get(row) ?? history?.first ?? createImportedRow(row, {});
 
 /** What the file said last time. If an older release has kept only its checksum, the first row stands in for it. */
-export function lastSidesOf(history: TextHistory | undefined, row: string): Sides {
-  const { checksums } = lastRowOf(history, row);
-  const said = (side: Side): string => {
+export function getLastImportedSides(history: TextHistory | undefined, row: string): SideTexts {
+  const { checksums } = getLastImportedRow(history, row);
+  const said = (side: SideName): string => {
     const texts = history?.sides[side] ?? [];
-    return texts.findLast((text, at) => at === 0 || checksumOf(text) === checksums[side]) ?? '';
+    return texts.findLast((text, at) => at === 0 || computeChecksum(text) === checksums[side]) ?? '';
   };
   return { prompt: said('prompt'), answer: said('answer') };
 }
 
-export const importedRowOf = (row: string, texts: Texts): ImportedRow => ({
+export const createImportedRow = (row: string, texts: FieldTexts): ImportedRow => ({
   row,
-  checksums: Object.fromEntries(mergedFields.map((field) => [field, checksumOf(texts[field] ?? '')])),
+  checksums: Object.fromEntries(mergedFields.map((field) => [field, computeChecksum(texts[field] ?? '')])),
   tags: texts['tags'] ?? '',
 });
 
 /** The histories of the texts with these keys. `events` is the whole log in its order. */
-export function historiesOf(keys: ReadonlySet<string>, events: readonly LogEvent[]): ReadonlyMap<string, TextHistory> {
-  const known = events.filter(isKnown);
+export function buildTextHistories(
+  keys: ReadonlySet<string>,
+  events: readonly LogEvent[],
+): ReadonlyMap<string, TextHistory> {
+  const known = events.filter(isKnownEvent);
   const undone = new Set(known.flatMap((event) => (event.kind === 'importUndone' ? event.version : [])));
   const recorded = new Set([
     ...known.flatMap((event) => (event.kind === 'rowsImported' ? event.version : [])),
-    ...Array.from(undone, undoVersionOf),
+    ...Array.from(undone, toUndoVersion),
   ]);
   const histories = new Map<string, TextHistory>();
   const addTexts = ({ edits, version }: EventOf<'textsWritten'>): void => {
@@ -68,7 +71,7 @@ export function historiesOf(keys: ReadonlySet<string>, events: readonly LogEvent
         const hasRivalRows = isRival || (history?.hasRivalRows === true && !revives);
         histories.set(key, {
           rows: new Map(),
-          first: importedRowOf(key, texts),
+          first: createImportedRow(key, texts),
           typed: new Set(),
           sides,
           hasRivalRows,
@@ -83,7 +86,7 @@ export function historiesOf(keys: ReadonlySet<string>, events: readonly LogEvent
     if (event.kind === 'textsWritten' && event.of === 'ownCard') addTexts(event);
     if (event.kind !== 'rowsImported' || undone.has(event.version)) continue;
     for (const row of event.rows) {
-      const history = histories.get(row.row.replace(guidPrefix, ''));
+      const history = histories.get(row.row.replace(OWN_CARD_GUID_PREFIX, ''));
       if (!history) continue;
       history.rows.set(row.row, row);
       history.hasRivalRows = false;
@@ -93,7 +96,7 @@ export function historiesOf(keys: ReadonlySet<string>, events: readonly LogEvent
   return histories;
 }
 
-function addSides({ sides }: TextHistory, texts: Texts): void {
+function addSides({ sides }: TextHistory, texts: FieldTexts): void {
   for (const side of SIDES) {
     const text = texts[side];
     if (text !== undefined) sides[side].push(text);
@@ -112,7 +115,7 @@ function addUnrecorded({ rows, first, typed }: TextHistory, { key, texts = {} }:
     if (!isBatch) typed.add(text);
     else if (!typed.has(text)) {
       const last = rows.get(key) ?? first;
-      rows.set(key, { ...last, checksums: { ...last.checksums, [field]: checksumOf(text) } });
+      rows.set(key, { ...last, checksums: { ...last.checksums, [field]: computeChecksum(text) } });
     }
   }
 }

@@ -3,7 +3,7 @@ import type { PartSchedule } from '#study/card-files/file-card.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import type { ImportedSchedule, LogEvent } from '#study/progress/log/event.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import { isKnown } from '#study/progress/projections/subjects.ts';
+import { isKnownEvent } from '#study/progress/projections/subjects.ts';
 import type { ImportedMemory } from '#study/scheduling/imported-memory.ts';
 
 export interface PlannedSchedule {
@@ -12,15 +12,15 @@ export interface PlannedSchedule {
   readonly before: ImportedSchedule;
 }
 
-export interface KnownSchedules {
+export interface ExistingSchedules {
   readonly rows: ReadonlyMap<string, CardRow>;
   readonly imported: ReadonlyMap<string, ImportedSchedule>;
 }
 
 /** What was last imported for each card. `events` is the whole log in its order. */
-export function importedSchedulesIn(events: readonly LogEvent[]): KnownSchedules['imported'] {
+export function collectImportedSchedules(events: readonly LogEvent[]): ExistingSchedules['imported'] {
   const last = new Map<string, ImportedSchedule>();
-  for (const event of events.filter(isKnown)) {
+  for (const event of events.filter(isKnownEvent)) {
     if (event.kind !== 'schedulesImported') continue;
     for (const schedule of event.cards) last.set(schedule.card, { ...last.get(schedule.card), ...schedule });
   }
@@ -30,7 +30,7 @@ export function importedSchedulesIn(events: readonly LogEvent[]): KnownSchedules
 export const planSchedules = (
   key: string,
   schedules: readonly PartSchedule[],
-  { rows, imported }: KnownSchedules,
+  { rows, imported }: ExistingSchedules,
 ): readonly PlannedSchedule[] =>
   schedules.flatMap(({ part, memory, isSuspended }) => {
     const card = ownCardId(key, part);

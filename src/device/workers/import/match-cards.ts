@@ -3,32 +3,39 @@
  * same answer. The question alone only counts within the import that the file is a newer version of, and so does an id
  * that several decks use.
  */
-import { groupedBy } from '#base/group-by.ts';
-import type { Pause } from '#study/card-files/limits.ts';
-import { imageIdsIn } from '#content/own-cards/card-images.ts';
-import { labelOn } from '#study/progress/decks/imports.ts';
+import { groupBy } from '#base/group-by.ts';
+import type { YieldWithProgress } from '#study/card-files/limits.ts';
+import { findImageIds } from '#content/own-cards/card-images.ts';
+import { findImportLabel } from '#study/progress/decks/imports.ts';
 import type { ImportsRow } from '#study/progress/projections/rows.ts';
 import {
-  answerOf,
-  questionOf,
-  wholeOf,
-  wholeWithoutPicturesOf,
-  withoutNumber,
-  type Written,
+  normaliseAnswer,
+  normaliseQuestion,
+  getComparisonKey,
+  getComparisonKeyWithoutImages,
+  stripLeadingNumber,
+  type ComparableText,
 } from './normalise-text.ts';
 import {
-  collidingKeyOf,
-  exportedKeyOf,
+  computeCollisionKey,
+  parseExportedKey,
   type FileRow,
   type FileRows,
   type KeyedCard,
-  namesakeFinder,
-  type Namesakes,
-  numberedKeyOf,
+  createCandidateFinder,
+  type IdentityCandidates,
+  computeNumberedKey,
 } from './card-keys.ts';
-import { hasAllOf, readByAllOf } from './legacy-parse-match.ts';
-import type { Known } from './plan-text.ts';
-import { byPreference, checksumsOf, isRemoved, lastChecksumsOf, lastTextOf, versionsOf } from './stored-texts.ts';
+import { extendsStoredText, toLegacyComparisonKey } from './legacy-parse-match.ts';
+import type { ExistingCards } from './plan-text.ts';
+import {
+  sortByMatchPreference,
+  computeTextChecksums,
+  wasRemovedWithImport,
+  getLastImportedChecksums,
+  getLastImportedText,
+  listTextVersions,
+} from './stored-texts.ts';
 
 export interface MatchedCard extends KeyedCard {
   /** What its stored text was found by. A new card has none. */
@@ -38,13 +45,13 @@ export interface MatchedCard extends KeyedCard {
 }
 
 /** The rows that have one identity, or had it in a text export without guids, and the texts that have it. */
-interface Group extends Namesakes {
+interface Group extends IdentityCandidates {
   readonly rows: readonly FileRow[];
   /** Whether other rows ask the same with another number before it, so that the identity only gives a place in the file. */
   readonly isNumbered: () => boolean;
 }
 
-export interface Matching {
+export interface CardMatchResult {
   readonly cards: readonly MatchedCard[];
   readonly groups: readonly Group[];
   /** The keys of all stored texts that the file has, as a whole or in parts. */
@@ -53,7 +60,7 @@ export interface Matching {
 
 /** The matches so far, by the index of each row. */
 interface Search {
-  readonly known: Known;
+  readonly known: ExistingCards;
   readonly found: Map<number, Pick<MatchedCard, 'key' | 'foundBy'>>;
   readonly inFile: Set<string>;
   /** Is called for each row or text, and lets the page respond now and then. */
@@ -63,15 +70,15 @@ interface Search {
 /** With `isAnotherDeck`, the learner has said that the file continues no import, so an id alone matches nothing. */
 export async function matchCards(
   file: FileRows,
-  known: Known,
+  known: ExistingCards,
   imports: ImportsRow,
   isAnotherDeck: boolean,
-  pause: Pause,
-): Promise<Matching> {
+  pause: YieldWithProgress,
+): Promise<CardMatchResult> {
   let steps = 0;
   const step = () => (++steps % 500 === 0 ? pause(0) : undefined);
   const search: Search = { known, found: new Map(), inFile: new Set(file.inParts), step };
-  const byIdentity = groupedBy(file.rows, ({ card }) => card.identity);
+  const byIdentity = groupBy(file.rows, ({ card }) => card.identity);
   const groups = await groupsOf(byIdentity, imports, search);
   await findByIdentity(groups, isAnotherDeck ? [] : groupsWithOwnIds(groups, known), search);
   const unfound = file.rows.filter(({ index }) => !search.found.has(index));
@@ -79,8 +86,8 @@ export async function matchCards(
   for (const group of formerGroups) await findSame(group, withOneIdentity, search);
 
   // Quorum's own export keeps its keys, so that a card is the same one on every device.
-  const strangers = unfound.filter(({ index, card }) => !search.found.has(index) && !exportedKeyOf(card.identity));
-  const imported = [...known.stored.values()].filter(labelOn).map(({ key }) => key);
+  const strangers = unfound.filter(({ index, card }) => !search.found.has(index) && !parseExportedKey(card.identity));
+  const imported = [...known.stored.values()].filter(findImportLabel).map(({ key }) => key);
   await findSame({ rows: strangers, own: imported, paired: [] }, inAnyPlace, search);
 
   const isStranger = new Set(strangers);
@@ -108,12 +115,13 @@ function byFormerIdentity(rows: readonly FileRow[], unfound: readonly FileRow[])
 async function groupsOf(rowsByIdentity: RowsByIdentity, imports: ImportsRow, search: Search): Promise<Group[]> {
   const { writings, stored } = search.known;
   if (stored.size === 0) return [];
-  const namesakesOf = namesakeFinder(writings, stored, imports);
-  const stemOf = (identity: string): string => identity.replace(/\n.*/, (line) => `\n${withoutNumber(line.slice(1))}`);
+  const namesakesOf = createCandidateFinder(writings, stored, imports);
+  const stemOf = (identity: string): string =>
+    identity.replace(/\n.*/, (line) => `\n${stripLeadingNumber(line.slice(1))}`);
   // Only rows that have changed need this.
   let byStem: ReadonlyMap<string, readonly string[]> | undefined;
   const sharesStem = (identity: string): boolean =>
-    (byStem ??= groupedBy(rowsByIdentity.keys(), stemOf)).get(stemOf(identity))?.length !== 1;
+    (byStem ??= groupBy(rowsByIdentity.keys(), stemOf)).get(stemOf(identity))?.length !== 1;
   const groups: Group[] = [];
   for (const [identity, rows] of rowsByIdentity) {
     await search.step();
@@ -130,10 +138,11 @@ function take({ found, inFile }: Search, { index }: FileRow, key: string, foundB
 }
 
 /** Once two decks have used one of a file's ids, as when both number their rows, any of its ids may be the other deck's. */
-function groupsWithOwnIds(groups: readonly Group[], known: Known): readonly Group[] {
+function groupsWithOwnIds(groups: readonly Group[], known: ExistingCards): readonly Group[] {
   const withIds = groups.filter(({ rows }) => rows.every(({ card }) => card.hasId));
   const isUsedTwice = ({ rows, own }: Group): boolean =>
-    !exportedKeyOf(rows[0]?.card.identity ?? '') && own.filter((key) => !isRemoved(key, known)).length > rows.length;
+    !parseExportedKey(rows[0]?.card.identity ?? '') &&
+    own.filter((key) => !wasRemovedWithImport(key, known)).length > rows.length;
   return withIds.some(isUsedTwice) ? [] : withIds;
 }
 
@@ -154,28 +163,32 @@ async function findByIdentity(groups: readonly Group[], withIds: readonly Group[
 interface Likeness {
   /** Is missing for a row that cannot be compared in this way. */
   readonly ofRow: (row: FileRow) => string | undefined;
-  readonly ofText: (key: string, known: Known) => readonly string[];
+  readonly ofText: (key: string, known: ExistingCards) => readonly string[];
 }
 
 /** The ways in which a row can be the same card as a text, the strictest first. */
 const inAnyPlace: readonly Likeness[] = [
-  { ofRow: ({ card }) => checksumsOf(card.text), ofText: lastChecksumsOf },
-  { ofRow: ({ card }) => wholeOf(card.text), ofText: (key, known) => versionsOf(key, known).map(wholeOf) },
+  { ofRow: ({ card }) => computeTextChecksums(card.text), ofText: getLastImportedChecksums },
+  {
+    ofRow: ({ card }) => getComparisonKey(card.text),
+    ofText: (key, known) => listTextVersions(key, known).map(getComparisonKey),
+  },
 ];
 
-export const hasPictures = ({ prompt, answer }: Written): boolean => imageIdsIn(`${prompt} ${answer}`).length > 0;
+export const hasImages = ({ prompt, answer }: ComparableText): boolean =>
+  findImageIds(`${prompt} ${answer}`).length > 0;
 
 /** Either the row or the text may have come without its pictures. */
 const withOneIdentity: readonly Likeness[] = [
   ...inAnyPlace,
   {
-    ofRow: ({ card }) => (card.lacksPictures ? wholeWithoutPicturesOf(card.text) : undefined),
-    ofText: (key, known) => versionsOf(key, known).map(wholeWithoutPicturesOf),
+    ofRow: ({ card }) => (card.lacksPictures ? getComparisonKeyWithoutImages(card.text) : undefined),
+    ofText: (key, known) => listTextVersions(key, known).map(getComparisonKeyWithoutImages),
   },
   {
-    ofRow: ({ card }) => (hasPictures(card.text) ? wholeWithoutPicturesOf(card.text) : undefined),
+    ofRow: ({ card }) => (hasImages(card.text) ? getComparisonKeyWithoutImages(card.text) : undefined),
     ofText: (key, known) =>
-      versionsOf(key, known).flatMap((text) => (hasPictures(text) ? [] : wholeWithoutPicturesOf(text))),
+      listTextVersions(key, known).flatMap((text) => (hasImages(text) ? [] : getComparisonKeyWithoutImages(text))),
   },
 ];
 
@@ -196,7 +209,7 @@ async function findSame(
       if (said !== undefined && !waiting.get(said)?.push(row)) waiting.set(said, [row]);
     }
     if (waiting.size === 0) continue;
-    for (const key of byPreference(free, new Set(paired), known)) {
+    for (const key of sortByMatchPreference(free, new Set(paired), known)) {
       await step();
       const said = ofText(key, known).find((each) => waiting.get(each)?.length);
       const row = waiting.get(said)?.pop();
@@ -221,7 +234,7 @@ async function newKeysOf(
       if (!needsKey(row)) continue;
       await step();
       const collides = takenIdentities.has(identity);
-      const key = collides ? collidingKeyOf(row.card, isTaken) : numberedKeyOf(identity, number);
+      const key = collides ? computeCollisionKey(row.card, isTaken) : computeNumberedKey(identity, number);
       keys.set(row.index, key);
       given.add(key);
     }
@@ -233,10 +246,10 @@ async function newKeysOf(
  * The texts of an import whose question the file still has, by the index of each row. Such a text comes before one with the
  * row's very words in another import, because it has the schedule that the learner has earned for that row.
  */
-export function changedCardsOf(
-  { cards, groups, inFile }: Matching,
+export function matchChangedCards(
+  { cards, groups, inFile }: CardMatchResult,
   held: ReadonlySet<string>,
-  known: Known,
+  known: ExistingCards,
 ): ReadonlyMap<number, string> {
   const settled = new Set(
     cards.filter(({ key, foundBy }) => foundBy === 'id' || held.has(key)).map(({ index }) => index),
@@ -250,7 +263,7 @@ export function changedCardsOf(
     }
   }
   // A text has several identities once it has been paired, so two rows may want it.
-  const rowsByKey = groupedBy(keyByRow, ([, key]) => key);
+  const rowsByKey = groupBy(keyByRow, ([, key]) => key);
   return new Map([...keyByRow].filter(([, key]) => rowsByKey.get(key)?.length === 1));
 }
 
@@ -261,13 +274,14 @@ function changedIn(
   { rows, paired, isNumbered }: Group,
   keys: readonly string[],
   isOpen: (row: FileRow) => boolean,
-  { known, inFile }: { readonly known: Known; readonly inFile: ReadonlySet<string> },
+  { known, inFile }: { readonly known: ExistingCards; readonly inFile: ReadonlySet<string> },
 ): readonly RowAndKey[] {
   const open = rows.filter(isOpen);
   if (open.length === 0) return [];
-  const lastOf = (key: string): Written => lastTextOf(key, known);
-  const preferred = byPreference(keys, new Set(paired), known);
-  const duplicates = preferred.length < 2 ? [preferred] : groupedBy(preferred, (key) => wholeOf(lastOf(key))).values();
+  const lastOf = (key: string): ComparableText => getLastImportedText(key, known);
+  const preferred = sortByMatchPreference(keys, new Set(paired), known);
+  const duplicates =
+    preferred.length < 2 ? [preferred] : groupBy(preferred, (key) => getComparisonKey(lastOf(key))).values();
   const texts = [...duplicates].flatMap((same) => same.find((key) => inFile.has(key)) ?? same.slice(0, 1));
   const free = texts.filter((key) => !inFile.has(key));
   const [firstRow] = open;
@@ -275,17 +289,17 @@ function changedIn(
   if (!firstRow || !firstKey) return [];
   if (rows.length === 1 && texts.length === 1 && !isNumbered()) return [[firstRow, firstKey]];
 
-  const keyByText = new Map(free.map((key) => [wholeOf(lastOf(key)), key]));
+  const keyByText = new Map(free.map((key) => [getComparisonKey(lastOf(key)), key]));
   const byFormerText = open.flatMap((row): RowAndKey[] => {
-    const key = row.card.formerText && keyByText.get(wholeOf(row.card.formerText));
+    const key = row.card.formerText && keyByText.get(getComparisonKey(row.card.formerText));
     return key ? [[row, key]] : [];
   });
-  const byAnswer = onlyOnesWith(answerOf, open, free, lastOf);
-  const misread = onlyOnesWith(readByAllOf, open, free, lastOf).filter(([{ card }, key]) =>
-    hasAllOf(card.text, lastOf(key)),
+  const byAnswer = onlyOnesWith(normaliseAnswer, open, free, lastOf);
+  const misread = onlyOnesWith(toLegacyComparisonKey, open, free, lastOf).filter(([{ card }, key]) =>
+    extendsStoredText(card.text, lastOf(key)),
   );
   // An identity leaves out pictures, so questions that share it may still differ.
-  const byQuestion = isNumbered() ? [] : onlyOnesWith(questionOf, rows, texts, lastOf);
+  const byQuestion = isNumbered() ? [] : onlyOnesWith(normaliseQuestion, rows, texts, lastOf);
   const matches = [] as RowAndKey[];
   const taken = new Set<FileRow | string>();
   for (const [row, key] of [...byFormerText, ...byAnswer, ...misread, ...byQuestion]) {
@@ -298,13 +312,13 @@ function changedIn(
 
 /** The rows and texts that have the same side, if no other row or text has it. */
 function onlyOnesWith(
-  sideOf: (text: Written) => string,
+  sideOf: (text: ComparableText) => string,
   rows: readonly FileRow[],
   keys: readonly string[],
-  lastOf: (key: string) => Written,
+  lastOf: (key: string) => ComparableText,
 ): readonly RowAndKey[] {
-  const keysBySide = groupedBy(keys, (key) => sideOf(lastOf(key)));
-  return [...groupedBy(rows, ({ card }) => sideOf(card.text))].flatMap(([side, [row, otherRow]]) => {
+  const keysBySide = groupBy(keys, (key) => sideOf(lastOf(key)));
+  return [...groupBy(rows, ({ card }) => sideOf(card.text))].flatMap(([side, [row, otherRow]]) => {
     const [key, otherKey] = keysBySide.get(side) ?? [];
     return row && key && !otherRow && !otherKey ? [[row, key] as const] : [];
   });

@@ -2,10 +2,10 @@
  * Two texts are compared as they were written, with their case, signs and order. Only emphasis, Markdown's escapes,
  * spacing and the numbers of gaps make no difference, because those depend on the kind of file.
  */
-import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
+import { fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
 
-export type Written = Pick<CardText, 'markup' | 'prompt' | 'answer'>;
+export type ComparableText = Pick<CardText, 'markup' | 'prompt' | 'answer'>;
 
 const FORMATTING = new RegExp(
   [
@@ -33,7 +33,7 @@ function withoutFormatting(markdown: string): string {
 }
 
 /** Line breaks and indents stay, because they have a meaning in code. */
-const sideOf = (side: string, markup: Written['markup']): string =>
+const sideOf = (side: string, markup: ComparableText['markup']): string =>
   (markup === 'markdown' ? withoutFormatting(side) : side)
     .replaceAll(/(\S)(?:[^\S\n]{2,}|[^\S\n ])/g, '$1 ')
     .replaceAll(/ ?\n+/g, '\n')
@@ -42,17 +42,17 @@ const sideOf = (side: string, markup: Written['markup']): string =>
 const hasGaps = (prompt: string): boolean => prompt.includes('{{c');
 
 /** The question with its gaps filled in. */
-export const questionOf = ({ markup, prompt }: Written): string =>
-  sideOf(hasGaps(prompt) ? filledIn(parseClozes(prompt)) : prompt, markup);
+export const normaliseQuestion = ({ markup, prompt }: ComparableText): string =>
+  sideOf(hasGaps(prompt) ? fillClozes(parseClozes(prompt)) : prompt, markup);
 
 /** What the gaps hide is part of the answer. */
-export function answerOf({ markup, prompt, answer }: Written): string {
+export function normaliseAnswer({ markup, prompt, answer }: ComparableText): string {
   const gaps = hasGaps(prompt) ? parseClozes(prompt).filter((node) => typeof node !== 'string') : [];
-  return sideOf([...gaps.map((gap) => filledIn([gap])), answer].join('\n'), markup);
+  return sideOf([...gaps.map((gap) => fillClozes([gap])), answer].join('\n'), markup);
 }
 
 /** Is equal for two texts if they are the same card. */
-export function wholeOf({ markup, prompt, answer }: Written): string {
+export function getComparisonKey({ markup, prompt, answer }: ComparableText): string {
   const order = new Map<string, number>();
   const inOrder = (number: string): string => String(order.get(number) ?? order.set(number, order.size).get(number));
   const renumbered = prompt.replaceAll(/\{\{c[\d,]+::/g, (marker) => marker.replaceAll(/\d+/g, inOrder));
@@ -60,12 +60,12 @@ export function wholeOf({ markup, prompt, answer }: Written): string {
 }
 
 /** The same for a file that has come without its pictures, which leave spaces of their own behind. */
-export const wholeWithoutPicturesOf = (text: Written): string =>
-  wholeOf(text).replaceAll(/!\[[^[\]]*\]\(image:[0-9a-f]{32}\)|\s/g, '');
+export const getComparisonKeyWithoutImages = (text: ComparableText): string =>
+  getComparisonKey(text).replaceAll(/!\[[^[\]]*\]\(image:[0-9a-f]{32}\)|\s/g, '');
 
 /** As in "3. ", "Q3: ", "(3) ", "3 - ", "3.What" or "1.2 What", but not as in "3 + 4" or "3 nodes". */
 const LEADING_NUMBER =
   /^[*_]{0,2}(?:(?:Q|Question|Frage|Card|No)\.? ?|[#([])?\d{1,5}(?:\.\d{1,3})*(?:\\?[.):\]][*_]{0,2} | [-–] (?=\p{L})|[ .)](?=\p{Lu}\p{Ll}))/u;
 
 /** The number before a question only gives its place in the file. */
-export const withoutNumber = (question: string): string => question.replace(LEADING_NUMBER, '');
+export const stripLeadingNumber = (question: string): string => question.replace(LEADING_NUMBER, '');

@@ -1,6 +1,6 @@
 /** Pairs the cards that have left a file with those that are new in it, in a time that grows with their number. */
-import type { Pause } from '#study/card-files/limits.ts';
-import { likenessOf, type Wording } from './rewording.ts';
+import type { YieldWithProgress } from '#study/card-files/limits.ts';
+import { computeSimilarity, type CardTokens } from './rewording.ts';
 
 export interface CardPairing {
   /** Indexes into the two lists. */
@@ -20,9 +20,9 @@ const MOST_CANDIDATES = 5;
 const CLEAR_LEAD = 0.02;
 
 export async function pairCards(
-  olds: readonly Wording[],
-  nexts: readonly Wording[],
-  pause: Pause,
+  olds: readonly CardTokens[],
+  nexts: readonly CardTokens[],
+  pause: YieldWithProgress,
 ): Promise<readonly CardPairing[]> {
   const cardsByClue = new Map<string, number[]>();
   for (const [old, wording] of olds.entries()) {
@@ -37,7 +37,7 @@ export async function pairCards(
   for (const [next, wording] of nexts.entries()) {
     if (next % 100 === 0) await pause(next / nexts.length);
     for (const old of closestTo(wording, cardsByClue)) {
-      const likeness = likenessOf(olds[old] ?? wording, wording);
+      const likeness = computeSimilarity(olds[old] ?? wording, wording);
       if (likeness > 0) candidates.push({ old, next, likeness });
     }
   }
@@ -47,7 +47,7 @@ export async function pairCards(
 }
 
 /** Whole sides and neighbouring words are clues too, because a deck may be made of few different words. */
-function cluesOf({ question, answer }: Wording): ReadonlySet<string> {
+function cluesOf({ question, answer }: CardTokens): ReadonlySet<string> {
   const words = [...question.slice(0, MOST_CLUES / 2), ...answer.slice(0, MOST_CLUES / 2)];
   const neighbours = question.slice(1, MOST_CLUES / 5).map((word, at) => `${question[at]} ${word}`);
   const sides = [`?${question.join(' ')}`, `!${answer.join(' ')}`];
@@ -55,7 +55,7 @@ function cluesOf({ question, answer }: Wording): ReadonlySet<string> {
 }
 
 /** The old cards that share the most and the rarest clues with this one. */
-function closestTo(wording: Wording, cardsByClue: ReadonlyMap<string, readonly number[]>): readonly number[] {
+function closestTo(wording: CardTokens, cardsByClue: ReadonlyMap<string, readonly number[]>): readonly number[] {
   const votes = new Map<number, number>();
   for (const clue of cluesOf(wording)) {
     const cards = cardsByClue.get(clue) ?? [];

@@ -1,37 +1,37 @@
 /** Works out what an import would do to each of the learner's cards. It reads no files and writes nothing. */
-import { checksumOf } from '#base/checksum.ts';
+import { computeChecksum } from '#base/checksum.ts';
 import { ok, type Result } from '#base/result.ts';
 import type { IncomingCard } from '#study/card-files/file-card.ts';
-import type { Pause } from '#study/card-files/limits.ts';
+import type { YieldWithProgress } from '#study/card-files/limits.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
-import { type CardText, partsOfText } from '#content/own-cards/own-card.ts';
-import { deckNameOf, storedNameOf, suggestedNameOf } from '#study/progress/decks/deck-naming.ts';
+import { type CardText, listCardVariants } from '#content/own-cards/own-card.ts';
+import { resolveDeckName, getStoredDeckName, suggestDeckName } from '#study/progress/decks/deck-naming.ts';
 import {
-  currentNamesOf,
-  type Import,
-  importLabel,
-  importsOf,
-  importsWithCards,
-  labelOn,
-  nameInLabel,
-  PASTED,
+  listCurrentDeckNames,
+  type DeckImport,
+  formatImportLabel,
+  buildDeckImports,
+  selectImportsWithCards,
+  findImportLabel,
+  parseImportLabelName,
+  PASTED_IMPORT_NAME,
 } from '#study/progress/decks/imports.ts';
-import { cardTextOf } from '#study/progress/decks/own-card-fields.ts';
-import { isPresent } from '#study/progress/writing/writing.ts';
+import { writingToCardText } from '#study/progress/decks/own-card-fields.ts';
+import { hasWritingContent } from '#study/progress/writing/writing.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { LogReader } from '#device/storage/log-reader.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
-import { rowsOfFile, withKnownBacks } from './card-keys.ts';
-import { type Guess, guessContinued } from './guess-previous-import.ts';
-import { lastRowOf } from './import-history.ts';
-import { withLastRow } from './import-merge.ts';
-import { readKnown } from './existing-cards.ts';
-import { hasPictures, matchCards, type MatchedCard, type Matching } from './match-cards.ts';
-import { asNewerVersion, type FoundPair, type NewerVersion } from './newer-version.ts';
-import { type Known, type PlannedText, planText, type UnmatchedText } from './plan-text.ts';
-import { lastTextOf } from './stored-texts.ts';
+import { classifyFileRows, reconcileReversedCards } from './card-keys.ts';
+import { type PreviousImportGuess, guessPreviousImport } from './guess-previous-import.ts';
+import { getLastImportedRow } from './import-history.ts';
+import { keepTagsAndReversal } from './import-merge.ts';
+import { readExistingCards } from './existing-cards.ts';
+import { hasImages, matchCards, type MatchedCard, type CardMatchResult } from './match-cards.ts';
+import { diffAgainstImport, type RewordedPair, type ImportVersionDiff } from './newer-version.ts';
+import { type ExistingCards, type PlannedText, planText, type UnmatchedText } from './plan-text.ts';
+import { getLastImportedText } from './stored-texts.ts';
 
-export interface ImportStamp {
+export interface ImportContext {
   /** The name of the file, or `PASTED`. */
   readonly name: string;
   /** What the file calls its deck. An update ignores this, because the deck already has a name. */
@@ -46,7 +46,8 @@ export interface ImportStamp {
 }
 
 /** An import that the file may continue, and what that would mean. */
-export interface Doubt extends Pick<Import, 'id'>, Pick<NewerVersion, 'changedById' | 'lacking' | 'hasMatch'> {
+export interface PossibleUpdate
+  extends Pick<DeckImport, 'id'>, Pick<ImportVersionDiff, 'changedById' | 'lacking' | 'hasMatch'> {
   readonly deckName: string;
   /** How many texts only the learner's word would change, because they have a row's identity or look reworded. */
   readonly changed: number;
@@ -59,7 +60,7 @@ export interface Doubt extends Pick<Import, 'id'>, Pick<NewerVersion, 'changedBy
 export interface ImportPlan {
   readonly version: string;
   /** The import that the file continues or begins. */
-  readonly import: Pick<Import, 'id' | 'label' | 'names'>;
+  readonly import: Pick<DeckImport, 'id' | 'label' | 'names'>;
   /** What its deck will be called. The learner can change this in the preview. */
   readonly deckName: string;
   /** What its deck would be called if the import stored no name. */
@@ -80,40 +81,43 @@ export interface ImportPlan {
   /** The ids of the cards that the learner wants to put away. */
   readonly putsAway?: readonly string[];
   /** Is missing if the learner's word would make no difference, or has been given. */
-  readonly doubt?: Doubt;
+  readonly doubt?: PossibleUpdate;
 }
 
 export async function planImport(
   log: LogReader,
   incoming: readonly IncomingCard[],
-  stamp: ImportStamp,
-  pause: Pause,
+  stamp: ImportContext,
+  pause: YieldWithProgress,
 ): Promise<Result<ImportPlan, StorageError>> {
-  const read = await readKnown(log);
+  const read = await readExistingCards(log);
   if (!read.ok) return read;
   const known = read.value;
   const writings = [...known.stored.values()];
-  const imports = importsOf(writings, known.importsRow);
-  const decks = importsWithCards(imports, writings);
-  const file = rowsOfFile(incoming, known.stored);
+  const imports = buildDeckImports(writings, known.importsRow);
+  const decks = selectImportsWithCards(imports, writings);
+  const file = classifyFileRows(incoming, known.stored);
   const matching = await matchCards(file, known, known.importsRow, stamp.continues === '', pause);
   const guess = guessOf(stamp, matching, imports);
-  const newer = guess && (await asNewerVersion(matching, guess.earlier, imports, known, (part) => pause(part / 2)));
+  const newer = guess && (await diffAgainstImport(matching, guess.earlier, imports, known, (part) => pause(part / 2)));
   const { continued, confirmed, doubt } = guess && newer ? decide(stamp, guess, newer, decks) : undecided;
 
-  const { cards, backs } = withKnownBacks((confirmed ?? matching).cards, known.stored);
-  const label = importLabel(stamp.name === PASTED && continued ? nameInLabel(continued.label) : stamp.name, stamp.now);
+  const { cards, backs } = reconcileReversedCards((confirmed ?? matching).cards, known.stored);
+  const label = formatImportLabel(
+    stamp.name === PASTED_IMPORT_NAME && continued ? parseImportLabelName(continued.label) : stamp.name,
+    stamp.now,
+  );
   const ofOthers = new Set(imports.filter((other) => other !== continued).flatMap(({ keys }) => [...keys]));
   const planning = { known, label, ofOthers };
   const { texts, tooLong } = await planTexts(cards, confirmed?.pairs ?? [], planning, (part) => pause((1 + part) / 2));
   const id = continued?.id ?? idOfNewImport(stamp, cards, imports);
-  const planned = { id, label, names: currentNamesOf(id, known.importsRow) };
+  const planned = { id, label, names: listCurrentDeckNames(id, known.importsRow) };
   return ok({
     version: stamp.version,
     import: planned,
-    deckName: continued ? suggestedNameOf(continued, decks) : suggestedNameOf(planned, decks, stamp.declaredName),
-    impliedName: storedNameOf(planned) ?? deckNameOf(planned, decks),
-    ...(continued && { continuedName: storedNameOf(continued) ?? deckNameOf(continued, decks) }),
+    deckName: continued ? suggestDeckName(continued, decks) : suggestDeckName(planned, decks, stamp.declaredName),
+    impliedName: getStoredDeckName(planned) ?? resolveDeckName(planned, decks),
+    ...(continued && { continuedName: getStoredDeckName(continued) ?? resolveDeckName(continued, decks) }),
     holds: texts.map(({ key }) => key).filter((key) => !continued?.keys.has(key) && !isWrittenByHand(key, known)),
     texts,
     repeated: file.repeated,
@@ -124,27 +128,31 @@ export async function planImport(
   });
 }
 
-function guessOf(stamp: ImportStamp, matching: Matching, imports: readonly Import[]): Guess | undefined {
+function guessOf(
+  stamp: ImportContext,
+  matching: CardMatchResult,
+  imports: readonly DeckImport[],
+): PreviousImportGuess | undefined {
   if (stamp.continues === '') return undefined;
   const earlier = imports.find(({ id }) => id === (stamp.continues ?? stamp.updates));
-  return earlier ? { earlier, isLikely: false } : guessContinued(stamp.name, matching, imports);
+  return earlier ? { earlier, isLikely: false } : guessPreviousImport(stamp.name, matching, imports);
 }
 
 interface Decision {
   /** The import that the file joins. */
-  readonly continued?: Import;
+  readonly continued?: DeckImport;
   /** Is only given if the learner has said that the file is a newer version. */
-  readonly confirmed?: NewerVersion;
-  readonly doubt?: Doubt;
+  readonly confirmed?: ImportVersionDiff;
+  readonly doubt?: PossibleUpdate;
 }
 
 const undecided: Decision = {};
 
 function decide(
-  { continues, updates }: ImportStamp,
-  { earlier, isLikely }: Guess,
-  newer: NewerVersion,
-  decks: readonly Import[],
+  { continues, updates }: ImportContext,
+  { earlier, isLikely }: PreviousImportGuess,
+  newer: ImportVersionDiff,
+  decks: readonly DeckImport[],
 ): Decision {
   const { id } = earlier;
   const { cards, pairs, hasMatch, lacking, changedById, replaced } = newer;
@@ -158,7 +166,7 @@ function decide(
   const mayBeAnother = (changedById > 0 && !hasMatch) || (isLikely && lacking + replaced > 0);
   const needsAnswer = changed.length + reworded > 0 || updates === id || mayBeAnother;
   const hasIds = cards.some(({ card }) => card.hasId);
-  const deckName = deckNameOf(earlier, decks);
+  const deckName = resolveDeckName(earlier, decks);
   const doubt = {
     id,
     deckName,
@@ -176,29 +184,29 @@ function decide(
 
 /** Two devices that each import the same file before they sync get one import. */
 function idOfNewImport(
-  { name, version }: ImportStamp,
+  { name, version }: ImportContext,
   cards: readonly MatchedCard[],
-  imports: readonly Import[],
+  imports: readonly DeckImport[],
 ): string {
-  const ofFile = checksumOf([name, ...cards.map(({ key }) => key)].join(' '));
-  return name === PASTED || imports.some(({ id }) => id === ofFile) ? checksumOf(version) : ofFile;
+  const ofFile = computeChecksum([name, ...cards.map(({ key }) => key)].join(' '));
+  return name === PASTED_IMPORT_NAME || imports.some(({ id }) => id === ofFile) ? computeChecksum(version) : ofFile;
 }
 
-function isWrittenByHand(key: string, { stored }: Known): boolean {
+function isWrittenByHand(key: string, { stored }: ExistingCards): boolean {
   const writing = stored.get(key);
-  return writing !== undefined && labelOn(writing) === undefined;
+  return writing !== undefined && findImportLabel(writing) === undefined;
 }
 
-function unmatchedText(key: string, { stored, rows }: Known): readonly UnmatchedText[] {
+function unmatchedText(key: string, { stored, rows }: ExistingCards): readonly UnmatchedText[] {
   const writing = stored.get(key);
-  if (!isPresent(writing)) return [];
-  const text = cardTextOf(writing);
-  const cards = partsOfText(text).map((part) => ownCardId(key, part));
+  if (!hasWritingContent(writing)) return [];
+  const text = writingToCardText(writing);
+  const cards = listCardVariants(text).map((part) => ownCardId(key, part));
   return [{ prompt: text.prompt, cards: cards.filter((card) => rows.get(card)?.isSuspended !== true) }];
 }
 
 interface Planning {
-  readonly known: Known;
+  readonly known: ExistingCards;
   /** What a new text gets. */
   readonly label: string;
   /** The keys of the texts that another import holds. */
@@ -207,9 +215,9 @@ interface Planning {
 
 async function planTexts(
   cards: readonly MatchedCard[],
-  pairs: readonly FoundPair[],
+  pairs: readonly RewordedPair[],
   planning: Planning,
-  pause: Pause,
+  pause: YieldWithProgress,
 ): Promise<Pick<ImportPlan, 'texts' | 'tooLong'>> {
   const pairAt = new Map(pairs.map((pair) => [pair.index, pair]));
   const texts: PlannedText[] = [];
@@ -233,16 +241,16 @@ function planMatch(matched: MatchedCard, { known, label, ofOthers }: Planning, i
 }
 
 /** Another import's Markdown keeps its emphasis if a row says the same. A note or a picture may bring more than an export had. */
-function sharedTextOf({ key, card, foundBy }: MatchedCard, known: Known): CardText {
-  const text = withLastRow(card.text, lastRowOf(known.histories.get(key), key));
-  if (foundBy !== 'text' || card.hasId || card.lacksPictures || hasPictures(text)) return text;
-  const last = lastTextOf(key, known);
+function sharedTextOf({ key, card, foundBy }: MatchedCard, known: ExistingCards): CardText {
+  const text = keepTagsAndReversal(card.text, getLastImportedRow(known.histories.get(key), key));
+  if (foundBy !== 'text' || card.hasId || card.lacksPictures || hasImages(text)) return text;
+  const last = getLastImportedText(key, known);
   return last.markup === 'markdown' ? { ...text, ...last } : text;
 }
 
 function planPair(
   matched: MatchedCard,
-  { key, isDoubtful, isShared }: FoundPair,
+  { key, isDoubtful, isShared }: RewordedPair,
   planning: Planning,
 ): PlannedText | null {
   const { index, card, ownKey = matched.key } = matched;
@@ -251,7 +259,7 @@ function planPair(
   if (planned === null || apart === null) return null;
   const { markup, prompt, answer } = card.text;
   const rewording = {
-    last: lastTextOf(key, planning.known),
+    last: getLastImportedText(key, planning.known),
     now: { markup, prompt, answer },
     isDoubtful,
     isShared,

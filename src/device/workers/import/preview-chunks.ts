@@ -1,19 +1,22 @@
 /** A worker sends the long lists of a preview in parts, because receiving them at once would delay a frame of the page. */
 import { ok } from '#base/result.ts';
-import type { Remark } from '#study/card-files/import-warning.ts';
+import type { ImportWarning } from '#study/card-files/import-warning.ts';
 import type { PlannedText } from './plan-text.ts';
-import type { Previewed } from './cards-preview.ts';
+import type { PreviewResult } from './cards-preview.ts';
 
-export interface PreviewPart {
+export interface PreviewChunk {
   readonly kind: 'part';
   readonly texts: readonly PlannedText[];
-  readonly remarks: readonly Remark[];
+  readonly remarks: readonly ImportWarning[];
 }
 
 const ITEMS_PER_PART = 500;
 
 /** Sends the parts, and returns the rest of the preview. */
-export function sendInParts<Cause>(previewed: Previewed<Cause>, send: (part: PreviewPart) => void): Previewed<Cause> {
+export function sendPreviewChunks<Cause>(
+  previewed: PreviewResult<Cause>,
+  send: (part: PreviewChunk) => void,
+): PreviewResult<Cause> {
   if (!previewed.ok) return previewed;
   const { plan, remarks } = previewed.value;
   for (let from = 0; from < plan.texts.length; from += ITEMS_PER_PART) {
@@ -28,7 +31,10 @@ export function sendInParts<Cause>(previewed: Previewed<Cause>, send: (part: Pre
   return ok({ ...previewed.value, plan: { ...plan, texts: [] }, remarks: [] });
 }
 
-export function withParts<Cause>(rest: Previewed<Cause>, parts: readonly PreviewPart[]): Previewed<Cause> {
+export function mergePreviewChunks<Cause>(
+  rest: PreviewResult<Cause>,
+  parts: readonly PreviewChunk[],
+): PreviewResult<Cause> {
   if (!rest.ok) return rest;
   const plan = { ...rest.value.plan, texts: parts.flatMap(({ texts }) => texts) };
   return ok({ ...rest.value, plan, remarks: parts.flatMap(({ remarks }) => remarks) });

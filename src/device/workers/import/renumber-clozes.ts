@@ -1,11 +1,11 @@
 /** A schedule belongs to the number of a gap, so a changed text is numbered to keep each schedule with its answer. */
 import type { IncomingCard } from '#study/card-files/file-card.ts';
-import { type ClozeNode, clozeNumbers, filledIn, parseClozes } from '#content/own-cards/clozes.ts';
-import { answerOf } from './normalise-text.ts';
-import { isMisreadingOf } from './legacy-parse-match.ts';
-import { wordsOf } from './rewording.ts';
+import { type ClozeNode, findClozeNumbers, fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
+import { normaliseAnswer } from './normalise-text.ts';
+import { isLegacyParseOf } from './legacy-parse-match.ts';
+import { tokeniseSide } from './rewording.ts';
 
-export interface EarlierGaps {
+export interface ClozeHistory {
   /** The question as the file had it last time, with the numbers that its card has. */
   readonly lastPrompt: string;
   /** Every question that the card has had. Their numbers may have schedules. */
@@ -16,7 +16,7 @@ export interface EarlierGaps {
 
 const LAST_NUMBER = 999;
 
-export function withKeptGaps(card: IncomingCard, earlier: EarlierGaps): IncomingCard {
+export function renumberClozes(card: IncomingCard, earlier: ClozeHistory): IncomingCard {
   const { prompt } = card.text;
   if (prompt === earlier.lastPrompt || !prompt.includes('{{c')) return card;
   const numbers = newNumbers(answersOf(prompt), earlier);
@@ -33,7 +33,7 @@ export function withKeptGaps(card: IncomingCard, earlier: EarlierGaps): Incoming
 
 type Answers = ReadonlyMap<number, string>;
 
-function newNumbers(answers: Answers, { lastPrompt, allPrompts, isPaired }: EarlierGaps): ReadonlyMap<number, number> {
+function newNumbers(answers: Answers, { lastPrompt, allPrompts, isPaired }: ClozeHistory): ReadonlyMap<number, number> {
   const free = new Map(answersOf(lastPrompt));
   const numbers = new Map<number, number>();
   const takeWhere = (fits: (number: number, answer: string) => number | undefined): void => {
@@ -47,7 +47,7 @@ function newNumbers(answers: Answers, { lastPrompt, allPrompts, isPaired }: Earl
   takeWhere((number, answer) => (free.get(number) === answer ? number : undefined));
   takeWhere((_, answer) => [...free].find(([, old]) => old === answer)?.[0]);
   if (!isPaired) takeWhere((number, answer) => (isReadAnew(free.get(number), answer) ? number : undefined));
-  const used = new Set(allPrompts.flatMap(clozeNumbers));
+  const used = new Set(allPrompts.flatMap(findClozeNumbers));
   takeWhere((number) => (used.has(number) ? undefined : number));
   for (const number of numbers.values()) used.add(number);
   let unused = 0;
@@ -62,7 +62,7 @@ function newNumbers(answers: Answers, { lastPrompt, allPrompts, isPaired }: Earl
 /** A better reader finds more of a gap than an older one did, such as its picture, or leaves out what is only markup. */
 function isReadAnew(old: string | undefined, answer: string): boolean {
   if (old === undefined) return false;
-  if (isMisreadingOf(old, answer)) return true;
+  if (isLegacyParseOf(old, answer)) return true;
   // Readers differ in the brackets around a formula.
   const [before = [], now = []] = [old, answer].map((words) =>
     words.split(' ').filter((word) => !/^[()[\]$\\]$/.test(word)),
@@ -82,8 +82,8 @@ function answersOf(prompt: string): Answers {
   const answers = new Map<number, string>();
   const visit = (node: ClozeNode): void => {
     if (typeof node === 'string') return;
-    const answer = filledIn(node.children);
-    const words = wordsOf(answerOf({ markup: 'markdown', prompt: '', answer })).join(' ') || answer;
+    const answer = fillClozes(node.children);
+    const words = tokeniseSide(normaliseAnswer({ markup: 'markdown', prompt: '', answer })).join(' ') || answer;
     for (const number of node.numbers.filter((each) => each > 0)) {
       answers.set(number, `${answers.get(number) ?? ''} ${words}`.trim());
     }

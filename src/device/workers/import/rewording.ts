@@ -2,18 +2,18 @@
  * Judges whether one card is a rewording of another. A wrong pair takes a card away, while a missed pair only leaves a
  * duplicate, so in doubt two cards are different.
  */
-import { imageIdsIn } from '#content/own-cards/card-images.ts';
-import { answerOf, questionOf, withoutNumber, type Written } from './normalise-text.ts';
+import { findImageIds } from '#content/own-cards/card-images.ts';
+import { normaliseAnswer, normaliseQuestion, stripLeadingNumber, type ComparableText } from './normalise-text.ts';
 
 /** The words and signs of a card, as they were written. The words in its gaps count for both sides. */
-export interface Wording {
+export interface CardTokens {
   readonly question: readonly string[];
   readonly answer: readonly string[];
 }
 
-export const wordingOf = (text: Written): Wording => ({
-  question: wordsOf(withoutNumber(questionOf(text))),
-  answer: wordsOf(answerOf(text)),
+export const tokeniseCard = (text: ComparableText): CardTokens => ({
+  question: tokeniseSide(stripLeadingNumber(normaliseQuestion(text))),
+  answer: tokeniseSide(normaliseAnswer(text)),
 });
 
 /** The punctuation of a sentence, quotes, and the marks of code and pictures. */
@@ -31,9 +31,9 @@ const WORD = new RegExp(
 );
 
 /** A side that is only a picture is known by the picture. */
-export const wordsOf = (side: string): readonly string[] => [
+export const tokeniseSide = (side: string): readonly string[] => [
   ...(` ${side}`.replaceAll(UNSPOKEN, ' ').match(WORD) ?? []).map((word) => word.trimStart()),
-  ...imageIdsIn(side),
+  ...findImageIds(side),
 ];
 
 const isWord = (word: string): boolean => /[\p{L}\p{N}]/u.test(word);
@@ -43,7 +43,7 @@ const TELLING_ANSWER_WORDS = 4;
 const LONG_ANSWER_WORDS = 12;
 
 /** From 0 for different cards to 2 for the same words. */
-export function likenessOf(old: Wording, next: Wording): number {
+export function computeSimilarity(old: CardTokens, next: CardTokens): number {
   const question = compare(old.question, next.question);
   const answer = compare(old.answer, next.answer);
   const score = question.overlap + answer.overlap;
@@ -68,7 +68,7 @@ const NEGATING_PREFIX = /^(?:un|non|in|im|dis|a)/i;
  * Whether two questions differ in a way that often changes their meaning although they look alike: by a negation or a
  * number, or only in their signs, their order or the case of a short word.
  */
-export function isTwin({ question: old }: Wording, { question: next }: Wording): boolean {
+export function mayDifferInMeaning({ question: old }: CardTokens, { question: next }: CardTokens): boolean {
   const { gone, added } = compare(old, next);
   const changed = [...gone, ...added];
   if (changed.some((word) => NEGATION.test(word) || hasDigit(word))) return true;

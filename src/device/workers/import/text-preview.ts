@@ -1,19 +1,19 @@
-import type { Pause } from '#study/card-files/limits.ts';
+import type { YieldWithProgress } from '#study/card-files/limits.ts';
 import type { LogReader } from '#device/storage/log-reader.ts';
-import type { ReadMedium } from '#device/storage/named-images.ts';
-import { type Planning, previewCards, type Previewed } from './cards-preview.ts';
-import { readTextCards, type TextError, type TextReading } from './text-cards.ts';
+import type { ReadMediaFile } from '#device/storage/named-images.ts';
+import { type PlanOptions, previewCards, type PreviewResult } from './cards-preview.ts';
+import { readTextCards, type TextImportError, type TextReadOptions } from './text-cards.ts';
 
-export interface TextRequest {
-  readonly reading: TextReading;
-  readonly planning: Planning;
+export interface TextPreviewRequest {
+  readonly reading: TextReadOptions;
+  readonly planning: PlanOptions;
 }
 
 /** The preview of a table or of Markdown files. A page whose worker fails runs this itself. */
 export const previewText = (
-  { reading, planning }: TextRequest,
-  medium: ReadMedium,
+  { reading, planning }: TextPreviewRequest,
+  medium: ReadMediaFile,
   log: LogReader,
-  pause: Pause,
-): Promise<Previewed<TextError>> =>
+  pause: YieldWithProgress,
+): Promise<PreviewResult<TextImportError>> =>
   previewCards((whileReading) => readTextCards(reading, medium, whileReading), planning, log, pause);

@@ -1,15 +1,15 @@
 /** Reads the SQLite database of a package, in Anki's schema 11 or 18. */
 import initSqlite, { type Database, type SqlValue } from '@sqlite.org/sqlite-wasm';
-import type { AnkiCard, Collection, Note, NoteType } from '#study/card-files/anki/anki-collection.ts';
+import type { AnkiCard, AnkiCollection, PackageNote, NoteType } from '#study/card-files/anki/anki-collection.ts';
 import { DAY_MS, type Instant } from '#study/scheduling/study-day.ts';
-import { Refusal } from './archive.ts';
-import { fieldsOf, numberIn, textIn } from './protobuf.ts';
+import { PackageReadError } from './archive.ts';
+import { parseProtobufFields, getNumberField, getStringField } from './protobuf.ts';
 
-export interface OpenCollection extends Collection {
+export interface OpenCollection extends AnkiCollection {
   /** How many cards each deck has, by its id. */
   readonly cardCounts: ReadonlyMap<number, number>;
   /** The notes that have a card in one of these decks, in the order in which Anki would introduce them. */
-  readonly notesIn: (decks: ReadonlySet<number>) => Iterable<Note>;
+  readonly notesIn: (decks: ReadonlySet<number>) => Iterable<PackageNote>;
   readonly close: () => void;
 }
 
@@ -67,7 +67,7 @@ async function openDatabase(bytes: Uint8Array): Promise<Database> {
     PRAGMA writable_schema = RESET`);
   // Anki makes no views, and one in the place of a table could run for ever.
   if (database.selectArrays("SELECT 1 FROM sqlite_schema WHERE sql LIKE 'CREATE VIEW%'").length > 0) {
-    throw new Refusal('damagedPackage');
+    throw new PackageReadError('damagedPackage');
   }
   return database;
 }
@@ -80,7 +80,7 @@ interface LegacyNoteType {
   readonly tmpls: readonly { readonly name: string; readonly qfmt: string; readonly afmt: string }[];
 }
 
-const legacyNoteTypes = (models: SqlValue | undefined): Collection['noteTypes'] =>
+const legacyNoteTypes = (models: SqlValue | undefined): AnkiCollection['noteTypes'] =>
   new Map(
     Object.entries(jsonOf(models) as Record<string, LegacyNoteType>).map(([id, { name, type, css, flds, tmpls }]) => [
       Number(id),
@@ -98,9 +98,9 @@ const legacyNoteTypes = (models: SqlValue | undefined): Collection['noteTypes'] 
     ]),
   );
 
-function noteTypesIn(rows: (sql: string) => readonly SqlValue[][]): Collection['noteTypes'] {
-  const configOf = (value: SqlValue | undefined): ReturnType<typeof fieldsOf> =>
-    fieldsOf(value instanceof Uint8Array ? value : new Uint8Array());
+function noteTypesIn(rows: (sql: string) => readonly SqlValue[][]): AnkiCollection['noteTypes'] {
+  const configOf = (value: SqlValue | undefined): ReturnType<typeof parseProtobufFields> =>
+    parseProtobufFields(value instanceof Uint8Array ? value : new Uint8Array());
   return new Map(
     rows('SELECT id, name, config FROM notetypes').map(([id, name, config]): [number, NoteType] => {
       const partsIn = (table: string): readonly SqlValue[][] =>
@@ -109,18 +109,18 @@ function noteTypesIn(rows: (sql: string) => readonly SqlValue[][]): Collection['
         );
       const templates = partsIn('templates').map(([title, formats]) => ({
         name: textOf(title),
-        front: textIn(configOf(formats), 1),
-        back: textIn(configOf(formats), 2),
+        front: getStringField(configOf(formats), 1),
+        back: getStringField(configOf(formats), 2),
       }));
       const fields = partsIn('fields').map(([title]) => textOf(title));
-      const isCloze = numberIn(configOf(config), 1) === 1;
-      const css = textIn(configOf(config), 3);
+      const isCloze = getNumberField(configOf(config), 1) === 1;
+      const css = getStringField(configOf(config), 3);
       return [numberOf(id), { name: textOf(name), isCloze, css, fields, templates }];
     }),
   );
 }
 
-function* notesIn(database: Database, decks: ReadonlySet<number>): Generator<Note> {
+function* notesIn(database: Database, decks: ReadonlySet<number>): Generator<PackageNote> {
   // Some tools that write packages leave out columns that they do not need.
   const column = (table: string, name: string): string =>
     database.selectValues(`SELECT name FROM pragma_table_info('${table}')`).includes(name) ? name : '0';

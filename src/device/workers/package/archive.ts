@@ -1,8 +1,8 @@
 /** Reads single entries of an Anki package straight from its file, so that the package never sits in memory. */
 import { BlobReader, configure, type FileEntry, ZipReader } from '@zip.js/zip.js/lib/zip-core-native.js';
 import { Decompress } from 'fzstd';
-import { LARGEST_COLLECTION_BYTES } from '#study/card-files/limits.ts';
-import { bytesIn, fieldsOf, numberIn, textIn } from './protobuf.ts';
+import { MAX_COLLECTION_BYTES } from '#study/card-files/limits.ts';
+import { getBytesFields, parseProtobufFields, getNumberField, getStringField } from './protobuf.ts';
 
 configure({ useWebWorkers: false });
 
@@ -15,7 +15,7 @@ export type PackageError =
   | 'unreadable';
 
 /** Ends the reading of a package, for a reason that the learner is told. */
-export class Refusal extends Error {
+export class PackageReadError extends Error {
   readonly reason: PackageError;
 
   constructor(reason: PackageError) {
@@ -24,7 +24,7 @@ export class Refusal extends Error {
   }
 }
 
-export interface Archive {
+export interface PackageArchive {
   /** The SQLite database. */
   readonly collection: () => Promise<Uint8Array>;
   /** Resolves with `undefined` if the package has no such picture or sound, and with `null` if it is too large. */
@@ -35,23 +35,23 @@ export interface Archive {
 const DATABASES = ['collection.anki2', 'collection.anki21', 'collection.anki21b'];
 const LARGEST_LIST_BYTES = 50_000_000;
 
-export async function openArchive(file: Blob): Promise<Archive> {
+export async function openArchive(file: Blob): Promise<PackageArchive> {
   const listed = await new ZipReader(new BlobReader(file)).getEntries();
   const entries = new Map(listed.flatMap((entry) => (entry.directory ? [] : [[entry.filename, entry] as const])));
   const meta = entries.get('meta');
   const list = entries.get('media');
-  const declared = meta && numberIn(fieldsOf((await read(meta, false, 1000)) ?? new Uint8Array()), 1);
+  const declared = meta && getNumberField(parseProtobufFields((await read(meta, false, 1000)) ?? new Uint8Array()), 1);
   const generation = declared || DATABASES.findLastIndex((name) => entries.has(name)) + 1;
-  if (!DATABASES.some((name) => entries.has(name))) throw new Refusal('notPackage');
-  if (generation > DATABASES.length) throw new Refusal('newerPackage');
+  if (!DATABASES.some((name) => entries.has(name))) throw new PackageReadError('notPackage');
+  if (generation > DATABASES.length) throw new PackageReadError('newerPackage');
   const database = entries.get(DATABASES[generation - 1] ?? '');
-  if (database === undefined) throw new Refusal('damagedPackage');
+  if (database === undefined) throw new PackageReadError('damagedPackage');
   const hasZstd = generation === 3;
   const names = mediaNames(list && (await read(list, hasZstd, LARGEST_LIST_BYTES)), hasZstd);
   return {
     collection: async () => {
-      const bytes = await read(database, hasZstd, LARGEST_COLLECTION_BYTES);
-      if (bytes === null) throw new Refusal('collectionTooLarge');
+      const bytes = await read(database, hasZstd, MAX_COLLECTION_BYTES);
+      if (bytes === null) throw new PackageReadError('collectionTooLarge');
       return bytes;
     },
     medium: async (name, mostBytes) => {
@@ -65,7 +65,9 @@ export async function openArchive(file: Blob): Promise<Archive> {
 function mediaNames(list: Uint8Array | null | undefined, isProtobuf: boolean): ReadonlyMap<string, string> {
   if (!list?.length) return new Map();
   const pairs = isProtobuf
-    ? bytesIn(fieldsOf(list), 1).map((entry, index) => [String(index), textIn(fieldsOf(entry), 1)] as const)
+    ? getBytesFields(parseProtobufFields(list), 1).map(
+        (entry, index) => [String(index), getStringField(parseProtobufFields(entry), 1)] as const,
+      )
     : Object.entries(JSON.parse(new TextDecoder().decode(list)) as Record<string, string>);
   return new Map(pairs.map(([entry, name]) => [name.normalize(), entry]));
 }

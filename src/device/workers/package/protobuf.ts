@@ -6,7 +6,7 @@ type Fields = readonly (readonly [tag: number, value: number | Uint8Array])[];
 const VARINT = 0;
 const BYTES = 2;
 
-export function fieldsOf(message: Uint8Array): Fields {
+export function parseProtobufFields(message: Uint8Array): Fields {
   const fields: Fields[number][] = [];
   new PbfReader(message).readFields((tag, _, reader) => {
     if (reader.type === VARINT) fields.push([tag, reader.readVarint()]);
@@ -16,10 +16,11 @@ export function fieldsOf(message: Uint8Array): Fields {
 }
 
 /** Every value of a repeated field. */
-export const bytesIn = (fields: Fields, wanted: number): readonly Uint8Array[] =>
+export const getBytesFields = (fields: Fields, wanted: number): readonly Uint8Array[] =>
   fields.flatMap(([tag, value]) => (tag === wanted && typeof value !== 'number' ? [value] : []));
 
-export const textIn = (fields: Fields, wanted: number): string => new TextDecoder().decode(bytesIn(fields, wanted)[0]);
+export const getStringField = (fields: Fields, wanted: number): string =>
+  new TextDecoder().decode(getBytesFields(fields, wanted)[0]);
 
-export const numberIn = (fields: Fields, wanted: number): number =>
+export const getNumberField = (fields: Fields, wanted: number): number =>
   Number(fields.find(([tag, value]) => tag === wanted && typeof value === 'number')?.[1] ?? 0);

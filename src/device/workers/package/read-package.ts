@@ -1,16 +1,16 @@
 /** Reads the cards of an Anki package. The pictures are only hashed here, and read again when they are stored. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { cardsOfNote } from '#study/card-files/anki/note-cards.ts';
-import { commonDeckName } from '#study/card-files/declared-name.ts';
+import { readNoteCards } from '#study/card-files/anki/note-cards.ts';
+import { findCommonDeckName } from '#study/card-files/declared-name.ts';
 import type { FileCard, FileCards } from '#study/card-files/file-card.ts';
-import { LARGEST_PACKAGE_BYTES, MOST_CARDS } from '#study/card-files/limits.ts';
-import { condensed, type Remark } from '#study/card-files/import-warning.ts';
+import { MAX_PACKAGE_BYTES, MAX_IMPORT_CARDS } from '#study/card-files/limits.ts';
+import { condenseWarnings, type ImportWarning } from '#study/card-files/import-warning.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
-import { imageFinder, type NamedImage } from '#device/storage/named-images.ts';
-import { openArchive, type PackageError, Refusal } from './archive.ts';
+import { createImageFinder, type NamedImage } from '#device/storage/named-images.ts';
+import { openArchive, type PackageError, PackageReadError } from './archive.ts';
 import { type OpenCollection, openCollection } from './anki-database.ts';
 
-export interface PackageReading {
+export interface PackageReadOptions {
   readonly file: Blob;
   /** The names of the decks that the learner does not want. */
   readonly leftOutDecks: readonly string[];
@@ -34,10 +34,10 @@ export interface PackageCards extends FileCards {
 }
 
 export async function readPackage(
-  { file, leftOutDecks, knownImages, now }: PackageReading,
+  { file, leftOutDecks, knownImages, now }: PackageReadOptions,
   onProgress: (fraction: number) => void,
 ): Promise<Result<PackageCards, PackageError>> {
-  if (file.size > LARGEST_PACKAGE_BYTES) return failed('packageTooLarge');
+  if (file.size > MAX_PACKAGE_BYTES) return failed('packageTooLarge');
   let collection: OpenCollection | undefined;
   try {
     const archive = await openArchive(file);
@@ -46,30 +46,30 @@ export async function readPackage(
     const leftOut = new Set(leftOutDecks);
     const chosen = all.filter(({ name }) => !leftOut.has(name));
     const total = chosen.reduce((sum, { cards }) => sum + cards, 0);
-    const isTooMany = total > MOST_CARDS;
-    const { find, found, tooLarge } = imageFinder(archive.medium, knownImages);
+    const isTooMany = total > MAX_IMPORT_CARDS;
+    const { find, found, tooLarge } = createImageFinder(archive.medium, knownImages);
     const reading = { collection, now, findImage: find, decks: new Set(isTooMany ? [] : chosen.map(({ id }) => id)) };
     const cards: FileCard[] = [];
-    const remarks: Remark[] = [];
+    const remarks: ImportWarning[] = [];
     let notes = 0;
     let done = 0;
     for (const note of collection.notesIn(reading.decks)) {
-      const read = await cardsOfNote(note, ++notes, reading);
+      const read = await readNoteCards(note, ++notes, reading);
       cards.push(...read.cards);
       remarks.push(...read.remarks);
       onProgress(Math.min(1, (done += note.cards.length) / total));
     }
     return ok({
       cards,
-      remarks: condensed(remarks),
-      declaredName: commonDeckName(chosen.map(({ name }) => name)),
+      remarks: condenseWarnings(remarks),
+      declaredName: findCommonDeckName(chosen.map(({ name }) => name)),
       isTooMany,
       images: found(),
       largeImages: tooLarge(),
       decks: all.map(({ name, cards }) => ({ name, cards })),
     });
   } catch (error) {
-    return failed(reasonOf(error));
+    return failed(toPackageError(error));
   } finally {
     collection?.close();
   }
@@ -81,8 +81,8 @@ const decksOf = ({ cardCounts, deckNames }: OpenCollection): readonly (PackageDe
   );
 
 /** The libraries for ZIP, zstd, Protocol Buffers, JSON and SQLite each throw their own errors for damaged bytes. */
-export function reasonOf(error: unknown): PackageError {
-  if (error instanceof Refusal) return error.reason;
+export function toPackageError(error: unknown): PackageError {
+  if (error instanceof PackageReadError) return error.reason;
   return error instanceof DOMException && /^Not(?:Readable|Found)Error$/.test(error.name)
     ? 'unreadable'
     : 'damagedPackage';

@@ -15,13 +15,13 @@ const terms: Readonly<Record<string, string>> = {
 
 const ANY_TERM = new RegExp(`\\b(${Object.keys(terms).join('|')})\\b`, 'g');
 
-export const inCourseTerms = (text: string): string => text.replaceAll(ANY_TERM, (term) => terms[term] ?? term);
+export const toCourseTerms = (text: string): string => text.replaceAll(ANY_TERM, (term) => terms[term] ?? term);
 
-export const boardInCourseTerms = (board: BoardState): BoardState => ({
+export const translateBoardTerms = (board: BoardState): BoardState => ({
   ...board,
   nodes: board.nodes.map(({ role, summary, ...node }) => ({
     ...node,
-    role: role && inCourseTerms(role),
-    summary: { ...summary, facts: (summary.facts ?? []).map((fact) => ({ ...fact, name: inCourseTerms(fact.name) })) },
+    role: role && toCourseTerms(role),
+    summary: { ...summary, facts: (summary.facts ?? []).map((fact) => ({ ...fact, name: toCourseTerms(fact.name) })) },
   })),
 });

@@ -3,17 +3,17 @@
  * something at work, says which of them are faults, and may join several into one step.
  */
 import { assert } from '#base/assert.ts';
-import { apply, initialWorld } from '#simulation/simulator/apply.ts';
-import { createKeys } from '#simulation/simulator/world-keys.ts';
+import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
+import { createWorldKeyFunction } from '#simulation/simulator/world-keys.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import { moveSentence } from '#simulation/simulator/sentence.ts';
-import { boardOf, type BoardMessage, type BoardState } from '#simulation/simulator/board.ts';
-import type { Budget, Packet, RunConfig, World } from '#simulation/simulator/world.ts';
+import { buildBoardState, type BoardMessage, type BoardState } from '#simulation/simulator/board.ts';
+import type { FaultBudget, Packet, RunConfig, World } from '#simulation/simulator/world.ts';
 import type { FaultKind } from '#simulation/design/faults.ts';
 import type { DesignSystem } from '#simulation/design/model.ts';
 import { mark, when, type StepEvent } from '#simulation/design/step-events.ts';
-import { boardInCourseTerms, inCourseTerms } from './course-terms.ts';
+import { translateBoardTerms, toCourseTerms } from './course-terms.ts';
 
 /** `notes` is what the pattern has to remember beside the world. */
 export interface PatternState<P extends AnyProtocol, Notes> {
@@ -45,7 +45,7 @@ interface Pattern<P extends AnyProtocol, Notes> {
 }
 
 /** The search of a design counts the faults itself. */
-export const anyFaults: Budget = {
+export const unlimitedFaultBudget: FaultBudget = {
   crashes: Infinity,
   drops: Infinity,
   duplicates: Infinity,
@@ -55,7 +55,7 @@ export const anyFaults: Budget = {
   fires: Infinity,
 };
 
-export function patternSystem<P extends AnyProtocol, Notes>({
+export function createPatternSystem<P extends AnyProtocol, Notes>({
   config,
   notes,
   steps,
@@ -64,7 +64,7 @@ export function patternSystem<P extends AnyProtocol, Notes>({
   redraw = (board) => board,
 }: Pattern<P, Notes>): DesignSystem<PatternState<P, Notes>, string> {
   type State = PatternState<P, Notes>;
-  const keyOf = createKeys(config);
+  const keyOf = createWorldKeyFunction(config);
   const known = new WeakMap<State, readonly PatternStep<P, Notes>[]>();
   const stepsOf = (state: State): readonly PatternStep<P, Notes>[] => {
     const possible = known.get(state) ?? steps(state).filter((step) => step !== false);
@@ -84,8 +84,9 @@ export function patternSystem<P extends AnyProtocol, Notes>({
     faultOf: (move, state) => stepOf(move, state).fault ?? null,
     isRepair: (move, state) => stepOf(move, state).isRepair ?? false,
     hasSucceeded,
-    sentence: inCourseTerms,
-    board: (state) => boardInCourseTerms(withoutEmptyValues(redraw(boardOf(config, state.world, false), state.notes))),
+    sentence: toCourseTerms,
+    board: (state) =>
+      translateBoardTerms(withoutEmptyValues(redraw(buildBoardState(config, state.world, false), state.notes))),
     events: ({ before, move, after }) => {
       const { delivers, cause = [], sequel = [] } = stepOf(move, before);
       const gone = messagesOnlyIn(config, before.world, after.world);
@@ -126,10 +127,10 @@ const messagesOnlyIn = <P extends AnyProtocol>(
   one: World<P>,
   other: World<P>,
 ): readonly BoardMessage[] =>
-  boardOf(config, one, false).messages.filter(({ key }) => other.network.every((packet) => packet.key !== key));
+  buildBoardState(config, one, false).messages.filter(({ key }) => other.network.every((packet) => packet.key !== key));
 
 /** One move of the simulator as a step, in the protocol's own words. Dropping a packet is a fault. `action` is drawn on its node. */
-export function simulatorStep<P extends AnyProtocol, Notes>(
+export function toPatternStep<P extends AnyProtocol, Notes>(
   config: RunConfig<P>,
   { world, notes }: PatternState<P, Notes>,
   move: Move<P>,
@@ -140,20 +141,20 @@ export function simulatorStep<P extends AnyProtocol, Notes>(
     ...(move.kind === 'drop' && { fault: 'lostMessage' }),
     ...(move.kind === 'deliver' && { delivers: move.packet }),
     ...(action !== undefined && 'node' in move && { cause: [mark('action', move.node, action)] }),
-    next: () => ({ world: apply(config, world, move), notes }),
+    next: () => ({ world: applyMove(config, world, move), notes }),
   };
 }
 
 /** Makes the moves one after the other. A function chooses its move from the world as it is by then. */
-export const afterMoves = <P extends AnyProtocol>(
+export const applyMoveSequence = <P extends AnyProtocol>(
   config: RunConfig<P>,
   start: World<P>,
   moves: readonly (Move<P> | ((world: World<P>) => Move<P>))[],
 ): World<P> =>
-  moves.reduce((world, move) => apply(config, world, typeof move === 'function' ? move(world) : move), start);
+  moves.reduce((world, move) => applyMove(config, world, typeof move === 'function' ? move(world) : move), start);
 
 /** For `afterMoves`: delivers the packet that is on its way to a node. */
-export const packetTo =
+export const deliverPacketTo =
   (to: NodeId) =>
   <P extends AnyProtocol>({ network }: World<P>): Move<P> => {
     const packet = network.find((one) => one.to === to);
@@ -162,7 +163,7 @@ export const packetTo =
   };
 
 /** Changes a node's disk from outside, for what the protocol itself leaves out, such as a key that expires. */
-export const withDisk = <P extends AnyProtocol>(
+export const withDurableState = <P extends AnyProtocol>(
   world: World<P>,
   node: NodeId,
   changes: Partial<World<P>['nodes'][number]['durable']>,

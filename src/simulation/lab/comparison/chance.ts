@@ -2,17 +2,17 @@
  * Carries the luck of one run over to another. A seed hands out its numbers in order, so a single extra message would
  * shift all later ones. Here each number belongs to its message, timer or request instead.
  */
-import { groupedBy } from '#base/group-by.ts';
-import { hashText, randomFrom } from '#base/random.ts';
+import { groupBy } from '#base/group-by.ts';
+import { hashText, createRandom } from '#base/random.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
-import type { Planning, Purpose, ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
+import type { MovePlanningContext, RandomPurpose, ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
 
 type Chance = NonNullable<ScheduleOptions<AnyProtocol>['chance']>;
 
 /** The numbers that a run has drawn for one message, timer or request. */
 export interface RecordedDraw extends Subject {
   readonly at: number;
-  readonly numbers: Partial<Record<Purpose, number>>;
+  readonly numbers: Partial<Record<RandomPurpose, number>>;
 }
 
 interface Subject {
@@ -23,7 +23,7 @@ interface Subject {
 }
 
 /** Leaves the run as its seed makes it, and adds what it draws to `drawn`. */
-export function recordingChance(names: readonly string[], drawn: RecordedDraw[]): Chance {
+export function createRecordingChance(names: readonly string[], drawn: RecordedDraw[]): Chance {
   const subjectOf = createSubjects(names);
   return (planning, seeded) => {
     const numbers: RecordedDraw['numbers'] = {};
@@ -33,10 +33,10 @@ export function recordingChance(names: readonly string[], drawn: RecordedDraw[])
 }
 
 /** Gives everything the luck of its counterpart in `drawn`. What has no counterpart gets numbers made from `seed`. */
-export function followingChance(names: readonly string[], drawn: readonly RecordedDraw[], seed: string): Chance {
+export function createReplayingChance(names: readonly string[], drawn: readonly RecordedDraw[], seed: string): Chance {
   const subjectOf = createSubjects(names);
-  const byTime = groupedBy(drawn, ({ series, at }) => `${series} ${at}`);
-  const byContent = groupedBy(drawn, ({ series, content }) => `${series} ${content}`);
+  const byTime = groupBy(drawn, ({ series, at }) => `${series} ${at}`);
+  const byContent = groupBy(drawn, ({ series, content }) => `${series} ${content}`);
   const used = new Set<RecordedDraw>();
   const counts = new Map<string, number>();
   return (planning) => {
@@ -47,12 +47,12 @@ export function followingChance(names: readonly string[], drawn: readonly Record
       (planning.move.kind === 'fire' ? longestTimerNear(alike, planning) : nearestUnused(alike, planning.at, used));
     if (draw) used.add(draw);
     const count = countUp(counts, series);
-    return (purpose) => draw?.numbers[purpose] ?? randomFrom(hashText(`${seed} ${series} ${count} ${purpose}`))();
+    return (purpose) => draw?.numbers[purpose] ?? createRandom(hashText(`${seed} ${series} ${count} ${purpose}`))();
   };
 }
 
 /** Nodes go by their names, because a client has another number in a larger cluster. */
-function createSubjects(names: readonly string[]): (planning: Planning<AnyProtocol>) => Subject {
+function createSubjects(names: readonly string[]): (planning: MovePlanningContext<AnyProtocol>) => Subject {
   const requests = new Map<string, number>();
   return ({ move }) => {
     if ('packet' in move) {
@@ -71,7 +71,7 @@ function createSubjects(names: readonly string[]): (planning: Planning<AnyProtoc
  */
 function longestTimerNear(
   timers: readonly RecordedDraw[],
-  { at, least }: Planning<AnyProtocol>,
+  { at, least }: MovePlanningContext<AnyProtocol>,
 ): RecordedDraw | undefined {
   let longest: { readonly draw: RecordedDraw; readonly lasted: number } | undefined;
   for (let index = indexAt(timers, at - least / 2); index < timers.length; index++) {

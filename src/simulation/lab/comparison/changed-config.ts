@@ -2,35 +2,42 @@
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import type { NetworkFault, ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
-import { startRun } from '#simulation/simulator/schedule.ts';
-import { linkOf } from '../cut-links.ts';
-import type { LabSetUp } from '../lab-config.ts';
-import { isFault } from '#simulation/lab/narration/fault-events.ts';
+import { startTimedRun } from '#simulation/simulator/schedule.ts';
+import { toNodePair } from '../cut-links.ts';
+import type { LabConfig } from '../lab-config.ts';
+import { isFaultMove } from '#simulation/lab/narration/fault-events.ts';
 import type { LabFault } from '../lab-settings.ts';
-import { followingChance, type RecordedDraw } from './chance.ts';
-import type { Change } from './lab-changes.ts';
-import { withHandMoves, type HandMove, type RunWithHandMoves } from './manual-moves.ts';
-import type { Original, TimedMove } from './original-run.ts';
+import { createReplayingChance, type RecordedDraw } from './chance.ts';
+import type { LabChange } from './lab-changes.ts';
+import { withManualMoves, type ManualMove, type RunWithManualMoves } from './manual-moves.ts';
+import type { OriginalRun, TimestampedMove } from './original-run.ts';
 
-export interface ChangedSetUp extends LabSetUp {
-  readonly follow: (options: ScheduleOptions<AnyProtocol>, onRepair: (fault: NetworkFault) => void) => RunWithHandMoves;
+export interface ChangedLabConfig extends LabConfig {
+  readonly follow: (
+    options: ScheduleOptions<AnyProtocol>,
+    onRepair: (fault: NetworkFault) => void,
+  ) => RunWithManualMoves;
 }
 
-export interface Inheritance {
-  readonly original: Original;
+export interface ReplayContext {
+  readonly original: OriginalRun;
   readonly drawn: readonly RecordedDraw[];
   /** For each node that the change adds, a node of the original on whose side it stands. */
   readonly joins: readonly NodeId[];
 }
 
 /** `attempt` decides the luck of whatever the original does not have, such as the timers of a new server. */
-export function changedSetUp({ original, drawn, joins }: Inheritance, change: Change, attempt: number): ChangedSetUp {
+export function buildChangedLabConfig(
+  { original, drawn, joins }: ReplayContext,
+  change: LabChange,
+  attempt: number,
+): ChangedLabConfig {
   const own = original.setUp;
   const translate = createTranslation(own, change, joins);
   const planned = (own.timed.faults ?? []).flatMap(({ at, move }) =>
     translate(move).map((each) => ({ at, move: each })),
   );
-  const handMoves = original.handMoves.flatMap((each): HandMove[] =>
+  const handMoves = original.handMoves.flatMap((each): ManualMove[] =>
     'move' in each ? translate(each.move).map((move) => ({ ...each, move })) : [each],
   );
   const setUp = withSurroundings(own, change, planned);
@@ -38,13 +45,18 @@ export function changedSetUp({ original, drawn, joins }: Inheritance, change: Ch
   return {
     ...setUp,
     follow: (options, onRepair) => {
-      const chance = followingChance(setUp.names, drawn, seed);
-      return withHandMoves(startRun(setUp.config, 0, { ...options, chance }, setUp.start), setUp, handMoves, onRepair);
+      const chance = createReplayingChance(setUp.names, drawn, seed);
+      return withManualMoves(
+        startTimedRun(setUp.config, 0, { ...options, chance }, setUp.start),
+        setUp,
+        handMoves,
+        onRepair,
+      );
     },
   };
 }
 
-function withSurroundings(own: LabSetUp, { setUp, part }: Change, planned: readonly TimedMove[]): LabSetUp {
+function withSurroundings(own: LabConfig, { setUp, part }: LabChange, planned: readonly TimestampedMove[]): LabConfig {
   // The example that lacks a rule may have other clients and another network, and that would be a second change.
   if ('broken' in part) {
     return {
@@ -72,8 +84,8 @@ function withSurroundings(own: LabSetUp, { setUp, part }: Change, planned: reado
 
 /** Makes the function that says which moves of the changed cluster stand for a move of the original. */
 function createTranslation(
-  own: LabSetUp,
-  { setUp: { names }, added }: Change,
+  own: LabConfig,
+  { setUp: { names }, added }: LabChange,
   joins: readonly NodeId[],
 ): (move: Move<AnyProtocol>) => readonly Move<AnyProtocol>[] {
   const renamed = (node: NodeId): NodeId => names.indexOf(own.names[node] ?? '');
@@ -85,7 +97,7 @@ function createTranslation(
     if ('between' in move) {
       const [one, other] = move.between;
       return withNewcomers(one).flatMap((end) =>
-        withNewcomers(other).map((otherEnd) => ({ kind: move.kind, between: linkOf(end, otherEnd) })),
+        withNewcomers(other).map((otherEnd) => ({ kind: move.kind, between: toNodePair(end, otherEnd) })),
       );
     }
     if ('node' in move) return [{ ...move, node: renamed(move.node) }];
@@ -93,8 +105,8 @@ function createTranslation(
   };
 }
 
-function labFaultOf({ at, move }: TimedMove): readonly LabFault[] {
-  if (!isFault(move)) return [];
+function labFaultOf({ at, move }: TimestampedMove): readonly LabFault[] {
+  if (!isFaultMove(move)) return [];
   if ('between' in move) return [{ at, kind: move.kind, node: move.between[0], other: move.between[1] }];
   return [{ at, kind: move.kind, node: move.node }];
 }

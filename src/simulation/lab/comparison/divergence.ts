@@ -1,13 +1,13 @@
 /** Where two timelines part. */
-import { stretchAt, type Mark, type Stretch, type Timeline } from './timeline.ts';
+import { findSegmentAt, type TimelineMark, type LaneSegment, type LabTimeline } from './timeline.ts';
 
-export type Side = 'own' | 'changed';
+export type ComparisonSide = 'own' | 'changed';
 
-export interface Parting extends Mark {
+export interface RunDivergence extends TimelineMark {
   /** The run in which something has happened at this moment. */
-  readonly side: Side;
-  readonly own: Stretch;
-  readonly changed: Stretch;
+  readonly side: ComparisonSide;
+  readonly own: LaneSegment;
+  readonly changed: LaneSegment;
   /** When this lane agrees again, or `null` if it never does. */
   readonly endsAt: number | null;
 }
@@ -19,26 +19,26 @@ const NEGLIGIBLE = 3;
  * The first difference that lasts. One after the first fault is preferred, because the reader wants to know what the fault
  * does, and not that the first election took a little longer.
  */
-export function partingOf(own: Timeline, changed: Timeline, until: number): Parting | null {
+export function findRunDivergence(own: LabTimeline, changed: LabTimeline, until: number): RunDivergence | null {
   const all = own.lanes.flatMap(({ name, stretches }) =>
     differences(stretches, changed.lanes.find((lane) => lane.name === name)?.stretches ?? []),
   );
   const firstFault = own.faults[0]?.at ?? 0;
   const afterFault = all.filter(({ endsAt }) => (endsAt ?? Infinity) > firstFault);
   const candidates = afterFault.length > 0 ? afterFault : all;
-  const lengthOf = ({ at, endsAt }: Parting): number => (endsAt ?? until) - at;
+  const lengthOf = ({ at, endsAt }: RunDivergence): number => (endsAt ?? until) - at;
   const longest = candidates.reduce((most, each) => Math.max(most, lengthOf(each)), 0);
   const lasting = candidates.filter((each) => lengthOf(each) * NEGLIGIBLE >= longest);
   return lasting.toSorted((one, other) => one.at - other.at)[0] ?? null;
 }
 
-function differences(owns: readonly Stretch[], changeds: readonly Stretch[]): readonly Parting[] {
+function differences(owns: readonly LaneSegment[], changeds: readonly LaneSegment[]): readonly RunDivergence[] {
   const times = [...new Set([...owns, ...changeds].map(({ at }) => at))].toSorted((one, other) => one - other);
-  const found: Parting[] = [];
-  let open: Parting | null = null;
+  const found: RunDivergence[] = [];
+  let open: RunDivergence | null = null;
   for (const at of times) {
-    const own = stretchAt(owns, at);
-    const changed = stretchAt(changeds, at);
+    const own = findSegmentAt(owns, at);
+    const changed = findSegmentAt(changeds, at);
     if (own === undefined || changed === undefined) return [];
     if (own.clause !== changed.clause) {
       const side = changed.at === at ? 'changed' : 'own';

@@ -1,11 +1,11 @@
 /** What a timeline shows of each protocol: whether Raft can commit, who holds a lock, or what each node holds. */
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
-import { isCut, type World } from '#simulation/simulator/world.ts';
-import { factOf, roleOf, summaryOf } from '#simulation/lab/guides/guide.ts';
-import type { LabSetUp } from '../lab-config.ts';
-import { holdingsText } from '../lab-text.ts';
+import { isLinkCut, type World } from '#simulation/simulator/world.ts';
+import { findFactValue, getNodeRole, getNodeSummary } from '#simulation/lab/guides/guide.ts';
+import type { LabConfig } from '../lab-config.ts';
+import { formatNodeState } from '../lab-text.ts';
 
 type AnyWorld = World<AnyProtocol>;
 
@@ -17,16 +17,16 @@ export interface LaneState {
   readonly tone: 'good' | 'bad' | 'held' | 'empty';
 }
 
-export interface Lane {
+export interface LaneDefinition {
   /** The name of its node, or `''` if it is about the whole cluster. */
   readonly name: string;
   readonly stateIn: (world: AnyWorld) => LaneState;
 }
 
-export interface Topic {
+export interface TimelineTopic {
   /** What the timelines show, such as "What each replica holds". */
   readonly title: string;
-  readonly lanes: readonly Lane[];
+  readonly lanes: readonly LaneDefinition[];
   /** What the time with the tone `bad` is called in a table and in a sentence, if it is worth adding up. */
   readonly badTime?: { readonly name: string; readonly subject: string };
 }
@@ -34,10 +34,10 @@ export interface Topic {
 const locks: readonly string[] = ['lease-lock', 'etcd-lease', 'zookeeper', 'kubernetes-lease'];
 
 /** What a node is called within a sentence, such as "the shop". */
-export const nounOf = ({ config, names }: LabSetUp, node: NodeId): string =>
+export const getNodeNoun = ({ config, names }: LabConfig, node: NodeId): string =>
   config.protocol.labels.nodeNoun?.(node, config.size) ?? names[node] ?? '';
 
-export function topicOf(setUp: LabSetUp): Topic {
+export function getTimelineTopic(setUp: LabConfig): TimelineTopic {
   const { entry, guide, order, clients, names } = setUp;
   if (entry.id === 'raft') {
     return {
@@ -62,49 +62,51 @@ export function topicOf(setUp: LabSetUp): Topic {
 }
 
 /** The running nodes that believe they are in charge. */
-export const inCharge = ({ order, config }: LabSetUp, world: AnyWorld): readonly NodeId[] =>
-  order.filter((node) => world.nodes[node]?.status !== 'down' && summaryOf(config, world, node).isInCharge);
+export const findNodesInCharge = ({ order, config }: LabConfig, world: AnyWorld): readonly NodeId[] =>
+  order.filter((node) => world.nodes[node]?.status !== 'down' && getNodeSummary(config, world, node).isInCharge);
 
 /** A leader can commit if it reaches a majority that has not moved on to a later term. */
-function commitState(setUp: LabSetUp, world: AnyWorld): LaneState {
+function commitState(setUp: LabConfig, world: AnyWorld): LaneState {
   const { order, clients, names, settings } = setUp;
   const servers = order.filter((node) => !clients.includes(node));
   const needed = settings.broken === 'quorumIsHalf' ? servers.length / 2 : (servers.length + 1) / 2;
   const isUp = (node: NodeId): boolean => world.nodes[node]?.status === 'up';
   const termOf = (node: NodeId): number => world.nodes[node]?.durable.currentTerm;
   const follows = (node: NodeId, leader: NodeId): boolean =>
-    isUp(node) && !isCut(world, node, leader) && termOf(node) <= termOf(leader);
-  const able = inCharge(setUp, world).filter(
+    isUp(node) && !isLinkCut(world, node, leader) && termOf(node) <= termOf(leader);
+  const able = findNodesInCharge(setUp, world).filter(
     (leader) => isUp(leader) && servers.filter((node) => follows(node, leader)).length >= needed,
   );
   if (able.length === 0) return { label: 'can’t commit', clause: 'the cluster can’t commit', tone: 'bad' };
-  const reached = able.find((leader) => clients.length === 0 || clients.some((node) => !isCut(world, node, leader)));
+  const reached = able.find(
+    (leader) => clients.length === 0 || clients.some((node) => !isLinkCut(world, node, leader)),
+  );
   return reached === undefined
     ? { label: 'no client reaches it', clause: 'no client can reach the majority’s leader', tone: 'bad' }
     : { label: `${names[reached]} can commit`, clause: 'the cluster can commit', tone: 'good' };
 }
 
-function chargeState(setUp: LabSetUp, world: AnyWorld): LaneState {
-  const holders = inCharge(setUp, world).map((node) => setUp.names[node] ?? '');
+function chargeState(setUp: LabConfig, world: AnyWorld): LaneState {
+  const holders = findNodesInCharge(setUp, world).map((node) => setUp.names[node] ?? '');
   if (holders.length === 0) return { label: 'nobody', clause: 'nobody is in charge', tone: 'empty' };
-  const label = listed(holders);
+  const label = formatList(holders);
   return holders.length === 1
     ? { label, clause: `${label} is in charge`, tone: 'held' }
     : { label, clause: `${label} each believe they’re in charge`, tone: 'bad' };
 }
 
-function nodeState(setUp: LabSetUp, world: AnyWorld, node: NodeId): LaneState {
+function nodeState(setUp: LabConfig, world: AnyWorld, node: NodeId): LaneState {
   const { config, guide, names } = setUp;
-  const name = nounOf(setUp, node);
+  const name = getNodeNoun(setUp, node);
   const state = world.nodes[node];
   if (state === undefined || state.status === 'down') return { label: 'down', clause: `${name} is down`, tone: 'bad' };
-  const summary = summaryOf(config, world, node);
+  const summary = getNodeSummary(config, world, node);
   if (guide.picture === 'leases') {
-    return shown(name, guide.bars?.label?.(state, node, names) ?? roleOf(config, world, node) ?? '');
+    return shown(name, guide.bars?.label?.(state, node, names) ?? getNodeRole(config, world, node) ?? '');
   }
-  if (guide.picture === 'holdings') return shown(name, holdingsText(summary.row ? { row: summary.row } : summary));
+  if (guide.picture === 'holdings') return shown(name, formatNodeState(summary.row ? { row: summary.row } : summary));
   const heading = guide.columns?.state;
-  const value = factOf(summary, heading ? 'state' : 'value') ?? cellsText(summary);
+  const value = findFactValue(summary, heading ? 'state' : 'value') ?? cellsText(summary);
   if (value === '' || value === 'nothing') return { label: 'nothing', clause: `${name} holds nothing`, tone: 'empty' };
   return {
     label: value,

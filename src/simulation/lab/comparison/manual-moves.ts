@@ -1,10 +1,10 @@
 /** Makes the moves that the reader has made in one run again in another, at the same times. */
 import type { Move } from '#simulation/simulator/move.ts';
-import { moves } from '#simulation/simulator/moves.ts';
+import { listPossibleMoves } from '#simulation/simulator/moves.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { NetworkFault } from '#simulation/simulator/schedule-options.ts';
-import type { Happening, TimedRun } from '#simulation/simulator/schedule.ts';
-import type { LabSetUp } from '../lab-config.ts';
+import type { TimedMove, TimedRun } from '#simulation/simulator/schedule.ts';
+import type { LabConfig } from '../lab-config.ts';
 
 type AnyMove = Move<AnyProtocol>;
 
@@ -16,35 +16,35 @@ export interface MoveTime {
 
 export const startOfRun: MoveTime = { at: 0, turn: 0 };
 
-export const instantAfter = (last: MoveTime, at: number): MoveTime => ({
+export const nextMoveTime = (last: MoveTime, at: number): MoveTime => ({
   at,
   turn: at === last.at ? last.turn + 1 : 1,
 });
 
-export type HandMove = MoveTime & ({ readonly move: AnyMove } | { readonly repaired: NetworkFault });
+export type ManualMove = MoveTime & ({ readonly move: AnyMove } | { readonly repaired: NetworkFault });
 
-export interface RunWithHandMoves extends TimedRun<AnyProtocol> {
+export interface RunWithManualMoves extends TimedRun<AnyProtocol> {
   /** The reader's moves that were not possible here when their time came. */
   readonly missed: () => readonly AnyMove[];
 }
 
 /** To whoever drives the run, the reader's moves look like planned ones. `run` must not have begun. */
-export function withHandMoves(
+export function withManualMoves(
   run: TimedRun<AnyProtocol>,
-  { config, start }: LabSetUp,
-  handMoves: readonly HandMove[],
+  { config, start }: LabConfig,
+  handMoves: readonly ManualMove[],
   onRepair: (fault: NetworkFault) => void,
-): RunWithHandMoves {
+): RunWithManualMoves {
   let world = start;
   let last = startOfRun;
   let left = handMoves;
   let missed: readonly AnyMove[] = [];
-  const noted = (happening: Happening<AnyProtocol>): Happening<AnyProtocol> => {
+  const noted = (happening: TimedMove<AnyProtocol>): TimedMove<AnyProtocol> => {
     world = happening.world;
     return happening;
   };
   const find = (wanted: AnyMove, isAlike: typeof isSame): AnyMove | undefined =>
-    moves(config, world).find((move) => isAlike(move, wanted));
+    listPossibleMoves(config, world).find((move) => isAlike(move, wanted));
   const counterpartOf = (move: AnyMove): AnyMove | undefined => find(move, isSame) ?? find(move, isSameKindOfMessage);
   /** A message that the reader has lost may be sent later here, and then it is lost as soon as it leaves. */
   const lateLoss = (): AnyMove | undefined => missed.find((move) => move.kind === 'drop' && find(move, isSame));
@@ -53,14 +53,14 @@ export function withHandMoves(
       (each) =>
         each.at <= until && 'move' in each && (kind ?? each.move.kind) === each.move.kind && counterpartOf(each.move),
     );
-  const planned = (until: number, before: MoveTime | undefined): Happening<AnyProtocol> | undefined => {
+  const planned = (until: number, before: MoveTime | undefined): TimedMove<AnyProtocol> | undefined => {
     if (before && before.at === last.at && before.turn <= last.turn) return undefined;
     const happening = run.next(Math.min(until, before?.at ?? Infinity));
-    if (happening) last = instantAfter(last, happening.at);
+    if (happening) last = nextMoveTime(last, happening.at);
     return happening;
   };
 
-  const next = (until: number): Happening<AnyProtocol> | undefined => {
+  const next = (until: number): TimedMove<AnyProtocol> | undefined => {
     const lost = lateLoss();
     if (lost) {
       missed = missed.filter((move) => move !== lost);
@@ -68,7 +68,7 @@ export function withHandMoves(
     }
     // A move is given up only together with a happening, so that the run does not depend on how often it stops.
     const skipped: AnyMove[] = [];
-    const goOn = (happening: Happening<AnyProtocol>, done: number): Happening<AnyProtocol> => {
+    const goOn = (happening: TimedMove<AnyProtocol>, done: number): TimedMove<AnyProtocol> => {
       if (done > 0) [left, missed] = [left.slice(done), [...missed, ...skipped]];
       return noted(happening);
     };

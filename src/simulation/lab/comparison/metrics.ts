@@ -1,11 +1,11 @@
 /** The numbers by which two runs are compared. */
-import type { Span } from '../lab-settings.ts';
-import { timeText } from '../lab-text.ts';
-import type { Comparison } from './compare.ts';
-import { topicOf } from './lanes.ts';
-import type { Timeline } from './timeline.ts';
+import type { NumericRange } from '../lab-settings.ts';
+import { formatVirtualTime } from '../lab-text.ts';
+import type { RunComparison } from './compare.ts';
+import { getTimelineTopic } from './lanes.ts';
+import type { LabTimeline } from './timeline.ts';
 
-export interface Amount {
+export interface ComparisonMetric {
   /** What the table calls it. */
   readonly name: string;
   /** What a sentence calls it, such as "The highest term". */
@@ -17,10 +17,10 @@ export interface Amount {
   readonly text: (value: number) => string;
 }
 
-type Measure = Omit<Amount, 'own' | 'changed'> & { readonly of: (timeline: Timeline) => number };
+type Measure = Omit<ComparisonMetric, 'own' | 'changed'> & { readonly of: (timeline: LabTimeline) => number };
 
 /** The most important comes first. Lengths of time are those within the picture, and everything else counts from the beginning. */
-export function amountsOf(comparison: Comparison): readonly Amount[] {
+export function computeComparisonMetrics(comparison: RunComparison): readonly ComparisonMetric[] {
   return measuresOf(comparison)
     .map(({ of, ...words }) => ({ ...words, own: of(comparison.own), changed: of(comparison.changed) }))
     .filter(({ own, changed }) => own !== 0 || changed !== 0);
@@ -29,11 +29,11 @@ export function amountsOf(comparison: Comparison): readonly Amount[] {
 /** A smaller share of an amount is put down to chance. */
 const NOTABLE = 0.1;
 
-export const differsNotably = ({ own, changed }: Amount): boolean =>
+export const differsNotably = ({ own, changed }: ComparisonMetric): boolean =>
   Math.abs(own - changed) > NOTABLE * Math.max(own, changed);
 
 /** Of the requests that succeeded. Giving up sooner isn't a faster response. */
-const responseTimesOf = ({ requests }: Timeline): readonly number[] =>
+const responseTimesOf = ({ requests }: LabTimeline): readonly number[] =>
   requests.flatMap(({ at, endedAt, hasFailed }) => (endedAt === null || hasFailed ? [] : endedAt - at));
 
 const OUTCOMES: readonly Measure[] = [
@@ -53,10 +53,10 @@ const OUTCOMES: readonly Measure[] = [
   },
 ];
 
-function measuresOf({ setUp, span, own, changed }: Comparison): readonly Measure[] {
+function measuresOf({ setUp, span, own, changed }: RunComparison): readonly Measure[] {
   const { guide, entry } = setUp;
-  const { badTime } = topicOf(setUp);
-  const time = (value: number): string => timeText(value, entry);
+  const { badTime } = getTimelineTopic(setUp);
+  const time = (value: number): string => formatVirtualTime(value, entry);
   const wait: Measure = {
     name: 'Slowest success',
     subject: 'The longest response time',
@@ -82,7 +82,7 @@ function measuresOf({ setUp, span, own, changed }: Comparison): readonly Measure
 }
 
 /** In a run with faults, the time that the cluster spent starting up before them would hide their effect. */
-function badTimeOf({ lanes, faults }: Timeline, [from, until]: Span): number {
+function badTimeOf({ lanes, faults }: LabTimeline, [from, until]: NumericRange): number {
   const stretches = lanes[0]?.stretches ?? [];
   return stretches.reduce((sum, { at, tone }, index) => {
     const start = index === 0 ? (faults[0]?.at ?? at) : at;

@@ -1,22 +1,22 @@
 /** Plays a run, and writes down how each of its lanes changes. */
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { World } from '#simulation/simulator/world.ts';
-import { createLabRun, type Kept } from '../lab-run.ts';
-import type { LabSetUp } from '../lab-config.ts';
-import { isFault } from '#simulation/lab/narration/fault-events.ts';
-import type { Past } from '../lab-settings.ts';
-import { takeTo } from '../start-run.ts';
-import type { Violation } from '../violations.ts';
-import { inCharge, topicOf, type LaneState } from './lanes.ts';
+import { createLabRun, type RunHistoryEntry } from '../lab-run.ts';
+import type { LabConfig } from '../lab-config.ts';
+import { isFaultMove } from '#simulation/lab/narration/fault-events.ts';
+import type { RunPath } from '../lab-settings.ts';
+import { advanceRunTo } from '../start-run.ts';
+import type { LabViolation } from '../violations.ts';
+import { findNodesInCharge, getTimelineTopic, type LaneState } from './lanes.ts';
 
 /** A moment that can be opened: its time, and how many moves the schedule has made by then. */
-export interface Mark {
+export interface TimelineMark {
   readonly at: number;
   readonly steps: number;
 }
 
 /** It lasts until the next one of its lane begins. */
-export interface Stretch extends Mark, LaneState {
+export interface LaneSegment extends TimelineMark, LaneState {
   /** What the lab says about the move with which it begins. */
   readonly cause: string | null;
 }
@@ -30,12 +30,12 @@ export interface ClientRequest {
   readonly hasFailed: boolean;
 }
 
-export interface Timeline {
-  readonly lanes: readonly { readonly name: string; readonly stretches: readonly Stretch[] }[];
+export interface LabTimeline {
+  readonly lanes: readonly { readonly name: string; readonly stretches: readonly LaneSegment[] }[];
   /** When a node has taken charge. */
-  readonly crowns: readonly (Mark & { readonly name: string })[];
-  readonly faults: readonly Mark[];
-  readonly violation: (Mark & Pick<Violation, 'invariant' | 'why'>) | null;
+  readonly crowns: readonly (TimelineMark & { readonly name: string })[];
+  readonly faults: readonly TimelineMark[];
+  readonly violation: (TimelineMark & Pick<LabViolation, 'invariant' | 'why'>) | null;
   /** How often a node has given up its charge. */
   readonly resignations: number;
   /** How many messages were lost. */
@@ -54,29 +54,29 @@ const FAILURES: ReadonlySet<unknown> = new Set([
   'session expired',
 ]);
 
-export function timelineOf(setUp: LabSetUp, past: Past, until: number): Timeline {
+export function recordLabTimeline(setUp: LabConfig, past: RunPath, until: number): LabTimeline {
   const { names, start } = setUp;
-  const lanes = topicOf(setUp).lanes.map((lane) => ({
+  const lanes = getTimelineTopic(setUp).lanes.map((lane) => ({
     ...lane,
-    stretches: [{ ...lane.stateIn(start), at: 0, steps: 0, cause: null }] as Stretch[],
+    stretches: [{ ...lane.stateIn(start), at: 0, steps: 0, cause: null }] as LaneSegment[],
   }));
-  const crowns: (Mark & { readonly name: string })[] = [];
-  const faults: Mark[] = [];
+  const crowns: (TimelineMark & { readonly name: string })[] = [];
+  const faults: TimelineMark[] = [];
   const requests: ClientRequest[] = [];
   const stepsByCount = [0];
   let before = start;
   let losses = 0;
-  const note = ({ at, world, event, move, past: { steps } }: Kept): void => {
-    const isFaultGoingOn = isFault(move) && faults.at(-1)?.at === at;
+  const note = ({ at, world, event, move, past: { steps } }: RunHistoryEntry): void => {
+    const isFaultGoingOn = isFaultMove(move) && faults.at(-1)?.at === at;
     for (const { stateIn, stretches } of lanes) {
       extend(stretches, { ...stateIn(world), at, steps, cause: event?.text ?? null }, isFaultGoingOn);
     }
-    const earlier = inCharge(setUp, before);
-    for (const node of inCharge(setUp, world)) {
+    const earlier = findNodesInCharge(setUp, before);
+    for (const node of findNodesInCharge(setUp, world)) {
       if (!earlier.includes(node)) crowns.push({ at, steps, name: names[node] ?? '' });
     }
     if (isFaultGoingOn) faults.pop();
-    if (isFault(move)) faults.push({ at, steps });
+    if (isFaultMove(move)) faults.push({ at, steps });
     for (const entry of world.history.slice(before.history.length)) {
       requests[entry.operation] = {
         client: names[entry.node] ?? '',
@@ -90,7 +90,7 @@ export function timelineOf(setUp: LabSetUp, past: Past, until: number): Timeline
     before = world;
   };
   const run = createLabRun(setUp, past, note);
-  takeTo(run, until);
+  advanceRunTo(run, until);
   const broken = run.violation();
   return {
     lanes: lanes.map(({ name, stretches }) => ({ name, stretches })),
@@ -110,14 +110,14 @@ export function timelineOf(setUp: LabSetUp, past: Past, until: number): Timeline
 }
 
 /** A state that lasts no time is left out, and a state that a split has caused begins with the last of its links. */
-function extend(stretches: Stretch[], next: Stretch, isFaultGoingOn: boolean): void {
+function extend(stretches: LaneSegment[], next: LaneSegment, isFaultGoingOn: boolean): void {
   const last = stretches.at(-1);
   if (last?.at === next.at && (last.label !== next.label || isFaultGoingOn)) stretches.pop();
   if (stretches.at(-1)?.label !== next.label) stretches.push(next);
 }
 
-export const stretchAt = (stretches: readonly Stretch[], at: number): Stretch | undefined =>
+export const findSegmentAt = (stretches: readonly LaneSegment[], at: number): LaneSegment | undefined =>
   stretches.findLast((stretch) => stretch.at <= at);
 
 /** A run without faults is opened at its start. */
-export const firstFaultOf = ({ faults }: Timeline): Mark => faults[0] ?? { at: 0, steps: 0 };
+export const getFirstFaultMark = ({ faults }: LabTimeline): TimelineMark => faults[0] ?? { at: 0, steps: 0 };

@@ -1,19 +1,19 @@
 /** What is known about the two set-ups of a comparison, whatever their two runs happen to show. */
-import type { LabSetUp } from '../lab-config.ts';
-import type { Comparison } from './compare.ts';
+import type { LabConfig } from '../lab-config.ts';
+import type { RunComparison } from './compare.ts';
 
-export interface Warning {
+export interface ComparisonWarning {
   /** Such as "Unsafe". */
   readonly label: string;
   readonly text: string;
   readonly tone: 'bad' | 'plain';
   /** The set-up that a known run breaks. */
-  readonly unsafe: LabSetUp | null;
+  readonly unsafe: LabConfig | null;
 }
 
-export function warningOf({ original, setUp, own, changed }: Comparison): Warning | null {
-  const before = dangerOf(original.setUp);
-  const after = dangerOf(setUp);
+export function getComparisonWarning({ original, setUp, own, changed }: RunComparison): ComparisonWarning | null {
+  const before = getUnsafeReason(original.setUp);
+  const after = getUnsafeReason(setUp);
   if (after !== null) {
     const luck = changed.violation === null ? ' The changed run below just doesn’t happen to trigger it.' : '';
     return { label: before === null ? 'Unsafe' : 'Still unsafe', text: after + luck, tone: 'bad', unsafe: setUp };
@@ -28,7 +28,7 @@ export function warningOf({ original, setUp, own, changed }: Comparison): Warnin
 }
 
 /** Why a set-up is known to be unsafe, or `null` if it is not. Every rule that can be broken has a run that shows the harm. */
-export function dangerOf({ settings, assessment }: LabSetUp): string | null {
+export function getUnsafeReason({ settings, assessment }: LabConfig): string | null {
   if (settings.broken !== undefined) {
     return 'With the rule broken, the lab can find a run that goes wrong in the example cluster.';
   }

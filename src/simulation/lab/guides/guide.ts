@@ -5,9 +5,9 @@ import type { AnyProtocol, MessageKind, NodeId } from '#simulation/simulator/pro
 import type { NodeState, Packet, RunConfig, World } from '#simulation/simulator/world.ts';
 
 /** Each kind has a shape of its own. Routine messages, such as heartbeats, get no label and stay out of the diagram. */
-export type ShownKind = MessageKind | 'routine';
+export type MessageDisplayKind = MessageKind | 'routine';
 
-export interface Guide<P extends AnyProtocol = AnyProtocol> {
+export interface LabGuide<P extends AnyProtocol = AnyProtocol> {
   readonly picture: 'logs' | 'replicas' | 'leases' | 'holdings';
   /** What the lab says before anything has happened. It has to stay true when a rule is switched off. */
   readonly about?: string;
@@ -23,7 +23,7 @@ export interface Guide<P extends AnyProtocol = AnyProtocol> {
    * receiver, and routine otherwise.
    */
   readonly kinds?: Readonly<
-    Record<string, ShownKind | 'sync' | ((packet: Packet<P>, receiver: NodeState<P>) => ShownKind)>
+    Record<string, MessageDisplayKind | 'sync' | ((packet: Packet<P>, receiver: NodeState<P>) => MessageDisplayKind)>
   >;
   /** Replaces the protocol's own labels, which can't change because courses quote them. */
   readonly messageLabels?: Readonly<Record<string, string>>;
@@ -42,12 +42,12 @@ export interface Guide<P extends AnyProtocol = AnyProtocol> {
     readonly label?: (node: NodeState<P>, self: NodeId, names: readonly string[]) => string | null | undefined;
   };
   /** The term that gives a node its colour, the words below it, and what it knows about the others. */
-  readonly standing?: (world: World<P>, self: NodeId, summary: NodeSummary) => Standing | null;
+  readonly standing?: (world: World<P>, self: NodeId, summary: NodeSummary) => LeadershipStatus | null;
   /** Further numbers by which two runs are compared. */
   readonly measures?: Readonly<Record<string, (world: World<P>) => number>>;
 }
 
-export interface Standing {
+export interface LeadershipStatus {
   readonly term: number;
   /** What it is doing to become the leader, such as "2/3 votes". */
   readonly news: string | null;
@@ -55,11 +55,11 @@ export interface Standing {
   readonly followers?: readonly { readonly node: NodeId; readonly match: number; readonly next: number }[];
 }
 
-export function kindOf(
-  { guide, config }: { readonly guide: Guide; readonly config: RunConfig<AnyProtocol> },
+export function classifyMessage(
+  { guide, config }: { readonly guide: LabGuide; readonly config: RunConfig<AnyProtocol> },
   { nodes }: World<AnyProtocol>,
   packet: Packet<AnyProtocol>,
-): ShownKind {
+): MessageDisplayKind {
   const { from, to, message } = packet;
   const kind = guide.kinds?.[String(message.kind)] ?? config.protocol.labels.messageKind?.(message) ?? 'data';
   const receiver = nodes[to] as NodeState<AnyProtocol>;
@@ -72,8 +72,8 @@ export function kindOf(
     : 'data';
 }
 
-export function messageLabelOf(
-  { guide, config }: { readonly guide: Guide; readonly config: RunConfig<AnyProtocol> },
+export function getMessageLabel(
+  { guide, config }: { readonly guide: LabGuide; readonly config: RunConfig<AnyProtocol> },
   message: Packet<AnyProtocol>['message'],
 ): string {
   const { brief } = config.protocol.labels.messageWords(message);
@@ -83,7 +83,7 @@ export function messageLabelOf(
 const summaries = new WeakMap<object, NodeSummary>();
 
 /** A node's state never changes, so it is summed up only once, however often it is drawn. */
-export function summaryOf(
+export function getNodeSummary(
   { protocol }: RunConfig<AnyProtocol>,
   { nodes }: World<AnyProtocol>,
   self: NodeId,
@@ -94,16 +94,16 @@ export function summaryOf(
   return summary;
 }
 
-export const standingOf = (
-  { guide, config }: { readonly guide: Guide; readonly config: RunConfig<AnyProtocol> },
+export const getLeadershipStatus = (
+  { guide, config }: { readonly guide: LabGuide; readonly config: RunConfig<AnyProtocol> },
   world: World<AnyProtocol>,
   self: NodeId,
-): Standing | null => guide.standing?.(world, self, summaryOf(config, world, self)) ?? null;
+): LeadershipStatus | null => guide.standing?.(world, self, getNodeSummary(config, world, self)) ?? null;
 
-export const factOf = ({ facts }: NodeSummary, column: FactColumn): string | undefined =>
+export const findFactValue = ({ facts }: NodeSummary, column: FactColumn): string | undefined =>
   facts?.find((fact) => fact.column === column)?.value;
 
-export function roleOf(
+export function getNodeRole(
   { protocol }: RunConfig<AnyProtocol>,
   { nodes }: World<AnyProtocol>,
   self: NodeId,

@@ -1,34 +1,34 @@
 /** The guide to each protocol of the catalog. */
-import { logChange } from '#simulation/protocols/kit/families/log-change.ts';
+import { describeLogChange } from '#simulation/protocols/kit/families/log-change.ts';
 import type { Heartbeats } from '#simulation/protocols/heartbeats/protocol.ts';
-import { lockService, store, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
-import { etcd } from '#simulation/protocols/etcd-lease/protocol.ts';
+import { lockServiceNode, storeNode, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
+import { etcdLeaseNode } from '#simulation/protocols/etcd-lease/protocol.ts';
 import { zooKeeperNode } from '#simulation/protocols/zookeeper/protocol.ts';
-import type { Guide } from './guide.ts';
+import type { LabGuide } from './guide.ts';
 import { raftGuide } from './raft-guide.ts';
 
 /** A protocol without a guide shows what each node holds. */
-export const guideOf = (protocol: string): Guide => guides[protocol] ?? { picture: 'holdings' };
+export const getLabGuide = (protocol: string): LabGuide => guides[protocol] ?? { picture: 'holdings' };
 
 const ofOwnReplicas = {
   size: 'Each replica responds on its own, so the number of replicas only decides how many an update has to reach.',
 };
 
-const counter: Guide = {
+const counter: LabGuide = {
   picture: 'replicas',
   about: 'Each replica counts independently, and periodically sends its whole state to the others.',
   effects: ofOwnReplicas,
   columns: { value: 'value' },
   kinds: { state: 'sync' },
 };
-const set: Guide = {
+const set: LabGuide = {
   picture: 'replicas',
   about: 'Each replica can be edited independently, and periodically sends its whole state to the others.',
   effects: ofOwnReplicas,
   kinds: { state: 'sync' },
 };
 
-const guides: Readonly<Record<string, Guide>> = {
+const guides: Readonly<Record<string, LabGuide>> = {
   raft: raftGuide,
   'request-response': {
     picture: 'holdings',
@@ -79,7 +79,7 @@ const guides: Readonly<Record<string, Guide>> = {
       const peer = volatile?.watched[0];
       return peer ? { name: 'timeout', left: peer.heardAt + peer.timeout - clock, of: peer.timeout } : null;
     },
-  } satisfies Guide<Heartbeats>,
+  } satisfies LabGuide<Heartbeats>,
   clocks: {
     picture: 'holdings',
     about: 'Each node stamps its events with a clock, and its messages carry those timestamps.',
@@ -108,7 +108,9 @@ const guides: Readonly<Record<string, Guide>> = {
     kinds: { replicate: 'sync', replicated: 'routine' },
     messageLabels: { stored: 'ok' },
     change: ({ durable: was }, { durable: is }) =>
-      JSON.stringify(was.log) === JSON.stringify(is.log) ? null : logChange(was.log, is.log, ({ value }) => value),
+      JSON.stringify(was.log) === JSON.stringify(is.log)
+        ? null
+        : describeLogChange(was.log, is.log, ({ value }) => value),
   },
   paxos: {
     picture: 'replicas',
@@ -134,8 +136,8 @@ const guides: Readonly<Record<string, Guide>> = {
     bars: {
       span: 8,
       label: ({ durable: { lease, written }, volatile, clock }, self, names) => {
-        if (self === lockService) return lease && `granted to ${names[lease.client]}`;
-        if (self === store) return written?.value ?? null;
+        if (self === lockServiceNode) return lease && `granted to ${names[lease.client]}`;
+        if (self === storeNode) return written?.value ?? null;
         const isHolding = volatile?.phase === 'writing' || (volatile?.phase === 'holding' && clock < volatile.ends);
         return isHolding ? `token ${volatile.token}` : null;
       },
@@ -145,7 +147,7 @@ const guides: Readonly<Record<string, Guide>> = {
       const ends = hasLease ? volatile.ends : durable.lease?.ends;
       return ends === undefined ? null : { name: 'lease', left: ends - clock, of: Number(duration) };
     },
-  } satisfies Guide<LeaseLock>,
+  } satisfies LabGuide<LeaseLock>,
   'etcd-watch': {
     picture: 'holdings',
     about: 'Clients write a key, and a watcher follows its changes while etcd compacts its history.',
@@ -163,7 +165,8 @@ const guides: Readonly<Record<string, Guide>> = {
     },
     bars: {
       span: 100,
-      label: ({ durable: { lock } }, self, names) => (self === etcd ? (names[lock?.owner] ?? null) : undefined),
+      label: ({ durable: { lock } }, self, names) =>
+        self === etcdLeaseNode ? (names[lock?.owner] ?? null) : undefined,
     },
   },
   zookeeper: {

@@ -1,10 +1,10 @@
 import type { Raft } from '#simulation/protocols/raft/messages.ts';
-import type { Guide } from './guide.ts';
+import type { LabGuide } from './guide.ts';
 
 const timeoutEffect =
   'The election timeout only decides how long a server waits for a silent leader before it starts an election.';
 
-export const raftGuide: Guide<Raft> = {
+export const raftGuide: LabGuide<Raft> = {
   picture: 'logs',
   about: 'There’s no leader yet. The first server whose election timer fires will ask the others for their votes.',
   switches: {

@@ -1,37 +1,41 @@
 /** Follows a run, move by move, and says which moves mattered and why. */
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
-import type { Happening } from '#simulation/simulator/schedule.ts';
-import { narratorOf, type Narrator } from '#simulation/narration/narrate.ts';
-import { recurring, type Told as Decision } from '#simulation/narration/move-narration.ts';
+import type { TimedMove } from '#simulation/simulator/schedule.ts';
+import { createMoveNarrator, type Narrator } from '#simulation/narration/narrate.ts';
+import { markRecurring, type NarrationSentence as Decision } from '#simulation/narration/move-narration.ts';
 import type { World } from '#simulation/simulator/world.ts';
-import type { LabSetUp } from '../lab-config.ts';
-import { kindOf, summaryOf } from '#simulation/lab/guides/guide.ts';
-import { faultEvent, isFault, lossEvent, type FaultMove } from './fault-events.ts';
+import type { LabConfig } from '../lab-config.ts';
+import { classifyMessage, getNodeSummary } from '#simulation/lab/guides/guide.ts';
+import { narrateFault, isFaultMove, narrateMessageLoss, type FaultMove } from './fault-events.ts';
 import type { LabEvent } from './lab-event.ts';
 
 /** A topic is told again once this many other events have come in between. */
 const REMEMBERED = 8;
 
-export interface Told {
+export interface NarrationResult {
   readonly event: LabEvent | null;
   /** Whether it replaces the event of the move before. Whoever cuts off a server cuts several links, which is one event. */
   readonly replacesLast: boolean;
 }
 
-type RunNarrator = (before: World<AnyProtocol>, happening: Happening<AnyProtocol>, isByHand: boolean) => Told;
+type RunNarrator = (
+  before: World<AnyProtocol>,
+  happening: TimedMove<AnyProtocol>,
+  isByHand: boolean,
+) => NarrationResult;
 
-export function createNarrator(setUp: LabSetUp): RunNarrator {
-  const narrator = narratorOf(setUp.config, setUp.settings);
+export function createLabNarrator(setUp: LabConfig): RunNarrator {
+  const narrator = createMoveNarrator(setUp.config, setUp.settings);
   let topics: readonly (string | undefined)[] = [];
   let faults: { readonly at: number; readonly before: World<AnyProtocol>; readonly moves: FaultMove[] } | null = null;
   return (before, { at, move, world: after }, isByHand) => {
-    if (isFault(move)) {
+    if (isFaultMove(move)) {
       if (faults?.at !== at || faults.moves[0]?.kind !== move.kind) faults = { at, before, moves: [] };
       faults.moves.push(move);
       topics = [];
       return {
-        event: faultEvent(setUp, narrator, faults.moves, faults.before, after),
+        event: narrateFault(setUp, narrator, faults.moves, faults.before, after),
         replacesLast: faults.moves.length > 1,
       };
     }
@@ -47,18 +51,18 @@ export function createNarrator(setUp: LabSetUp): RunNarrator {
 }
 
 function eventOf(
-  setUp: LabSetUp,
+  setUp: LabConfig,
   narrator: Narrator,
   move: Move<AnyProtocol>,
   before: World<AnyProtocol>,
   after: World<AnyProtocol>,
   isByHand: boolean,
 ): LabEvent | null {
-  if (move.kind === 'drop') return lossEvent(setUp, narrator, move.packet, before);
+  if (move.kind === 'drop') return narrateMessageLoss(setUp, narrator, move.packet, before);
   if ('between' in move || move.kind === 'tick') return null;
   const self = 'packet' in move ? move.packet.to : move.node;
-  const was = summaryOf(setUp.config, before, self);
-  const is = summaryOf(setUp.config, after, self);
+  const was = getNodeSummary(setUp.config, before, self);
+  const is = getNodeSummary(setUp.config, after, self);
   const isChargeKept = Boolean(was.isInCharge) === Boolean(is.isInCharge);
   const told = narrator.decision(before, move) ?? plainNews(setUp, narrator, move, before, after);
   if (told.isRoutine && isChargeKept && !isByHand) return null;
@@ -68,7 +72,7 @@ function eventOf(
 
 /** A move that has only its own sentence. A timer is news only if it makes the node send more than routine messages. */
 function plainNews(
-  setUp: LabSetUp,
+  setUp: LabConfig,
   narrator: Narrator,
   move: Move<AnyProtocol>,
   before: World<AnyProtocol>,
@@ -80,7 +84,7 @@ function plainNews(
     (packet) =>
       !before.network.includes(packet) &&
       setUp.guide.kinds?.[String(packet.message.kind)] !== 'sync' &&
-      kindOf(setUp, after, packet) !== 'routine',
+      classifyMessage(setUp, after, packet) !== 'routine',
   );
-  return { ...recurring(text), isRoutine: !isNews };
+  return { ...markRecurring(text), isRoutine: !isNews };
 }

@@ -1,12 +1,12 @@
 /** What each node has believed lately, as bars in time. Two holders at once are two bars above each other. */
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import type { World } from '#simulation/simulator/world.ts';
-import { roleOf, summaryOf } from '#simulation/lab/guides/guide.ts';
-import type { LabSetUp } from '../lab-config.ts';
-import { countdownAt, type Moment } from '../moment.ts';
+import { getNodeRole, getNodeSummary } from '#simulation/lab/guides/guide.ts';
+import type { LabConfig } from '../lab-config.ts';
+import { getNodeCountdown, type LabMoment } from '../moment.ts';
 
 /** `from` and `until` are shares of the picture's width. */
-export interface Bar {
+export interface LeaseBar {
   readonly kind: 'inCharge' | 'plain' | 'stopped' | 'left';
   readonly label: string;
   readonly from: number;
@@ -16,7 +16,7 @@ export interface Bar {
 export interface LeaseBars {
   readonly now: number;
   /** `state` says in words what the node believes now. */
-  readonly rows: readonly { readonly node: NodeId; readonly state: string; readonly bars: readonly Bar[] }[];
+  readonly rows: readonly { readonly node: NodeId; readonly state: string; readonly bars: readonly LeaseBar[] }[];
 }
 
 /** The present stands here, which leaves room for what is left of a lease. */
@@ -24,7 +24,7 @@ const PRESENT = 0.75;
 /** A run that is made by hand takes no time, so it is drawn by moves. */
 const MOVES_SHOWN = 16;
 
-export function leaseBarsAt(moment: Moment): LeaseBars {
+export function layOutLeaseBars(moment: LabMoment): LeaseBars {
   const { setUp, run, cursor, world, at } = moment;
   const isByMoves = at === 0;
   const now = isByMoves ? cursor + 2 : at;
@@ -48,12 +48,12 @@ export function leaseBarsAt(moment: Moment): LeaseBars {
         worlds.map((each) => ({ from: each.from, state: stateOf(setUp, each.world, node) })),
         shareOf(now),
       );
-    const countdown = belief(setUp, world, node) && !isByMoves ? countdownAt(moment, node) : null;
-    const left: Bar[] = countdown?.left
+    const countdown = belief(setUp, world, node) && !isByMoves ? getNodeCountdown(moment, node) : null;
+    const left: LeaseBar[] = countdown?.left
       ? [{ kind: 'left', label: '', from: shareOf(now), until: shareOf(now + countdown.left) }]
       : [];
     const state = [
-      roleOf(setUp.config, world, node) ?? belief(setUp, world, node)?.label,
+      getNodeRole(setUp.config, world, node) ?? belief(setUp, world, node)?.label,
       stop(setUp, world, node)?.label,
     ]
       .filter(Boolean)
@@ -63,22 +63,22 @@ export function leaseBarsAt(moment: Moment): LeaseBars {
   return { now: shareOf(now), rows };
 }
 
-type State = Pick<Bar, 'kind' | 'label'> | null;
+type State = Pick<LeaseBar, 'kind' | 'label'> | null;
 
-function belief({ config, guide, names }: LabSetUp, world: World<AnyProtocol>, node: NodeId): State {
-  const summary = summaryOf(config, world, node);
+function belief({ config, guide, names }: LabConfig, world: World<AnyProtocol>, node: NodeId): State {
+  const summary = getNodeSummary(config, world, node);
   const state = world.nodes[node];
   const own = state && guide.bars?.label?.(state, node, names);
-  const label = own === undefined ? roleOf(config, world, node) : own;
+  const label = own === undefined ? getNodeRole(config, world, node) : own;
   return label ? { kind: summary.isInCharge ? 'inCharge' : 'plain', label } : null;
 }
 
-function stop(_: LabSetUp, { nodes }: World<AnyProtocol>, node: NodeId): State {
+function stop(_: LabConfig, { nodes }: World<AnyProtocol>, node: NodeId): State {
   const status = nodes[node]?.status ?? 'up';
   return status === 'up' ? null : { kind: 'stopped', label: status };
 }
 
-function joined(states: readonly { readonly from: number; readonly state: State }[], end: number): readonly Bar[] {
+function joined(states: readonly { readonly from: number; readonly state: State }[], end: number): readonly LeaseBar[] {
   const changes = states.filter(({ state }, index) => {
     const earlier = states[index - 1]?.state;
     return index === 0 || state?.label !== earlier?.label || state?.kind !== earlier?.kind;

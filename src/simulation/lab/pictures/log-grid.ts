@@ -1,30 +1,30 @@
 /** The logs of all servers as a grid with a column for each index, and the entries that were overwritten. */
-import type { Cell } from '#simulation/simulator/node-summary.ts';
+import type { SummaryCell } from '#simulation/simulator/node-summary.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import type { World } from '#simulation/simulator/world.ts';
-import { summaryOf } from '#simulation/lab/guides/guide.ts';
-import type { Moment } from '../moment.ts';
+import { getNodeSummary } from '#simulation/lab/guides/guide.ts';
+import type { LabMoment } from '../moment.ts';
 
 export interface LogGrid {
   /** The indexes that are shown, from 1. `null` stands for those that are left out. */
   readonly columns: readonly (number | null)[];
-  readonly rows: readonly LogRow[];
+  readonly rows: readonly LogGridRow[];
 }
 
-export interface LogRow {
+export interface LogGridRow {
   readonly node: NodeId;
-  readonly cells: readonly Cell[];
+  readonly cells: readonly SummaryCell[];
   /** By index, the entries that this log has lost most recently. */
-  readonly struck: ReadonlyMap<number, Cell>;
+  readonly struck: ReadonlyMap<number, SummaryCell>;
 }
 
 /** So many moves back, an overwritten entry is still shown. */
 const REMEMBERED = 400;
 
-export function logGridAt(moment: Moment, room: number): LogGrid {
+export function layOutLogGrid(moment: LabMoment, room: number): LogGrid {
   const { setUp, world } = moment;
-  const rows = setUp.order.flatMap((node): LogRow[] => {
-    const { row } = summaryOf(setUp.config, world, node);
+  const rows = setUp.order.flatMap((node): LogGridRow[] => {
+    const { row } = getNodeSummary(setUp.config, world, node);
     return row ? [{ node, cells: row.cells, struck: struckAt(moment, node) }] : [];
   });
   const longest = Math.max(0, ...rows.flatMap(({ cells, struck }) => [cells.length, ...struck.keys()]));
@@ -40,16 +40,16 @@ export function logGridAt(moment: Moment, room: number): LogGrid {
   return { columns: [...from(Math.max(1, parting - 1), head), null, ...from(last - tail + 1, tail)], rows };
 }
 
-const isSame = (one: Cell | undefined, other: Cell | undefined): boolean =>
+const isSame = (one: SummaryCell | undefined, other: SummaryCell | undefined): boolean =>
   one?.text === other?.text && one?.tag === other?.tag;
 
-function struckAt({ setUp, run, cursor }: Moment, node: NodeId): ReadonlyMap<number, Cell> {
+function struckAt({ setUp, run, cursor }: LabMoment, node: NodeId): ReadonlyMap<number, SummaryCell> {
   const worldAt = (index: number): World<AnyProtocol> => run.kept()[index]?.world ?? run.before();
   for (let index = cursor; index >= 0 && index > cursor - REMEMBERED; index--) {
     const before = worldAt(index - 1);
     const after = worldAt(index);
     if (before.nodes[node]?.durable === after.nodes[node]?.durable) continue;
-    const [was = [], is = []] = [before, after].map((world) => summaryOf(setUp.config, world, node).row?.cells);
+    const [was = [], is = []] = [before, after].map((world) => getNodeSummary(setUp.config, world, node).row?.cells);
     const lost = was.flatMap((cell, place) => (isSame(cell, is[place]) ? [] : [[place + 1, cell] as const]));
     if (lost.length > 0) return new Map(lost);
   }

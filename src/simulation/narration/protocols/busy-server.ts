@@ -1,8 +1,8 @@
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { BusyServer } from '#simulation/protocols/busy-server/protocol.ts';
-import { recurring, type ProtocolWords } from '#simulation/narration/move-narration.ts';
+import { markRecurring, type ProtocolNarration } from '#simulation/narration/move-narration.ts';
 
-export const busyServerWords: ProtocolWords<BusyServer> = {
+export const busyServerNarration: ProtocolNarration<BusyServer> = {
   message: ({ name, names, sender, mail, was, response }, { kind, attempt }) => {
     if (kind === 'answer') {
       return response
@@ -18,10 +18,10 @@ export const busyServerWords: ProtocolWords<BusyServer> = {
     const { calling, working, queue } = is.volatile;
     if (timer === 'patience') {
       if (response) return `${name} gives up, because every attempt timed out`;
-      return calling && recurring(`${name} sends try ${calling.attempt}, because no reply arrived in time`);
+      return calling && markRecurring(`${name} sends try ${calling.attempt}, because no reply arrived in time`);
     }
     const skipped = was.volatile.queue.length - queue.length - (working ? 1 : 0);
-    const skips = skipped > 0 ? `, skips ${counted(skipped, 'expired request')},` : '';
+    const skips = skipped > 0 ? `, skips ${formatCount(skipped, 'expired request')},` : '';
     const next = working ? `starts on ${names[working.customer]}’s try ${working.attempt}` : 'has nothing left to do';
     return `${name} replies to ${names[was.volatile.working?.customer ?? 0]}${skips} and ${next}`;
   },

@@ -1,5 +1,5 @@
 /** The replicated data types: what a replica makes of the state or the increment that another one sends. */
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import { gCounter } from '#simulation/protocols/g-counter/protocol.ts';
 import type { CrdtProtocol, StateBasedCrdt } from '#simulation/protocols/kit/families/state-based-crdt.ts';
 import type { OperationCounter } from '#simulation/protocols/operation-counter/protocol.ts';
@@ -13,19 +13,19 @@ import {
 } from '#simulation/protocols/shared-text/protocol.ts';
 import { twoPhaseSet, type SetUpdate, type TwoPhaseSetState } from '#simulation/protocols/two-phase-set/protocol.ts';
 import {
-  ignoresLateAnswer,
-  routine,
+  describeLateReply,
+  markRoutine,
   type NodeMove,
-  type ProtocolWords,
-  type Told,
+  type ProtocolNarration,
+  type NarrationSentence,
 } from '#simulation/narration/move-narration.ts';
 
-const nothingNew = ({ name, sender }: Pick<NodeMove, 'name' | 'sender'>): Told =>
-  routine(`${name} keeps its value, because nothing in ${sender}’s state changes it`);
+const nothingNew = ({ name, sender }: Pick<NodeMove, 'name' | 'sender'>): NarrationSentence =>
+  markRoutine(`${name} keeps its value, because nothing in ${sender}’s state changes it`);
 
 function counterWords<State, Update>({
   value,
-}: StateBasedCrdt<State, Update>): ProtocolWords<CrdtProtocol<State, Update>> {
+}: StateBasedCrdt<State, Update>): ProtocolNarration<CrdtProtocol<State, Update>> {
   return {
     message: ({ name, sender, was, is, broken }) => {
       const count = Number(value(is.durable.state));
@@ -34,7 +34,7 @@ function counterWords<State, Update>({
           ? `it adds ${sender}’s numbers to its own`
           : 'it keeps the larger number for each replica';
       return count === value(was.durable.state)
-        ? routine(`${name} stays at ${count} after merging ${sender}’s state, because ${reason}`)
+        ? markRoutine(`${name} stays at ${count} after merging ${sender}’s state, because ${reason}`)
         : `${name} now counts ${count}, because ${reason}`;
     },
     request: ({ name, is }) => `${name} now counts ${Number(value(is.durable.state))}, after a local update`,
@@ -45,15 +45,15 @@ function counterWords<State, Update>({
 function setWords<State extends { readonly removed: readonly string[] }>(
   { value }: StateBasedCrdt<State, SetUpdate>,
   whyGone: (element: string) => string,
-): ProtocolWords<CrdtProtocol<State, SetUpdate>> {
+): ProtocolNarration<CrdtProtocol<State, SetUpdate>> {
   const elements = (state: State): readonly string[] => value(state) as readonly string[];
   return {
     message: (step) => {
       const { name, sender, was, is } = step;
       const earlier = elements(was.durable.state);
       const now = elements(is.durable.state);
-      const lost = listed(earlier.filter((element) => !now.includes(element)));
-      const gained = listed(now.filter((element) => !earlier.includes(element)));
+      const lost = formatList(earlier.filter((element) => !now.includes(element)));
+      const gained = formatList(now.filter((element) => !earlier.includes(element)));
       if (lost) {
         return `${name} drops ${lost}${gained && ` and adds ${gained}`}, because ${sender}’s state marks ${lost} as removed`;
       }
@@ -62,7 +62,7 @@ function setWords<State extends { readonly removed: readonly string[] }>(
         return `${name} keeps its value, but adds a tombstone, because ${sender}’s state has a removal`;
       }
       return JSON.stringify(is.durable.state).length > JSON.stringify(was.durable.state).length
-        ? routine(
+        ? markRoutine(
             `${name} shows the same as before, but now knows of another addition, because ${sender}’s state has it`,
           )
         : nothingNew(step);
@@ -77,18 +77,21 @@ function setWords<State extends { readonly removed: readonly string[] }>(
   };
 }
 
-export const gCounterWords = counterWords(gCounter());
-export const pnCounterWords = counterWords(pnCounter());
-export const twoPhaseSetWords = setWords<TwoPhaseSetState>(
+export const gCounterNarration = counterWords(gCounter());
+export const pnCounterNarration = counterWords(pnCounter());
+export const twoPhaseSetNarration = setWords<TwoPhaseSetState>(
   twoPhaseSet(),
   (element) => `${element}’s tombstone wins over every add`,
 );
-export const orSetWords = setWords<OrSetState>(orSet(), () => 'the add gets a tag that’s already marked as removed');
+export const orSetNarration = setWords<OrSetState>(
+  orSet(),
+  () => 'the add gets a tag that’s already marked as removed',
+);
 
 const textAt = ({ broken, is }: NodeMove<CrdtProtocol<TextState, TextUpdate>>): string =>
   `“${String(textCrdt(broken as SharedTextBrokenRule | undefined).value(is.durable.state))}”`;
 
-export const sharedTextWords: ProtocolWords<CrdtProtocol<TextState, TextUpdate>> = {
+export const sharedTextNarration: ProtocolNarration<CrdtProtocol<TextState, TextUpdate>> = {
   message: (step) =>
     step.is.durable.state.length === step.was.durable.state.length
       ? nothingNew(step)
@@ -96,17 +99,17 @@ export const sharedTextWords: ProtocolWords<CrdtProtocol<TextState, TextUpdate>>
   request: (step) => `${step.name} now shows ${textAt(step)}, after a local edit`,
 };
 
-export const operationCounterWords: ProtocolWords<OperationCounter> = {
+export const operationCounterNarration: ProtocolNarration<OperationCounter> = {
   message: (step, { kind, number }) => {
     const { name, from, sender, mail, was, is, sent } = step;
     if (kind === 'acknowledge') {
       return is.durable === was.durable
-        ? ignoresLateAnswer(step)
-        : routine(`${name} won’t resend increment no. ${number}, because ${sender} acknowledged it`);
+        ? describeLateReply(step)
+        : markRoutine(`${name} won’t resend increment no. ${number}, because ${sender} acknowledged it`);
     }
-    if (sent.length === 0) return routine(`${name} doesn’t count ${mail} yet, because an earlier one is missing`);
+    if (sent.length === 0) return markRoutine(`${name} doesn’t count ${mail} yet, because an earlier one is missing`);
     if (is.durable.value === was.durable.value) {
-      return routine(`${name} skips ${mail}, because it recognises the number`);
+      return markRoutine(`${name} skips ${mail}, because it recognises the number`);
     }
     return number > (was.durable.delivered[from] ?? 0)
       ? `${name} now counts ${is.durable.value}, because ${mail} is new to it`

@@ -1,13 +1,13 @@
 import type { EtcdLease } from '#simulation/protocols/etcd-lease/protocol.ts';
 import {
-  ignores,
-  ignoresLateAnswer,
-  recurring,
-  routine,
-  type ProtocolWords,
+  describeIgnoredMessage,
+  describeLateReply,
+  markRecurring,
+  markRoutine,
+  type ProtocolNarration,
 } from '#simulation/narration/move-narration.ts';
 
-export const etcdLeaseWords: ProtocolWords<EtcdLease> = {
+export const etcdLeaseNarration: ProtocolNarration<EtcdLease> = {
   message: (step, message) => {
     const { name, names, from, sender, was, is, response, broken } = step;
     const { lock, results } = was.durable;
@@ -16,21 +16,21 @@ export const etcdLeaseWords: ProtocolWords<EtcdLease> = {
         if (!lock) {
           return `${name} gives the lock to ${sender} at revision ${is.durable.revision}, because nobody holds it`;
         }
-        return routine(
+        return markRoutine(
           lock.owner === from
             ? `${name} confirms the lock again, because ${sender} already holds it`
             : `${name} makes ${sender} wait, because ${names[lock.owner]} holds the lock`,
         );
       case 'keep-alive':
         return lock?.revision === message.revision
-          ? routine(`${name} renews ${sender}’s lease, because the keep-alive arrived in time`)
-          : ignores(step, 'that lock is gone');
+          ? markRoutine(`${name} renews ${sender}’s lease, because the keep-alive arrived in time`)
+          : describeIgnoredMessage(step, 'that lock is gone');
       case 'write':
         if (results.includes(message.revision)) {
-          return routine(`${name} just acknowledges ${sender}’s result, because it’s already stored`);
+          return markRoutine(`${name} just acknowledges ${sender}’s result, because it’s already stored`);
         }
         if (is.durable.results === results) {
-          return recurring(
+          return markRecurring(
             `${name} rejects ${sender}’s result, because the lock is no longer at revision ${message.revision}`,
           );
         }
@@ -40,10 +40,10 @@ export const etcdLeaseWords: ProtocolWords<EtcdLease> = {
         return `${name} stores ${sender}’s result and frees the lock, because the lock is still at revision ${message.revision}`;
       case 'locked':
         return is.volatile === was.volatile
-          ? ignoresLateAnswer(step)
+          ? describeLateReply(step)
           : `${name} starts work, because ${sender} granted it the lock at revision ${message.revision}`;
       case 'wrote':
-        if (response === undefined) return ignoresLateAnswer(step);
+        if (response === undefined) return describeLateReply(step);
         return message.succeeded
           ? `${name} is done, because ${sender} has stored its result`
           : `${name} learns it has lost the lock, because ${sender} rejected its result`;

@@ -1,8 +1,13 @@
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { EtcdWatch } from '#simulation/protocols/etcd-watch/protocol.ts';
-import { ignores, recurring, routine, type ProtocolWords } from '#simulation/narration/move-narration.ts';
+import {
+  describeIgnoredMessage,
+  markRecurring,
+  markRoutine,
+  type ProtocolNarration,
+} from '#simulation/narration/move-narration.ts';
 
-export const etcdWatchWords: ProtocolWords<EtcdWatch> = {
+export const etcdWatchNarration: ProtocolNarration<EtcdWatch> = {
   message: (step, message) => {
     const { name, sender, was, is, sent } = step;
     const { view, next } = is.volatile;
@@ -11,33 +16,33 @@ export const etcdWatchWords: ProtocolWords<EtcdWatch> = {
     switch (message.kind) {
       case 'watch':
         if (reply?.kind !== 'events') {
-          return recurring(
+          return markRecurring(
             `${name} rejects a watch from revision ${message.from}, because it has compacted its history up to revision ${is.durable.compactedTo}`,
           );
         }
-        return routine(
+        return markRoutine(
           reply.puts.length === 0
             ? `${name} reports no changes, because nothing was written from revision ${message.from} on`
-            : `${name} sends ${counted(reply.puts.length, 'change')}, because its history still goes back to revision ${message.from}`,
+            : `${name} sends ${formatCount(reply.puts.length, 'change')}, because its history still goes back to revision ${message.from}`,
         );
       case 'get':
-        return routine(
+        return markRoutine(
           `${name} sends the current value with revision ${is.durable.revision}, because a read needs no history`,
         );
       case 'events':
         if (isNews) {
           return `${name} now sees ${view}, because ${sender} reports that change, and watches from revision ${next}`;
         }
-        return routine(`${name} keeps its value, because ${sender}’s response has no change it’s waiting for`);
+        return markRoutine(`${name} keeps its value, because ${sender}’s response has no change it’s waiting for`);
       case 'compacted':
-        if (reply) return recurring(`${name} asks for the current value, because the changes it missed are gone`);
+        if (reply) return markRecurring(`${name} asks for the current value, because the changes it missed are gone`);
         return isNews
           ? `${name} skips to revision ${next} without reading the value, because the changes before it are gone`
-          : ignores(step, 'it has already caught up');
+          : describeIgnoredMessage(step, 'it has already caught up');
       case 'value':
         return isNews
           ? `${name} now sees ${view} and watches from revision ${next}, because the value includes all earlier changes`
-          : ignores(step, 'it has already seen that revision');
+          : describeIgnoredMessage(step, 'it has already seen that revision');
     }
   },
   request: ({ sentence, is }, { kind }) =>

@@ -1,27 +1,33 @@
 import type { LeaseElection } from '#simulation/protocols/kubernetes-lease/protocol.ts';
-import { ignores, recurring, routine, type ProtocolWords } from '#simulation/narration/move-narration.ts';
+import {
+  describeIgnoredMessage,
+  markRecurring,
+  markRoutine,
+  type ProtocolNarration,
+} from '#simulation/narration/move-narration.ts';
 
-export const leaseElectionWords: ProtocolWords<LeaseElection> = {
+export const leaseElectionNarration: ProtocolNarration<LeaseElection> = {
   message: (step, message) => {
     const { name, names, from, sender, was, is } = step;
-    if (message.kind === 'get') return routine(`${name} tells ${sender} who holds the Lease`);
+    if (message.kind === 'get') return markRoutine(`${name} tells ${sender} who holds the Lease`);
     if (message.kind === 'put') {
       const lease = was.durable.store?.objects[0];
       if (is.durable.store === was.durable.store) {
-        return recurring(
+        return markRecurring(
           `${name} rejects ${sender}’s update, because the Lease has changed since version ${message.version}`,
         );
       }
-      if (lease?.value.holder === from) return routine(`${name} renews the Lease, because ${sender} still holds it`);
+      if (lease?.value.holder === from)
+        return markRoutine(`${name} renews the Lease, because ${sender} still holds it`);
       const reason = lease?.version === message.version ? 'because it hasn’t changed' : 'although it has changed';
       return `${name} gives the Lease to ${sender}, ${reason} since ${sender} read it`;
     }
-    if (is.volatile === was.volatile) return ignores(step, 'it has already seen that version');
+    if (is.volatile === was.volatile) return describeIgnoredMessage(step, 'it has already seen that version');
     if (was.volatile.leads === null && is.volatile.leads !== null) {
       return `${name} becomes leader, because the Lease now has its name`;
     }
     const holder = is.volatile.observed?.record.holder ?? null;
-    return routine(
+    return markRoutine(
       `${name} sees a new version of the Lease, which ${holder === null ? 'nobody' : names[holder]} holds`,
     );
   },

@@ -1,30 +1,30 @@
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { PodList } from '#simulation/protocols/kubernetes-replica-set/pod-list.ts';
 import type { ReplicaSet } from '#simulation/protocols/kubernetes-replica-set/protocol.ts';
 import {
-  ignores,
-  ignoresLateAnswer,
-  routine,
+  describeIgnoredMessage,
+  describeLateReply,
+  markRoutine,
   type NodeMove,
-  type ProtocolWords,
-  type Telling,
+  type ProtocolNarration,
+  type MoveNarration,
 } from '#simulation/narration/move-narration.ts';
 
-export const replicaSetWords: ProtocolWords<ReplicaSet> = {
+export const replicaSetNarration: ProtocolNarration<ReplicaSet> = {
   message: (step, message) => {
     const { name, sender, was, is, sent } = step;
     const { cache, writing } = is.volatile;
     switch (message.kind) {
       case 'list':
-        return routine(
-          `${name} lists ${counted(is.durable.store?.objects.length ?? 0, 'pod')}, because that’s what exists right now`,
+        return markRoutine(
+          `${name} lists ${formatCount(is.durable.store?.objects.length ?? 0, 'pod')}, because that’s what exists right now`,
         );
       case 'write':
         return is.durable.store === was.durable.store
-          ? routine(`${name} just acknowledges the request, because ${message.pod} is already ${message.verb}d`)
+          ? markRoutine(`${name} just acknowledges the request, because ${message.pod} is already ${message.verb}d`)
           : `${name} ${message.verb}s ${message.pod}, because ${sender} asked it to, and notifies the cache`;
       case 'read':
-        return routine(
+        return markRoutine(
           `${name} returns “${podsText(cache)}”, because it only knows its own copy, which is at version ${cache?.version}`,
         );
       case 'listed':
@@ -32,7 +32,7 @@ export const replicaSetWords: ProtocolWords<ReplicaSet> = {
         if (sent[0]?.kind === 'list') {
           return `${name} asks for the full list, because a gap in the versions shows it missed an event`;
         }
-        if (cache === was.volatile.cache) return ignores(step, 'its copy is at least as new');
+        if (cache === was.volatile.cache) return describeIgnoredMessage(step, 'its copy is at least as new');
         if (message.kind === 'listed') {
           return `${name} now has ${podsText(cache)}, because ${sender}’s list is newer than its copy`;
         }
@@ -44,26 +44,27 @@ export const replicaSetWords: ProtocolWords<ReplicaSet> = {
           ? `${name} asks to create ${writing?.pod}, because it has heard that a pod was deleted`
           : `${name} will replace the pod later, because it’s still waiting for its last write`;
       case 'written':
-        if (is.volatile === was.volatile) return ignoresLateAnswer(step);
+        if (is.volatile === was.volatile) return describeLateReply(step);
         return writing
           ? `${name} asks to create ${writing.pod}, because it has another pod to replace`
-          : routine(`${name} stops waiting, because ${sender} confirms that ${message.pod} was ${message.verb}d`);
+          : markRoutine(`${name} stops waiting, because ${sender} confirms that ${message.pod} was ${message.verb}d`);
     }
   },
   request: ({ sentence, sent: [news] }) =>
     news?.kind === 'event' ? `${sentence}, so the API server reports that ${news.pod} is gone` : null,
 };
 
-const podsText = (list: PodList | null): string => counted(list?.pods.length ?? 0, 'pod');
+const podsText = (list: PodList | null): string => formatCount(list?.pods.length ?? 0, 'pod');
 
-function reconciles({ name, sender, was, sent: [write], broken }: NodeMove<ReplicaSet>, list: PodList): Telling {
+function reconciles({ name, sender, was, sent: [write], broken }: NodeMove<ReplicaSet>, list: PodList): MoveNarration {
   const shows = `${sender} shows ${podsText(list)}`;
   if (write?.kind === 'write') {
     return `${name} asks to ${write.verb} ${write.pod}, because ${shows}, and it wants ${write.verb === 'create' ? 'more' : 'fewer'}`;
   }
-  if (was.volatile.writing) return routine(`${name} does nothing yet, because it’s still waiting for its last write`);
+  if (was.volatile.writing)
+    return markRoutine(`${name} does nothing yet, because it’s still waiting for its last write`);
   if (list.version < was.volatile.wrote && broken !== 'readsOldCache') {
-    return routine(`${name} does nothing yet, because ${sender}’s reply is older than its own last write`);
+    return markRoutine(`${name} does nothing yet, because ${sender}’s reply is older than its own last write`);
   }
-  return routine(`${name} does nothing, because ${shows}, which is what it wants`);
+  return markRoutine(`${name} does nothing, because ${shows}, which is what it wants`);
 }

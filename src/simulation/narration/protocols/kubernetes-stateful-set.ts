@@ -1,39 +1,39 @@
 import type { StatefulSet } from '#simulation/protocols/kubernetes-stateful-set/protocol.ts';
 import {
-  ignores,
-  ignoresLateAnswer,
-  routine,
+  describeIgnoredMessage,
+  describeLateReply,
+  markRoutine,
   type NodeMove,
-  type ProtocolWords,
+  type ProtocolNarration,
 } from '#simulation/narration/move-narration.ts';
 
-export const statefulSetWords: ProtocolWords<StatefulSet> = {
+export const statefulSetNarration: ProtocolNarration<StatefulSet> = {
   message: (step, message) => {
     const { name, from, sender, was, is } = step;
     const { db0 } = is.durable;
     if (message.kind === 'stopped') {
       return db0 === was.durable.db0
-        ? ignoresLateAnswer(step)
+        ? describeLateReply(step)
         : `${name} ${creates(step)}, because ${sender} confirms that the old pod has stopped`;
     }
     if (message.kind === 'heartbeat') {
       if (db0?.node !== from) {
-        return routine(`${name} tells ${sender} not to run a pod, because db-0 isn’t assigned to it`);
+        return markRoutine(`${name} tells ${sender} not to run a pod, because db-0 isn’t assigned to it`);
       }
       if (db0 !== was.durable.db0) {
         return `${name} assigns db-0 #${db0.uid} to ${sender}, because it can reach that node again`;
       }
-      return routine(
+      return markRoutine(
         db0.isDeleting
           ? `${name} tells ${sender} to stop db-0 #${db0.uid}, because the pod is marked for deletion`
           : `${name} tells ${sender} to run db-0 #${db0.uid}, because the pod is assigned to that node`,
       );
     }
-    if (is.volatile === was.volatile) return ignores(step, 'that order is stale');
+    if (is.volatile === was.volatile) return describeIgnoredMessage(step, 'that order is stale');
     const ran = was.volatile.runs;
     const runs = is.volatile.runs;
     if (runs === ran) {
-      return routine(
+      return markRoutine(
         `${name} ${runs === null ? 'stays idle' : `keeps running db-0 #${runs}`}, because ${sender} requests no change`,
       );
     }

@@ -1,15 +1,15 @@
 import type { LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
 import {
-  ignores,
-  ignoresLateAnswer,
-  recurring,
-  routine,
+  describeIgnoredMessage,
+  describeLateReply,
+  markRecurring,
+  markRoutine,
   type NodeMove,
-  type ProtocolWords,
-  type Telling,
+  type ProtocolNarration,
+  type MoveNarration,
 } from '#simulation/narration/move-narration.ts';
 
-export const leaseLockWords: ProtocolWords<LeaseLock> = {
+export const leaseLockNarration: ProtocolNarration<LeaseLock> = {
   message: (step, message) => {
     const { name, sender, was, is, response } = step;
     switch (message.kind) {
@@ -18,16 +18,16 @@ export const leaseLockWords: ProtocolWords<LeaseLock> = {
       case 'Release':
         return was.durable.lease !== null && is.durable.lease === null
           ? `${name} frees the lock, because ${sender} has released it`
-          : ignores(step, 'that lease has already ended');
+          : describeIgnoredMessage(step, 'that lease has already ended');
       case 'Write':
         return askedToWrite(step, message.value, message.token);
       case 'Granted':
-        if (is.volatile === was.volatile) return ignoresLateAnswer(step);
+        if (is.volatile === was.volatile) return describeLateReply(step);
         return is.clock < is.volatile.ends
           ? `${name} believes it holds the lock until its clock shows ${is.volatile.ends}, because it got the lease with token ${message.token}`
           : `${name} can’t use the lease with token ${message.token}, because its own clock says the lease has expired`;
       default:
-        if (response === undefined) return ignoresLateAnswer(step);
+        if (response === undefined) return describeLateReply(step);
         return `${name} releases the lock, because ${sender} ${response === 'written' ? 'accepted' : 'rejected'} its write`;
     }
   },
@@ -39,24 +39,27 @@ export const leaseLockWords: ProtocolWords<LeaseLock> = {
   },
 };
 
-function askedForLock({ name, names, sender, was, is, sent }: NodeMove<LeaseLock>): Telling {
+function askedForLock({ name, names, sender, was, is, sent }: NodeMove<LeaseLock>): MoveNarration {
   const { lease, token } = was.durable;
   if (lease && sent.length === 0) {
-    return routine(`${name} makes ${sender} wait, because ${names[lease.client]}’s lease lasts until ${lease.ends}`);
+    return markRoutine(
+      `${name} makes ${sender} wait, because ${names[lease.client]}’s lease lasts until ${lease.ends}`,
+    );
   }
-  if (is.durable.token === token) return routine(`${name} extends ${sender}’s lease, because it’s a duplicate request`);
+  if (is.durable.token === token)
+    return markRoutine(`${name} extends ${sender}’s lease, because it’s a duplicate request`);
   const reason = lease ? `by its clock ${names[lease.client]}’s lease has expired` : 'the lock is free';
   return `${name} grants the lock to ${sender} with token ${is.durable.token}, because ${reason}`;
 }
 
-function askedToWrite(step: NodeMove<LeaseLock>, value: string, token: number): Telling {
+function askedToWrite(step: NodeMove<LeaseLock>, value: string, token: number): MoveNarration {
   const { name, sender, was, sent, broken, options } = step;
   const write = `${sender}’s write of ${value} with token ${token}`;
   const { highest } = was.durable;
-  if (sent[0]?.kind === 'Refused') return recurring(`${name} rejects ${write}, because it has seen a higher token`);
+  if (sent[0]?.kind === 'Refused') return markRecurring(`${name} rejects ${write}, because it has seen a higher token`);
   if (broken === 'noFencingToken' || options['comparesTokens'] === false) {
-    return recurring(`${name} accepts ${sender}’s write of ${value}, because it doesn’t check who holds the lock`);
+    return markRecurring(`${name} accepts ${sender}’s write of ${value}, because it doesn’t check who holds the lock`);
   }
   const reason = token < highest ? `it has forgotten token ${highest}` : 'it hasn’t seen a higher token';
-  return recurring(`${name} accepts ${write}, because ${reason}`);
+  return markRecurring(`${name} accepts ${write}, because ${reason}`);
 }

@@ -1,7 +1,7 @@
 import type { Outbox } from '#simulation/protocols/outbox/protocol.ts';
-import { ignoresLateAnswer, type ProtocolWords } from '#simulation/narration/move-narration.ts';
+import { describeLateReply, type ProtocolNarration } from '#simulation/narration/move-narration.ts';
 
-export const outboxWords: ProtocolWords<Outbox> = {
+export const outboxNarration: ProtocolNarration<Outbox> = {
   message: (step, message) => {
     const { name, sender, was, is } = step;
     switch (message.kind) {
@@ -12,7 +12,7 @@ export const outboxWords: ProtocolWords<Outbox> = {
       case 'stored':
         return [...was.durable.outbox, ...was.volatile.unpublished].includes(message.order)
           ? `${name} forgets the event for ${message.order}, because ${sender} has stored it`
-          : ignoresLateAnswer(step);
+          : describeLateReply(step);
       case 'deliver':
         if (!was.durable.packed.includes(message.order)) {
           return `${name} packs ${message.order}, because this order is new to it`;
@@ -22,7 +22,7 @@ export const outboxWords: ProtocolWords<Outbox> = {
           : `${name} packs ${message.order} again, because it doesn’t check for duplicates`;
       case 'done':
         return is.durable === was.durable
-          ? ignoresLateAnswer(step)
+          ? describeLateReply(step)
           : `${name} is done with event ${message.place + 1}, because ${sender} acknowledges it`;
     }
   },

@@ -1,24 +1,24 @@
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import type { LoggedWrite, PrimaryBackup } from '#simulation/protocols/primary-backup/messages.ts';
 import {
-  ignores,
-  ignoresLateAnswer,
-  recurring,
-  routine,
+  describeIgnoredMessage,
+  describeLateReply,
+  markRecurring,
+  markRoutine,
   type NodeMove,
-  type ProtocolWords,
-  type Telling,
+  type ProtocolNarration,
+  type MoveNarration,
 } from '#simulation/narration/move-narration.ts';
 
-export const primaryBackupWords: ProtocolWords<PrimaryBackup> = {
+export const primaryBackupNarration: ProtocolNarration<PrimaryBackup> = {
   message: (step, message) => {
     const { name, sender, was, is, sent } = step;
     const isAcknowledged = sent.some(({ kind }) => kind === 'written');
     switch (message.kind) {
       case 'write':
-        if (!was.durable.isPrimary) return ignores(step, 'it isn’t the primary');
+        if (!was.durable.isPrimary) return describeIgnoredMessage(step, 'it isn’t the primary');
         if (is.durable.log === was.durable.log) {
-          return routine(`${name} doesn’t store ${message.value} again, because it’s already in its log`);
+          return markRoutine(`${name} doesn’t store ${message.value} again, because it’s already in its log`);
         }
         return isAcknowledged
           ? `${name} stores ${message.value} and acknowledges it, because it doesn’t wait for backups`
@@ -26,48 +26,48 @@ export const primaryBackupWords: ProtocolWords<PrimaryBackup> = {
       case 'written':
         return step.response
           ? `${name} counts ${was.volatile.open?.value} as written, because ${sender} acknowledges it`
-          : ignoresLateAnswer(step);
+          : describeLateReply(step);
       case 'replicate':
         return sent.length === 0
-          ? ignores(step, `it’s already in epoch ${epochOf(step)}`)
+          ? describeIgnoredMessage(step, `it’s already in epoch ${epochOf(step)}`)
           : follows(step, message.epoch);
       case 'replicated':
         if (isAcknowledged) return `${name} acknowledges the write, because with ${sender}, enough replicas have it`;
         if (!was.durable.isPrimary || message.epoch !== was.durable.epoch) {
-          return ignores(step, `it no longer leads epoch ${message.epoch}`);
+          return describeIgnoredMessage(step, `it no longer leads epoch ${message.epoch}`);
         }
-        return routine(
+        return markRoutine(
           `${name} notes ${sender}’s ack and ${is.volatile.unanswered.length > 0 ? 'keeps waiting, because it needs more acks' : 'does nothing else, because no reply is due'}`,
         );
       case 'propose':
         return sent.length === 0
-          ? ignores(step, `it’s already in epoch ${epochOf(step)}`)
+          ? describeIgnoredMessage(step, `it’s already in epoch ${epochOf(step)}`)
           : `${name} promises to follow ${sender} and sends its log, because epoch ${message.epoch} is the newest it knows`;
       case 'promise':
-        if (was.volatile.shown === null || message.epoch !== epochOf(step)) return ignoresLateAnswer(step);
+        if (was.volatile.shown === null || message.epoch !== epochOf(step)) return describeLateReply(step);
         return is.durable.isPrimary
           ? `${name} becomes the primary with ${logText(is.durable.log)}, because a majority has promised to follow it`
-          : routine(`${name} keeps waiting, because no majority has promised to follow it yet`);
+          : markRoutine(`${name} keeps waiting, because no majority has promised to follow it yet`);
     }
   },
   timer: ({ name, is }, timer) => {
     if (timer !== 'promote') return null;
     return is.volatile.shown === null
       ? `${name} makes itself the primary of epoch ${is.durable.epoch} with ${logText(is.durable.log)}, because it needs nobody’s consent`
-      : recurring(`${name} asks the others to follow it, because a new primary needs a majority`);
+      : markRecurring(`${name} asks the others to follow it, because a new primary needs a majority`);
   },
 };
 
 const epochOf = ({ was }: NodeMove<PrimaryBackup>): number => was.volatile.promised ?? was.durable.epoch;
 const values = (log: readonly LoggedWrite[]): string =>
-  log.length > 3 ? `${log.length} entries` : listed(log.map(({ value }) => value));
+  log.length > 3 ? `${log.length} entries` : formatList(log.map(({ value }) => value));
 const logText = (log: readonly LoggedWrite[]): string =>
   log.length === 0 ? 'an empty log' : `${values(log)} in its log`;
 const without = (log: readonly LoggedWrite[], other: readonly LoggedWrite[]): readonly LoggedWrite[] =>
   log.filter(({ operation }) => !other.some((entry) => entry.operation === operation));
 
 /** A replica has accepted the log of a primary. */
-function follows({ name, sender, was, is }: NodeMove<PrimaryBackup>, epoch: number): Telling {
+function follows({ name, sender, was, is }: NodeMove<PrimaryBackup>, epoch: number): MoveNarration {
   const lost = without(was.durable.log, is.durable.log);
   const gained = without(is.durable.log, was.durable.log);
   const effects = [
@@ -75,6 +75,6 @@ function follows({ name, sender, was, is }: NodeMove<PrimaryBackup>, epoch: numb
     ...(lost.length > 0 ? [`loses ${values(lost)}`] : []),
     ...(gained.length > 0 ? [`stores ${values(gained)}`] : []),
   ];
-  if (effects.length === 0) return routine(`${name} just acknowledges ${sender}’s log, because none of it is new`);
-  return `${name} ${listed(effects)}, because it copies the log of ${sender}, the primary of epoch ${epoch}`;
+  if (effects.length === 0) return markRoutine(`${name} just acknowledges ${sender}’s log, because none of it is new`);
+  return `${name} ${formatList(effects)}, because it copies the log of ${sender}, the primary of epoch ${epoch}`;
 }

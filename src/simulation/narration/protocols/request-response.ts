@@ -1,11 +1,11 @@
 import type { RequestResponse } from '#simulation/protocols/request-response/protocol.ts';
-import { ignoresLateAnswer, recurring, type ProtocolWords } from '#simulation/narration/move-narration.ts';
+import { describeLateReply, markRecurring, type ProtocolNarration } from '#simulation/narration/move-narration.ts';
 
-export const requestResponseWords: ProtocolWords<RequestResponse> = {
+export const requestResponseNarration: ProtocolNarration<RequestResponse> = {
   message: (step, message) => {
     const { name, sender, was, is, sent, response } = step;
     if (message.kind !== 'pay') {
-      if (response === undefined) return ignoresLateAnswer(step);
+      if (response === undefined) return describeLateReply(step);
       return response === 'charged'
         ? `${name} stops waiting, because ${sender} confirms the charge`
         : `${name} gives up, because ${sender} rejects the request as too old`;
@@ -29,6 +29,6 @@ export const requestResponseWords: ProtocolWords<RequestResponse> = {
     }
     const { calling } = is.volatile;
     if (timer !== 'retry' || calling === null) return null;
-    return recurring(`${name} sends try ${calling.attempt}, because no reply arrived in time`);
+    return markRecurring(`${name} sends try ${calling.attempt}, because no reply arrived in time`);
   },
 };

@@ -1,18 +1,18 @@
-import { counted } from '#base/plural.ts';
-import { listed } from '#base/format-list.ts';
+import { formatCount } from '#base/plural.ts';
+import { formatList } from '#base/format-list.ts';
 import type { SessionReads } from '#simulation/protocols/session-reads/protocol.ts';
 import {
-  ignores,
-  ignoresLateAnswer,
-  recurring,
-  routine,
-  type ProtocolWords,
+  describeIgnoredMessage,
+  describeLateReply,
+  markRecurring,
+  markRoutine,
+  type ProtocolNarration,
 } from '#simulation/narration/move-narration.ts';
 
 const few = (posts: readonly string[]): string =>
-  posts.length > 3 ? `${posts.length} posts` : listed(posts) || 'nothing';
+  posts.length > 3 ? `${posts.length} posts` : formatList(posts) || 'nothing';
 
-export const sessionReadsWords: ProtocolWords<SessionReads> = {
+export const sessionReadsNarration: ProtocolNarration<SessionReads> = {
   message: (step, message) => {
     const { name, sender, was, is, sent, response } = step;
     const { posts } = is.durable;
@@ -20,22 +20,22 @@ export const sessionReadsWords: ProtocolWords<SessionReads> = {
     switch (message.kind) {
       case 'post':
         return added.length === 0
-          ? routine(`${name} just acknowledges ${sender}’s post ${message.value}, because it’s already stored`)
+          ? markRoutine(`${name} just acknowledges ${sender}’s post ${message.value}, because it’s already stored`)
           : `${name} stores and acknowledges ${sender}’s post ${message.value}, because it doesn’t wait for followers`;
       case 'log':
         return added.length === 0
-          ? ignores(step, 'it has all of these posts')
+          ? describeIgnoredMessage(step, 'it has all of these posts')
           : `${name} stores ${few(added)}, because ${sender}’s log is longer than its own`;
       case 'read': {
-        const token = `${sender}’s token requires ${counted(message.token, 'post')}`;
+        const token = `${sender}’s token requires ${formatCount(message.token, 'post')}`;
         return sent.length === 0
-          ? recurring(`${name} doesn’t respond, because ${token}, and it has ${posts.length || 'none'}`)
-          : routine(
+          ? markRecurring(`${name} doesn’t respond, because ${token}, and it has ${posts.length || 'none'}`)
+          : markRoutine(
               `${name} returns “${few(posts)}”, because that’s all it has, and ${sender}’s token of ${message.token} is satisfied`,
             );
       }
       case 'answer': {
-        if (response === undefined) return ignoresLateAnswer(step);
+        if (response === undefined) return describeLateReply(step);
         const { token } = is.volatile;
         const change = token === was.volatile.token ? `stays at ${token}` : `rises to ${token}`;
         return response.kind === 'posted'

@@ -1,26 +1,31 @@
 import type { RegisterResponse } from '#simulation/protocols/kit/families/register-history.ts';
 import type { SplitLink } from '#simulation/protocols/split-link/protocol.ts';
-import { ignores, ignoresLateAnswer, routine, type ProtocolWords } from '#simulation/narration/move-narration.ts';
+import {
+  describeIgnoredMessage,
+  describeLateReply,
+  markRoutine,
+  type ProtocolNarration,
+} from '#simulation/narration/move-narration.ts';
 
-export const splitLinkWords: ProtocolWords<SplitLink> = {
+export const splitLinkNarration: ProtocolNarration<SplitLink> = {
   message: (step, message) => {
     const { name, names, sender, mail, was, is, sent, response } = step;
     if (message.kind === 'copy') {
       return is.durable === was.durable
-        ? ignores(step, 'its own value is at least as new')
+        ? describeIgnoredMessage(step, 'its own value is at least as new')
         : `${name} now holds ${is.durable.value}, because ${sender}’s value is newer than its own`;
     }
     if (message.kind === 'answer') {
       if (response) return `${name} ${outcomeOf(response, sender)}`;
       return sent.length === 0
-        ? ignoresLateAnswer(step)
-        : routine(`${name} forwards ${mail}, because its client is waiting for it`);
+        ? describeLateReply(step)
+        : markRoutine(`${name} forwards ${mail}, because its client is waiting for it`);
     }
     const { request } = message;
     const what = request.kind === 'read' ? 'the read' : `the write of ${request.value}`;
     if (sent[0]?.kind === 'forward') return `${name} forwards ${what}, because ${names[0]} is the primary`;
     return request.kind === 'read'
-      ? routine(`${name} immediately returns “${is.durable.value ?? 'nothing'}”, because it is the primary`)
+      ? markRoutine(`${name} immediately returns “${is.durable.value ?? 'nothing'}”, because it is the primary`)
       : `${name} stores and acknowledges ${request.value} right away, because it is the primary`;
   },
   timer: ({ name, names, was, is }, timer) => {

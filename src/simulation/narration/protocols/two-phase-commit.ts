@@ -1,32 +1,38 @@
-import { coordinator, type TwoPhaseCommit } from '#simulation/protocols/two-phase-commit/protocol.ts';
-import { ignores, recurring, routine, type ProtocolWords } from '#simulation/narration/move-narration.ts';
+import { coordinatorNode, type TwoPhaseCommit } from '#simulation/protocols/two-phase-commit/protocol.ts';
+import {
+  describeIgnoredMessage,
+  markRecurring,
+  markRoutine,
+  type ProtocolNarration,
+} from '#simulation/narration/move-narration.ts';
 
-export const twoPhaseCommitWords: ProtocolWords<TwoPhaseCommit> = {
+export const twoPhaseCommitNarration: ProtocolNarration<TwoPhaseCommit> = {
   message: (step, message) => {
     const { self, name, sender, was, is } = step;
     const { outcome, isPrepared } = was.durable;
     if (outcome !== null) {
       return message.kind === 'Inquire'
-        ? recurring(`${name} tells ${sender} to ${outcome}, because it knows the outcome`)
-        : ignores(step, `it has already ${outcome === 'commit' ? 'committed' : 'aborted'}`);
+        ? markRecurring(`${name} tells ${sender} to ${outcome}, because it knows the outcome`)
+        : describeIgnoredMessage(step, `it has already ${outcome === 'commit' ? 'committed' : 'aborted'}`);
     }
     switch (message.kind) {
       case 'Prepare':
-        if (isPrepared) return ignores(step, 'it has already voted');
+        if (isPrepared) return describeIgnoredMessage(step, 'it has already voted');
         return is.durable.isPrepared
           ? `${name} votes yes, because it can commit, and is now prepared`
           : `${name} votes no and aborts, because it can’t commit`;
       case 'Vote':
         if (!message.yes) return `${name} decides to abort, because ${sender} voted no`;
         return is.durable.outcome === null
-          ? routine(`${name} counts ${step.mail} and keeps waiting, because a commit needs every vote`)
+          ? markRoutine(`${name} counts ${step.mail} and keeps waiting, because a commit needs every vote`)
           : `${name} decides to commit, because every participant has voted yes`;
       case 'Decision':
         return `${name} ${message.outcome}s, because ${sender} says that’s the outcome`;
       case 'Inquire':
-        if (self === coordinator) return routine(`${name} doesn’t reply to ${sender}, because it hasn’t decided yet`);
+        if (self === coordinatorNode)
+          return markRoutine(`${name} doesn’t reply to ${sender}, because it hasn’t decided yet`);
         return isPrepared
-          ? recurring(`${name} can’t help ${sender}, because it has voted yes and doesn’t know the outcome either`)
+          ? markRecurring(`${name} can’t help ${sender}, because it has voted yes and doesn’t know the outcome either`)
           : `${name} aborts and tells ${sender} to do the same, because it hasn’t voted yet, so nobody can have committed`;
     }
   },

@@ -1,15 +1,20 @@
 import type { TwoVersions } from '#simulation/protocols/two-versions/protocol.ts';
-import { ignoresLateAnswer, recurring, routine, type ProtocolWords } from '#simulation/narration/move-narration.ts';
+import {
+  describeLateReply,
+  markRecurring,
+  markRoutine,
+  type ProtocolNarration,
+} from '#simulation/narration/move-narration.ts';
 
-export const twoVersionsWords: ProtocolWords<TwoVersions> = {
+export const twoVersionsNarration: ProtocolNarration<TwoVersions> = {
   message: (step, message) => {
     const { name, sender, was, is, sent, response } = step;
     if (message.kind === 'read') {
-      return routine(`${name} sends ${sender} the whole order, as of revision ${is.durable.revision}`);
+      return markRoutine(`${name} sends ${sender} the whole order, as of revision ${is.durable.revision}`);
     }
     if (message.kind === 'write') {
       if (is.durable === was.durable) {
-        return recurring(
+        return markRecurring(
           `${name} rejects ${sender}’s write, because the order has changed since revision ${message.revision}`,
         );
       }
@@ -23,12 +28,12 @@ export const twoVersionsWords: ProtocolWords<TwoVersions> = {
     }
     if (response !== undefined) return `${name} reports “saved”, because ${sender} has the change`;
     const [next] = sent;
-    if (next === undefined) return ignoresLateAnswer(step);
+    if (next === undefined) return describeLateReply(step);
     if (message.kind !== 'order' || next.kind !== 'write') {
-      return routine(`${name} reads the order again, because its write was rejected`);
+      return markRoutine(`${name} reads the order again, because its write was rejected`);
     }
     return message.order.note !== undefined && next.order.note === undefined
       ? `${name} writes the order back without the note, because it doesn’t know that field`
-      : routine(`${name} makes its change and writes the whole order back`);
+      : markRoutine(`${name} makes its change and writes the whole order back`);
   },
 };

@@ -1,8 +1,8 @@
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import type { Sibling, VersionVectors } from '#simulation/protocols/version-vectors/protocol.ts';
-import { routine, type ProtocolWords } from '#simulation/narration/move-narration.ts';
+import { markRoutine, type ProtocolNarration } from '#simulation/narration/move-narration.ts';
 
-export const versionVectorsWords: ProtocolWords<VersionVectors> = {
+export const versionVectorsNarration: ProtocolNarration<VersionVectors> = {
   message: ({ name, sender, was, is }) => {
     const earlier = was.durable.siblings;
     const now = is.durable.siblings;
@@ -14,7 +14,7 @@ export const versionVectorsWords: ProtocolWords<VersionVectors> = {
       return `${name} ${drops}, because ${sender}’s vector shows that ${sender} has seen and overwritten ${values(lost)}`;
     }
     if (gained.length === 0) {
-      return routine(`${name} keeps ${values(now)}, because its vector covers every value that ${sender} sends`);
+      return markRoutine(`${name} keeps ${values(now)}, because its vector covers every value that ${sender} sends`);
     }
     return kept.length === 0
       ? `${name} stores ${values(gained)}, because its vector doesn’t cover that write yet`
@@ -38,7 +38,7 @@ export const versionVectorsWords: ProtocolWords<VersionVectors> = {
 };
 
 const values = (siblings: readonly Sibling[]): string =>
-  siblings.length > 3 ? `${siblings.length} values` : listed(siblings.map(({ value }) => value)) || 'nothing';
+  siblings.length > 3 ? `${siblings.length} values` : formatList(siblings.map(({ value }) => value)) || 'nothing';
 
 const without = (siblings: readonly Sibling[], others: readonly Sibling[]): readonly Sibling[] =>
   siblings.filter(({ id, count }) => !others.some((other) => other.id === id && other.count === count));

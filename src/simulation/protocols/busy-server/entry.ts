@@ -1,12 +1,12 @@
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
-import { busyServer, busyShop, customerName, type BusyServer, type BusyServerBrokenRule } from './protocol.ts';
+import { busyServer, busyShopNode, customerName, type BusyServer, type BusyServerBrokenRule } from './protocol.ts';
 
 const worksForNobody: Invariant<World<BusyServer>> = {
   name: 'No work for those who have left',
   violation: ({ nodes }) => {
-    const working = nodes[busyShop]?.volatile?.working;
+    const working = nodes[busyShopNode]?.volatile?.working;
     return working && working.begun >= working.expires
       ? `the shop began to work for ${customerName(working.customer)}, who had already stopped waiting`
       : null;
@@ -32,7 +32,7 @@ export const busyServerEntry: CatalogEntry<BusyServer> = {
   observations: {
     customersServed: (world) => answersOf(world, 'served'),
     customersWhoGaveUp: (world) => answersOf(world, 'gave up'),
-    requestsWaiting: ({ nodes }) => nodes[busyShop]?.volatile?.queue.length ?? 0,
+    requestsWaiting: ({ nodes }) => nodes[busyShopNode]?.volatile?.queue.length ?? 0,
   },
   sizes: [3, 4],
   sizeLabel: 'Shop and customers',

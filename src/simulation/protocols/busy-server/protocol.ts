@@ -31,7 +31,7 @@ type BusyServerMessage =
   | (Call & { readonly kind: 'answer' });
 
 /** A request at the shop. `expires` is a time on the shop's own clock. */
-export interface Job extends Call {
+export interface BusyServerJob extends Call {
   readonly customer: NodeId;
   readonly expires: number;
 }
@@ -39,9 +39,9 @@ export interface BusyServerVolatile {
   /** At a customer: the attempt that they are waiting for. */
   readonly calling: Call | null;
   /** At the shop: the request that it works on, and when it began, by its own clock. */
-  readonly working: (Job & { readonly begun: number }) | null;
+  readonly working: (BusyServerJob & { readonly begun: number }) | null;
   /** At the shop: the requests that wait, the oldest first. */
-  readonly queue: readonly Job[];
+  readonly queue: readonly BusyServerJob[];
 }
 export type BusyServer = Protocol<
   null,
@@ -53,14 +53,14 @@ export type BusyServer = Protocol<
 >;
 type Reaction = ReturnType<BusyServer['step']>;
 
-export const busyShop: NodeId = 0;
+export const busyShopNode: NodeId = 0;
 
 /** Node 0 is the shop, and the others are customers. Deadlines that travel with a request are those of gRPC. */
 export function busyServer({ work, patience, retries, broken }: BusyServerOptions): BusyServer {
   const ask = (volatile: BusyServerVolatile, calling: Call): Reaction => ({
     durable: null,
     volatile: { ...volatile, calling },
-    effects: [send(busyShop, { kind: 'ask', ...calling, timeLeft: patience }), setTimer('patience', patience)],
+    effects: [send(busyShopNode, { kind: 'ask', ...calling, timeLeft: patience }), setTimer('patience', patience)],
   });
 
   const giveUp = (volatile: BusyServerVolatile): Reaction => {
@@ -143,13 +143,13 @@ const labels: BusyServer['labels'] = {
   role: (_, { working }) => (working ? `for ${customerName(working.customer)}, try ${working.attempt}` : null),
   summary: (_, volatile, self) => {
     if (volatile === null) return {};
-    return self === busyShop ? serverSummary(volatile) : customerSummary(volatile);
+    return self === busyShopNode ? serverSummary(volatile) : customerSummary(volatile);
   },
-  nodeNoun: (self) => (self === busyShop ? 'the shop' : undefined),
-  node: (self) => (self === busyShop ? 'Shop' : customerName(self)),
+  nodeNoun: (self) => (self === busyShopNode ? 'the shop' : undefined),
+  node: (self) => (self === busyShopNode ? 'Shop' : customerName(self)),
 };
 
-const jobCell = ({ customer, attempt }: Job) => ({ text: customerName(customer), tag: `try ${attempt}` });
+const jobCell = ({ customer, attempt }: BusyServerJob) => ({ text: customerName(customer), tag: `try ${attempt}` });
 
 const serverSummary = ({ working, queue }: BusyServerVolatile): NodeSummary => ({
   facts: [{ name: 'works for', value: working ? customerName(working.customer) : 'nobody' }],

@@ -5,7 +5,7 @@ import { clocks, type Clocks, type ClocksBrokenRule } from './protocol.ts';
 import { compareTimestamps, type ClockKind, type CausalOrder } from './timestamps.ts';
 
 /** Every pair of events, with their true causal relation and the relation that their timestamps claim. */
-export function* eventPairs(kind: ClockKind, { nodes }: World<Clocks>) {
+export function* compareEventPairs(kind: ClockKind, { nodes }: World<Clocks>) {
   const events = nodes.flatMap(({ durable }) => durable.events);
   for (const [index, one] of events.entries()) {
     for (const other of events.slice(index + 1)) {
@@ -23,18 +23,18 @@ export function* eventPairs(kind: ClockKind, { nodes }: World<Clocks>) {
 
 /** Whether the timestamp of some effect is earlier than that of its cause. */
 export const isEffectBeforeCause = (kind: ClockKind, world: World<Clocks>): boolean =>
-  [...eventPairs(kind, world)].some(({ truth, claim }) => truth === 'before' && claim === 'after');
+  [...compareEventPairs(kind, world)].some(({ truth, claim }) => truth === 'before' && claim === 'after');
 
 /** Whether the timestamps put two concurrent events in order. */
-export const isOrderInvented = (kind: ClockKind, world: World<Clocks>): boolean =>
-  [...eventPairs(kind, world)].some(
+export const hasOrderedConcurrentEvents = (kind: ClockKind, world: World<Clocks>): boolean =>
+  [...compareEventPairs(kind, world)].some(
     ({ truth, claim }) => truth === 'concurrent' && (claim === 'before' || claim === 'after'),
   );
 
 /** The world itself shows which kind of timestamps it uses, because only a vector has an entry for each node. */
 function pairsIn(world: World<Clocks>) {
   const isVector = world.nodes.some(({ durable }) => durable.stamp.length === world.nodes.length);
-  return [...eventPairs(isVector ? 'vector' : 'lamport', world)];
+  return [...compareEventPairs(isVector ? 'vector' : 'lamport', world)];
 }
 
 /** Counts the pairs of events for which `isCounted` returns true. */
@@ -47,7 +47,7 @@ const countPairs =
 export const clockCondition = (kind: ClockKind): Invariant<World<Clocks>> => ({
   name: 'Clock Condition',
   violation: (world) => {
-    for (const { truth, claim, first, second } of eventPairs(kind, world)) {
+    for (const { truth, claim, first, second } of compareEventPairs(kind, world)) {
       if (truth === 'before' && claim !== 'before') {
         return `${second.name} followed from ${first.name}, and is not stamped later`;
       }

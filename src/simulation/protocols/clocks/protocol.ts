@@ -8,10 +8,10 @@ import { respond, send } from '#simulation/simulator/effects.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import type { NodeId, Protocol } from '#simulation/simulator/protocol.ts';
 import {
-  firstTimestamp,
-  mergedTimestamp,
+  initialTimestamp,
+  mergeTimestamps,
   nextTimestamp,
-  timestampText,
+  formatClockTimestamp,
   type ClockKind,
   type Timestamp,
 } from './timestamps.ts';
@@ -80,10 +80,10 @@ export function clocks({
 
   return {
     name: 'Clocks',
-    newDisk: (_, size) => ({ stamp: firstTimestamp(kind, size), events: [] }),
+    newDisk: (_, size) => ({ stamp: initialTimestamp(kind, size), events: [] }),
     boot: ({ stamp }) => ({ volatile: { stamp }, effects: [] }),
     step: (durable, { stamp }, event, { self, size, clock }) => {
-      const past = durable.events.at(-1)?.past ?? firstTimestamp('vector', size);
+      const past = durable.events.at(-1)?.past ?? initialTimestamp('vector', size);
       if (event.kind === 'request') {
         const { name, to } = event.request;
         const { happened, ...states } = stampEvent(name, durable, stamp, past, self, clock);
@@ -95,42 +95,42 @@ export function clocks({
       }
       assert(event.kind === 'message', 'clocks set no timers');
       const { message } = event;
-      const known = catchesUp ? mergedTimestamp(kind, stamp, message.stamp) : stamp;
+      const known = catchesUp ? mergeTimestamps(kind, stamp, message.stamp) : stamp;
       const { happened: _, ...states } = stampEvent(
         `got ${message.name}`,
         durable,
         known,
-        mergedTimestamp('vector', past, message.past),
+        mergeTimestamps('vector', past, message.past),
         self,
         clock,
       );
       return { ...states, effects: [] };
     },
     labels: {
-      message: ({ name, stamp }) => `${name} @ ${timestampText(kind, stamp)}`,
+      message: ({ name, stamp }) => `${name} @ ${formatClockTimestamp(kind, stamp)}`,
       messageWords: ({ name, stamp }) => ({
         brief: name,
-        noun: `${name} with timestamp ${timestampText(kind, stamp)}`,
+        noun: `${name} with timestamp ${formatClockTimestamp(kind, stamp)}`,
       }),
-      messageOnBoard: ({ name, stamp }) => `${name} at ${timestampText(kind, stamp)}`,
+      messageOnBoard: ({ name, stamp }) => `${name} at ${formatClockTimestamp(kind, stamp)}`,
       timer: () => '',
       request: ({ name, to }) => (to === null ? `do ${name}` : `send ${name} to ${nodeLetter(to)}`),
       requestSentence: ({ name, to }, node) =>
         to === null ? `The event “${name}” happens on ${node}` : `${node} sends its ${name} to ${nodeLetter(to)}`,
-      response: (stamp) => `stamped ${timestampText(kind, stamp)}`,
+      response: (stamp) => `stamped ${formatClockTimestamp(kind, stamp)}`,
       role: () => null,
       change: (before, after) => {
         const [news] = after.durable.events.slice(before.durable.events.length);
-        return news === undefined ? null : `${news.name} @ ${timestampText(kind, news.stamp)}`;
+        return news === undefined ? null : `${news.name} @ ${formatClockTimestamp(kind, news.stamp)}`;
       },
       summary: ({ stamp: saved, events }, volatile) => {
-        const value = timestampText(kind, (volatile ?? { stamp: saved }).stamp);
+        const value = formatClockTimestamp(kind, (volatile ?? { stamp: saved }).stamp);
         return {
-          facts: [{ name: 'last timestamp', value, isOnDisk: value === timestampText(kind, saved) }],
+          facts: [{ name: 'last timestamp', value, isOnDisk: value === formatClockTimestamp(kind, saved) }],
           row: {
             name: 'events',
             isHistory: true,
-            cells: events.map(({ name, stamp }) => ({ text: name, tag: timestampText(kind, stamp) })),
+            cells: events.map(({ name, stamp }) => ({ text: name, tag: formatClockTimestamp(kind, stamp) })),
             isOnDisk: true,
           },
         };

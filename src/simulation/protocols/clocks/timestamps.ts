@@ -11,7 +11,7 @@ export type Timestamp = readonly number[];
 
 export type CausalOrder = 'before' | 'after' | 'equal' | 'concurrent';
 
-export function firstTimestamp(kind: ClockKind, size: number): Timestamp {
+export function initialTimestamp(kind: ClockKind, size: number): Timestamp {
   if (kind === 'vector') return Array.from({ length: size }, () => 0);
   return kind === 'hybrid' ? [0, 0] : [0];
 }
@@ -37,7 +37,7 @@ export function nextTimestamp(kind: ClockKind, stamp: Timestamp, self: NodeId, c
  * A node's clock after it has received the timestamp `heard`, but before the receipt itself gets a timestamp. This is
  * rule IR2(b) of Lamport 1978, and its equivalents for the other clocks.
  */
-export function mergedTimestamp(kind: ClockKind, stamp: Timestamp, heard: Timestamp): Timestamp {
+export function mergeTimestamps(kind: ClockKind, stamp: Timestamp, heard: Timestamp): Timestamp {
   switch (kind) {
     case 'physical':
       return stamp;
@@ -65,7 +65,7 @@ export function compareTimestamps(kind: ClockKind, one: Timestamp, other: Timest
 }
 
 /** A timestamp as text, such as "7", "[2 0 1]" or "7.1". */
-export const timestampText = (kind: ClockKind, stamp: Timestamp): string =>
+export const formatClockTimestamp = (kind: ClockKind, stamp: Timestamp): string =>
   kind === 'vector' ? `[${stamp.join(' ')}]` : stamp.join('.');
 
 const at = (stamp: Timestamp, index: number): number => stamp[index] ?? 0;

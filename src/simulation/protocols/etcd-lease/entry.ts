@@ -2,17 +2,19 @@ import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
-import { etcd, etcdLease, type EtcdLease, type EtcdLeaseBrokenRule } from './protocol.ts';
+import { etcdLeaseNode, etcdLease, type EtcdLease, type EtcdLeaseBrokenRule } from './protocol.ts';
 
 /** Clients that keep working although the key they rely on is gone. */
-export const ownersOfNothing = ({ nodes }: World<EtcdLease>): readonly NodeId[] =>
+export const findStaleLockHolders = ({ nodes }: World<EtcdLease>): readonly NodeId[] =>
   nodes.flatMap(({ volatile }, node) =>
-    volatile && volatile.holds !== null && volatile.holds !== nodes[etcd]?.durable.lock?.revision ? [node] : [],
+    volatile && volatile.holds !== null && volatile.holds !== nodes[etcdLeaseNode]?.durable.lock?.revision
+      ? [node]
+      : [],
   );
 
 /** Whether the result of an older owner was written after that of a newer one. */
 export const isOverwrittenByOldOwner = ({ nodes }: World<EtcdLease>): boolean => {
-  const results = nodes[etcd]?.durable.results ?? [];
+  const results = nodes[etcdLeaseNode]?.durable.results ?? [];
   return results.some((revision, index) => revision < (results[index - 1] ?? 0));
 };
 
@@ -20,7 +22,7 @@ const inOrder: Invariant<World<EtcdLease>> = {
   name: 'No result of an old owner lands after a newer one',
   violation: (world) =>
     isOverwrittenByOldOwner(world)
-      ? `results landed under ${world.nodes[etcd]?.durable.results.join(', then ')}`
+      ? `results landed under ${world.nodes[etcdLeaseNode]?.durable.results.join(', then ')}`
       : null,
 };
 
@@ -35,17 +37,17 @@ export const etcdLeaseEntry: CatalogEntry<EtcdLease> = {
   brokenRules,
   notes: (world, names) => {
     if (isOverwrittenByOldOwner(world)) return ['the old owner’s result landed after the new one’s'];
-    const results = world.nodes[etcd]?.durable.results ?? [];
-    return ownersOfNothing(world)
+    const results = world.nodes[etcdLeaseNode]?.durable.results ?? [];
+    return findStaleLockHolders(world)
       .filter((node) => !results.includes(world.nodes[node]?.volatile?.holds ?? 0))
       .map((node) => `${names[node]} relies on a lock that is gone`);
   },
   observations: {
     /** Clients that keep working although their key is gone. */
-    ownersOfNothing: (world) => ownersOfNothing(world).length,
+    ownersOfNothing: (world) => findStaleLockHolders(world).length,
     believedHolders: ({ nodes }) => nodes.filter(({ volatile }) => volatile && volatile.holds !== null).length,
-    keyExists: ({ nodes }) => nodes[etcd]?.durable.lock != null,
-    resultsWritten: ({ nodes }) => nodes[etcd]?.durable.results.length ?? 0,
+    keyExists: ({ nodes }) => nodes[etcdLeaseNode]?.durable.lock != null,
+    resultsWritten: ({ nodes }) => nodes[etcdLeaseNode]?.durable.results.length ?? 0,
     /** Whether the result of an older owner was written after that of a newer one. */
     oldResultAfterNew: isOverwrittenByOldOwner,
     /** How many times etcd has refused a result, because its client no longer held the lock. */
@@ -59,7 +61,7 @@ export const etcdLeaseEntry: CatalogEntry<EtcdLease> = {
       size: 3,
       budget: noFaults,
       requests: [[], ['work'], ['work']],
-      sheltered: [etcd],
+      sheltered: [etcdLeaseNode],
       comparesHistory: false,
     },
     within: ({ network }) => network.length <= 2,

@@ -50,13 +50,13 @@ export type EtcdLease = Protocol<
 >;
 type Reaction = ReturnType<EtcdLease['step']>;
 
-export const etcd: NodeId = 0;
+export const etcdLeaseNode: NodeId = 0;
 
 const idle: EtcdLeaseVolatile = { operation: null, holds: null };
 /** The time to live of a lease. */
 const ttlTimer = setTimer('ttl', 30);
 /** Sends a request to etcd, and repeats it if no answer comes. */
-const ask = (question: EtcdLeaseMessage) => [send(etcd, question), setTimer('retry', 15)];
+const ask = (question: EtcdLeaseMessage) => [send(etcdLeaseNode, question), setTimer('retry', 15)];
 
 /**
  * Node 0 is etcd. Each of the other nodes wants the lock once (etcd API: Lease, Txn; Kingsbury 2020, etcd 3.4.3, on its
@@ -143,7 +143,7 @@ export function etcdLease({ broken }: EtcdLeaseOptions = {}): EtcdLease {
     if (holds === null) return { durable, volatile, effects: ask({ kind: 'lock' }) };
     const effects =
       timer === 'keepAlive'
-        ? [send(etcd, { kind: 'keep-alive', revision: holds }), setTimer('keepAlive', 10)]
+        ? [send(etcdLeaseNode, { kind: 'keep-alive', revision: holds }), setTimer('keepAlive', 10)]
         : ask({ kind: 'write', revision: holds });
     return { durable, volatile, effects };
   };
@@ -157,7 +157,7 @@ export function etcdLease({ broken }: EtcdLeaseOptions = {}): EtcdLease {
         return { durable, volatile: { operation: event.operation, holds: null }, effects: ask({ kind: 'lock' }) };
       }
       if (event.kind === 'timer') return onTimer(durable, volatile, event.timer);
-      return self === etcd
+      return self === etcdLeaseNode
         ? receiveAtEtcd(durable, volatile, event.from, event.message)
         : receiveAtClient(durable, volatile, event.message);
     },
@@ -228,7 +228,7 @@ export function etcdLease({ broken }: EtcdLeaseOptions = {}): EtcdLease {
           ? `result written under ${after.durable.results.at(-1)}`
           : null,
       summary: ({ revision, lock, results }, volatile, self) =>
-        self === etcd
+        self === etcdLeaseNode
           ? {
               facts: [
                 {
@@ -245,7 +245,7 @@ export function etcdLease({ broken }: EtcdLeaseOptions = {}): EtcdLease {
               },
             }
           : clientSummary(volatile),
-      node: (self) => (self === etcd ? 'etcd' : `Client ${self}`),
+      node: (self) => (self === etcdLeaseNode ? 'etcd' : `Client ${self}`),
     },
   };
 }

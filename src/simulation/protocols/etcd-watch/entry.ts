@@ -1,22 +1,22 @@
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
-import { etcdWatch, etcdNode, watcher, type EtcdWatch, type EtcdWatchBrokenRule } from './protocol.ts';
+import { etcdWatch, etcdNode, watcherNode, type EtcdWatch, type EtcdWatchBrokenRule } from './protocol.ts';
 
 /**
  * Whether the client relies on a value that has been replaced and will never find out, because it watches from a later
  * revision.
  */
-export const missesChange = ({ nodes }: World<EtcdWatch>): boolean => {
+export const hasMissedChange = ({ nodes }: World<EtcdWatch>): boolean => {
   const held = nodes[etcdNode]?.durable;
-  const seen = nodes[watcher]?.volatile;
+  const seen = nodes[watcherNode]?.volatile;
   return held !== undefined && !!seen && seen.next > held.revision && seen.view !== held.value;
 };
 
 const missesNothing: Invariant<World<EtcdWatch>> = {
   name: 'A client that is up to date sees the latest value',
   violation: (world) =>
-    missesChange(world) ? 'it watches from the next revision on, and has missed the last one' : null,
+    hasMissedChange(world) ? 'it watches from the next revision on, and has missed the last one' : null,
 };
 
 const brokenRules: Record<EtcdWatchBrokenRule, string> = {
@@ -28,13 +28,13 @@ export const etcdWatchEntry: CatalogEntry<EtcdWatch> = {
   name: 'etcd: watching a key',
   source: 'etcd documentation, KV API guarantees (Watch) and Interacting with etcd (compacted revisions)',
   brokenRules,
-  notes: (world) => (missesChange(world) ? ['the watcher has skipped the latest change'] : []),
+  notes: (world) => (hasMissedChange(world) ? ['the watcher has skipped the latest change'] : []),
   observations: {
     /** Whether the watcher relies on an old value, and will never hear of the change. */
-    changeMissed: missesChange,
+    changeMissed: hasMissedChange,
     /** Whether the watcher has the same value as the store. */
-    upToDate: ({ nodes }) => nodes[watcher]?.volatile?.view === nodes[etcdNode]?.durable.value,
-    seen: ({ nodes }) => nodes[watcher]?.volatile?.view ?? 0,
+    upToDate: ({ nodes }) => nodes[watcherNode]?.volatile?.view === nodes[etcdNode]?.durable.value,
+    seen: ({ nodes }) => nodes[watcherNode]?.volatile?.view ?? 0,
     stored: ({ nodes }) => nodes[etcdNode]?.durable.value ?? 0,
     revision: ({ nodes }) => nodes[etcdNode]?.durable.revision ?? 0,
     /** The oldest revision that can still be watched from, or 0 before the first compaction. */
@@ -56,6 +56,6 @@ export const etcdWatchEntry: CatalogEntry<EtcdWatch> = {
     bounds: ['at most two messages under way at once'],
     timed: { link: { latency: [1, 6], loss: 0.2, duplication: 0.1 }, thinkTime: [4, 12] },
     invariants: [missesNothing],
-    hasSettled: ({ nodes, requestsMade }) => requestsMade[etcdNode] === 4 && nodes[watcher]?.volatile?.view === 3,
+    hasSettled: ({ nodes, requestsMade }) => requestsMade[etcdNode] === 4 && nodes[watcherNode]?.volatile?.view === 3,
   }),
 };

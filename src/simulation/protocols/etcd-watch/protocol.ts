@@ -3,7 +3,7 @@
  * current value and watches from there. The model has a single key, and one node answers for all members of the store.
  * Instead of long-lived streams, each watch returns what has happened since a revision, and ends.
  */
-import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
@@ -57,7 +57,7 @@ export type EtcdWatch = Protocol<
 type Reaction = ReturnType<EtcdWatch['step']>;
 
 export const etcdNode: NodeId = 0;
-export const watcher: NodeId = 1;
+export const watcherNode: NodeId = 1;
 
 const pollTimer = setTimer('poll', 10, 12);
 
@@ -132,7 +132,7 @@ export function etcdWatch({ broken }: EtcdWatchOptions = {}): EtcdWatch {
   return {
     name: 'etcd watch',
     newDisk: () => ({ revision: 1, value: null, compactedTo: 0, puts: [] }),
-    boot: (_, { self }) => ({ volatile: { view: null, next: 2 }, effects: self === watcher ? [pollTimer] : [] }),
+    boot: (_, { self }) => ({ volatile: { view: null, next: 2 }, effects: self === watcherNode ? [pollTimer] : [] }),
     step: (durable, volatile, event, { self }) => {
       if (event.kind === 'request') return onRequest(durable, volatile, event.operation, event.request);
       if (event.kind === 'timer') {
@@ -180,7 +180,12 @@ export function etcdWatch({ broken }: EtcdWatchOptions = {}): EtcdWatch {
             };
         }
       },
-      messageKind: kindsByName({ watch: 'question', get: 'question', value: 'answer', compacted: 'refusal' }),
+      messageKind: createMessageKindLookup({
+        watch: 'question',
+        get: 'question',
+        value: 'answer',
+        compacted: 'refusal',
+      }),
       messageOnBoard: (message) => {
         if (message.kind === 'watch') return `changes from ${message.from}?`;
         if (message.kind === 'compacted') return `compacted to ${message.compactedTo}, now ${message.revision}`;
@@ -197,7 +202,7 @@ export function etcdWatch({ broken }: EtcdWatchOptions = {}): EtcdWatch {
       role: ({ revision, value }, { view }, self) =>
         self === etcdNode ? `${valueText(value)} at ${revision}` : `sees ${valueText(view)}`,
       summary: (durable, volatile, self) => (self === etcdNode ? storeSummary(durable) : watcherSummary(volatile)),
-      nodeNoun: (self) => (self === watcher ? 'the watcher' : undefined),
+      nodeNoun: (self) => (self === watcherNode ? 'the watcher' : undefined),
       node: (self) => (self === etcdNode ? 'etcd' : 'Watcher'),
     },
   };

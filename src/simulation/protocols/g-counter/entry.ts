@@ -1,10 +1,10 @@
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
-import { atEachReplica, stateBasedEntry } from '#simulation/protocols/kit/families/state-based-crdt-entry.ts';
+import { perReplicaInvariant, createCrdtEntry } from '#simulation/protocols/kit/families/state-based-crdt-entry.ts';
 import type { CrdtProtocol } from '#simulation/protocols/kit/families/state-based-crdt.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
-import { gCounter, sum, type GCounterBrokenRule, type GCounterState } from './protocol.ts';
+import { gCounter, sumCounts, type GCounterBrokenRule, type GCounterState } from './protocol.ts';
 
-export const gCounterEntry: CatalogEntry<CrdtProtocol<GCounterState, 'increment'>> = stateBasedEntry({
+export const gCounterEntry: CatalogEntry<CrdtProtocol<GCounterState, 'increment'>> = createCrdtEntry({
   id: 'g-counter',
   name: 'G-Counter',
   source: 'Shapiro et al. 2011, A comprehensive study of CRDTs, specification 6',
@@ -12,10 +12,10 @@ export const gCounterEntry: CatalogEntry<CrdtProtocol<GCounterState, 'increment'
   crdt: (broken) => gCounter(broken as GCounterBrokenRule | undefined),
   requests: [['increment', 'increment'], ['increment']],
   invariants: [
-    atEachReplica('A replica counts each update it has seen once', (state, seen, node) =>
-      sum(state) === sum(seen)
+    perReplicaInvariant('A replica counts each update it has seen once', (state, seen, node) =>
+      sumCounts(state) === sumCounts(seen)
         ? null
-        : `node ${nodeLetter(node)} has seen ${sum(seen)} updates and counts ${sum(state)}`,
+        : `node ${nodeLetter(node)} has seen ${sumCounts(seen)} updates and counts ${sumCounts(state)}`,
     ),
   ],
 });

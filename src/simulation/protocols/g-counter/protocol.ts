@@ -18,7 +18,7 @@ export function gCounter(broken?: GCounterBrokenRule): StateBasedCrdt<GCounterSt
       one.map((count, node) =>
         broken === 'mergeAdds' ? count + (other[node] ?? 0) : Math.max(count, other[node] ?? 0),
       ),
-    value: sum,
+    value: sumCounts,
     updateText: () => 'increment',
     updateSentence: () => 'Add 1',
     parts: (state) => ({
@@ -28,4 +28,4 @@ export function gCounter(broken?: GCounterBrokenRule): StateBasedCrdt<GCounterSt
   };
 }
 
-export const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
+export const sumCounts = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);

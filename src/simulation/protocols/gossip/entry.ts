@@ -4,16 +4,17 @@ import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { gossip, type Gossip, type GossipBrokenRule } from './protocol.ts';
 
 /** How many nodes have heard the rumour. */
-export const informed = ({ nodes }: World<Gossip>): number => nodes.filter(({ durable }) => durable.knows).length;
+export const countInformedNodes = ({ nodes }: World<Gossip>): number =>
+  nodes.filter(({ durable }) => durable.knows).length;
 
 /** Fails as soon as it is too late: somebody has not heard the rumour, and nobody will tell it again. */
 const doesNotDie: Invariant<World<Gossip>> = {
   name: 'The rumour does not die before all have heard it',
   violation: (world) => {
     const isAlive = world.network.length > 0 || world.nodes.some(({ volatile }) => volatile?.tells);
-    return isAlive || informed(world) === world.nodes.length
+    return isAlive || countInformedNodes(world) === world.nodes.length
       ? null
-      : `${informed(world)} of ${world.nodes.length} have heard it, and nobody tells it any more`;
+      : `${countInformedNodes(world)} of ${world.nodes.length} have heard it, and nobody tells it any more`;
   },
 };
 
@@ -29,7 +30,7 @@ export const gossipEntry: CatalogEntry<Gossip> = {
   sizes: [3, 2, 4, 5, 6, 7, 8],
   sizeLabel: 'Nodes',
   observations: {
-    informed,
+    informed: countInformedNodes,
     /** How many nodes know the rumour and still spread it. */
     tellers: ({ nodes }) => nodes.filter(({ volatile }) => volatile?.tells).length,
     /** The largest number of rounds in which a single node has told somebody. */
@@ -47,6 +48,6 @@ export const gossipEntry: CatalogEntry<Gossip> = {
     bounds: ['at most two messages under way at once', 'two rounds of telling for each node'],
     timed: { link: { latency: [1, 3], loss: 0.2, duplication: 0.1 } },
     invariants: [doesNotDie],
-    hasSettled: (world) => informed(world) === world.nodes.length,
+    hasSettled: (world) => countInformedNodes(world) === world.nodes.length,
   }),
 };

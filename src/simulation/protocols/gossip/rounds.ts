@@ -17,13 +17,13 @@ export interface GossipRounds {
    */
   readonly chooser: NodeId;
 }
-export interface Tell {
+export interface GossipMove {
   readonly from: NodeId;
   readonly to: NodeId;
 }
 
 /** The system for `size` nodes, at most 30. Node 0 knows the rumour at the start. */
-export function gossipRounds(size: number): System<GossipRounds, Tell> {
+export function gossipRounds(size: number): System<GossipRounds, GossipMove> {
   const nodes = Array.from({ length: size }, (_, node) => node);
   const has = (set: number, node: NodeId): boolean => ((set >> node) & 1) === 1;
   return {
@@ -41,4 +41,4 @@ export function gossipRounds(size: number): System<GossipRounds, Tell> {
 }
 
 /** Whether all nodes had heard the rumour when the last round ended. */
-export const allKnow = (size: number, { knew }: GossipRounds): boolean => knew === 2 ** size - 1;
+export const isEveryoneInformed = (size: number, { knew }: GossipRounds): boolean => knew === 2 ** size - 1;

@@ -1,11 +1,11 @@
 /** Whether the timeout outlasts every silence of a healthy node, and if not, the run in which A suspects B wrongly. */
-import type { Assessment, ChosenSetUp } from '#simulation/protocols/kit/catalog-entry.ts';
-import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import type { ConfigAssessment, AssessmentInput } from '#simulation/protocols/kit/catalog-entry.ts';
+import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { RunConfig } from '#simulation/simulator/world.ts';
 import type { Heartbeats } from './protocol.ts';
 
-export function assessHeartbeats({ options, latency, loss }: ChosenSetUp): Assessment<Heartbeats> {
+export function assessHeartbeats({ options, latency, loss }: AssessmentInput): ConfigAssessment<Heartbeats> {
   const timeout = Number(options['timeout']);
   const slowest = Math.ceil(latency[1]);
   // A second passes between two heartbeats, and A's clock can be a second ahead of B's.
@@ -39,7 +39,7 @@ function silenceOf(config: RunConfig<Heartbeats>, timeout: number, areLost: bool
   let world = initialWorld(config);
   const make = (move: Move<Heartbeats>): void => {
     made.push(move);
-    world = apply(config, world, move);
+    world = applyMove(config, world, move);
   };
   for (const packet of world.network) make({ kind: 'deliver', packet });
   for (let second = 1; second <= timeout; second++) {

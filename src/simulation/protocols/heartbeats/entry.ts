@@ -10,7 +10,7 @@ import { heartbeats, type Heartbeats, type HeartbeatsBrokenRule } from './protoc
  * Pairs of a watcher and a node that it suspects although the node is not down. The node may be paused, cut off or
  * slow, or only its messages are slow.
  */
-export const wrongSuspicions = ({
+export const findWrongSuspicions = ({
   nodes,
 }: World<Heartbeats>): readonly (readonly [watcher: NodeId, suspect: NodeId])[] =>
   nodes.flatMap(({ volatile }, watcher) =>
@@ -20,7 +20,9 @@ export const wrongSuspicions = ({
   );
 
 /** Pairs of a watcher and a dead node that it does not suspect yet. */
-export const missedDeaths = ({ nodes }: World<Heartbeats>): readonly (readonly [watcher: NodeId, dead: NodeId])[] =>
+export const findUndetectedCrashes = ({
+  nodes,
+}: World<Heartbeats>): readonly (readonly [watcher: NodeId, dead: NodeId])[] =>
   nodes.flatMap(({ volatile }, watcher) =>
     (volatile?.watched ?? [])
       .filter(({ peer, isSuspected }) => !isSuspected && nodes[peer]?.status === 'down')
@@ -50,7 +52,7 @@ export function boundedDelays({ delay, horizon }: { readonly delay: number; read
 const strongAccuracy: Invariant<World<Heartbeats>> = {
   name: 'Strong Accuracy',
   violation: (world) => {
-    const [pair] = wrongSuspicions(world);
+    const [pair] = findWrongSuspicions(world);
     return pair === undefined ? null : `${nodeLetter(pair[0])} suspects ${nodeLetter(pair[1])}, which is not down`;
   },
 };
@@ -85,9 +87,9 @@ export const heartbeatsEntry: CatalogEntry<Heartbeats> = {
   assess: assessHeartbeats,
   observations: {
     /** How often a node is suspected although it is not down. */
-    wrongSuspicions: (world) => wrongSuspicions(world).length,
+    wrongSuspicions: (world) => findWrongSuspicions(world).length,
     /** How often a watcher does not suspect a dead node yet. */
-    missedDeaths: (world) => missedDeaths(world).length,
+    missedDeaths: (world) => findUndetectedCrashes(world).length,
     /** The longest time in ticks since any watcher last heard from a node that it watches. */
     silence: ({ nodes }) =>
       Math.max(
@@ -125,7 +127,7 @@ export const heartbeatsEntry: CatalogEntry<Heartbeats> = {
         faults: [{ at: 20.5, move: { kind: 'crash', node: 1 } }],
       },
       invariants: allowsLateHeartbeat ? [suspectsAreSilent] : [suspectsAreSilent, strongAccuracy],
-      hasSettled: (world) => wrongSuspicions(world).length === 0 && missedDeaths(world).length === 0,
+      hasSettled: (world) => findWrongSuspicions(world).length === 0 && findUndetectedCrashes(world).length === 0,
     };
   },
 };

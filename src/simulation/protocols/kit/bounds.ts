@@ -2,13 +2,13 @@
  * Puts the limits of an example into words. A proof only holds within these limits, so a screen that says "It cannot
  * happen" must show them too.
  */
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import { nodeName } from '#simulation/simulator/node-name.ts';
-import type { Budget, RunConfig } from '#simulation/simulator/world.ts';
-import type { Example } from './catalog-entry.ts';
+import type { FaultBudget, RunConfig } from '#simulation/simulator/world.ts';
+import type { ProtocolExample } from './catalog-entry.ts';
 
-const faults: readonly (readonly [kind: keyof Budget, one: string, many: string])[] = [
+const faults: readonly (readonly [kind: keyof FaultBudget, one: string, many: string])[] = [
   ['crashes', 'crash', 'crashes'],
   ['pauses', 'pause', 'pauses'],
   ['drops', 'lost message', 'lost messages'],
@@ -17,10 +17,10 @@ const faults: readonly (readonly [kind: keyof Budget, one: string, many: string]
 ];
 
 /** Phrases such as "2 nodes", "1 request", "1 crash" and "no other fault", to be joined with commas. */
-export function boundsOf<P extends AnyProtocol>({
+export function describeSearchBounds<P extends AnyProtocol>({
   config,
   bounds = [],
-}: Pick<Example<P>, 'config' | 'bounds'>): readonly string[] {
+}: Pick<ProtocolExample<P>, 'config' | 'bounds'>): readonly string[] {
   const { size, requests, budget } = config;
   const allowed = faults
     .filter(([kind]) => budget[kind] > 0)
@@ -41,7 +41,7 @@ export function boundsOf<P extends AnyProtocol>({
 function count(number: number, one: string, many: string): string {
   if (number === 0) return `no ${many}`;
   if (number === Infinity) return `any number of ${many}`;
-  return counted(number, one, many);
+  return formatCount(number, one, many);
 }
 
 /** The limit in words, or an empty list if there is no limit. */

@@ -2,21 +2,21 @@ import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import type { ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
-import type { Renaming } from '#simulation/simulator/symmetry.ts';
+import type { NodeRenaming } from '#simulation/simulator/symmetry.ts';
 import type { RunConfig, World } from '#simulation/simulator/world.ts';
 
 /**
  * What an observation of a state returns. The goals of puzzles, and the sentences that tell players how far they are,
  * know a state only through its observations. An observation may look into every node, including its disk.
  */
-export type Observed = number | boolean | string;
+export type ObservedValue = number | boolean | string;
 /** Observations by name. The names appear in sentences, as in "charges" or "stale reads". */
-export type Observations<State> = Readonly<Record<string, (state: State) => Observed>>;
+export type Observations<State> = Readonly<Record<string, (state: State) => ObservedValue>>;
 /** Options by name, as plain JSON. */
 export type ExampleOptions = Readonly<Record<string, unknown>>;
 
 /** A small cluster that runs a protocol, ready for both the search and the timed driver. */
-export interface Example<P extends AnyProtocol> {
+export interface ProtocolExample<P extends AnyProtocol> {
   readonly config: RunConfig<P>;
   /** Observations that depend on the size or the options, in addition to those of the catalog entry. */
   readonly observations?: Observations<World<P>>;
@@ -31,7 +31,7 @@ export interface Example<P extends AnyProtocol> {
    * Groups of interchangeable nodes. A search may then treat worlds that differ only in the names of these nodes as
    * one.
    */
-  readonly symmetry?: { readonly groups: readonly (readonly NodeId[])[]; readonly renaming?: Renaming<P> };
+  readonly symmetry?: { readonly groups: readonly (readonly NodeId[])[]; readonly renaming?: NodeRenaming<P> };
   /** Removes packets that can no longer change anything. This is sound for goals that do not look at the network. */
   readonly withoutIdlePackets?: (world: World<P>) => World<P>;
   /** How the timed driver runs the example. */
@@ -42,7 +42,7 @@ export interface Example<P extends AnyProtocol> {
 }
 
 /** What a reader has chosen in the lab. `options` has a value for every option. */
-export interface ChosenSetUp {
+export interface AssessmentInput {
   readonly size: number;
   readonly options: ExampleOptions;
   readonly latency: readonly [least: number, most: number];
@@ -54,7 +54,7 @@ export interface ChosenSetUp {
  * What a set-up leads to, in a sentence or two. An `invalid` one cannot even be run, and an `impossible` one runs but
  * makes no sense. One that `stalls` is safe, but may make no progress.
  */
-export type Assessment<P extends AnyProtocol = AnyProtocol> =
+export type ConfigAssessment<P extends AnyProtocol = AnyProtocol> =
   | { readonly kind: 'sound' | 'stalls' | 'impossible' | 'invalid'; readonly text: string }
   | {
       readonly kind: 'unsafe';
@@ -108,7 +108,7 @@ export interface CatalogEntry<P extends AnyProtocol = AnyProtocol> {
   /** The options that the lab offers, which are numbers or yes and no. */
   readonly optionFields?: Readonly<Record<string, OptionField>>;
   /** Judges a set-up in which no rule is switched off. */
-  readonly assess?: (chosen: ChosenSetUp) => Assessment<P>;
+  readonly assess?: (chosen: AssessmentInput) => ConfigAssessment<P>;
   /** What can be observed about its worlds, in addition to what every world shows. */
   readonly observations?: Observations<World<P>>;
   /**
@@ -121,5 +121,5 @@ export interface CatalogEntry<P extends AnyProtocol = AnyProtocol> {
    * rule only does harm with a certain number of nodes, the example uses that number. `overrides` replace some of the
    * default `options`.
    */
-  readonly example: (broken?: string, size?: number, overrides?: ExampleOptions) => Example<P>;
+  readonly example: (broken?: string, size?: number, overrides?: ExampleOptions) => ProtocolExample<P>;
 }

@@ -1,15 +1,15 @@
 import { assert } from '#base/assert.ts';
-import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
 import { brokenInvariant } from '#simulation/simulator/checkers/invariants.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
-import type { Found, Impossible } from '#simulation/simulator/search.ts';
+import type { FoundResult, ImpossibleResult } from '#simulation/simulator/search.ts';
 import { moveSentence } from '#simulation/simulator/sentence.ts';
-import { boundsOf } from './bounds.ts';
-import type { Example } from './catalog-entry.ts';
+import { describeSearchBounds } from './bounds.ts';
+import type { ProtocolExample } from './catalog-entry.ts';
 
 /** Whether an example can break one of its invariants. */
-export type SettledAnswer =
+export type SearchAnswer =
   | {
       readonly kind: 'found';
       /** The invariant that was broken. `why` says how. */
@@ -40,23 +40,26 @@ export type SettledAnswer =
     };
 
 /** Puts the result of a search into words. */
-export function answerOf(example: Example<AnyProtocol>, result: Found<Move<AnyProtocol>> | Impossible): SettledAnswer {
+export function toSearchAnswer(
+  example: ProtocolExample<AnyProtocol>,
+  result: FoundResult<Move<AnyProtocol>> | ImpossibleResult,
+): SearchAnswer {
   const { states } = result;
   if (result.kind === 'found') return { kind: 'found', ...counterexampleOf(example, result.path), states };
   const { depth, digest = '' } = result;
   const invariants = example.invariants.map(({ name }) => name);
   const { fires } = example.config.budget;
-  const limits = { bounds: boundsOf(example), ...(Number.isFinite(fires) && { firings: fires }) };
+  const limits = { bounds: describeSearchBounds(example), ...(Number.isFinite(fires) && { firings: fires }) };
   return { kind: 'holds', hasFewerFaults: false, invariants, states, depth, digest, ...limits };
 }
 
 /** The moves of a path as sentences, and the invariant that is broken at its end. */
-function counterexampleOf({ config, invariants }: Example<AnyProtocol>, path: readonly Move<AnyProtocol>[]) {
+function counterexampleOf({ config, invariants }: ProtocolExample<AnyProtocol>, path: readonly Move<AnyProtocol>[]) {
   let world = initialWorld(config);
   const moves: string[] = [];
   for (const move of path) {
     moves.push(moveSentence(config, world, move));
-    world = apply(config, world, move);
+    world = applyMove(config, world, move);
   }
   const violation = brokenInvariant(invariants, world);
   assert(violation !== null, 'the path of a search ends in a violation');

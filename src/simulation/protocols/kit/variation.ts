@@ -1,11 +1,11 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import type { AnyProtocol, NodeId, RequestOf } from '#simulation/simulator/protocol.ts';
 import { nodeName } from '#simulation/simulator/node-name.ts';
-import type { Budget, RunConfig } from '#simulation/simulator/world.ts';
-import type { CatalogEntry, Example, ExampleOptions } from './catalog-entry.ts';
+import type { FaultBudget, RunConfig } from '#simulation/simulator/world.ts';
+import type { CatalogEntry, ProtocolExample, ExampleOptions } from './catalog-entry.ts';
 
 /** How a caller can change the example cluster of a catalog entry. */
-export interface Variation<P extends AnyProtocol = AnyProtocol> {
+export interface ExampleVariation<P extends AnyProtocol = AnyProtocol> {
   /** The flag of the rule to switch off. */
   readonly broken?: string | undefined;
   /** The number of nodes, which must be one of the entry's `sizes`. */
@@ -15,7 +15,7 @@ export interface Variation<P extends AnyProtocol = AnyProtocol> {
   /** For each node, the requests of its client. */
   readonly requests?: readonly (readonly RequestOf<P>[])[] | undefined;
   /** How often each kind of fault may happen. Kinds that are not listed keep their default. */
-  readonly budget?: { readonly [Kind in keyof Budget]?: number | undefined } | undefined;
+  readonly budget?: { readonly [Kind in keyof FaultBudget]?: number | undefined } | undefined;
   /** Nodes that never crash or pause. */
   readonly sheltered?: readonly NodeId[] | undefined;
   /** Names that replace those of the nodes, in order. */
@@ -36,11 +36,11 @@ export type VariationError =
     };
 
 /** The example cluster of an entry with a variation applied. */
-export function exampleOf<P extends AnyProtocol>(
+export function buildExample<P extends AnyProtocol>(
   entry: CatalogEntry<P>,
-  variation: Variation<P>,
-): Result<Example<P>, VariationError> {
-  const error = variationError(entry, variation);
+  variation: ExampleVariation<P>,
+): Result<ProtocolExample<P>, VariationError> {
+  const error = findVariationError(entry, variation);
   if (error) return failed(error);
   const example = entry.example(variation.broken, variation.size, variation.options);
   const config = variedConfig(example.config, variation);
@@ -52,9 +52,9 @@ export function exampleOf<P extends AnyProtocol>(
  * Checks whether an entry supports the rule, size and options of a variation. Puzzle games that are written by hand
  * use this check too.
  */
-export function variationError(
+export function findVariationError(
   { brokenRules, sizes = [], options: known = {} }: Pick<CatalogEntry, 'brokenRules' | 'sizes' | 'options'>,
-  { broken, size, options = {} }: Pick<Variation, 'broken' | 'size' | 'options'>,
+  { broken, size, options = {} }: Pick<ExampleVariation, 'broken' | 'size' | 'options'>,
 ): VariationError | null {
   if (broken !== undefined && !Object.hasOwn(brokenRules, broken)) {
     return { kind: 'unknownRule', broken, known: Object.keys(brokenRules) };
@@ -70,7 +70,7 @@ const shapeOf = (value: unknown): string => (Array.isArray(value) ? 'list' : typ
 
 function variedConfig<P extends AnyProtocol>(
   config: RunConfig<P>,
-  { requests, budget = {}, sheltered, names }: Variation<P>,
+  { requests, budget = {}, sheltered, names }: ExampleVariation<P>,
 ): RunConfig<P> {
   const given = Object.fromEntries(Object.entries(budget).filter(([, count]) => count !== undefined));
   return {
@@ -96,7 +96,7 @@ function nodeCountError({ size, requests, sheltered = [] }: RunConfig<AnyProtoco
 }
 
 /** Describes the error in a sentence without its full stop. */
-export function variationErrorText(error: VariationError): string {
+export function describeVariationError(error: VariationError): string {
   switch (error.kind) {
     case 'unknownRule':
       return `there is no rule ${error.broken}; ${among(error.known)}`;

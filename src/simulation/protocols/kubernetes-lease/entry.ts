@@ -1,12 +1,12 @@
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
-import { apiServer } from '#simulation/protocols/kit/families/api-server.ts';
+import { apiServerNode } from '#simulation/protocols/kit/families/api-server.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { leaseElection, type LeaseElection, type LeaseElectionBrokenRule } from './protocol.ts';
 
 /** The candidates that currently act as leader. There can be two, because a Lease does not fence off the old leader. */
-export const actingLeaders = ({ nodes }: World<LeaseElection>): readonly NodeId[] =>
+export const findActingLeaders = ({ nodes }: World<LeaseElection>): readonly NodeId[] =>
   nodes.flatMap(({ volatile }, node) => (volatile && volatile.leads !== null ? [node] : []));
 
 /**
@@ -16,7 +16,7 @@ export const actingLeaders = ({ nodes }: World<LeaseElection>): readonly NodeId[
 const oneWinner: Invariant<World<LeaseElection>> = {
   name: 'Each transition of the Lease has one winner',
   violation: (world) => {
-    const won = actingLeaders(world).map((node) => world.nodes[node]?.volatile?.leads);
+    const won = findActingLeaders(world).map((node) => world.nodes[node]?.volatile?.leads);
     const twice = won.find((transition, index) => won.indexOf(transition) < index);
     return twice === undefined ? null : `transition ${twice} was won twice`;
   },
@@ -32,11 +32,11 @@ export const leaseElectionEntry: CatalogEntry<LeaseElection> = {
   source: 'client-go, tools/leaderelection; Kubernetes documentation, Leases',
   brokenRules,
   observations: {
-    actingLeaders: (world) => actingLeaders(world).length,
+    actingLeaders: (world) => findActingLeaders(world).length,
     /** The number of the candidate that the Lease names as its holder, or 0 if it is free. */
-    holder: ({ nodes }) => nodes[apiServer]?.durable.store?.objects[0]?.value.holder ?? 0,
+    holder: ({ nodes }) => nodes[apiServerNode]?.durable.store?.objects[0]?.value.holder ?? 0,
     /** How often the Lease has changed hands. */
-    transitions: ({ nodes }) => nodes[apiServer]?.durable.store?.objects[0]?.value.transitions ?? 0,
+    transitions: ({ nodes }) => nodes[apiServerNode]?.durable.store?.objects[0]?.value.transitions ?? 0,
   },
   timeUnit: 's',
   example: (broken) => ({
@@ -45,10 +45,10 @@ export const leaseElectionEntry: CatalogEntry<LeaseElection> = {
       size: 3,
       budget: noFaults,
       requests: [[], [], []],
-      sheltered: [apiServer],
+      sheltered: [apiServerNode],
       comparesHistory: false,
     },
-    within: ({ nodes, network }) => network.length <= 2 && (nodes[apiServer]?.durable.store?.version ?? 0) <= 3,
+    within: ({ nodes, network }) => network.length <= 2 && (nodes[apiServerNode]?.durable.store?.version ?? 0) <= 3,
     bounds: ['at most two messages under way at once', 'at most three writes of the Lease'],
     timed: {
       link: { latency: [0.1, 0.4], loss: 0.1, duplication: 0.1 },
@@ -58,6 +58,6 @@ export const leaseElectionEntry: CatalogEntry<LeaseElection> = {
       ],
     },
     invariants: [oneWinner],
-    hasSettled: (world) => actingLeaders(world).length === 1,
+    hasSettled: (world) => findActingLeaders(world).length === 1,
   }),
 };

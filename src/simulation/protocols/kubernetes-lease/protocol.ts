@@ -5,7 +5,7 @@
  * stops when its renewal deadline is over. The model leaves out releasing the Lease on shutdown, the leader's actual
  * work, and that a leader whose own Lease looks expired reads it before it writes.
  */
-import { apiServer } from '#simulation/protocols/kit/families/api-server.ts';
+import { apiServerNode } from '#simulation/protocols/kit/families/api-server.ts';
 import { updateObject, type ObjectStore } from '#simulation/protocols/kit/families/object-store.ts';
 import { clearTimer, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
@@ -77,10 +77,10 @@ export function leaseElection({ broken }: LeaseElectionOptions = {}): LeaseElect
     const isHolder = isLeading && observed?.record.holder === self;
     const isFree = observed !== null && (observed.record.holder === null || isExpired);
     if (!observed || (!isHolder && !isFree)) {
-      return { durable, volatile: tried, effects: [send(apiServer, { kind: 'get' }), ...timers] };
+      return { durable, volatile: tried, effects: [send(apiServerNode, { kind: 'get' }), ...timers] };
     }
     const record = { holder: self, transitions: observed.record.transitions + (isHolder ? 0 : 1) };
-    const put = send(apiServer, { kind: 'put', version: observed.version, record });
+    const put = send(apiServerNode, { kind: 'put', version: observed.version, record });
     return { durable, volatile: tried, effects: [put, ...timers] };
   };
 
@@ -149,19 +149,19 @@ export function leaseElection({ broken }: LeaseElectionOptions = {}): LeaseElect
     name: 'Kubernetes Lease',
     newDisk: (self) => ({
       store:
-        self === apiServer
+        self === apiServerNode
           ? { version: 1, objects: [{ name: 'lease', version: 1, value: { holder: null, transitions: 0 } }] }
           : null,
     }),
     boot: (_, { self }) => ({
       volatile: { observed: null, isExpired: false, leads: null, isRenewing: false },
-      effects: self === apiServer ? [] : [retryTimer],
+      effects: self === apiServerNode ? [] : [retryTimer],
     }),
     step: (durable, volatile, event, { self }) => {
       if (event.kind === 'request') return { durable, volatile, effects: [] };
       if (event.kind === 'timer') return onTimer(durable, volatile, event.timer, self);
       const { from, message } = event;
-      if (self === apiServer) return receiveAtApiServer(durable, volatile, from, message);
+      if (self === apiServerNode) return receiveAtApiServer(durable, volatile, from, message);
       if (message.kind === 'lease') return observe(durable, volatile, message, self);
       return message.kind === 'put-done'
         ? observe(durable, volatile, message.now, self)
@@ -212,8 +212,8 @@ export function leaseElection({ broken }: LeaseElectionOptions = {}): LeaseElect
         return leads === null ? null : 'leads';
       },
       summary: ({ store }, volatile) => (store ? apiServerSummary(store) : candidateSummary(volatile)),
-      nodeNoun: (self) => (self === apiServer ? 'the API server' : undefined),
-      node: (self) => (self === apiServer ? 'API server' : `Copy ${self}`),
+      nodeNoun: (self) => (self === apiServerNode ? 'the API server' : undefined),
+      node: (self) => (self === apiServerNode ? 'API server' : `Copy ${self}`),
     },
   };
 }

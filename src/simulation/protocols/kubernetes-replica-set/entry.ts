@@ -1,10 +1,10 @@
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
-import { apiServer } from '#simulation/protocols/kit/families/api-server.ts';
+import { apiServerNode } from '#simulation/protocols/kit/families/api-server.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
 import {
   cacheNode,
-  controller,
+  controllerNode,
   replicaSet,
   type ReplicaSet,
   type ReplicaSetBrokenRule,
@@ -12,18 +12,19 @@ import {
 } from './protocol.ts';
 
 /** How many pods really exist, according to the API server. */
-export const podCount = ({ nodes }: World<ReplicaSet>): number => nodes[apiServer]?.durable.store?.objects.length ?? 0;
+export const countPods = ({ nodes }: World<ReplicaSet>): number =>
+  nodes[apiServerNode]?.durable.store?.objects.length ?? 0;
 
 /** Whether the cache is behind the API server. */
-export const isCacheOld = ({ nodes }: World<ReplicaSet>): boolean =>
-  (nodes[cacheNode]?.volatile?.cache?.version ?? -1) < (nodes[apiServer]?.durable.store?.version ?? 0);
+export const isCacheStale = ({ nodes }: World<ReplicaSet>): boolean =>
+  (nodes[cacheNode]?.volatile?.cache?.version ?? -1) < (nodes[apiServerNode]?.durable.store?.version ?? 0);
 
 /**
  * Whether the controller will never look or write again: no message is in flight, it is waiting for no write, and no
  * timer will wake it.
  */
 export function isControllerAsleep({ nodes, network }: World<ReplicaSet>): boolean {
-  const node = nodes[controller];
+  const node = nodes[controllerNode];
   if (network.length > 0 || !node?.volatile) return false;
   return node.volatile.writing === null && !node.timers.some(({ timer }) => timer === 'look');
 }
@@ -32,14 +33,14 @@ const wanted = 3;
 
 const noPodTooMany: Invariant<World<ReplicaSet>> = {
   name: 'No pod too many',
-  violation: (world) => (podCount(world) > wanted ? `${podCount(world)} pods exist, ${wanted} are wanted` : null),
+  violation: (world) => (countPods(world) > wanted ? `${countPods(world)} pods exist, ${wanted} are wanted` : null),
 };
 
 /** Fails as soon as it is too late: a pod is missing, and the controller will never look again. */
 const somebodyWillLook: Invariant<World<ReplicaSet>> = {
   name: 'A missing pod is looked for',
   violation: (world) =>
-    podCount(world) < wanted && isControllerAsleep(world) ? 'a pod is missing, and nobody will look again' : null,
+    countPods(world) < wanted && isControllerAsleep(world) ? 'a pod is missing, and nobody will look again' : null,
 };
 
 const brokenRules: Record<ReplicaSetBrokenRule, string> = {
@@ -56,12 +57,12 @@ export const replicaSetEntry: CatalogEntry<ReplicaSet> = {
   options: { pods: 2 },
   optionFields: { pods: { label: 'Pods at the start' } },
   observations: {
-    pods: podCount,
-    missingPods: (world) => Math.max(0, wanted - podCount(world)),
+    pods: countPods,
+    missingPods: (world) => Math.max(0, wanted - countPods(world)),
     /** Whether the API server has changes that the cache has not seen. */
-    cacheIsBehind: isCacheOld,
+    cacheIsBehind: isCacheStale,
     /** Whether exactly the wanted number of pods exists, and the cache knows it. */
-    converged: (world) => podCount(world) === wanted && !isCacheOld(world),
+    converged: (world) => countPods(world) === wanted && !isCacheStale(world),
     /** Whether the controller will never look or write again. */
     controllerAsleep: isControllerAsleep,
   },
@@ -88,7 +89,8 @@ export const replicaSetEntry: CatalogEntry<ReplicaSet> = {
       bounds: ['at most three messages under way at once'],
       timed: { link: { latency: [1, 6], loss: 0.2, duplication: 0.1 }, thinkTime: [40, 60] },
       invariants: [noPodTooMany, somebodyWillLook],
-      hasSettled: (world) => podCount(world) === wanted && !isCacheOld(world) && world.requestsMade[apiServer] === 1,
+      hasSettled: (world) =>
+        countPods(world) === wanted && !isCacheStale(world) && world.requestsMade[apiServerNode] === 1,
     };
   },
 };

@@ -1,6 +1,6 @@
 /** What the API server, its cache and the controller send each other, and what the diagram and the board call it. */
-import { counted } from '#base/plural.ts';
-import { writeText, type PodList, type PodWrite } from './pod-list.ts';
+import { formatCount } from '#base/plural.ts';
+import { formatPodWrite, type PodList, type PodWrite } from './pod-list.ts';
 
 export type ReplicaSetMessage =
   /** From the API server to its cache: what has changed, and which version the change has created. */
@@ -16,27 +16,30 @@ export type ReplicaSetMessage =
   /** From the cache to an edge-triggered controller. */
   | { readonly kind: 'news'; readonly version: number };
 
-export function replicaSetMessageText(message: ReplicaSetMessage): string {
+export function formatReplicaSetMessage(message: ReplicaSetMessage): string {
   switch (message.kind) {
     case 'event':
-      return `news: ${writeText(message)}`;
+      return `news: ${formatPodWrite(message)}`;
     case 'list':
       return 'list pods';
     case 'listed':
     case 'cached':
-      return `${counted(message.pods.length, 'pod')} (version ${message.version})`;
+      return `${formatCount(message.pods.length, 'pod')} (version ${message.version})`;
     case 'read':
       return 'how many pods?';
     case 'write':
-      return writeText(message);
+      return formatPodWrite(message);
     case 'written':
-      return `done: ${writeText(message)}`;
+      return `done: ${formatPodWrite(message)}`;
     case 'news':
       return 'a pod was deleted';
   }
 }
 
-export function replicaSetMessageWords(message: ReplicaSetMessage): { readonly brief: string; readonly noun: string } {
+export function describeReplicaSetMessage(message: ReplicaSetMessage): {
+  readonly brief: string;
+  readonly noun: string;
+} {
   switch (message.kind) {
     case 'event':
       return {
@@ -55,7 +58,7 @@ export function replicaSetMessageWords(message: ReplicaSetMessage): { readonly b
         noun: `answer “${podCountText(message)}, as of version ${message.version}”`,
       };
     case 'write':
-      return { brief: `${message.verb} pod`, noun: `request to ${writeText(message)}` };
+      return { brief: `${message.verb} pod`, noun: `request to ${formatPodWrite(message)}` };
     case 'written':
       return { brief: `${message.verb}d`, noun: `confirmation that ${writtenText(message)}` };
     case 'news':
@@ -63,5 +66,5 @@ export function replicaSetMessageWords(message: ReplicaSetMessage): { readonly b
   }
 }
 
-const podCountText = ({ pods }: PodList): string => counted(pods.length, 'pod');
+const podCountText = ({ pods }: PodList): string => formatCount(pods.length, 'pod');
 const writtenText = ({ verb, pod }: PodWrite): string => `${pod} was ${verb}d`;

@@ -11,20 +11,20 @@ export interface PodWrite {
   readonly pod: string;
 }
 
-export const podsIn = ({ version, objects }: ObjectStore<null>): PodList => ({
+export const toPodList = ({ version, objects }: ObjectStore<null>): PodList => ({
   version,
   pods: objects.map(({ name }) => name),
 });
 
 /** The list after a write that has created `version`. */
-export const podsAfter = ({ pods }: PodList, { verb, pod }: PodWrite, version: number): PodList => ({
+export const applyPodWrite = ({ pods }: PodList, { verb, pod }: PodWrite, version: number): PodList => ({
   version,
   pods: verb === 'create' ? [...pods, pod] : pods.filter((name) => name !== pod),
 });
 
-export const writeText = ({ verb, pod }: PodWrite): string => `${verb} ${pod}`;
+export const formatPodWrite = ({ verb, pod }: PodWrite): string => `${verb} ${pod}`;
 
-export const podListSummary = ({ version, pods }: PodList, isOnDisk: boolean): NodeSummary => ({
+export const summarisePodList = ({ version, pods }: PodList, isOnDisk: boolean): NodeSummary => ({
   facts: [{ name: 'version', value: `${version}`, isOnDisk }],
   row: { name: 'pods', cells: pods.map((text) => ({ text })), isOnDisk },
 });

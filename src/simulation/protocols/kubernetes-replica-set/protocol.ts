@@ -4,19 +4,19 @@
  * model leaves out schedulers, kubelets, owner references and long-lived watch streams. Instead, the cache lists all
  * pods again when it notices a gap in the news, or when a timer fires.
  */
-import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
-import { apiServer } from '#simulation/protocols/kit/families/api-server.ts';
+import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { apiServerNode } from '#simulation/protocols/kit/families/api-server.ts';
 import {
   createObject,
   deleteObject,
-  objectIn,
+  findStoredObject,
   type ObjectStore,
 } from '#simulation/protocols/kit/families/object-store.ts';
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
-import { replicaSetMessageText, replicaSetMessageWords, type ReplicaSetMessage } from './messages.ts';
-import { podListSummary, podsAfter, podsIn, writeText, type PodList, type PodWrite } from './pod-list.ts';
+import { formatReplicaSetMessage, describeReplicaSetMessage, type ReplicaSetMessage } from './messages.ts';
+import { summarisePodList, applyPodWrite, toPodList, formatPodWrite, type PodList, type PodWrite } from './pod-list.ts';
 
 export interface ReplicaSetOptions {
   /** How many pods there should be. */
@@ -59,7 +59,7 @@ export type ReplicaSet = Protocol<
 type Reaction = ReturnType<ReplicaSet['step']>;
 
 export const cacheNode: NodeId = 1;
-export const controller: NodeId = 2;
+export const controllerNode: NodeId = 2;
 
 const lookTimer = setTimer('look', 8, 10);
 const relistTimer = setTimer('relist', 60, 80);
@@ -95,13 +95,13 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
   ): Reaction => {
     const store = durable.store as ObjectStore<null>;
     if (message.kind !== 'write') {
-      return { durable, volatile, effects: [send(from, { kind: 'listed', ...podsIn(store) })] };
+      return { durable, volatile, effects: [send(from, { kind: 'listed', ...toPodList(store) })] };
     }
     const { verb, pod } = message;
     const { store: after } = verb === 'create' ? createObject(store, pod, null) : deleteObject(store, pod);
     // A repeated create finds that its pod already exists. Answer with that pod's version, because that is the version
     // which the controller must wait to see in the cache.
-    const version = objectIn(after, pod)?.version ?? after.version;
+    const version = findStoredObject(after, pod)?.version ?? after.version;
     return {
       durable: { ...durable, store: after },
       volatile,
@@ -127,12 +127,12 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
     if (message.kind === 'listed') {
       return { ...unchanged, volatile: { ...volatile, cache: { version, pods: message.pods } } };
     }
-    if (version > cache.version + 1) return { ...unchanged, effects: [send(apiServer, { kind: 'list' })] };
+    if (version > cache.version + 1) return { ...unchanged, effects: [send(apiServerNode, { kind: 'list' })] };
     const tells = broken === 'edgeTriggered' && message.verb === 'delete';
     return {
       durable,
-      volatile: { ...volatile, cache: podsAfter(cache, message, version) },
-      effects: tells ? [send(controller, { kind: 'news', version })] : [],
+      volatile: { ...volatile, cache: applyPodWrite(cache, message, version) },
+      effects: tells ? [send(controllerNode, { kind: 'news', version })] : [],
     };
   };
 
@@ -180,7 +180,7 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
   const write = (durable: ReplicaSetDurable, volatile: ReplicaSetVolatile, writing: PodWrite): Reaction => ({
     durable,
     volatile: { ...volatile, writing },
-    effects: [send(apiServer, { kind: 'write', ...writing }), setTimer('retry', 30, 40)],
+    effects: [send(apiServerNode, { kind: 'write', ...writing }), setTimer('retry', 30, 40)],
   });
 
   const onTimer = (durable: ReplicaSetDurable, volatile: ReplicaSetVolatile, timer: ReplicaSetTimer): Reaction => {
@@ -191,7 +191,7 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
         return { durable, volatile, effects: [...reads, lookTimer] };
       }
       case 'relist':
-        return { durable, volatile, effects: [send(apiServer, { kind: 'list' }), relistTimer] };
+        return { durable, volatile, effects: [send(apiServerNode, { kind: 'list' }), relistTimer] };
       case 'retry':
         return writing ? write(durable, volatile, writing) : { durable, volatile, effects: [] };
     }
@@ -200,13 +200,13 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
   return {
     name: 'Kubernetes controller',
     newDisk: (self) => ({
-      store: self === apiServer ? firstStore : null,
+      store: self === apiServerNode ? firstStore : null,
       named: pods,
     }),
     boot: (_, { self }) => {
-      const cache = self === cacheNode ? podsIn(firstStore) : null;
+      const cache = self === cacheNode ? toPodList(firstStore) : null;
       // A level-triggered controller looks again regularly, even if it has heard no news.
-      const looks = self === controller && broken !== 'edgeTriggered' ? [lookTimer] : [];
+      const looks = self === controllerNode && broken !== 'edgeTriggered' ? [lookTimer] : [];
       return {
         volatile: { cache, writing: null, wrote: 0, owed: 0 },
         effects: self === cacheNode ? [relistTimer] : looks,
@@ -216,15 +216,15 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
       if (event.kind === 'request') return losePod(durable, volatile, event.operation);
       if (event.kind === 'timer') return onTimer(durable, volatile, event.timer);
       const { from, message } = event;
-      if (self === apiServer) return receiveAtApiServer(durable, volatile, from, message);
+      if (self === apiServerNode) return receiveAtApiServer(durable, volatile, from, message);
       return self === cacheNode
         ? receiveAtCache(durable, volatile, from, message)
         : receiveAtController(durable, volatile, message);
     },
     labels: {
-      message: replicaSetMessageText,
-      messageWords: replicaSetMessageWords,
-      messageKind: kindsByName({
+      message: formatReplicaSetMessage,
+      messageWords: describeReplicaSetMessage,
+      messageKind: createMessageKindLookup({
         list: 'question',
         read: 'question',
         listed: 'answer',
@@ -232,7 +232,7 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
         written: 'answer',
       }),
       messageOnBoard: (message) =>
-        'pods' in message ? `${replicaSetMessageWords(message).brief}, version ${message.version}` : undefined,
+        'pods' in message ? `${describeReplicaSetMessage(message).brief}, version ${message.version}` : undefined,
       timer: (timer) => ({ look: 'loop timer', relist: 'relist timer', retry: 'retry timer' })[timer],
       timerSentence: (timer, node) =>
         ({
@@ -245,12 +245,12 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
       response: (response) => response,
       role: ({ store }, { cache, writing }) => {
         if (store) return `${store.objects.length} of ${wanted} pods`;
-        return writing ? `waits: ${writeText(writing)}` : cache && `holds version ${cache.version}`;
+        return writing ? `waits: ${formatPodWrite(writing)}` : cache && `holds version ${cache.version}`;
       },
       summary: ({ store }, volatile) => {
-        if (store) return podListSummary(podsIn(store), true);
+        if (store) return summarisePodList(toPodList(store), true);
         if (volatile === null) return {};
-        return volatile.cache ? podListSummary(volatile.cache, false) : controllerSummary(volatile);
+        return volatile.cache ? summarisePodList(volatile.cache, false) : controllerSummary(volatile);
       },
       nodeNoun: (self) => ['the API server', 'the cache', 'the controller'][self],
       node: (self) => ['API server', 'Cache', 'Controller'][self] ?? '',
@@ -260,7 +260,7 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
 
 const controllerSummary = ({ writing, wrote, owed }: ReplicaSetVolatile): NodeSummary => ({
   facts: [
-    ...(writing ? [{ name: 'asked to', value: writeText(writing) }] : []),
+    ...(writing ? [{ name: 'asked to', value: formatPodWrite(writing) }] : []),
     ...(wrote > 0 ? [{ name: 'last wrote version', value: `${wrote}` }] : []),
     ...(owed > 0 ? [{ name: 'pods to replace', value: `${owed}` }] : []),
   ],

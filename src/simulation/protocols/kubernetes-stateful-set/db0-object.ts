@@ -18,7 +18,11 @@ interface Db0Store {
  * Binds the object with this uid to the first reachable machine, and creates the object if it does not exist yet. So it
  * does the work of both the StatefulSet controller and the scheduler.
  */
-export const placeDb0 = <Store extends Db0Store>(store: Store, uid: number, reachable: readonly NodeId[]): Store => ({
+export const scheduleDb0 = <Store extends Db0Store>(
+  store: Store,
+  uid: number,
+  reachable: readonly NodeId[],
+): Store => ({
   ...store,
   db0: { uid, node: reachable[0] ?? null, isDeleting: false },
   version: store.version + 1,
@@ -33,6 +37,6 @@ export function deleteDb0<Store extends Db0Store>(
   const { db0, version } = store;
   if (!db0) return store;
   // A forced delete removes the object at once, although no kubelet has confirmed that the containers have stopped.
-  if (isForced || db0.node === null) return placeDb0(store, db0.uid + 1, reachable);
+  if (isForced || db0.node === null) return scheduleDb0(store, db0.uid + 1, reachable);
   return db0.isDeleting ? store : { ...store, db0: { ...db0, isDeleting: true }, version: version + 1 };
 }

@@ -1,10 +1,10 @@
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
-import { controlPlane, statefulSet, type StatefulSet, type StatefulSetBrokenRule } from './protocol.ts';
+import { controlPlaneNode, statefulSet, type StatefulSet, type StatefulSetBrokenRule } from './protocol.ts';
 
 /** The uid of every `db-0` that is running now, one for each node that runs one. */
-export const runningDb0 = ({ nodes }: World<StatefulSet>): readonly number[] =>
+export const listRunningDb0Uids = ({ nodes }: World<StatefulSet>): readonly number[] =>
   nodes.flatMap(({ volatile }) => (volatile && volatile.runs !== null ? [volatile.runs] : []));
 
 /**
@@ -12,12 +12,12 @@ export const runningDb0 = ({ nodes }: World<StatefulSet>): readonly number[] =>
  * stopped.
  */
 export const isDb0Stuck = ({ nodes }: World<StatefulSet>): boolean =>
-  nodes[controlPlane]?.durable.db0?.isDeleting === true;
+  nodes[controlPlaneNode]?.durable.db0?.isDeleting === true;
 
 const atMostOne: Invariant<World<StatefulSet>> = {
   name: 'At most one db-0 runs',
   violation: (world) => {
-    const uids = runningDb0(world);
+    const uids = listRunningDb0Uids(world);
     return uids.length > 1 ? `db-0 runs ${uids.length} times: #${uids.join(' and #')}` : null;
   },
 };
@@ -34,11 +34,11 @@ export const statefulSetEntry: CatalogEntry<StatefulSet> = {
   brokenRules,
   observations: {
     /** How many nodes run a `db-0`. */
-    runningCopies: (world) => runningDb0(world).length,
+    runningCopies: (world) => listRunningDb0Uids(world).length,
     /** Whether `db-0` is marked for deletion, but its kubelet has not confirmed that it has stopped. */
     deletionStuck: isDb0Stuck,
     /** How many objects with the name `db-0` have existed so far. */
-    lives: ({ nodes }) => nodes[controlPlane]?.durable.db0?.uid ?? 0,
+    lives: ({ nodes }) => nodes[controlPlaneNode]?.durable.db0?.uid ?? 0,
   },
   timeUnit: 's',
   example: (broken) => ({
@@ -47,11 +47,11 @@ export const statefulSetEntry: CatalogEntry<StatefulSet> = {
       size: 3,
       budget: noFaults,
       requests: [['delete']],
-      sheltered: [controlPlane],
+      sheltered: [controlPlaneNode],
       comparesHistory: false,
     },
     within: ({ nodes, network }) => {
-      const plane = nodes[controlPlane];
+      const plane = nodes[controlPlaneNode];
       return (
         (plane?.durable.db0?.uid ?? 0) <= 2 && network.length <= 2 && plane?.volatile?.silent.includes(2) === false
       );
@@ -69,6 +69,6 @@ export const statefulSetEntry: CatalogEntry<StatefulSet> = {
     },
     invariants: [atMostOne],
     hasSettled: (world) =>
-      runningDb0(world).length === 1 && !isDb0Stuck(world) && world.requestsMade[controlPlane] === 1,
+      listRunningDb0Uids(world).length === 1 && !isDb0Stuck(world) && world.requestsMade[controlPlaneNode] === 1,
   }),
 };

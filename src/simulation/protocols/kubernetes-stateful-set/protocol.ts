@@ -4,12 +4,12 @@
  * stopped. Two copies can run at once if a forced delete skips this confirmation. The model has one node for the API
  * server and the controllers, which share its store, and leaves out toleration times and volumes.
  */
-import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
-import { placeDb0, deleteDb0, type Db0 } from './db0-object.ts';
+import { scheduleDb0, deleteDb0, type Db0 } from './db0-object.ts';
 
 export interface StatefulSetOptions {
   readonly broken?: StatefulSetBrokenRule | undefined;
@@ -58,7 +58,7 @@ export type StatefulSet = Protocol<
 >;
 type Reaction = ReturnType<StatefulSet['step']>;
 
-export const controlPlane: NodeId = 0;
+export const controlPlaneNode: NodeId = 0;
 
 const machinesOf = (size: number): NodeId[] => Array.from({ length: size - 1 }, (_, index) => index + 1);
 const reachable = (silent: readonly NodeId[], size: number): NodeId[] =>
@@ -97,12 +97,12 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
     const { db0 } = durable;
     if (message.kind === 'stopped') {
       const isOver = db0?.uid === message.uid && db0.isDeleting;
-      const after = isOver ? placeDb0(durable, message.uid + 1, reachable(volatile.silent, size)) : durable;
+      const after = isOver ? scheduleDb0(durable, message.uid + 1, reachable(volatile.silent, size)) : durable;
       return { durable: after, volatile, effects: [] };
     }
     if (message.kind !== 'heartbeat') return { durable, volatile, effects: [] };
     const silent = volatile.silent.filter((machine) => machine !== from);
-    const bound = db0?.node === null ? placeDb0(durable, db0.uid, reachable(silent, size)) : durable;
+    const bound = db0?.node === null ? scheduleDb0(durable, db0.uid, reachable(silent, size)) : durable;
     const own = bound.db0?.node === from ? bound.db0 : null;
     const pods = {
       kind: 'pods',
@@ -133,7 +133,7 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
     return {
       durable,
       volatile: { ...volatile, runs: isDeleting ? null : uid, seen: version },
-      effects: isDeleting && uid !== null ? [send(controlPlane, { kind: 'stopped', uid })] : [],
+      effects: isDeleting && uid !== null ? [send(controlPlaneNode, { kind: 'stopped', uid })] : [],
     };
   };
 
@@ -147,7 +147,7 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
     return {
       durable: { ...durable, boots },
       volatile: { ...volatile, seen: seen ?? 0 },
-      effects: [send(controlPlane, { kind: 'heartbeat', runs, boot: boots }), heartbeatTimer],
+      effects: [send(controlPlaneNode, { kind: 'heartbeat', runs, boot: boots }), heartbeatTimer],
     };
   };
 
@@ -171,13 +171,13 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
     name: 'Kubernetes StatefulSet',
     // At first, `db-0` is bound to the first machine, which is node 1.
     newDisk: (self) => ({
-      db0: self === controlPlane ? { uid: 1, node: 1, isDeleting: false } : null,
+      db0: self === controlPlaneNode ? { uid: 1, node: 1, isDeleting: false } : null,
       version: 1,
       boots: 0,
     }),
     boot: (_, { self, size }) => ({
       volatile: { silent: [], runs: null, seen: null },
-      effects: self === controlPlane ? machinesOf(size).map(silenceTimer) : [heartbeatTimer],
+      effects: self === controlPlaneNode ? machinesOf(size).map(silenceTimer) : [heartbeatTimer],
     }),
     step: (durable, volatile, event, { self, size }) => {
       if (event.kind === 'request') return onRequest(durable, volatile, event.operation, event.request, size);
@@ -186,7 +186,7 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
           ? beat(durable, volatile)
           : evict(durable, volatile, machineOf(event.timer), size);
       }
-      return self === controlPlane
+      return self === controlPlaneNode
         ? receiveAtControlPlane(durable, volatile, event.from, event.message, size)
         : receiveAtKubelet(durable, volatile, event.message);
     },
@@ -214,7 +214,7 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
           ? { brief: 'run nothing', noun: `order to run nothing${boot && ` (${boot})`}` }
           : { brief: `${verb} db-0`, noun: `order to ${verb} db-0 #${message.uid}${boot && ` (${boot})`}` };
       },
-      messageKind: kindsByName({ heartbeat: 'question', stopped: 'answer' }),
+      messageKind: createMessageKindLookup({ heartbeat: 'question', stopped: 'answer' }),
       messageOnBoard: (message) => {
         if (message.kind === 'stopped') return `stopped #${message.uid}`;
         const boot = message.boot > 1 ? `, boot ${message.boot}` : '';
@@ -241,9 +241,9 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
         return `db-0 #${db0.uid} ${db0.node === null ? 'pending' : `on ${nodeLetter(db0.node - 1)}`}`;
       },
       summary: (durable, volatile, self) =>
-        self === controlPlane ? controlPlaneSummary(durable, volatile) : kubeletSummary(durable, volatile),
-      nodeNoun: (self) => (self === controlPlane ? 'the control plane' : undefined),
-      node: (self) => (self === controlPlane ? 'Control plane' : machineName(self)),
+        self === controlPlaneNode ? controlPlaneSummary(durable, volatile) : kubeletSummary(durable, volatile),
+      nodeNoun: (self) => (self === controlPlaneNode ? 'the control plane' : undefined),
+      node: (self) => (self === controlPlaneNode ? 'Control plane' : machineName(self)),
     },
   };
 }

@@ -9,7 +9,7 @@ import {
 } from './protocol.ts';
 
 /** What each node's client would read now. */
-export const values = ({ nodes }: World<LastWriterWins>): readonly (string | null)[] =>
+export const listRegisterValues = ({ nodes }: World<LastWriterWins>): readonly (string | null)[] =>
   nodes.map(({ durable }) => durable.register?.value ?? null);
 
 /** Whether the value was written and acknowledged, but is now neither on any node nor in any message. */
@@ -65,10 +65,10 @@ export const lastWriterWinsEntry: CatalogEntry<LastWriterWins> = {
     laterWritesLost: (world) => laterWritesLost(world).length,
     /** The same, but only if the writer had already seen another value when it wrote. */
     laterWritesLostThoughSeen: (world) => laterWritesLost(world).filter(({ over }) => over !== null).length,
-    replicasAgree: (world) => new Set(values(world)).size === 1,
+    replicasAgree: (world) => new Set(listRegisterValues(world)).size === 1,
     /** The value at each node, such as "x, nothing, y". */
     held: (world) =>
-      values(world)
+      listRegisterValues(world)
         .map((value) => value ?? 'nothing')
         .join(', '),
   },
@@ -83,6 +83,6 @@ export const lastWriterWinsEntry: CatalogEntry<LastWriterWins> = {
     timed: { link: { latency: [1, 6], loss: 0.2, duplication: 0.1 }, thinkTime: [5, 30], clockRates: [1, 0.5, 2] },
     invariants: [writeBeatsWhatItReplaced],
     hasSettled: (world) =>
-      world.requestsMade[0] === 1 && world.requestsMade[1] === 1 && new Set(values(world)).size === 1,
+      world.requestsMade[0] === 1 && world.requestsMade[1] === 1 && new Set(listRegisterValues(world)).size === 1,
   }),
 };

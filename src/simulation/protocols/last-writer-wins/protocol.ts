@@ -6,7 +6,7 @@
  */
 import { otherNodes } from '#simulation/protocols/kit/families/node-lists.ts';
 import {
-  registerRequestSentence,
+  describeRegisterRequest,
   type RegisterRequest,
   type RegisterResponse,
 } from '#simulation/protocols/kit/families/register-history.ts';
@@ -21,19 +21,19 @@ export interface LastWriterWinsOptions {
 export type LastWriterWinsBrokenRule = 'ignoresSeenStamps';
 
 /** Stamps are compared from left to right: first by time, then by the count within that time, then by writer. */
-export type Stamp = readonly [time: number, count: number, writer: NodeId];
-export interface Stamped {
+export type WriteTimestamp = readonly [time: number, count: number, writer: NodeId];
+export interface TimestampedValue {
   readonly value: string;
-  readonly stamp: Stamp;
+  readonly stamp: WriteTimestamp;
 }
 export interface LastWriterWinsDurable {
-  readonly register: Stamped | null;
+  readonly register: TimestampedValue | null;
   /** What this node's client last wrote. The protocol never reads this or `over`, which are there for the checks. */
   readonly wrote: string | null;
   /** The value that the node held just before that write. */
   readonly over: string | null;
 }
-type LastWriterWinsMessage = { readonly kind: 'copy'; readonly register: Stamped };
+type LastWriterWinsMessage = { readonly kind: 'copy'; readonly register: TimestampedValue };
 export type LastWriterWins = Protocol<
   LastWriterWinsDurable,
   null,
@@ -51,7 +51,7 @@ const syncTimer = setTimer('sync', 10, 15);
  */
 export function lastWriterWins({ broken }: LastWriterWinsOptions = {}): LastWriterWins {
   /** Kulkarni et al., figure 5: larger than every stamp seen so far, but as close to the physical clock as possible. */
-  const stampAfter = (seen: Stamp | undefined, clock: number, self: NodeId): Stamp => {
+  const stampAfter = (seen: WriteTimestamp | undefined, clock: number, self: NodeId): WriteTimestamp => {
     if (broken === 'ignoresSeenStamps' || !seen || clock > seen[0]) return [clock, 0, self];
     return [seen[0], seen[1] + 1, self];
   };
@@ -86,19 +86,20 @@ export function lastWriterWins({ broken }: LastWriterWinsOptions = {}): LastWrit
       };
     },
     labels: {
-      message: ({ register }) => `${register.value} at ${stampText(register.stamp)}`,
+      message: ({ register }) => `${register.value} at ${formatWriteTimestamp(register.stamp)}`,
       messageWords: ({ register: { value, stamp } }) => ({
-        brief: `${value} at ${stampText(stamp)}`,
-        noun: `copy of ${value} with timestamp ${stampText(stamp)}`,
+        brief: `${value} at ${formatWriteTimestamp(stamp)}`,
+        noun: `copy of ${value} with timestamp ${formatWriteTimestamp(stamp)}`,
       }),
-      messageOnBoard: ({ register: { value, stamp } }) => `${value} at ${stampText(stamp)} by ${nodeLetter(stamp[2])}`,
+      messageOnBoard: ({ register: { value, stamp } }) =>
+        `${value} at ${formatWriteTimestamp(stamp)} by ${nodeLetter(stamp[2])}`,
       timer: () => 'sync timer',
       firings: ['copy to send', 'copies to send'],
       timerSentence: (_, node) => `${node} sends its copy to the others`,
       request: (request) => (request.kind === 'write' ? `write ${request.value}` : 'read'),
-      requestSentence: (request, node) => registerRequestSentence(request, `${node}’s user`),
+      requestSentence: (request, node) => describeRegisterRequest(request, `${node}’s user`),
       response: (response) => (response.kind === 'read' ? (response.value ?? 'nothing') : response.kind),
-      role: ({ register }) => (register ? `${register.value} at ${stampText(register.stamp)}` : null),
+      role: ({ register }) => (register ? `${register.value} at ${formatWriteTimestamp(register.stamp)}` : null),
       summary: ({ register }) => ({
         facts: [
           { name: 'value', column: 'value', value: register?.value ?? 'nothing', isOnDisk: true },
@@ -108,7 +109,7 @@ export function lastWriterWins({ broken }: LastWriterWinsOptions = {}): LastWrit
                   name: 'timestamp',
                   column: 'detail' as const,
                   // Of two equal times, the writer decides which one is later.
-                  value: `${stampText(register.stamp)} by ${nodeLetter(register.stamp[2])}`,
+                  value: `${formatWriteTimestamp(register.stamp)} by ${nodeLetter(register.stamp[2])}`,
                   isOnDisk: true,
                 },
               ]
@@ -119,8 +120,13 @@ export function lastWriterWins({ broken }: LastWriterWinsOptions = {}): LastWrit
   };
 }
 
-export const stampText = ([time, count]: Stamp): string => (count > 0 ? `${time}+${count}` : `${time}`);
+export const formatWriteTimestamp = ([time, count]: WriteTimestamp): string =>
+  count > 0 ? `${time}+${count}` : `${time}`;
 
-const isLater = ([time, count, writer]: Stamp, [otherTime, otherCount, otherWriter]: Stamp): boolean =>
+const isLater = (
+  [time, count, writer]: WriteTimestamp,
+  [otherTime, otherCount, otherWriter]: WriteTimestamp,
+): boolean =>
   time > otherTime || (time === otherTime && (count > otherCount || (count === otherCount && writer > otherWriter)));
-const newer = (one: Stamped | null, other: Stamped): Stamped => (one && !isLater(other.stamp, one.stamp) ? one : other);
+const newer = (one: TimestampedValue | null, other: TimestampedValue): TimestampedValue =>
+  one && !isLater(other.stamp, one.stamp) ? one : other;

@@ -2,11 +2,11 @@ import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { filterPackets } from '#simulation/protocols/kit/families/filter-packets.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
-import { noFaults, type Budget, type RunConfig, type World } from '#simulation/simulator/world.ts';
+import { noFaults, type FaultBudget, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import {
   leaseLock,
-  lockService,
-  store,
+  lockServiceNode,
+  storeNode,
   type LeaseLock,
   type LeaseLockBrokenRule,
   type LeaseLockOptions,
@@ -16,13 +16,13 @@ import {
  * Clients that believe they hold the lock: because the lease has not ended by their own clock, or because they have
  * just checked the clock.
  */
-export const believedHolders = ({ nodes }: World<LeaseLock>): readonly NodeId[] =>
+export const findBelievedLockHolders = ({ nodes }: World<LeaseLock>): readonly NodeId[] =>
   nodes.flatMap(({ volatile, clock }, node) =>
     volatile?.phase === 'writing' || (volatile?.phase === 'holding' && clock < volatile.ends) ? [node] : [],
   );
 
 function clocksApart({ nodes }: World<LeaseLock>): number {
-  const clocks = nodes.filter((_, node) => node !== store).map(({ clock }) => clock);
+  const clocks = nodes.filter((_, node) => node !== storeNode).map(({ clock }) => clock);
   return Math.max(...clocks) - Math.min(...clocks);
 }
 
@@ -51,7 +51,7 @@ function withoutIdlePackets(world: World<LeaseLock>): World<LeaseLock> {
 const mutualExclusion: Invariant<World<LeaseLock>> = {
   name: 'Mutual exclusion at the store',
   violation: ({ nodes }) => {
-    const { written = null, highest = 0 } = nodes[store]?.durable ?? {};
+    const { written = null, highest = 0 } = nodes[storeNode]?.durable ?? {};
     return written && written.token < highest
       ? `the write of token ${written.token} landed after one of token ${highest}`
       : null;
@@ -62,13 +62,13 @@ const mutualExclusion: Invariant<World<LeaseLock>> = {
 export const leaseLockConfig = (
   options: LeaseLockOptions,
   values: readonly string[],
-  budget: Partial<Budget>,
+  budget: Partial<FaultBudget>,
 ): RunConfig<LeaseLock> => ({
   protocol: leaseLock(options),
   size: values.length + 2,
   budget: { ...noFaults, ...budget },
   requests: [[], [], ...values.map((value) => [value])],
-  sheltered: [lockService, store],
+  sheltered: [lockServiceNode, storeNode],
   comparesHistory: false,
 });
 
@@ -83,14 +83,14 @@ export const leaseLockEntry: CatalogEntry<LeaseLock> = {
   options,
   optionFields: { duration: { label: 'Length of a lease', isTime: true } },
   notes: ({ nodes }) => {
-    const { written, highest = 0 } = nodes[store]?.durable ?? {};
+    const { written, highest = 0 } = nodes[storeNode]?.durable ?? {};
     return written && written.token < highest
       ? [`the write with token ${written.token} landed after token ${highest}`]
       : [];
   },
   observations: {
     /** How many clients believe they hold the lock. */
-    believedHolders: (world) => believedHolders(world).length,
+    believedHolders: (world) => findBelievedLockHolders(world).length,
     /** How many clients hold the lock according to the service, which is never more than one. */
     holders: ({ nodes }) => nodes.filter(({ durable, clock }) => durable.lease && clock < durable.lease.ends).length,
     /**
@@ -105,11 +105,11 @@ export const leaseLockEntry: CatalogEntry<LeaseLock> = {
     overstayers: ({ nodes }) =>
       nodes.filter(({ volatile, clock }) => volatile?.phase === 'writing' && clock >= volatile.ends).length,
     /** How many tokens the service has given out, which is also the newest token. */
-    tokensLent: ({ nodes }) => nodes[lockService]?.durable.token ?? 0,
+    tokensLent: ({ nodes }) => nodes[lockServiceNode]?.durable.token ?? 0,
     /** The value in the store, or "nothing". */
-    stored: ({ nodes }) => nodes[store]?.durable.written?.value ?? 'nothing',
+    stored: ({ nodes }) => nodes[storeNode]?.durable.written?.value ?? 'nothing',
     /** The token under which that value was written, or 0. */
-    storedToken: ({ nodes }) => nodes[store]?.durable.written?.token ?? 0,
+    storedToken: ({ nodes }) => nodes[storeNode]?.durable.written?.token ?? 0,
     /** Writes that the store has refused, although their clients don't know it yet. */
     refusalsInFlight: ({ network }) => network.filter(({ message }) => message.kind === 'Refused').length,
     /** Writes whose clients have learned that their token was too old. */
@@ -140,8 +140,8 @@ export const leaseLockEntry: CatalogEntry<LeaseLock> = {
     },
     invariants: [mutualExclusion],
     hasSettled: ({ waiting, requestsMade, nodes }) =>
-      requestsMade.every((count, node) => node <= store || count > 0) &&
+      requestsMade.every((count, node) => node <= storeNode || count > 0) &&
       waiting.every((operation) => operation === null) &&
-      nodes[store]?.durable.written != null,
+      nodes[storeNode]?.durable.written != null,
   }),
 };

@@ -4,7 +4,7 @@
  * are clients. The lock service is not replicated, and a lease cannot be renewed: a client that works longer than its
  * lease must ask for the lock again.
  */
-import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
@@ -66,8 +66,8 @@ export type LeaseLock = Protocol<
 >;
 type Reaction = ReturnType<LeaseLock['step']>;
 
-export const lockService: NodeId = 0;
-export const store: NodeId = 1;
+export const lockServiceNode: NodeId = 0;
+export const storeNode: NodeId = 1;
 
 const idle: LeaseLockVolatile = { phase: 'idle', job: null, token: 0, ends: 0 };
 
@@ -76,7 +76,10 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
   const acquire = (durable: LeaseLockDurable, job: Job, clock: number): Reaction => ({
     durable,
     volatile: { ...idle, phase: 'asking', job },
-    effects: [send(lockService, { kind: 'Acquire', operation: job.operation, asked: clock }), setTimer('retry', 1, 2)],
+    effects: [
+      send(lockServiceNode, { kind: 'Acquire', operation: job.operation, asked: clock }),
+      setTimer('retry', 1, 2),
+    ],
   });
 
   const receiveAtLockService = (
@@ -147,7 +150,7 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
       volatile: idle,
       effects: [
         clearTimer('retry'),
-        send(lockService, { kind: 'Release', token }),
+        send(lockServiceNode, { kind: 'Release', token }),
         respond(job.operation, message.kind === 'Written' ? 'written' : 'refused'),
       ],
     };
@@ -165,7 +168,7 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
       return { durable, volatile: { ...volatile, phase: 'writing' }, effects: [setTimer('write', 0, 0.1)] };
     }
     if (phase !== 'writing') return acquire(durable, job, clock);
-    const effects = [send(store, { kind: 'Write', token, value: job.value }), setTimer('retry', 1, 2)];
+    const effects = [send(storeNode, { kind: 'Write', token, value: job.value }), setTimer('retry', 1, 2)];
     return { durable, volatile, effects };
   };
 
@@ -179,8 +182,8 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
       }
       if (event.kind === 'timer') return onTimer(durable, volatile, event.timer, clock);
       const { from, message } = event;
-      if (self === lockService) return receiveAtLockService(durable, volatile, from, message, clock);
-      return self === store
+      if (self === lockServiceNode) return receiveAtLockService(durable, volatile, from, message, clock);
+      return self === storeNode
         ? receiveAtStore(durable, volatile, from, message)
         : receiveAtClient(durable, volatile, message);
     },
@@ -211,7 +214,12 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
           }
         }
       },
-      messageKind: kindsByName({ Acquire: 'question', Granted: 'answer', Written: 'answer', Refused: 'refusal' }),
+      messageKind: createMessageKindLookup({
+        Acquire: 'question',
+        Granted: 'answer',
+        Written: 'answer',
+        Refused: 'refusal',
+      }),
       messageOnBoard: (message) => {
         if (message.kind === 'Acquire') return `lock? at tick ${message.asked}`;
         if (message.kind === 'Granted') return `token ${message.token}, until ${message.asked + duration}`;
@@ -237,20 +245,20 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
           : 'the lock is free';
       },
       summary: (durable, volatile, self, clock) => {
-        if (self === lockService) return lockServiceSummary(durable);
-        if (self !== store) return clientSummary(volatile, clock);
+        if (self === lockServiceNode) return lockServiceSummary(durable);
+        if (self !== storeNode) return clientSummary(volatile, clock);
         return savesToken ? storeSummary(durable) : forgetfulStoreSummary(durable, volatile);
       },
       nodeNoun: (self) => ['the lock service', 'the store'][self],
       node: (self) => {
-        if (self === lockService) return 'Lock service';
-        return self === store ? 'Store' : clientName(self);
+        if (self === lockServiceNode) return 'Lock service';
+        return self === storeNode ? 'Store' : clientName(self);
       },
     },
   };
 }
 
-const clientName = (self: NodeId): string => `Client ${self - store}`;
+const clientName = (self: NodeId): string => `Client ${self - storeNode}`;
 
 const lockServiceSummary = ({ lease, token }: LeaseLockDurable): NodeSummary => ({
   facts: [

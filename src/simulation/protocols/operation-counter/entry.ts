@@ -1,13 +1,13 @@
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
-import { countDisagreeing } from '#simulation/protocols/kit/families/disagreeing-replicas.ts';
+import { countDisagreeingReplicas } from '#simulation/protocols/kit/families/disagreeing-replicas.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { operationCounter, type OperationCounter, type OperationCounterBrokenRule } from './protocol.ts';
 
 /** What a client of each replica would read now. */
-export const shownCounts = ({ nodes }: World<OperationCounter>): readonly number[] =>
+export const listCounterValues = ({ nodes }: World<OperationCounter>): readonly number[] =>
   nodes.map(({ durable }) => durable.value);
 
 const total = (numbers: readonly number[]): number => numbers.reduce((sum, number) => sum + number, 0);
@@ -18,7 +18,7 @@ const countedOnce: Invariant<World<OperationCounter>> = {
     const node = nodes.findIndex(({ durable }) => durable.value !== total(durable.delivered));
     const wrong = nodes[node]?.durable;
     return wrong
-      ? `node ${nodeLetter(node)} has heard of ${counted(total(wrong.delivered), 'increment')} and counts ${wrong.value}`
+      ? `node ${nodeLetter(node)} has heard of ${formatCount(total(wrong.delivered), 'increment')} and counts ${wrong.value}`
       : null;
   },
 };
@@ -47,15 +47,15 @@ export const operationCounterEntry: CatalogEntry<OperationCounter> = {
   observations: {
     /** Replicas that have counted the same increments as another replica, but show a different value. */
     disagreeingReplicas: ({ nodes }) =>
-      countDisagreeing(
+      countDisagreeingReplicas(
         nodes,
         ({ durable }) => durable.delivered.join(),
         ({ durable }) => `${durable.value}`,
       ),
-    differentValues: (world) => new Set(shownCounts(world)).size,
-    shown: (world) => shownCounts(world).join(', '),
-    highestCount: (world) => Math.max(...shownCounts(world)),
-    lowestCount: (world) => Math.min(...shownCounts(world)),
+    differentValues: (world) => new Set(listCounterValues(world)).size,
+    shown: (world) => listCounterValues(world).join(', '),
+    highestCount: (world) => Math.max(...listCounterValues(world)),
+    lowestCount: (world) => Math.min(...listCounterValues(world)),
     /** Increments that a replica still resends, because another replica has not confirmed them. */
     unconfirmed: ({ nodes }) =>
       total(

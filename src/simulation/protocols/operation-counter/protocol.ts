@@ -3,7 +3,7 @@
  * effect exactly once, so a replica resends it until it is acknowledged, and the receiver uses its number to count it
  * only once. The model leaves out causal order, which a counter does not need.
  */
-import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import type { NodeId, Protocol } from '#simulation/simulator/protocol.ts';
@@ -105,7 +105,7 @@ export function operationCounter({
         kind === 'increment'
           ? { brief: `+1 (no. ${number})`, noun: `increment no. ${number}` }
           : { brief: `got no. ${number}`, noun: `confirmation of increment no. ${number}` },
-      messageKind: kindsByName({ acknowledge: 'answer' }),
+      messageKind: createMessageKindLookup({ acknowledge: 'answer' }),
       timer: () => 'resend timer',
       timerSentence: (_, node) => `${node} resends what is unconfirmed`,
       request: () => 'increment',

@@ -1,11 +1,11 @@
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
-import { stateBasedEntry } from '#simulation/protocols/kit/families/state-based-crdt-entry.ts';
+import { createCrdtEntry } from '#simulation/protocols/kit/families/state-based-crdt-entry.ts';
 import type { CrdtProtocol } from '#simulation/protocols/kit/families/state-based-crdt.ts';
-import { elementsLost } from '#simulation/protocols/two-phase-set/entry.ts';
+import { createLostElementCounter } from '#simulation/protocols/two-phase-set/entry.ts';
 import type { SetUpdate } from '#simulation/protocols/two-phase-set/protocol.ts';
-import { orSet, valueOf, type OrSetBrokenRule, type OrSetState } from './protocol.ts';
+import { orSet, listOrSetElements, type OrSetBrokenRule, type OrSetState } from './protocol.ts';
 
-export const orSetEntry: CatalogEntry<CrdtProtocol<OrSetState, SetUpdate>> = stateBasedEntry({
+export const orSetEntry: CatalogEntry<CrdtProtocol<OrSetState, SetUpdate>> = createCrdtEntry({
   id: 'or-set',
   name: 'OR-Set',
   source: 'Shapiro et al. 2011, A comprehensive study of CRDTs, specification 15',
@@ -19,7 +19,7 @@ export const orSetEntry: CatalogEntry<CrdtProtocol<OrSetState, SetUpdate>> = sta
     ],
     [{ kind: 'add', element: 'milk' }],
   ],
-  observations: { elementsLost: elementsLost(orSet()) },
+  observations: { elementsLost: createLostElementCounter(orSet()) },
   comparesHistory: true,
   invariants: [
     {
@@ -28,7 +28,7 @@ export const orSetEntry: CatalogEntry<CrdtProtocol<OrSetState, SetUpdate>> = sta
       // again.
       violation: ({ nodes, requestsMade }) => {
         const state = nodes[0]?.durable.state;
-        return requestsMade[0] === 3 && state && valueOf(state).length === 0
+        return requestsMade[0] === 3 && state && listOrSetElements(state).length === 0
           ? 'A added milk back, and does not have it'
           : null;
       },

@@ -4,7 +4,7 @@
  * version vectors would let it forget them.
  */
 import type { StateBasedCrdt } from '#simulation/protocols/kit/families/state-based-crdt.ts';
-import { setUpdateSentence, type SetUpdate, union } from '#simulation/protocols/two-phase-set/protocol.ts';
+import { describeSetUpdate, type SetUpdate, sortedUnion } from '#simulation/protocols/two-phase-set/protocol.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 
 export interface OrSetState {
@@ -33,7 +33,7 @@ export function orSet(broken?: OrSetBrokenRule): StateBasedCrdt<OrSetState, SetU
       if (kind === 'remove') {
         return {
           added,
-          removed: union(
+          removed: sortedUnion(
             removed,
             added.filter((tag) => elementOf(tag) === element),
           ),
@@ -42,16 +42,16 @@ export function orSet(broken?: OrSetBrokenRule): StateBasedCrdt<OrSetState, SetU
       }
       const count = (counts[self] ?? 0) + 1;
       const tag = broken === 'tagsAreNotUnique' ? `${element}#` : `${element}#${self}.${count}`;
-      return { added: union(added, [tag]), removed, counts: counts.with(self, count) };
+      return { added: sortedUnion(added, [tag]), removed, counts: counts.with(self, count) };
     },
     merge: (one, other) => ({
-      added: union(one.added, other.added),
-      removed: union(one.removed, other.removed),
+      added: sortedUnion(one.added, other.added),
+      removed: sortedUnion(one.removed, other.removed),
       counts: one.counts.map((count, node) => Math.max(count, other.counts[node] ?? 0)),
     }),
-    value: valueOf,
+    value: listOrSetElements,
     updateText: ({ kind, element }) => `${kind} ${element}`,
-    updateSentence: setUpdateSentence,
+    updateSentence: describeSetUpdate,
     parts: ({ added, removed }) => ({
       name: 'elements',
       cells: added.map((tag) => ({
@@ -63,5 +63,5 @@ export function orSet(broken?: OrSetBrokenRule): StateBasedCrdt<OrSetState, SetU
   };
 }
 
-export const valueOf = ({ added, removed }: OrSetState): readonly string[] =>
-  union(added.filter((tag) => !removed.includes(tag)).map(elementOf), []);
+export const listOrSetElements = ({ added, removed }: OrSetState): readonly string[] =>
+  sortedUnion(added.filter((tag) => !removed.includes(tag)).map(elementOf), []);

@@ -1,15 +1,15 @@
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
-import { outbox, queue, shop, warehouse, type Outbox, type OutboxBrokenRule } from './protocol.ts';
+import { outbox, queueNode, shopNode, warehouseNode, type Outbox, type OutboxBrokenRule } from './protocol.ts';
 
-const ordersOf = ({ nodes }: World<Outbox>): readonly string[] => nodes[shop]?.durable.orders ?? [];
-const eventsOf = ({ nodes }: World<Outbox>): readonly string[] => nodes[queue]?.durable.events ?? [];
-const packedIn = ({ nodes }: World<Outbox>): readonly string[] => nodes[warehouse]?.durable.packed ?? [];
+const ordersOf = ({ nodes }: World<Outbox>): readonly string[] => nodes[shopNode]?.durable.orders ?? [];
+const eventsOf = ({ nodes }: World<Outbox>): readonly string[] => nodes[queueNode]?.durable.events ?? [];
+const packedIn = ({ nodes }: World<Outbox>): readonly string[] => nodes[warehouseNode]?.durable.packed ?? [];
 
 /** Orders whose events are neither in the queue, nor on their way there, nor known to the shop any more. */
 const forgottenOrders = (world: World<Outbox>): readonly string[] => {
-  const { durable, volatile } = world.nodes[shop] ?? {};
+  const { durable, volatile } = world.nodes[shopNode] ?? {};
   const underWay = world.network.flatMap(({ message }) => (message.kind === 'publish' ? [message.order] : []));
   const known = new Set([
     ...eventsOf(world),
@@ -23,7 +23,7 @@ const forgottenOrders = (world: World<Outbox>): readonly string[] => {
 
 /** Events in the queue about orders that are not in the database, and that the shop is not about to store. */
 const inventedEvents = (world: World<Outbox>): readonly string[] => {
-  const committing = world.nodes[shop]?.volatile?.uncommitted.map(({ order }) => order) ?? [];
+  const committing = world.nodes[shopNode]?.volatile?.uncommitted.map(({ order }) => order) ?? [];
   return eventsOf(world).filter((order) => !ordersOf(world).includes(order) && !committing.includes(order));
 };
 
@@ -71,8 +71,8 @@ export const outboxEntry: CatalogEntry<Outbox> = {
     timed: {
       link: { latency: [2, 10], loss: 0.1, duplication: 0.1 },
       faults: [
-        { at: 12, move: { kind: 'crash', node: shop } },
-        { at: 25, move: { kind: 'restart', node: shop } },
+        { at: 12, move: { kind: 'crash', node: shopNode } },
+        { at: 25, move: { kind: 'restart', node: shopNode } },
       ],
     },
     invariants: [

@@ -35,9 +35,9 @@ export interface OutboxVolatile {
 export type Outbox = Protocol<OutboxDurable, OutboxVolatile, OutboxMessage, OutboxTimer, string, 'ordered'>;
 type Reaction = ReturnType<Outbox['step']>;
 
-export const shop: NodeId = 0;
-export const queue: NodeId = 1;
-export const warehouse: NodeId = 2;
+export const shopNode: NodeId = 0;
+export const queueNode: NodeId = 1;
+export const warehouseNode: NodeId = 2;
 
 const publishSoon = setTimer('publish', 1, 3);
 
@@ -52,7 +52,7 @@ export function outbox(broken?: OutboxBrokenRule): Outbox {
   ): Reaction => {
     if (broken === 'publishesBeforeCommit') {
       const uncommitted = [...volatile.uncommitted, { operation, order }];
-      const effects = [send(queue, { kind: 'publish', order }), setTimer('commit', 1, 3)];
+      const effects = [send(queueNode, { kind: 'publish', order }), setTimer('commit', 1, 3)];
       return { durable, volatile: { ...volatile, uncommitted }, effects };
     }
     const orders = [...durable.orders, order];
@@ -75,7 +75,7 @@ export function outbox(broken?: OutboxBrokenRule): Outbox {
   /** Sends the oldest event, and sends it again if the queue does not confirm it. */
   const publish = (durable: OutboxDurable, volatile: OutboxVolatile): Reaction => {
     const [order] = [...durable.outbox, ...volatile.unpublished];
-    const effects = order === undefined ? [] : [send(queue, { kind: 'publish', order }), setTimer('publish', 30)];
+    const effects = order === undefined ? [] : [send(queueNode, { kind: 'publish', order }), setTimer('publish', 30)];
     return { durable, volatile, effects };
   };
 
@@ -95,7 +95,7 @@ export function outbox(broken?: OutboxBrokenRule): Outbox {
     const effects =
       order === undefined
         ? [clearTimer('deliver')]
-        : [send(warehouse, { kind: 'deliver', place: index, order }), setTimer('deliver', 30)];
+        : [send(warehouseNode, { kind: 'deliver', place: index, order }), setTimer('deliver', 30)];
     return { durable, volatile, effects };
   };
 
@@ -104,7 +104,7 @@ export function outbox(broken?: OutboxBrokenRule): Outbox {
     return {
       durable: isKnown ? durable : { ...durable, packed: [...durable.packed, order] },
       volatile,
-      effects: [send(queue, { kind: 'done', place: index })],
+      effects: [send(queueNode, { kind: 'done', place: index })],
     };
   };
 
@@ -115,7 +115,7 @@ export function outbox(broken?: OutboxBrokenRule): Outbox {
         const isIdle = durable.confirmed === durable.events.length;
         const after = { ...durable, events: [...durable.events, order] };
         const next = isIdle ? deliver(after, volatile) : { durable: after, volatile, effects: [] };
-        return { ...next, effects: [send(shop, { kind: 'stored', order }), ...next.effects] };
+        return { ...next, effects: [send(shopNode, { kind: 'stored', order }), ...next.effects] };
       }
       case 'stored':
         return forget(durable, volatile, message.order);

@@ -1,9 +1,9 @@
 /** The catalog entry of Paxos, with its invariants and observations. */
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { filterPackets } from '#simulation/protocols/kit/families/filter-packets.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
-import { noFaults, type Budget, type RunConfig, type World } from '#simulation/simulator/world.ts';
+import { noFaults, type FaultBudget, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { withLostDisk } from './lost-disk.ts';
 import type { Paxos } from './messages.ts';
 import { paxos, type PaxosOptions, type PaxosBrokenRule } from './protocol.ts';
@@ -12,7 +12,7 @@ import { paxos, type PaxosOptions, type PaxosBrokenRule } from './protocol.ts';
 export const paxosConfig = (
   options: PaxosOptions & { readonly losesDisk?: boolean; readonly sitsOut?: boolean },
   requests: readonly (readonly string[])[],
-  budget: Partial<Budget> = {},
+  budget: Partial<FaultBudget> = {},
 ): RunConfig<Paxos> => ({
   protocol: options.losesDisk ? withLostDisk(paxos(options), 1, options.sitsOut === true) : paxos(options),
   size: requests.length,
@@ -25,7 +25,7 @@ export const paxosConfig = (
  * Every value that was ever chosen: a majority accepted it in the same ballot, whatever they have accepted since
  * (§2.1). It also includes every value that some node believes to be chosen. Agreement allows only one value.
  */
-export function chosenValues({ nodes }: World<Paxos>): readonly string[] {
+export function findChosenValues({ nodes }: World<Paxos>): readonly string[] {
   const values: string[] = [];
   const add = (value: string): void => void (values.includes(value) || values.push(value));
   for (const { volatile, durable } of nodes) {
@@ -57,11 +57,11 @@ function decidingBallot({ nodes }: World<Paxos>, value: string): { ballot: numbe
 
 /** Which values are chosen. A node shows only its latest acceptance, so the notes also name an earlier one that counts. */
 function notesOf(world: World<Paxos>, names: readonly string[]): readonly string[] {
-  const chosen = chosenValues(world);
+  const chosen = findChosenValues(world);
   const accepted = world.nodes.flatMap(({ durable }) => durable.votes.map(({ value }) => value));
   return [...new Set([...chosen, ...accepted])].flatMap((value) => {
     const { ballot, acceptors } = decidingBallot(world, value);
-    const who = listed(acceptors.map((node) => names[node] ?? ''));
+    const who = formatList(acceptors.map((node) => names[node] ?? ''));
     const isReplaced = acceptors.some((node) => world.nodes[node]?.durable.accepted?.value !== value);
     if (chosen.includes(value)) return `${value} chosen by ${who}${isReplaced ? ` in ballot ${ballot}` : ''}`;
     return isReplaced ? `earlier, ${who} accepted ${value} in ballot ${ballot}` : [];
@@ -95,7 +95,7 @@ function withoutIdlePackets(world: World<Paxos>): World<Paxos> {
 const agreement: Invariant<World<Paxos>> = {
   name: 'Agreement',
   violation: (world) => {
-    const values = chosenValues(world);
+    const values = findChosenValues(world);
     return values.length > 1 ? `${values.join(' and ')} are both chosen` : null;
   },
 };
@@ -133,9 +133,9 @@ export const paxosEntry: CatalogEntry<Paxos> = {
   notes: notesOf,
   observations: {
     /** How many different values were ever chosen. */
-    valuesChosen: (world) => chosenValues(world).length,
+    valuesChosen: (world) => findChosenValues(world).length,
     /** Which values these are, as in "x and z". */
-    chosen: (world) => chosenValues(world).join(' and ') || 'nothing',
+    chosen: (world) => findChosenValues(world).join(' and ') || 'nothing',
     ballotsBegun: ({ nodes }) => nodes.reduce((sum, { durable }) => sum + durable.begun, 0),
     highestBallot,
     /** Whether the first node has accepted a value. */

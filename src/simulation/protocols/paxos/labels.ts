@@ -1,7 +1,7 @@
 /** The words for what happens among Paxos nodes, and what each node holds. */
-import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
-import type { Fact } from '#simulation/simulator/node-summary.ts';
+import type { NodeFact } from '#simulation/simulator/node-summary.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import type { Paxos, PaxosDurable, PaxosVolatile } from './messages.ts';
 
@@ -46,7 +46,12 @@ export const paxosLabels = (leader: NodeId | undefined): Paxos['labels'] => ({
         return { brief: `${message.value} chosen`, noun: `announcement of the chosen value ${message.value}` };
     }
   },
-  messageKind: kindsByName({ Prepare: 'question', Promise: 'answer', Accepted: 'answer', Reject: 'refusal' }),
+  messageKind: createMessageKindLookup({
+    Prepare: 'question',
+    Promise: 'answer',
+    Accepted: 'answer',
+    Reject: 'refusal',
+  }),
   timer: (timer) => `${timer} timer`,
   timerSentence: (timer, node) => `${node} ${timer === 'retry' ? 'tries again' : 'gets a new, empty disk'}`,
   request: (value) => `propose ${value}`,
@@ -73,9 +78,9 @@ export const paxosLabels = (leader: NodeId | undefined): Paxos['labels'] => ({
 });
 
 /** What the acceptor has promised and accepted. An acceptor that may forget its promises keeps them in memory. */
-function acceptorFacts({ promised, accepted }: PaxosDurable, memory: PaxosVolatile | null): readonly Fact[] {
+function acceptorFacts({ promised, accepted }: PaxosDurable, memory: PaxosVolatile | null): readonly NodeFact[] {
   const ballot = memory?.promised ?? promised;
-  const facts: Fact[] = [];
+  const facts: NodeFact[] = [];
   if (ballot > 0) {
     facts.push({
       name: 'promised',
@@ -98,7 +103,7 @@ function acceptorFacts({ promised, accepted }: PaxosDurable, memory: PaxosVolati
 }
 
 /** Who has answered the proposer in the phase that it is in, or else the value that it will propose. */
-function proposerFacts({ wants, accepted, ballot }: PaxosDurable, memory: PaxosVolatile | null): readonly Fact[] {
+function proposerFacts({ wants, accepted, ballot }: PaxosDurable, memory: PaxosVolatile | null): readonly NodeFact[] {
   const answers = { heading: 'answered by', value: `${memory?.answers.map(nodeLetter).join(', ')}` };
   const wish = wants ? [{ name: 'wants', value: wants.value, isOnDisk: true }] : [];
   // A proposer that has accepted a value no longer proposes its own.

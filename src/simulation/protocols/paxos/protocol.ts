@@ -3,9 +3,9 @@
  * is the first acceptor of its own proposals. The model leaves out multiple instances and the election of a leader, but
  * `leader` can name one.
  */
-import { otherNodes, withNode } from '#simulation/protocols/kit/families/node-lists.ts';
+import { otherNodes, addNodeSorted } from '#simulation/protocols/kit/families/node-lists.ts';
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
-import type { Context, NodeId, OperationId } from '#simulation/simulator/protocol.ts';
+import type { NodeContext, NodeId, OperationId } from '#simulation/simulator/protocol.ts';
 import { paxosLabels } from './labels.ts';
 import type { Paxos, PaxosDurable, PaxosMessage, PaxosVolatile, Proposal } from './messages.ts';
 
@@ -30,14 +30,14 @@ type Reaction = ReturnType<Paxos['step']>;
 const retryTimer = setTimer('retry', 40, 160);
 
 export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {}): Paxos {
-  const isQuorum = (nodes: readonly NodeId[], { size }: Context): boolean =>
+  const isQuorum = (nodes: readonly NodeId[], { size }: NodeContext): boolean =>
     broken === 'quorumOfOne' ? nodes.length >= 1 : 2 * nodes.length > size;
 
   /**
    * Works towards the value that the node wants, now and after each timeout. An open ballot repeats its messages, but a
    * ballot that was rejected, or lost in a crash, is followed by a higher one.
    */
-  function propose(durable: PaxosDurable, volatile: PaxosVolatile, context: Context): Reaction {
+  function propose(durable: PaxosDurable, volatile: PaxosVolatile, context: NodeContext): Reaction {
     const { wants, ballot } = durable;
     const { phase, proposal, chosen } = volatile;
     if (chosen !== null || wants === null) return { durable, volatile, effects: [] };
@@ -57,7 +57,7 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
   }
 
   /** Phase 1 (a): begin a ballot that is higher than any the node has heard of. Its own acceptor promises at once. */
-  function prepare(durable: PaxosDurable, volatile: PaxosVolatile, context: Context): Reaction {
+  function prepare(durable: PaxosDurable, volatile: PaxosVolatile, context: NodeContext): Reaction {
     const ballot = nextBallot(durable, context);
     return withEffectsFirst(
       [retryTimer, ...toOthers(context, { kind: 'Prepare', ballot })],
@@ -80,12 +80,12 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
     volatile: PaxosVolatile,
     from: NodeId,
     { ballot, accepted }: { readonly ballot: number; readonly accepted: Proposal | null },
-    context: Context,
+    context: NodeContext,
   ): Reaction {
     const { wants } = durable;
     const { phase, proposal } = volatile;
     if (phase !== 'preparing' || ballot !== durable.ballot || wants === null) return { durable, volatile, effects: [] };
-    const answers = withNode(volatile.answers, from);
+    const answers = addNodeSorted(volatile.answers, from);
     const newest = accepted && accepted.ballot > (proposal?.ballot ?? 0) ? accepted : proposal;
     if (!isQuorum(answers, context)) {
       return { durable, volatile: { ...volatile, answers, proposal: newest }, effects: [] };
@@ -117,13 +117,13 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
     volatile: PaxosVolatile,
     from: NodeId,
     ballot: number,
-    context: Context,
+    context: NodeContext,
   ): Reaction {
     const { phase, proposal } = volatile;
     if (phase !== 'accepting' || ballot !== durable.ballot || proposal === null) {
       return { durable, volatile, effects: [] };
     }
-    const answers = withNode(volatile.answers, from);
+    const answers = addNodeSorted(volatile.answers, from);
     if (!isQuorum(answers, context)) return { durable, volatile: { ...volatile, answers }, effects: [] };
     const { value } = proposal;
     return withEffectsFirst(toOthers(context, { kind: 'Chosen', value }), learn(durable, value));
@@ -134,7 +134,7 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
     volatile: PaxosVolatile,
     from: NodeId,
     message: PaxosMessage,
-    context: Context,
+    context: NodeContext,
   ): Reaction {
     const answer = (reply: PaxosMessage, disk = durable): Reaction => ({
       durable: disk,
@@ -193,7 +193,7 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
 }
 
 /** Two proposers never use the same ballot: with three nodes, A uses 1, 4, 7 and B uses 2, 5, 8. */
-function nextBallot({ promised, ballot }: PaxosDurable, { self, size }: Context): number {
+function nextBallot({ promised, ballot }: PaxosDurable, { self, size }: NodeContext): number {
   let next = Math.max(promised, ballot) + 1;
   while ((next - 1) % size !== self) next++;
   return next;
@@ -236,5 +236,5 @@ const withEffectsFirst = (effects: Reaction['effects'], step: Reaction): Reactio
   effects: [...effects, ...step.effects],
 });
 
-const toOthers = ({ self, size }: Context, message: PaxosMessage) =>
+const toOthers = ({ self, size }: NodeContext, message: PaxosMessage) =>
   otherNodes(self, size).map((to) => send(to, message));

@@ -2,7 +2,7 @@
  * A counter that goes up and down, made of two counters that only grow. It converges, but nothing stops it from going
  * below zero.
  */
-import { gCounter, type GCounterState, sum } from '#simulation/protocols/g-counter/protocol.ts';
+import { gCounter, type GCounterState, sumCounts } from '#simulation/protocols/g-counter/protocol.ts';
 import type { StateBasedCrdt } from '#simulation/protocols/kit/families/state-based-crdt.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 
@@ -26,7 +26,7 @@ export function pnCounter(broken?: PnCounterBrokenRule): StateBasedCrdt<PnCounte
       return { up, down: update(down, 'increment', self) };
     },
     merge: (one, other) => ({ up: merge(one.up, other.up), down: merge(one.down, other.down) }),
-    value: ({ up, down }) => sum(up) - sum(down),
+    value: ({ up, down }) => sumCounts(up) - sumCounts(down),
     updateText: (by) => by,
     updateSentence: (by) => (by === 'increment' ? 'Add 1' : 'Subtract 1'),
     parts: ({ up, down }) => ({

@@ -24,7 +24,7 @@ function withoutIdlePackets(world: World<PrimaryBackup>): World<PrimaryBackup> {
 }
 
 /** Values whose write was acknowledged, but which the newest primary does not have. */
-export function lostWrites({ nodes, history }: World<PrimaryBackup>): readonly string[] {
+export function findLostWrites({ nodes, history }: World<PrimaryBackup>): readonly string[] {
   const primaries = nodes.filter(({ durable }) => durable.isPrimary);
   if (primaries.length === 0) return [];
   const { epoch, log } = primaries.reduce((newest, node) =>
@@ -43,7 +43,7 @@ export function lostWrites({ nodes, history }: World<PrimaryBackup>): readonly s
 const durability: Invariant<World<PrimaryBackup>> = {
   name: 'Durability',
   violation: (world) => {
-    const [lost] = lostWrites(world);
+    const [lost] = findLostWrites(world);
     return lost === undefined ? null : `${lost} was acknowledged, and the newest primary does not have it`;
   },
 };
@@ -72,11 +72,11 @@ export const primaryBackupEntry: CatalogEntry<PrimaryBackup> = {
     oldPrimaryIsHeeded: 'A backup still takes the log of a primary that was replaced.',
   },
   options,
-  notes: (world) => lostWrites(world).map((value) => `${value} was acknowledged, but the newest primary lacks it`),
+  notes: (world) => findLostWrites(world).map((value) => `${value} was acknowledged, but the newest primary lacks it`),
   observations: {
     writesAcknowledged: ({ history }) => history.filter(({ kind }) => kind === 'returned').length,
     /** Acknowledged writes that the newest primary does not have. */
-    acknowledgedWritesLost: (world) => lostWrites(world).length,
+    acknowledgedWritesLost: (world) => findLostWrites(world).length,
     /** Replicas that are up and believe they are the primary. */
     primaries: ({ nodes }) => nodes.filter(({ status, durable }) => status === 'up' && durable.isPrimary).length,
     /** Whether the primary with the latest epoch is up. */

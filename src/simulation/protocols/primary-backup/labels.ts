@@ -1,8 +1,8 @@
 /** The words for what happens between a primary and its backups, and what each replica holds. */
-import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
-import { logWords } from '#simulation/protocols/kit/families/log-message-text.ts';
+import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { describeLogMessage } from '#simulation/protocols/kit/families/log-message-text.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
-import type { Fact, NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeFact, NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { LoggedWrite, PrimaryBackup, PrimaryBackupDurable, PrimaryBackupVolatile } from './messages.ts';
 
 export const primaryBackupLabels = (replicas: number): PrimaryBackup['labels'] => ({
@@ -46,7 +46,12 @@ export const primaryBackupLabels = (replicas: number): PrimaryBackup['labels'] =
         };
     }
   },
-  messageKind: kindsByName({ propose: 'question', written: 'answer', replicated: 'answer', promise: 'answer' }),
+  messageKind: createMessageKindLookup({
+    propose: 'question',
+    written: 'answer',
+    replicated: 'answer',
+    promise: 'answer',
+  }),
   timer: (timer) => `${timer} timer`,
   timerSentence: (timer, node) =>
     `${node} ${{ replicate: 'sends its log', promote: 'tries to take over as primary', retry: 'asks the next replica' }[timer]}`,
@@ -66,7 +71,7 @@ export const primaryBackupLabels = (replicas: number): PrimaryBackup['labels'] =
   node: (self) => (self < replicas ? nodeLetter(self) : `Client ${self - replicas + 1}`),
 });
 
-const wordsOf = (log: readonly LoggedWrite[]) => logWords(log.map(({ value }) => value));
+const wordsOf = (log: readonly LoggedWrite[]) => describeLogMessage(log.map(({ value }) => value));
 const valuesOf = (log: readonly LoggedWrite[]): string =>
   log.length === 0 ? 'nothing' : log.map(({ value }) => value).join(' ');
 
@@ -76,7 +81,7 @@ function replicaSummary(
   memory: PrimaryBackupVolatile | null,
   replicas: number,
 ): NodeSummary {
-  const facts: Fact[] = [];
+  const facts: NodeFact[] = [];
   if (!memory && isPrimary) facts.push({ name: 'primary of', value: `epoch ${epoch}`, isOnDisk: true });
   else if (!memory?.shown) facts.push({ name: 'epoch', value: `${epoch}`, isOnDisk: true });
   if (logEpoch !== epoch) facts.push({ name: 'log from', value: `epoch ${logEpoch}`, isOnDisk: true });

@@ -6,11 +6,11 @@ export interface LoggedWrite {
   readonly value: string;
 }
 /** A log, and the epoch of the primary that last wrote to it. */
-export interface Copy {
+export interface ReplicaLog {
   readonly logEpoch: number;
   readonly log: readonly LoggedWrite[];
 }
-export interface PrimaryBackupDurable extends Copy {
+export interface PrimaryBackupDurable extends ReplicaLog {
   /**
    * The newest epoch that the replica has heard of. Each epoch belongs to the replica whose id is the epoch modulo the
    * number of replicas, so two replicas never lead the same one.
@@ -25,7 +25,7 @@ export interface PrimaryBackupVolatile {
   /** At a primary: writes that it has not acknowledged yet. */
   readonly unanswered: readonly { readonly client: NodeId; readonly operation: OperationId }[];
   /** At a backup that is trying to become primary: the copies of the log that it has received so far. */
-  readonly shown: readonly (Copy & { readonly from: NodeId })[] | null;
+  readonly shown: readonly (ReplicaLog & { readonly from: NodeId })[] | null;
   /** At a client: its open write, and the replica that it is asking. */
   readonly open: (LoggedWrite & { readonly to: NodeId }) | null;
   /** At a replica that does not save its promises: the epoch that it has promised, if that is newer than its log. */

@@ -9,7 +9,7 @@ import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effec
 import type { NodeId, OperationId } from '#simulation/simulator/protocol.ts';
 import { primaryBackupLabels } from './labels.ts';
 import type {
-  Copy,
+  ReplicaLog,
   LoggedWrite,
   PrimaryBackup,
   PrimaryBackupDurable,
@@ -245,7 +245,7 @@ function onWritten(node: Node, { operation }: MessageOf<'written'>): Reaction {
 }
 
 /** The log with the latest epoch, and of those the longest. */
-const newestLog = (copies: readonly Copy[]): readonly LoggedWrite[] =>
+const newestLog = (copies: readonly ReplicaLog[]): readonly LoggedWrite[] =>
   copies.reduce((best, copy) =>
     copy.logEpoch > best.logEpoch || (copy.logEpoch === best.logEpoch && copy.log.length > best.log.length)
       ? copy

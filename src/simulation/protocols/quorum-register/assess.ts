@@ -1,14 +1,14 @@
 /** What a choice of N, R and W survives, and for an unsafe choice, the run in which a read returns an old value. */
 import { assert } from '#base/assert.ts';
-import type { Assessment, ChosenSetUp } from '#simulation/protocols/kit/catalog-entry.ts';
-import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import type { ConfigAssessment, AssessmentInput } from '#simulation/protocols/kit/catalog-entry.ts';
+import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import type { Packet, RunConfig } from '#simulation/simulator/world.ts';
 import type { QuorumRegister } from './messages.ts';
 import type { QuorumRegisterOptions } from './protocol.ts';
 
-export function assessQuorums({ size: n, options }: ChosenSetUp): Assessment<QuorumRegister> {
+export function assessQuorums({ size: n, options }: AssessmentInput): ConfigAssessment<QuorumRegister> {
   const { r, w, writesBack, standIns } = options as unknown as Required<QuorumRegisterOptions>;
   for (const [name, count, operation] of [
     ['R', r, 'read'],
@@ -63,7 +63,7 @@ type Sent = Packet<QuorumRegister>;
 /** A client makes its next request, and only the chosen messages arrive. With `retries`, it tries until it has its answer. */
 type Operation = readonly [client: 'writer' | 'reader', arrives: (sent: Sent) => boolean, retries?: 'retries'];
 
-const unsafe = (text: string, operations: readonly Operation[]): Assessment<QuorumRegister> => ({
+const unsafe = (text: string, operations: readonly Operation[]): ConfigAssessment<QuorumRegister> => ({
   kind: 'unsafe',
   text,
   breakingRun: (config) => runOf(config, operations),
@@ -77,7 +77,7 @@ function runOf(config: RunConfig<QuorumRegister>, operations: readonly Operation
   let world = initialWorld(config);
   const make = (move: Move<QuorumRegister>): void => {
     assert(made.push(move) < MOST_MOVES, 'the operations come to an end');
-    world = apply(config, world, move);
+    world = applyMove(config, world, move);
   };
   for (const [operation, [client, arrives, retries]] of operations.entries()) {
     const node = config.size - (client === 'writer' ? 2 : 1);

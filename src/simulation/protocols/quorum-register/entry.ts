@@ -2,16 +2,16 @@
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { filterPackets } from '#simulation/protocols/kit/families/filter-packets.ts';
 import {
-  linearizabilityViolation,
-  notesOfRegister,
-  observationsOfRegister,
+  findLinearizabilityViolation,
+  describeRegisterAnomalies,
+  registerObservations,
 } from '#simulation/protocols/kit/families/register-history.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import type { NodeId, OperationId } from '#simulation/simulator/protocol.ts';
-import type { Renaming } from '#simulation/simulator/symmetry.ts';
+import type { NodeRenaming } from '#simulation/simulator/symmetry.ts';
 import { noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { assessQuorums } from './assess.ts';
-import { isNewer, type OpenOperation, type QuorumRegister } from './messages.ts';
+import { hasNewerVersion, type PendingQuorumOperation, type QuorumRegister } from './messages.ts';
 import { quorumRegister } from './protocol.ts';
 
 /**
@@ -20,7 +20,7 @@ import { quorumRegister } from './protocol.ts';
  * of the full world finds far fewer states, but the same histories.
  */
 function withoutIdlePackets(world: World<QuorumRegister>): World<QuorumRegister> {
-  const isOpen = (client: NodeId, operation: OperationId, phase: OpenOperation['phase']): boolean => {
+  const isOpen = (client: NodeId, operation: OperationId, phase: PendingQuorumOperation['phase']): boolean => {
     const open = world.nodes[client]?.volatile?.open;
     return open?.operation === operation && open.phase === phase;
   };
@@ -29,12 +29,12 @@ function withoutIdlePackets(world: World<QuorumRegister>): World<QuorumRegister>
     if (message.kind === 'value') return isOpen(to, message.operation, 'ask');
     if (message.kind === 'written') return isOpen(to, message.operation, 'store');
     if (message.kind !== 'write' || message.home !== null) return true;
-    return isOpen(from, message.operation, 'store') || isNewer(message.held, world.nodes[to]?.durable.held);
+    return isOpen(from, message.operation, 'store') || hasNewerVersion(message.held, world.nodes[to]?.durable.held);
   });
 }
 
 /** Renames replicas wherever a client or a stand-in has stored their names. */
-const renaming: Renaming<QuorumRegister> = {
+const renaming: NodeRenaming<QuorumRegister> = {
   durable: ({ held, hints }, rename) => ({
     held,
     hints: hints.map((hint) => ({ ...hint, home: rename(hint.home) })).sort((one, other) => one.home - other.home),
@@ -51,13 +51,13 @@ const isOneAtATime = ({ waiting }: World<QuorumRegister>): boolean =>
 
 const linearizability: Invariant<World<QuorumRegister>> = {
   name: 'Linearizability',
-  violation: linearizabilityViolation,
+  violation: findLinearizabilityViolation,
 };
 
 /** How many replicas hold an older value than another replica. */
 function replicasBehind({ nodes }: World<QuorumRegister>, replicas: number): number {
   const held = nodes.slice(0, replicas).map(({ durable }) => durable.held);
-  return held.filter((one) => held.some((other) => isNewer(other, one))).length;
+  return held.filter((one) => held.some((other) => hasNewerVersion(other, one))).length;
 }
 
 /** How many replicas the example has unless a size is given. They are the first nodes. */
@@ -97,9 +97,9 @@ export const quorumRegisterEntry: CatalogEntry<QuorumRegister> = {
     asksVersion: { label: 'A write first asks R replicas for the latest version' },
   },
   assess: assessQuorums,
-  notes: notesOfRegister,
+  notes: describeRegisterAnomalies,
   observations: {
-    ...observationsOfRegister,
+    ...registerObservations,
     /** How many values stand-ins are still keeping for other replicas. */
     hintsKept: ({ nodes }) => nodes.reduce((sum, { durable }) => sum + durable.hints.length, 0),
     /** How many of these values are at stand-ins that are up, and so can still be handed over. */

@@ -1,13 +1,13 @@
 /** The words for what happens at a quorum register, and what each node holds. */
-import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
-import { registerRequestSentence } from '#simulation/protocols/kit/families/register-history.ts';
+import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { describeRegisterRequest } from '#simulation/protocols/kit/families/register-history.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
-import type { CellRow, Fact } from '#simulation/simulator/node-summary.ts';
+import type { CellRow, NodeFact } from '#simulation/simulator/node-summary.ts';
 import {
   compareVersions,
   type VersionedValue,
-  type Hint,
-  type OpenOperation,
+  type HandOffHint,
+  type PendingQuorumOperation,
   type QuorumRegister,
 } from './messages.ts';
 
@@ -35,7 +35,7 @@ export const quorumRegisterLabels = (replicas: number, clients: number): QuorumR
     const home = message.home === null ? '' : ` meant for ${nodeLetter(message.home)}`;
     return { brief: message.held.value === null ? 'write back' : `write ${value}`, noun: `write of ${value}${home}` };
   },
-  messageKind: kindsByName({ read: 'question', value: 'answer', written: 'answer', handedOff: 'answer' }),
+  messageKind: createMessageKindLookup({ read: 'question', value: 'answer', written: 'answer', handedOff: 'answer' }),
   messageOnBoard: (message) => {
     if (message.kind === 'written' && message.home !== undefined) return `stored for ${nodeLetter(message.home)}`;
     return message.kind === 'write' && message.home !== null
@@ -46,7 +46,7 @@ export const quorumRegisterLabels = (replicas: number, clients: number): QuorumR
   firings: ['retry or hand-off', 'retries or hand-offs'],
   timerSentence: (timer, node) => `${node} ${timer === 'retry' ? 'tries again' : 'hands over its hints'}`,
   request: (request) => (request.kind === 'read' ? 'read' : `write ${request.value}`),
-  requestSentence: registerRequestSentence,
+  requestSentence: describeRegisterRequest,
   response: (response) => (response.kind === 'read' ? `reads ${response.value ?? 'nothing'}` : response.kind),
   result: (response) => (response.kind === 'read' ? (response.value ?? 'nothing') : response.kind),
   role: (_, { open }) => {
@@ -78,10 +78,10 @@ const heldFacts = (
   name: string,
   { value, version: [number, client] }: VersionedValue,
   clients: number,
-): readonly Fact[] => {
-  const held: Fact = { name, column: 'value', value: value ?? 'nothing' };
+): readonly NodeFact[] => {
+  const held: NodeFact = { name, column: 'value', value: value ?? 'nothing' };
   const writer = client - clients + 1;
-  const version: Fact = {
+  const version: NodeFact = {
     name: 'version',
     column: 'detail',
     value: `${number} by client ${writer}`,
@@ -92,14 +92,14 @@ const heldFacts = (
 };
 
 /** Values that a stand-in keeps for the replicas that the tags name. */
-const hintRow = (hints: readonly Hint[]): CellRow => ({
+const hintRow = (hints: readonly HandOffHint[]): CellRow => ({
   name: 'hints',
   cells: hints.map(({ value, home }) => ({ text: value ?? 'nothing', tag: `for ${nodeLetter(home)}` })),
   isOnDisk: true,
 });
 
 /** Who has answered a client, and the newest value that it was told. */
-const openFacts = ({ phase, heard, held }: OpenOperation, clients: number): readonly Fact[] => [
+const openFacts = ({ phase, heard, held }: PendingQuorumOperation, clients: number): readonly NodeFact[] => [
   { name: phase === 'ask' ? 'heard from' : 'confirmed by', value: heard.map(nodeLetter).join(', ') || 'nobody' },
   ...(phase === 'ask' && heard.length > 0 ? heldFacts('newest', held, clients) : []),
 ];

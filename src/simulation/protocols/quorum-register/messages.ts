@@ -12,7 +12,7 @@ export interface VersionedValue {
   readonly value: string | null;
 }
 /** A value that a stand-in keeps for the replica `home`, until it can hand the value over. */
-export type Hint = VersionedValue & { readonly home: NodeId };
+export type HandOffHint = VersionedValue & { readonly home: NodeId };
 
 /**
  * A writer that only wants to know the largest version sends a `read` too. If a message goes to a stand-in or comes
@@ -35,10 +35,10 @@ export interface QuorumDurable {
   /** At a replica: its value. At a client: the last value it wrote. */
   readonly held: VersionedValue;
   /** At a stand-in: values to hand over, sorted by the replica they belong to. */
-  readonly hints: readonly Hint[];
+  readonly hints: readonly HandOffHint[];
 }
 /** A client's open operation. */
-export interface OpenOperation {
+export interface PendingQuorumOperation {
   readonly operation: OperationId;
   readonly request: RegisterRequest;
   readonly phase: 'ask' | 'store';
@@ -47,7 +47,7 @@ export interface OpenOperation {
   readonly heard: readonly NodeId[];
 }
 export interface QuorumVolatile {
-  readonly open: OpenOperation | null;
+  readonly open: PendingQuorumOperation | null;
 }
 export type QuorumRegister = Protocol<
   QuorumDurable,
@@ -58,11 +58,11 @@ export type QuorumRegister = Protocol<
   RegisterResponse
 >;
 
-export const noValue: VersionedValue = { version: [0, 0], value: null };
+export const emptyVersionedValue: VersionedValue = { version: [0, 0], value: null };
 export const compareVersions = (one: VersionedValue, other: VersionedValue): number =>
   one.version[0] - other.version[0] || one.version[1] - other.version[1];
-export const isNewer = (one: VersionedValue, other: VersionedValue = noValue): boolean =>
+export const hasNewerVersion = (one: VersionedValue, other: VersionedValue = emptyVersionedValue): boolean =>
   compareVersions(one, other) > 0;
 /** The newer of two values, or `one` if both have the same version. */
-export const newerOf = <Kept extends VersionedValue>(one: Kept, other: Kept): Kept =>
-  isNewer(other, one) ? other : one;
+export const pickNewerValue = <Kept extends VersionedValue>(one: Kept, other: Kept): Kept =>
+  hasNewerVersion(other, one) ? other : one;

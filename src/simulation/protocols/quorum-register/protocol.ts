@@ -4,18 +4,18 @@
  * membership, and it keeps no siblings, because the larger version wins.
  */
 import { assert } from '#base/assert.ts';
-import { withNode } from '#simulation/protocols/kit/families/node-lists.ts';
+import { addNodeSorted } from '#simulation/protocols/kit/families/node-lists.ts';
 import type { RegisterResponse } from '#simulation/protocols/kit/families/register-history.ts';
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { quorumRegisterLabels } from './labels.ts';
 import {
-  isNewer,
-  newerOf,
-  noValue,
+  hasNewerVersion,
+  pickNewerValue,
+  emptyVersionedValue,
   type VersionedValue,
-  type Hint,
-  type OpenOperation,
+  type HandOffHint,
+  type PendingQuorumOperation,
   type QuorumDurable,
   type QuorumRegister,
 } from './messages.ts';
@@ -59,7 +59,7 @@ export function quorumRegister({
    * Sends the open operation's message to every replica that has not answered. If it is a write that has waited for a
    * while, it also goes to stand-ins.
    */
-  const sendToMissing = ({ operation, phase, held, heard }: OpenOperation, isLate: boolean) => {
+  const sendToMissing = ({ operation, phase, held, heard }: PendingQuorumOperation, isLate: boolean) => {
     const missing = homes.filter((home) => !heard.includes(home));
     const withStandIn = isLate && phase === 'store' ? missing.slice(0, standIns) : [];
     return [
@@ -70,13 +70,13 @@ export function quorumRegister({
       setTimer('retry', 40, 60),
     ];
   };
-  const begin = (durable: QuorumDurable, open: OpenOperation): Reaction => ({
+  const begin = (durable: QuorumDurable, open: PendingQuorumOperation): Reaction => ({
     durable,
     volatile: { open },
     effects: sendToMissing(open, false),
   });
 
-  const store = (durable: QuorumDurable, open: OpenOperation, self: NodeId): Reaction => {
+  const store = (durable: QuorumDurable, open: PendingQuorumOperation, self: NodeId): Reaction => {
     const { request } = open;
     const held: VersionedValue =
       request.kind === 'read' ? open.held : { version: [open.held.version[0] + 1, self], value: request.value };
@@ -87,7 +87,7 @@ export function quorumRegister({
       heard: [],
     });
   };
-  const answer = (durable: QuorumDurable, { operation, request, held }: OpenOperation): Reaction => {
+  const answer = (durable: QuorumDurable, { operation, request, held }: PendingQuorumOperation): Reaction => {
     const response: RegisterResponse =
       request.kind === 'read' ? { kind: 'read', value: held.value } : { kind: 'written' };
     return {
@@ -103,15 +103,15 @@ export function quorumRegister({
    */
   const heardFrom = (
     durable: QuorumDurable,
-    before: OpenOperation,
+    before: PendingQuorumOperation,
     from: NodeId,
     told: VersionedValue | null,
     self: NodeId,
   ): Reaction => {
-    const open: OpenOperation = {
+    const open: PendingQuorumOperation = {
       ...before,
-      held: told === null ? before.held : newerOf(before.held, told),
-      heard: withNode(before.heard, from),
+      held: told === null ? before.held : pickNewerValue(before.held, told),
+      heard: addNodeSorted(before.heard, from),
     };
     if (open.heard.length < (open.phase === 'ask' ? r : w)) return { durable, volatile: { open }, effects: [] };
     const isDone = open.phase === 'store' || (open.request.kind === 'read' && !writesBack);
@@ -119,25 +119,31 @@ export function quorumRegister({
   };
 
   const handOffTimer = setTimer('handOff', 50, 80);
-  const keepHint = ({ held, hints }: QuorumDurable, hint: Hint): QuorumDurable => {
+  const keepHint = ({ held, hints }: QuorumDurable, hint: HandOffHint): QuorumDurable => {
     const known = hints.find(({ home }) => home === hint.home);
     const rest = hints.filter(({ home }) => home !== hint.home);
     return {
       held,
-      hints: [...rest, known ? newerOf(hint, known) : hint].sort((one, other) => one.home - other.home),
+      hints: [...rest, known ? pickNewerValue(hint, known) : hint].sort((one, other) => one.home - other.home),
     };
   };
 
   return {
     name: 'Quorum register',
-    newDisk: () => ({ held: noValue, hints: [] }),
+    newDisk: () => ({ held: emptyVersionedValue, hints: [] }),
     boot: ({ hints }) => ({ volatile: { open: null }, effects: hints.length > 0 ? [handOffTimer] : [] }),
     step: (durable, volatile, event, { self }) => {
       const { open } = volatile;
       const unchanged = (effects: Reaction['effects'] = []): Reaction => ({ durable, volatile, effects });
       if (event.kind === 'request') {
         const { operation, request } = event;
-        const begun: OpenOperation = { operation, request, phase: 'ask', held: noValue, heard: [] };
+        const begun: PendingQuorumOperation = {
+          operation,
+          request,
+          phase: 'ask',
+          held: emptyVersionedValue,
+          heard: [],
+        };
         if (request.kind === 'read' || asksVersion) return begin(durable, begun);
         return store(durable, { ...begun, held: durable.held }, self);
       }
@@ -155,7 +161,7 @@ export function quorumRegister({
         case 'write': {
           const { operation, home } = message;
           if (home === null) {
-            const held = newerOf(durable.held, message.held);
+            const held = pickNewerValue(durable.held, message.held);
             return { durable: { ...durable, held }, volatile, effects: [send(from, { kind: 'written', operation })] };
           }
           return {
@@ -174,7 +180,7 @@ export function quorumRegister({
             : unchanged();
         case 'handOff':
           return {
-            durable: { ...durable, held: newerOf(durable.held, message.held) },
+            durable: { ...durable, held: pickNewerValue(durable.held, message.held) },
             volatile,
             effects: [send(from, { kind: 'handedOff', held: message.held })],
           };
@@ -182,7 +188,7 @@ export function quorumRegister({
           return {
             durable: {
               ...durable,
-              hints: durable.hints.filter((hint) => hint.home !== from || isNewer(hint, message.held)),
+              hints: durable.hints.filter((hint) => hint.home !== from || hasNewerVersion(hint, message.held)),
             },
             volatile,
             effects: [],

@@ -1,8 +1,8 @@
 /** What a Raft cluster of a given size survives, and whether its election timeout suits its network. */
-import type { Assessment, ChosenSetUp } from '#simulation/protocols/kit/catalog-entry.ts';
+import type { ConfigAssessment, AssessmentInput } from '#simulation/protocols/kit/catalog-entry.ts';
 import { HEARTBEAT_MS } from './replication.ts';
 
-export function assessRaft({ size, options, latency }: ChosenSetUp): Assessment {
+export function assessRaft({ size, options, latency }: AssessmentInput): ConfigAssessment {
   const { shortestTimeout: least, longestTimeout: most } = options as Record<
     'shortestTimeout' | 'longestTimeout',
     number

@@ -2,7 +2,7 @@
 import { send } from '#simulation/simulator/effects.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { startQuorumCheck } from './check-quorum.ts';
-import type { MessageOfKind } from './messages.ts';
+import type { RaftMessageOfKind } from './messages.ts';
 import { sendHeartbeat } from './replication.ts';
 import {
   becomeCandidate,
@@ -10,7 +10,7 @@ import {
   isQuorum,
   resetElectionTimer,
   sendToPeers,
-  isAnswerValid,
+  isReplyCurrent,
   termAt,
   type ServerDraft,
 } from './server.ts';
@@ -28,11 +28,11 @@ export function startElection(server: ServerDraft): void {
 export function receiveRequestVote(
   server: ServerDraft,
   candidate: NodeId,
-  request: MessageOfKind<'RequestVote'>,
+  request: RaftMessageOfKind<'RequestVote'>,
 ): void {
   const { currentTerm, votedFor } = server;
   const isFree = votedFor === null || votedFor === candidate;
-  const voteGranted = request.term === currentTerm && isFree && isUpToDate(server, request);
+  const voteGranted = request.term === currentTerm && isFree && isCandidateLogUpToDate(server, request);
   if (voteGranted) {
     server.votedFor = candidate;
     resetElectionTimer(server);
@@ -41,17 +41,17 @@ export function receiveRequestVote(
 }
 
 /** Whether the log of a candidate is at least as up to date as the server's own. */
-export function isUpToDate(
+export function isCandidateLogUpToDate(
   { log, options }: ServerDraft,
-  { lastLogIndex, lastLogTerm }: MessageOfKind<'RequestVote' | 'PreVote'>,
+  { lastLogIndex, lastLogTerm }: RaftMessageOfKind<'RequestVote' | 'PreVote'>,
 ): boolean {
   if (options.broken === 'noLogCheckOnVotes') return true;
   const ownLastTerm = termAt(log, log.length);
   return lastLogTerm === ownLastTerm ? lastLogIndex >= log.length : lastLogTerm > ownLastTerm;
 }
 
-export function receiveVote(server: ServerDraft, from: NodeId, { term, voteGranted }: MessageOfKind<'Vote'>): void {
-  if (isAnswerValid(server, 'candidate', term) && voteGranted && !server.votes.includes(from)) countVote(server, from);
+export function receiveVote(server: ServerDraft, from: NodeId, { term, voteGranted }: RaftMessageOfKind<'Vote'>): void {
+  if (isReplyCurrent(server, 'candidate', term) && voteGranted && !server.votes.includes(from)) countVote(server, from);
 }
 
 function countVote(server: ServerDraft, from: NodeId): void {

@@ -2,10 +2,10 @@
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { filterPackets } from '#simulation/protocols/kit/families/filter-packets.ts';
 import type { Move } from '#simulation/simulator/move.ts';
-import { noFaults, type Budget, type RunConfig, type World } from '#simulation/simulator/world.ts';
+import { noFaults, type FaultBudget, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { assessRaft } from './assess.ts';
-import { causeInRaft } from './explain-availability.ts';
-import { movesOfFigure8 } from './figure-8.ts';
+import { explainRaftAvailability } from './explain-availability.ts';
+import { figure8Moves } from './figure-8.ts';
 import { committedEntryInvariants, raftInvariants } from './invariants.ts';
 import type { Raft } from './messages.ts';
 import { raft } from './protocol.ts';
@@ -14,7 +14,7 @@ import type { RaftOptions, RaftBrokenRule } from './server.ts';
 /** Creates the servers, and a client for each list of values to write. */
 export function raftConfig(
   options: RaftOptions,
-  budget: Partial<Budget>,
+  budget: Partial<FaultBudget>,
   ...clients: readonly (readonly string[])[]
 ): RunConfig<Raft> {
   return {
@@ -31,7 +31,7 @@ export function raftConfig(
  * The servers that currently lead, and their terms. Two leaders at once are fine if their terms differ: the older one
  * has just not heard of the newer one yet.
  */
-export const leadersOf = ({ nodes }: World<Raft>): readonly { readonly node: number; readonly term: number }[] =>
+export const findRaftLeaders = ({ nodes }: World<Raft>): readonly { readonly node: number; readonly term: number }[] =>
   nodes.flatMap(({ volatile, durable }, node) =>
     volatile?.role === 'leader' ? [{ node, term: durable.currentTerm }] : [],
   );
@@ -105,7 +105,7 @@ const crashAndCut = (servers: number): readonly { readonly at: number; readonly 
  * There is one leader, all logs are equal, and the clients have their answers. We do not compare commit indexes,
  * because a new leader only learns what is committed with its next entry (§8).
  */
-export const hasSettled =
+export const createRaftSettledCheck =
   ({ requests }: RunConfig<Raft>) =>
   (world: World<Raft>): boolean => {
     const { nodes, waiting, requestsMade } = world;
@@ -115,7 +115,7 @@ export const hasSettled =
     const isAnswered = waiting.every(
       (operation, node) => operation === null && requestsMade[node] === requests[node]?.length,
     );
-    return isAnswered && logs.every((log) => log === logs[0]) && leadersOf(world).length === 1;
+    return isAnswered && logs.every((log) => log === logs[0]) && findRaftLeaders(world).length === 1;
   };
 
 export const raftEntry: CatalogEntry<Raft> = {
@@ -131,17 +131,17 @@ export const raftEntry: CatalogEntry<Raft> = {
   },
   sizes: [3, 2, 4, 5, 6, 7],
   observations: {
-    leaders: (world) => leadersOf(world).length,
+    leaders: (world) => findRaftLeaders(world).length,
     /** The largest number of servers that lead the same term. */
     leadersInOneTerm: (world) => {
-      const leaders = leadersOf(world);
+      const leaders = findRaftLeaders(world);
       return Math.max(0, ...leaders.map(({ term }) => leaders.filter((other) => other.term === term).length));
     },
     /** How many entries are committed, according to the server that knows of the most. */
     committed: ({ nodes }) => Math.max(...nodes.map(commitIndexOf)),
     /** The same number, but only among leaders that have already been replaced by a newer one. */
     committedByOldLeader: (world) => {
-      const leaders = leadersOf(world);
+      const leaders = findRaftLeaders(world);
       const old = leaders.filter(({ term }) => leaders.some((other) => other.term > term));
       return Math.max(0, ...old.map(({ node }) => commitIndexOf(world.nodes[node])));
     },
@@ -166,8 +166,8 @@ export const raftEntry: CatalogEntry<Raft> = {
     longestTimeout: { label: 'Longest election timeout', range: [1, 100_000], isTime: true },
   },
   assess: assessRaft,
-  cause: causeInRaft,
-  harmfulRuns: { commitsOldTerms: movesOfFigure8 },
+  cause: explainRaftAvailability,
+  harmfulRuns: { commitsOldTerms: figure8Moves },
   example: (broken, size = 3, overrides) => {
     const rule = broken as RaftBrokenRule | undefined;
     const { shortestTimeout, longestTimeout, preVote, checkQuorum } = { ...options, ...overrides };
@@ -192,7 +192,7 @@ export const raftEntry: CatalogEntry<Raft> = {
         thinkTime: [100, 300],
       },
       invariants: raftInvariants,
-      hasSettled: hasSettled(config),
+      hasSettled: createRaftSettledCheck(config),
     };
   },
 };

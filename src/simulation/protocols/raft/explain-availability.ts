@@ -1,17 +1,17 @@
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
-import { isCut, type World } from '#simulation/simulator/world.ts';
+import { isLinkCut, type World } from '#simulation/simulator/world.ts';
 import type { Raft } from './messages.ts';
 
 /**
  * Says in one sentence why a cluster with faults has a leader that can commit, or why it has none. `null` if all servers
  * reach each other, or if the state alone does not tell. `servers` is how many of the nodes are servers; they come first.
  */
-export function causeInRaft(world: World<Raft>, servers: number): string | null {
+export function explainRaftAvailability(world: World<Raft>, servers: number): string | null {
   const majority = Math.floor(servers / 2) + 1;
   const up = Array.from({ length: servers }, (_, self) => self).filter((self) => world.nodes[self]?.status === 'up');
   /** The server itself counts, because it votes for itself and stores its own entries. */
   const reachedBy = (self: number): readonly number[] =>
-    up.filter((other) => other === self || !isCut(world, self, other));
+    up.filter((other) => other === self || !isLinkCut(world, self, other));
   const most = Math.max(0, ...up.map((self) => reachedBy(self).length));
   if (up.length === servers && up.every((self) => reachedBy(self).length === servers)) return null;
 

@@ -3,7 +3,7 @@
  * only in term 3. If the leader A commits old entries by counting copies, it now says that x is committed. But then B
  * is elected for term 4 and replaces x with its own entry y of term 2.
  */
-export const movesOfFigure8: readonly string[] = [
+export const figure8Moves: readonly string[] = [
   'A’s election timer fires',
   'Deliver RequestVote(term 1) from A to B',
   'Deliver RequestVote(term 1) from A to C',

@@ -2,13 +2,13 @@
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import type { World } from '#simulation/simulator/world.ts';
-import type { LogEntry, Raft, ServerMemory } from './messages.ts';
+import type { RaftLogEntry, Raft, ServerMemory } from './messages.ts';
 
 /** What an invariant needs to know about a server. */
 interface ServerView {
   readonly self: number;
   readonly currentTerm: number;
-  readonly log: readonly LogEntry[];
+  readonly log: readonly RaftLogEntry[];
   /** `null` while the server is down. */
   readonly memory: ServerMemory | null;
 }
@@ -38,7 +38,7 @@ const isLeader = ({ memory }: ServerView): boolean => memory?.role === 'leader';
 const commitIndexOf = ({ memory }: ServerView): number => memory?.commitIndex ?? 0;
 
 /** Compares entries by term and operation, because two different entries may hold the same value. */
-const isSame = (one: LogEntry | undefined, other: LogEntry | undefined): boolean =>
+const isSame = (one: RaftLogEntry | undefined, other: RaftLogEntry | undefined): boolean =>
   one?.term === other?.term && one?.operation === other?.operation;
 
 const electionSafety: Invariant<World<Raft>> = {

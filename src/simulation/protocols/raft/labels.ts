@@ -1,11 +1,11 @@
 /** The words for what happens in a Raft cluster, and what each server holds. */
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
-import type { Cell, Fact, NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { SummaryCell, NodeFact, NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { MessageKind } from '#simulation/simulator/protocol.ts';
-import { logChange } from '#simulation/protocols/kit/families/log-change.ts';
-import type { LogEntry, Raft, RaftDurable, RaftMessage, RaftVolatile } from './messages.ts';
+import { describeLogChange } from '#simulation/protocols/kit/families/log-change.ts';
+import type { RaftLogEntry, Raft, RaftDurable, RaftMessage, RaftVolatile } from './messages.ts';
 
-const values = (entries: readonly LogEntry[]): string => entries.map(({ value }) => value).join(', ');
+const values = (entries: readonly RaftLogEntry[]): string => entries.map(({ value }) => value).join(', ');
 
 const serverMessageText = (message: Extract<RaftMessage, { readonly term: number }>): string => {
   switch (message.kind) {
@@ -90,7 +90,8 @@ export const raftLabels = (servers: number, quorum: number): Raft['labels'] => (
     if (old.role === 'client' || current.role === 'client') return null;
     const isNew = current.votedFor !== old.votedFor || durable.currentTerm !== before.durable.currentTerm;
     if (current.votedFor !== null && isNew) news.push(`voted for ${nodeLetter(current.votedFor)}`);
-    if (durable.log !== before.durable.log) news.push(logChange(before.durable.log, durable.log, ({ term }) => term));
+    if (durable.log !== before.durable.log)
+      news.push(describeLogChange(before.durable.log, durable.log, ({ term }) => term));
     if (current.commitIndex > old.commitIndex) {
       news.push(`committed ${values(durable.log.slice(old.commitIndex, current.commitIndex))}`);
     }
@@ -112,11 +113,11 @@ function serverSummary(
   const server = memory?.role === 'client' ? null : memory;
   const votedFor = server ? server.votedFor : savedVote;
   const commitIndex = server?.commitIndex ?? 0;
-  const facts: Fact[] = [];
+  const facts: NodeFact[] = [];
   if (currentTerm > 0) facts.push({ name: 'term', value: `${currentTerm}`, isOnDisk: true });
   if (votedFor !== null) facts.push({ name: 'voted for', value: nodeLetter(votedFor), isOnDisk: savedVote !== null });
   if (server?.role === 'candidate') facts.push({ name: 'votes', value: `${server.votes.length} of ${quorum} needed` });
-  const cells = log.map(({ value, term }, index): Cell => ({
+  const cells = log.map(({ value, term }, index): SummaryCell => ({
     text: value,
     tag: `${term}`,
     ...(index < commitIndex && { mark: 'committed' }),

@@ -2,10 +2,10 @@
  * What the servers and clients of a Raft cluster send to each other, and what each of them keeps on its disk and in its
  * memory.
  */
-import type { Effect, NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
+import type { NodeEffect, NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 /** `operation` identifies a client's request (§8). Nothing else shows that two entries come from the same request. */
-export interface LogEntry {
+export interface RaftLogEntry {
   readonly term: number;
   readonly value: string;
   readonly client: NodeId;
@@ -24,7 +24,7 @@ export type RaftMessage =
       readonly term: number;
       readonly prevLogIndex: number;
       readonly prevLogTerm: number;
-      readonly entries: readonly LogEntry[];
+      readonly entries: readonly RaftLogEntry[];
       readonly leaderCommit: number;
     }
   /**
@@ -39,15 +39,15 @@ export type RaftMessage =
     }
   | { readonly kind: 'ClientRequest'; readonly operation: OperationId; readonly value: string }
   | { readonly kind: 'ClientReply'; readonly operation: OperationId };
-export type MessageOfKind<Kind> = Extract<RaftMessage, { readonly kind: Kind }>;
+export type RaftMessageOfKind<Kind> = Extract<RaftMessage, { readonly kind: Kind }>;
 export type RaftTimer = 'election' | 'heartbeat' | 'retry' | 'lease' | 'quorum';
-export type RaftEffect = Effect<RaftMessage, RaftTimer, 'committed'>;
+export type RaftEffect = NodeEffect<RaftMessage, RaftTimer, 'committed'>;
 
 /** What a server has on its disk. A client's disk stays empty. */
 export interface RaftDurable {
   readonly currentTerm: number;
   readonly votedFor: NodeId | null;
-  readonly log: readonly LogEntry[];
+  readonly log: readonly RaftLogEntry[];
 }
 /**
  * The memory has the same fields in every role. Those that a role does not need are empty. The fields of Pre-Vote and

@@ -8,8 +8,8 @@
  */
 import { send } from '#simulation/simulator/effects.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
-import { isUpToDate, startElection } from './election.ts';
-import type { MessageOfKind } from './messages.ts';
+import { isCandidateLogUpToDate, startElection } from './election.ts';
+import type { RaftMessageOfKind } from './messages.ts';
 import { forgetLeader, isQuorum, resetElectionTimer, sendToPeers, termAt, type ServerDraft } from './server.ts';
 
 export function startPreVote(server: ServerDraft): void {
@@ -23,16 +23,16 @@ export function startPreVote(server: ServerDraft): void {
 }
 
 /** A yes carries the term that was asked about, and a no carries the server's own. */
-export function receivePreVote(server: ServerDraft, from: NodeId, request: MessageOfKind<'PreVote'>): void {
+export function receivePreVote(server: ServerDraft, from: NodeId, request: RaftMessageOfKind<'PreVote'>): void {
   const { currentTerm, votedFor, leader } = server;
   const isFree = votedFor === from || (votedFor === null && leader === undefined);
   const canVote = request.term > currentTerm || (request.term === currentTerm && isFree);
-  const voteGranted = canVote && isUpToDate(server, request);
+  const voteGranted = canVote && isCandidateLogUpToDate(server, request);
   const term = voteGranted ? request.term : currentTerm;
   server.effects.push(send(from, { kind: 'PreVoteReply', term, voteGranted }));
 }
 
-export function receivePreVoteReply(server: ServerDraft, from: NodeId, reply: MessageOfKind<'PreVoteReply'>): void {
+export function receivePreVoteReply(server: ServerDraft, from: NodeId, reply: RaftMessageOfKind<'PreVoteReply'>): void {
   const { role, currentTerm, votes } = server;
   if (role !== 'pre-candidate' || !reply.voteGranted || reply.term !== currentTerm + 1 || votes.includes(from)) return;
   server.votes = [...votes, from].toSorted((one, other) => one - other);

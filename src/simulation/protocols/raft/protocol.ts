@@ -11,7 +11,14 @@ import { raftLabels } from './labels.ts';
 import type { Raft, RaftMessage, RaftTimer } from './messages.ts';
 import { receivePreVote, receivePreVoteReply, startPreVote } from './pre-vote.ts';
 import { appendRequest, receiveAppendEntries, receiveAppendEntriesReply, sendHeartbeat } from './replication.ts';
-import { becomeFollower, bootServer, endStep, quorumOf, type RaftOptions, type ServerDraft } from './server.ts';
+import {
+  becomeFollower,
+  bootServer,
+  finishServerStep,
+  quorumSize,
+  type RaftOptions,
+  type ServerDraft,
+} from './server.ts';
 
 export function raft(options: RaftOptions): Raft {
   return {
@@ -23,9 +30,9 @@ export function raft(options: RaftOptions): Raft {
       const server: ServerDraft = { self, options, effects: [], ...durable, ...volatile };
       if (event.kind === 'message') receive(server, event.from, event.message);
       else if (event.kind === 'timer') expire(server, event.timer);
-      return endStep(server, durable);
+      return finishServerStep(server, durable);
     },
-    labels: raftLabels(options.servers, quorumOf(options)),
+    labels: raftLabels(options.servers, quorumSize(options)),
   };
 }
 

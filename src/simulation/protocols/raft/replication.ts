@@ -4,14 +4,14 @@
  */
 import { send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
-import { hearFollower, hearLeader } from './check-quorum.ts';
-import type { LogEntry, MessageOfKind, RaftMessage } from './messages.ts';
+import { recordFollowerContact, recordLeaderContact } from './check-quorum.ts';
+import type { RaftLogEntry, RaftMessageOfKind, RaftMessage } from './messages.ts';
 import {
   becomeFollower,
   isQuorum,
   resetElectionTimer,
   sendToPeers,
-  isAnswerValid,
+  isReplyCurrent,
   termAt,
   type ServerDraft,
 } from './server.ts';
@@ -51,7 +51,7 @@ function appendEntries({ currentTerm, log, nextIndex, commitIndex }: ServerDraft
 export function appendRequest(
   server: ServerDraft,
   client: NodeId,
-  { operation, value }: MessageOfKind<'ClientRequest'>,
+  { operation, value }: RaftMessageOfKind<'ClientRequest'>,
 ): void {
   if (server.role !== 'leader') return;
   const { log, currentTerm, commitIndex } = server;
@@ -68,7 +68,7 @@ export function appendRequest(
 export function receiveAppendEntries(
   server: ServerDraft,
   leader: NodeId,
-  message: MessageOfKind<'AppendEntries'>,
+  message: RaftMessageOfKind<'AppendEntries'>,
 ): void {
   const { prevLogIndex, entries } = message;
   const { currentTerm, log } = server;
@@ -79,7 +79,7 @@ export function receiveAppendEntries(
   if (message.term < currentTerm) return reply(false, 0);
   becomeFollower(server, currentTerm);
   resetElectionTimer(server);
-  hearLeader(server, leader);
+  recordLeaderContact(server, leader);
   if (termAt(log, prevLogIndex) !== message.prevLogTerm) return reply(false, 0);
   // Only cut the log if there is a conflict. An old message must not remove entries that a newer one has added.
   const conflict = entries.findIndex(({ term }, index) => term !== termAt(log, prevLogIndex + index + 1));
@@ -92,10 +92,10 @@ export function receiveAppendEntries(
 export function receiveAppendEntriesReply(
   server: ServerDraft,
   from: NodeId,
-  { term, success, matchIndex }: MessageOfKind<'AppendEntriesReply'>,
+  { term, success, matchIndex }: RaftMessageOfKind<'AppendEntriesReply'>,
 ): void {
-  if (!isAnswerValid(server, 'leader', term)) return;
-  hearFollower(server, from);
+  if (!isReplyCurrent(server, 'leader', term)) return;
+  recordFollowerContact(server, from);
   const known = server.matchIndex[from] as number;
   const next = server.nextIndex[from] as number;
   if (success && matchIndex > known) {
@@ -115,7 +115,7 @@ export function receiveAppendEntriesReply(
  */
 function advanceCommitIndex(server: ServerDraft): void {
   const { options, log, currentTerm, commitIndex, matchIndex } = server;
-  const isCommitted = ({ term }: LogEntry, index: number): boolean =>
+  const isCommitted = ({ term }: RaftLogEntry, index: number): boolean =>
     (term === currentTerm || options.broken === 'commitsOldTerms') &&
     isQuorum(options, 1 + matchIndex.filter((match) => match > index).length);
   const index = 1 + log.findLastIndex(isCommitted);

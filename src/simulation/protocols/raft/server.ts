@@ -5,7 +5,7 @@
  */
 import { clearTimer, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
-import type { LogEntry, Raft, RaftDurable, RaftEffect, RaftMessage, ServerMemory } from './messages.ts';
+import type { RaftLogEntry, Raft, RaftDurable, RaftEffect, RaftMessage, ServerMemory } from './messages.ts';
 
 export interface RaftOptions {
   /**
@@ -92,7 +92,7 @@ export function becomeLeader(server: ServerDraft): void {
 }
 
 /** What the server has on its disk and in its memory after the step. `before` is what was on the disk. */
-export function endStep(server: ServerDraft, before: RaftDurable): ReturnType<Raft['step']> {
+export function finishServerStep(server: ServerDraft, before: RaftDurable): ReturnType<Raft['step']> {
   const { options, effects, currentTerm, log, role, votes, nextIndex, matchIndex, votedFor, commitIndex } = server;
   const vote = options.broken === 'votesAreNotSaved' ? null : votedFor;
   const isSame = currentTerm === before.currentTerm && vote === before.votedFor && log === before.log;
@@ -112,7 +112,7 @@ export function endStep(server: ServerDraft, before: RaftDurable): ReturnType<Ra
  * An answer only counts if the server still has the role and the term in which it asked. A vote from an earlier term
  * says nothing about the current one.
  */
-export const isAnswerValid = (server: ServerDraft, role: ServerDraft['role'], term: number): boolean =>
+export const isReplyCurrent = (server: ServerDraft, role: ServerDraft['role'], term: number): boolean =>
   server.role === role && (server.currentTerm === term || server.options.broken === 'acksOfOtherTermsCount');
 
 export function sendToPeers(server: ServerDraft, messageFor: (peer: NodeId) => RaftMessage): void {
@@ -127,18 +127,18 @@ export function resetElectionTimer({ self, options, effects }: ServerDraft): voi
 }
 
 const electionTimer = (options: RaftOptions, self: NodeId) =>
-  setTimer('election', ...electionTimeoutOf({ options, self }));
+  setTimer('election', ...getElectionTimeoutRange({ options, self }));
 
-export const electionTimeoutOf = ({
+export const getElectionTimeoutRange = ({
   options,
   self,
 }: Pick<ServerDraft, 'options' | 'self'>): readonly [number, number] => options.electionTimeout?.(self) ?? [150, 300];
 
 /** More than half of the servers. */
-export const quorumOf = ({ servers, broken }: RaftOptions): number =>
+export const quorumSize = ({ servers, broken }: RaftOptions): number =>
   broken === 'quorumIsHalf' ? Math.ceil(servers / 2) : Math.floor(servers / 2) + 1;
 
-export const isQuorum = (options: RaftOptions, count: number): boolean => count >= quorumOf(options);
+export const isQuorum = (options: RaftOptions, count: number): boolean => count >= quorumSize(options);
 
 /** Indexes start at 1, as in the paper. Before the first entry and after the last, the term is 0. */
-export const termAt = (log: readonly LogEntry[], index: number): number => log[index - 1]?.term ?? 0;
+export const termAt = (log: readonly RaftLogEntry[], index: number): number => log[index - 1]?.term ?? 0;

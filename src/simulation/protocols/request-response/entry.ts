@@ -5,20 +5,20 @@ import { noFaults, type RunConfig, type World } from '#simulation/simulator/worl
 import {
   totalCharged,
   requestResponse,
-  server,
+  serverNode,
   type RequestResponse,
   type RequestResponseBrokenRule,
 } from './protocol.ts';
 
 /** The total that the server has charged, according to its disk. */
 export const totalChargedByServer = ({ nodes }: World<RequestResponse>): number => {
-  const shop = nodes[server];
+  const shop = nodes[serverNode];
   return shop ? totalCharged(shop.durable) : 0;
 };
 
 /** Operations that were charged more than once. */
-export const chargedTwice = ({ nodes }: World<RequestResponse>): readonly OperationId[] => {
-  const operations = nodes[server]?.durable.charges.map(({ operation }) => operation) ?? [];
+export const findDoubleCharges = ({ nodes }: World<RequestResponse>): readonly OperationId[] => {
+  const operations = nodes[serverNode]?.durable.charges.map(({ operation }) => operation) ?? [];
   return operations.filter((operation, index) => operations.indexOf(operation) < index);
 };
 
@@ -31,8 +31,8 @@ export const hasGivenUp = ({ history }: World<RequestResponse>): boolean =>
 const chargedAtMostOnce: Invariant<World<RequestResponse>> = {
   name: 'Charged at most once',
   violation: (world) => {
-    const [twice] = chargedTwice(world);
-    const charge = world.nodes[server]?.durable.charges.find(({ operation }) => operation === twice);
+    const [twice] = findDoubleCharges(world);
+    const charge = world.nodes[serverNode]?.durable.charges.find(({ operation }) => operation === twice);
     return charge === undefined ? null : `a payment of ${charge.amount} was charged more than once`;
   },
 };
@@ -42,7 +42,7 @@ const saidSoOnlyIfCharged: Invariant<World<RequestResponse>> = {
   violation: ({ nodes, history }) => {
     const told = history.find((event) => event.kind === 'returned' && event.response === 'charged');
     const isTrue =
-      told === undefined || nodes[server]?.durable.charges.some(({ operation }) => operation === told.operation);
+      told === undefined || nodes[serverNode]?.durable.charges.some(({ operation }) => operation === told.operation);
     return isTrue ? null : 'a customer was told “charged”, and nothing was charged';
   },
 };
@@ -74,10 +74,10 @@ export const requestResponseEntry: CatalogEntry<RequestResponse> = {
   },
   observations: {
     /** How often the shop has charged somebody. */
-    charges: ({ nodes }) => nodes[server]?.durable.charges.length ?? 0,
+    charges: ({ nodes }) => nodes[serverNode]?.durable.charges.length ?? 0,
     /** How much it has charged in total. */
     amountCharged: totalChargedByServer,
-    operationsChargedTwice: (world) => chargedTwice(world).length,
+    operationsChargedTwice: (world) => findDoubleCharges(world).length,
     /** How many attempts the customer has made for the current payment, or 0 if there is none. */
     tries: ({ nodes }) => Math.max(...nodes.map(({ volatile }) => volatile?.calling?.attempt ?? 0)),
     /** The last thing the customer was told: "nothing", "charged", or "cannot know" if it has given up. */

@@ -3,9 +3,9 @@
  * the customer asks again. The model leaves out deadlines that are passed along with a request and waits that grow with
  * each attempt.
  */
-import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
-import type { Fact, NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeFact, NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface RequestResponseOptions {
@@ -74,7 +74,7 @@ export type RequestResponse = Protocol<
 >;
 type Reaction = ReturnType<RequestResponse['step']>;
 
-export const server: NodeId = 0;
+export const serverNode: NodeId = 0;
 
 /** The keys of reloaded pages are this far apart, so that they differ from those of the first few operations. */
 const KEYS_APART = 10;
@@ -95,7 +95,7 @@ export function requestResponse(options: RequestResponseOptions): RequestRespons
     return {
       durable,
       volatile: { ...volatile, calling },
-      effects: [send(server, { kind: 'pay', operation, attempt, amount, key }), setTimer('retry', 30), ...reload],
+      effects: [send(serverNode, { kind: 'pay', operation, attempt, amount, key }), setTimer('retry', 30), ...reload],
     };
   };
 
@@ -202,7 +202,7 @@ export function requestResponse(options: RequestResponseOptions): RequestRespons
               brief: answerWords[message.kind],
               noun: `answer “${answerWords[message.kind]}” to try ${message.attempt}`,
             },
-      messageKind: kindsByName({ paid: 'answer', tooOld: 'refusal' }),
+      messageKind: createMessageKindLookup({ paid: 'answer', tooOld: 'refusal' }),
       messageOnBoard: (message) =>
         message.kind === 'pay'
           ? `pay ${message.amount}, try ${message.attempt}${message.key === null ? '' : `, key ${keysText([message.key])}`}`
@@ -229,10 +229,10 @@ export function requestResponse(options: RequestResponseOptions): RequestRespons
         return news.length === 0 ? null : `charged ${news.map(({ amount }) => amount).join(' and ')}`;
       },
       summary: (durable, volatile, self) =>
-        self === server ? serverSummary(durable, volatile, broken !== 'noIdempotencyKey') : clientSummary(volatile),
+        self === serverNode ? serverSummary(durable, volatile, broken !== 'noIdempotencyKey') : clientSummary(volatile),
       nodeNoun: (self, size) => (size === 2 ? ['the shop', 'the customer'] : ['the shop'])[self],
       node: (self, size) => {
-        if (self === server) return 'Shop';
+        if (self === serverNode) return 'Shop';
         return size === 2 ? 'Customer' : `Customer ${self}`;
       },
     },
@@ -260,7 +260,7 @@ function serverSummary(
     unanswered.map(({ key }) => key),
   ).filter((key) => !keys.includes(key));
   const tries = unanswered.map(({ attempt }) => attempt).toSorted((one, other) => one - other);
-  const facts: Fact[] = [];
+  const facts: NodeFact[] = [];
   // Before the first charge, there is nothing that a key could protect.
   if (hasKeys && charges.length > 0) facts.push({ name: 'saved keys', value: keysText(keys), isOnDisk: true });
   if (deleted !== undefined) facts.push({ name: 'rejects up to', value: keysText([deleted]), isOnDisk: true });

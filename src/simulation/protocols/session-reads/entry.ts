@@ -1,11 +1,15 @@
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { filterPackets } from '#simulation/protocols/kit/families/filter-packets.ts';
-import { eventsOf } from '#simulation/simulator/checkers/history.ts';
+import { toRecordedEvents } from '#simulation/simulator/checkers/history.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
-import { sessionViolations, type Guarantee, type SessionEvent } from '#simulation/simulator/checkers/sessions.ts';
+import {
+  findSessionViolations,
+  type SessionGuarantee,
+  type SessionEvent,
+} from '#simulation/simulator/checkers/sessions.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
 import {
-  leader,
+  leaderNode,
   sessionReads,
   type SessionReads,
   type SessionReadsBrokenRule,
@@ -14,7 +18,7 @@ import {
 
 /** What each user did, and which posts the answering replica had. */
 function sessionsOf(world: World<SessionReads>): readonly SessionEvent[] {
-  const events = eventsOf<SessionReads, SessionReadsRequest & { readonly sees?: readonly string[] }>(
+  const events = toRecordedEvents<SessionReads, SessionReadsRequest & { readonly sees?: readonly string[] }>(
     world,
     (request) => request,
     (request, { posts }) => ({ kind: 'ok', op: { ...request, sees: posts } }),
@@ -26,11 +30,11 @@ function sessionsOf(world: World<SessionReads>): readonly SessionEvent[] {
   });
 }
 
-const violationOf = (world: World<SessionReads>, guarantee: Guarantee) =>
-  sessionViolations(sessionsOf(world)).find((violation) => violation.guarantee === guarantee);
+const violationOf = (world: World<SessionReads>, guarantee: SessionGuarantee) =>
+  findSessionViolations(sessionsOf(world)).find((violation) => violation.guarantee === guarantee);
 
 /** One of the session guarantees (Terry et al. 1994, §3). */
-const guaranteeInvariant = (name: string, guarantee: Guarantee): Invariant<World<SessionReads>> => ({
+const guaranteeInvariant = (name: string, guarantee: SessionGuarantee): Invariant<World<SessionReads>> => ({
   name,
   violation: (world) => {
     const violation = violationOf(world, guarantee);
@@ -80,10 +84,10 @@ export const sessionReadsEntry: CatalogEntry<SessionReads> = {
     timeRanBackwards: (world) => monotonicReads.violation(world) !== null,
     /** Followers whose log is shorter than the leader’s. */
     followersBehind: ({ nodes }) => {
-      const posts = nodes[leader]?.durable.posts.length ?? 0;
+      const posts = nodes[leaderNode]?.durable.posts.length ?? 0;
       return nodes.slice(1, 3).filter(({ durable }) => durable.posts.length < posts).length;
     },
-    postsMade: ({ nodes }) => nodes[leader]?.durable.posts.length ?? 0,
+    postsMade: ({ nodes }) => nodes[leaderNode]?.durable.posts.length ?? 0,
     readsAnswered: ({ history }) =>
       history.filter((event) => event.kind === 'returned' && event.response.kind === 'read').length,
   },

@@ -3,8 +3,8 @@
  * follower answers first. Each user has a token that says how much they have seen, and a follower that has less does
  * not answer. The model leaves out reads from the leader, and a leader that fails.
  */
-import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
-import { logWords } from '#simulation/protocols/kit/families/log-message-text.ts';
+import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { describeLogMessage } from '#simulation/protocols/kit/families/log-message-text.ts';
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
@@ -48,7 +48,7 @@ export type SessionReads = Protocol<
 >;
 type Reaction = ReturnType<SessionReads['step']>;
 
-export const leader: NodeId = 0;
+export const leaderNode: NodeId = 0;
 
 const idle: SessionReadsVolatile = { open: null, token: 0 };
 const replicateTimer = setTimer('replicate', 10, 15);
@@ -68,7 +68,7 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
     const { operation, request } = user.open;
     const question =
       request.kind === 'post'
-        ? [send(leader, { ...request, operation })]
+        ? [send(leaderNode, { ...request, operation })]
         : toFollowers({ kind: 'read', operation, token: user.token });
     return { durable, volatile: user, effects: [...question, setTimer('retry', 30, 40)] };
   };
@@ -131,7 +131,7 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
   return {
     name: 'Reads from followers',
     newDisk: () => ({ posts: [] }),
-    boot: (_, { self }) => ({ volatile: idle, effects: self === leader ? [replicateTimer] : [] }),
+    boot: (_, { self }) => ({ volatile: idle, effects: self === leaderNode ? [replicateTimer] : [] }),
     step: (durable, volatile, event, { self }) => {
       if (event.kind === 'request') {
         return ask(durable, { ...volatile, open: { operation: event.operation, request: event.request } });
@@ -157,7 +157,7 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
         }
       },
       messageWords: (message) => {
-        if (message.kind === 'log') return logWords(message.posts);
+        if (message.kind === 'log') return describeLogMessage(message.posts);
         if (message.kind === 'post') return { brief: `post ${message.value}`, noun: `post ${message.value}` };
         // A user’s earlier requests may still be under way, so the nouns say which one a message belongs to.
         const request = `(request ${message.operation + 1})`;
@@ -169,7 +169,7 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
           noun: `answer “${postsText(posts)}” ${request}`,
         };
       },
-      messageKind: kindsByName({ read: 'question', answer: 'answer' }),
+      messageKind: createMessageKindLookup({ read: 'question', answer: 'answer' }),
       messageOnBoard: (message) => (message.kind === 'read' ? `posts? token ${message.token}` : undefined),
       timer: (timer) => `${timer} timer`,
       firings: ['log to send', 'logs to send'],
@@ -184,10 +184,10 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
         return posts.length > 0 ? `has ${postsText(posts)}` : null;
       },
       summary: (durable, volatile, self) =>
-        isReplica(self) ? replicaSummary(durable, self === leader && volatile !== null) : userSummary(volatile),
-      nodeNoun: (self) => (self === leader ? 'the leader' : undefined),
+        isReplica(self) ? replicaSummary(durable, self === leaderNode && volatile !== null) : userSummary(volatile),
+      nodeNoun: (self) => (self === leaderNode ? 'the leader' : undefined),
       node: (self) => {
-        if (self === leader) return 'Leader';
+        if (self === leaderNode) return 'Leader';
         if (isReplica(self)) return `Follower ${self}`;
         return ['Ann', 'Ben'][self - followers - 1] ?? `User ${self - followers}`;
       },

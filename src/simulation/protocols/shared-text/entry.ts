@@ -1,9 +1,9 @@
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
-import { stateBasedEntry } from '#simulation/protocols/kit/families/state-based-crdt-entry.ts';
+import { createCrdtEntry } from '#simulation/protocols/kit/families/state-based-crdt-entry.ts';
 import type { CrdtProtocol } from '#simulation/protocols/kit/families/state-based-crdt.ts';
 import { textCrdt, type SharedTextBrokenRule, type TextState, type TextUpdate } from './protocol.ts';
 
-export const sharedTextEntry: CatalogEntry<CrdtProtocol<TextState, TextUpdate>> = stateBasedEntry({
+export const sharedTextEntry: CatalogEntry<CrdtProtocol<TextState, TextUpdate>> = createCrdtEntry({
   id: 'shared-text',
   name: 'Shared text',
   source: 'Roh et al. 2011, Replicated abstract data types: Building blocks for collaborative applications',

@@ -1,26 +1,31 @@
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import {
-  linearizabilityViolation,
-  readsAfterWrites,
-  notesOfRegister,
-  observationsOfRegister,
+  findLinearizabilityViolation,
+  findReadsAfterWrites,
+  describeRegisterAnomalies,
+  registerObservations,
 } from '#simulation/protocols/kit/families/register-history.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
-import { isCut, noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
-import { primary, secondary, splitLink, type PartitionBehavior, type SplitLink } from './protocol.ts';
+import { isLinkCut, noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
+import { primaryNode, secondaryNode, splitLink, type PartitionBehavior, type SplitLink } from './protocol.ts';
 
 /** Whether the link between the replicas is cut. */
-export const isSplit = (world: Pick<World<SplitLink>, 'cuts'>): boolean => isCut(world, primary, secondary);
+export const isPartitioned = (world: Pick<World<SplitLink>, 'cuts'>): boolean =>
+  isLinkCut(world, primaryNode, secondaryNode);
 
 /** Limits a search to runs in which all requests and answers happen while the link is cut. */
-export const onlyWhileSplit = (world: World<SplitLink>): boolean => world.history.length === 0 || isSplit(world);
+export const isPartitionedOrUnstarted = (world: World<SplitLink>): boolean =>
+  world.history.length === 0 || isPartitioned(world);
 
 /** Whether every request was answered and none was refused. */
 export const isAvailable = ({ history, waiting }: World<SplitLink>): boolean =>
   waiting.every((operation) => operation === null) &&
   history.every((event) => event.kind === 'invoked' || event.response.kind !== 'refused');
 
-const linearizability: Invariant<World<SplitLink>> = { name: 'Linearizability', violation: linearizabilityViolation };
+const linearizability: Invariant<World<SplitLink>> = {
+  name: 'Linearizability',
+  violation: findLinearizabilityViolation,
+};
 
 /** `alone` says what replica B may do when it cannot reach A. */
 const options: { readonly alone: PartitionBehavior } = { alone: 'refuses' };
@@ -32,17 +37,17 @@ export const splitLinkEntry: CatalogEntry<SplitLink> = {
     'Gilbert & Lynch 2002, Brewer’s Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services',
   brokenRules: { answersAlone: 'A replica that hears nothing from the other answers from its own copy.' },
   options,
-  notes: notesOfRegister,
+  notes: describeRegisterAnomalies,
   observations: {
-    ...observationsOfRegister,
+    ...registerObservations,
     /** Answered reads that began after the other client's write was acknowledged. */
-    laterReads: (world) => readsAfterWrites(world).length,
+    laterReads: (world) => findReadsAfterWrites(world).length,
     refusals: ({ history }) =>
       history.filter((event) => event.kind === 'returned' && event.response.kind === 'refused').length,
     /** Whether the link between the replicas is cut. */
-    split: isSplit,
+    split: isPartitioned,
     /** Whether both replicas hold the same value. */
-    copiesAgree: ({ nodes }) => nodes[primary]?.durable.value === nodes[secondary]?.durable.value,
+    copiesAgree: ({ nodes }) => nodes[primaryNode]?.durable.value === nodes[secondaryNode]?.durable.value,
   },
   example: (broken, _size, overrides) => {
     const { alone } = { ...options, ...(broken === 'answersAlone' && { alone: 'answers' as const }), ...overrides };
@@ -65,8 +70,8 @@ export const splitLinkEntry: CatalogEntry<SplitLink> = {
         link: { latency: [2, 10], loss: 0, duplication: 0 },
         thinkTime: [5, 30],
         faults: [
-          { at: 20, move: { kind: 'cut', between: [primary, secondary] } },
-          { at: 120, move: { kind: 'heal', between: [primary, secondary] } },
+          { at: 20, move: { kind: 'cut', between: [primaryNode, secondaryNode] } },
+          { at: 120, move: { kind: 'heal', between: [primaryNode, secondaryNode] } },
         ],
       },
       invariants: [linearizability],

@@ -4,7 +4,7 @@
  * model leaves out further replicas, quorums, and nodes that fail.
  */
 import {
-  registerRequestSentence,
+  describeRegisterRequest,
   type RegisterRequest,
   type RegisterResponse,
 } from '#simulation/protocols/kit/families/register-history.ts';
@@ -56,12 +56,12 @@ export type SplitLink = Protocol<
 >;
 type Reaction = ReturnType<SplitLink['step']>;
 
-export const primary: NodeId = 0;
-export const secondary: NodeId = 1;
+export const primaryNode: NodeId = 0;
+export const secondaryNode: NodeId = 1;
 
 const clientOf = (replica: NodeId): NodeId => replica + 2;
 const replicaOf = (client: NodeId): NodeId => client - 2;
-const isClient = (node: NodeId): boolean => node > secondary;
+const isClient = (node: NodeId): boolean => node > secondaryNode;
 
 /**
  * Node 0 is replica A, which handles every request itself. Node 1 is replica B, which forwards its requests to A. Node
@@ -93,7 +93,7 @@ export function splitLink({ alone }: SplitLinkOptions): SplitLink {
     durable: held,
     volatile: { open },
     effects: [
-      send(primary, { kind: 'forward', ...open }),
+      send(primaryNode, { kind: 'forward', ...open }),
       ...(alone === 'refuses' ? [] : [setTimer('answerAlone', 40, 60)]),
       ...(alone === 'answers' ? [] : [setTimer('refuse', 40, 60)]),
     ],
@@ -117,7 +117,9 @@ export function splitLink({ alone }: SplitLinkOptions): SplitLink {
       return { durable: held, volatile: { open: null }, effects: [send(clientOf(self), message), ...stopWaiting] };
     }
     const { operation, request } = message;
-    return self === primary ? serve(held, { operation, request }, self, from) : forward(held, { operation, request });
+    return self === primaryNode
+      ? serve(held, { operation, request }, self, from)
+      : forward(held, { operation, request });
   };
 
   const onTimer = (held: Copy, { open }: SplitLinkVolatile, timer: SplitLinkTimer, self: NodeId): Reaction => {
@@ -170,12 +172,12 @@ export function splitLink({ alone }: SplitLinkOptions): SplitLink {
       timerSentence: (timer, node) =>
         `${node} ${{ answerAlone: 'answers from its own copy', refuse: 'refuses to answer', copy: 'sends its copy again' }[timer]}`,
       request: requestText,
-      requestSentence: registerRequestSentence,
+      requestSentence: describeRegisterRequest,
       response: responseText,
       role: (_, { open }) => (open ? 'asks A' : null),
       change: (before, after) => (before.durable.value === after.durable.value ? null : `holds ${after.durable.value}`),
       summary: (held, volatile, self) =>
-        isClient(self) ? {} : replicaSummary(held, volatile?.open, self === primary && volatile !== null),
+        isClient(self) ? {} : replicaSummary(held, volatile?.open, self === primaryNode && volatile !== null),
       nodeNoun: (self) => (isClient(self) ? `${nodeLetter(replicaOf(self))}’s client` : undefined),
       node: (self) => (isClient(self) ? `Client of ${nodeLetter(replicaOf(self))}` : nodeLetter(self)),
     },

@@ -1,11 +1,11 @@
 /** The catalog entry of two-phase commit, with its invariants and observations. */
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
-import { noFaults, type Budget, type RunConfig, type World } from '#simulation/simulator/world.ts';
+import { noFaults, type FaultBudget, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import {
-  coordinator,
+  coordinatorNode,
   twoPhaseCommit,
   type TwoPhaseCommit,
   type TwoPhaseCommitBrokenRule,
@@ -16,12 +16,12 @@ import {
  * Participants that have voted yes, and cannot learn the outcome from any node that is up or from any message in
  * flight.
  */
-export function blockedParticipants({ nodes, network }: World<TwoPhaseCommit>): readonly NodeId[] {
+export function findBlockedParticipants({ nodes, network }: World<TwoPhaseCommit>): readonly NodeId[] {
   const isInDoubt = (node: NodeId): boolean =>
     nodes[node]?.durable.isPrepared === true && nodes[node].durable.outcome === null;
   const canFree = nodes.some(
     ({ status, durable }, node) =>
-      status === 'up' && !isInDoubt(node) && (node !== coordinator || durable.operation !== null),
+      status === 'up' && !isInDoubt(node) && (node !== coordinatorNode || durable.operation !== null),
   );
   if (canFree || network.some(({ message }) => message.kind === 'Decision')) return [];
   return nodes.map((_, node) => node).filter((node) => nodes[node]?.status === 'up' && isInDoubt(node));
@@ -41,7 +41,7 @@ const validity: Invariant<World<TwoPhaseCommit>> = {
   name: 'Commit only if all have voted yes',
   violation: ({ nodes }) => {
     const hasCommitted = nodes.some(({ durable }) => durable.outcome === 'commit');
-    const unprepared = nodes.findIndex(({ durable }, node) => node !== coordinator && !durable.isPrepared);
+    const unprepared = nodes.findIndex(({ durable }, node) => node !== coordinatorNode && !durable.isPrepared);
     return hasCommitted && unprepared >= 0 ? `node ${unprepared} has not voted yes` : null;
   },
 };
@@ -50,12 +50,12 @@ const validity: Invariant<World<TwoPhaseCommit>> = {
 export const twoPhaseCommitConfig = (
   participants: number,
   options: TwoPhaseCommitOptions,
-  budget: Partial<Budget>,
+  budget: Partial<FaultBudget>,
 ): RunConfig<TwoPhaseCommit> => ({
   protocol: twoPhaseCommit(options),
   size: participants + 1,
   budget: { ...noFaults, ...budget },
-  requests: Array.from({ length: participants + 1 }, (_, node) => (node === coordinator ? ['commit'] : [])),
+  requests: Array.from({ length: participants + 1 }, (_, node) => (node === coordinatorNode ? ['commit'] : [])),
   comparesHistory: false,
 });
 
@@ -65,12 +65,12 @@ export const twoPhaseCommitEntry: CatalogEntry<TwoPhaseCommit> = {
   source: 'Gray & Lamport 2006, Consensus on Transaction Commit, §3',
   brokenRules: { participantAbortsAlone: 'A participant that has voted yes gives up waiting, and aborts by itself.' },
   notes: (world, names) => {
-    const stuck = blockedParticipants(world).map((node) => names[node] ?? '');
-    return stuck.length > 0 ? [`nobody still running can free ${listed(stuck)}`] : [];
+    const stuck = findBlockedParticipants(world).map((node) => names[node] ?? '');
+    return stuck.length > 0 ? [`nobody still running can free ${formatList(stuck)}`] : [];
   },
   observations: {
     /** Participants that have voted yes, and that no node that is up can free. */
-    stuckParticipants: (world) => blockedParticipants(world).length,
+    stuckParticipants: (world) => findBlockedParticipants(world).length,
     committed: ({ nodes }) => nodes.filter(({ durable }) => durable.outcome === 'commit').length,
     aborted: ({ nodes }) => nodes.filter(({ durable }) => durable.outcome === 'abort').length,
     /** Whether one node has committed and another has aborted. */
@@ -85,14 +85,14 @@ export const twoPhaseCommitEntry: CatalogEntry<TwoPhaseCommit> = {
     timed: {
       link: { latency: [5, 15], loss: 0.1, duplication: 0.1 },
       faults: [
-        { at: 25, move: { kind: 'crash', node: coordinator } },
-        { at: 400, move: { kind: 'restart', node: coordinator } },
+        { at: 25, move: { kind: 'crash', node: coordinatorNode } },
+        { at: 400, move: { kind: 'restart', node: coordinatorNode } },
       ],
     },
     invariants: [agreement, validity],
     hasSettled: ({ nodes, network }) =>
       network.length === 0 &&
       nodes.every(({ durable, status }) => status === 'up' && (!durable.isPrepared || durable.outcome !== null)) &&
-      nodes[coordinator]?.durable.outcome !== null,
+      nodes[coordinatorNode]?.durable.outcome !== null,
   }),
 };

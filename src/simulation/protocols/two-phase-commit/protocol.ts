@@ -3,9 +3,9 @@
  * others are participants. The model leaves out acknowledgements, which would let the coordinator forget a transaction,
  * and the actual work that is committed.
  */
-import { otherNodes, withNode } from '#simulation/protocols/kit/families/node-lists.ts';
+import { otherNodes, addNodeSorted } from '#simulation/protocols/kit/families/node-lists.ts';
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
-import type { Fact, NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeFact, NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 type Outcome = 'commit' | 'abort';
@@ -51,7 +51,7 @@ export type TwoPhaseCommit = Protocol<
 >;
 type Reaction = ReturnType<TwoPhaseCommit['step']>;
 
-export const coordinator: NodeId = 0;
+export const coordinatorNode: NodeId = 0;
 
 const voteTimer = setTimer('vote', 60, 80);
 const inquiryTimer = setTimer('inquiry', 80, 120);
@@ -79,7 +79,7 @@ export function twoPhaseCommit({ unwilling = [], broken }: TwoPhaseCommitOptions
         durable: { ...durable, outcome },
         volatile: { votes: [] },
         effects: [
-          ...(self === coordinator
+          ...(self === coordinatorNode
             ? [clearTimer('vote'), ...toOthers({ kind: 'Decision', outcome })]
             : [clearTimer('inquiry')]),
           ...(durable.operation === null ? [] : [respond(durable.operation, outcome)]),
@@ -108,7 +108,7 @@ export function twoPhaseCommit({ unwilling = [], broken }: TwoPhaseCommitOptions
         case 'Vote': {
           if (durable.outcome !== null) return unchanged;
           if (!message.yes) return decide('abort');
-          const votes = withNode(volatile.votes, from);
+          const votes = addNodeSorted(volatile.votes, from);
           return votes.length === size - 1 ? decide('commit') : { durable, volatile: { votes }, effects: [] };
         }
         case 'Decision':
@@ -119,7 +119,7 @@ export function twoPhaseCommit({ unwilling = [], broken }: TwoPhaseCommitOptions
           }
           // A participant that has not voted yet may abort, and this frees the one that asks. A participant that has
           // voted yes is in doubt itself.
-          if (self === coordinator || durable.isPrepared) return unchanged;
+          if (self === coordinatorNode || durable.isPrepared) return unchanged;
           return {
             durable: { ...durable, outcome: 'abort' },
             volatile,
@@ -171,8 +171,8 @@ export function twoPhaseCommit({ unwilling = [], broken }: TwoPhaseCommitOptions
         return isPrepared ? 'prepared' : null;
       },
       summary: summaryOf,
-      nodeNoun: (self) => (self === coordinator ? 'the coordinator' : undefined),
-      node: (self) => (self === coordinator ? 'Coordinator' : `P${self}`),
+      nodeNoun: (self) => (self === coordinatorNode ? 'the coordinator' : undefined),
+      node: (self) => (self === coordinatorNode ? 'Coordinator' : `P${self}`),
     },
   };
 }
@@ -183,12 +183,12 @@ function summaryOf(
   memory: TwoPhaseCommitVolatile | null,
   self: NodeId,
 ): NodeSummary {
-  const facts: Fact[] = [];
+  const facts: NodeFact[] = [];
   if (isPrepared) facts.push({ name: 'voted', column: 'detail', value: 'yes', isOnDisk: true });
   if (outcome !== null) facts.push({ name: 'outcome', column: 'state', value: outcome, isOnDisk: true });
   else if (operation !== null) {
     facts.push({ name: 'outcome', column: 'state', value: 'undecided', isOnDisk: true });
     if (memory) facts.push({ name: 'yes votes', value: `${memory.votes.length}` });
   }
-  return { isInCharge: memory !== null && self === coordinator, facts };
+  return { isInCharge: memory !== null && self === coordinatorNode, facts };
 }

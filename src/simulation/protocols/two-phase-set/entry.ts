@@ -1,5 +1,5 @@
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
-import { stateBasedEntry } from '#simulation/protocols/kit/families/state-based-crdt-entry.ts';
+import { createCrdtEntry } from '#simulation/protocols/kit/families/state-based-crdt-entry.ts';
 import type { CrdtProtocol, StateBasedCrdt } from '#simulation/protocols/kit/families/state-based-crdt.ts';
 import type { World } from '#simulation/simulator/world.ts';
 import { twoPhaseSet, type SetUpdate, type TwoPhaseSetBrokenRule, type TwoPhaseSetState } from './protocol.ts';
@@ -8,7 +8,7 @@ import { twoPhaseSet, type SetUpdate, type TwoPhaseSetBrokenRule, type TwoPhaseS
  * Counts the elements that a replica does not show, although its own client added them last and no other client ever
  * removed them. Searches need `comparesHistory` for this.
  */
-export function elementsLost<State>({ value }: StateBasedCrdt<State, SetUpdate>) {
+export function createLostElementCounter<State>({ value }: StateBasedCrdt<State, SetUpdate>) {
   return ({ nodes, history }: World<CrdtProtocol<State, SetUpdate>>): number => {
     const asked = history.flatMap((event) =>
       event.kind === 'invoked' ? [{ node: event.node, ...event.request }] : [],
@@ -26,7 +26,7 @@ export function elementsLost<State>({ value }: StateBasedCrdt<State, SetUpdate>)
   };
 }
 
-export const twoPhaseSetEntry: CatalogEntry<CrdtProtocol<TwoPhaseSetState, SetUpdate>> = stateBasedEntry({
+export const twoPhaseSetEntry: CatalogEntry<CrdtProtocol<TwoPhaseSetState, SetUpdate>> = createCrdtEntry({
   id: 'two-phase-set',
   name: '2P-Set',
   source: 'Shapiro et al. 2011, A comprehensive study of CRDTs, specification 12',
@@ -40,6 +40,6 @@ export const twoPhaseSetEntry: CatalogEntry<CrdtProtocol<TwoPhaseSetState, SetUp
     [{ kind: 'add', element: 'bread' }],
   ],
   invariants: [],
-  observations: { elementsLost: elementsLost(twoPhaseSet()) },
+  observations: { elementsLost: createLostElementCounter(twoPhaseSet()) },
   comparesHistory: true,
 });

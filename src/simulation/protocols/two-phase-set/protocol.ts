@@ -15,10 +15,10 @@ export interface SetUpdate {
 }
 export type TwoPhaseSetBrokenRule = 'noTombstones';
 
-export const union = (one: readonly string[], other: readonly string[]): readonly string[] =>
+export const sortedUnion = (one: readonly string[], other: readonly string[]): readonly string[] =>
   [...new Set([...one, ...other])].sort();
 
-export const setUpdateSentence = ({ kind, element }: SetUpdate): string =>
+export const describeSetUpdate = ({ kind, element }: SetUpdate): string =>
   `${kind === 'add' ? 'Add' : 'Remove'} ${element}`;
 
 /** Shapiro et al. 2011, A comprehensive study, specification 12. */
@@ -27,15 +27,18 @@ export function twoPhaseSet(broken?: TwoPhaseSetBrokenRule): StateBasedCrdt<TwoP
     name: '2P-Set',
     empty: () => ({ added: [], removed: [] }),
     update: ({ added, removed }, { kind, element }) => {
-      if (kind === 'add') return { added: union(added, [element]), removed };
+      if (kind === 'add') return { added: sortedUnion(added, [element]), removed };
       if (broken === 'noTombstones') return { added: added.filter((held) => held !== element), removed };
-      return { added, removed: added.includes(element) ? union(removed, [element]) : removed };
+      return { added, removed: added.includes(element) ? sortedUnion(removed, [element]) : removed };
     },
-    merge: (one, other) => ({ added: union(one.added, other.added), removed: union(one.removed, other.removed) }),
+    merge: (one, other) => ({
+      added: sortedUnion(one.added, other.added),
+      removed: sortedUnion(one.removed, other.removed),
+    }),
     value: ({ added, removed }) => added.filter((element) => !removed.includes(element)),
     remark: ({ removed: [first] }) => first && `${first} gone`,
     updateText: ({ kind, element }) => `${kind} ${element}`,
-    updateSentence: setUpdateSentence,
+    updateSentence: describeSetUpdate,
     parts: ({ added, removed }) => ({
       name: 'elements',
       cells: added.map((element) => ({ text: element, ...(removed.includes(element) && { mark: 'removed' }) })),

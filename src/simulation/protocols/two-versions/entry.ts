@@ -2,8 +2,8 @@ import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
 import {
-  database,
-  holds,
+  databaseNode,
+  isRequestApplied,
   twoVersions,
   type TwoVersions,
   type TwoVersionsBrokenRule,
@@ -12,10 +12,10 @@ import {
 
 /** Changes that somebody was told are saved, and that are not in the order any more. */
 function lostChanges({ nodes, history }: World<TwoVersions>): readonly TwoVersionsRequest[] {
-  const order = nodes[database]?.durable.order;
+  const order = nodes[databaseNode]?.durable.order;
   const saved = new Set(history.flatMap((event) => (event.kind === 'returned' ? [event.operation] : [])));
   return history.flatMap((event) =>
-    event.kind === 'invoked' && saved.has(event.operation) && order && !holds(order, event.request)
+    event.kind === 'invoked' && saved.has(event.operation) && order && !isRequestApplied(order, event.request)
       ? [event.request]
       : [],
   );
@@ -42,8 +42,8 @@ export const twoVersionsEntry: CatalogEntry<TwoVersions> = {
   brokenRules,
   observations: {
     changesLost: (world) => lostChanges(world).length,
-    hasNote: ({ nodes }) => nodes[database]?.durable.order.note !== undefined,
-    isPacked: ({ nodes }) => nodes[database]?.durable.order.status === 'packed',
+    hasNote: ({ nodes }) => nodes[databaseNode]?.durable.order.note !== undefined,
+    isPacked: ({ nodes }) => nodes[databaseNode]?.durable.order.status === 'packed',
   },
   example: (broken) => ({
     config: {

@@ -4,7 +4,7 @@
  * all of it back, unless somebody else has changed it since. The model leaves out changes of the database's own schema.
  */
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
-import type { Fact, NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeFact, NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export type TwoVersionsBrokenRule = 'dropsUnknownFields' | 'overwritesNewerOrders';
@@ -46,11 +46,11 @@ export type TwoVersions = Protocol<
 >;
 type Reaction = ReturnType<TwoVersions['step']>;
 
-export const database: NodeId = 0;
+export const databaseNode: NodeId = 0;
 const version1: NodeId = 1;
 
 /** Whether the order has been changed as requested. */
-export const holds = (order: OrderDocument, request: TwoVersionsRequest): boolean =>
+export const isRequestApplied = (order: OrderDocument, request: TwoVersionsRequest): boolean =>
   'note' in request ? order.note === request.note : order.status === request.status;
 
 /** Node 0 is the database, node 1 runs version 1, and node 2 runs version 2. */
@@ -63,7 +63,7 @@ export function twoVersions(broken?: TwoVersionsBrokenRule): TwoVersions {
     durable,
     volatile,
     effects: volatile.task
-      ? [send(database, { kind: 'read', operation: volatile.task.operation }), setTimer('retry', 30, 40)]
+      ? [send(databaseNode, { kind: 'read', operation: volatile.task.operation }), setTimer('retry', 30, 40)]
       : [],
   });
 
@@ -107,12 +107,12 @@ export function twoVersions(broken?: TwoVersionsBrokenRule): TwoVersions {
     if (message.kind === 'refused') return begin(durable, volatile);
     if (message.kind !== 'order') return { durable, volatile, effects: [] };
     // An earlier write may have succeeded although its answer was lost.
-    if (holds(message.order, request)) return done;
+    if (isRequestApplied(message.order, request)) return done;
     const order = { ...parse(message.order, self), ...request };
     return {
       durable,
       volatile,
-      effects: [send(database, { kind: 'write', operation, revision: message.revision, order })],
+      effects: [send(databaseNode, { kind: 'write', operation, revision: message.revision, order })],
     };
   };
 
@@ -125,7 +125,7 @@ export function twoVersions(broken?: TwoVersionsBrokenRule): TwoVersions {
         return begin(durable, { task: { operation: event.operation, request: event.request } });
       }
       if (event.kind === 'timer') return begin(durable, volatile);
-      return self === database
+      return self === databaseNode
         ? receiveAtDatabase(durable, volatile, event.from, event.message)
         : receiveAtVersion(durable, volatile, self, event.message);
     },
@@ -176,13 +176,13 @@ const labels: TwoVersions['labels'] = {
   role: () => null,
   change: ({ durable: before }, { durable: after }) =>
     after.revision === before.revision ? null : `stores ${orderText(after.order)}`,
-  summary: (durable, volatile, self) => (self === database ? databaseSummary(durable) : versionSummary(volatile)),
-  nodeNoun: (self) => (self === database ? 'the database' : undefined),
-  node: (self) => (self === database ? 'Database' : `Version ${self}`),
+  summary: (durable, volatile, self) => (self === databaseNode ? databaseSummary(durable) : versionSummary(volatile)),
+  nodeNoun: (self) => (self === databaseNode ? 'the database' : undefined),
+  node: (self) => (self === databaseNode ? 'Database' : `Version ${self}`),
 };
 
 const databaseSummary = ({ revision, order: { status, note } }: TwoVersionsDurable): NodeSummary => {
-  const fact = (name: string, value: string): Fact => ({ name, value, isOnDisk: true });
+  const fact = (name: string, value: string): NodeFact => ({ name, value, isOnDisk: true });
   return { facts: [fact('status', status), fact('note', note ?? 'none'), fact('revision', `${revision}`)] };
 };
 

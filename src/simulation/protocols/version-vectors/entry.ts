@@ -2,17 +2,17 @@ import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
-import { siblingText, versionVectors, type VersionVectors, type VersionVectorsBrokenRule } from './protocol.ts';
+import { formatSiblings, versionVectors, type VersionVectors, type VersionVectorsBrokenRule } from './protocol.ts';
 
 /** The siblings at a replica. */
-export const siblingsAt = ({ nodes }: Pick<World<VersionVectors>, 'nodes'>, node: NodeId): readonly string[] =>
+export const listSiblingValues = ({ nodes }: Pick<World<VersionVectors>, 'nodes'>, node: NodeId): readonly string[] =>
   nodes[node]?.durable.siblings.map(({ value }) => value) ?? [];
 
 /**
  * Acknowledged writes that have disappeared from every replica, although no client that had read them has overwritten
  * them. Searches need `comparesHistory` for this.
  */
-export function lostUnread({ nodes, history }: World<VersionVectors>): readonly string[] {
+export function findLostUnreadWrites({ nodes, history }: World<VersionVectors>): readonly string[] {
   const overwrittenKnowingly = new Set(
     history.flatMap((event) =>
       event.kind === 'returned' && event.response.kind === 'written' ? event.response.values : [],
@@ -35,7 +35,7 @@ function falseSiblings({ nodes, history }: World<VersionVectors>): readonly stri
     return event.kind === 'returned' && value !== null ? [{ value, replaced: event.response.values }] : [];
   });
   return nodes.flatMap((_, node) => {
-    const held = siblingsAt({ nodes }, node);
+    const held = listSiblingValues({ nodes }, node);
     return held.filter((each) =>
       overwritten.some(({ value, replaced }) => held.includes(value) && replaced.includes(each)),
     );
@@ -50,7 +50,7 @@ const writeOf = (history: World<VersionVectors>['history'], operation: number): 
 const noneLost: Invariant<World<VersionVectors>> = {
   name: 'No write is lost before a later writer has read it',
   violation: (world) => {
-    const [lost] = lostUnread(world);
+    const [lost] = findLostUnreadWrites(world);
     return lost === undefined
       ? null
       : `${lost} was acknowledged, nobody wrote over it knowingly, and no replica has it`;
@@ -68,17 +68,18 @@ export const versionVectorsEntry: CatalogEntry<VersionVectors> = {
   name: 'Version vectors',
   source: 'Parker et al. 1983; Preguiça et al. 2010, Dotted Version Vectors',
   brokenRules,
-  notes: (world) => lostUnread(world).map((value) => `${value} is gone, replaced by a writer who never read it`),
+  notes: (world) =>
+    findLostUnreadWrites(world).map((value) => `${value} is gone, replaced by a writer who never read it`),
   observations: {
     /** The largest number of siblings at any replica. */
     siblings: ({ nodes }) => Math.max(...nodes.map(({ durable }) => durable.siblings.length)),
-    replicasAgree: ({ nodes }) => new Set(nodes.map(({ durable }) => siblingText(durable.siblings))).size === 1,
+    replicasAgree: ({ nodes }) => new Set(nodes.map(({ durable }) => formatSiblings(durable.siblings))).size === 1,
     /** Acknowledged writes that have disappeared, although no client that had read them has overwritten them. */
-    unreadWritesLost: (world) => lostUnread(world).length,
+    unreadWritesLost: (world) => findLostUnreadWrites(world).length,
     /** Values that are still kept beside the one that was meant to overwrite them. */
     falseSiblings: (world) => falseSiblings(world).length,
     /** What each replica has, such as "x | y, x". */
-    held: ({ nodes }) => nodes.map((_, node) => siblingsAt({ nodes }, node).join(' | ') || 'nothing').join(', '),
+    held: ({ nodes }) => nodes.map((_, node) => listSiblingValues({ nodes }, node).join(' | ') || 'nothing').join(', '),
   },
   example: (broken) => ({
     config: {
@@ -101,6 +102,6 @@ export const versionVectorsEntry: CatalogEntry<VersionVectors> = {
     hasSettled: (world) =>
       world.requestsMade[0] === 4 &&
       world.requestsMade[1] === 1 &&
-      siblingsAt(world, 0).join() === siblingsAt(world, 1).join(),
+      listSiblingValues(world, 0).join() === listSiblingValues(world, 1).join(),
   }),
 };

@@ -107,12 +107,12 @@ export function versionVectors({ broken }: VersionVectorsOptions = {}): VersionV
       };
     },
     labels: {
-      message: ({ siblings }) => siblingText(siblings),
+      message: ({ siblings }) => formatSiblings(siblings),
       messageWords: ({ siblings }) => {
         const values = siblings.map(({ value }) => value).join(' | ');
         return {
           brief: values.length > 12 ? `${siblings.length} siblings` : values,
-          noun: `update “${siblingText(siblings)}”`,
+          noun: `update “${formatSiblings(siblings)}”`,
         };
       },
       timer: () => 'sync timer',
@@ -122,7 +122,7 @@ export function versionVectors({ broken }: VersionVectorsOptions = {}): VersionV
       requestSentence: (request, node) =>
         `${request.client} ${request.kind === 'write' ? `writes ${request.value} on` : 'reads from'} ${node}`,
       response: ({ kind, values }) => (kind === 'written' ? kind : values.join(' | ') || 'nothing'),
-      role: ({ siblings }) => siblingText(siblings) || null,
+      role: ({ siblings }) => formatSiblings(siblings) || null,
       summary: ({ siblings, known }, volatile) => ({
         facts: [
           { name: 'has seen', column: 'detail', value: vectorText(known), isOnDisk: true },
@@ -157,5 +157,5 @@ const sorted = (siblings: readonly Sibling[]): readonly Sibling[] =>
 /** Such as "A2 B1": the first two writes of A, and the first of B. */
 const vectorText = (vector: VersionVector): string =>
   vector.flatMap((count, id) => (count > 0 ? [`${nodeLetter(id)}${count}`] : [])).join(' ') || 'nothing';
-export const siblingText = (siblings: readonly Sibling[]): string =>
+export const formatSiblings = (siblings: readonly Sibling[]): string =>
   siblings.map(({ value, id, count }) => `${value} (${nodeLetter(id)}${count})`).join(' | ');

@@ -1,4 +1,4 @@
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
@@ -6,13 +6,13 @@ import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { zooKeeperNode, type ZooKeeper, type ZooKeeperBrokenRule, zooKeeperLock } from './protocol.ts';
 
 /** Clients that believe they hold the lock. */
-export const clientsWithLock = ({ nodes }: World<ZooKeeper>): readonly NodeId[] =>
+export const findClientsWithLock = ({ nodes }: World<ZooKeeper>): readonly NodeId[] =>
   nodes.flatMap(({ volatile }, node) => (volatile?.holds ? [node] : []));
 
 /**
  * The largest number of clients that a single deletion has woken, counting only those whose notice is still in flight.
  */
-export const wokenTogether = ({ network }: World<ZooKeeper>): number => {
+export const countClientsWokenTogether = ({ network }: World<ZooKeeper>): number => {
   const watched: readonly number[] = network.flatMap(({ message }) =>
     message.kind === 'gone' ? [message.sequence] : [],
   );
@@ -20,7 +20,7 @@ export const wokenTogether = ({ network }: World<ZooKeeper>): number => {
 };
 
 const liveHolders = (world: World<ZooKeeper>): readonly NodeId[] =>
-  clientsWithLock(world).filter((node) => !world.nodes[zooKeeperNode]?.durable.expired.includes(node));
+  findClientsWithLock(world).filter((node) => !world.nodes[zooKeeperNode]?.durable.expired.includes(node));
 
 const liveHolderIsAlone: Invariant<World<ZooKeeper>> = {
   name: 'Of all live sessions, at most one holds the lock',
@@ -32,7 +32,7 @@ const liveHolderIsAlone: Invariant<World<ZooKeeper>> = {
 
 const oneIsWoken: Invariant<World<ZooKeeper>> = {
   name: 'One deletion wakes one client',
-  violation: (world) => (wokenTogether(world) > 1 ? `${wokenTogether(world)} are woken` : null),
+  violation: (world) => (countClientsWokenTogether(world) > 1 ? `${countClientsWokenTogether(world)} are woken` : null),
 };
 
 const brokenRules: Record<ZooKeeperBrokenRule, string> = {
@@ -47,14 +47,17 @@ export const zooKeeperEntry: CatalogEntry<ZooKeeper> = {
   /** `holder` is the client that holds the lock at the start, or 0 for none. */
   options: { holder: 0 },
   optionFields: { holder: { label: 'Client that starts with the lock (0 for none)', range: [0, 3] } },
-  notes: (world) => (wokenTogether(world) > 0 ? [`one deletion wakes ${counted(wokenTogether(world), 'client')}`] : []),
+  notes: (world) =>
+    countClientsWokenTogether(world) > 0
+      ? [`one deletion wakes ${formatCount(countClientsWokenTogether(world), 'client')}`]
+      : [],
   observations: {
     /**
      * The largest number of clients woken by a single deletion, counting only those whose notice is still in flight.
      */
-    wokenTogether,
+    wokenTogether: countClientsWokenTogether,
     /** How many clients believe they hold the lock. */
-    believedHolders: (world) => clientsWithLock(world).length,
+    believedHolders: (world) => findClientsWithLock(world).length,
     /** How many of these clients still have a live session. */
     liveHolders: (world) => liveHolders(world).length,
     /** The number of the client that holds the lock and has a live session, or 0 if there is none. */

@@ -29,22 +29,22 @@ interface Deletion {
   readonly fired: readonly Watch[];
 }
 
-export const lockNodeOf = ({ locks }: ZooKeeperDurable, client: NodeId): LockNode | undefined =>
+export const findLockNode = ({ locks }: ZooKeeperDurable, client: NodeId): LockNode | undefined =>
   locks.find(({ owner }) => owner === client);
 
-export const withLockNode = (disk: ZooKeeperDurable, owner: NodeId): ZooKeeperDurable => ({
+export const addLockNode = (disk: ZooKeeperDurable, owner: NodeId): ZooKeeperDurable => ({
   ...disk,
   next: disk.next + 1,
   locks: [...disk.locks, { sequence: disk.next, owner }],
 });
 
 /** A client has one watch at a time, so this replaces any earlier one. */
-export const withWatch = (disk: ZooKeeperDurable, watch: Watch): ZooKeeperDurable => ({
+export const setWatch = (disk: ZooKeeperDurable, watch: Watch): ZooKeeperDurable => ({
   ...disk,
   watches: [...disk.watches.filter(({ by }) => by !== watch.by), watch].sort((one, other) => one.by - other.by),
 });
 
-export function withoutLockNodes(disk: ZooKeeperDurable, isDeleted: (lock: LockNode) => boolean): Deletion {
+export function deleteLockNodes(disk: ZooKeeperDurable, isDeleted: (lock: LockNode) => boolean): Deletion {
   const gone = disk.locks.filter(isDeleted).map(({ sequence }) => sequence);
   return {
     left: {
@@ -56,8 +56,8 @@ export function withoutLockNodes(disk: ZooKeeperDurable, isDeleted: (lock: LockN
   };
 }
 
-export const withoutSession = (disk: ZooKeeperDurable, client: NodeId): Deletion =>
-  withoutLockNodes(
+export const expireSession = (disk: ZooKeeperDurable, client: NodeId): Deletion =>
+  deleteLockNodes(
     {
       ...disk,
       expired: [...disk.expired, client].sort((one, other) => one - other),
@@ -70,7 +70,7 @@ export const withoutSession = (disk: ZooKeeperDurable, client: NodeId): Deletion
  * Which client has which lock node, and which one it watches. A real server holds watches only in memory, and its clients
  * set them again when they reconnect. The model keeps them through a crash instead, so they show only while it runs.
  */
-export const lockNodesSummary = ({ locks, watches, expired }: ZooKeeperDurable, isRunning: boolean): NodeSummary => ({
+export const summariseLockNodes = ({ locks, watches, expired }: ZooKeeperDurable, isRunning: boolean): NodeSummary => ({
   facts: [
     ...(isRunning ? watches : []).map(({ watched, by }) => ({
       name: `client ${by} watches`,

@@ -16,7 +16,7 @@ export type ZooKeeperMessage =
   | { readonly kind: 'delete'; readonly sequence: number }
   | { readonly kind: 'deleted'; readonly sequence: number };
 
-export function zooKeeperMessageText(message: ZooKeeperMessage): string {
+export function formatZooKeeperMessage(message: ZooKeeperMessage): string {
   switch (message.kind) {
     case 'ping':
       return 'ping';
@@ -39,7 +39,7 @@ export function zooKeeperMessageText(message: ZooKeeperMessage): string {
   }
 }
 
-export function zooKeeperMessageWords(message: ZooKeeperMessage): { readonly brief: string; readonly noun: string } {
+export function describeZooKeeperMessage(message: ZooKeeperMessage): { readonly brief: string; readonly noun: string } {
   switch (message.kind) {
     case 'ping':
       return { brief: 'ping', noun: 'ping' };

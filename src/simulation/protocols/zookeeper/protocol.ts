@@ -3,20 +3,20 @@
  * lock node just before its own. In the model, ZooKeeper is a single server, so no read is stale. The model leaves out
  * the data in lock nodes, and reconnecting to another server.
  */
-import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 import {
-  lockNodeOf,
-  lockNodesSummary,
-  withLockNode,
-  withoutLockNodes,
-  withoutSession,
-  withWatch,
+  findLockNode,
+  summariseLockNodes,
+  addLockNode,
+  deleteLockNodes,
+  expireSession,
+  setWatch,
   type ZooKeeperDurable,
 } from './lock-nodes.ts';
-import { zooKeeperMessageText, zooKeeperMessageWords, type ZooKeeperMessage } from './messages.ts';
+import { formatZooKeeperMessage, describeZooKeeperMessage, type ZooKeeperMessage } from './messages.ts';
 
 export interface ZooKeeperOptions {
   readonly broken?: ZooKeeperBrokenRule | undefined;
@@ -92,19 +92,19 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
       volatile,
       effects: [sessionTimer(from), ...answers.map((reply) => send(from, reply))],
     });
-    const own = lockNodeOf(durable, from);
+    const own = findLockNode(durable, from);
     switch (message.kind) {
       case 'create':
         return own
           ? answer(durable, { kind: 'created', sequence: own.sequence })
-          : answer(withLockNode(durable, from), { kind: 'created', sequence: durable.next });
+          : answer(addLockNode(durable, from), { kind: 'created', sequence: durable.next });
       case 'wait': {
         const { sequence } = message;
         if (own?.sequence !== sequence) return answer(durable);
         const before = durable.locks.filter((lock) => lock.sequence < sequence);
         const watched = broken === 'everyoneWatchesTheLock' ? before[0] : before.at(-1);
         return watched
-          ? answer(withWatch(durable, { watched: watched.sequence, by: from }), {
+          ? answer(setWatch(durable, { watched: watched.sequence, by: from }), {
               kind: 'isFirst',
               sequence,
               isFirst: false,
@@ -113,7 +113,7 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
       }
       case 'delete': {
         const { sequence } = message;
-        const { left, fired } = withoutLockNodes(durable, (lock) => lock.owner === from && lock.sequence === sequence);
+        const { left, fired } = deleteLockNodes(durable, (lock) => lock.owner === from && lock.sequence === sequence);
         const { effects } = answer(left, { kind: 'deleted', sequence });
         return { durable: left, volatile, effects: [...effects, ...fired.map(notice)] };
       }
@@ -167,7 +167,7 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
     }
     if (timer === 'retry') return { durable, volatile, effects: asking ? ask(asking) : [] };
     // ZooKeeper has not heard from the client for too long, so it ends the session, and deletes the client's lock node.
-    const { left, fired } = withoutSession(durable, clientOf(timer));
+    const { left, fired } = expireSession(durable, clientOf(timer));
     return { durable: left, volatile, effects: fired.map(notice) };
   };
 
@@ -194,9 +194,9 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
         : receiveAtClient(durable, volatile, event.message);
     },
     labels: {
-      message: zooKeeperMessageText,
-      messageWords: zooKeeperMessageWords,
-      messageKind: kindsByName({
+      message: formatZooKeeperMessage,
+      messageWords: describeZooKeeperMessage,
+      messageKind: createMessageKindLookup({
         wait: 'question',
         created: 'answer',
         isFirst: 'answer',
@@ -221,7 +221,7 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
         return asking?.kind === 'wait' ? 'waits' : null;
       },
       summary: (durable, volatile, self) =>
-        self === zooKeeperNode ? lockNodesSummary(durable, volatile !== null) : summaryOfClient(durable, volatile),
+        self === zooKeeperNode ? summariseLockNodes(durable, volatile !== null) : summaryOfClient(durable, volatile),
       node: (self) => (self === zooKeeperNode ? 'ZooKeeper' : `Client ${self}`),
     },
   };

@@ -4,7 +4,7 @@
  */
 import type { GameEntry } from './game-entry.ts';
 
-export const games: Readonly<Record<string, () => Promise<GameEntry>>> = {
+export const gameCatalog: Readonly<Record<string, () => Promise<GameEntry>>> = {
   'election-timeouts': async () => (await import('./split-vote-game.ts')).electionTimeoutsGame as GameEntry,
   'gossip-rounds': async () => (await import('./gossip-rounds-game.ts')).gossipRoundsGame as GameEntry,
   'latency-map': async () => (await import('./latency-map-game.ts')).latencyMapGame as GameEntry,

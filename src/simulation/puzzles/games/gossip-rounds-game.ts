@@ -1,4 +1,9 @@
-import { allKnow, gossipRounds, type GossipRounds, type Tell } from '#simulation/protocols/gossip/rounds.ts';
+import {
+  isEveryoneInformed,
+  gossipRounds,
+  type GossipRounds,
+  type GossipMove,
+} from '#simulation/protocols/gossip/rounds.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import type { System } from '#simulation/simulator/system.ts';
 import type { GameEntry } from './game-entry.ts';
@@ -9,7 +14,7 @@ const countOf = (set: number): number => (set === 0 ? 0 : (set & 1) + countOf(se
 /** After how many rounds the game ends. Unlike with a limit of the search, the last move of that round can be made. */
 const options = { rounds: Infinity };
 
-const endingAfter = (rounds: number, system: System<GossipRounds, Tell>): System<GossipRounds, Tell> => ({
+const endingAfter = (rounds: number, system: System<GossipRounds, GossipMove>): System<GossipRounds, GossipMove> => ({
   ...system,
   moves: (state) => (state.round < rounds ? system.moves(state) : []),
 });
@@ -18,7 +23,7 @@ const endingAfter = (rounds: number, system: System<GossipRounds, Tell>): System
  * Gossip in synchronous rounds. In each round, every node that knew the rumour when the round began tells one other
  * node. At first only A knows it.
  */
-export const gossipRoundsGame: GameEntry<GossipRounds, Tell> = {
+export const gossipRoundsGame: GameEntry<GossipRounds, GossipMove> = {
   id: 'gossip-rounds',
   name: 'Gossip in rounds',
   source: 'Demers et al. 1987, Epidemic Algorithms for Replicated Database Maintenance',
@@ -40,7 +45,7 @@ export const gossipRoundsGame: GameEntry<GossipRounds, Tell> = {
         /** How many nodes know the rumour by now, including those told in the current round. */
         informed: ({ knew, told }) => countOf(knew | told),
         /** Whether all nodes had heard the rumour when the last round ended. */
-        allKnow: (state) => allKnow(size, state),
+        allKnow: (state) => isEveryoneInformed(size, state),
       },
       invariants: [],
       board: (state) => ({
@@ -62,7 +67,7 @@ export const gossipRoundsGame: GameEntry<GossipRounds, Tell> = {
   },
 };
 
-function resultOf(size: number, before: GossipRounds, { from, to }: Tell, after: GossipRounds): string {
+function resultOf(size: number, before: GossipRounds, { from, to }: GossipMove, after: GossipRounds): string {
   const effect = has(before.knew | before.told, to)
     ? 'who knows it already, so the call is wasted'
     : 'who can pass it on from the next round';

@@ -1,38 +1,38 @@
-import type { Waits } from '#simulation/simulator/board.ts';
-import type { GameEntry, DrawnEvent } from './game-entry.ts';
+import type { CustomerLatencies } from '#simulation/simulator/board.ts';
+import type { GameEntry, GameDiagramEvent } from './game-entry.ts';
 import {
-  fromNearestMs,
+  nearestReplicaLatenciesMs,
   latencyMap,
-  median,
-  nearestReadMs,
-  overlaps,
-  readMs,
+  medianLatency,
+  medianNearestReadMs,
+  hasOverlappingQuorums,
+  medianReadMs,
   roundTripMs,
-  sites,
-  throughLeaderMs,
-  waitMs,
-  writeMs,
+  latencySites,
+  latenciesViaLeaderMs,
+  quorumWaitMs,
+  medianWriteMs,
   type PlacementStep,
-  type Network,
-  type Placement,
+  type LatencySource,
+  type ReplicaPlacement,
 } from './latency-map.ts';
 
-const options: { readonly network: Network } = { network: 'cables' };
+const options: { readonly network: LatencySource } = { network: 'cables' };
 
 const shortNames = ['Calif.', 'Virg.', 'Irel.', 'Sing.', 'Tokyo'];
 
-const nameOf = (site: number): string => sites[site] ?? '';
-const inWords = (waits: Waits | null): string =>
-  waits ? `${median(waits.times)}${waits.isLowerBound ? '+' : ''}` : '?';
+const nameOf = (site: number): string => latencySites[site] ?? '';
+const inWords = (waits: CustomerLatencies | null): string =>
+  waits ? `${medianLatency(waits.times)}${waits.isLowerBound ? '+' : ''}` : '?';
 
-const waitsOf = (name: string, times: readonly number[], isLowerBound: boolean): Waits | null =>
-  times.length === 0 ? null : { name, times, median: times.indexOf(median(times)), isLowerBound };
+const waitsOf = (name: string, times: readonly number[], isLowerBound: boolean): CustomerLatencies | null =>
+  times.length === 0 ? null : { name, times, median: times.indexOf(medianLatency(times)), isLowerBound };
 
 /**
  * The player places a leader and two followers on five sites, and chooses how many replicas a write and a read wait
  * for.
  */
-export const latencyMapGame: GameEntry<Placement, PlacementStep> = {
+export const latencyMapGame: GameEntry<ReplicaPlacement, PlacementStep> = {
   id: 'latency-map',
   name: 'A map of delays',
   source: 'Microsoft 2025, Azure network round-trip latency statistics; Grigorik 2013, chapter 1',
@@ -41,18 +41,19 @@ export const latencyMapGame: GameEntry<Placement, PlacementStep> = {
   game: (broken, _size, given) => {
     const { network } = { ...options, ...given };
     const isNearest = broken === 'nearestAnswers';
-    const reads = (placement: Placement): number => (isNearest ? nearestReadMs : readMs)(network, placement);
+    const reads = (placement: ReplicaPlacement): number =>
+      (isNearest ? medianNearestReadMs : medianReadMs)(network, placement);
     // Until W or R is chosen, a request takes at least the trip to the leader.
-    const viaLeader = (name: string, placement: Placement, replicas: number | null) =>
-      waitsOf(name, throughLeaderMs(network, placement, replicas ?? 1), replicas === null);
-    const writeWaits = (placement: Placement) => viaLeader('writes', placement, placement.write);
-    const readWaits = (placement: Placement) =>
+    const viaLeader = (name: string, placement: ReplicaPlacement, replicas: number | null) =>
+      waitsOf(name, latenciesViaLeaderMs(network, placement, replicas ?? 1), replicas === null);
+    const writeWaits = (placement: ReplicaPlacement) => viaLeader('writes', placement, placement.write);
+    const readWaits = (placement: ReplicaPlacement) =>
       isNearest
-        ? waitsOf('reads', fromNearestMs(network, placement), false)
+        ? waitsOf('reads', nearestReplicaLatenciesMs(network, placement), false)
         : viaLeader('reads', placement, placement.read);
     return {
       system: latencyMap({ choosesRead: !isNearest }),
-      nodes: sites,
+      nodes: latencySites,
       bounds: [
         '5 sites, one customer at each',
         '3 replicas, one of them the leader',
@@ -66,16 +67,16 @@ export const latencyMapGame: GameEntry<Placement, PlacementStep> = {
       observations: {
         /** The median wait of the customers for reads and writes: first in milliseconds, then in words. */
         readMs: reads,
-        writeMs: (placement) => writeMs(network, placement),
+        writeMs: (placement) => medianWriteMs(network, placement),
         reads: (placement) => inWords(readWaits(placement)),
         writes: (placement) => inWords(writeWaits(placement)),
         /** Whether every read asks at least one replica that has the latest acknowledged write. */
-        overlaps,
+        overlaps: hasOverlappingQuorums,
         leader: ({ leader }) => (leader === null ? 'nobody' : nameOf(leader)),
       },
       invariants: [],
       board: (placement) => ({
-        nodes: sites.map((name, site) => ({
+        nodes: latencySites.map((name, site) => ({
           name,
           status: 'up',
           role: roleOf(placement, site),
@@ -87,7 +88,7 @@ export const latencyMapGame: GameEntry<Placement, PlacementStep> = {
           title: 'Round trips between the sites, in milliseconds',
           unit: 'ms',
           shortNames,
-          rows: sites.map((_, from) => sites.map((__, to) => roundTripMs(network, from, to))),
+          rows: latencySites.map((_, from) => latencySites.map((__, to) => roundTripMs(network, from, to))),
           waits: [readWaits(placement), writeWaits(placement)].filter((waits) => waits !== null),
         },
       }),
@@ -100,13 +101,13 @@ export const latencyMapGame: GameEntry<Placement, PlacementStep> = {
 };
 
 /** What the site is for. For the leader, this includes how many replicas a write and a read wait for. */
-function roleOf({ leader, followers, write, read }: Placement, site: number): string | null {
+function roleOf({ leader, followers, write, read }: ReplicaPlacement, site: number): string | null {
   if (site !== leader) return followers.includes(site) ? 'replica' : null;
   const waits = [...(write === null ? [] : [`W = ${write}`]), ...(read === null ? [] : [`R = ${read}`])];
   return ['leader', ...waits].join(', ');
 }
 
-function sentenceOf(network: Network, placement: Placement, step: PlacementStep): string {
+function sentenceOf(network: LatencySource, placement: ReplicaPlacement, step: PlacementStep): string {
   switch (step.kind) {
     case 'lead':
       return `Put the leader in ${nameOf(step.site)}`;
@@ -115,12 +116,12 @@ function sentenceOf(network: Network, placement: Placement, step: PlacementStep)
     default: {
       const requests = step.kind === 'write' ? 'Writes' : 'Reads';
       if (step.replicas === 1) return `${requests} wait for no replica except the leader`;
-      return `${requests} wait for ${step.replicas} replicas, which takes ${waitMs(network, placement, step.replicas)} ms`;
+      return `${requests} wait for ${step.replicas} replicas, which takes ${quorumWaitMs(network, placement, step.replicas)} ms`;
     }
   }
 }
 
-function resultOf(network: Network, step: PlacementStep, after: Placement): string {
+function resultOf(network: LatencySource, step: PlacementStep, after: ReplicaPlacement): string {
   if ('site' in step) {
     if (step.kind === 'lead') return `${nameOf(step.site)} now leads, so every write has to travel there first`;
     return `${nameOf(step.site)} now has a replica, and waiting for it costs the leader ${roundTripMs(network, after.leader ?? 0, step.site)} ms`;
@@ -128,7 +129,7 @@ function resultOf(network: Network, step: PlacementStep, after: Placement): stri
   const requests = step.kind === 'write' ? 'Writes' : 'Reads';
   if (step.replicas === 1) return `${requests} only take the trip to the leader, because it waits for no other replica`;
   const slowest = step.replicas === 2 ? 'the nearer of its two followers' : 'both of its followers';
-  return `${requests} take ${waitMs(network, after, step.replicas)} ms on top of the trip to the leader, because it waits for ${slowest}`;
+  return `${requests} take ${quorumWaitMs(network, after, step.replicas)} ms on top of the trip to the leader, because it waits for ${slowest}`;
 }
 
 /** The button for the step. The distances stand beside it, so it does not repeat them. */
@@ -143,7 +144,11 @@ function verbOf(step: PlacementStep): string {
   }
 }
 
-function drawStep(network: Network, { leader, followers }: Placement, step: PlacementStep): readonly DrawnEvent[] {
+function drawStep(
+  network: LatencySource,
+  { leader, followers }: ReplicaPlacement,
+  step: PlacementStep,
+): readonly GameDiagramEvent[] {
   const first = leader ?? 0;
   switch (step.kind) {
     case 'lead':
@@ -156,7 +161,7 @@ function drawStep(network: Network, { leader, followers }: Placement, step: Plac
         .slice(0, step.replicas - 1);
       return [
         { kind: 'local', node: first, label: `${step.kind}: ${step.replicas} of 3` },
-        ...asked.map((to): DrawnEvent => ({ kind: 'message', from: first, to, label: step.kind })),
+        ...asked.map((to): GameDiagramEvent => ({ kind: 'message', from: first, to, label: step.kind })),
       ];
     }
   }

@@ -7,15 +7,15 @@ import { assert } from '#base/assert.ts';
 import type { System } from '#simulation/simulator/system.ts';
 
 /** The sites where customers are and where replicas can be placed. */
-export const sites = ['California', 'Virginia', 'Ireland', 'Singapore', 'Tokyo'] as const;
+export const latencySites = ['California', 'Virginia', 'Ireland', 'Singapore', 'Tokyo'] as const;
 
 const REPLICAS = 3;
 
 /** `cables` uses measured round trips, and `light` the time that light would need in a straight fibre. */
-export type Network = 'cables' | 'light';
+export type LatencySource = 'cables' | 'light';
 
 /** The choices made so far, in this order. Replicas are listed in the order of the sites. */
-export interface Placement {
+export interface ReplicaPlacement {
   readonly leader: number | null;
   readonly followers: readonly number[];
   /** How many replicas, including the leader, must store a write before it is acknowledged, or must answer a read. */
@@ -59,7 +59,7 @@ const KILOMETRES_AND_BACK_A_MS = 100;
  * A round trip in milliseconds, which is zero within a site. The time for light is rounded down, so it is never
  * overstated.
  */
-export function roundTripMs(network: Network, from: number, to: number): number {
+export function roundTripMs(network: LatencySource, from: number, to: number): number {
   const distances = network === 'cables' ? measuredMs : kilometres;
   const distance = distances[from]?.[to];
   assert(distance !== undefined, 'both are sites');
@@ -70,8 +70,12 @@ export function roundTripMs(network: Network, from: number, to: number): number 
  * The player chooses the leader, two followers, W and R, one after the other. If any replica may answer a read, there
  * is no R to choose.
  */
-export function latencyMap({ choosesRead }: { readonly choosesRead: boolean }): System<Placement, PlacementStep> {
-  const all = sites.map((_, site) => site);
+export function latencyMap({
+  choosesRead,
+}: {
+  readonly choosesRead: boolean;
+}): System<ReplicaPlacement, PlacementStep> {
+  const all = latencySites.map((_, site) => site);
   const counts = Array.from({ length: REPLICAS }, (_, index) => index + 1);
   return {
     init: () => ({ leader: null, followers: [], write: null, read: null }),
@@ -106,7 +110,11 @@ export function latencyMap({ choosesRead }: { readonly choosesRead: boolean }): 
 }
 
 /** How long the leader waits until `replicas` replicas have answered. The leader itself is the first of them. */
-export function waitMs(network: Network, { leader, followers }: Placement, replicas: number): number {
+export function quorumWaitMs(
+  network: LatencySource,
+  { leader, followers }: ReplicaPlacement,
+  replicas: number,
+): number {
   if (leader === null) return Infinity;
   const trips = followers
     .map((follower) => roundTripMs(network, leader, follower))
@@ -115,35 +123,44 @@ export function waitMs(network: Network, { leader, followers }: Placement, repli
 }
 
 /** How long each customer waits if the leader replies after `replicas` replicas have answered it. */
-export const throughLeaderMs = (network: Network, placement: Placement, replicas: number): readonly number[] => {
+export const latenciesViaLeaderMs = (
+  network: LatencySource,
+  placement: ReplicaPlacement,
+  replicas: number,
+): readonly number[] => {
   const { leader } = placement;
   if (leader === null) return [];
-  const wait = waitMs(network, placement, replicas);
-  return sites.map((_, customer) => roundTripMs(network, customer, leader) + wait);
+  const wait = quorumWaitMs(network, placement, replicas);
+  return latencySites.map((_, customer) => roundTripMs(network, customer, leader) + wait);
 };
 
 /** The median wait of the customers for a write, or `Infinity` while W has not been chosen. */
-export const writeMs = (network: Network, placement: Placement): number =>
-  placement.write === null ? Infinity : median(throughLeaderMs(network, placement, placement.write));
+export const medianWriteMs = (network: LatencySource, placement: ReplicaPlacement): number =>
+  placement.write === null ? Infinity : medianLatency(latenciesViaLeaderMs(network, placement, placement.write));
 
 /** The median wait for a read that goes through the leader. */
-export const readMs = (network: Network, placement: Placement): number =>
-  placement.read === null ? Infinity : median(throughLeaderMs(network, placement, placement.read));
+export const medianReadMs = (network: LatencySource, placement: ReplicaPlacement): number =>
+  placement.read === null ? Infinity : medianLatency(latenciesViaLeaderMs(network, placement, placement.read));
 
 /** How long each customer waits if the nearest replica answers from its own copy. Empty until all replicas are placed. */
-export function fromNearestMs(network: Network, { leader, followers }: Placement): readonly number[] {
+export function nearestReplicaLatenciesMs(
+  network: LatencySource,
+  { leader, followers }: ReplicaPlacement,
+): readonly number[] {
   if (leader === null || followers.length < REPLICAS - 1) return [];
   const replicas = [leader, ...followers];
-  return sites.map((_, customer) => Math.min(...replicas.map((replica) => roundTripMs(network, customer, replica))));
+  return latencySites.map((_, customer) =>
+    Math.min(...replicas.map((replica) => roundTripMs(network, customer, replica))),
+  );
 }
 
 /** The median wait for a read that the nearest replica answers. */
-export const nearestReadMs = (network: Network, placement: Placement): number =>
-  median(fromNearestMs(network, placement));
+export const medianNearestReadMs = (network: LatencySource, placement: ReplicaPlacement): number =>
+  medianLatency(nearestReplicaLatenciesMs(network, placement));
 
 /** Whether every read asks at least one replica that has the latest acknowledged write. */
-export const overlaps = ({ write, read }: Placement): boolean =>
+export const hasOverlappingQuorums = ({ write, read }: ReplicaPlacement): boolean =>
   write !== null && read !== null && write + read > REPLICAS;
 
-export const median = (times: readonly number[]): number =>
+export const medianLatency = (times: readonly number[]): number =>
   times.toSorted((one, other) => one - other)[Math.floor(times.length / 2)] ?? Infinity;

@@ -1,6 +1,6 @@
 import type { GameEntry } from './game-entry.ts';
 import { latencyMapGame } from './latency-map-game.ts';
-import { roundTripMs, sites, writeMs, type Network, type Placement } from './latency-map.ts';
+import { roundTripMs, latencySites, medianWriteMs, type LatencySource, type ReplicaPlacement } from './latency-map.ts';
 
 interface Outage {
   /** The site of the follower that is down. */
@@ -11,7 +11,7 @@ interface Outage {
 type OutageStep = { readonly kind: 'crash'; readonly site: number } | { readonly kind: 'write' };
 
 /** Sites are given by their index in `sites`. */
-const options = { network: 'cables' as Network, leader: 1, followers: [0, 2], write: 3, read: 1 };
+const options = { network: 'cables' as LatencySource, leader: 1, followers: [0, 2], write: 3, read: 1 };
 
 /** A finished placement on the map of delays, in which one follower may fail before the customers write. */
 export const latencyOutageGame: GameEntry<Outage, OutageStep> = {
@@ -24,16 +24,16 @@ export const latencyOutageGame: GameEntry<Outage, OutageStep> = {
     const { network, ...placement } = { ...options, ...given };
     const { leader, followers } = placement;
     const map = latencyMapGame.game(undefined, undefined, { network });
-    const running = ({ down }: Outage): Placement => ({
+    const running = ({ down }: Outage): ReplicaPlacement => ({
       ...placement,
       followers: followers.filter((site) => site !== down),
     });
-    const medianMs = (state: Outage): number => writeMs(network, running(state));
+    const medianMs = (state: Outage): number => medianWriteMs(network, running(state));
     const resultOf = (state: Outage): string =>
       Number.isFinite(medianMs(state)) ? `the median write takes ${medianMs(state)} ms` : 'no write finishes';
     const say = (state: Outage, step: OutageStep): string =>
       step.kind === 'crash'
-        ? `The replica in ${sites[step.site]} fails`
+        ? `The replica in ${latencySites[step.site]} fails`
         : `The customers write, and ${resultOf(state)}`;
     const siteOf = (step: OutageStep): number => (step.kind === 'crash' ? step.site : leader);
     return {
@@ -47,7 +47,7 @@ export const latencyOutageGame: GameEntry<Outage, OutageStep> = {
         apply: (state, step) =>
           step.kind === 'crash' ? { ...state, down: step.site } : { ...state, hasWritten: true },
       },
-      nodes: sites,
+      nodes: latencySites,
       bounds: [...map.bounds.filter((bound) => bound !== 'no faults'), 'one follower can fail, but not the leader'],
       say,
       namesOf: ({ kind }) => [kind],

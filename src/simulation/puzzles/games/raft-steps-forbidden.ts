@@ -6,7 +6,9 @@ interface RefusedStep {
 }
 
 /** Finds the steps that one rule or limit forbids, by asking a system that lacks it which further steps it has. */
-export function refusedSteps(options: RaftStepsOptions): (state: RaftStepsState) => readonly RefusedStep[] {
+export function createForbiddenStepFinder(
+  options: RaftStepsOptions,
+): (state: RaftStepsState) => readonly RefusedStep[] {
   const { terms, entries } = options;
   const real = raftSteps(options);
   const looser = (action: RaftStep['action'], change: Partial<RaftStepsOptions>, rule: string) => ({

@@ -1,18 +1,18 @@
 import { unreachable } from '#base/assert.ts';
-import type { Cell } from '#simulation/simulator/node-summary.ts';
-import type { GameEntry, DrawnEvent } from './game-entry.ts';
+import type { SummaryCell } from '#simulation/simulator/node-summary.ts';
+import type { GameEntry, GameDiagramEvent } from './game-entry.ts';
 import {
-  figure8,
-  hasDisagreed,
-  hasErasedCommitted,
-  lacksEntry,
-  leadsWithoutCommitted,
+  figure8State,
+  hasConflictingCommits,
+  hasErasedCommittedEntry,
+  isFollowerMissingEntry,
+  isLeaderMissingCommittedEntry,
   raftSteps,
   type RaftStep,
   type RaftStepsOptions,
   type RaftStepsState,
 } from './raft-steps.ts';
-import { refusedSteps } from './raft-steps-forbidden.ts';
+import { createForbiddenStepFinder } from './raft-steps-forbidden.ts';
 
 const name = (server: number): string => `S${server + 1}`;
 const list = (servers: readonly number[]): string =>
@@ -36,20 +36,20 @@ export const raftStepsGame: GameEntry<RaftStepsState, RaftStep> = {
   options,
   game: (broken, _size, given) => {
     const { terms, entries, fromFigure8, ...chosen } = { ...options, ...given };
-    const servers = fromFigure8 ? figure8.terms.length : chosen.servers;
+    const servers = fromFigure8 ? figure8State.terms.length : chosen.servers;
     const rule = broken as RaftStepsOptions['broken'];
-    const refused = refusedSteps({ servers, terms, entries, broken: rule });
+    const refused = createForbiddenStepFinder({ servers, terms, entries, broken: rule });
     return {
-      system: raftSteps({ servers, terms, entries, broken: rule, ...(fromFigure8 && { start: figure8 }) }),
+      system: raftSteps({ servers, terms, entries, broken: rule, ...(fromFigure8 && { start: figure8State }) }),
       nodes: Array.from({ length: servers }, (_, server) => name(server)),
       bounds: [`${servers} servers`, `${terms} terms`, `logs of at most ${entries} entries`, 'no vote is lost'],
       say: sentenceOf,
       tell: (before, step, after) => resultOf(before, step, after, rule),
       namesOf: (step) => [step.action, `${step.action}: ${name(step.leader)}`],
       observations: {
-        hasErasedCommitted,
-        hasDisagreed,
-        leadsWithoutCommitted,
+        hasErasedCommitted: hasErasedCommittedEntry,
+        hasDisagreed: hasConflictingCommits,
+        leadsWithoutCommitted: isLeaderMissingCommittedEntry,
         entriesCommitted: ({ committed }) => committed.length,
         leaders: ({ leads }) => leads.filter(Boolean).length,
         newestTerm: (state) => Math.max(...state.terms),
@@ -82,11 +82,11 @@ export const raftStepsGame: GameEntry<RaftStepsState, RaftStep> = {
 };
 
 /** When a committed entry is erased, the follower that has just lost it ends its log with the leader's entry. */
-function cellsOf(state: RaftStepsState, server: number): readonly Cell[] {
+function cellsOf(state: RaftStepsState, server: number): readonly SummaryCell[] {
   const { leads, logs, committed } = state;
   const log = logs[server] ?? '';
-  const hasLostEntry = hasErasedCommitted(state) && !leads[server] && log.length <= committed.length;
-  return Array.from(log, (term, index): Cell => {
+  const hasLostEntry = hasErasedCommittedEntry(state) && !leads[server] && log.length <= committed.length;
+  return Array.from(log, (term, index): SummaryCell => {
     const cell = { text: `term ${term}`, term: Number(term) };
     if (committed.startsWith(log.slice(0, index + 1))) return { ...cell, mark: 'committed' };
     return hasLostEntry && index === log.length - 1 ? { ...cell, mark: 'overwriting' } : cell;
@@ -108,7 +108,7 @@ function sentenceOf(state: RaftStepsState, step: RaftStep): string {
     case 'append':
       return `${name(step.leader)} appends a new entry to its log`;
     case 'replicate':
-      return lacksEntry(state, step.leader, step.follower)
+      return isFollowerMissingEntry(state, step.leader, step.follower)
         ? `${name(step.leader)} copies an entry to ${name(step.follower)}`
         : `${name(step.leader)} tells ${name(step.follower)} about its term`;
     case 'commit':
@@ -135,7 +135,7 @@ function resultOf(
       return `${leader} appends an entry of term ${term} to its own log, because it believes that it leads that term`;
     case 'replicate': {
       const follower = name(step.follower);
-      if (!lacksEntry(before, step.leader, step.follower)) {
+      if (!isFollowerMissingEntry(before, step.leader, step.follower)) {
         return `${follower} moves on to term ${term}, because it hears from ${leader}, the leader of that term`;
       }
       const earlier = before.logs[step.follower] ?? '';
@@ -172,7 +172,7 @@ function verbOf(state: RaftStepsState, step: RaftStep): string {
     case 'append':
       return 'Append an entry';
     case 'replicate':
-      return lacksEntry(state, step.leader, step.follower)
+      return isFollowerMissingEntry(state, step.leader, step.follower)
         ? `Copy entry to ${name(step.follower)}`
         : `Tell ${name(step.follower)} the term`;
     case 'commit':
@@ -182,7 +182,7 @@ function verbOf(state: RaftStepsState, step: RaftStep): string {
   }
 }
 
-function drawStep(before: RaftStepsState, step: RaftStep, after: RaftStepsState): readonly DrawnEvent[] {
+function drawStep(before: RaftStepsState, step: RaftStep, after: RaftStepsState): readonly GameDiagramEvent[] {
   const { leader } = step;
   const log = (server: number): string => `log ${after.logs[server] ?? ''}`;
   const term = `term ${after.terms[leader] ?? 0}`;
@@ -193,7 +193,7 @@ function drawStep(before: RaftStepsState, step: RaftStep, after: RaftStepsState)
       return [{ kind: 'local', node: leader, label: log(leader) }];
     case 'replicate': {
       const { follower } = step;
-      const isEntry = lacksEntry(before, leader, follower);
+      const isEntry = isFollowerMissingEntry(before, leader, follower);
       return [
         { kind: 'message', from: leader, to: follower, label: isEntry ? 'entry' : term },
         { kind: 'local', node: follower, label: isEntry ? log(follower) : `in ${term}` },

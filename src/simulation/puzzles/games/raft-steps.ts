@@ -57,7 +57,7 @@ const commonLength = (one: string, other: string): number => {
 };
 
 /** Whether the follower lacks an entry that the leader has. If not, the leader can only tell it the current term. */
-export const lacksEntry = ({ logs }: RaftStepsState, leader: number, follower: number): boolean => {
+export const isFollowerMissingEntry = ({ logs }: RaftStepsState, leader: number, follower: number): boolean => {
   const log = logs[leader] ?? '';
   return commonLength(logs[follower] ?? '', log) < log.length;
 };
@@ -122,7 +122,7 @@ export function raftSteps({
         const term = state.terms[leader] ?? 0;
         if (log.length < entries) steps.push({ action: 'append', leader });
         for (const follower of all) {
-          const isBehind = (state.terms[follower] ?? 0) < term || lacksEntry(state, leader, follower);
+          const isBehind = (state.terms[follower] ?? 0) < term || isFollowerMissingEntry(state, leader, follower);
           if (follower !== leader && isBehind && (state.terms[follower] ?? 0) <= term) {
             steps.push({ action: 'replicate', leader, follower });
           }
@@ -175,7 +175,7 @@ function subsets(values: readonly number[], size: number): readonly (readonly nu
 }
 
 /** Figure 8 (a): S1 leads term 2, and has copied that term's entry only to S2. */
-export const figure8: RaftStepsState = {
+export const figure8State: RaftStepsState = {
   terms: [2, 2, 2, 1, 1],
   leads: [true, false, false, false, false],
   logs: ['12', '12', '1', '1', '1'],
@@ -184,7 +184,7 @@ export const figure8: RaftStepsState = {
 };
 
 /** A violation of Leader Completeness: the newest leader lacks an entry that was declared committed. */
-export const leadsWithoutCommitted = ({ terms, leads, logs, committed }: RaftStepsState): boolean => {
+export const isLeaderMissingCommittedEntry = ({ terms, leads, logs, committed }: RaftStepsState): boolean => {
   const newest = Math.max(...terms.map((term, self) => (leads[self] ? term : 0)));
   return (
     newest > 0 && !(logs[terms.findIndex((term, self) => leads[self] && term === newest)] ?? '').startsWith(committed)
@@ -192,8 +192,8 @@ export const leadsWithoutCommitted = ({ terms, leads, logs, committed }: RaftSte
 };
 
 /** Whether an entry that was declared committed is no longer on a majority of servers, as in figure 8 (d). */
-export const hasErasedCommitted = ({ logs, committed }: RaftStepsState): boolean =>
+export const hasErasedCommittedEntry = ({ logs, committed }: RaftStepsState): boolean =>
   2 * logs.filter((log) => log.startsWith(committed)).length <= logs.length;
 
 /** A violation of State Machine Safety: two leaders have declared different entries committed at the same index. */
-export const hasDisagreed = ({ disagreed }: RaftStepsState): boolean => disagreed;
+export const hasConflictingCommits = ({ disagreed }: RaftStepsState): boolean => disagreed;

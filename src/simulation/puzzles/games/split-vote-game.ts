@@ -1,19 +1,19 @@
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
-import type { ForbiddenMove, Handle } from '#simulation/simulator/board.ts';
-import type { GameEntry, DrawnEvent } from './game-entry.ts';
+import type { ForbiddenMove, MoveHandle } from '#simulation/simulator/board.ts';
+import type { GameEntry, GameDiagramEvent } from './game-entry.ts';
 import {
   electionTimeouts,
-  leaderlessTerms,
-  leaderOf,
-  MAJORITY,
+  countLeaderlessTerms,
+  findLeaderIndex,
+  SPLIT_VOTE_MAJORITY,
   newestTerm,
   splitVote,
-  worstOf,
-  type SplitVote,
+  findMaxLeaderlessTerms,
+  type SplitVoteState,
   type SplitVoteOptions,
   type SplitVoteStep,
-  type Timeouts,
+  type ServerTimeouts,
   type VoteMessage,
 } from './split-vote.ts';
 
@@ -37,7 +37,7 @@ const added = { longer: 0, stagger: 0, spread: 0 };
  * Raft elections with a clock, until somebody leads. The player controls the network, and also chooses when each
  * timeout ends.
  */
-export const splitVoteGame: GameEntry<SplitVote, SplitVoteStep> = {
+export const splitVoteGame: GameEntry<SplitVoteState, SplitVoteStep> = {
   id: 'split-vote',
   name: 'Raft’s elections, tick by tick',
   source,
@@ -59,18 +59,18 @@ export const splitVoteGame: GameEntry<SplitVote, SplitVoteStep> = {
       bounds: [
         `${timeouts.length} servers with empty logs`,
         `timeouts of ${timeouts.map(([least, most]) => (least === most ? `${least}` : `${least} to ${most}`)).join(', ')} ticks`,
-        `delays of at most ${counted(delay, 'tick', 'ticks')}`,
-        losses === 0 ? 'no faults' : counted(losses, 'lost message', 'lost messages'),
-        counted(terms, 'term', 'terms'),
+        `delays of at most ${formatCount(delay, 'tick', 'ticks')}`,
+        losses === 0 ? 'no faults' : formatCount(losses, 'lost message', 'lost messages'),
+        formatCount(terms, 'term', 'terms'),
         'until somebody leads',
       ],
       say: (_, step) => sentenceOf(step),
       tell: (_, step, after) => resultOf(step, after),
       namesOf: (step) => [step.kind, ...('server' in step ? [`${step.kind}: ${nodeLetter(step.server)}`] : [])],
       observations: {
-        leaderlessTerms,
+        leaderlessTerms: countLeaderlessTerms,
         newestTerm,
-        leaders: (state) => (leaderOf(state) < 0 ? 0 : 1),
+        leaders: (state) => (findLeaderIndex(state) < 0 ? 0 : 1),
         /** How many servers are candidates in the newest term. */
         candidates: (state) =>
           state.servers.filter(({ term, votes }) => votes > 0 && term === newestTerm(state)).length,
@@ -85,9 +85,9 @@ export const splitVoteGame: GameEntry<SplitVote, SplitVoteStep> = {
           role: roleOf(term, votes),
           troubles: [],
           summary: {
-            isInCharge: votes >= MAJORITY,
+            isInCharge: votes >= SPLIT_VOTE_MAJORITY,
             facts: [
-              { name: 'has waited', value: counted(waited, 'tick') },
+              { name: 'has waited', value: formatCount(waited, 'tick') },
               { name: 'timeout', value: `${[...new Set(timeouts[server])].join(' to ')} ticks` },
               ...voteFacts(votes, votedFor),
             ],
@@ -116,7 +116,7 @@ function sentenceOf(step: SplitVoteStep): string {
   return step.kind === 'drop' ? `${nounOf(step.message)} to ${to} is lost` : `${nounOf(step.message)} reaches ${to}`;
 }
 
-function resultOf(step: SplitVoteStep, { servers }: SplitVote): string | null {
+function resultOf(step: SplitVoteStep, { servers }: SplitVoteState): string | null {
   if (step.kind === 'fire') {
     return `${nodeLetter(step.server)}’s timer runs out, so it stands for election in term ${servers[step.server]?.term} and gives its vote to itself`;
   }
@@ -126,7 +126,7 @@ function resultOf(step: SplitVoteStep, { servers }: SplitVote): string | null {
   const receiver = nodeLetter(step.message.to);
   return kind === 'RequestVote'
     ? `${receiver} votes for ${sender} and restarts its timer, because it has given no other vote in term ${term}`
-    : `${receiver} now leads term ${term}, because with the vote of ${sender} it has ${MAJORITY} of ${servers.length}, which is a majority`;
+    : `${receiver} now leads term ${term}, because with the vote of ${sender} it has ${SPLIT_VOTE_MAJORITY} of ${servers.length}, which is a majority`;
 }
 
 const messageKey = ({ kind, from, to, term, age }: VoteMessage): string => `${kind} ${from} ${to} ${term} ${age}`;
@@ -134,36 +134,36 @@ const messageKey = ({ kind, from, to, term, age }: VoteMessage): string => `${ki
 const nounOf = ({ kind, from, term }: VoteMessage): string =>
   `${nodeLetter(from)}’s ${kind === 'Vote' ? 'vote' : 'request for a vote'} in term ${term}`;
 
-function handleOf(step: SplitVoteStep): Handle {
+function handleOf(step: SplitVoteStep): MoveHandle {
   if (step.kind === 'wait') return { on: 'board', verb: sentenceOf(step) };
   if (step.kind === 'fire') return { on: 'node', node: step.server, verb: sentenceOf(step) };
   const key = messageKey(step.message);
   return { on: 'message', key, verb: step.kind === 'drop' ? 'Lose' : 'Deliver', kind: step.kind };
 }
 
-function forbiddenIn({ timeouts, terms }: SplitVoteOptions, state: SplitVote): readonly ForbiddenMove[] {
+function forbiddenIn({ timeouts, terms }: SplitVoteOptions, state: SplitVoteState): readonly ForbiddenMove[] {
   const refused = (step: SplitVoteStep, rule: string): ForbiddenMove => ({ handle: handleOf(step), rule });
-  if (leaderOf(state) >= 0) {
+  if (findLeaderIndex(state) >= 0) {
     return state.messages.map((message) => refused({ kind: 'deliver', message }, 'The run ends once somebody leads.'));
   }
   return state.servers.flatMap(({ term, waited }, server) => {
     const least = timeouts[server]?.[0] ?? 0;
     if (term >= terms) return refused({ kind: 'fire', server }, `This round ends with term ${terms}.`);
     return waited < least
-      ? refused({ kind: 'fire', server }, `This timer runs for at least ${counted(least, 'tick', 'ticks')}.`)
+      ? refused({ kind: 'fire', server }, `This timer runs for at least ${formatCount(least, 'tick', 'ticks')}.`)
       : [];
   });
 }
 
 function drawStep(
   timeouts: SplitVoteOptions['timeouts'],
-  before: SplitVote,
+  before: SplitVoteState,
   step: SplitVoteStep,
-  after: SplitVote,
-): readonly DrawnEvent[] {
-  const local = (node: number, label: string): DrawnEvent => ({ kind: 'local', node, label });
+  after: SplitVoteState,
+): readonly GameDiagramEvent[] {
+  const local = (node: number, label: string): GameDiagramEvent => ({ kind: 'local', node, label });
   if (step.kind === 'wait') {
-    const isDue = ({ servers }: SplitVote, server: number): boolean =>
+    const isDue = ({ servers }: SplitVoteState, server: number): boolean =>
       (servers[server]?.waited ?? 0) >= (timeouts[server]?.[0] ?? 0);
     return timeouts.flatMap((_, server) =>
       isDue(after, server) && !isDue(before, server) ? [local(server, 'timer may fire')] : [],
@@ -173,14 +173,14 @@ function drawStep(
   const { kind, from, to, term } = step.message;
   const label = `${kind}(term ${term})`;
   if (step.kind === 'drop') return [local(from, `${kind} to ${nodeLetter(to)} lost`)];
-  const arrival: DrawnEvent = { kind: 'message', from, to, label };
+  const arrival: GameDiagramEvent = { kind: 'message', from, to, label };
   if (kind === 'RequestVote') return [arrival, local(to, `votes for ${nodeLetter(from)}`)];
-  return leaderOf(after) === to ? [arrival, local(to, `leads term ${term}`)] : [arrival];
+  return findLeaderIndex(after) === to ? [arrival, local(to, `leads term ${term}`)] : [arrival];
 }
 
 function roleOf(term: number, votes: number): string | null {
   if (term === 0) return null;
-  if (votes >= MAJORITY) return `leader, term ${term}`;
+  if (votes >= SPLIT_VOTE_MAJORITY) return `leader, term ${term}`;
   return votes > 0 ? `candidate, term ${term}` : `term ${term}`;
 }
 
@@ -194,13 +194,13 @@ function voteFacts(votes: number, votedFor: number | null): readonly { name: str
 /** The search stops counting at `most` terms. */
 function worstWords(terms: number, most: number): string {
   if (terms === 0) return 'so the first term gets a leader, whatever the network does';
-  return `but the network can still keep ${terms < most ? '' : 'at least '}${counted(terms, 'term')} without a leader`;
+  return `but the network can still keep ${terms < most ? '' : 'at least '}${formatCount(terms, 'term')} without a leader`;
 }
 
 const timeoutOptions = { servers: 3, least: 2, most: 6, delay: 1, terms: 3 };
 
 /** The player chooses the timeouts. A search then finds the worst that the network can do with them. */
-export const electionTimeoutsGame: GameEntry<Timeouts, number> = {
+export const electionTimeoutsGame: GameEntry<ServerTimeouts, number> = {
   id: 'election-timeouts',
   name: 'Raft’s election timeouts',
   source,
@@ -209,9 +209,9 @@ export const electionTimeoutsGame: GameEntry<Timeouts, number> = {
   game: (_broken, _size, given) => {
     const { servers, least, most, delay, terms } = { ...timeoutOptions, ...given };
     const known = new Map<string, number>();
-    const worst = (timeouts: Timeouts): number => {
+    const worst = (timeouts: ServerTimeouts): number => {
       const key = timeouts.join();
-      const found = known.get(key) ?? worstOf(timeouts, delay, terms);
+      const found = known.get(key) ?? findMaxLeaderlessTerms(timeouts, delay, terms);
       known.set(key, found);
       return found;
     };
@@ -221,7 +221,7 @@ export const electionTimeoutsGame: GameEntry<Timeouts, number> = {
       bounds: [
         `${servers} servers with empty logs`,
         `timeouts of ${least} to ${most} ticks`,
-        `delays of at most ${counted(delay, 'tick', 'ticks')}`,
+        `delays of at most ${formatCount(delay, 'tick', 'ticks')}`,
         'no faults',
         `${terms} terms`,
       ],

@@ -37,7 +37,7 @@ export interface VoteMessage {
   /** How many ticks the message has been in flight. */
   readonly age: number;
 }
-export interface SplitVote {
+export interface SplitVoteState {
   readonly servers: readonly Server[];
   readonly messages: readonly VoteMessage[];
   readonly losses: number;
@@ -47,10 +47,11 @@ export type SplitVoteStep =
   | { readonly kind: 'fire'; readonly server: number }
   | { readonly kind: 'deliver' | 'drop'; readonly message: VoteMessage };
 
-export const MAJORITY = 2;
+export const SPLIT_VOTE_MAJORITY = 2;
 
-export const leaderOf = ({ servers }: SplitVote): number => servers.findIndex(({ votes }) => votes >= MAJORITY);
-export const newestTerm = ({ servers }: SplitVote): number => Math.max(...servers.map(({ term }) => term));
+export const findLeaderIndex = ({ servers }: SplitVoteState): number =>
+  servers.findIndex(({ votes }) => votes >= SPLIT_VOTE_MAJORITY);
+export const newestTerm = ({ servers }: SplitVoteState): number => Math.max(...servers.map(({ term }) => term));
 
 const withoutOld = (servers: readonly Server[], messages: readonly VoteMessage[]): readonly VoteMessage[] =>
   messages.filter(({ kind, to, term }) => {
@@ -63,9 +64,9 @@ const withoutOld = (servers: readonly Server[], messages: readonly VoteMessage[]
  * How many terms have passed without a leader and can no longer get one: every server has reached them, and no
  * candidate can still win a majority. Returns 0 once somebody leads.
  */
-export function leaderlessTerms(state: SplitVote): number {
+export function countLeaderlessTerms(state: SplitVoteState): number {
   const { servers, messages } = state;
-  if (leaderOf(state) >= 0) return 0;
+  if (findLeaderIndex(state) >= 0) return 0;
   const lowestTerm = Math.min(...servers.map(({ term }) => term));
   // Messages that could no longer change anything have been removed, so each message counted here can still bring a
   // vote.
@@ -76,23 +77,23 @@ export function leaderlessTerms(state: SplitVote): number {
       votes +
         messages.filter((each) => each.term === lowestTerm && (each.kind === 'Vote' ? each.to : each.from) === server)
           .length >=
-        MAJORITY,
+        SPLIT_VOTE_MAJORITY,
   );
   return isOpen ? lowestTerm - 1 : lowestTerm;
 }
 
-export function splitVote({ timeouts, delay, losses, terms }: SplitVoteOptions): System<SplitVote, SplitVoteStep> {
+export function splitVote({ timeouts, delay, losses, terms }: SplitVoteOptions): System<SplitVoteState, SplitVoteStep> {
   const timeoutOf = (server: number): readonly [least: number, most: number] => timeouts[server] ?? [1, 1];
   const all = timeouts.map((_, server) => server);
 
-  const stood = (state: SplitVote, server: number): SplitVote => {
+  const stood = (state: SplitVoteState, server: number): SplitVoteState => {
     const term = (state.servers[server]?.term ?? 0) + 1;
     const servers = state.servers.with(server, { term, votedFor: server, votes: 1, waited: 0 });
     const asked = all.filter((to) => to !== server);
     const requests = asked.map((to): VoteMessage => ({ kind: 'RequestVote', from: server, to, term, age: 0 }));
     return { ...state, servers, messages: [...state.messages, ...requests] };
   };
-  const delivered = (state: SplitVote, { kind, from, to, term }: VoteMessage): SplitVote => {
+  const delivered = (state: SplitVoteState, { kind, from, to, term }: VoteMessage): SplitVoteState => {
     const own = state.servers[to] as Server;
     if (kind === 'Vote') return { ...state, servers: state.servers.with(to, { ...own, votes: own.votes + 1 }) };
     // Messages that would change nothing are removed, so the receiver is either in an earlier term or has not voted in
@@ -100,12 +101,12 @@ export function splitVote({ timeouts, delay, losses, terms }: SplitVoteOptions):
     const servers = state.servers.with(to, { term, votedFor: from, votes: 0, waited: 0 });
     return { ...state, servers, messages: [...state.messages, { kind: 'Vote', from: to, to: from, term, age: 0 }] };
   };
-  const settled = (state: SplitVote): SplitVote => ({
+  const settled = (state: SplitVoteState): SplitVoteState => ({
     ...state,
     messages: withoutOld(state.servers, state.messages).toSorted((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1)),
   });
   /** How many ticks may pass before something else becomes possible or has to happen. */
-  const ticksLeft = ({ servers, messages }: SplitVote): number =>
+  const ticksLeft = ({ servers, messages }: SplitVoteState): number =>
     Math.min(
       ...messages.map(({ age }) => delay - age),
       ...servers.map(({ waited }, server) => {
@@ -121,7 +122,7 @@ export function splitVote({ timeouts, delay, losses, terms }: SplitVoteOptions):
       losses,
     }),
     moves: (state) => {
-      if (leaderOf(state) >= 0) return [];
+      if (findLeaderIndex(state) >= 0) return [];
       const { servers, messages } = state;
       const ticks = ticksLeft(state);
       const due = all.filter((server) => {
@@ -155,9 +156,9 @@ export function splitVote({ timeouts, delay, losses, terms }: SplitVoteOptions):
 const keyOf = ({ kind, from, to, term, age }: VoteMessage): string => `${kind} ${term} ${from}>${to} ${age}`;
 
 /** A fixed timeout for each server. The player raises them one tick at a time. */
-export type Timeouts = readonly number[];
+export type ServerTimeouts = readonly number[];
 
-export const electionTimeouts = (servers: number, least: number, most: number): System<Timeouts, number> => ({
+export const electionTimeouts = (servers: number, least: number, most: number): System<ServerTimeouts, number> => ({
   init: () => new Array<number>(servers).fill(least),
   moves: (timeouts) => timeouts.flatMap((timeout, server) => (timeout < most ? [server] : [])),
   apply: (timeouts, server) => timeouts.with(server, (timeouts[server] ?? 0) + 1),
@@ -168,11 +169,11 @@ export const electionTimeouts = (servers: number, least: number, most: number): 
  * The largest number of terms without a leader that the network can cause through delays alone, with these timeouts.
  * Counting stops at `atMost`.
  */
-export function worstOf(timeouts: Timeouts, delay: number, atMost: number): number {
+export function findMaxLeaderlessTerms(timeouts: ServerTimeouts, delay: number, atMost: number): number {
   const ranges = timeouts.map((timeout) => [timeout, timeout] as const);
   let worst = 0;
-  const isWorst = (state: SplitVote): boolean => {
-    worst = Math.max(worst, leaderlessTerms(state));
+  const isWorst = (state: SplitVoteState): boolean => {
+    worst = Math.max(worst, countLeaderlessTerms(state));
     return worst >= atMost;
   };
   search(splitVote({ timeouts: ranges, delay, losses: 0, terms: atMost + 1 }), isWorst, { limit: 20_000 });

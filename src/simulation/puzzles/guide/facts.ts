@@ -5,30 +5,30 @@ import type { CellRow } from '#simulation/simulator/node-summary.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { World } from '#simulation/simulator/world.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
-import { testOf } from '../game-condition.ts';
+import { compileCondition } from '../game-condition.ts';
 import type { Game } from '../game.ts';
-import { valuesIn, type Values } from '../phrases.ts';
-import { guidedBoard } from './guided-board.ts';
+import { matchPhrase, type PhraseValues } from '../phrases.ts';
+import { buildGuidedBoard } from './guided-board.ts';
 
 /** Tests one position. It returns the `known` values with those that the facts supply, or `undefined` if the test fails. */
-export type Matcher = (test: PositionTest, known?: Values) => Values | undefined;
+export type PositionMatcher = (test: PositionTest, known?: PhraseValues) => PhraseValues | undefined;
 
-export function matcherAt(play: RoundInPlay, state: unknown): Matcher {
+export function createPositionMatcher(play: RoundInPlay, state: unknown): PositionMatcher {
   let facts: readonly string[] | undefined;
-  const matches = (phrase: string, known: Values): readonly Values[] =>
-    (facts ??= factsAt(play, state)).flatMap<Values>((fact) => valuesIn(fact, phrase, known) ?? []);
+  const matches = (phrase: string, known: PhraseValues): readonly PhraseValues[] =>
+    (facts ??= listPositionFacts(play, state)).flatMap<PhraseValues>((fact) => matchPhrase(fact, phrase, known) ?? []);
   return ({ when, shows = [], lacks = [] }, known = {}) => {
-    if (when && !testOf(when, play.game)(state)) return undefined;
+    if (when && !compileCondition(when, play.game)(state)) return undefined;
     return shows
-      .reduce<readonly Values[]>((found, phrase) => found.flatMap((values) => matches(phrase, values)), [known])
+      .reduce<readonly PhraseValues[]>((found, phrase) => found.flatMap((values) => matches(phrase, values)), [known])
       .find((values) => lacks.every((phrase) => matches(phrase, values).length === 0));
   };
 }
 
 /** Messages that no longer matter are left out, because the solver doesn't keep them either. */
-export function factsAt(play: RoundInPlay, state: unknown): readonly string[] {
+export function listPositionFacts(play: RoundInPlay, state: unknown): readonly string[] {
   const { game } = play;
-  const { nodes, messages, cuts = [], notes = [] } = guidedBoard(play, state);
+  const { nodes, messages, cuts = [], notes = [] } = buildGuidedBoard(play, state);
   const actions = game.system
     .moves(state)
     .filter((move) => game.handles(state, move)[0]?.on !== 'message' && game.isWithin(game.system.apply(state, move)));

@@ -1,11 +1,11 @@
 /** Decides which moves and messages the board shows. All others are under More. */
 import type { Guide, NamedAction } from '#content/puzzles/puzzle-guide.ts';
-import type { BoardMessage, BoardState, Handle } from '#simulation/simulator/board.ts';
+import type { BoardMessage, BoardState, MoveHandle } from '#simulation/simulator/board.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
-import { boardMoves, type BoardMove } from '../board-moves.ts';
-import { testOf } from '../game-condition.ts';
-import { deliveryWords, fitsAny, guidedBoard } from './guided-board.ts';
-import { isPossible, type Choice } from './taps.ts';
+import { listBoardMoves, type BoardMove } from '../board-moves.ts';
+import { compileCondition } from '../game-condition.ts';
+import { describeDelivery, matchesAnyPhrase, buildGuidedBoard } from './guided-board.ts';
+import { isActionPossible, type TapChoice } from './taps.ts';
 
 export interface GuidedOffer {
   /** With only the messages that are shown. */
@@ -18,37 +18,42 @@ export interface GuidedOffer {
 }
 
 /** The move with the index `hinted` is shown in any case. */
-export function offerAt(play: RoundInPlay, guide: Guide | undefined, state: unknown, hinted?: number): GuidedOffer {
+export function buildGuidedOffer(
+  play: RoundInPlay,
+  guide: Guide | undefined,
+  state: unknown,
+  hinted?: number,
+): GuidedOffer {
   const { game, round } = play;
-  const board = guidedBoard(play, state);
-  const allMoves = boardMoves(game, state, testOf(round.goal, game));
+  const board = buildGuidedBoard(play, state);
+  const allMoves = listBoardMoves(game, state, compileCondition(round.goal, game));
   if (game.picture.kind !== 'worlds') return { board, moves: allMoves, allMoves, actions: [] };
   const [hint] = allMoves.find(({ index }) => index === hinted)?.handles ?? [];
   const isShown = (message: BoardMessage): boolean =>
     (hint?.on === 'message' && hint.key === message.key) ||
-    !(message.isIdle || fitsAny(deliveryWords(message, board), guide?.more));
+    !(message.isIdle || matchesAnyPhrase(describeDelivery(message, board), guide?.more));
   const shown: BoardState = { ...board, messages: board.messages.filter(isShown) };
   const named = guide?.actions?.flatMap(({ moves }) => moves);
   const moves = allMoves.filter(({ index, sentence, handles: [handle] }) => {
     if (index === hinted || !handle) return true;
-    const isNamed = isRecovery(handle) && fitsAny(sentence, named);
-    return hasButton(handle, guide, shown) && !isNamed && !fitsAny(sentence, guide?.more);
+    const isNamed = isRecovery(handle) && matchesAnyPhrase(sentence, named);
+    return hasBoardButton(handle, guide, shown) && !isNamed && !matchesAnyPhrase(sentence, guide?.more);
   });
   return {
     board: shown,
     moves,
     allMoves,
-    actions: (guide?.actions ?? []).filter((each) => isPossible(play, state, each)),
+    actions: (guide?.actions ?? []).filter((each) => isActionPossible(play, state, each)),
   };
 }
 
-export const choicesIn = ({ actions, moves }: GuidedOffer): readonly Choice[] => [
-  ...actions.map((action): Choice => ({ kind: 'action', action })),
-  ...moves.map(({ index }): Choice => ({ kind: 'move', index })),
+export const listTapChoices = ({ actions, moves }: GuidedOffer): readonly TapChoice[] => [
+  ...actions.map((action): TapChoice => ({ kind: 'action', action })),
+  ...moves.map(({ index }): TapChoice => ({ kind: 'move', index })),
 ];
 
 /** Whether moves of this kind belong on the `board`, whose messages are those that are shown. */
-export function hasButton(handle: Handle, { actions, faults }: Guide = {}, board: BoardState): boolean {
+export function hasBoardButton(handle: MoveHandle, { actions, faults }: Guide = {}, board: BoardState): boolean {
   if (handle.on === 'board' || isRecovery(handle)) return true;
   if (handle.on === 'message' && !board.messages.some(({ key }) => key === handle.key)) return false;
   const { kind } = handle;
@@ -56,5 +61,5 @@ export function hasButton(handle: Handle, { actions, faults }: Guide = {}, board
   return kind === 'deliver' || (faults?.some((fault) => fault === kind) ?? true);
 }
 
-const isRecovery = (handle: Handle): boolean =>
+const isRecovery = (handle: MoveHandle): boolean =>
   handle.on === 'node' && (handle.kind === 'restart' || handle.kind === 'resume' || handle.kind === 'heal');

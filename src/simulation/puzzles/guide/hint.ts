@@ -1,24 +1,24 @@
 /** Turns a solution in single moves into the tap that a hint points at. */
 import { lastState, replayAll, type Replay } from '#simulation/simulator/replay.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
-import { testOf } from '../game-condition.ts';
+import { compileCondition } from '../game-condition.ts';
 import type { MovePath } from '../play.ts';
-import { choicesIn, offerAt } from './guided-offer.ts';
-import { guideAfter, tapOf, type Choice } from './taps.ts';
+import { listTapChoices, buildGuidedOffer } from './guided-offer.ts';
+import { getActiveGuide, resolveTap, type TapChoice } from './taps.ts';
 
 /**
  * `path` leads from the end of the `replay` to the goal. A bundle may make its moves in another order or add some, so a
  * tap counts if the rest of the path still works after it. If no tap does, the hint is the path's first single move.
  */
-export function hintAlong(play: RoundInPlay, replay: Replay<unknown, unknown>, path: MovePath): Choice {
+export function chooseHintTap(play: RoundInPlay, replay: Replay<unknown, unknown>, path: MovePath): TapChoice {
   const { system } = play.game;
   const made = replay.moves.length;
   const after = (moves: MovePath): Replay<unknown, unknown> => replayAll(system, [...replay.indexes, ...moves]).replay;
   const plan = after(path).moves.slice(made).map(identityOf);
   const [index = 0] = path;
-  const guide = guideAfter(play, replay.indexes);
-  const tried = (guide ? choicesIn(offerAt(play, guide, lastState(replay))) : []).flatMap((choice) => {
-    const tap = tapOf(play, replay, choice);
+  const guide = getActiveGuide(play, replay.indexes);
+  const tried = (guide ? listTapChoices(buildGuidedOffer(play, guide, lastState(replay))) : []).flatMap((choice) => {
+    const tap = resolveTap(play, replay, choice);
     const run = after(tap.moves);
     const left = withoutEach(plan, run.moves.slice(made).map(identityOf));
     const helps = !tap.mistake && left.length < plan.length && leadsToGoal(play, lastState(run), left);
@@ -34,7 +34,7 @@ const withoutEach = (plan: readonly string[], made: readonly string[]): readonly
   made.reduce((left, move) => (left.includes(move) ? left.toSpliced(left.indexOf(move), 1) : left), plan);
 
 function leadsToGoal({ game, round }: RoundInPlay, from: unknown, plan: readonly string[]): boolean {
-  const isGoal = testOf(round.goal, game);
+  const isGoal = compileCondition(round.goal, game);
   let state = from;
   for (const wanted of plan) {
     if (isGoal(state)) break;

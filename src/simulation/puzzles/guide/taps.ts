@@ -1,15 +1,15 @@
 /** Turns a tap into single moves, and finds the taps in a stored run, which only has single moves. */
-import type { Chain, Guide, Mistake, NamedAction } from '#content/puzzles/puzzle-guide.ts';
-import { backTo, lastState, type Replay } from '#simulation/simulator/replay.ts';
+import type { MoveChain, Guide, GuideMistake, NamedAction } from '#content/puzzles/puzzle-guide.ts';
+import { truncateReplay, lastState, type Replay } from '#simulation/simulator/replay.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
-import { testOf } from '../game-condition.ts';
-import { filledIn, valuesIn } from '../phrases.ts';
-import { startsWith, type MovePath } from '../play.ts';
-import { matcherAt } from './facts.ts';
-import { mistakeAfter } from './mistakes.ts';
-import { runScript, stepAt, type Step } from './script.ts';
+import { compileCondition } from '../game-condition.ts';
+import { fillPhrase, matchPhrase } from '../phrases.ts';
+import { pathStartsWith, type MovePath } from '../play.ts';
+import { createPositionMatcher } from './facts.ts';
+import { findMistakeAfterMove } from './mistakes.ts';
+import { runGuideScript, tryGuideStep, type GuideStep } from './script.ts';
 
-export type Choice =
+export type TapChoice =
   /** A move on the board, together with the chain that follows it. */
   | { readonly kind: 'move'; readonly index: number }
   | { readonly kind: 'singleMoves'; readonly moves: MovePath }
@@ -19,13 +19,13 @@ export interface Tap {
   /** How many moves came before it. */
   readonly from: number;
   readonly moves: MovePath;
-  readonly bundle?: Chain | NamedAction;
+  readonly bundle?: MoveChain | NamedAction;
   readonly says?: string;
-  readonly mistake?: MadeMistake;
+  readonly mistake?: TapMistake;
 }
 
-export interface MadeMistake {
-  readonly written: Mistake;
+export interface TapMistake {
+  readonly written: GuideMistake;
   readonly why: string;
   /** The further moves that make the failure visible. They're only shown, and never become part of the attempt. */
   readonly playsOut: MovePath;
@@ -34,38 +34,38 @@ export interface MadeMistake {
 type Run = Pick<Replay<unknown, unknown>, 'states' | 'indexes'>;
 
 /** A guide is only checked from the opening on, so an older attempt that left the opening plays without it. */
-export const guideAfter = ({ round, start }: RoundInPlay, path: MovePath): Guide | undefined =>
-  startsWith(path, start) ? round.guide : undefined;
+export const getActiveGuide = ({ round, start }: RoundInPlay, path: MovePath): Guide | undefined =>
+  pathStartsWith(path, start) ? round.guide : undefined;
 
-export const hasBundles = ({ actions = [], chains = [] }: Guide = {}): boolean =>
+export const hasMultiMoveTaps = ({ actions = [], chains = [] }: Guide = {}): boolean =>
   chains.length > 0 || actions.some(({ moves, until }) => moves.length > 1 || until !== undefined);
 
 /** The tap has no moves if the choice isn't possible. Once an attempt `isLost`, it has no further mistakes. */
-export function tapOf(play: RoundInPlay, { states, indexes }: Run, choice: Choice, isLost = false): Tap {
-  const guide = guideAfter(play, indexes);
+export function resolveTap(play: RoundInPlay, { states, indexes }: Run, choice: TapChoice, isLost = false): Tap {
+  const guide = getActiveGuide(play, indexes);
   const { steps, ...told } = bundleOf(play, guide, states.at(-1), choice);
   const tap: Tap = { ...told, from: indexes.length, moves: steps.map(({ index }) => index) };
   const end = steps.at(-1)?.after;
-  if (!guide || isLost || end === undefined || testOf(play.round.goal, play.game)(end)) return tap;
+  if (!guide || isLost || end === undefined || compileCondition(play.round.goal, play.game)(end)) return tap;
   for (const step of steps) {
-    const match = mistakeAfter(play, step);
+    const match = findMistakeAfterMove(play, step);
     if (!match) continue;
-    const { steps: rest, values } = runScript(play, end, match.written.playsOut ?? [], match.values);
-    const why = filledIn(match.written.why, values);
+    const { steps: rest, values } = runGuideScript(play, end, match.written.playsOut ?? [], match.values);
+    const why = fillPhrase(match.written.why, values);
     return { ...tap, mistake: { written: match.written, why, playsOut: rest.map(({ index }) => index) } };
   }
   return tap;
 }
 
 interface Bundle extends Pick<Tap, 'bundle' | 'says'> {
-  readonly steps: readonly Step[];
+  readonly steps: readonly GuideStep[];
 }
 
-function bundleOf(play: RoundInPlay, guide: Guide | undefined, state: unknown, choice: Choice): Bundle {
+function bundleOf(play: RoundInPlay, guide: Guide | undefined, state: unknown, choice: TapChoice): Bundle {
   if (choice.kind === 'action') return actionBundle(play, state, choice.action);
-  const steps: Step[] = [];
+  const steps: GuideStep[] = [];
   for (const index of choice.kind === 'move' ? [choice.index] : choice.moves) {
-    const step = stepAt(play, steps.at(-1)?.after ?? state, index);
+    const step = tryGuideStep(play, steps.at(-1)?.after ?? state, index);
     if (!step) break;
     steps.push(step);
   }
@@ -73,16 +73,16 @@ function bundleOf(play: RoundInPlay, guide: Guide | undefined, state: unknown, c
   return (first && choice.kind === 'move' && chainAfter(play, guide?.chains ?? [], first)) || { steps };
 }
 
-function chainAfter(play: RoundInPlay, chains: readonly Chain[], first: Step): Bundle | undefined {
+function chainAfter(play: RoundInPlay, chains: readonly MoveChain[], first: GuideStep): Bundle | undefined {
   const sentence = play.game.say(first.before, first.move);
-  const matches = matcherAt(play, first.before);
+  const matches = createPositionMatcher(play, first.before);
   for (const bundle of chains) {
     const [trigger = '', ...phrases] = bundle.moves;
-    const found = valuesIn(sentence, trigger);
+    const found = matchPhrase(sentence, trigger);
     const known = found && matches(bundle, found);
     if (!known) continue;
-    const { steps, values } = runScript(play, first.after, phrases, known);
-    const says = steps.length === phrases.length && bundle.says && filledIn(bundle.says, values);
+    const { steps, values } = runGuideScript(play, first.after, phrases, known);
+    const says = steps.length === phrases.length && bundle.says && fillPhrase(bundle.says, values);
     return { steps: [first, ...steps], bundle, ...(says && { says }) };
   }
   return undefined;
@@ -92,53 +92,53 @@ function chainAfter(play: RoundInPlay, chains: readonly Chain[], first: Step): B
 const MOST_REPEATS = 20;
 
 function actionBundle(play: RoundInPlay, from: unknown, action: NamedAction): Bundle {
-  const known = matcherAt(play, from)(action);
-  const isDone = action.until ? testOf(action.until, play.game) : undefined;
-  const steps: Step[] = [];
+  const known = createPositionMatcher(play, from)(action);
+  const isDone = action.until ? compileCondition(action.until, play.game) : undefined;
+  const steps: GuideStep[] = [];
   let says: string | undefined;
   for (let turn = 0; turn < (isDone ? MOST_REPEATS : 1); turn++) {
     const state = steps.at(-1)?.after ?? from;
-    const script = known && !isDone?.(state) ? runScript(play, state, action.moves, known) : undefined;
+    const script = known && !isDone?.(state) ? runGuideScript(play, state, action.moves, known) : undefined;
     if (!script?.steps.length) break;
     steps.push(...script.steps);
     says =
-      script.steps.length === action.moves.length ? action.says && filledIn(action.says, script.values) : undefined;
+      script.steps.length === action.moves.length ? action.says && fillPhrase(action.says, script.values) : undefined;
   }
   return { steps, bundle: action, ...(says && { says }) };
 }
 
-export const isPossible = (play: RoundInPlay, state: unknown, action: NamedAction): boolean =>
+export const isActionPossible = (play: RoundInPlay, state: unknown, action: NamedAction): boolean =>
   actionBundle(play, state, action).steps.length > 0;
 
 /** Groups a run's moves into the longest taps that fit. The `known` taps cover its beginning. */
-export function tapsIn(
+export function groupMovesIntoTaps(
   play: RoundInPlay,
   replay: Replay<unknown, unknown>,
   known: readonly Tap[] = [],
 ): readonly Tap[] {
   const taps = [...known];
-  for (let from = endOf(taps.at(-1)); from < replay.indexes.length; from = endOf(taps.at(-1))) {
+  for (let from = tapEndIndex(taps.at(-1)); from < replay.indexes.length; from = tapEndIndex(taps.at(-1))) {
     const isLost = taps.some(({ mistake }) => mistake);
-    taps.push(tapStarting(play, backTo(replay, from), replay.indexes.slice(from), isLost));
+    taps.push(tapStarting(play, truncateReplay(replay, from), replay.indexes.slice(from), isLost));
   }
   return taps;
 }
 
-export const endOf = (tap: Tap | undefined): number => (tap ? tap.from + tap.moves.length : 0);
+export const tapEndIndex = (tap: Tap | undefined): number => (tap ? tap.from + tap.moves.length : 0);
 
 function tapStarting(play: RoundInPlay, before: Replay<unknown, unknown>, rest: MovePath, isLost: boolean): Tap {
   const [index = 0] = rest;
   const single: Tap = { from: before.indexes.length, moves: [index] };
-  const guide = guideAfter(play, before.indexes);
-  if (!guide || !stepAt(play, lastState(before), index)) return single;
-  const choices: readonly Choice[] = [
-    ...(guide.actions ?? []).map((action): Choice => ({ kind: 'action', action })),
+  const guide = getActiveGuide(play, before.indexes);
+  if (!guide || !tryGuideStep(play, lastState(before), index)) return single;
+  const choices: readonly TapChoice[] = [
+    ...(guide.actions ?? []).map((action): TapChoice => ({ kind: 'action', action })),
     { kind: 'move', index },
     { kind: 'singleMoves', moves: [index] },
   ];
   const [longest] = choices
-    .map((choice) => tapOf(play, before, choice, isLost))
-    .filter(({ moves }) => moves.length > 0 && startsWith(rest, moves))
+    .map((choice) => resolveTap(play, before, choice, isLost))
+    .filter(({ moves }) => moves.length > 0 && pathStartsWith(rest, moves))
     .toSorted((one, other) => other.moves.length - one.moves.length);
   return longest ?? single;
 }

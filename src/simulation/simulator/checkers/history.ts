@@ -18,7 +18,7 @@ export interface RecordedEvent<Op> {
 }
 
 /** An operation with the interval it took, given as indexes in the log. */
-export interface Operation<Op> {
+export interface RecordedOperation<Op> {
   readonly process: number;
   readonly op: Op;
   readonly invokedAt: number;
@@ -27,8 +27,8 @@ export interface Operation<Op> {
 }
 
 /** Operations in the order in which they were invoked, without those that failed. */
-export function operationsOf<Op>(events: readonly RecordedEvent<Op>[]): Operation<Op>[] {
-  const operations: (Operation<Op> | undefined)[] = [];
+export function toRecordedOperations<Op>(events: readonly RecordedEvent<Op>[]): RecordedOperation<Op>[] {
+  const operations: (RecordedOperation<Op> | undefined)[] = [];
   const openByProcess = new Map<number, number>();
   events.forEach(({ process, kind, op }, at) => {
     if (kind === 'invoke') {
@@ -39,7 +39,7 @@ export function operationsOf<Op>(events: readonly RecordedEvent<Op>[]): Operatio
     const index = openByProcess.get(process);
     assert(index !== undefined, `process ${process} has no open operation at event ${at}`);
     openByProcess.delete(process);
-    const begun = operations[index] as Operation<Op>;
+    const begun = operations[index] as RecordedOperation<Op>;
     if (kind === 'ok') operations[index] = { ...begun, op, returnedAt: at };
     if (kind === 'fail') operations[index] = undefined;
   });
@@ -47,16 +47,16 @@ export function operationsOf<Op>(events: readonly RecordedEvent<Op>[]): Operatio
 }
 
 /** An answer as a checker needs it: the operation with its result, and whether it happened. */
-export type RecordedAnswer<Op> = Omit<RecordedEvent<Op>, 'process'>;
+export type RecordedResponse<Op> = Omit<RecordedEvent<Op>, 'process'>;
 
 /**
  * The log of a world's clients. `toOp` translates a request into an operation for the checker, and `toAnswer` does the
  * same for an answer.
  */
-export function eventsOf<P extends AnyProtocol, Op>(
+export function toRecordedEvents<P extends AnyProtocol, Op>(
   { history }: Pick<World<P>, 'history'>,
   toOp: (request: RequestOf<P>) => Op,
-  toAnswer: (request: RequestOf<P>, response: ResponseOf<P>) => RecordedAnswer<Op>,
+  toAnswer: (request: RequestOf<P>, response: ResponseOf<P>) => RecordedResponse<Op>,
 ): RecordedEvent<Op>[] {
   const asked: RequestOf<P>[] = [];
   return history.map((event) => {

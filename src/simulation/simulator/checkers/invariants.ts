@@ -25,7 +25,7 @@ export function brokenInvariant<State>(invariants: readonly Invariant<State>[], 
 }
 
 /** The first state of a run that breaks an invariant. `step` is its index in `states`. */
-export function firstViolation<State>(
+export function findFirstViolation<State>(
   invariants: readonly Invariant<State>[],
   states: Iterable<State>,
 ): (BrokenInvariant & { readonly step: number }) | null {

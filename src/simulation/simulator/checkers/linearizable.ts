@@ -4,20 +4,20 @@
  * with Lowe's cache (2017). The names follow `checkSingle` in porcupine, a checker written in Go. The problem is
  * NP-complete, so the search has a limit and may answer `unknown`.
  */
-import { randomFrom } from '#base/random.ts';
-import { type Operation, operationsOf, type RecordedEvent } from './history.ts';
+import { createRandom } from '#base/random.ts';
+import { type RecordedOperation, toRecordedOperations, type RecordedEvent } from './history.ts';
 import type { SequentialSpec } from './specs.ts';
 
 /** How many entries the cache may hold before the search gives up. */
 const LIMIT = 5_000_000;
 
-export type Linearizability<State, Op> =
+export type LinearizabilityResult<State, Op> =
   /** `order` holds every operation that returned, and those with an unknown outcome that must have happened. */
-  | { readonly kind: 'linearizable'; readonly order: readonly Operation<Op>[] }
+  | { readonly kind: 'linearizable'; readonly order: readonly RecordedOperation<Op>[] }
   | ({
       readonly kind: 'violation';
       /** All operations in the order in which they were invoked. These are the intervals to draw. */
-      readonly operations: readonly Operation<Op>[];
+      readonly operations: readonly RecordedOperation<Op>[];
     } & LongestPart<State, Op>)
   | { readonly kind: 'unknown' };
 
@@ -27,14 +27,14 @@ interface LongestPart<State, Op> {
    * The operations in a valid order. If an operation was still open at the end of this part, we use the answer that it
    * got later.
    */
-  readonly prefix: readonly Operation<Op>[];
+  readonly prefix: readonly RecordedOperation<Op>[];
   /** The state of the object after `prefix`. */
   readonly state: State;
   /**
    * The operation whose return ends this part of the log: no valid order includes it and everything that returned
    * before it.
    */
-  readonly cannotPlace: Operation<Op>;
+  readonly cannotPlace: RecordedOperation<Op>;
 }
 
 /**
@@ -45,12 +45,12 @@ export function linearizable<State, Op>(
   spec: SequentialSpec<State, Op>,
   events: readonly RecordedEvent<Op>[],
   limit = LIMIT,
-): Linearizability<State, Op> {
-  const operations = operationsOf(events);
+): LinearizabilityResult<State, Op> {
+  const operations = toRecordedOperations(events);
   const head = linkedEntries(operations);
   const cache = createCache();
   const calls: { readonly entry: Entry<Op>; readonly state: State; readonly linearized: bigint }[] = [];
-  const order = (): Operation<Op>[] => calls.map(({ entry }) => entry.operation);
+  const order = (): RecordedOperation<Op>[] => calls.map(({ entry }) => entry.operation);
   let longest: LongestPart<State, Op> | undefined;
   let state = spec.init;
   /** The operations that are linearized, one bit for each. */
@@ -130,7 +130,7 @@ function createCache() {
  * order.
  */
 function isLonger<Op>(
-  operation: Operation<Op>,
+  operation: RecordedOperation<Op>,
   placed: number,
   { cannotPlace, prefix }: LongestPart<unknown, Op>,
 ): boolean {
@@ -140,7 +140,7 @@ function isLonger<Op>(
 
 /** The call or the return of an operation. All of them are linked in real-time order. */
 interface Entry<Op> {
-  readonly operation: Operation<Op>;
+  readonly operation: RecordedOperation<Op>;
   /** The bit that stands for the operation in a set of operations. */
   readonly bit: bigint;
   /** Random bits. The hash of a set is the exclusive or of those of its operations. */
@@ -153,10 +153,10 @@ interface Entry<Op> {
 }
 
 /** Links the entries, and returns a head that comes before the first one. */
-function linkedEntries<Op>(operations: readonly Operation<Op>[]): { next: Entry<Op> | undefined } {
+function linkedEntries<Op>(operations: readonly RecordedOperation<Op>[]): { next: Entry<Op> | undefined } {
   const head = { next: undefined };
   const entries: Entry<Op>[] = [];
-  const random = randomFrom(1);
+  const random = createRandom(1);
   operations.forEach((operation, id) => {
     const bit = 1n << BigInt(id);
     const hash = Math.floor(random() * 2 ** 30);

@@ -13,10 +13,10 @@ export type SessionEvent =
   | { readonly process: number; readonly kind: 'read'; readonly sees: readonly WriteId[] }
   | { readonly process: number; readonly kind: 'write'; readonly id: WriteId; readonly sees: readonly WriteId[] };
 
-export type Guarantee = 'readYourWrites' | 'monotonicReads' | 'writesFollowReads' | 'monotonicWrites';
+export type SessionGuarantee = 'readYourWrites' | 'monotonicReads' | 'writesFollowReads' | 'monotonicWrites';
 
 export interface SessionViolation {
-  readonly guarantee: Guarantee;
+  readonly guarantee: SessionGuarantee;
   /**
    * The event whose replica lacked `missing` or applied it too late. `requiredBy` is the earlier event of the session
    * that required it.
@@ -36,9 +36,9 @@ interface RequiredWrite {
  * The first violation of each guarantee that was violated. The events of a session are in the order in which they were
  * answered.
  */
-export function sessionViolations(events: readonly SessionEvent[]): SessionViolation[] {
-  const found = new Map<Guarantee, SessionViolation>();
-  const report = (guarantee: Guarantee, event: number, { write, event: requiredBy }: RequiredWrite): void => {
+export function findSessionViolations(events: readonly SessionEvent[]): SessionViolation[] {
+  const found = new Map<SessionGuarantee, SessionViolation>();
+  const report = (guarantee: SessionGuarantee, event: number, { write, event: requiredBy }: RequiredWrite): void => {
     if (!found.has(guarantee)) found.set(guarantee, { guarantee, event, requiredBy, missing: write });
   };
   const writesMade = new Map<number, RequiredWrite[]>();

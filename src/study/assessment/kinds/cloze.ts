@@ -1,8 +1,8 @@
-import { markupNodes } from '#content/text/markup.ts';
+import { listMarkupNodes } from '#content/text/markup.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import type { ForAuthors, ItemRules } from '../item-rules.ts';
-import { firstOption, isRightOption, shareOf, shownOptions } from './options.ts';
-import { right, wrong } from './samples.ts';
+import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
+import { findFirstOptionId, isCorrectOption, computeFractionMatching, shuffleItemOptions } from './options.ts';
+import { sampleCorrectOption, sampleWrongOption } from './samples.ts';
 
 interface FilledBlanks {
   readonly filled: Readonly<Record<string, string>>;
@@ -10,23 +10,24 @@ interface FilledBlanks {
 
 export const clozeRules: ItemRules<ItemOf<'cloze'>, FilledBlanks> = {
   arrange: ({ blanks }, random) => ({
-    blanks: Object.fromEntries(blanks.map(({ id, options }) => [id, shownOptions(options, random)])),
+    blanks: Object.fromEntries(blanks.map(({ id, options }) => [id, shuffleItemOptions(options, random)])),
   }),
-  score: ({ blanks }, { filled }) => shareOf(blanks, ({ id, options }) => isRightOption(options, filled[id])),
+  score: ({ blanks }, { filled }) =>
+    computeFractionMatching(blanks, ({ id, options }) => isCorrectOption(options, filled[id])),
 };
 
-export const clozeForAuthors: ForAuthors<ItemOf<'cloze'>, FilledBlanks> = {
+export const clozeItemAuthoring: ItemAuthoring<ItemOf<'cloze'>, FilledBlanks> = {
   sample: {
     blanks: [
-      { id: 'first', options: [right('right-1'), wrong('wrong-1')] },
-      { id: 'second', options: [wrong('wrong-2'), right('right-2')] },
+      { id: 'first', options: [sampleCorrectOption('right-1'), sampleWrongOption('wrong-1')] },
+      { id: 'second', options: [sampleWrongOption('wrong-2'), sampleCorrectOption('right-2')] },
     ],
   },
   answer: ({ blanks }, isRight) => ({
-    filled: Object.fromEntries(blanks.map(({ id, options }) => [id, firstOption(options, isRight)])),
+    filled: Object.fromEntries(blanks.map(({ id, options }) => [id, findFirstOptionId(options, isRight)])),
   }),
   errors: ({ prompt, blanks }) => {
-    const inPrompt = markupNodes(prompt).flatMap((node) => (node.kind === 'blank' ? [node.text] : []));
+    const inPrompt = listMarkupNodes(prompt).flatMap((node) => (node.kind === 'blank' ? [node.text] : []));
     const isSame = inPrompt.length === blanks.length && blanks.every(({ id }) => inPrompt.includes(id));
     return isSame
       ? []

@@ -1,16 +1,16 @@
 import type { RunEvent } from '#content/figures/figure.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import type { ForAuthors, ItemRules } from '../item-rules.ts';
-import { firstOption, isRightOption, type OneChosen, shownPart } from './options.ts';
+import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
+import { findFirstOptionId, isCorrectOption, type SingleChoiceAnswer, toItemChoice } from './options.ts';
 import { sampleRun } from './samples.ts';
 
-export const hotSpotRules: ItemRules<ItemOf<'hot-spot'>, OneChosen> = {
+export const hotSpotRules: ItemRules<ItemOf<'hot-spot'>, SingleChoiceAnswer> = {
   // Sorted by time, as on the diagram beside the list.
-  arrange: ({ spots }) => ({ parts: spots.toSorted((one, other) => one.at - other.at).map(shownPart) }),
-  score: ({ spots }, { chosen }) => (isRightOption(spots, chosen) ? 1 : 0),
+  arrange: ({ spots }) => ({ parts: spots.toSorted((one, other) => one.at - other.at).map(toItemChoice) }),
+  score: ({ spots }, { chosen }) => (isCorrectOption(spots, chosen) ? 1 : 0),
 };
 
-export const hotSpotForAuthors: ForAuthors<ItemOf<'hot-spot'>, OneChosen> = {
+export const hotSpotItemAuthoring: ItemAuthoring<ItemOf<'hot-spot'>, SingleChoiceAnswer> = {
   sample: {
     run: sampleRun,
     spots: [
@@ -19,7 +19,7 @@ export const hotSpotForAuthors: ForAuthors<ItemOf<'hot-spot'>, OneChosen> = {
       { id: 'late', text: 'Text of late', why: 'It is not so.', node: 'client', at: 3 },
     ],
   },
-  answer: ({ spots }, isRight) => ({ chosen: firstOption(spots, isRight) }),
+  answer: ({ spots }, isRight) => ({ chosen: findFirstOptionId(spots, isRight) }),
   errors: ({ run, spots }) =>
     spots.flatMap(({ node, at }, index) =>
       run.events.some((event) => happensAt(event, node, at))

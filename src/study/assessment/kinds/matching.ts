@@ -1,8 +1,8 @@
-import { shuffled } from '#base/random.ts';
+import { shuffle } from '#base/random.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import { plainText } from '#content/text/markup.ts';
-import type { ForAuthors, ItemRules } from '../item-rules.ts';
-import { shareOf } from './options.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
+import { computeFractionMatching } from './options.ts';
 
 interface Matches {
   readonly matches: Readonly<Record<string, string>>;
@@ -10,17 +10,17 @@ interface Matches {
 
 export const matchingRules: ItemRules<ItemOf<'matching'>, Matches> = {
   arrange: ({ pairs, spares = [] }, random) => ({
-    parts: shuffled(
+    parts: shuffle(
       [...pairs, ...spares].map(({ id, right }) => ({ id, text: right })),
       random,
     ),
   }),
   /** The share of left sides that were matched correctly. If two right sides have the same text, either is accepted. */
   score: ({ pairs }, { matches }) =>
-    shareOf(pairs, ({ id, right }) => pairs.find((pair) => pair.id === matches[id])?.right === right),
+    computeFractionMatching(pairs, ({ id, right }) => pairs.find((pair) => pair.id === matches[id])?.right === right),
 };
 
-export const matchingForAuthors: ForAuthors<ItemOf<'matching'>, Matches> = {
+export const matchingItemAuthoring: ItemAuthoring<ItemOf<'matching'>, Matches> = {
   sample: {
     pairs: [
       { id: 'crash', left: 'Crash', right: 'A machine stops', why: 'So named.' },
@@ -43,4 +43,4 @@ export const matchingForAuthors: ForAuthors<ItemOf<'matching'>, Matches> = {
 };
 
 const isSameText = (one: string, other: string): boolean =>
-  plainText(one).toLowerCase() === plainText(other).toLowerCase();
+  markupToPlainText(one).toLowerCase() === markupToPlainText(other).toLowerCase();

@@ -1,5 +1,5 @@
 import type { ItemOf } from '#content/questions/item.ts';
-import type { ForAuthors, ItemRules } from '../item-rules.ts';
+import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
 
 interface TypedNumber {
   readonly value: number;
@@ -34,7 +34,7 @@ export function findTrap(
     .toSorted((one, other) => one.distance - other.distance)[0]?.trap;
 }
 
-export const numericForAuthors: ForAuthors<ItemOf<'numeric'>, TypedNumber> = {
+export const numericItemAuthoring: ItemAuthoring<ItemOf<'numeric'>, TypedNumber> = {
   sample: {
     answer: 0.3,
     tolerance: 0.2,

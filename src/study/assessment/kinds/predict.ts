@@ -1,18 +1,18 @@
 import type { ItemOf } from '#content/questions/item.ts';
-import type { ForAuthors, ItemRules } from '../item-rules.ts';
-import { firstOption, type OneChosen } from './options.ts';
-import { right, sampleRun, wrong } from './samples.ts';
+import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
+import { findFirstOptionId, type SingleChoiceAnswer } from './options.ts';
+import { sampleCorrectOption, sampleRun, sampleWrongOption } from './samples.ts';
 import { singleRules } from './single.ts';
 
-export const predictRules: ItemRules<ItemOf<'predict'>, OneChosen> = singleRules;
+export const predictItemRules: ItemRules<ItemOf<'predict'>, SingleChoiceAnswer> = singleRules;
 
-export const predictForAuthors: ForAuthors<ItemOf<'predict'>, OneChosen> = {
+export const predictItemAuthoring: ItemAuthoring<ItemOf<'predict'>, SingleChoiceAnswer> = {
   sample: {
     run: sampleRun,
     shownBefore: 1,
-    options: [wrong('wrong-1'), right('right'), wrong('wrong-2')],
+    options: [sampleWrongOption('wrong-1'), sampleCorrectOption('right'), sampleWrongOption('wrong-2')],
   },
-  answer: ({ options }, isRight) => ({ chosen: firstOption(options, isRight) }),
+  answer: ({ options }, isRight) => ({ chosen: findFirstOptionId(options, isRight) }),
   errors: ({ shownBefore, run }) =>
     shownBefore < run.events.length ? [] : [{ path: 'shownBefore', reason: 'nothing is left to predict' }],
 };

@@ -5,9 +5,9 @@
 import type { Run } from '#content/figures/figure.ts';
 
 /* @__NO_SIDE_EFFECTS__ */
-export const right = (id: string) => ({ id, text: `Text of ${id}`, why: 'It is so.', isRight: true });
+export const sampleCorrectOption = (id: string) => ({ id, text: `Text of ${id}`, why: 'It is so.', isRight: true });
 /* @__NO_SIDE_EFFECTS__ */
-export const wrong = (id: string) => ({ id, text: `Text of ${id}`, why: 'It is not so.' });
+export const sampleWrongOption = (id: string) => ({ id, text: `Text of ${id}`, why: 'It is not so.' });
 
 export const sampleRun: Run = {
   nodes: [

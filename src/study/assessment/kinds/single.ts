@@ -1,17 +1,17 @@
 import type { ItemOf } from '#content/questions/item.ts';
-import type { ForAuthors, ItemRules } from '../item-rules.ts';
-import { firstOption, isRightOption, type OneChosen, shownOptions } from './options.ts';
-import { right, wrong } from './samples.ts';
+import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
+import { findFirstOptionId, isCorrectOption, type SingleChoiceAnswer, shuffleItemOptions } from './options.ts';
+import { sampleCorrectOption, sampleWrongOption } from './samples.ts';
 
 /** A prediction has the same rules, because its run only adds something to look at. */
-export const singleRules: ItemRules<ItemOf<'single' | 'predict'>, OneChosen> = {
-  arrange: ({ options }, random) => ({ parts: shownOptions(options, random) }),
-  score: ({ options }, { chosen }) => (isRightOption(options, chosen) ? 1 : 0),
+export const singleRules: ItemRules<ItemOf<'single' | 'predict'>, SingleChoiceAnswer> = {
+  arrange: ({ options }, random) => ({ parts: shuffleItemOptions(options, random) }),
+  score: ({ options }, { chosen }) => (isCorrectOption(options, chosen) ? 1 : 0),
 };
 
-export const singleForAuthors: ForAuthors<ItemOf<'single'>, OneChosen> = {
+export const singleItemAuthoring: ItemAuthoring<ItemOf<'single'>, SingleChoiceAnswer> = {
   sample: {
-    options: [wrong('wrong-1'), right('right'), wrong('wrong-2')],
+    options: [sampleWrongOption('wrong-1'), sampleCorrectOption('right'), sampleWrongOption('wrong-2')],
   },
-  answer: ({ options }, isRight) => ({ chosen: firstOption(options, isRight) }),
+  answer: ({ options }, isRight) => ({ chosen: findFirstOptionId(options, isRight) }),
 };

@@ -2,7 +2,7 @@
  * What an Anki package holds, in the same form for all three generations. The worker reads it from the package's
  * database, and the other files of this folder make cards from it. The names are those of Anki's source.
  */
-export interface Collection {
+export interface AnkiCollection {
   /** The study day from which Anki counts its due days. */
   readonly firstDay: number;
   /** The hour at which its days end. */
@@ -16,16 +16,16 @@ export interface NoteType {
   readonly isCloze: boolean;
   readonly css: string;
   readonly fields: readonly string[];
-  readonly templates: readonly Template[];
+  readonly templates: readonly AnkiTemplate[];
 }
 
-export interface Template {
+export interface AnkiTemplate {
   readonly name: string;
   readonly front: string;
   readonly back: string;
 }
 
-export interface Note {
+export interface PackageNote {
   readonly guid: string;
   readonly type: number;
   readonly tags: string;
@@ -59,7 +59,7 @@ export interface AnkiCard {
 }
 
 /** A tag has neither spaces nor commas. Every collection has a deck called Default, which says nothing. */
-export const tagOfDeck = (name: string): string =>
+export const deckNameToTag = (name: string): string =>
   name === 'Default'
     ? ''
     : name

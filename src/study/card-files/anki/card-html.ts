@@ -1,13 +1,13 @@
 /** Fills the templates of a card with the fields of its note. */
-import { type ClozeNode, clozeNumbers, filledIn, parseClozes } from '#content/own-cards/clozes.ts';
-import type { Styling } from '../css-rules.ts';
+import { type ClozeNode, findClozeNumbers, fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
+import type { StyleContext } from '../css-rules.ts';
 import { SPOKEN_TEXT } from '../import-warning.ts';
-import { type Design, layoutOf, type SideLayout } from './card-layout.ts';
-import { type ParsedTemplate, type Piece, piecesOf, type Replacement } from './template.ts';
+import { type NoteTypeDesign, getCardLayout, type SideLayout } from './card-layout.ts';
+import { type ParsedTemplate, type TemplateSegment, resolveConditionals, type FieldReplacement } from './template.ts';
 
 export interface SideHtml {
   readonly html: string;
-  readonly styling?: Styling;
+  readonly styling?: StyleContext;
 }
 
 export interface CardHtml {
@@ -28,19 +28,24 @@ interface Filling {
   readonly gap?: number;
 }
 
-export function cardHtml(front: ParsedTemplate, back: ParsedTemplate, design: Design, filling: Filling): CardHtml {
+export function renderCardHtml(
+  front: ParsedTemplate,
+  back: ParsedTemplate,
+  design: NoteTypeDesign,
+  filling: Filling,
+): CardHtml {
   const isFilled = (field: string): boolean => field === `c${design.number}` || filling.filledFields.has(field);
-  const hasText = (piece: Piece): boolean =>
+  const hasText = (piece: TemplateSegment): boolean =>
     typeof piece === 'string' || piece.field === 'FrontSide' || isFilled(piece.field);
-  const asked = piecesOf(front, isFilled).filter(hasText);
-  const told = piecesOf(back, isFilled).filter(hasText);
-  const layout = layoutOf(asked, told, design);
+  const asked = resolveConditionals(front, isFilled).filter(hasText);
+  const told = resolveConditionals(back, isFilled).filter(hasText);
+  const layout = getCardLayout(asked, told, design);
   const sideOf = ({ pieces, styling }: SideLayout, isFront: boolean): SideHtml => ({
     html: pieces.map((piece) => (typeof piece === 'string' ? piece : filled(piece, filling, isFront))).join(''),
     styling,
   });
   const sides = { front: sideOf(layout.front, true), back: sideOf(layout.back, false) };
-  const hasScript = (piece: Piece): boolean => typeof piece === 'string' && /<script\b/i.test(piece);
+  const hasScript = (piece: TemplateSegment): boolean => typeof piece === 'string' && /<script\b/i.test(piece);
   return {
     ...sides,
     fields: [...layout.front.pieces, ...layout.back.pieces].flatMap((piece) =>
@@ -53,10 +58,10 @@ export function cardHtml(front: ParsedTemplate, back: ParsedTemplate, design: De
 
 export const isEmptyField = (html: string): boolean => html.replaceAll(/<\/?(?:br|div) ?\/?>/gi, '').trim() === '';
 
-function filled({ field, filters }: Replacement, { values, gap }: Filling, isFront: boolean): string {
+function filled({ field, filters }: FieldReplacement, { values, gap }: Filling, isFront: boolean): string {
   return filters.reduce(
     (html, filter) => {
-      if (filter === 'cloze') return gap === undefined || clozeNumbers(html).includes(gap) ? html : '';
+      if (filter === 'cloze') return gap === undefined || findClozeNumbers(html).includes(gap) ? html : '';
       if (filter === 'text') {
         return html.replaceAll(/<!--[^]*?(?:-->|$)|<(style|script)\b[^]*?(?:<\/\1>|$)|<[^<>]*>/gi, '');
       }
@@ -73,7 +78,9 @@ const onlyGaps = (nodes: readonly ClozeNode[], gap: number | undefined, isFront:
   nodes
     .filter((node) => typeof node !== 'string')
     .filter(({ numbers }) => gap === undefined || numbers.includes(gap))
-    .map(({ numbers, children }) => (isFront ? `{{c${numbers.join(',')}::${filledIn(children)}}}` : filledIn(children)))
+    .map(({ numbers, children }) =>
+      isFront ? `{{c${numbers.join(',')}::${fillClozes(children)}}}` : fillClozes(children),
+    )
     .join(', ');
 
 /** A word with its reading, as in `日本[にほん]`. */

@@ -2,13 +2,13 @@
  * Decides which parts of its templates a card shows. In Anki the back of a card takes the place of its front, and so
  * repeats it. Our cards show the answer below the question, so the back is written without that repetition.
  */
-import type { Sheet, Styling } from '../css-rules.ts';
-import { type Leaf, piecesOfParts, templateParts } from './template-parts.ts';
-import { isCloze, type Piece } from './template.ts';
+import type { ParsedStylesheet, StyleContext } from '../css-rules.ts';
+import { type TemplateLeaf, serialiseTemplateParts, parseTemplateParts } from './template-parts.ts';
+import { isClozeReplacement, type TemplateSegment } from './template.ts';
 
 export interface SideLayout {
-  readonly pieces: readonly Piece[];
-  readonly styling: Styling;
+  readonly pieces: readonly TemplateSegment[];
+  readonly styling: StyleContext;
 }
 
 interface Layout {
@@ -17,8 +17,8 @@ interface Layout {
 }
 
 /** What a note type adds to its templates. */
-export interface Design {
-  readonly sheet: Sheet;
+export interface NoteTypeDesign {
+  readonly sheet: ParsedStylesheet;
   /** Whether a script or a tap could show what is hidden at first. */
   readonly canUncover: boolean;
   /** The layouts that its notes have needed so far. */
@@ -29,30 +29,39 @@ export interface Design {
 
 const MOST_LAYOUTS = 200;
 
-export function layoutOf(asked: readonly Piece[], told: readonly Piece[], design: Design): Layout {
+export function getCardLayout(
+  asked: readonly TemplateSegment[],
+  told: readonly TemplateSegment[],
+  design: NoteTypeDesign,
+): Layout {
   const key = JSON.stringify([design.number, asked, told]);
   const layout = design.layouts.get(key) ?? newLayout(asked, told, design);
   if (design.layouts.size < MOST_LAYOUTS) design.layouts.set(key, layout);
   return layout;
 }
 
-const isFrontSide = (piece: Piece | undefined): boolean => typeof piece === 'object' && piece.field === 'FrontSide';
-const nameOf = ({ field }: Leaf): string => (field ? [field.field, ...field.filters].join(':') : '');
-const fieldsIn = (leaves: readonly Leaf[]): ReadonlySet<string> =>
+const isFrontSide = (piece: TemplateSegment | undefined): boolean =>
+  typeof piece === 'object' && piece.field === 'FrontSide';
+const nameOf = ({ field }: TemplateLeaf): string => (field ? [field.field, ...field.filters].join(':') : '');
+const fieldsIn = (leaves: readonly TemplateLeaf[]): ReadonlySet<string> =>
   new Set(leaves.flatMap(({ field }) => field?.field ?? []));
-const hasFilter = ({ field }: Leaf, filter: string): boolean => field?.filters.includes(filter) === true;
+const hasFilter = ({ field }: TemplateLeaf, filter: string): boolean => field?.filters.includes(filter) === true;
 /** What the learner would type or uncover on the front. */
-const isForBack = (leaf: Leaf): boolean => hasFilter(leaf, 'type') || hasFilter(leaf, 'hint');
+const isForBack = (leaf: TemplateLeaf): boolean => hasFilter(leaf, 'type') || hasFilter(leaf, 'hint');
 
-function newLayout(asked: readonly Piece[], told: readonly Piece[], { sheet, canUncover, number }: Design): Layout {
+function newLayout(
+  asked: readonly TemplateSegment[],
+  told: readonly TemplateSegment[],
+  { sheet, canUncover, number }: NoteTypeDesign,
+): Layout {
   const outer = [['html'], ['body', '.card', `.card${number}`], ['div', '#qa']].map((keys) => new Set(keys));
   const styling = { sheets: [sheet], outer };
   const copy = told.findIndex(isFrontSide);
-  const front = templateParts(
+  const front = parseTemplateParts(
     asked.filter((piece) => !isFrontSide(piece)),
     styling,
   );
-  const back = templateParts(
+  const back = parseTemplateParts(
     told.flatMap((piece, at) => {
       if (at === copy) return [piece, ...asked, piece];
       return isFrontSide(piece) ? [] : [piece];
@@ -67,7 +76,7 @@ function newLayout(asked: readonly Piece[], told: readonly Piece[], { sheet, can
   const open = news.flatMap(([leaf]) => (leaf.cover ? [] : leaf));
   const seen = new Set(fieldsIn([...question, ...open]));
   const needsAnswer = gapped.size === 0 && fieldsIn(open).size === 0;
-  const isNews = ({ field, cover }: Leaf): boolean =>
+  const isNews = ({ field, cover }: TemplateLeaf): boolean =>
     field !== undefined &&
     !isFrontSide(field) &&
     !seen.has(field.field) &&
@@ -76,7 +85,7 @@ function newLayout(asked: readonly Piece[], told: readonly Piece[], { sheet, can
   const lifted = new Set(news.flatMap(([leaf]) => (leaf.cover?.isFold || isNews(leaf) ? [leaf.cover] : [])));
   const answer = new Map(news.filter(([{ cover }]) => !cover || lifted.has(cover)));
   for (const field of fieldsIn([...answer.keys()])) seen.add(field);
-  const extras: Piece[] = [];
+  const extras: TemplateSegment[] = [];
   for (const leaf of [...front.leaves, ...back.leaves]) {
     if (!isNews(leaf)) continue;
     seen.add(leaf.field?.field ?? '');
@@ -84,17 +93,17 @@ function newLayout(asked: readonly Piece[], told: readonly Piece[], { sheet, can
   }
   return {
     front: {
-      pieces: piecesOfParts(front.parts, new Map(question.map((leaf) => [leaf, leaf.pieces]))),
+      pieces: serialiseTemplateParts(front.parts, new Map(question.map((leaf) => [leaf, leaf.pieces]))),
       styling: front.styling,
     },
-    back: { pieces: [...piecesOfParts(back.parts, answer), ...extras], styling: back.styling },
+    back: { pieces: [...serialiseTemplateParts(back.parts, answer), ...extras], styling: back.styling },
   };
 }
 
 /** Some templates hide their question until a script has prepared it. */
-function questionIn(leaves: readonly Leaf[]): readonly Leaf[] {
+function questionIn(leaves: readonly TemplateLeaf[]): readonly TemplateLeaf[] {
   const candidates = leaves.filter((leaf) => !isForBack(leaf));
-  const gaps = candidates.filter(({ field }) => field && isCloze(field));
+  const gaps = candidates.filter(({ field }) => field && isClozeReplacement(field));
   const own = candidates.filter(
     ({ field }) => field && !/^(?:Tags|Type|Deck|Subdeck|Card|CardID|CardFlag)$/.test(field.field),
   );
@@ -104,7 +113,10 @@ function questionIn(leaves: readonly Leaf[]): readonly Leaf[] {
 }
 
 /** The leaves of the back with their pieces, without its copy of the front and its start as far as that repeats it. */
-function withoutFront(back: readonly Leaf[], question: readonly Leaf[]): ReadonlyMap<Leaf, readonly Piece[]> {
+function withoutFront(
+  back: readonly TemplateLeaf[],
+  question: readonly TemplateLeaf[],
+): ReadonlyMap<TemplateLeaf, readonly TemplateSegment[]> {
   const from = back.findIndex(({ field }) => isFrontSide(field));
   const to = back.findLastIndex(({ field }) => isFrontSide(field));
   const leaves = back.filter((_, at) => at <= from || at > to);
@@ -137,7 +149,7 @@ function withoutFront(back: readonly Leaf[], question: readonly Leaf[]): Readonl
 }
 
 /** The words after the last field repeat too, as the question mark does in "What is {{Term}}?". */
-function dropRepeatedWords(rest: Map<Leaf, readonly Piece[]>, ending: readonly Leaf[]): void {
+function dropRepeatedWords(rest: Map<TemplateLeaf, readonly TemplateSegment[]>, ending: readonly TemplateLeaf[]): void {
   for (const [at, leaf] of [...rest.keys()].entries()) {
     const [text] = leaf.pieces;
     const repeated = ending[at]?.pieces[0];

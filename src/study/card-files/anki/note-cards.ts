@@ -1,23 +1,28 @@
 /** Makes our cards from one note of a package, and a remark for everything that it leaves out. */
 import { type ClozeNode, parseClozes } from '#content/own-cards/clozes.ts';
-import { type CardText, emptyCardText, partsOfText } from '#content/own-cards/own-card.ts';
+import { type CardText, emptyCardText, listCardVariants } from '#content/own-cards/own-card.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { FileCard, FileCards, IncomingCard, PartSchedule } from '../file-card.ts';
-import { type FoldedQuestion, foldRemarks, readFoldedQuestion, withFoldsMoved } from '../collapsible-question.ts';
-import { readField } from '../html-text.ts';
-import { lostWords, wordsOfHtml } from '../lost-words.ts';
-import { mediaRemark, type Remark } from '../import-warning.ts';
-import type { Row } from '../source-rows.ts';
-import { readSharedTags } from '../anki-text-export.ts';
-import { remarksOnSides } from '../side-warnings.ts';
-import { type FindImage, htmlSide, inOneMarkup, isEmptySide, type Side, withoutGaps } from '../sides.ts';
+import {
+  type CollapsibleQuestion,
+  buildCollapsibleWarnings,
+  readCollapsibleQuestion,
+  moveCollapsedToAnswer,
+} from '../collapsible-question.ts';
+import { parseField } from '../html-text.ts';
+import { findLostWords, stripHtmlMarkup } from '../lost-words.ts';
+import { createMediaWarning, type ImportWarning } from '../import-warning.ts';
+import type { SourceRow } from '../source-rows.ts';
+import { parseExportedTags } from '../anki-text-export.ts';
+import { buildSideWarnings } from '../side-warnings.ts';
+import { type FindImage, parseHtmlSide, unifyMarkup, isEmptySide, type ParsedSide, stripClozes } from '../sides.ts';
 import type { CardHtml, SideHtml } from './card-html.ts';
-import { type Collection, type Note, type NoteType, tagOfDeck } from './anki-collection.ts';
-import { htmlOfFields, type NoteText, parsedTypeOf, textsOfNote } from './note-texts.ts';
-import { isOnlyPostponed, memoryOf } from './anki-schedule.ts';
+import { type AnkiCollection, type PackageNote, type NoteType, deckNameToTag } from './anki-collection.ts';
+import { buildFallbackHtml, type NoteText, parseNoteType, buildNoteTexts } from './note-texts.ts';
+import { isScheduledWithoutReview, convertAnkiSchedule } from './anki-schedule.ts';
 
-export interface NoteReading {
-  readonly collection: Collection;
+export interface NoteReadContext {
+  readonly collection: AnkiCollection;
   /** The ids of the decks that the learner has chosen. */
   readonly decks: ReadonlySet<number>;
   readonly findImage: FindImage;
@@ -25,26 +30,27 @@ export interface NoteReading {
 }
 
 interface ReadText extends Omit<NoteText, 'front' | 'back'> {
-  readonly front: Side;
-  readonly back: Side;
-  readonly folds: FoldedQuestion | null;
+  readonly front: ParsedSide;
+  readonly back: ParsedSide;
+  readonly folds: CollapsibleQuestion | null;
   readonly backHtml: string;
   /** The question as a text export would have it, by which such an import is recognised. */
   readonly exported: string;
 }
 
 /** `number` is the note's place in the package, counted from 1. */
-export async function cardsOfNote(note: Note, number: number, reading: NoteReading): Promise<FileCards> {
+export async function readNoteCards(note: PackageNote, number: number, reading: NoteReadContext): Promise<FileCards> {
   const type = reading.collection.noteTypes.get(note.type);
-  const firstField = readField(note.fields[0] ?? '', true).unescaped;
+  const firstField = parseField(note.fields[0] ?? '', true).unescaped;
   const row = { number, line: 0, cells: [firstField.slice(0, 200)] };
   if (type === undefined) return { cards: [], remarks: [{ row, kind: 'noTemplate' }] };
   if (isOcclusion(note, type)) return { cards: [], remarks: [{ row, kind: 'occlusion' }] };
   const texts: ReadText[] = [];
-  for (const text of textsOfNote(note, type, reading.collection)) texts.push(await readText(text, note, type, reading));
+  for (const text of buildNoteTexts(note, type, reading.collection))
+    texts.push(await readText(text, note, type, reading));
   const split = await splitOf(texts, note, type, firstField, reading);
   const cards: FileCard[] = [];
-  const remarks: Remark[] = [];
+  const remarks: ImportWarning[] = [];
   for (const text of withMirrorsJoined(texts)) {
     if (![...text.cards.values()].some(({ deck }) => reading.decks.has(deck))) continue;
     const own = { ...row };
@@ -67,7 +73,7 @@ export async function cardsOfNote(note: Note, number: number, reading: NoteReadi
     else if (!remarks.some(({ kind }) => kind === reason)) remarks.push(...remarksOn(text, whole, own, reason));
     if (reason !== null) continue;
     cards.push({ ...card, row: own });
-    remarks.push(...foldRemarks(own, text.folds, text.backHtml, whole, cardText));
+    remarks.push(...buildCollapsibleWarnings(own, text.folds, text.backHtml, whole, cardText));
   }
   const [first] = cards;
   if (first) {
@@ -78,7 +84,7 @@ export async function cardsOfNote(note: Note, number: number, reading: NoteReadi
   return { cards, remarks };
 }
 
-function formerIdentitiesOf(text: ReadText, note: Note, type: NoteType, firstField: string): readonly string[] {
+function formerIdentitiesOf(text: ReadText, note: PackageNote, type: NoteType, firstField: string): readonly string[] {
   const fronts = text.identity === note.guid && firstField !== '' ? [firstField] : [];
   return [...new Set([...fronts, text.exported])]
     .filter(Boolean)
@@ -87,10 +93,10 @@ function formerIdentitiesOf(text: ReadText, note: Note, type: NoteType, firstFie
 
 async function splitOf(
   texts: readonly ReadText[],
-  note: Note,
+  note: PackageNote,
   type: NoteType,
   firstField: string,
-  reading: NoteReading,
+  reading: NoteReadContext,
 ): Promise<IncomingCard['split']> {
   if (!texts[0]?.whole) return undefined;
   const read = await readText(texts[0].whole, note, type, reading);
@@ -103,40 +109,45 @@ async function splitOf(
 }
 
 /** Anki's own kind has marked gaps, and the add-on that came before it has a field for the mask. */
-const isOcclusion = ({ fields }: Note, type: NoteType): boolean =>
+const isOcclusion = ({ fields }: PackageNote, type: NoteType): boolean =>
   fields.some((field) => field.includes('::image-occlusion:')) ||
   /^image occlusion/i.test(type.name) ||
   type.fields.includes('Question Mask');
 
 /** The names of the fields that have something which none of the note's cards shows. */
-function unshownFields(note: Note, type: NoteType, texts: readonly ReadText[]): readonly string[] {
-  const shown = new Set([...texts.flatMap(({ fields }) => fields), ...parsedTypeOf(type).switches]);
+function unshownFields(note: PackageNote, type: NoteType, texts: readonly ReadText[]): readonly string[] {
+  const shown = new Set([...texts.flatMap(({ fields }) => fields), ...parseNoteType(type).switches]);
   let words: string | undefined;
   return note.fields.flatMap((field, at) => {
     const name = type.fields[at] ?? `number ${at + 1}`;
     if (shown.has(name) || field === '') return [];
     words ??= texts.map(({ front, back }) => `${front.plain.text} ${back.plain.text}`).join(' ');
-    return /<img|\[sound:/.test(field) || lostWords(wordsOfHtml(field), words).length > 0 ? name : [];
+    return /<img|\[sound:/.test(field) || findLostWords(stripHtmlMarkup(field), words).length > 0 ? name : [];
   });
 }
 
-async function readText(text: NoteText, note: Note, type: NoteType, { findImage }: NoteReading): Promise<ReadText> {
+async function readText(
+  text: NoteText,
+  note: PackageNote,
+  type: NoteType,
+  { findImage }: NoteReadContext,
+): Promise<ReadText> {
   // Only a note of the kind Cloze has gaps. In any other, Anki shows their signs as they are.
-  const side = ({ html, styling }: SideHtml): Promise<Side> =>
-    htmlSide(type.isCloze ? html : html.replaceAll(/\{(?=\{c\d)/g, '{<!-- -->'), findImage, styling);
+  const side = ({ html, styling }: SideHtml): Promise<ParsedSide> =>
+    parseHtmlSide(type.isCloze ? html : html.replaceAll(/\{(?=\{c\d)/g, '{<!-- -->'), findImage, styling);
   const read = async (html: Pick<CardHtml, 'front' | 'back' | 'fields'>): Promise<ReadText> => ({
     ...text,
     fields: html.fields,
     front: await side(html.front),
     back: await side(html.back),
-    folds: await readFoldedQuestion(html.front.html, (part) => side({ ...html.front, html: part })),
+    folds: await readCollapsibleQuestion(html.front.html, (part) => side({ ...html.front, html: part })),
     backHtml: html.back.html,
-    exported: readField(html.front.html, true).unescaped,
+    exported: parseField(html.front.html, true).unescaped,
   });
   const shown = await read(text);
-  const isBlank = (each: Side): boolean => isEmptySide(each) && each.lost.length === 0;
+  const isBlank = (each: ParsedSide): boolean => isEmptySide(each) && each.lost.length === 0;
   const needsScript = shown.hasScript && (isBlank(shown.front) || (isBlank(shown.back) && !type.isCloze));
-  return needsScript && text.identity === note.guid ? read(htmlOfFields(note, type)) : shown;
+  return needsScript && text.identity === note.guid ? read(buildFallbackHtml(note, type)) : shown;
 }
 
 /** If the second template asks the first one's answer and answers with its question, they are one text asked both ways. */
@@ -145,28 +156,28 @@ function withMirrorsJoined(texts: readonly ReadText[]): readonly ReadText[] {
   const first = one?.cards.get('front');
   const second = other?.cards.get('front');
   if (!one || !other || first?.ord !== 0 || second?.ord !== 1) return texts;
-  const shown = ({ markdown, plain }: Side): string => (markdown ?? plain).text;
+  const shown = ({ markdown, plain }: ParsedSide): string => (markdown ?? plain).text;
   if (shown(one.front) !== shown(other.back) || shown(one.back) !== shown(other.front)) return texts;
   return [{ ...one, cards: new Map([...one.cards, ['back', second]]) }, ...rest];
 }
 
 function cardTextOf(
   { front, back, folds, cards, onlyGaps }: ReadText,
-  note: Note,
+  note: PackageNote,
   type: NoteType,
-  { collection }: NoteReading,
+  { collection }: NoteReadContext,
 ): CardText {
-  const sides = inOneMarkup([front, back]);
+  const sides = unifyMarkup([front, back]);
   const whole = { markup: sides.markup, prompt: sides.texts[0]?.text ?? '', answer: sides.texts[1]?.unescaped ?? '' };
-  const { markup, prompt, answer } = withFoldsMoved(whole, folds);
-  const decks = Array.from(cards.values(), ({ deck }) => tagOfDeck(collection.deckNames.get(deck) ?? ''));
+  const { markup, prompt, answer } = moveCollapsedToAnswer(whole, folds);
+  const decks = Array.from(cards.values(), ({ deck }) => deckNameToTag(collection.deckNames.get(deck) ?? ''));
   const tags = new Set([...(note.tags.match(/[^\s,]+/g) ?? []), ...decks.filter(Boolean)]);
   return {
     ...emptyCardText,
-    ...readSharedTags([...tags], note.guid),
+    ...parseExportedTags([...tags], note.guid),
     markup,
     prompt: onlyGaps ? withOnlyGaps(parseClozes(prompt), onlyGaps) : prompt,
-    answer: type.isCloze ? withoutGaps(answer) : answer,
+    answer: type.isCloze ? stripClozes(answer) : answer,
     isReversed: cards.has('back'),
   };
 }
@@ -185,10 +196,10 @@ function reasonToLeaveOut(
   { front, back, isEmpty }: ReadText,
   text: CardText,
   { isCloze }: NoteType,
-): Remark['kind'] | null {
+): ImportWarning['kind'] | null {
   if (isEmpty && !isCloze && text.prompt !== '') return 'emptyFront';
   if (text.prompt === '') return front.lost.length > 0 ? 'onlyMedia' : 'noQuestion';
-  if (isCloze) return partsOfText(text)[0] === 'front' ? 'noGap' : null;
+  if (isCloze) return listCardVariants(text)[0] === 'front' ? 'noGap' : null;
   if (text.answer === '') return back.lost.length > 0 ? 'onlyMedia' : 'noAnswer';
   return null;
 }
@@ -196,29 +207,33 @@ function reasonToLeaveOut(
 function remarksOn(
   { front, back, hasScript, cards }: ReadText,
   text: CardText,
-  row: Row,
-  reason: Remark['kind'] | null,
-): readonly Remark[] {
-  const parts = new Set(partsOfText(text));
+  row: SourceRow,
+  reason: ImportWarning['kind'] | null,
+): readonly ImportWarning[] {
+  const parts = new Set(listCardVariants(text));
   // Anki keeps the card of a gap that has been removed, until somebody chooses Empty Cards.
   const gone = [...cards.keys()]
     .filter((part) => !parts.has(part))
     .map((part) => `c${part}`)
     .join(', ');
   if (reason === 'noGap') return [{ row, kind: reason, detail: gone }];
-  if (reason === 'onlyMedia') return [mediaRemark(row, reason, [...front.lost, ...back.lost])];
+  if (reason === 'onlyMedia') return [createMediaWarning(row, reason, [...front.lost, ...back.lost])];
   if (reason !== null) return [{ row, kind: reason }];
   return [
-    ...remarksOnSides(row, [front, back], text),
-    ...([...cards.values()].some(isOnlyPostponed) ? [{ row, kind: 'schedule' } as const] : []),
+    ...buildSideWarnings(row, [front, back], text),
+    ...([...cards.values()].some(isScheduledWithoutReview) ? [{ row, kind: 'schedule' } as const] : []),
     ...(gone === '' ? [] : [{ row, kind: 'emptyCard', detail: gone } as const]),
     ...(hasScript ? [{ row, kind: 'script' } as const] : []),
   ];
 }
 
-const schedulesOf = ({ cards }: ReadText, text: CardText, { collection, now }: NoteReading): readonly PartSchedule[] =>
-  partsOfText(text).flatMap((part) => {
+const schedulesOf = (
+  { cards }: ReadText,
+  text: CardText,
+  { collection, now }: NoteReadContext,
+): readonly PartSchedule[] =>
+  listCardVariants(text).flatMap((part) => {
     const card = cards.get(part);
-    const memory = card ? memoryOf(card, collection, now) : null;
+    const memory = card ? convertAnkiSchedule(card, collection, now) : null;
     return card && (memory || card.isSuspended) ? { part, memory, isSuspended: card.isSuspended } : [];
   });

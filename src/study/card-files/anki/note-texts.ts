@@ -2,47 +2,47 @@
  * Decides which texts a note gives. Its gaps share one text, and so do two templates that mirror each other. Every
  * other template becomes a text of its own.
  */
-import { clozeNumbers } from '#content/own-cards/clozes.ts';
-import type { CardPart } from '#content/own-cards/own-card-id.ts';
-import { sheetOf } from '../css-rules.ts';
-import { type CardHtml, cardHtml, isEmptyField } from './card-html.ts';
-import type { Design } from './card-layout.ts';
-import type { AnkiCard, Collection, Note, NoteType } from './anki-collection.ts';
+import { findClozeNumbers } from '#content/own-cards/clozes.ts';
+import type { CardVariant } from '#content/own-cards/own-card-id.ts';
+import { parseCardStylesheet } from '../css-rules.ts';
+import { type CardHtml, renderCardHtml, isEmptyField } from './card-html.ts';
+import type { NoteTypeDesign } from './card-layout.ts';
+import type { AnkiCard, AnkiCollection, PackageNote, NoteType } from './anki-collection.ts';
 import {
-  gapsWithConditions,
-  isCloze,
-  isSwitch,
+  findConditionalClozes,
+  isClozeReplacement,
+  isConditionOnlyField,
   type ParsedTemplate,
   parseTemplate,
-  type Replacement,
+  type FieldReplacement,
 } from './template.ts';
 
 export interface NoteText extends CardHtml {
   /** The guid for the first template, as in a text export, and the guid with a number for the others. */
   readonly identity: string;
-  readonly cards: ReadonlyMap<CardPart, AnkiCard>;
+  readonly cards: ReadonlyMap<CardVariant, AnkiCard>;
   /** Present if the note's other gaps have other texts, and so must not give cards from this one. */
   readonly onlyGaps?: ReadonlySet<number>;
   /** The one text that earlier releases made of all gaps, because they showed every gap the same back. */
   readonly whole?: NoteText;
 }
 
-interface ParsedType extends Omit<Design, 'number'> {
+interface ParsedType extends Omit<NoteTypeDesign, 'number'> {
   readonly templates: readonly (readonly [ParsedTemplate, ParsedTemplate])[];
   readonly switches: ReadonlySet<string>;
 }
 
 const parsedTypes = new WeakMap<NoteType, ParsedType>();
 
-export function parsedTypeOf(type: NoteType): ParsedType {
+export function parseNoteType(type: NoteType): ParsedType {
   const known = parsedTypes.get(type);
   if (known) return known;
   const templates = type.templates.map(({ front, back }) => [parseTemplate(front), parseTemplate(back)] as const);
   const sources = [type.css, ...type.templates.flatMap(({ front, back }) => [front, back])];
   const parsed = {
     templates,
-    switches: new Set(type.fields.filter((name) => isSwitch(templates.flat(), name))),
-    sheet: sheetOf(type.css),
+    switches: new Set(type.fields.filter((name) => isConditionOnlyField(templates.flat(), name))),
+    sheet: parseCardStylesheet(type.css),
     canUncover: sources.some((text) => /<script|\son[a-z]{4,12}=|:(?:hover|checked|target|focus|active)/i.test(text)),
     layouts: new Map(),
   };
@@ -60,11 +60,11 @@ const withTidyGaps = (field: string): string =>
 /** Anki makes one card for all gaps from this number on. */
 const LAST_GAP = 500;
 
-export function textsOfNote(note: Note, type: NoteType, { deckNames }: Collection): readonly NoteText[] {
-  const { templates, ...design } = parsedTypeOf(type);
+export function buildNoteTexts(note: PackageNote, type: NoteType, { deckNames }: AnkiCollection): readonly NoteText[] {
+  const { templates, ...design } = parseNoteType(type);
   const fields = type.isCloze ? note.fields.map(withTidyGaps) : note.fields;
   const gapOf = ({ ord }: AnkiCard): number =>
-    ord + 1 === LAST_GAP ? (clozeNumbers(fields.join(' ')).find((gap) => gap >= LAST_GAP) ?? LAST_GAP) : ord + 1;
+    ord + 1 === LAST_GAP ? (findClozeNumbers(fields.join(' ')).find((gap) => gap >= LAST_GAP) ?? LAST_GAP) : ord + 1;
   const values = new Map(type.fields.map((name, at) => [name, fields[at] ?? '']));
   const filledFields = new Set(type.fields.filter((name) => !isEmptyField(values.get(name) ?? '')));
   const ownNames = new Set(type.fields);
@@ -86,7 +86,7 @@ export function textsOfNote(note: Note, type: NoteType, { deckNames }: Collectio
       if (text === '') filledFields.delete(name);
       else filledFields.add(name);
     }
-    return cardHtml(
+    return renderCardHtml(
       front,
       back,
       { ...design, number: gap ?? index + 1 },
@@ -105,15 +105,15 @@ export function textsOfNote(note: Note, type: NoteType, { deckNames }: Collectio
   }
   const byGap = (cards: readonly AnkiCard[]): NoteText['cards'] => new Map(cards.map((card) => [gapOf(card), card]));
   const [front = [], back = []] = templates[0] ?? [];
-  const conditions = new Set(gapsWithConditions([...front, ...back]));
+  const conditions = new Set(findConditionalClozes([...front, ...back]));
   const whole = { ...htmlOf(first), identity: note.guid, cards: byGap(note.cards) };
-  const hasOneFront = conditions.size === 0 && front.filter(isCloze).length < 2;
-  const isForSomeGaps = ({ field }: Replacement): boolean => {
-    const gaps = new Set(clozeNumbers(values.get(field) ?? ''));
-    const isAsked = front.some((token) => isCloze(token) && token.field === field);
+  const hasOneFront = conditions.size === 0 && front.filter(isClozeReplacement).length < 2;
+  const isForSomeGaps = ({ field }: FieldReplacement): boolean => {
+    const gaps = new Set(findClozeNumbers(values.get(field) ?? ''));
+    const isAsked = front.some((token) => isClozeReplacement(token) && token.field === field);
     return !isAsked && gaps.size > 0 && note.cards.some((card) => !gaps.has(gapOf(card)));
   };
-  if (hasOneFront && !back.filter(isCloze).some(isForSomeGaps)) return [whole];
+  if (hasOneFront && !back.filter(isClozeReplacement).some(isForSomeGaps)) return [whole];
   return groupsOfGaps(note.cards, gapOf, fields, conditions).map(([card, ...others], index) => ({
     ...htmlOf(card, gapOf(card)),
     identity: index === 0 ? note.guid : identityOf(card),
@@ -132,7 +132,7 @@ function groupsOfGaps(
 ): readonly (readonly [AnkiCard, ...AnkiCard[]])[] {
   const fieldsByGap = new Map<number, string>();
   for (const [at, field] of fields.entries()) {
-    for (const gap of clozeNumbers(field)) fieldsByGap.set(gap, `${fieldsByGap.get(gap) ?? ''} ${at}`);
+    for (const gap of findClozeNumbers(field)) fieldsByGap.set(gap, `${fieldsByGap.get(gap) ?? ''} ${at}`);
   }
   const groups = new Map<string, [AnkiCard, ...AnkiCard[]]>();
   for (const card of cards) {
@@ -146,7 +146,10 @@ function groupsOfGaps(
 }
 
 /** For a template that shows nothing without its scripts: the first field asks, and the others answer. */
-export function htmlOfFields({ fields }: Note, type: NoteType): Pick<CardHtml, 'front' | 'back' | 'fields'> {
+export function buildFallbackHtml(
+  { fields }: PackageNote,
+  type: NoteType,
+): Pick<CardHtml, 'front' | 'back' | 'fields'> {
   const [front = '', ...others] = fields.filter((field) => !isEmptyField(field));
   return {
     front: { html: front },

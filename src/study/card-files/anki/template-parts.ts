@@ -1,30 +1,32 @@
 /** Reads one side of a template as a browser would, to learn which of its fields are shown, and writes it again in part. */
 import { isInvisible } from '../css-declarations.ts';
-import { keysOf, styleOf, type Styling } from '../css-rules.ts';
-import { isClosedFold } from '../collapsibles.ts';
-import { OF_TEMPLATE, withOwnSheet } from '../html-visibility.ts';
-import { type HtmlElement, type HtmlNode, parseHtml, textIn } from '../html-tree.ts';
-import type { Piece, Replacement } from './template.ts';
+import { getSelectorKeys, computeElementStyle, type StyleContext } from '../css-rules.ts';
+import { isClosedDetails } from '../collapsibles.ts';
+import { TEMPLATE_ATTRIBUTE, addEmbeddedStylesheet } from '../html-visibility.ts';
+import { type HtmlElement, type HtmlNode, parseHtml, getTextContent } from '../html-tree.ts';
+import type { TemplateSegment, FieldReplacement } from './template.ts';
 
 /** An element whose content is not shown at first. A fold needs no script to open. */
-export interface Cover {
+export interface HiddenContainer {
   readonly isFold: boolean;
 }
 
 /** Text, a field, or an element without content, such as a picture or a line. */
-export interface Leaf {
-  readonly pieces: readonly Piece[];
-  readonly field?: Replacement | undefined;
-  readonly cover?: Cover | undefined;
+export interface TemplateLeaf {
+  readonly pieces: readonly TemplateSegment[];
+  readonly field?: FieldReplacement | undefined;
+  readonly cover?: HiddenContainer | undefined;
   readonly isAnswerLine?: boolean;
 }
 
-type Part = Leaf | { readonly open: readonly Piece[]; readonly close: string; readonly parts: readonly Part[] };
+type Part =
+  | TemplateLeaf
+  | { readonly open: readonly TemplateSegment[]; readonly close: string; readonly parts: readonly Part[] };
 
 export interface TemplateParts {
   readonly parts: readonly Part[];
-  readonly leaves: readonly Leaf[];
-  readonly styling: Styling;
+  readonly leaves: readonly TemplateLeaf[];
+  readonly styling: StyleContext;
 }
 
 /** While the HTML is parsed, each field is its index between two of these. */
@@ -33,28 +35,28 @@ const VOID = /^(?:img|br|hr|input|link|meta|source|wbr|embed|audio|video|iframe|
 
 const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 
-export function templateParts(pieces: readonly Piece[], outer: Styling): TemplateParts {
+export function parseTemplateParts(pieces: readonly TemplateSegment[], outer: StyleContext): TemplateParts {
   const html = pieces.map((piece, at) => (typeof piece === 'string' ? piece.replaceAll(SIGN, '') : SIGN + at + SIGN));
   const nodes = parseHtml(html.join(''));
-  const styling = withOwnSheet(nodes, outer);
+  const styling = addEmbeddedStylesheet(nodes, outer);
   const path: ReadonlySet<string>[] = [...styling.outer];
-  const leaves: Leaf[] = [];
-  const piecesIn = (text: string): readonly Piece[] =>
+  const leaves: TemplateLeaf[] = [];
+  const piecesIn = (text: string): readonly TemplateSegment[] =>
     text.split(SIGN).map((part, at) => (at % 2 === 0 ? part : (pieces[Number(part)] ?? '')));
-  const leafOf = (own: readonly Piece[], cover?: Cover, isAnswerLine = false): Leaf => {
+  const leafOf = (own: readonly TemplateSegment[], cover?: HiddenContainer, isAnswerLine = false): TemplateLeaf => {
     const leaf = { pieces: own, field: own.find((piece) => typeof piece !== 'string'), cover, isAnswerLine };
     leaves.push(leaf);
     return leaf;
   };
-  const visit = (node: HtmlNode, around?: Cover): readonly Part[] => {
+  const visit = (node: HtmlNode, around?: HiddenContainer): readonly Part[] => {
     if (typeof node === 'string') {
       return piecesIn(escaped(node)).flatMap((piece) => (piece === '' ? [] : leafOf([piece], around)));
     }
-    const hasField = (): boolean => textIn(node).includes(SIGN);
+    const hasField = (): boolean => getTextContent(node).includes(SIGN);
     if (/^(?:script|style|head|title|rp)$/.test(node.name) || (node.name === 'button' && !hasField())) return [];
-    path.push(keysOf(node));
-    const isCovered = node.name === 'template' || isInvisible(styleOf(node, path, styling.sheets));
-    const isFold = isClosedFold(node);
+    path.push(getSelectorKeys(node));
+    const isCovered = node.name === 'template' || isInvisible(computeElementStyle(node, path, styling.sheets));
+    const isFold = isClosedDetails(node);
     // A summary with a field asks something, and any other only labels its fold.
     const isAsking = node.name === 'summary' && around?.isFold === true && hasField();
     const cover = isAsking ? undefined : (around ?? (isCovered || isFold ? { isFold: !isCovered } : undefined));
@@ -75,14 +77,17 @@ function openingTag(name: string, { attributes }: HtmlElement): string {
     ([key]) => /^(?!on)[\w-]+$/.test(key) && !(name === 'hr' && key === 'id'),
   );
   const written = kept.map(([key, value]) => ` ${key}="${escaped(value).replaceAll('"', '&quot;')}"`);
-  return `<${name} ${OF_TEMPLATE}=""${written.join('')}>`;
+  return `<${name} ${TEMPLATE_ATTRIBUTE}=""${written.join('')}>`;
 }
 
 /** The pieces of these leaves, within the elements around them. An element that has lost all its leaves goes too. */
-export function piecesOfParts(parts: readonly Part[], kept: ReadonlyMap<Leaf, readonly Piece[]>): readonly Piece[] {
+export function serialiseTemplateParts(
+  parts: readonly Part[],
+  kept: ReadonlyMap<TemplateLeaf, readonly TemplateSegment[]>,
+): readonly TemplateSegment[] {
   return parts.flatMap((part) => {
     if ('pieces' in part) return kept.get(part) ?? [];
-    const within = piecesOfParts(part.parts, kept);
+    const within = serialiseTemplateParts(part.parts, kept);
     return within.length === 0 && part.parts.length > 0 ? [] : [...part.open, ...within, part.close];
   });
 }

@@ -1,15 +1,15 @@
 /** Reads Anki's card templates: `{{Field}}`, `{{filter:Field}}`, and the conditions `{{#Field}}` and `{{^Field}}`. */
 
-export interface Replacement {
+export interface FieldReplacement {
   readonly field: string;
   /** In the order in which they apply. */
   readonly filters: readonly string[];
 }
 
 /** Text of the template itself, or the place of a field. */
-export type Piece = string | Replacement;
+export type TemplateSegment = string | FieldReplacement;
 
-type Token = Piece | { readonly condition: string; readonly sign: '#' | '^' | '/' };
+type Token = TemplateSegment | { readonly condition: string; readonly sign: '#' | '^' | '/' };
 
 export type ParsedTemplate = readonly Token[];
 
@@ -40,8 +40,11 @@ function tokenOf(tag: string): Token {
 const MOST_REPEATS = 20;
 
 /** The pieces whose conditions hold. Unlike Anki, this forgives a condition that is not closed. */
-export function piecesOf(template: ParsedTemplate, isFilled: (field: string) => boolean): readonly Piece[] {
-  const pieces: Piece[] = [];
+export function resolveConditionals(
+  template: ParsedTemplate,
+  isFilled: (field: string) => boolean,
+): readonly TemplateSegment[] {
+  const pieces: TemplateSegment[] = [];
   const open: boolean[] = [];
   const counts = new Map<string, number>();
   for (const token of template) {
@@ -59,7 +62,7 @@ export function piecesOf(template: ParsedTemplate, isFilled: (field: string) => 
 }
 
 /** The numbers of the gaps that have a condition of their own, like `{{#c1}}`. */
-export const gapsWithConditions = (template: ParsedTemplate): readonly number[] =>
+export const findConditionalClozes = (template: ParsedTemplate): readonly number[] =>
   template.flatMap((token) =>
     typeof token !== 'string' && 'condition' in token && /^c\d+$/.test(token.condition)
       ? Number(token.condition.slice(1))
@@ -67,7 +70,7 @@ export const gapsWithConditions = (template: ParsedTemplate): readonly number[] 
   );
 
 /** Whether these templates ask only if the field is filled, as they do for "Add Reverse", and never show it. */
-export const isSwitch = (templates: readonly ParsedTemplate[], name: string): boolean => {
+export const isConditionOnlyField = (templates: readonly ParsedTemplate[], name: string): boolean => {
   const tokens = templates.flat().filter((token) => typeof token !== 'string');
   return (
     tokens.some((token) => 'condition' in token && token.condition === name) &&
@@ -75,5 +78,5 @@ export const isSwitch = (templates: readonly ParsedTemplate[], name: string): bo
   );
 };
 
-export const isCloze = (token: Token): token is Replacement =>
+export const isClozeReplacement = (token: Token): token is FieldReplacement =>
   typeof token !== 'string' && 'filters' in token && token.filters.includes('cloze') && !token.filters.includes('type');

@@ -1,6 +1,6 @@
 /** Tells JSON from the rows of a table, whose first question may itself be a piece of JSON. */
 import type { TextFile } from '#study/card-files/markdown/is-markdown.ts';
-import { fencedCardsIn } from '../fenced-cards.ts';
+import { findFencedCards } from '../fenced-cards.ts';
 
 const SAMPLE_CHARACTERS = 5000;
 const COMMENTS = /^(?:\s|\/\/.*\n|\/\*[^]*?\*\/)*/;
@@ -8,13 +8,13 @@ const START = /^(?:\{\s*"|\[\s*(?:\{(?!\{)|\[\s*(?:"|-?\d+\s*,)|"|\/\/))/;
 const CELL_BEFORE_TAB = /^[^\t\r\n]{0,80}[^\s:,[{]\t+ *[^\s\]}]/;
 
 export function isJson({ name, text }: TextFile): boolean {
-  const start = withoutFence((fencedCardsIn(text)?.text ?? text).slice(0, SAMPLE_CHARACTERS)).replace(COMMENTS, '');
+  const start = stripCodeFence((findFencedCards(text)?.text ?? text).slice(0, SAMPLE_CHARACTERS)).replace(COMMENTS, '');
   if (/\.(?:json[cl]?|ndjson)$/i.test(name) && /^(?:\[|\{(?!\{))/.test(start)) return true;
   return START.test(start) && !CELL_BEFORE_TAB.test(start) && !hasTextAfterValue(start);
 }
 
 /** JSON that was copied from a chat still has its code fence. The line breaks stay, so errors name the right line. */
-export function withoutFence(text: string): string {
+export function stripCodeFence(text: string): string {
   const unfenced = text.replace(/^(\s*)```\w*(?=\r?\n)/, '$1');
   return unfenced.length === text.length ? text : unfenced.trimEnd().replace(/```$/, '');
 }

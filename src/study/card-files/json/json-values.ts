@@ -1,8 +1,8 @@
 /** Parses JSON or JSON Lines as people write it, with comments and trailing commas, and keeps every number as it was typed. */
 import { type ParseErrorCode, printParseErrorCode, visit } from 'jsonc-parser';
 import { failed, ok, type Result } from '#base/result.ts';
-import { MOST_ROWS } from '../limits.ts';
-import { withoutFence } from './is-json.ts';
+import { MAX_IMPORT_ROWS } from '../limits.ts';
+import { stripCodeFence } from './is-json.ts';
 
 /** A number or a boolean is its text, and `null` is empty. */
 export type JsonValue = string | JsonContainer;
@@ -27,13 +27,13 @@ export type JsonParseError = JsonSyntaxError | 'tooManyRows' | 'noJsonCards';
 
 /** The parser is recursive, and no file of cards comes close to this. */
 const MOST_DEPTH = 50;
-const MOST_VALUES = 20 * MOST_ROWS;
+const MOST_VALUES = 20 * MAX_IMPORT_ROWS;
 
 /** Returns an array of the values at the top level, of which JSON Lines has several. */
 export function parseJson(text: string): Result<JsonContainer, JsonParseError> {
   const top: JsonContainer = { keys: null, values: [], line: 0 };
   const open: JsonContainer[] = [];
-  const source = `[${withoutFence(text).replace(/^\uFEFF+/, '')}\n]`;
+  const source = `[${stripCodeFence(text).replace(/^\uFEFF+/, '')}\n]`;
   let count = 0;
   let problem: JsonParseError | undefined;
   // Throwing is the only way to stop the parser.
@@ -86,11 +86,11 @@ const syntaxError = (line: number, column: number, isCutOff: boolean): JsonSynta
   isCutOff,
 });
 
-export const isContainer = (value: JsonValue | undefined): value is JsonContainer => typeof value === 'object';
+export const isJsonContainer = (value: JsonValue | undefined): value is JsonContainer => typeof value === 'object';
 
-export const valueAt = ({ keys, values }: JsonContainer, key: string): JsonValue | undefined =>
+export const getJsonValue = ({ keys, values }: JsonContainer, key: string): JsonValue | undefined =>
   values[keys?.indexOf(key) ?? -1];
 
 /** All the text in a value, in order. */
-export const textsIn = (value: JsonValue): readonly string[] =>
-  isContainer(value) ? value.values.flatMap(textsIn) : [value];
+export const collectJsonStrings = (value: JsonValue): readonly string[] =>
+  isJsonContainer(value) ? value.values.flatMap(collectJsonStrings) : [value];

@@ -1,7 +1,7 @@
 /** The blocks of a Markdown file, and the cards that a style finds in them. */
 
 /** A leaf of the file's tree. Each line of a paragraph or table is a block, because cards begin and end between lines. */
-export interface Block {
+export interface MarkdownBlock {
   readonly kind: 'text' | 'heading' | 'code' | 'rule' | 'head' | 'row';
   /** The number of its first line, counted from 1. */
   readonly number: number;
@@ -24,9 +24,9 @@ export interface Block {
 }
 
 /** A card as its file has it, before its pictures are found. */
-export interface Draft {
+export interface RawCard {
   /** All blocks that it is made of, with its labels. */
-  readonly blocks: readonly Block[];
+  readonly blocks: readonly MarkdownBlock[];
   /** The names of its fields. */
   readonly labels?: readonly string[];
   readonly question: string;
@@ -38,7 +38,7 @@ export interface Draft {
   /** What an earlier release took for the answer, if that had a label or ran on into the next cards. */
   readonly formerAnswer?: string;
   /** Those of its lines that could be either a question or part of an answer. */
-  readonly doubtfulLines?: readonly Block[];
+  readonly doubtfulLines?: readonly MarkdownBlock[];
   readonly isReversed?: boolean;
   /** Whether its row has more cells than the head of its table, so that the last ones were joined. */
   readonly isJoined?: boolean;
@@ -47,18 +47,18 @@ export interface Draft {
   readonly topic?: string;
 }
 
-export const isRule = ({ kind, bare }: Block): boolean => kind === 'rule' || bare === '+++';
-export const isApart = ({ emptyLinesAbove }: Block): boolean => emptyLinesAbove > 0;
+export const isHorizontalRule = ({ kind, bare }: MarkdownBlock): boolean => kind === 'rule' || bare === '+++';
+export const hasBlankLineAbove = ({ emptyLinesAbove }: MarkdownBlock): boolean => emptyLinesAbove > 0;
 
-export const isTagLine = ({ bare }: Block): boolean =>
+export const isTagLine = ({ bare }: MarkdownBlock): boolean =>
   bare !== '' && bare.split(/\s+/).every((word) => /^#[^\s#]/.test(word));
 
 /** The parts of a file, each of which begins with a block that `starts` it. What comes before the first is left out. */
-export function partsOf(
-  blocks: readonly Block[],
-  starts: (block: Block, index: number) => boolean,
-): readonly (readonly [Block, ...Block[]])[] {
-  const parts: [Block, ...Block[]][] = [];
+export function splitBlocksAt(
+  blocks: readonly MarkdownBlock[],
+  starts: (block: MarkdownBlock, index: number) => boolean,
+): readonly (readonly [MarkdownBlock, ...MarkdownBlock[]])[] {
+  const parts: [MarkdownBlock, ...MarkdownBlock[]][] = [];
   for (const [index, block] of blocks.entries()) {
     if (starts(block, index)) parts.push([block]);
     else parts.at(-1)?.push(block);
@@ -67,7 +67,10 @@ export function partsOf(
 }
 
 /** The blocks before the first one that `ends` them. */
-export function upTo(blocks: readonly Block[], ends: (block: Block, index: number) => boolean): readonly Block[] {
+export function takeBlocksUntil(
+  blocks: readonly MarkdownBlock[],
+  ends: (block: MarkdownBlock, index: number) => boolean,
+): readonly MarkdownBlock[] {
   const end = blocks.findIndex(ends);
   return end < 0 ? blocks : blocks.slice(0, end);
 }

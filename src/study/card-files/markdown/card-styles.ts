@@ -1,20 +1,20 @@
 /** The styles in which people write cards in Markdown, and our guess which of them a file has. */
-import { partsOfPrompt } from '#content/own-cards/own-card.ts';
-import { hasGap } from '../source-rows.ts';
-import type { Block, Draft } from './block.ts';
-import { isDocument, withoutUsualSections } from './documents.ts';
-import { foldedCards } from './collapsible-cards.ts';
-import { headingCards, lineCards } from './heading-cards.ts';
-import { labelledCards } from './labelled-cards.ts';
-import { hasNotes, noteCards } from './obsidian-anki-cards.ts';
-import { isDivider, namesDeck, obsidianCards, passagesOf } from './obsidian-cards.ts';
-import type { OpenFile } from './markdown-file.ts';
-import { isWordList, pairedCards } from './word-list-cards.ts';
-import { paragraphCards } from './paragraph-cards.ts';
-import { isQuestion } from './question-lines.ts';
-import { slideCards } from './slide-cards.ts';
-import { hasTableOfCards, tableCards } from './table-cards.ts';
-import { taggedCards } from './tagged-cards.ts';
+import { listPromptVariants } from '#content/own-cards/own-card.ts';
+import { containsCloze } from '../source-rows.ts';
+import type { MarkdownBlock, RawCard } from './block.ts';
+import { isDocument, dropBoilerplateSections } from './documents.ts';
+import { findCollapsibleCards } from './collapsible-cards.ts';
+import { findHeadingCards, findLineCards } from './heading-cards.ts';
+import { findLabelledCards } from './labelled-cards.ts';
+import { hasObsidianAnkiNotes, findObsidianAnkiCards } from './obsidian-anki-cards.ts';
+import { isObsidianDivider, hasDeckTag, findObsidianCards, splitIntoPassages } from './obsidian-cards.ts';
+import type { MarkdownFile } from './markdown-file.ts';
+import { isWordList, findWordListCards } from './word-list-cards.ts';
+import { findParagraphCards } from './paragraph-cards.ts';
+import { isMarkdownQuestion } from './question-lines.ts';
+import { findSlideCards } from './slide-cards.ts';
+import { hasTableOfCards, findTableCards } from './table-cards.ts';
+import { findTaggedCards } from './tagged-cards.ts';
 
 export const markdownStyles = [
   'headings',
@@ -30,50 +30,52 @@ export const markdownStyles = [
 ] as const;
 export type MarkdownStyle = (typeof markdownStyles)[number];
 
-export type DraftsByStyle = Readonly<Record<MarkdownStyle, readonly Draft[]>>;
+export type RawCardsByStyle = Readonly<Record<MarkdownStyle, readonly RawCard[]>>;
 
-export const readers: Readonly<Record<MarkdownStyle, (blocks: readonly Block[], name: string) => readonly Draft[]>> = {
-  headings: (blocks, name) => withoutUsualSections(name, headingCards(blocks)),
-  lines: lineCards,
-  labels: (blocks) => (hasNotes(blocks) ? noteCards(blocks) : labelledCards(blocks)),
-  obsidian: obsidianCards,
-  tagged: taggedCards,
-  tables: tableCards,
-  folds: foldedCards,
-  pairs: pairedCards,
-  slides: slideCards,
-  paragraphs: paragraphCards,
+export const cardFindersByStyle: Readonly<
+  Record<MarkdownStyle, (blocks: readonly MarkdownBlock[], name: string) => readonly RawCard[]>
+> = {
+  headings: (blocks, name) => dropBoilerplateSections(name, findHeadingCards(blocks)),
+  lines: findLineCards,
+  labels: (blocks) => (hasObsidianAnkiNotes(blocks) ? findObsidianAnkiCards(blocks) : findLabelledCards(blocks)),
+  obsidian: findObsidianCards,
+  tagged: findTaggedCards,
+  tables: findTableCards,
+  folds: findCollapsibleCards,
+  pairs: findWordListCards,
+  slides: findSlideCards,
+  paragraphs: findParagraphCards,
 };
 
-const isAnswered = ({ question, answer }: Draft): boolean => answer !== '' || hasGap(question);
-const answered = (drafts: readonly Draft[]): number => drafts.filter(isAnswered).length;
+const isAnswered = ({ question, answer }: RawCard): boolean => answer !== '' || containsCloze(question);
+const answered = (drafts: readonly RawCard[]): number => drafts.filter(isAnswered).length;
 
-function cardsIn({ question, isReversed }: Draft): number {
-  if (hasGap(question)) return partsOfPrompt(question).length;
+function cardsIn({ question, isReversed }: RawCard): number {
+  if (containsCloze(question)) return listPromptVariants(question).length;
   return isReversed ? 2 : 1;
 }
 
 /** How many cards these drafts give, which takes far less time than making them. */
-export const countOf = (drafts: readonly Draft[]): number =>
+export const countResultingCards = (drafts: readonly RawCard[]): number =>
   drafts.filter((draft) => draft.question !== '' && isAnswered(draft)).reduce((sum, draft) => sum + cardsIn(draft), 0);
 
-export const tagsText = (frontMatter: string): string =>
+export const getFrontMatterTags = (frontMatter: string): string =>
   /^tags? ?[:=](.*(?:\n *- .*)*)/im.exec(frontMatter)?.[1]?.slice(0, 1000) ?? '';
 
 /** Whether `==` and `[[` are marks in this file, because it shows other signs of Obsidian or Logseq. */
-export function isFromVault({ blocks, comments, frontMatter }: OpenFile, style: MarkdownStyle | null): boolean {
-  if (style === 'obsidian' || style === 'tagged' || hasNotes(blocks)) return true;
+export function isFromVault({ blocks, comments, frontMatter }: MarkdownFile, style: MarkdownStyle | null): boolean {
+  if (style === 'obsidian' || style === 'tagged' || hasObsidianAnkiNotes(blocks)) return true;
   if (/^(?:aliases|cssclass(?:es)?|sr-due|cards-deck):/m.test(frontMatter)) return true;
-  if (/\bflashcards?\b/i.test(tagsText(frontMatter))) return true;
+  if (/\bflashcards?\b/i.test(getFrontMatterTags(frontMatter))) return true;
   if ([...comments.values()].flat().some((comment) => /^(?:SR:|ID: ?\d)/.test(comment))) return true;
-  return blocks.some((block) => namesDeck(block) || VAULT_SIGN.test(block.bare));
+  return blocks.some((block) => hasDeckTag(block) || VAULT_SIGN.test(block.bare));
 }
 
 /** An embedded file, a callout in lower case (GitHub's are in capitals), or a line for the plug-in Obsidian to Anki. */
 const VAULT_SIGN = /!\[\[[^[\]]+\.\w{3,4}(?:\|[^[\]]*)?\]\]|^\[![a-z]+\]|^TARGET DECK\b/;
 
 /** Returns `null` if no style fits, because half a sentence makes a worse card than none. */
-export function guessStyle(name: string, file: OpenFile, drafts: DraftsByStyle): MarkdownStyle | null {
+export function guessMarkdownStyle(name: string, file: MarkdownFile, drafts: RawCardsByStyle): MarkdownStyle | null {
   const { blocks } = file;
   const marked = markedStyle(file, drafts);
   if (marked) return marked;
@@ -82,28 +84,29 @@ export function guessStyle(name: string, file: OpenFile, drafts: DraftsByStyle):
   const asked = drafts[style];
   if (drafts.folds.length > answered(asked) / 2) return 'folds';
   if (askingIn(asked) === 0 && drafts.tables.length >= answered(asked) && hasTableOfCards(blocks)) return 'tables';
-  const sections = style === 'lines' ? asked : headingCards(blocks);
+  const sections = style === 'lines' ? asked : findHeadingCards(blocks);
   return answered(asked) === 0 || isDocument(name, blocks, sections) ? null : style;
 }
 
 /** Answers have lists and bold lines too, so these only win if more of them ask, or if the file has no more than a title. */
-function linesAreQuestions({ headings, lines }: DraftsByStyle): boolean {
+function linesAreQuestions({ headings, lines }: RawCardsByStyle): boolean {
   if (askingIn(headings) > 0) return headings.length === 1 && askingIn(lines) > 2;
   return askingIn(lines) > headings.length || (headings.length <= 1 && answered(lines) > 2);
 }
 
 /** How many of these cards ask, or 0 if they are less than half. */
-function askingIn(drafts: readonly Draft[]): number {
-  const asking = answered(drafts.filter(({ question }) => isQuestion(question)));
+function askingIn(drafts: readonly RawCard[]): number {
+  const asking = answered(drafts.filter(({ question }) => isMarkdownQuestion(question)));
   return asking >= answered(drafts) / 2 ? asking : 0;
 }
 
 /** The best of the styles whose signs have no other use than to mark a card, if it finds enough cards. */
-function markedStyle({ blocks, frontMatter }: OpenFile, drafts: DraftsByStyle): MarkdownStyle | undefined {
+function markedStyle({ blocks, frontMatter }: MarkdownFile, drafts: RawCardsByStyle): MarkdownStyle | undefined {
   const { labels } = drafts;
   const headings = linesAreQuestions(drafts) && askingIn(drafts.lines) > 0 ? drafts.lines : drafts.headings;
   const isDeclared =
-    /\bflashcards?\b/i.test(tagsText(frontMatter)) || blocks.some((block) => isDivider(block) || namesDeck(block));
+    /\bflashcards?\b/i.test(getFrontMatterTags(frontMatter)) ||
+    blocks.some((block) => isObsidianDivider(block) || hasDeckTag(block));
   const styles: readonly MarkdownStyle[] = [
     ...(answered(labels) >= labels.length / 2 ? (['labels'] as const) : []),
     'slides',
@@ -115,11 +118,11 @@ function markedStyle({ blocks, frontMatter }: OpenFile, drafts: DraftsByStyle): 
 }
 
 /** Prose has colons and highlights too, so without the plug-in's tag or question marks, most of a file must be cards. */
-function isMostlyObsidian(blocks: readonly Block[], drafts: DraftsByStyle): boolean {
+function isMostlyObsidian(blocks: readonly MarkdownBlock[], drafts: RawCardsByStyle): boolean {
   const { obsidian, headings } = drafts;
   const marked = answered(obsidian.filter((draft) => !isProse(draft)));
   return (
-    marked >= passagesOf(blocks).length / 2 &&
+    marked >= splitIntoPassages(blocks).length / 2 &&
     marked > 3 * askingIn(headings) &&
     marked > askingIn(drafts.lines) &&
     (answered(headings) < 2 || marked > answered(headings) || obsidian.some(({ question }) => question.endsWith('?')))
@@ -127,5 +130,5 @@ function isMostlyObsidian(blocks: readonly Block[], drafts: DraftsByStyle): bool
 }
 
 /** In "Use std::move to cast.", the colons join a name. */
-const isProse = ({ blocks: [block], answer }: Draft): boolean =>
+const isProse = ({ blocks: [block], answer }: RawCard): boolean =>
   /(?:^|\s)[a-z_]+::[a-z_]/.test(block?.bare ?? '') && /\s/.test(answer) && answer.endsWith('.');

@@ -1,12 +1,12 @@
 /** Finds GitHub's folds, whose summary is the question. If all of them only say "Answer", they are no cards by themselves. */
-import { type Block, type Draft, partsOf } from './block.ts';
-import { splitLabel } from './side-label.ts';
-import { textOf, withoutCommonIndent } from './side-text.ts';
+import { type MarkdownBlock, type RawCard, splitBlocksAt } from './block.ts';
+import { splitSideLabel } from './side-label.ts';
+import { blocksToMarkdown, dedentLines } from './side-text.ts';
 
-export function foldedCards(blocks: readonly Block[]): readonly Draft[] {
-  const drafts = partsOf(blocks, ({ bare }) => /<details\b/i.test(bare)).flatMap((part) => {
+export function findCollapsibleCards(blocks: readonly MarkdownBlock[]): readonly RawCard[] {
+  const drafts = splitBlocksAt(blocks, ({ bare }) => /<details\b/i.test(bare)).flatMap((part) => {
     const own = part.slice(0, part.findIndex(({ bare }) => /<\/details>/i.test(bare)) + 1);
-    const [asked = '', ...told] = textOf(own).split(/<\/summary>/i);
+    const [asked = '', ...told] = blocksToMarkdown(own).split(/<\/summary>/i);
     const question = asked.split(/<summary[^<>]*>/i)[1]?.trim();
     if (!question) return [];
     return { blocks: own, question: withoutStrayTags(question), answer: withoutStrayTags(answerIn(told.join(''))) };
@@ -17,9 +17,9 @@ export function foldedCards(blocks: readonly Block[]): readonly Draft[] {
 }
 
 /** Releases up to 1.4.0 left the labels on the card, so its key still comes from the labelled question. */
-function withoutLabels(draft: Draft): Draft {
-  const question = splitLabel(draft.question, 'question');
-  const answer = splitLabel(draft.answer, 'answer', question.label !== '');
+function withoutLabels(draft: RawCard): RawCard {
+  const question = splitSideLabel(draft.question, 'question');
+  const answer = splitSideLabel(draft.answer, 'answer', question.label !== '');
   if (question.label === '' && answer.label === '') return draft;
   return {
     ...draft,
@@ -34,7 +34,7 @@ function withoutLabels(draft: Draft): Draft {
 /** Some decks set every answer in bold type, which then means nothing. */
 function answerIn(inside: string): string {
   const [first = '', ...lines] = inside.replace(/<\/details>.*$/i, '').split('\n');
-  const text = [first, ...withoutCommonIndent(lines)].join('\n');
+  const text = [first, ...dedentLines(lines)].join('\n');
   return text.replace(/^\s*(?:<br ?\/?>)?\s*/, '').replace(/^<b>/, '');
 }
 

@@ -1,7 +1,7 @@
 /** Tells a README, a licence or an article from a deck, although both are headings with text below them. */
 import { fractionWhere } from '../source-rows.ts';
-import type { Block, Draft } from './block.ts';
-import { isQuestion } from './question-lines.ts';
+import type { MarkdownBlock, RawCard } from './block.ts';
+import { isMarkdownQuestion } from './question-lines.ts';
 
 const DOCUMENT_NAME = /(?:^|\/)(?:licen[cs]e|changelog|contributing|code_of_conduct)\.\w+$/i;
 /** Some decks are the README of their repository, so that name is only one sign among others. */
@@ -16,17 +16,17 @@ const LONG_ANSWER_CHARACTERS = 1200;
 const CARDS_PER_SIGN = 7;
 
 /** A deck that is a README, or that otherwise asks questions, may have sections about itself. */
-export function withoutUsualSections(name: string, drafts: readonly Draft[]): readonly Draft[] {
-  const isAboutDeck = README.test(name) || fractionWhere(drafts, ({ question }) => isQuestion(question)) >= 0.5;
+export function dropBoilerplateSections(name: string, drafts: readonly RawCard[]): readonly RawCard[] {
+  const isAboutDeck = README.test(name) || fractionWhere(drafts, ({ question }) => isMarkdownQuestion(question)) >= 0.5;
   return drafts.filter(({ question }) => {
     const title = question.slice(0, 100);
-    return isQuestion(title) || !(isAboutDeck ? SECTION.test(title) : /^table of contents$/i.test(title));
+    return isMarkdownQuestion(title) || !(isAboutDeck ? SECTION.test(title) : /^table of contents$/i.test(title));
   });
 }
 
 /** `drafts` are the cards that its headings would give. */
-export function isDocument(name: string, blocks: readonly Block[], drafts: readonly Draft[]): boolean {
-  if (fractionWhere(drafts, ({ question }) => isQuestion(question)) >= 0.3) return false;
+export function isDocument(name: string, blocks: readonly MarkdownBlock[], drafts: readonly RawCard[]): boolean {
+  if (fractionWhere(drafts, ({ question }) => isMarkdownQuestion(question)) >= 0.3) return false;
   const level = drafts.reduce((deepest, draft) => Math.max(deepest, draft.blocks[0]?.level ?? 0), 0);
   // A document with nothing but a title is no card.
   if ((drafts.length === 1 && level === 1) || DOCUMENT_NAME.test(name)) return true;

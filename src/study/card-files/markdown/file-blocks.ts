@@ -1,20 +1,20 @@
 /** Makes the blocks of a Markdown file from its tree, and notes its comments and the marks that are not closed. */
-import { LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
-import { isAsking } from '../column-names.ts';
-import type { Block } from './block.ts';
-import type { Leaf } from './leaves.ts';
+import { MAX_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
+import { looksLikeQuestion } from '../column-names.ts';
+import type { MarkdownBlock } from './block.ts';
+import type { MarkdownLeaf } from './leaves.ts';
 
-export interface OpenMark {
+export interface UnclosedMark {
   readonly number: number;
   readonly text: string;
   readonly mark: '```' | '<!--' | '$$';
 }
 
-export class FileBlocks {
-  readonly blocks: Block[] = [];
+export class BlockCollector {
+  readonly blocks: MarkdownBlock[] = [];
   /** By the number of the block in or below which they stand. */
   readonly comments = new Map<number, string[]>();
-  readonly openMarks: OpenMark[] = [];
+  readonly openMarks: UnclosedMark[] = [];
   private readonly lines: readonly string[];
   /** The index of the first line that is in no block yet. */
   private next: number;
@@ -26,7 +26,7 @@ export class FileBlocks {
   }
 
   /** `leaves` are those of the lines from the index `offset` up to `end`. */
-  addLeaves(leaves: readonly Leaf[], offset: number, end: number): void {
+  addLeaves(leaves: readonly MarkdownLeaf[], offset: number, end: number): void {
     for (const leaf of leaves) {
       const items = leaf.items.map((item) => item + offset);
       this.addLinesUpTo(leaf.from + offset);
@@ -45,7 +45,7 @@ export class FileBlocks {
     }
   }
 
-  private addLeaf(leaf: Leaf): void {
+  private addLeaf(leaf: MarkdownLeaf): void {
     const { kind, from, to, content } = leaf;
     if (kind === 'comment') this.addComment(content);
     else if (kind === 'rule') this.add(from, leaf, { kind });
@@ -64,7 +64,7 @@ export class FileBlocks {
     }
   }
 
-  private addCode(leaf: Leaf): void {
+  private addCode(leaf: MarkdownLeaf): void {
     const source = this.lines.slice(leaf.from, leaf.to).join('\n');
     if (leaf.isOpen) this.addOpenMark(leaf.from, '```');
     const label = LABEL_BEFORE_FENCE.exec(this.lineAt(leaf.from))?.[0] ?? '';
@@ -72,7 +72,7 @@ export class FileBlocks {
     this.add(leaf.from, leaf, { kind: 'code', source: source.slice(label.length) });
   }
 
-  private addUnderlined(leaf: Leaf): void {
+  private addUnderlined(leaf: MarkdownLeaf): void {
     const { content, level, to } = leaf;
     const isAtStart = this.emptyLines > 0 || this.blocks.at(-1)?.kind !== 'text';
     if (isAtStart && isUnderlinedHeading(leaf, this.blocks.at(-1))) {
@@ -84,7 +84,7 @@ export class FileBlocks {
   }
 
   /** Adds a block for each line of `content`. */
-  private addText(leaf: Leaf, content: string, own: Partial<Block> = {}): void {
+  private addText(leaf: MarkdownLeaf, content: string, own: Partial<MarkdownBlock> = {}): void {
     const { text, comments } = withoutComments(content);
     const typedLines = content.split('\n');
     for (const [at, line] of text.split('\n').entries()) {
@@ -101,7 +101,7 @@ export class FileBlocks {
     }
   }
 
-  private add(index: number, leaf: Leaf | undefined, own: Partial<Block>): void {
+  private add(index: number, leaf: MarkdownLeaf | undefined, own: Partial<MarkdownBlock>): void {
     const { items = [], isQuoted = false, from = index } = leaf ?? {};
     const line = this.lineAt(index);
     // The parser keeps a line in an item even without an indent, but its author means it to stand outside.
@@ -134,7 +134,7 @@ export class FileBlocks {
     else this.comments.set(number, [comment]);
   }
 
-  private addOpenMark(index: number, mark: OpenMark['mark']): void {
+  private addOpenMark(index: number, mark: UnclosedMark['mark']): void {
     this.openMarks.push({ number: index + 1, text: this.lineAt(index), mark });
   }
 
@@ -151,18 +151,19 @@ export const LABEL_BEFORE_FENCE = /^[QA]: *(?=```|~~~)/;
 const indentOf = (line: string): number => (/^[\s>]*/.exec(line)?.[0] ?? '').replaceAll('\t', '    ').length;
 
 /** A heading in a quotation or deep in a list belongs to an answer. */
-const headingOf = ({ level, items, isQuoted, content }: Leaf): Partial<Block> =>
+const headingOf = ({ level, items, isQuoted, content }: MarkdownLeaf): Partial<MarkdownBlock> =>
   isQuoted || items.length > 1 || content === '' ? {} : { kind: 'heading', level };
 
 const LONGEST_UNDERLINED = 100;
 
 /** Decks also end a side with a rule, and often leave out the empty line above it. */
-function isUnderlinedHeading({ content, level }: Leaf, above: Block | undefined): boolean {
+function isUnderlinedHeading({ content, level }: MarkdownLeaf, above: MarkdownBlock | undefined): boolean {
   if (content.includes('\n')) return false;
-  if (level === 1 || isAsking(content)) return true;
+  if (level === 1 || looksLikeQuestion(content)) return true;
   const isSide = content.length > LONGEST_UNDERLINED || /[.!:;,]$|::|==|^\W*(?:[QA]|Question|Answer)\W*:/.test(content);
   if (isSide || above === undefined) return !isSide;
-  const awaitsAnswer = above.level > 1 || isAsking(above.words) || /^(?:\?\??|\. \. \.|\S+:\W*)$/.test(above.bare);
+  const awaitsAnswer =
+    above.level > 1 || looksLikeQuestion(above.words) || /^(?:\?\??|\. \. \.|\S+:\W*)$/.test(above.bare);
   return !awaitsAnswer;
 }
 
@@ -186,5 +187,5 @@ function withoutComments(content: string): { text: string; comments: ReadonlyMap
 
 const blanked = (words: string): string =>
   words
-    .slice(0, LONGEST_CARD_CHARACTERS)
+    .slice(0, MAX_CARD_CHARACTERS)
     .replaceAll(/``[^`]*(?:`[^`]+)*?``|`[^`]+`|\$[^\s$](?:[^$]*[^\s$])?\$(?!\d)/g, ({ length }) => '\0'.repeat(length));

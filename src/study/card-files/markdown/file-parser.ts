@@ -7,7 +7,7 @@ const alt = ['paragraph', 'blockquote', 'list'];
 parser.block.ruler.before('table', 'comment', comment, { alt });
 parser.block.ruler.before('lheading', 'formula', formula, { alt });
 
-export function blockTokensOf(text: string): readonly Token[] {
+export function parseBlockTokens(text: string): readonly Token[] {
   if (hasSparseTable(text)) parser.disable('table');
   else parser.enable('table');
   const tokens: Token[] = [];

@@ -1,8 +1,8 @@
-import type { Draft } from './block.ts';
-import type { OpenFile } from './markdown-file.ts';
+import type { RawCard } from './block.ts';
+import type { MarkdownFile } from './markdown-file.ts';
 
 /** The deck or title in a file's front matter, or else its opening heading, if all cards are below that. May be empty. */
-export function titleOfFile({ frontMatter, blocks }: OpenFile, drafts: readonly Draft[]): string {
+export function findFileTitle({ frontMatter, blocks }: MarkdownFile, drafts: readonly RawCard[]): string {
   const declared = ['cards-deck', 'deck', 'title', 'name'].map((key) => valueIn(frontMatter, key)).find(Boolean);
   if (declared) return declared;
   const [first] = blocks;

@@ -2,7 +2,7 @@
 const BLOCK_TAG = /^\s*<\/?(?:div|p|center|details|summary)(?:\s[^<>]*)?>/;
 
 /** As in CommonMark, a block of HTML begins with a tag at the start of a line, and ends at an empty line. */
-export function withoutHtmlIndents(side: string): string {
+export function dedentHtmlBlocks(side: string): string {
   if (!side.includes('<')) return side;
   let isInHtml = false;
   let isInFence = false;

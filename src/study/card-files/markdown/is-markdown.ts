@@ -1,13 +1,13 @@
 /** Tells Markdown from the rows of a table, which is not plain from the name of a file and even less for pasted text. */
-import { fencedCardsIn } from '../fenced-cards.ts';
+import { findFencedCards } from '../fenced-cards.ts';
 import { readHeaders } from '../file-headers.ts';
-import { fractionWhere, hasGap } from '../source-rows.ts';
-import type { Block, Draft } from './block.ts';
-import { isDivider, namesDeck } from './obsidian-cards.ts';
-import { openFile } from './markdown-file.ts';
+import { fractionWhere, containsCloze } from '../source-rows.ts';
+import type { MarkdownBlock, RawCard } from './block.ts';
+import { isObsidianDivider, hasDeckTag } from './obsidian-cards.ts';
+import { openMarkdownFile } from './markdown-file.ts';
 import { isPlainQuiz } from './plain-cards.ts';
-import { isQuestion } from './question-lines.ts';
-import { readers } from './card-styles.ts';
+import { isMarkdownQuestion } from './question-lines.ts';
+import { cardFindersByStyle } from './card-styles.ts';
 
 export interface TextFile {
   /** Empty for pasted text. */
@@ -17,47 +17,52 @@ export interface TextFile {
 
 const SAMPLE_CHARACTERS = 50_000;
 
-export const hasMarkdownName = (name: string): boolean => /\.(?:md|markdown|mdx)$/i.test(name);
+export const hasMarkdownExtension = (name: string): boolean => /\.(?:md|markdown|mdx)$/i.test(name);
 
 /** Whether a text is Markdown and not rows. A single table in Markdown is rows, and so is a block of them from a chat. */
 export function isMarkdown(file: TextFile): boolean {
-  const fenced = fencedCardsIn(file.text);
+  const fenced = findFencedCards(file.text);
   return kindOf(fenced ? { name: '', text: fenced.text } : file) !== 'rows';
 }
 
 /** Whether only its layout tells a text from rows, which is why releases up to 1.4.0 read it as a table. */
-export const isOnlyPlainQuiz = (file: TextFile): boolean => !hasMarkdownName(file.name) && kindOf(file) === 'plainQuiz';
+export const isOnlyPlainQuiz = (file: TextFile): boolean =>
+  !hasMarkdownExtension(file.name) && kindOf(file) === 'plainQuiz';
 
 function kindOf({ name, text }: TextFile): 'rows' | 'markdown' | 'plainQuiz' {
-  const { blocks, readOn } = openFile(text.slice(0, SAMPLE_CHARACTERS));
+  const { blocks, readOn } = openMarkdownFile(text.slice(0, SAMPLE_CHARACTERS));
   while (readOn() < 1);
   const isAnki = readHeaders(blocks.slice(0, 20).map(({ source }) => source)).isAnki;
   if (isAnki || blocks.every(({ kind }) => kind === 'code')) return 'rows';
   const headings = blocks.filter(({ level }) => level > 0);
   if (headings.length < 2 && fractionWhere(blocks, ({ source }) => source.startsWith('|')) > 0.6) return 'rows';
-  if (hasMarkdownName(name)) return 'markdown';
+  if (hasMarkdownExtension(name)) return 'markdown';
   if (/\.[ct]sv$/i.test(name) || fractionWhere(blocks, ({ bare }) => /\S\t/.test(bare)) > 0.3) return 'rows';
   if (blocks.some(isSignOfMarkdown) || hasCards(blocks)) return 'markdown';
-  return isPlainQuiz(readers.lines(blocks, ''), blocks) ? 'plainQuiz' : 'rows';
+  return isPlainQuiz(cardFindersByStyle.lines(blocks, ''), blocks) ? 'plainQuiz' : 'rows';
 }
 
-function isSignOfMarkdown(block: Block): boolean {
+function isSignOfMarkdown(block: MarkdownBlock): boolean {
   const { level, words, bare } = block;
   // Some programs put a row of dashes below the names of their columns.
-  const isHeading = level > 0 && (isQuestion(words) || (level > 1 && (block.number > 1 || !/[,;|]/.test(words))));
-  return isHeading || isDivider(block) || namesDeck(block) || /^<details\b/i.test(bare);
+  const isHeading =
+    level > 0 && (isMarkdownQuestion(words) || (level > 1 && (block.number > 1 || !/[,;|]/.test(words))));
+  return isHeading || isObsidianDivider(block) || hasDeckTag(block) || /^<details\b/i.test(bare);
 }
 
-function hasCards(blocks: readonly Block[]): boolean {
-  const answered = (style: keyof typeof readers) => readers[style](blocks, '').filter(({ answer }) => answer !== '');
+function hasCards(blocks: readonly MarkdownBlock[]): boolean {
+  const answered = (style: keyof typeof cardFindersByStyle) =>
+    cardFindersByStyle[style](blocks, '').filter(({ answer }) => answer !== '');
   if ((['labels', 'slides', 'tagged'] as const).some((style) => answered(style).length > 0)) return true;
   // Rows of a table have sentences with gaps too, and tags with colons after their commas.
-  const marked = readers
+  const marked = cardFindersByStyle
     .obsidian(blocks, '')
     .filter(({ question, blocks: own }) =>
-      hasGap(question) ? !own.some(({ bare }) => hasGap(bare)) : !/\S[,;|]\S|"/.test(question),
+      containsCloze(question) ? !own.some(({ bare }) => containsCloze(bare)) : !/\S[,;|]\S|"/.test(question),
     );
-  const asked = answered('lines').filter(({ question }) => isQuestion(question) && !/\S[,;|]\S|^"/.test(question));
+  const asked = answered('lines').filter(
+    ({ question }) => isMarkdownQuestion(question) && !/\S[,;|]\S|^"/.test(question),
+  );
   const inCards = asked.reduce((sum, { blocks: own }) => sum + own.length, 0);
   return (
     marked.length > blocks.filter(({ level }) => level === 0).length / 2 ||
@@ -66,4 +71,4 @@ function hasCards(blocks: readonly Block[]): boolean {
 }
 
 /** Whether the lines below a question are rather the next rows of a sheet. */
-const isRows = ({ blocks }: Draft): boolean => blocks.some(({ bare }) => /\?[,;|\t]\S/.test(bare));
+const isRows = ({ blocks }: RawCard): boolean => blocks.some(({ bare }) => /\?[,;|\t]\S/.test(bare));

@@ -1,16 +1,16 @@
 /** Finds the cards whose sides are labelled, as by `Q:` and `A:`. */
-import { isAsking } from '../column-names.ts';
+import { looksLikeQuestion } from '../column-names.ts';
 import { fractionWhere } from '../source-rows.ts';
-import { type Block, type Draft, isApart, isRule, partsOf } from './block.ts';
-import { hasOptions, labelOf } from './labels.ts';
-import { textFrom } from './side-text.ts';
+import { type MarkdownBlock, type RawCard, hasBlankLineAbove, isHorizontalRule, splitBlocksAt } from './block.ts';
+import { hasQuizOptions, parseSideLabel } from './labels.ts';
+import { buildSideText } from './side-text.ts';
 
-export function labelledCards(blocks: readonly Block[]): readonly Draft[] {
-  const cards: Block[][] = [];
-  let open: Block[] | undefined;
+export function findLabelledCards(blocks: readonly MarkdownBlock[]): readonly RawCard[] {
+  const cards: MarkdownBlock[][] = [];
+  let open: MarkdownBlock[] | undefined;
   let isAnswering = false;
   const hasClozes = blocks.some(isClozeCard);
-  for (const part of partsOf(blocks, (block) => labelOf(block, 'question') !== null)) {
+  for (const part of splitBlocksAt(blocks, (block) => parseSideLabel(block, 'question') !== null)) {
     if (open === undefined || startsCard(part, cards[0]?.[0] ?? part[0])) {
       open = [];
       cards.push(open);
@@ -19,7 +19,7 @@ export function labelledCards(blocks: readonly Block[]): readonly Draft[] {
     const hasAnswer = part.some(isAnswerLabel);
     for (const block of part) {
       const isLabel = isAnswerLabel(block);
-      const isCloze = hasClozes && isLetterC(block) && (isApart(block) || hasBrackets(block));
+      const isCloze = hasClozes && isLetterC(block) && (hasBlankLineAbove(block) || hasBrackets(block));
       if (open?.[0] && !isLabel && (isAnswering || !hasAnswer) && (isCloze || endsCard(block, open[0]))) {
         open = undefined;
       }
@@ -38,7 +38,7 @@ export function labelledCards(blocks: readonly Block[]): readonly Draft[] {
 }
 
 /** A card that begins inside a `<details>` element ends with it. Releases up to 1.4.0 went on into the next one. */
-function withinFold(draft: Draft, areTagsUsual: boolean): Draft {
+function withinFold(draft: RawCard, areTagsUsual: boolean): RawCard {
   const { blocks, question, answer } = draft;
   const end = blocks.findIndex(({ bare }) => /<\/?details\b/i.test(bare));
   const closesFold = end >= 0 && !/<details\b/i.test(blocks[end]?.bare ?? '');
@@ -47,63 +47,63 @@ function withinFold(draft: Draft, areTagsUsual: boolean): Draft {
   return { ...labelledCard(own, areTagsUsual), keyQuestion: question, formerAnswer: answer };
 }
 
-const isLetterC = ({ bare }: Block): boolean => bare.startsWith('C: ');
-const hasBrackets = ({ bare }: Block): boolean => /(?:^|\W)\[[^[\]]+\](?!\()/.test(bare);
+const isLetterC = ({ bare }: MarkdownBlock): boolean => bare.startsWith('C: ');
+const hasBrackets = ({ bare }: MarkdownBlock): boolean => /(?:^|\W)\[[^[\]]+\](?!\()/.test(bare);
 
 /** Hashcards begins a sentence with `C:`, and puts its gaps in brackets. In other files, that is a line of an answer. */
-const isClozeCard = (block: Block, index: number): boolean =>
-  isLetterC(block) && hasBrackets(block) && (index === 0 || isApart(block));
+const isClozeCard = (block: MarkdownBlock, index: number): boolean =>
+  isLetterC(block) && hasBrackets(block) && (index === 0 || hasBlankLineAbove(block));
 
-const isAnswerLabel = (block: Block): boolean => labelOf(block, 'answer') !== null;
+const isAnswerLabel = (block: MarkdownBlock): boolean => parseSideLabel(block, 'answer') !== null;
 
 /** Whether a label begins a card although the card above has not ended. `first` is the first label of the file. */
-function startsCard([block, ...below]: readonly [Block, ...Block[]], first: Block): boolean {
-  const isCard = below.some(isAnswerLabel) || isAsking(block.words) || block.bare.includes(' A: ');
+function startsCard([block, ...below]: readonly [MarkdownBlock, ...MarkdownBlock[]], first: MarkdownBlock): boolean {
+  const isCard = below.some(isAnswerLabel) || looksLikeQuestion(block.words) || block.bare.includes(' A: ');
   const isLikeFirst =
-    labelOf(block, 'question')?.name === labelOf(first, 'question')?.name &&
+    parseSideLabel(block, 'question')?.name === parseSideLabel(first, 'question')?.name &&
     block.depth <= first.depth &&
     block.isQuoted === first.isQuoted;
-  if (isLikeFirst) return isCard || isApart(block) || block.level > 0;
-  return isCard && isApart(block) && block.depth === 0 && !block.isQuoted;
+  if (isLikeFirst) return isCard || hasBlankLineAbove(block) || block.level > 0;
+  return isCard && hasBlankLineAbove(block) && block.depth === 0 && !block.isQuoted;
 }
 
 /** Whether a block is no longer a part of the answer of the card that begins with `first`. */
-function endsCard(block: Block, first: Block): boolean {
+function endsCard(block: MarkdownBlock, first: MarkdownBlock): boolean {
   const isInnerHeading = first.level > 0 && block.level > first.level;
   const isOuterItem = first.marker !== '' && block.marker !== '' && block.depth <= first.depth;
-  return isRule(block) || (block.level > 0 && !isInnerHeading) || isOuterItem;
+  return isHorizontalRule(block) || (block.level > 0 && !isInnerHeading) || isOuterItem;
 }
 
 /** The index of the label that begins the answer, or -1. */
-export function answerIndexIn(blocks: readonly Block[]): number {
+export function findAnswerLabelIndex(blocks: readonly MarkdownBlock[]): number {
   const labels = blocks.flatMap((block, at) => (at > 0 && isAnswerLabel(block) ? at : []));
   const [first = -1] = labels;
-  const named = labels.find((at) => labelOf(blocks[at] as Block, 'answer')?.name !== 'a');
+  const named = labels.find((at) => parseSideLabel(blocks[at] as MarkdownBlock, 'answer')?.name !== 'a');
   const between = blocks.slice(first, named).map(({ source }) => source);
-  return named !== undefined && hasOptions(between.join('\n')) ? named : first;
+  return named !== undefined && hasQuizOptions(between.join('\n')) ? named : first;
 }
 
-export function labelledSide([first, ...below]: readonly Block[], side: 'question' | 'answer'): string {
-  return first ? textFrom(first, labelOf(first, side)?.rest ?? first.source, below) : '';
+export function extractLabelledSide([first, ...below]: readonly MarkdownBlock[], side: 'question' | 'answer'): string {
+  return first ? buildSideText(first, parseSideLabel(first, side)?.rest ?? first.source, below) : '';
 }
 
-export const isTagField = ({ bare }: Block): boolean => /^Tags: /i.test(bare);
-export const tagsInField = (block: Block | undefined): readonly string[] =>
+export const isTagField = ({ bare }: MarkdownBlock): boolean => /^Tags: /i.test(bare);
+export const parseTagField = (block: MarkdownBlock | undefined): readonly string[] =>
   block?.words.slice('Tags:'.length).match(/[^\s,#]+/g) ?? [];
 
 /** Unless most cards have tags, a line such as "Tags: names that never move" is a part of its answer. */
-function labelledCard(all: readonly Block[], areTagsUsual: boolean): Draft {
-  const isProse = ({ words }: Block): boolean => /(?: \p{L}+){3}/u.test(words);
+function labelledCard(all: readonly MarkdownBlock[], areTagsUsual: boolean): RawCard {
+  const isProse = ({ words }: MarkdownBlock): boolean => /(?: \p{L}+){3}/u.test(words);
   const tagField = all.findLast((block) => isTagField(block) && (areTagsUsual || !isProse(block)));
   const blocks = all.filter((block) => block !== tagField);
-  const middle = answerIndexIn(blocks);
-  const tags = tagsInField(tagField);
-  if (middle < 0) return { blocks: all, tags, ...sidesInOneLine(labelledSide(blocks, 'question')) };
-  const question = labelledSide(blocks.slice(0, middle), 'question');
-  return { blocks: all, tags, question, answer: labelledSide(blocks.slice(middle), 'answer') };
+  const middle = findAnswerLabelIndex(blocks);
+  const tags = parseTagField(tagField);
+  if (middle < 0) return { blocks: all, tags, ...splitInlineSides(extractLabelledSide(blocks, 'question')) };
+  const question = extractLabelledSide(blocks.slice(0, middle), 'question');
+  return { blocks: all, tags, question, answer: extractLabelledSide(blocks.slice(middle), 'answer') };
 }
 
-export function sidesInOneLine(text: string): Pick<Draft, 'question' | 'answer'> {
+export function splitInlineSides(text: string): Pick<RawCard, 'question' | 'answer'> {
   const [question = '', ...answer] = text.includes('\n') ? [text] : text.split(' A: ');
   return { question, answer: answer.join(' A: ') };
 }

@@ -1,7 +1,7 @@
 /** The labels that name the sides of a card, such as `Q:`, `**Answer**:` or a heading "Front". */
-import type { Block } from './block.ts';
+import type { MarkdownBlock } from './block.ts';
 
-export interface Label {
+export interface SideLabel {
   /** In lower case, such as "q". */
   readonly name: string;
   /** The words of its block after it. */
@@ -19,7 +19,10 @@ const patterns = {
   answer: patternOf('A|Answer|Back|Back Extra|Antwort|Ans'),
 };
 
-export function labelOf({ words, level }: Pick<Block, 'words' | 'level'>, side: keyof typeof patterns): Label | null {
+export function parseSideLabel(
+  { words, level }: Pick<MarkdownBlock, 'words' | 'level'>,
+  side: keyof typeof patterns,
+): SideLabel | null {
   const found = patterns[side].exec(words);
   // A name without a colon is only a label as a heading.
   if (found === null || (found.groups?.['alone'] !== undefined && level === 0)) return null;
@@ -31,15 +34,16 @@ export function labelOf({ words, level }: Pick<Block, 'words' | 'level'>, side: 
 }
 
 /** In a quiz, "A:" is the first option, and "B:" follows it. */
-export const hasOptions = (text: string): boolean => /^[\s>*_-]{0,40}B[*_]{0,2}[:.)]/m.test(text);
+export const hasQuizOptions = (text: string): boolean => /^[\s>*_-]{0,40}B[*_]{0,2}[:.)]/m.test(text);
 
 /** In "A: Atomicity" above "C: Consistency", the letter is a part of the answer. */
-export const isLettered = (text: string): boolean => hasOptions(text) || /^[*_]{0,2}[C-PR-Z][*_]{0,2}:\W/m.test(text);
+export const isLetteredList = (text: string): boolean =>
+  hasQuizOptions(text) || /^[*_]{0,2}[C-PR-Z][*_]{0,2}:\W/m.test(text);
 
-export function withoutAnswerLabel(answer: string): string {
+export function stripAnswerLabel(answer: string): string {
   const [line = ''] = answer.split('\n', 1);
   // Neither `a:hover`, `a1.large` nor `A:\` begins with a label.
-  const label = /^a\d*[:.)]\S|^A:\\/.test(line) ? null : labelOf({ words: line, level: 0 }, 'answer');
-  if (label === null || label.name.startsWith('back') || (label.name === 'a' && isLettered(answer))) return answer;
+  const label = /^a\d*[:.)]\S|^A:\\/.test(line) ? null : parseSideLabel({ words: line, level: 0 }, 'answer');
+  if (label === null || label.name.startsWith('back') || (label.name === 'a' && isLetteredList(answer))) return answer;
   return (label.rest + answer.slice(line.length)).replace(/^\n+/, '');
 }

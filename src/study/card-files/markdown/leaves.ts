@@ -1,8 +1,8 @@
 /** Walks markdown-it's tree of a text, and lists its leaves with their places in it. */
 import type { Token } from 'markdown-it';
-import { blockTokensOf } from './file-parser.ts';
+import { parseBlockTokens } from './file-parser.ts';
 
-export interface Leaf {
+export interface MarkdownLeaf {
   readonly kind: 'paragraph' | 'heading' | 'underlined' | 'code' | 'formula' | 'rule' | 'head' | 'row' | 'comment';
   /** The indexes of its first line and of the line after its last. */
   readonly from: number;
@@ -19,18 +19,19 @@ export interface Leaf {
   readonly isOpen: boolean;
 }
 
-type Place = Pick<Leaf, 'items' | 'isQuoted'>;
+type Place = Pick<MarkdownLeaf, 'items' | 'isQuoted'>;
 
-export const leavesOf = (text: string): readonly Leaf[] => leavesIn(text, 0, { items: [], isQuoted: false }, 0);
+export const parseMarkdownLeaves = (text: string): readonly MarkdownLeaf[] =>
+  leavesIn(text, 0, { items: [], isQuoted: false }, 0);
 
 /** Outliners and the authors of folds indent without meaning code. */
 const NOT_CODE = /^\s*(?:(?:[-*+]|\d{1,4}[.)]) |```|~~~|Q: )|(?:^|\n)\s*<\/?(?:details|summary)/;
 const DEEPEST_INDENT = 4;
 
 /** `offset` is the index of the text's first line, and `indents` how many times an indent has been taken off it. */
-function leavesIn(text: string, offset: number, outer: Place, indents: number): readonly Leaf[] {
-  const tokens = blockTokensOf(text.endsWith('\n') ? text : `${text}\n`);
-  const leaves: Leaf[] = [];
+function leavesIn(text: string, offset: number, outer: Place, indents: number): readonly MarkdownLeaf[] {
+  const tokens = parseBlockTokens(text.endsWith('\n') ? text : `${text}\n`);
+  const leaves: MarkdownLeaf[] = [];
   let { items } = outer;
   let quotations = Number(outer.isQuoted);
   for (const [at, token] of tokens.entries()) {
@@ -50,7 +51,10 @@ function leavesIn(text: string, offset: number, outer: Place, indents: number): 
   return leaves;
 }
 
-function readLeaf(tokens: readonly Token[], at: number): (Pick<Leaf, 'kind'> & Partial<Leaf>) | undefined {
+function readLeaf(
+  tokens: readonly Token[],
+  at: number,
+): (Pick<MarkdownLeaf, 'kind'> & Partial<MarkdownLeaf>) | undefined {
   const token = tokens[at];
   const content = tokens[at + 1]?.content ?? '';
   switch (token?.type) {

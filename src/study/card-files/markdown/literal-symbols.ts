@@ -2,16 +2,16 @@
  * People write `$USER/$HOST`, `count(*)` and `\d+\.\d+` without marking them as code, and Markdown would take some of their
  * signs for formatting. This escapes such signs and no others, so any other side stays exactly as it was typed.
  */
-import { endsTerm, isOfWord, isSyllable } from './word-boundaries.ts';
+import { canEndExpression, isWordCharacter, isOnlyLetters } from './word-boundaries.ts';
 
 /** Stands for each character whose meaning is settled. No file contains it, because the reader removes it. */
-export const blank = ({ length }: string): string => '\0'.repeat(length);
+export const maskText = ({ length }: string): string => '\0'.repeat(length);
 
 /** `open` is `text` with blanks in the places that must stay as they are. */
-export function withPlainSignsEscaped(text: string, open: string): string {
+export function escapeLiteralSymbols(text: string, open: string): string {
   const { bare, dollars } = withoutCodeAndFormulas(open);
   const paths = backslashesIn(bare);
-  const rest = bare.replaceAll(/\\[!-~]/g, (pair, at: number) => (paths.has(at) ? pair : blank(pair)));
+  const rest = bare.replaceAll(/\\[!-~]/g, (pair, at: number) => (paths.has(at) ? pair : maskText(pair)));
   const places = new Set([...dollars, ...paths, ...emphasisIn(rest), ...linksIn(rest)]);
   return places.size === 0
     ? text
@@ -47,7 +47,7 @@ function withoutCodeAndFormulas(text: string): { readonly bare: string; readonly
       signs.lastIndex = index + 1;
       continue;
     }
-    pieces.push(text.slice(done, index), gap === undefined ? blank(whole) : ' '.repeat(gap.length));
+    pieces.push(text.slice(done, index), gap === undefined ? maskText(whole) : ' '.repeat(gap.length));
     done = signs.lastIndex;
   }
   return { bare: pieces.join('') + text.slice(done), dollars: hasMistake ? dollars : [] };
@@ -59,11 +59,12 @@ const isProse = (text: string): boolean => /[a-z]{3} [a-z]{3}/i.test(text) && !/
 /** A formula touches a word only if it has signs of TeX, as in `H$_2$O`, or an ending, as in `$n$th`. */
 function isFormula(tex: string, before: string | undefined, after: string): boolean {
   if (/\\[a-z{}]|^[_^].{0,20}$/i.test(tex) && !/^[A-Z_]{3,}\\/.test(tex)) return true;
-  if (isOfWord(before) && !/^\(.*\)$|^\w(?:[_^]\w)?$/.test(tex)) return false;
+  if (isWordCharacter(before) && !/^\(.*\)$|^\w(?:[_^]\w)?$/.test(tex)) return false;
   if (/[\w)}]\^/.test(tex)) return true;
   if (/.["/]$|^[#?@]./.test(tex)) return false;
   const hasEnding = /^(?:th|st|nd|rd|s)\b/.test(after) && /[\w)}]$/.test(tex);
-  const beginsName = isOfWord(after[0]) || /^(?:\{|_\w)/.test(after) || (after[0] === '(' && /^\(|[:=+,;-]$/.test(tex));
+  const beginsName =
+    isWordCharacter(after[0]) || /^(?:\{|_\w)/.test(after) || (after[0] === '(' && /^\(|[:=+,;-]$/.test(tex));
   return hasEnding || !beginsName;
 }
 
@@ -123,18 +124,18 @@ function isEmphasis(bare: string, opener: Run, closer: Run): boolean {
   const end = closer.index + closer.signs.length;
   const before = bare.slice(Math.max(0, opener.index - 2), opener.index);
   const after = bare.slice(end, end + 2);
-  const opensInWord = endsTerm(before.at(-1));
-  const closesInWord = isOfWord(after[0]);
+  const opensInWord = canEndExpression(before.at(-1));
+  const closesInWord = isWordCharacter(after[0]);
   if (opener.signs === '__' && /^\w+$/.test(inside)) {
     return !RESERVED_NAME.test(inside) && !/\w\.$/.test(before) && !/^(?:\(|\.\w)/.test(after);
   }
   // Word lists set a part of a word in bold type.
-  if (isSyllable(inside) && opener.signs === '**' && closer.signs === '**') return true;
+  if (isOnlyLetters(inside) && opener.signs === '**' && closer.signs === '**') return true;
   if (opener.signs.length > 1 && closer.signs.length > 1) {
     return !(opensInWord && (closesInWord || after[0] === '(')) && !(before.endsWith('/') && inside.startsWith('/'));
   }
-  if (opensInWord) return isSyllable(inside) && !closesInWord;
-  if (closesInWord) return isSyllable(inside) && !/\S$/.test(before);
+  if (opensInWord) return isOnlyLetters(inside) && !closesInWord;
+  if (closesInWord) return isOnlyLetters(inside) && !/\S$/.test(before);
   return !isPattern(before, inside, after);
 }
 
@@ -149,7 +150,8 @@ function isPattern(before: string, inside: string, after: string): boolean {
 function linksIn(bare: string): readonly number[] {
   return Array.from(bare.matchAll(/\[[^[\]]*\]\(([^\s()]*)\)/g)).flatMap(({ 0: whole, 1: target = '', index }) => {
     const before = bare[index - 1];
-    const isLink = target.startsWith('\0') || before === '!' || (!endsTerm(before) && /[/#:]|\.\w/.test(target));
+    const isLink =
+      target.startsWith('\0') || before === '!' || (!canEndExpression(before) && /[/#:]|\.\w/.test(target));
     return isLink ? [] : index + whole.lastIndexOf('(');
   });
 }

@@ -1,8 +1,8 @@
 /** Reads a Markdown file piece by piece, because the parser's tokens take far more room than the text. */
-import { FileBlocks, LABEL_BEFORE_FENCE } from './file-blocks.ts';
-import { leavesOf } from './leaves.ts';
+import { BlockCollector, LABEL_BEFORE_FENCE } from './file-blocks.ts';
+import { parseMarkdownLeaves } from './leaves.ts';
 
-export interface OpenFile extends Pick<FileBlocks, 'blocks' | 'comments' | 'openMarks'> {
+export interface MarkdownFile extends Pick<BlockCollector, 'blocks' | 'comments' | 'openMarks'> {
   readonly frontMatter: string;
   /** Reads some more lines into the fields above, and returns the fraction of the file that has been read. */
   readonly readOn: () => number;
@@ -10,10 +10,10 @@ export interface OpenFile extends Pick<FileBlocks, 'blocks' | 'comments' | 'open
 
 const LINES_AT_ONCE = 2000;
 
-export function openFile(text: string): OpenFile {
+export function openMarkdownFile(text: string): MarkdownFile {
   const lines = linesOf(text);
   const { frontMatter, end } = frontMatterOf(lines);
-  const found = new FileBlocks(lines, end);
+  const found = new BlockCollector(lines, end);
   const lastCommentEnd = lines.findLastIndex((line) => line.includes('-->'));
   let from = end;
   const readOn = (): number => {
@@ -23,7 +23,7 @@ export function openFile(text: string): OpenFile {
         .slice(from, to)
         .map((line) => line.replace(LABEL_BEFORE_FENCE, ''))
         .join('\n');
-      const leaves = leavesOf(`${piece}\n`);
+      const leaves = parseMarkdownLeaves(`${piece}\n`);
       const endsInComment = to <= lastCommentEnd && piece.lastIndexOf('<!--') > piece.lastIndexOf('-->');
       if (to < lines.length && (leaves.at(-1)?.isOpen || endsInComment)) continue;
       found.addLeaves(leaves, from, to);

@@ -1,26 +1,26 @@
 /** Makes the cards of a file whose questions are plain lines, including the questions without a question mark. */
-import { fractionWhere, hasGap } from '../source-rows.ts';
-import type { Block, Draft } from './block.ts';
-import { cardsBelowLines } from './heading-cards.ts';
-import { withoutAnswerLabel } from './labels.ts';
-import { titleOf } from './question-lines.ts';
-import { textOf } from './side-text.ts';
-import { type UnmarkedQuestion, unmarkedQuestions } from './unmarked-questions.ts';
+import { fractionWhere, containsCloze } from '../source-rows.ts';
+import type { MarkdownBlock, RawCard } from './block.ts';
+import { findCardsBelowLines } from './heading-cards.ts';
+import { stripAnswerLabel } from './labels.ts';
+import { splitQuestionLine } from './question-lines.ts';
+import { blocksToMarkdown } from './side-text.ts';
+import { type UnmarkedQuestion, findUnmarkedQuestions } from './unmarked-questions.ts';
 
 /** The learner's decision about all the lines that could be either a question or part of an answer. */
-export type DoubtfulLines = 'questions' | 'answers';
+export type AmbiguousLinesChoice = 'questions' | 'answers';
 
 /** `marked` has the cards of the style `lines`, which is all that releases up to 1.4.0 found. */
-export function withUnmarkedCards(
-  marked: readonly Draft[],
-  blocks: readonly Block[],
-  doubtfulLines?: DoubtfulLines,
-): readonly Draft[] {
-  const markedAt = new Map(marked.map((draft) => [draft.blocks[0] as Block, draft]));
+export function addUnmarkedCards(
+  marked: readonly RawCard[],
+  blocks: readonly MarkdownBlock[],
+  doubtfulLines?: AmbiguousLinesChoice,
+): readonly RawCard[] {
+  const markedAt = new Map(marked.map((draft) => [draft.blocks[0] as MarkdownBlock, draft]));
   const lines = new Set(markedAt.keys());
-  const hasOwnMark = (line: Block): boolean => line.marker !== '' || titleOf(line)[0] !== line.words;
+  const hasOwnMark = (line: MarkdownBlock): boolean => line.marker !== '' || splitQuestionLine(line)[0] !== line.words;
   if (fractionWhere([...lines], hasOwnMark) > 0.5) return marked;
-  const found = unmarkedQuestions(blocks, lines);
+  const found = findUnmarkedQuestions(blocks, lines);
   if (found.length === 0) return marked;
   const isTaken = ({ confidence }: UnmarkedQuestion): boolean =>
     confidence === 'certain' || (doubtfulLines ? doubtfulLines === 'questions' : confidence === 'likely');
@@ -32,8 +32,8 @@ export function withUnmarkedCards(
   const doubtful = new Set(
     found.filter(({ confidence }) => confidence !== 'certain').map(({ blocks: [line] }) => line),
   );
-  return cardsBelowLines(blocks, lines).map((draft) => {
-    const first = draft.blocks[0] as Block;
+  return findCardsBelowLines(blocks, lines).map((draft) => {
+    const first = draft.blocks[0] as MarkdownBlock;
     const asked = taken.get(first) ?? [first];
     const former = markedAt.get(asked.at(-1) ?? first);
     const sides = asked.length > 1 ? sidesOf(draft, asked.length) : draft;
@@ -47,9 +47,9 @@ export function withUnmarkedCards(
   });
 }
 
-const sidesOf = ({ blocks }: Draft, questionBlocks: number): Pick<Draft, 'question' | 'answer'> => ({
-  question: textOf(blocks.slice(0, questionBlocks)),
-  answer: withoutAnswerLabel(textOf(blocks.slice(questionBlocks))),
+const sidesOf = ({ blocks }: RawCard, questionBlocks: number): Pick<RawCard, 'question' | 'answer'> => ({
+  question: blocksToMarkdown(blocks.slice(0, questionBlocks)),
+  answer: stripAnswerLabel(blocksToMarkdown(blocks.slice(questionBlocks))),
 });
 
 /** If most questions have one of these, they are more likely the rows of a table. */
@@ -57,14 +57,14 @@ const SEPARATOR = /[\t,;|:=~–—→⇒⟶↔•]|\s[-/>]\s|[-#*@/\\>%^&]{2}/;
 const MOST_LINES_PER_CARD = 8;
 
 /** Whether a file without any other sign of cards consists of plain questions, each with its answer below it. */
-export function isPlainQuiz(marked: readonly Draft[], blocks: readonly Block[]): boolean {
+export function isPlainQuiz(marked: readonly RawCard[], blocks: readonly MarkdownBlock[]): boolean {
   if (blocks.filter(({ level }) => level > 0).length > 1) return false;
-  const drafts = withUnmarkedCards(marked, blocks).filter(({ answer }) => answer !== '');
+  const drafts = addUnmarkedCards(marked, blocks).filter(({ answer }) => answer !== '');
   const lines = drafts.reduce((sum, draft) => sum + draft.blocks.length, 0);
   return (
     drafts.length > Math.max(1, marked.length) &&
     lines >= 0.8 * blocks.length &&
     lines <= MOST_LINES_PER_CARD * drafts.length &&
-    fractionWhere(drafts, ({ question }) => SEPARATOR.test(question) || hasGap(question)) < 0.5
+    fractionWhere(drafts, ({ question }) => SEPARATOR.test(question) || containsCloze(question)) < 0.5
   );
 }

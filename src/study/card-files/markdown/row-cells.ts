@@ -7,7 +7,7 @@ export interface RowCells {
 }
 
 /** The line of dashes below the head. */
-export const isBelowHead = (line: string): boolean => /^[\s>|:-]+$/.test(line) && /\|/.test(line) && /-/.test(line);
+export const isDelimiterRow = (line: string): boolean => /^[\s>|:-]+$/.test(line) && /\|/.test(line) && /-/.test(line);
 
 /** Code, formulas and Obsidian's links. */
 const ENCLOSED = /`[^`]+`|\$[^\s$](?:[^$]*[^\s$])?\$(?!\d)|\[\[[^[\]]+\]\]/g;
@@ -15,10 +15,10 @@ const KEPT_BAR = '\0';
 
 const split = (row: string): readonly string[] => row.trim().replace(/^\|/, '').replace(/\|$/, '').split('|');
 
-export const widthOf = (belowHead: string): number => split(belowHead.replace(/^[\s>]+/, '')).length;
+export const countTableColumns = (belowHead: string): number => split(belowHead.replace(/^[\s>]+/, '')).length;
 
 /** Returns `null` if the row has no more than `width` cells. */
-export function cellsOfWideRow(line: string, width: number): RowCells | null {
+export function splitOverflowingRow(line: string, width: number): RowCells | null {
   const isWide = (cells: readonly string[]): boolean => cells.slice(width).some((cell) => cell.trim() !== '');
   const row = line.replaceAll('\\|', KEPT_BAR);
   if (!isWide(split(row))) return null;
@@ -29,5 +29,5 @@ export function cellsOfWideRow(line: string, width: number): RowCells | null {
   return { cells: cells.map((cell) => cell.replaceAll(KEPT_BAR, '|').trim()), isJoined };
 }
 
-export const rowOfCells = (cells: readonly string[]): string =>
+export const formatMarkdownRow = (cells: readonly string[]): string =>
   `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;

@@ -1,5 +1,5 @@
 /** Removes a label such as `Q:` from the start of a side, together with the Markdown or HTML that formats only the label. */
-import { isLettered, labelOf } from './labels.ts';
+import { isLetteredList, parseSideLabel } from './labels.ts';
 
 export interface LabelledSide {
   /** Such as "Q1", or empty if the side has no label. */
@@ -15,11 +15,11 @@ const START = new RegExp(
 );
 
 /** `isExpected` says that the other side has a label. */
-export function splitLabel(text: string, side: 'question' | 'answer', isExpected = false): LabelledSide {
+export function splitSideLabel(text: string, side: 'question' | 'answer', isExpected = false): LabelledSide {
   const unlabelled = { label: '', text };
   const start = START.exec(text.trimStart());
   const { marks = '', label = '' } = start?.groups ?? {};
-  const name = labelOf({ words: `${label}:`, level: 0 }, side)?.name;
+  const name = parseSideLabel({ words: `${label}:`, level: 0 }, side)?.name;
   if (!start || name === undefined) return unlabelled;
   const open = marks.match(OPENING_MARK) ?? [];
   const afterName = withoutClosingMarks(text.trimStart().slice(start[0].length), open);
@@ -40,7 +40,7 @@ export function splitLabel(text: string, side: 'question' | 'answer', isExpected
 
 /** `A.` and `Back:` can also begin an ordinary answer, so they only count as labels if the question has one too. */
 function isPartOfAnswer(name: string, punctuation: string, answer: string, isExpected: boolean): boolean {
-  if (name === 'a' && isLettered(answer)) return true;
+  if (name === 'a' && isLetteredList(answer)) return true;
   return !isExpected && (/[.)]/.test(punctuation) || name === 'back');
 }
 

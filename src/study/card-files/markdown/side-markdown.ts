@@ -1,16 +1,16 @@
 /** Rewrites a side from a Markdown file for our cards, which know neither files, Obsidian's links nor most of HTML. */
 import { imageMarkdown } from '#content/own-cards/card-images.ts';
-import { LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
-import { escapeMarkdown, markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
-import { isAddress } from '../html-lines.ts';
-import { nameOfMedium } from '../html-text.ts';
-import { wordsOfHtml } from '../lost-words.ts';
-import { type FindImage, htmlSide, type Side } from '../sides.ts';
-import { withoutHtmlIndents } from './html-indents.ts';
-import { leavesOf } from './leaves.ts';
-import { blank, withPlainSignsEscaped } from './literal-symbols.ts';
-import { cellsOfWideRow, isBelowHead, rowOfCells, widthOf } from './row-cells.ts';
-import { endsTerm, isHighlight } from './word-boundaries.ts';
+import { MAX_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
+import { escapeMarkdown, plainTextToMarkdown } from '#content/own-cards/markdown-escapes.ts';
+import { isHttpUrl } from '../html-lines.ts';
+import { getMediaName } from '../html-text.ts';
+import { stripHtmlMarkup } from '../lost-words.ts';
+import { type FindImage, parseHtmlSide, type ParsedSide } from '../sides.ts';
+import { dedentHtmlBlocks } from './html-indents.ts';
+import { parseMarkdownLeaves } from './leaves.ts';
+import { maskText, escapeLiteralSymbols } from './literal-symbols.ts';
+import { splitOverflowingRow, isDelimiterRow, formatMarkdownRow, countTableColumns } from './row-cells.ts';
+import { canEndExpression, isHighlight } from './word-boundaries.ts';
 
 /** Code and formulas come first, because nothing in them is rewritten. */
 const SPECIAL = new RegExp(
@@ -40,17 +40,17 @@ const ownTags: Readonly<Record<string, string>> = { strong: 'b', em: 'i', kbd: '
 const WRAPPED_CHARACTERS = 60;
 
 /** A cell of a table in Markdown. Like a field of Anki, it stays plain unless it has formatting. */
-export async function markdownSide(cell: string, findImage: FindImage): Promise<Side> {
+export async function parseMarkdownSide(cell: string, findImage: FindImage): Promise<ParsedSide> {
   const lost: string[] = [];
   const undrawn: string[] = [];
-  const rewritten = await sideMarkdown(cell, { findImage, isVault: false, lost, undrawn });
-  const isPlain = markdownOfPlain(rewritten) === rewritten || !/[*_$<[\\~&]/.test(rewritten);
-  const text = isPlain ? rewritten : withFirstMarkEscaped(rewritten);
+  const rewritten = await rewriteSideMarkdown(cell, { findImage, isVault: false, lost, undrawn });
+  const isPlain = plainTextToMarkdown(rewritten) === rewritten || !/[*_$<[\\~&]/.test(rewritten);
+  const text = isPlain ? rewritten : escapeLeadingBlockMarker(rewritten);
   return {
     plain: { text, unescaped: text, media: [] },
     lost,
     undrawn,
-    words: wordsOfHtml(
+    words: stripHtmlMarkup(
       cell.replaceAll(/!?\[\[[^[\]]*\]\]|!\[[^[\]]*\]\([^()]*\)|<summary>(?:answer|solution)<\/summary>/gi, ' '),
     ),
     ...(!isPlain && { markdown: { text, unescaped: text } }),
@@ -58,7 +58,7 @@ export async function markdownSide(cell: string, findImage: FindImage): Promise<
 }
 
 /** For a side that begins in a cell or after a label, where `>`, `#` or `+` begins no block, unless a list goes on below. */
-export function withFirstMarkEscaped(side: string): string {
+export function escapeLeadingBlockMarker(side: string): string {
   const [mark = ''] = /^(?:>|#{1,6}(?=\s|$)|[-+*](?=\s|$)|[-*_]{3,}(?=\n|$))/.exec(side) ?? [];
   const goesOn = side.split('\n').some((line, at) => at > 0 && line.trimStart().startsWith(`${mark} `));
   return mark === '' || goesOn ? side : escapeMarkdown(mark) + side.slice(mark.length);
@@ -76,8 +76,8 @@ interface SideReading {
 }
 
 /** `below` is the rest of the card, which may close a tag of this side. */
-export async function sideMarkdown(typedSide: string, reading: SideReading, below = ''): Promise<string> {
-  const side = withWholeRows(withoutHtmlIndents(typedSide));
+export async function rewriteSideMarkdown(typedSide: string, reading: SideReading, below = ''): Promise<string> {
+  const side = withWholeRows(dedentHtmlBlocks(typedSide));
   const isInCode = testOfIndentedCode(side);
   const closings = closingsIn(side + below);
   const special = new RegExp(SPECIAL);
@@ -102,7 +102,7 @@ export async function sideMarkdown(typedSide: string, reading: SideReading, belo
     const piece = written ?? rewritten(groups, side[special.lastIndex] ?? '\n') ?? whole;
     const isTyped = piece === whole || isWrapped || groups['highlight'] !== undefined;
     pieces.push(side.slice(done, index), piece);
-    typedPieces.push(side.slice(done, index), isTyped ? piece : piece.replaceAll(/\S+/g, blank));
+    typedPieces.push(side.slice(done, index), isTyped ? piece : piece.replaceAll(/\S+/g, maskText));
     done = special.lastIndex;
   }
   const text = withSignsKept(pieces.join('') + side.slice(done), typedPieces.join('') + side.slice(done));
@@ -110,11 +110,11 @@ export async function sideMarkdown(typedSide: string, reading: SideReading, belo
 }
 
 function withSignsKept(text: string, typed: string): string {
-  if (text.length > LONGEST_CARD_CHARACTERS || !/[$*_~\\]|\]\(/.test(text)) return text;
+  if (text.length > MAX_CARD_CHARACTERS || !/[$*_~\\]|\]\(/.test(text)) return text;
   const isInCode = testOfIndentedCode(text);
-  return withPlainSignsEscaped(
+  return escapeLiteralSymbols(
     text,
-    typed.replaceAll(/.+/g, (line, at: number) => (isInCode(at) ? blank(line) : line)),
+    typed.replaceAll(/.+/g, (line, at: number) => (isInCode(at) ? maskText(line) : line)),
   );
 }
 
@@ -127,20 +127,20 @@ function isMarkHere({ 0: whole, groups = {}, index, input }: RegExpExecArray, is
   if (highlight !== undefined) return isVault && isHighlight(input, index, highlight);
   if (page === undefined && embedded === undefined) return true;
   if (/\[\[[\s:]/.test(whole)) return false;
-  return page === undefined ? isVault || /\.\w+$/.test(embedded ?? '') : isVault && !endsTerm(input[index - 1]);
+  return page === undefined ? isVault || /\.\w+$/.test(embedded ?? '') : isVault && !canEndExpression(input[index - 1]);
 }
 
 /** Escapes the bars that would give a row more cells than its table shows. */
 function withWholeRows(side: string): string {
   const lines = side.split('\n');
-  if (!lines.some(isBelowHead)) return side;
+  if (!lines.some(isDelimiterRow)) return side;
   let width = Infinity;
-  for (const { kind, from } of leavesOf(side)) {
-    if (kind === 'head') width = widthOf(lines[from + 1] ?? '');
+  for (const { kind, from } of parseMarkdownLeaves(side)) {
+    if (kind === 'head') width = countTableColumns(lines[from + 1] ?? '');
     const line = lines[from] ?? '';
     const [indent = ''] = /^[\s>]*/.exec(line) ?? [];
-    const wide = kind === 'row' ? cellsOfWideRow(line.slice(indent.length), width) : null;
-    if (wide) lines[from] = indent + rowOfCells(wide.cells);
+    const wide = kind === 'row' ? splitOverflowingRow(line.slice(indent.length), width) : null;
+    if (wide) lines[from] = indent + formatMarkdownRow(wide.cells);
   }
   return lines.join('\n');
 }
@@ -168,7 +168,7 @@ function endOfElement(side: string, name: string, from: number): number {
 function testOfIndentedCode(side: string): (index: number) => boolean {
   if (!/^(?: {4}|\t)/m.test(side)) return () => false;
   const starts = [0, ...Array.from(side.matchAll(/\n/g), ({ index }) => index + 1)];
-  const code = leavesOf(side).filter(({ kind }) => kind === 'code');
+  const code = parseMarkdownLeaves(side).filter(({ kind }) => kind === 'code');
   const ranges = code.map(({ from, to }) => [starts[from] ?? 0, starts[to] ?? side.length] as const).reverse();
   return (index) => {
     while (index >= (ranges.at(-1)?.[1] ?? Infinity)) ranges.pop();
@@ -184,15 +184,15 @@ async function withMedia(typed: string, groups: Groups, reading: SideReading): P
   const { findImage: find, lost, undrawn } = reading;
   const { container, styled, html = styled, embedded, description, source = embedded } = groups;
   if (container !== undefined || html !== undefined) {
-    const read = await htmlSide(typed, find);
+    const read = await parseHtmlSide(typed, find);
     lost.push(...read.lost.slice(0, 100));
     undrawn.push(...(read.undrawn ?? []));
     const { unescaped } = read.markdown ?? read.plain;
     return container === undefined ? unescaped : `\n\n${unescaped}\n\n`;
   }
-  if (source === undefined || isAddress(source)) return undefined;
+  if (source === undefined || isHttpUrl(source)) return undefined;
   const id = await find(source.trim());
-  if (id === undefined) lost.push(nameOfMedium(source.trim()));
+  if (id === undefined) lost.push(getMediaName(source.trim()));
   return id === undefined ? '' : imageMarkdown(id, description);
 }
 

@@ -1,39 +1,39 @@
 /** Finds the cards of a file in which each row of a table is one. The heading above a table becomes its tag. */
-import { namesBothSides, type Role, roleOf } from '../column-names.ts';
-import { MOST_COLUMNS } from '../limits.ts';
-import { answerKeysAmong, optionLabelOf } from '#study/card-files/quiz/quiz-names.ts';
-import type { Block, Draft } from './block.ts';
-import { cellsOfWideRow } from './row-cells.ts';
-import { tagOfHeading } from './topics.ts';
+import { hasBothSideNames, type ColumnRole, findColumnRole } from '../column-names.ts';
+import { MAX_IMPORT_COLUMNS } from '../limits.ts';
+import { findAnswerKeyColumns, parseOptionLabel } from '#study/card-files/quiz/quiz-names.ts';
+import type { MarkdownBlock, RawCard } from './block.ts';
+import { splitOverflowingRow } from './row-cells.ts';
+import { headingToTag } from './topics.ts';
 
 /** Whether some table calls its columns something like question and answer. */
-export const hasTableOfCards = (blocks: readonly Block[]): boolean =>
-  blocks.some(({ kind, cells }) => kind === 'head' && namesBothSides(cells));
+export const hasTableOfCards = (blocks: readonly MarkdownBlock[]): boolean =>
+  blocks.some(({ kind, cells }) => kind === 'head' && hasBothSideNames(cells));
 
-export function tableCards(blocks: readonly Block[]): readonly Draft[] {
+export function findTableCards(blocks: readonly MarkdownBlock[]): readonly RawCard[] {
   let topic = '';
-  let read: ((row: Block) => Draft) | undefined;
-  return blocks.flatMap((block): Draft | [] => {
-    if (block.level > 0) topic = tagOfHeading(block);
-    if (block.kind === 'head') read = rowReader(block.cells.slice(0, MOST_COLUMNS), topic);
+  let read: ((row: MarkdownBlock) => RawCard) | undefined;
+  return blocks.flatMap((block): RawCard | [] => {
+    if (block.level > 0) topic = headingToTag(block);
+    if (block.kind === 'head') read = rowReader(block.cells.slice(0, MAX_IMPORT_COLUMNS), topic);
     return block.kind === 'row' && read ? read(block) : [];
   });
 }
 
 /** Any further column goes below the answer, after its name. */
-function rowReader(names: readonly string[], topic: string): (row: Block) => Draft {
-  const roles = names.map(roleOf);
-  const named = (...wanted: Role[]): number | undefined =>
+function rowReader(names: readonly string[], topic: string): (row: MarkdownBlock) => RawCard {
+  const roles = names.map(findColumnRole);
+  const named = (...wanted: ColumnRole[]): number | undefined =>
     wanted.map((role) => roles.indexOf(role)).find((at) => at >= 0);
   const told = named('answer', 'meaning');
   const asked = named('question', 'term') ?? Number(told === 0 || (names.length > 2 && roles[0] === 'other'));
   const answerAt = told ?? asked + 1;
   const tagsAt = named('tags');
   // In a quiz, column "A" is the first option, which releases up to 1.5.0 took for the answer.
-  const keyAt = optionLabelOf(names[answerAt] ?? '') ? answerKeysAmong(names)[0] : undefined;
+  const keyAt = parseOptionLabel(names[answerAt] ?? '') ? findAnswerKeyColumns(names)[0] : undefined;
   return (row) => {
-    const wide = cellsOfWideRow(row.words, row.cells.length);
-    const cells = (wide ?? row).cells.slice(0, MOST_COLUMNS);
+    const wide = splitOverflowingRow(row.words, row.cells.length);
+    const cells = (wide ?? row).cells.slice(0, MAX_IMPORT_COLUMNS);
     const answerFrom = (column: number): string => {
       const further = cells.flatMap((cell, at) =>
         cell === '' || [asked, column, tagsAt].includes(at) ? [] : `${names[at]?.slice(0, 60) || at + 1}: ${cell}`,

@@ -3,8 +3,8 @@
  * cards are the best evidence, and where they can't tell a question from another paragraph of an answer, the wording decides.
  */
 import { fractionWhere } from '../source-rows.ts';
-import { type Block, isApart, isRule, partsOf, upTo } from './block.ts';
-import { isOuterText, isQuestion } from './question-lines.ts';
+import { type MarkdownBlock, hasBlankLineAbove, isHorizontalRule, splitBlocksAt, takeBlocksUntil } from './block.ts';
+import { isTopLevelText, isMarkdownQuestion } from './question-lines.ts';
 
 export interface UnmarkedQuestion {
   readonly blocks: Passage;
@@ -12,8 +12,8 @@ export interface UnmarkedQuestion {
   readonly confidence: 'certain' | 'likely' | 'unlikely';
 }
 
-type Passage = readonly [Block, ...Block[]];
-type Marked = ReadonlySet<Block>;
+type Passage = readonly [MarkdownBlock, ...MarkdownBlock[]];
+type Marked = ReadonlySet<MarkdownBlock>;
 
 /** The fraction of a file that must follow a layout for us to rely on that layout. */
 const REGULAR = 0.8;
@@ -22,10 +22,10 @@ const SHORTEST_WRAPPED_CHARACTERS = 60;
 const LONGEST_QUESTION_CHARACTERS = 300;
 
 /** `marked` has the lines that are already known as questions, because they end in a question mark. */
-export function unmarkedQuestions(blocks: readonly Block[], marked: Marked): readonly UnmarkedQuestion[] {
-  const groups = passagesOf(blocks, (block, above) => block.emptyLinesAbove > 1 || isRule(above));
+export function findUnmarkedQuestions(blocks: readonly MarkdownBlock[], marked: Marked): readonly UnmarkedQuestion[] {
+  const groups = passagesOf(blocks, (block, above) => block.emptyLinesAbove > 1 || isHorizontalRule(above));
   if (areCards(groups, marked)) return amongGroups(groups, marked);
-  const paragraphs = passagesOf(blocks, (block, above) => isApart(block) || isRule(above));
+  const paragraphs = passagesOf(blocks, (block, above) => hasBlankLineAbove(block) || isHorizontalRule(above));
   const hasBlankLines = paragraphs.some((paragraph, at) => isText(paragraph) && isText(paragraphs[at - 1]));
   if (!hasBlankLines) {
     const lines = passagesOf(blocks, () => true);
@@ -37,16 +37,20 @@ export function unmarkedQuestions(blocks: readonly Block[], marked: Marked): rea
 }
 
 /** Rules are left out, and a heading is a passage of its own. */
-function passagesOf(blocks: readonly Block[], starts: (block: Block, above: Block) => boolean): readonly Passage[] {
-  const isBorder = (block: Block, at: number): boolean => {
+function passagesOf(
+  blocks: readonly MarkdownBlock[],
+  starts: (block: MarkdownBlock, above: MarkdownBlock) => boolean,
+): readonly Passage[] {
+  const isBorder = (block: MarkdownBlock, at: number): boolean => {
     const above = blocks[at - 1];
-    return above === undefined || isRule(block) || block.level > 0 || above.level > 0 || starts(block, above);
+    return above === undefined || isHorizontalRule(block) || block.level > 0 || above.level > 0 || starts(block, above);
   };
-  return partsOf(blocks, isBorder).filter(([first]) => !isRule(first));
+  return splitBlocksAt(blocks, isBorder).filter(([first]) => !isHorizontalRule(first));
 }
 
 const isText = (passage: Passage | undefined): boolean => passage?.[0].level === 0;
-const isPlainLine = (block: Block): boolean => isOuterText(block) && block.marker === '' && block.words !== '';
+const isPlainLine = (block: MarkdownBlock): boolean =>
+  isTopLevelText(block) && block.marker === '' && block.words !== '';
 
 /** Whether wide gaps or rules divide the file into cards, and not into its sections or the sides of cards. */
 function areCards(passages: readonly Passage[], marked: Marked): boolean {
@@ -61,12 +65,15 @@ function areCards(passages: readonly Passage[], marked: Marked): boolean {
 
 /** Wide gaps or rules separate the cards, so each group begins with a question. */
 function amongGroups(groups: readonly Passage[], marked: Marked): readonly UnmarkedQuestion[] {
-  const isAnswerApart = fractionWhere(groups.filter(isText), ([, next]) => next !== undefined && isApart(next)) > 0.5;
+  const isAnswerApart =
+    fractionWhere(groups.filter(isText), ([, next]) => next !== undefined && hasBlankLineAbove(next)) > 0.5;
   return groups.flatMap((group, at): UnmarkedQuestion | [] => {
     const [first, ...below] = group;
     const above = groups[at - 1];
     if (!isPlainLine(first) || marked.has(first) || isUnanswered(above, marked)) return [];
-    const more = isAnswerApart ? upTo(below, (block) => isApart(block) || block.kind !== 'text') : [];
+    const more = isAnswerApart
+      ? takeBlocksUntil(below, (block) => hasBlankLineAbove(block) || block.kind !== 'text')
+      : [];
     const next = below[more.length];
     if (next && marked.has(next)) {
       // A sentence above a question sets its scene, but at the top of a section it more likely introduces the section.
@@ -138,16 +145,16 @@ const PROMPT = new RegExp(
   'i',
 );
 
-const isPrompt = ({ bare }: Block): boolean =>
+const isPrompt = ({ bare }: MarkdownBlock): boolean =>
   bare.length <= LONGEST_QUESTION_CHARACTERS &&
-  (PROMPT.test(bare) || QUESTION_WITH_NOTE.test(bare) || isQuestion(bare));
+  (PROMPT.test(bare) || QUESTION_WITH_NOTE.test(bare) || isMarkdownQuestion(bare));
 
-const promptIn = (line: Block): UnmarkedQuestion => ({
+const promptIn = (line: MarkdownBlock): UnmarkedQuestion => ({
   blocks: [line],
-  confidence: QUESTION_WITH_NOTE.test(line.bare) || isQuestion(line.bare) ? 'certain' : 'likely',
+  confidence: QUESTION_WITH_NOTE.test(line.bare) || isMarkdownQuestion(line.bare) ? 'certain' : 'likely',
 });
 
-function mayAsk(line: Block): boolean {
+function mayAsk(line: MarkdownBlock): boolean {
   const { length } = line.words;
   const isWrapped = length >= SHORTEST_WRAPPED_CHARACTERS && !/[.:!…。]$/.test(line.words);
   return isPlainLine(line) && length <= LONGEST_QUESTION_CHARACTERS && !isWrapped;

@@ -3,18 +3,18 @@
 /** Scripts that are written without spaces have their marks between letters, so those count as no part of a word. */
 const UNSPACED = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=Hangul}\p{scx=Thai}]/u;
 
-export const isOfWord = (sign = ''): boolean => /[\p{L}\p{M}\p{N}]/u.test(sign) && !UNSPACED.test(sign);
+export const isWordCharacter = (sign = ''): boolean => /[\p{L}\p{M}\p{N}]/u.test(sign) && !UNSPACED.test(sign);
 
 /** Whether this sign can be the last of a name or an expression. */
-export const endsTerm = (sign = ''): boolean => isOfWord(sign) || sign === ')' || sign === ']';
+export const canEndExpression = (sign = ''): boolean => isWordCharacter(sign) || sign === ')' || sign === ']';
 
-export const isSyllable = (text: string): boolean => /^[\p{L}\p{M}]+$/u.test(text);
+export const isOnlyLetters = (text: string): boolean => /^[\p{L}\p{M}]+$/u.test(text);
 
 /** Whether the `==` at `index` and the next one enclose `inside`. They may also pick out the start or the end of a word. */
 export function isHighlight(text: string, index: number, inside: string): boolean {
   const before = text[index - 1] ?? '';
   const after = text[index + inside.length + '===='.length] ?? '';
   if (before === '=' || /^(?:[)\]]|["']\s)/.test(inside)) return false;
-  if (endsTerm(before)) return isSyllable(inside) && !isOfWord(after);
-  return !isOfWord(after) || !/\s/.test(inside);
+  if (canEndExpression(before)) return isOnlyLetters(inside) && !isWordCharacter(after);
+  return !isWordCharacter(after) || !/\s/.test(inside);
 }

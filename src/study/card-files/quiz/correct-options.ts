@@ -3,19 +3,22 @@
  * or 1, so we go by the notation that fits the most questions in the file.
  */
 import { fractionWhere } from '../source-rows.ts';
-import type { Option, QuizItem } from './quiz-item.ts';
-import { optionLabelOf } from './quiz-names.ts';
+import type { QuizOption, QuizItem } from './quiz-item.ts';
+import { parseOptionLabel } from './quiz-names.ts';
 
 const notations = ['label', 'text', 'fromZero', 'fromOne'] as const;
-export type Notation = (typeof notations)[number];
+export type AnswerKeyNotation = (typeof notations)[number];
 
-export interface Solution {
-  readonly notation: Notation;
-  readonly options: readonly Option[];
+export interface QuizSolution {
+  readonly notation: AnswerKeyNotation;
+  readonly options: readonly QuizOption[];
 }
 
 /** The returned function gives no solution if the key fits no option, and several if the file doesn't tell them apart. */
-export function solverOf(items: readonly QuizItem[], chosen?: Notation): (item: QuizItem) => readonly Solution[] {
+export function createQuizSolver(
+  items: readonly QuizItem[],
+  chosen?: AnswerKeyNotation,
+): (item: QuizItem) => readonly QuizSolution[] {
   const solutions = new Map(items.map((item) => [item, solutionsOf(item)]));
   const scores = scoresOf([...solutions.values()]);
   // If most keys fit nothing, the options are only the wrong answers, and a key such as "2" doesn't point at one.
@@ -29,23 +32,24 @@ export function solverOf(items: readonly QuizItem[], chosen?: Notation): (item: 
     const best = tied[0]?.notation === 'label' && !item.isIndex ? tied.filter((each) => !isCounted(each)) : tied;
     const wanted = best.find(({ notation }) => notation === chosen || (notation === 'label' && chosen === 'fromOne'));
     if (wanted) return [wanted];
-    const textOf = ({ options }: Solution): string => options.map(({ text }) => text).join('\n');
+    const textOf = ({ options }: QuizSolution): string => options.map(({ text }) => text).join('\n');
     return best.filter((one, at) => !best.slice(at + 1).some((other) => textOf(other) === textOf(one)));
   };
 }
 
-const isCounted = ({ notation }: Solution): boolean => notation === 'fromZero' || notation === 'fromOne';
+const isCounted = ({ notation }: QuizSolution): boolean => notation === 'fromZero' || notation === 'fromOne';
 
-function scoresOf(all: readonly (readonly Solution[])[]): Readonly<Record<Notation, number>> {
+function scoresOf(all: readonly (readonly QuizSolution[])[]): Readonly<Record<AnswerKeyNotation, number>> {
   const scores = { label: 0, text: 0, fromZero: 0, fromOne: 0 };
   for (const { notation } of all.flat()) scores[notation]++;
-  const isNeeded = (notation: Notation): boolean => all.some(([only, other]) => only?.notation === notation && !other);
+  const isNeeded = (notation: AnswerKeyNotation): boolean =>
+    all.some(([only, other]) => only?.notation === notation && !other);
   // A file that counts in both ways proves neither.
   const most = Math.max(scores.fromZero, scores.fromOne);
   return isNeeded('fromZero') && isNeeded('fromOne') ? { ...scores, fromZero: most, fromOne: most } : scores;
 }
 
-function solutionsOf(item: QuizItem): readonly Solution[] {
+function solutionsOf(item: QuizItem): readonly QuizSolution[] {
   const flagged = item.options.filter(({ isCorrect }) => isCorrect);
   if (flagged.length > 0) return [{ notation: 'label', options: flagged }];
   const whole = solutionsFor(item.key, item);
@@ -54,7 +58,7 @@ function solutionsOf(item: QuizItem): readonly Solution[] {
   return solutionsFor(parts.map((part) => part.normalize('NFKC').trim()).filter(Boolean), item);
 }
 
-const solutionsFor = (keys: readonly string[], item: QuizItem): readonly Solution[] =>
+const solutionsFor = (keys: readonly string[], item: QuizItem): readonly QuizSolution[] =>
   notations.flatMap((notation) => {
     if (keys.length === 0 || keys.length > item.options.length) return [];
     const options = keys.flatMap((key) => finders[notation](key, item) ?? []).filter(({ text }) => text !== '');
@@ -65,9 +69,9 @@ const PREFIX = /^\(?([a-h1-9])[.):] +/i;
 const plain = (text: string): string => text.replace(PREFIX, '').toLowerCase();
 
 /** "B", "b)" and "Option B" are the same label, but "-1" isn't "1", and "C++" isn't "C". */
-const labelIn = (text: string): string => (/^\(?\w[\w ]*[.):]?$/.test(text) && optionLabelOf(text)) || text;
+const labelIn = (text: string): string => (/^\(?\w[\w ]*[.):]?$/.test(text) && parseOptionLabel(text)) || text;
 
-const finders: Readonly<Record<Notation, (key: string, item: QuizItem) => Option | undefined>> = {
+const finders: Readonly<Record<AnswerKeyNotation, (key: string, item: QuizItem) => QuizOption | undefined>> = {
   label(key, { options }) {
     const wanted = labelIn(key);
     const hasPrefixes = options.every(({ text }) => PREFIX.test(text));

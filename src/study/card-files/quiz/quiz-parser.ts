@@ -1,28 +1,31 @@
 /** Reads the options and the answer key of a multiple-choice question, from a JSON object or a row of a sheet. */
-import { roleOf } from '../column-names.ts';
+import { findColumnRole } from '../column-names.ts';
 import {
-  isContainer,
+  isJsonContainer,
   type JsonContainer,
   type JsonValue,
-  textsIn,
-  valueAt,
+  collectJsonStrings,
+  getJsonValue,
 } from '#study/card-files/json/json-values.ts';
-import type { Option, QuizItem } from './quiz-item.ts';
-import { answerKeysAmong, compactName, isOptionList, optionLabelOf } from './quiz-names.ts';
+import type { QuizOption, QuizItem } from './quiz-item.ts';
+import { findAnswerKeyColumns, normaliseQuizName, isOptionListName, parseOptionLabel } from './quiz-names.ts';
 
 const MOST_OPTIONS = 26;
 const TRUE = /^(?:true|1|yes|y|x)$/i;
 
 /** Returns the parser for the values that go with these names, which returns nothing for an ordinary card. */
-export function quizItemParser(names: readonly string[]): (values: readonly JsonValue[]) => QuizItem | undefined {
-  const keys = answerKeysAmong(names);
-  const list = names.findIndex((name, at) => isOptionList(name) && !keys.includes(at));
-  const labelled = names.flatMap((name, at) => (optionLabelOf(name) ? { label: optionLabelOf(name), at } : []));
+export function createQuizItemParser(names: readonly string[]): (values: readonly JsonValue[]) => QuizItem | undefined {
+  const keys = findAnswerKeyColumns(names);
+  const list = names.findIndex((name, at) => isOptionListName(name) && !keys.includes(at));
+  const labelled = names.flatMap((name, at) => (parseOptionLabel(name) ? { label: parseOptionLabel(name), at } : []));
   if (list < 0 && labelled.length < 2) return () => undefined;
   // Without a key, "answers" are all correct, and the "options" beside a description are those of a command.
   const needsKey =
-    names.some((name) => roleOf(name) === 'meaning') ||
-    !(names.some((name) => /^(?:answer)?(?:option|choice)/.test(compactName(name))) || names.join('').includes('ABC'));
+    names.some((name) => findColumnRole(name) === 'meaning') ||
+    !(
+      names.some((name) => /^(?:answer)?(?:option|choice)/.test(normaliseQuizName(name))) ||
+      names.join('').includes('ABC')
+    );
   return (values) => {
     const listed = isAnswerText(names[list], values[list]) ? [] : optionsIn(values[list] ?? '');
     const options = listed.length > 1 ? listed : labelled.map(({ label, at }) => optionOf(values[at] ?? '', label));
@@ -33,36 +36,36 @@ export function quizItemParser(names: readonly string[]): (values: readonly Json
   };
 }
 
-export const quizItemOf = ({ keys, values }: JsonContainer): QuizItem | undefined =>
-  keys && keys.length <= 100 && keys.some((key) => isOptionList(key) || /^[b2]$/.test(optionLabelOf(key) ?? ''))
-    ? quizItemParser(keys)(values)
+export const parseQuizItem = ({ keys, values }: JsonContainer): QuizItem | undefined =>
+  keys && keys.length <= 100 && keys.some((key) => isOptionListName(key) || /^[b2]$/.test(parseOptionLabel(key) ?? ''))
+    ? createQuizItemParser(keys)(values)
     : undefined;
 
 /** A sentence under "Answers" has commas and semicolons too. */
 const isAnswerText = (name = '', value: JsonValue = ''): boolean =>
-  !isContainer(value) && !/option|choice/i.test(name) && !value.includes('|');
+  !isJsonContainer(value) && !/option|choice/i.test(name) && !value.includes('|');
 
 const isBoolean = (value: JsonValue | undefined): boolean => value === 'true' || value === 'false';
 
-function optionsIn(list: JsonValue): readonly Option[] {
-  if (!isContainer(list)) {
+function optionsIn(list: JsonValue): readonly QuizOption[] {
+  if (!isJsonContainer(list)) {
     const separator = ['\n', '|', ';'].find((each) => list.includes(each)) ?? ',';
     return list.split(separator, MOST_OPTIONS + 1).map((text) => optionOf(text));
   }
   const { keys, values } = list;
-  const texts = valueAt(list, 'text');
-  const labels = textsIn(valueAt(list, 'label') ?? '');
-  if (isContainer(texts)) return texts.values.map((text, at) => optionOf(text, labels[at] || undefined));
-  if (keys && values.every(isBoolean) && !keys.every(optionLabelOf)) {
+  const texts = getJsonValue(list, 'text');
+  const labels = collectJsonStrings(getJsonValue(list, 'label') ?? '');
+  if (isJsonContainer(texts)) return texts.values.map((text, at) => optionOf(text, labels[at] || undefined));
+  if (keys && values.every(isBoolean) && !keys.every(parseOptionLabel)) {
     return keys.map((text, at) => ({ text, isCorrect: values[at] === 'true' }));
   }
   return values.map((value, at) => optionOf(value, keys?.[at]));
 }
 
-function optionOf(value: JsonValue, label?: string): Option {
-  if (!isContainer(value)) return { text: value.replaceAll(/\r\n?/g, '\n').replaceAll('\0', '').trim(), label };
-  const names = value.keys?.map(compactName) ?? [];
-  const texts = value.values.map((each) => optionOf(textsIn(each).join(', ')).text);
+function optionOf(value: JsonValue, label?: string): QuizOption {
+  if (!isJsonContainer(value)) return { text: value.replaceAll(/\r\n?/g, '\n').replaceAll('\0', '').trim(), label };
+  const names = value.keys?.map(normaliseQuizName) ?? [];
+  const texts = value.values.map((each) => optionOf(collectJsonStrings(each).join(', ')).text);
   if (!value.keys) {
     return isBoolean(texts[1])
       ? { text: texts[0] ?? '', label, isCorrect: texts[1] === 'true' }
@@ -86,10 +89,10 @@ function optionOf(value: JsonValue, label?: string): Option {
 }
 
 /** A key may also be one flag for each option, or a copy of the correct option. */
-function keyIn(value: JsonValue, options: readonly Option[]): readonly string[] {
-  if (isContainer(value) && value.values.length > 1 && value.values.every(isBoolean)) {
+function keyIn(value: JsonValue, options: readonly QuizOption[]): readonly string[] {
+  if (isJsonContainer(value) && value.values.length > 1 && value.values.every(isBoolean)) {
     return value.values.flatMap((flag, at) => (flag === 'true' ? (value.keys?.[at] ?? options[at]?.text ?? []) : []));
   }
-  const parts = isContainer(value) && !value.keys ? value.values : [value];
+  const parts = isJsonContainer(value) && !value.keys ? value.values : [value];
   return parts.map((part) => optionOf(part).text).filter(Boolean);
 }

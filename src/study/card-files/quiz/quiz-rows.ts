@@ -1,35 +1,38 @@
 /** Rewrites the rows of a multiple-choice table as ordinary cards, whose answer is the text of the correct option. */
-import { type Columns, guessColumns, guessPlainColumns, samplesOf } from '../columns.ts';
-import type { Remark } from '../import-warning.ts';
-import { filledCells, type Row } from '../source-rows.ts';
+import { type ColumnMapping, guessColumns, guessPlainColumns, sampleRowsByNoteType } from '../columns.ts';
+import type { ImportWarning } from '../import-warning.ts';
+import { dropBlankCells, type SourceRow } from '../source-rows.ts';
 import type { CardTable } from '../card-table.ts';
-import { type Notation, type Solution, solverOf } from './correct-options.ts';
+import { type AnswerKeyNotation, type QuizSolution, createQuizSolver } from './correct-options.ts';
 import type { QuizItem } from './quiz-item.ts';
-import { answerKeysAmong } from './quiz-names.ts';
+import { findAnswerKeyColumns } from './quiz-names.ts';
 
 export interface QuizRow {
   readonly cells: readonly string[];
-  readonly remarks: readonly Remark[];
+  readonly remarks: readonly ImportWarning[];
   /** The columns from which releases up to 1.5.0 made its card. */
-  readonly formerColumns: Columns;
+  readonly formerColumns: ColumnMapping;
 }
 
 /** Has an entry for each row whose cells can't be taken as they are. */
-export function quizRowsOf(table: CardTable, columnsByType: ReadonlyMap<string, Columns>): ReadonlyMap<Row, QuizRow> {
-  const found = new Map<Row, QuizRow>();
+export function resolveQuizRows(
+  table: CardTable,
+  columnsByType: ReadonlyMap<string, ColumnMapping>,
+): ReadonlyMap<SourceRow, QuizRow> {
+  const found = new Map<SourceRow, QuizRow>();
   const [[type, columns] = ['', undefined]] = columnsByType;
   if (!columns || columns.answer < 0 || !table.rows.some(({ quiz }) => quiz)) return found;
-  const sample = samplesOf(table).get(type) ?? [];
+  const sample = sampleRowsByNoteType(table).get(type) ?? [];
   const isGuessed = columns.answer === guessColumns(table, sample).answer;
   const former = isGuessed ? guessPlainColumns(table, sample) : columns;
   const items = table.rows.map(({ quiz, cells }) =>
     quiz && !isGuessed ? withKey(quiz, cells[columns.answer] ?? '') : quiz,
   );
-  const solve = solverOf(
+  const solve = createQuizSolver(
     items.filter((item) => item !== undefined),
     table.notation,
   );
-  const answerColumns = [columns.answer, ...(isGuessed ? [...answerKeysAmong(table.names), former.answer] : [])];
+  const answerColumns = [columns.answer, ...(isGuessed ? [...findAnswerKeyColumns(table.names), former.answer] : [])];
   for (const [at, row] of table.rows.entries()) {
     const item = items[at];
     const cells = [...row.cells];
@@ -41,7 +44,7 @@ export function quizRowsOf(table: CardTable, columnsByType: ReadonlyMap<string, 
       found.set(row, { cells, formerColumns, remarks: [remarkOn(row, item, solutions)] });
     } else if (!cells[columns.answer]?.trim()) {
       // An open question among the others has its answer under another name.
-      cells[columns.answer] = filledCells(answerColumns.map((column) => cells[column] ?? ''))[0] ?? '';
+      cells[columns.answer] = dropBlankCells(answerColumns.map((column) => cells[column] ?? ''))[0] ?? '';
       found.set(row, { cells, formerColumns, remarks: [] });
     }
   }
@@ -51,11 +54,11 @@ export function quizRowsOf(table: CardTable, columnsByType: ReadonlyMap<string, 
 /** The column that the learner has chosen for the answer overrides whatever else the file says. */
 const withKey = ({ options }: QuizItem, cell: string): QuizItem => ({
   options: options.map((option) => ({ ...option, isCorrect: false })),
-  key: filledCells([cell.trim()]),
+  key: dropBlankCells([cell.trim()]),
   isIndex: false,
 });
 
-const conditions: Readonly<Record<Notation, string>> = {
+const conditions: Readonly<Record<AnswerKeyNotation, string>> = {
   label: 'is the option’s label',
   text: 'is the answer itself',
   fromZero: 'counts from 0',
@@ -70,13 +73,13 @@ const NAMES_OTHER_OPTIONS = /\b(?:all|none|both|neither) of (?:the above|these|t
 function sidesOf(
   question: string,
   item: QuizItem,
-  solutions: readonly Solution[],
+  solutions: readonly QuizSolution[],
   lineBreak: string,
 ): [string, string] {
-  const all = filledCells(item.options.map(({ text }) => text));
+  const all = dropBlankCells(item.options.map(({ text }) => text));
   const lines = solutions.flatMap(({ notation, options }) =>
     solutions.length === 1
-      ? options.flatMap(({ text, explanation = '' }) => filledCells([text, explanation]))
+      ? options.flatMap(({ text, explanation = '' }) => dropBlankCells([text, explanation]))
       : `${options.map(({ text }) => text).join(', ')} (if “${item.key.join(', ')}” ${conditions[notation]})`,
   );
   const answer = [lines, item.key].find(({ length }) => length > 0);
@@ -86,14 +89,18 @@ function sidesOf(
   return [listsOptions ? [question, '', ...all].join(lineBreak) : question, answer.join(lineBreak)];
 }
 
-function remarkOn(row: Row, { key }: QuizItem, solutions: readonly Solution[]): Remark {
+function remarkOn(row: SourceRow, { key }: QuizItem, solutions: readonly QuizSolution[]): ImportWarning {
   if (solutions.length === 1) return { row, kind: 'options' };
   if (key.length === 0) return { row, kind: 'noCorrectOption' };
   return { row, kind: solutions.length === 0 ? 'unknownOption' : 'ambiguousOption', detail: key.join(', ') };
 }
 
 /** Releases up to 1.5.0 only understood a letter that names a column. */
-function formerAnswerColumn({ names }: CardTable, cells: readonly string[], { question, answer }: Columns): number {
+function formerAnswerColumn(
+  { names }: CardTable,
+  cells: readonly string[],
+  { question, answer }: ColumnMapping,
+): number {
   const letter = cells[answer]?.trim().toLowerCase() ?? '';
   if (!/^[a-f]$/.test(letter)) return answer;
   const option = names.findIndex((name) => name.toLowerCase().replace(/^(?:option|choice)[ _]?/, '') === letter);

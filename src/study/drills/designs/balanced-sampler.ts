@@ -1,7 +1,7 @@
 /** Draws questions with two proposals and the good news as their options, so that the options give nothing away. */
 import type { Random } from '#base/random.ts';
-import { oneOf } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
+import { pickRandom } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
 
 export interface PairedCase {
   /** The ids of the two options, always in the same order. */
@@ -17,15 +17,15 @@ const OPEN_PAIRS_SHARE = 0.8;
  * The good news is right in a third of the drills. Most drills offer a pair of which either one can be right, depending
  * on the set-up, and then each is right equally often. The cases of a level are listed when it is first drawn.
  */
-export function evenDraw<Case extends PairedCase>(casesAt: (level: Level) => readonly Case[]) {
-  const pairsByLevel = new Map<Level, readonly (readonly (readonly Case[])[])[]>();
-  return (random: Random, level: Level): Case => {
+export function createBalancedSampler<Case extends PairedCase>(casesAt: (level: DrillLevel) => readonly Case[]) {
+  const pairsByLevel = new Map<DrillLevel, readonly (readonly (readonly Case[])[])[]>();
+  return (random: Random, level: DrillLevel): Case => {
     const pairs = pairsByLevel.get(level) ?? byPairAndAnswer(casesAt(level));
     pairsByLevel.set(level, pairs);
-    const answer = oneOf(random, [0, 1, 2]);
+    const answer = pickRandom(random, [0, 1, 2]);
     const open = pairs.filter(([first, second]) => first?.length && second?.length);
     const casesIn = (some: typeof pairs) => some.map((pair) => pair[answer] ?? []).filter(({ length }) => length > 0);
-    return oneOf(random, oneOf(random, casesIn(random() < OPEN_PAIRS_SHARE ? open : pairs)));
+    return pickRandom(random, pickRandom(random, casesIn(random() < OPEN_PAIRS_SHARE ? open : pairs)));
   };
 }
 
@@ -40,5 +40,5 @@ function byPairAndAnswer<Case extends PairedCase>(cases: readonly Case[]): Case[
   return [...pairs.values()];
 }
 
-export const pairsAmong = <Value>(values: readonly Value[]): readonly (readonly [Value, Value])[] =>
+export const listUnorderedPairs = <Value>(values: readonly Value[]): readonly (readonly [Value, Value])[] =>
   values.flatMap((first, at) => values.slice(at + 1).map((second) => [first, second] as const));

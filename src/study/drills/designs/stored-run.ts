@@ -1,6 +1,6 @@
 import { assert } from '#base/assert.ts';
 import stored from './stored-runs.json' with { type: 'json' };
-import type { DrillSetUp, DrillSubject } from './subject.ts';
+import type { DrillConfig, DrillSubject } from './subject.ts';
 
 /** What the search has found for one subject. */
 export interface StoredRuns {
@@ -12,7 +12,11 @@ export interface StoredRuns {
 const runsByModel: Readonly<Record<string, StoredRuns>> = stored;
 
 /** Tells how the threat comes true in this set-up. It is `undefined` if it cannot. */
-export function storedRun({ model, settings }: DrillSubject, setUp: DrillSetUp, threat: string): string | undefined {
+export function findStoredRun(
+  { model, settings }: DrillSubject,
+  setUp: DrillConfig,
+  threat: string,
+): string | undefined {
   const position = settings.reduce(
     (before, { id, choices }) => before * choices.length + choices.findIndex(({ value }) => value === setUp[id]),
     0,

@@ -10,13 +10,13 @@ export interface DrillSubject<Threat extends string = string> {
   readonly scene: string;
   readonly caption: string;
   /** The model's settings that are the same in all drills, where they differ from its defaults. */
-  readonly fixed: DrillSetUp;
+  readonly fixed: DrillConfig;
   readonly settings: readonly SubjectSetting[];
   readonly threats: Readonly<Record<Threat, SubjectThreat>>;
 }
 
 /** The value of each setting, by its id in the model. */
-export type DrillSetUp = Readonly<Record<string, string>>;
+export type DrillConfig = Readonly<Record<string, string>>;
 
 interface SubjectSetting {
   readonly id: string;
@@ -45,23 +45,23 @@ export interface SubjectThreat {
   /** Says in a sentence what it takes to be safe from it. */
   readonly rule: string;
   /** Whether the answer would rest on something that the question does not show. Such set-ups are not asked. */
-  readonly isUnclearIn?: (setUp: DrillSetUp) => boolean;
+  readonly isUnclearIn?: (setUp: DrillConfig) => boolean;
 }
 
 /** Every combination of the subject's choices, in the order in which their runs are stored. */
-export const setUpsOfSubject = ({ settings }: DrillSubject): readonly DrillSetUp[] =>
-  settings.reduce<readonly DrillSetUp[]>(
+export const listSubjectConfigs = ({ settings }: DrillSubject): readonly DrillConfig[] =>
+  settings.reduce<readonly DrillConfig[]>(
     (setUps, { id, choices }) => setUps.flatMap((setUp) => choices.map(({ value }) => ({ ...setUp, [id]: value }))),
     [{}],
   );
 
-export const isClearCase = (subject: DrillSubject, setUp: DrillSetUp, threats: readonly string[]): boolean =>
+export const isUnambiguousCase = (subject: DrillSubject, setUp: DrillConfig, threats: readonly string[]): boolean =>
   !threats.some((threat) => subject.threats[threat]?.isUnclearIn?.(setUp));
 
-export const hasFragileChoice = ({ settings }: DrillSubject, setUp: DrillSetUp): boolean =>
+export const hasFragileChoice = ({ settings }: DrillSubject, setUp: DrillConfig): boolean =>
   settings.some(({ id, choices }) => choices.some(({ value, isFragile }) => isFragile && value === setUp[id]));
 
-export const gridOfSetUp = ({ caption, settings }: DrillSubject, setUp: DrillSetUp) => ({
+export const buildConfigGrid = ({ caption, settings }: DrillSubject, setUp: DrillConfig) => ({
   caption,
   rows: settings.map(({ id, name, choices }) => ({
     name,

@@ -1,15 +1,15 @@
 /** Makes a family that shows a set-up and a demand, and asks which one change meets the demand, if any is needed. */
-import type { Option } from '#content/questions/item.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
-import { evenDraw, pairsAmong, type PairedCase } from './balanced-sampler.ts';
-import { storedRun } from './stored-run.ts';
+import type { ItemOption } from '#content/questions/item.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
+import { createBalancedSampler, listUnorderedPairs, type PairedCase } from './balanced-sampler.ts';
+import { findStoredRun } from './stored-run.ts';
 import {
-  gridOfSetUp,
+  buildConfigGrid,
   hasFragileChoice,
-  isClearCase,
-  setUpsOfSubject,
-  type DrillSetUp,
+  isUnambiguousCase,
+  listSubjectConfigs,
+  type DrillConfig,
   type DrillSubject,
   type SubjectChoice,
 } from './subject.ts';
@@ -18,13 +18,13 @@ interface Demand<Threat extends string = string> {
   readonly text: string;
   /** None of these may come true. */
   readonly threats: readonly Threat[];
-  readonly levels: readonly Level[];
+  readonly levels: readonly DrillLevel[];
   /** The settings that a colleague might also weaken, because the demand pulls both ways. */
   readonly mayWeaken?: readonly string[];
 }
 
 export interface ChangeCase extends PairedCase {
-  readonly setUp: DrillSetUp;
+  readonly setUp: DrillConfig;
   readonly demand: Demand;
   readonly changes: readonly ProposedChange[];
 }
@@ -32,25 +32,25 @@ export interface ChangeCase extends PairedCase {
 interface ProposedChange extends SubjectChoice {
   readonly id: string;
   readonly proposal: string;
-  readonly after: DrillSetUp;
+  readonly after: DrillConfig;
 }
 
-export function whichChange<Threat extends string>(
-  head: Pick<Family, 'id' | 'title'>,
+export function createWhichChangeFamily<Threat extends string>(
+  head: Pick<DrillFamily, 'id' | 'title'>,
   subject: DrillSubject<Threat>,
   demands: readonly Demand<NoInfer<Threat>>[],
-): Family<ChangeCase> {
+): DrillFamily<ChangeCase> {
   return {
     ...head,
-    draw: evenDraw((level) =>
+    draw: createBalancedSampler((level) =>
       demands
         .filter(({ levels }) => levels.includes(level))
-        .flatMap((demand) => setUpsOfSubject(subject).flatMap((setUp) => casesOf(subject, setUp, demand))),
+        .flatMap((demand) => listSubjectConfigs(subject).flatMap((setUp) => casesOf(subject, setUp, demand))),
     ),
     ask: (drawn) => ({
       kind: 'single',
       prompt: `${subject.scene} ${drawn.demand.text} Which change, if any, do you need?`,
-      grid: gridOfSetUp(subject, drawn.setUp),
+      grid: buildConfigGrid(subject, drawn.setUp),
       options: optionsOf(subject, drawn),
       solution: { text: rulesOf(subject, drawn.demand) },
     }),
@@ -59,19 +59,21 @@ export function whichChange<Threat extends string>(
 }
 
 /** The set-up that you end up with if you follow the right answer. */
-const approvedSetUp = ({ setUp, changes, right }: ChangeCase): DrillSetUp =>
+const approvedSetUp = ({ setUp, changes, right }: ChangeCase): DrillConfig =>
   changes.find(({ id }) => id === right)?.after ?? setUp;
 
 const rulesOf = ({ threats }: DrillSubject, demand: Demand): string =>
   [...new Set(demand.threats.map((threat) => threats[threat]?.rule))].join(' ');
 
-const runAgainst = (subject: DrillSubject, setUp: DrillSetUp, { threats }: Demand): string | undefined =>
-  threats.map((threat) => storedRun(subject, setUp, threat)).find((run) => run !== undefined);
+const runAgainst = (subject: DrillSubject, setUp: DrillConfig, { threats }: Demand): string | undefined =>
+  threats.map((threat) => findStoredRun(subject, setUp, threat)).find((run) => run !== undefined);
 
-function casesOf(subject: DrillSubject, setUp: DrillSetUp, demand: Demand): readonly ChangeCase[] {
-  const isMet = (one: DrillSetUp) => runAgainst(subject, one, demand) === undefined;
-  return pairsAmong(proposalsFor(subject, setUp, demand)).flatMap((changes): ChangeCase[] => {
-    if (![setUp, ...changes.map(({ after }) => after)].every((one) => isClearCase(subject, one, demand.threats))) {
+function casesOf(subject: DrillSubject, setUp: DrillConfig, demand: Demand): readonly ChangeCase[] {
+  const isMet = (one: DrillConfig) => runAgainst(subject, one, demand) === undefined;
+  return listUnorderedPairs(proposalsFor(subject, setUp, demand)).flatMap((changes): ChangeCase[] => {
+    if (
+      ![setUp, ...changes.map(({ after }) => after)].every((one) => isUnambiguousCase(subject, one, demand.threats))
+    ) {
       return [];
     }
     const drawn = { setUp, demand, changes, pair: [changes[0].id, changes[1].id] as const };
@@ -81,7 +83,7 @@ function casesOf(subject: DrillSubject, setUp: DrillSetUp, demand: Demand): read
   });
 }
 
-const proposalsFor = ({ settings }: DrillSubject, setUp: DrillSetUp, demand: Demand): readonly ProposedChange[] =>
+const proposalsFor = ({ settings }: DrillSubject, setUp: DrillConfig, demand: Demand): readonly ProposedChange[] =>
   settings.flatMap(({ id, choices }) => {
     const current = choices.findIndex(({ value }) => value === setUp[id]);
     return choices.flatMap(({ proposal, ...choice }, at) => {
@@ -91,7 +93,7 @@ const proposalsFor = ({ settings }: DrillSubject, setUp: DrillSetUp, demand: Dem
     });
   });
 
-function optionsOf(subject: DrillSubject, { setUp, demand, changes, right }: ChangeCase): Option[] {
+function optionsOf(subject: DrillSubject, { setUp, demand, changes, right }: ChangeCase): ItemOption[] {
   const whyOf = ({ after }: ProposedChange): string => {
     const run = runAgainst(subject, after, demand);
     if (run !== undefined) return `${right === null ? 'This makes things worse.' : 'This isn’t enough.'} ${run}`;

@@ -1,14 +1,14 @@
 /** Makes a family that shows a set-up, and asks which of two things can go wrong in it, if either can. */
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
-import { evenDraw, pairsAmong, type PairedCase } from './balanced-sampler.ts';
-import { storedRun } from './stored-run.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
+import { createBalancedSampler, listUnorderedPairs, type PairedCase } from './balanced-sampler.ts';
+import { findStoredRun } from './stored-run.ts';
 import {
-  gridOfSetUp,
+  buildConfigGrid,
   hasFragileChoice,
-  isClearCase,
-  setUpsOfSubject,
-  type DrillSetUp,
+  isUnambiguousCase,
+  listSubjectConfigs,
+  type DrillConfig,
   type DrillSubject,
 } from './subject.ts';
 
@@ -16,27 +16,29 @@ import {
 interface Worry<Threat extends string> {
   readonly threat: Threat;
   readonly text: string;
-  readonly levels: readonly Level[];
+  readonly levels: readonly DrillLevel[];
 }
 
 export interface FaultCase extends PairedCase {
-  readonly setUp: DrillSetUp;
+  readonly setUp: DrillConfig;
 }
 
-export function whichFault<Threat extends string>(
-  head: Pick<Family, 'id' | 'title'>,
+export function createWhichFaultFamily<Threat extends string>(
+  head: Pick<DrillFamily, 'id' | 'title'>,
   subject: DrillSubject<Threat>,
   worries: readonly Worry<NoInfer<Threat>>[],
-): Family<FaultCase> {
+): DrillFamily<FaultCase> {
   const casesOf = (pair: readonly [Threat, Threat]) =>
-    setUpsOfSubject(subject).flatMap((setUp) => {
-      const [right = null, other] = pair.filter((threat) => storedRun(subject, setUp, threat) !== undefined);
-      return other === undefined && isClearCase(subject, setUp, pair) ? [{ setUp, pair, right }] : [];
+    listSubjectConfigs(subject).flatMap((setUp) => {
+      const [right = null, other] = pair.filter((threat) => findStoredRun(subject, setUp, threat) !== undefined);
+      return other === undefined && isUnambiguousCase(subject, setUp, pair) ? [{ setUp, pair, right }] : [];
     });
   return {
     ...head,
-    draw: evenDraw((level) =>
-      pairsAmong(worries.filter(({ levels }) => levels.includes(level)).map(({ threat }) => threat)).flatMap(casesOf),
+    draw: createBalancedSampler((level) =>
+      listUnorderedPairs(worries.filter(({ levels }) => levels.includes(level)).map(({ threat }) => threat)).flatMap(
+        casesOf,
+      ),
     ),
     ask({ setUp, pair, right }) {
       const offered = worries.filter(({ threat }) => pair.includes(threat));
@@ -44,7 +46,7 @@ export function whichFault<Threat extends string>(
         id: threat,
         text,
         isRight: threat === right,
-        why: storedRun(subject, setUp, threat) ?? `These settings rule that out. ${subject.threats[threat].rule}`,
+        why: findStoredRun(subject, setUp, threat) ?? `These settings rule that out. ${subject.threats[threat].rule}`,
       }));
       const neither = 'With these settings, neither can happen, whatever the order of events.';
       const possible = options.find(({ isRight }) => isRight);
@@ -53,7 +55,7 @@ export function whichFault<Threat extends string>(
       return {
         kind: 'single',
         prompt: `${subject.scene} Two colleagues raise concerns. Which of these can happen if nothing else fails?`,
-        grid: gridOfSetUp(subject, setUp),
+        grid: buildConfigGrid(subject, setUp),
         options: [...options, { id: 'already-safe', text: 'Neither of them', isRight: right === null, why }],
         solution: { text: [...new Set(explained.map(({ threat }) => subject.threats[threat].rule))].join(' ') },
       };

@@ -1,28 +1,33 @@
 import type { Random } from '#base/random.ts';
-import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../candidate-answers.ts';
-import { between, oneOf } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
-import { entriesOf, logGrid, type Log } from '../raft-logs.ts';
+import {
+  sampleWithMistakes,
+  buildAnswerOptions,
+  type CandidateAnswers,
+  type WithMistakes,
+} from '../candidate-answers.ts';
+import { randomIntBetween, pickRandom } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
+import { createLogEntries, buildLogGrid, type TermLog } from '../raft-logs.ts';
 
 /** A follower's log and term, and the fields of the message that it receives. */
 interface Delivery {
-  readonly log: Log;
+  readonly log: TermLog;
   readonly currentTerm: number;
   readonly term: number;
   readonly prevLogIndex: number;
   readonly prevLogTerm: number;
-  readonly entries: Log;
+  readonly entries: TermLog;
 }
 
-export const appendEntries: Family<WithMistakes<Delivery>> = {
+export const appendEntries: DrillFamily<WithMistakes<Delivery>> = {
   id: 'append-entries',
   title: 'What’s in the log after this AppendEntries?',
 
   draw(random, level) {
     // Each of these mistakes is the opposite decision, so this also settles whether the message is accepted.
-    const opposite = oneOf(random, ['skips-the-check', 'rejects-a-conflict']);
-    return drawWithMistakes(
+    const opposite = pickRandom(random, ['skips-the-check', 'rejects-a-conflict']);
+    return sampleWithMistakes(
       random,
       () => drawDelivery(random, level),
       answersOf,
@@ -37,13 +42,13 @@ export const appendEntries: Family<WithMistakes<Delivery>> = {
     return {
       kind: 'single',
       prompt: `Follower A is in term ${currentTerm}. The leader of term ${term} sends \`AppendEntries\` with ${carried} from term ${entries[0]}, and gives the previous entry as index ${prevLogIndex}, term ${prevLogTerm}. Which terms are in A’s log afterwards?`,
-      grid: logGrid([log]),
-      options: offeredAnswers(answersOf(delivery), mistakes),
+      grid: buildLogGrid([log]),
+      options: buildAnswerOptions(answersOf(delivery), mistakes),
       solution: {
         text: reason
           ? `A rejects the message, because ${reason}.`
           : `A accepts the message, because its entry ${prevLogIndex} has term ${prevLogTerm}. Its entry ${prevLogIndex + 1} differs from the leader’s, so A deletes everything from there onwards and appends the leader’s entries.`,
-        grid: logGrid([log], (index) => (!reason && index > prevLogIndex ? 'removed' : undefined)),
+        grid: buildLogGrid([log], (index) => (!reason && index > prevLogIndex ? 'removed' : undefined)),
       },
     };
   },
@@ -53,20 +58,20 @@ export const appendEntries: Family<WithMistakes<Delivery>> = {
  * From level 2 on, the follower's stray entries may be newer than those that replace them. At level 3, the follower may
  * also be in another term than the sender.
  */
-function drawDelivery(random: Random, level: Level): Delivery {
-  const shared = [1, ...entriesOf(between(random, 1, 2), between(random, 1, 2))];
-  const sent = between(random, 4, 5);
+function drawDelivery(random: Random, level: DrillLevel): Delivery {
+  const shared = [1, ...createLogEntries(randomIntBetween(random, 1, 2), randomIntBetween(random, 1, 2))];
+  const sent = randomIntBetween(random, 4, 5);
   const stray = level > 1 && random() < 0.5 ? sent + 1 : sent - 1;
   const term = level === 1 ? sent : sent + 2;
-  const currentTerm = level === 3 ? term + between(random, -1, 1) : term;
-  const prevLogIndex = shared.length + (currentTerm > term ? 0 : between(random, 0, 1));
+  const currentTerm = level === 3 ? term + randomIntBetween(random, -1, 1) : term;
+  const prevLogIndex = shared.length + (currentTerm > term ? 0 : randomIntBetween(random, 0, 1));
   return {
-    log: [...shared, ...entriesOf(stray, between(random, 1, 4))],
+    log: [...shared, ...createLogEntries(stray, randomIntBetween(random, 1, 4))],
     currentTerm,
     term,
     prevLogIndex,
     prevLogTerm: shared[prevLogIndex - 1] ?? sent,
-    entries: entriesOf(sent, between(random, 1, 3)),
+    entries: createLogEntries(sent, randomIntBetween(random, 1, 3)),
   };
 }
 
@@ -77,10 +82,10 @@ function objection({ log, currentTerm, term, prevLogIndex, prevLogTerm }: Delive
   return own === prevLogTerm ? undefined : `its entry ${prevLogIndex} has term ${own}, not term ${prevLogTerm}`;
 }
 
-const replaced = ({ log, prevLogIndex, entries }: Delivery): Log => [...log.slice(0, prevLogIndex), ...entries];
-const holds = (id: string, log: Log, why: string) => [id, log.join(', '), why] as const;
+const replaced = ({ log, prevLogIndex, entries }: Delivery): TermLog => [...log.slice(0, prevLogIndex), ...entries];
+const holds = (id: string, log: TermLog, why: string) => [id, log.join(', '), why] as const;
 
-function answersOf(delivery: Delivery): Answers {
+function answersOf(delivery: Delivery): CandidateAnswers {
   const { log, prevLogIndex, entries } = delivery;
   const reason = objection(delivery);
   const taken = replaced(delivery);

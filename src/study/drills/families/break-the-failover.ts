@@ -1,7 +1,7 @@
 import { postgresSubject } from '#study/drills/designs/subjects.ts';
-import { whichFault } from '#study/drills/designs/which-fault.ts';
+import { createWhichFaultFamily } from '#study/drills/designs/which-fault.ts';
 
-export const breakTheFailover = whichFault(
+export const breakTheFailover = createWhichFaultFamily(
   { id: 'break-the-failover', title: 'What can go wrong in this database?' },
   postgresSubject,
   [

@@ -1,7 +1,7 @@
 import { retrySubject } from '#study/drills/designs/subjects.ts';
-import { whichFault } from '#study/drills/designs/which-fault.ts';
+import { createWhichFaultFamily } from '#study/drills/designs/which-fault.ts';
 
-export const breakTheRetry = whichFault(
+export const breakTheRetry = createWhichFaultFamily(
   { id: 'break-the-retry', title: 'Which fault breaks this payment?' },
   retrySubject,
   [

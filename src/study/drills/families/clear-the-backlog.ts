@@ -1,13 +1,13 @@
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import { shuffled, type Random } from '#base/random.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import { shuffle, type Random } from '#base/random.ts';
 import type { WithMistakes } from '../candidate-answers.ts';
 import type { PictureOf } from '#content/figures/picture.ts';
-import { between, drawUntil, oneOf } from '../sampling.ts';
-import type { Family } from '../family.ts';
+import { randomIntBetween, sampleUntil, pickRandom } from '../sampling.ts';
+import type { DrillFamily } from '../family.ts';
 
 interface Queue {
   /** The first level gives the capacity away, and the last one asks about a stall instead of naming the backlog. */
-  readonly level: Level;
+  readonly level: DrillLevel;
   readonly workers: number;
   readonly workMs: number;
   /** What a job took before the stall. It differs from `workMs` only at the last level. */
@@ -26,21 +26,21 @@ const LONGEST_SECONDS = 600;
 /** Nobody would be tempted by a longer time. */
 const LONGEST_MISTAKE_SECONDS = 3600;
 
-export const clearTheBacklog: Family<WithMistakes<Queue>> = {
+export const clearTheBacklog: DrillFamily<WithMistakes<Queue>> = {
   id: 'clear-the-backlog',
   title: 'When will this backlog clear?',
 
   // "Never" is always offered, and it is right as often as the shorter and the longer of the two times.
   draw(random, level) {
-    const right = oneOf(random, ['never', 'shorter', 'longer'] as const);
+    const right = pickRandom(random, ['never', 'shorter', 'longer'] as const);
     const wanted = right === 'never' ? 2 : 1;
-    return drawUntil(
+    return sampleUntil(
       () => {
         const queue = drawQueue(random, level, right === 'never');
         const fitting = mistakesOf(queue).filter(({ seconds }) =>
           right === 'shorter' ? seconds > secondsToClear(queue) : seconds < secondsToClear(queue),
         );
-        const picked = shuffled(fitting, random).slice(0, wanted);
+        const picked = shuffle(fitting, random).slice(0, wanted);
         return { ...queue, mistakes: picked.map(({ id }) => id) };
       },
       (queue) => queue.mistakes.length === wanted && hasRoundFigures(queue),
@@ -74,10 +74,10 @@ export const clearTheBacklog: Family<WithMistakes<Queue>> = {
   },
 };
 
-function drawQueue(random: Random, level: Level, isOverloaded: boolean): Queue {
-  const capacity = oneOf(random, [20, 40, 50, 60, 80, 100, 120, 150, 200, 300, 400]);
-  const workMs = oneOf(random, [100, 200, 500, 2000]);
-  const loadPercent = oneOf(random, isOverloaded ? [100, 120, 125, 150] : [20, 25, 40, 60, 75, 80, 90]);
+function drawQueue(random: Random, level: DrillLevel, isOverloaded: boolean): Queue {
+  const capacity = pickRandom(random, [20, 40, 50, 60, 80, 100, 120, 150, 200, 300, 400]);
+  const workMs = pickRandom(random, [100, 200, 500, 2000]);
+  const loadPercent = pickRandom(random, isOverloaded ? [100, 120, 125, 150] : [20, 25, 40, 60, 75, 80, 90]);
   const arrivalsPerSecond = (capacity * loadPercent) / 100;
   return {
     level,
@@ -85,7 +85,8 @@ function drawQueue(random: Random, level: Level, isOverloaded: boolean): Queue {
     workMs,
     usualWorkMs: level === 3 ? workMs / 2 : workMs,
     arrivalsPerSecond,
-    backlog: level === 3 ? arrivalsPerSecond * 30 * between(random, 1, 6) : 600 * between(random, 2, 20),
+    backlog:
+      level === 3 ? arrivalsPerSecond * 30 * randomIntBetween(random, 1, 6) : 600 * randomIntBetween(random, 2, 20),
   };
 }
 

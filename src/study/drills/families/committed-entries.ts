@@ -1,28 +1,33 @@
-import { listed } from '#base/format-list.ts';
-import { shuffled, type Random } from '#base/random.ts';
-import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../candidate-answers.ts';
-import { between, drawUntil } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
-import { entriesOf, logGrid, type Log } from '../raft-logs.ts';
+import { formatList } from '#base/format-list.ts';
+import { shuffle, type Random } from '#base/random.ts';
+import {
+  sampleWithMistakes,
+  buildAnswerOptions,
+  type CandidateAnswers,
+  type WithMistakes,
+} from '../candidate-answers.ts';
+import { randomIntBetween, sampleUntil } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
+import { createLogEntries, buildLogGrid, type TermLog } from '../raft-logs.ts';
 import { serverName } from '../server-name.ts';
 
 interface Cluster {
   readonly term: number;
   readonly commitIndex: number;
   /** The first log is the leader's. */
-  readonly logs: readonly [Log, ...Log[]];
+  readonly logs: readonly [TermLog, ...TermLog[]];
 }
 
-export const committedEntries: Family<WithMistakes<Cluster>> = {
+export const committedEntries: DrillFamily<WithMistakes<Cluster>> = {
   id: 'committed-entries',
   title: 'Which entries are committed in these logs?',
 
   draw: (random, level) =>
-    drawWithMistakes(
+    sampleWithMistakes(
       random,
       (smallerCount) =>
-        drawUntil(
+        sampleUntil(
           () => drawCluster(random, level),
           // An old entry always has a majority. From level 2 on, it stays uncommitted in one drill of three.
           (cluster) =>
@@ -43,11 +48,11 @@ export const committedEntries: Family<WithMistakes<Cluster>> = {
     return {
       kind: 'single',
       prompt: `A is the Raft leader in term ${term}. Its \`commitIndex\` is ${commitIndex}. It learns what its followers have persisted. Up to what index is its log now committed?`,
-      grid: logGrid(logs, (index) => (index <= commitIndex ? 'committed' : undefined)),
-      options: offeredAnswers(answersOf(cluster), mistakes),
+      grid: buildLogGrid(logs, (index) => (index <= commitIndex ? 'committed' : undefined)),
+      options: buildAnswerOptions(answersOf(cluster), mistakes),
       solution: {
-        text: `The last of A’s entries that a majority has persisted is entry ${last}, which is on ${listed(holders(cluster, last))}. ${verdict}`,
-        grid: logGrid(logs, (index, log) =>
+        text: `The last of A’s entries that a majority has persisted is entry ${last}, which is on ${formatList(holders(cluster, last))}. ${verdict}`,
+        grid: buildLogGrid(logs, (index, log) =>
           index <= answer && log[index - 1] === logs[0][index - 1] ? 'committed' : undefined,
         ),
       },
@@ -56,16 +61,20 @@ export const committedEntries: Family<WithMistakes<Cluster>> = {
 };
 
 /** As in figure 8 of the Raft paper, a rival may have led a term between A's two, without copying its entries. */
-function drawCluster(random: Random, level: Level): Cluster {
-  const term = between(random, 4, 6);
-  const shared = entriesOf(1, between(random, 1, 2));
-  const leader = [...shared, ...entriesOf(term - 2, between(random, 1, 2)), ...entriesOf(term, between(random, 2, 3))];
+function drawCluster(random: Random, level: DrillLevel): Cluster {
+  const term = randomIntBetween(random, 4, 6);
+  const shared = createLogEntries(1, randomIntBetween(random, 1, 2));
+  const leader = [
+    ...shared,
+    ...createLogEntries(term - 2, randomIntBetween(random, 1, 2)),
+    ...createLogEntries(term, randomIntBetween(random, 2, 3)),
+  ];
   const followers = Array.from({ length: level === 3 ? 4 : 2 }, (_, follower) =>
     level > 1 && follower === 0
-      ? [...shared, ...entriesOf(term - 1, between(random, 1, 5))]
-      : leader.slice(0, between(random, shared.length, leader.length)),
+      ? [...shared, ...createLogEntries(term - 1, randomIntBetween(random, 1, 5))]
+      : leader.slice(0, randomIntBetween(random, shared.length, leader.length)),
   );
-  return { term, commitIndex: shared.length, logs: [leader, ...shuffled(followers, random)] };
+  return { term, commitIndex: shared.length, logs: [leader, ...shuffle(followers, random)] };
 }
 
 const holders = ({ logs }: Cluster, index: number): readonly string[] =>
@@ -82,7 +91,7 @@ function committed(cluster: Cluster): number {
   return cluster.logs[0][index - 1] === cluster.term ? index : cluster.commitIndex;
 }
 
-function answersOf(cluster: Cluster): Answers {
+function answersOf(cluster: Cluster): CandidateAnswers {
   const { logs, term, commitIndex } = cluster;
   const answer = committed(cluster);
   const majority = majorityOf(cluster);
@@ -91,7 +100,7 @@ function answersOf(cluster: Cluster): Answers {
     [
       id,
       index,
-      `A’s entry ${index} is only on ${listed(holders(cluster, index))}, but it needs to be on ${majority} servers.`,
+      `A’s entry ${index} is only on ${formatList(holders(cluster, index))}, but it needs to be on ${majority} servers.`,
     ] as const;
   return [
     ['committed', answer, `No later entry from term ${term} has reached a majority yet.`],

@@ -1,6 +1,6 @@
-import { listed } from '#base/format-list.ts';
-import { between, drawUntil, oneOf } from '../sampling.ts';
-import type { Family } from '../family.ts';
+import { formatList } from '#base/format-list.ts';
+import { randomIntBetween, sampleUntil, pickRandom } from '../sampling.ts';
+import type { DrillFamily } from '../family.ts';
 import { serverName } from '../server-name.ts';
 
 type Vector = readonly number[];
@@ -13,16 +13,16 @@ interface Versions {
 const outcomes = ['ann', 'ben', 'both'] as const;
 const people = { ann: 'Ann', ben: 'Ben' } as const;
 
-export const compareVectors: Family<Versions> = {
+export const compareVectors: DrillFamily<Versions> = {
   id: 'compare-vectors',
   title: 'Are these version vectors ordered or concurrent?',
 
   draw(random, level) {
-    const wanted = oneOf(random, outcomes);
-    return drawUntil(
+    const wanted = pickRandom(random, outcomes);
+    return sampleUntil(
       () => {
-        const ann = Array.from({ length: level + 1 }, () => between(random, 2, 7));
-        return { ann, ben: ann.map((count) => count + between(random, -2, 2)) };
+        const ann = Array.from({ length: level + 1 }, () => randomIntBetween(random, 2, 7));
+        return { ann, ben: ann.map((count) => count + randomIntBetween(random, -2, 2)) };
       },
       // The sums differ, so that there is always an answer for somebody who compares sums.
       (versions) => kept(versions) === wanted && sum(versions.ann) !== sum(versions.ben),
@@ -76,7 +76,7 @@ function kept(versions: Versions): (typeof outcomes)[number] {
 
 function lead(versions: Versions, who: keyof Versions): string {
   const copies = aheadAt(versions, who);
-  return `${people[who]}’s version is ${copies.length > 0 ? `ahead in ${copies.length > 1 ? 'entries' : 'entry'} ${listed(copies)}` : 'not ahead in any entry'}`;
+  return `${people[who]}’s version is ${copies.length > 0 ? `ahead in ${copies.length > 1 ? 'entries' : 'entry'} ${formatList(copies)}` : 'not ahead in any entry'}`;
 }
 
 function whyOnly(versions: Versions, who: keyof Versions): string {

@@ -1,10 +1,15 @@
-import { listed } from '#base/format-list.ts';
-import { shuffled, type Random } from '#base/random.ts';
-import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../candidate-answers.ts';
-import { cellsOf } from '../cells.ts';
-import { between, drawUntil, oneOf } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
+import { formatList } from '#base/format-list.ts';
+import { shuffle, type Random } from '#base/random.ts';
+import {
+  sampleWithMistakes,
+  buildAnswerOptions,
+  type CandidateAnswers,
+  type WithMistakes,
+} from '../candidate-answers.ts';
+import { toGridCells } from '../cells.ts';
+import { randomIntBetween, sampleUntil, pickRandom } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
 
 interface Attempt {
   readonly key: string;
@@ -19,15 +24,15 @@ interface Payment {
 const KEY_HOURS = 24;
 const lostTexts = { request: 'request', answer: 'response', nothing: 'nothing' };
 
-export const countTheCharges: Family<WithMistakes<Payment>> = {
+export const countTheCharges: DrillFamily<WithMistakes<Payment>> = {
   id: 'count-the-charges',
   title: 'How many times was the customer charged?',
 
   draw: (random, level) =>
-    drawWithMistakes(
+    sampleWithMistakes(
       random,
       () =>
-        drawUntil(
+        sampleUntil(
           () => drawPayment(random, level),
           ({ attempts }) => attempts.some(({ lost }) => lost === 'answer'),
         ),
@@ -45,13 +50,13 @@ export const countTheCharges: Family<WithMistakes<Payment>> = {
     const fates = attempts.map(fateOf);
     const clauses = [...new Set(fates)].map((fate) => {
       const numbers = fates.flatMap((other, at) => (other === fate ? [at + 1] : []));
-      return `${numbers.length > 1 ? 'attempts' : 'attempt'} ${listed(numbers)} ${fate}`;
+      return `${numbers.length > 1 ? 'attempts' : 'attempt'} ${formatList(numbers)} ${fate}`;
     });
     return {
       kind: 'single',
       prompt: `An app keeps trying to pay for one order. The card provider checks idempotency keys and ${forgetsKeys ? `keeps each for ${KEY_HOURS} hours after the charge` : 'never forgets one'}. How many times is the card charged?`,
       grid: gridOf(payment, []),
-      options: offeredAnswers(answersOf(payment), mistakes),
+      options: buildAnswerOptions(answersOf(payment), mistakes),
       solution: {
         text: `From the provider’s point of view, ${clauses.join('; ')}.`,
         grid: gridOf(payment, charges),
@@ -60,17 +65,17 @@ export const countTheCharges: Family<WithMistakes<Payment>> = {
   },
 };
 
-function drawPayment(random: Random, level: Level): Payment {
-  const keys = shuffled(['a7', 'c2', 'e9', 'f4', 'b5'], random);
+function drawPayment(random: Random, level: DrillLevel): Payment {
+  const keys = shuffle(['a7', 'c2', 'e9', 'f4', 'b5'], random);
   const length = level === 1 ? 3 : 4;
-  const newKeyShare = { 1: between(random, 0, 1), 2: 0.5, 3: 0.1 }[level];
+  const newKeyShare = { 1: randomIntBetween(random, 0, 1), 2: 0.5, 3: 0.1 }[level];
   let keyAt = 0;
   let hour = 0;
   const attempts = Array.from({ length }, (_, at): Attempt => {
     if (random() < newKeyShare) keyAt++;
     // With multiples of five, no attempt arrives just as its key expires.
-    if (level === 3 && at > 0) hour += 5 * between(random, 1, 5);
-    const lost = oneOf(random, ['request', 'answer', at === length - 1 ? 'nothing' : 'answer'] as const);
+    if (level === 3 && at > 0) hour += 5 * randomIntBetween(random, 1, 5);
+    const lost = pickRandom(random, ['request', 'answer', at === length - 1 ? 'nothing' : 'answer'] as const);
     return { key: keys[keyAt] as string, hour, lost };
   });
   return { attempts, forgetsKeys: level === 3 };
@@ -86,7 +91,7 @@ function charged(attempts: readonly Attempt[], keyHours = KEY_HOURS): readonly A
   return charges;
 }
 
-const answersOf = ({ attempts }: Payment): Answers => [
+const answersOf = ({ attempts }: Payment): CandidateAnswers => [
   [
     'unknown-keys',
     charged(arrived(attempts)).length,
@@ -125,7 +130,7 @@ const gridOf = ({ attempts, forgetsKeys }: Payment, highlighted: readonly Attemp
   columns: [...(forgetsKeys ? ['Hour'] : []), 'Key', 'Lost'],
   rows: attempts.map((attempt, at) => ({
     name: `Attempt ${at + 1}`,
-    cells: cellsOf(
+    cells: toGridCells(
       [...(forgetsKeys ? [attempt.hour] : []), attempt.key, lostTexts[attempt.lost]],
       highlighted.includes(attempt),
     ),

@@ -1,7 +1,7 @@
-import { shuffled, type Random } from '#base/random.ts';
-import { between, drawUntil, oneOf } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
+import { shuffle, type Random } from '#base/random.ts';
+import { randomIntBetween, sampleUntil, pickRandom } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
 
 /** A grant happens at the lock service, and everything else at the storage. */
 interface LockEvent {
@@ -16,15 +16,15 @@ const outcomes = [
   { id: 'neither', text: 'Neither x nor y', accepts: [false, false] },
 ];
 
-export const fencedWrite: Family<readonly LockEvent[]> = {
+export const fencedWrite: DrillFamily<readonly LockEvent[]> = {
   id: 'fenced-write',
   title: 'Is this write fenced off?',
 
   draw(random, level) {
-    const { id, accepts } = oneOf(random, outcomes);
+    const { id, accepts } = pickRandom(random, outcomes);
     const fits = (steps: readonly LockEvent[]) => misjudged(steps, accepts).length === 0;
     const mustReadMatter = level === 3 && id !== 'both';
-    return drawUntil(
+    return sampleUntil(
       () => drawSteps(random, level),
       (steps) => fits(steps) && !(mustReadMatter && fits(steps.filter(({ name }) => name !== 'Read'))),
     );
@@ -55,15 +55,15 @@ export const fencedWrite: Family<readonly LockEvent[]> = {
   },
 };
 
-function drawSteps(random: Random, level: Level): readonly LockEvent[] {
-  const newest = between(random, 14, 60);
+function drawSteps(random: Random, level: DrillLevel): readonly LockEvent[] {
+  const newest = randomIntBetween(random, 14, 60);
   const others = (['Write x', 'Lock granted', 'Read'] as const).slice(0, level);
-  const names = ['First write', ...shuffled(others, random), 'Write y'] as const;
+  const names = ['First write', ...shuffle(others, random), 'Write y'] as const;
   const grantedAt = names.indexOf('Lock granted');
   // Nobody can use the newest token before it has been granted.
   return names.map((name, at) => ({
     name,
-    token: at === grantedAt ? newest : newest - between(random, at < grantedAt ? 1 : 0, 3),
+    token: at === grantedAt ? newest : newest - randomIntBetween(random, at < grantedAt ? 1 : 0, 3),
   }));
 }
 

@@ -1,8 +1,8 @@
-import { shuffled, type Random } from '#base/random.ts';
-import { cellsOf } from '../cells.ts';
-import { between, drawUntil } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
+import { shuffle, type Random } from '#base/random.ts';
+import { toGridCells } from '../cells.ts';
+import { randomIntBetween, sampleUntil } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
 import { serverName } from '../server-name.ts';
 
 interface Store {
@@ -17,24 +17,24 @@ interface Stores {
   readonly stores: readonly Store[];
 }
 
-export const findTheStaleRead: Family<Stores> = {
+export const findTheStaleRead: DrillFamily<Stores> = {
   id: 'find-the-stale-read',
   title: 'Can this quorum read be stale?',
 
   draw(random, level) {
     const asksForStale = random() < 0.5;
-    const sharedSize = between(random, 3, 5);
+    const sharedSize = randomIntBetween(random, 3, 5);
     const drawOne = (isStale: boolean) =>
-      drawUntil(
-        () => drawStore(random, level, level === 1 ? sharedSize : between(random, 3, 7)),
+      sampleUntil(
+        () => drawStore(random, level, level === 1 ? sharedSize : randomIntBetween(random, 3, 7)),
         // After the first level, a single copy makes the difference.
         (store) => (level === 1 ? mayMiss(store) === isStale : store.readQuorum - lacking(store) === (isStale ? 0 : 1)),
       );
-    const stores = drawUntil(
+    const stores = sampleUntil(
       () => [asksForStale, !asksForStale, !asksForStale].map(drawOne),
       (drawn) => new Set(drawn.map((store) => JSON.stringify(store))).size === drawn.length,
     );
-    return { asksForStale, stores: shuffled(stores, random) };
+    return { asksForStale, stores: shuffle(stores, random) };
   },
 
   ask({ asksForStale, stores }) {
@@ -49,7 +49,12 @@ export const findTheStaleRead: Family<Stores> = {
         columns: ['N', 'W', 'R', ...(isSloppy ? ['Fallbacks'] : [])],
         rows: stores.map((store) => ({
           name: nameOf(store),
-          cells: cellsOf([store.machines, store.writeQuorum, store.readQuorum, ...(isSloppy ? [store.standIns] : [])]),
+          cells: toGridCells([
+            store.machines,
+            store.writeQuorum,
+            store.readQuorum,
+            ...(isSloppy ? [store.standIns] : []),
+          ]),
         })),
       },
       options: stores.map((store, at) => ({
@@ -65,10 +70,10 @@ export const findTheStaleRead: Family<Stores> = {
   },
 };
 
-function drawStore(random: Random, level: Level, machines: number): Store {
-  const writeQuorum = between(random, level === 3 ? 2 : 1, machines - 1);
-  const standIns = level === 3 ? Math.min(writeQuorum - 1, between(random, 1, 2)) : 0;
-  return { machines, writeQuorum, readQuorum: between(random, 1, machines), standIns };
+function drawStore(random: Random, level: DrillLevel, machines: number): Store {
+  const writeQuorum = randomIntBetween(random, level === 3 ? 2 : 1, machines - 1);
+  const standIns = level === 3 ? Math.min(writeQuorum - 1, randomIntBetween(random, 1, 2)) : 0;
+  return { machines, writeQuorum, readQuorum: randomIntBetween(random, 1, machines), standIns };
 }
 
 /** How many copies may not have received the write yet. */

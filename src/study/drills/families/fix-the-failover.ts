@@ -1,7 +1,7 @@
 import { postgresSubject } from '#study/drills/designs/subjects.ts';
-import { whichChange } from '#study/drills/designs/which-change.ts';
+import { createWhichChangeFamily } from '#study/drills/designs/which-change.ts';
 
-export const fixTheFailover = whichChange(
+export const fixTheFailover = createWhichChangeFamily(
   { id: 'fix-the-failover', title: 'Which change prevents this data loss?' },
   postgresSubject,
   [

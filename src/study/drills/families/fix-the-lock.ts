@@ -1,10 +1,10 @@
 import { lockSubject } from '#study/drills/designs/subjects.ts';
-import { whichChange } from '#study/drills/designs/which-change.ts';
+import { createWhichChangeFamily } from '#study/drills/designs/which-change.ts';
 
 const NO_OVERWRITE = 'a former holder must not overwrite a newer write';
 const NO_OVERLAP = 'the two must never work at the same time';
 
-export const fixTheLock = whichChange(
+export const fixTheLock = createWhichChangeFamily(
   { id: 'fix-the-lock', title: 'Which change makes this lock safe?' },
   lockSubject,
   [

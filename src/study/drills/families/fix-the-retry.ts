@@ -1,7 +1,7 @@
 import { retrySubject } from '#study/drills/designs/subjects.ts';
-import { whichChange } from '#study/drills/designs/which-change.ts';
+import { createWhichChangeFamily } from '#study/drills/designs/which-change.ts';
 
-export const fixTheRetry = whichChange(
+export const fixTheRetry = createWhichChangeFamily(
   { id: 'fix-the-retry', title: 'Which change makes this retry safe?' },
   retrySubject,
   [

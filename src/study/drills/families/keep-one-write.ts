@@ -1,8 +1,8 @@
-import { listed } from '#base/format-list.ts';
-import { shuffled, type Random } from '#base/random.ts';
-import { cellsOf } from '../cells.ts';
-import { between, drawUntil, oneOf } from '../sampling.ts';
-import type { Family } from '../family.ts';
+import { formatList } from '#base/format-list.ts';
+import { shuffle, type Random } from '#base/random.ts';
+import { toGridCells } from '../cells.ts';
+import { randomIntBetween, sampleUntil, pickRandom } from '../sampling.ts';
+import type { DrillFamily } from '../family.ts';
 
 interface Write {
   readonly colour: string;
@@ -20,15 +20,15 @@ interface Banner {
   readonly writes: readonly Write[];
 }
 
-export const keepOneWrite: Family<Banner> = {
+export const keepOneWrite: DrillFamily<Banner> = {
   id: 'keep-one-write',
   title: 'Which of these writes survives?',
 
   draw(random, level) {
     const rule = ({ 1: 'clock', 2: random() < 0.6 ? 'version' : 'clock', 3: 'hybrid' } as const)[level];
-    const version = between(random, 3, 8);
-    const wanted = between(random, 0, 2);
-    return drawUntil(
+    const version = randomIntBetween(random, 3, 8);
+    const wanted = randomIntBetween(random, 0, 2);
+    return sampleUntil(
       (): Banner => ({ rule, version, showsVersions: level === 2, writes: drawWrites(random, rule, version) }),
       (banner) => {
         const stamps = banner.writes.map((write) => stampOf(banner, write));
@@ -62,7 +62,7 @@ export const keepOneWrite: Family<Banner> = {
         columns: ['Real time', 'Clock', ...(lastColumn ? [lastColumn.title] : [])],
         rows: writes.map((write) => ({
           name: write.colour,
-          cells: cellsOf([`${write.second} s`, skewText(write), ...(lastColumn ? [lastColumn.cellOf(write)] : [])]),
+          cells: toGridCells([`${write.second} s`, skewText(write), ...(lastColumn ? [lastColumn.cellOf(write)] : [])]),
         })),
       },
       options: writes.map((write, at) => ({
@@ -74,8 +74,8 @@ export const keepOneWrite: Family<Banner> = {
       solution: {
         text:
           rule === 'version'
-            ? `The leader ${listed(steps)}. It only compares versions, so the clocks don’t matter.`
-            : `Compare the timestamps: ${listed(steps)}. All three writes were acknowledged, but only the one with the highest timestamp survives.`,
+            ? `The leader ${formatList(steps)}. It only compares versions, so the clocks don’t matter.`
+            : `Compare the timestamps: ${formatList(steps)}. All three writes were acknowledged, but only the one with the highest timestamp survives.`,
       },
     };
   },
@@ -83,15 +83,15 @@ export const keepOneWrite: Family<Banner> = {
 
 function drawWrites(random: Random, rule: Banner['rule'], version: number): readonly Write[] {
   const writes: Write[] = [];
-  let second = between(random, 10, 40);
-  for (const colour of shuffled(['Blue', 'Pink', 'Gold'], random)) {
-    second += between(random, 1, 3);
+  let second = randomIntBetween(random, 10, 40);
+  for (const colour of shuffle(['Blue', 'Pink', 'Gold'], random)) {
+    second += randomIntBetween(random, 1, 3);
     writes.push({
       colour,
       second,
-      skewSeconds: between(random, -6, 6),
-      readVersion: between(random, version, versionAfter(version, writes)),
-      received: rule === 'hybrid' ? oneOf(random, [null, ...writes.map((write) => write.colour)]) : null,
+      skewSeconds: randomIntBetween(random, -6, 6),
+      readVersion: randomIntBetween(random, version, versionAfter(version, writes)),
+      received: rule === 'hybrid' ? pickRandom(random, [null, ...writes.map((write) => write.colour)]) : null,
     });
   }
   return writes;

@@ -1,8 +1,8 @@
-import { shuffled, type Random } from '#base/random.ts';
+import { shuffle, type Random } from '#base/random.ts';
 import type { PictureOf } from '#content/figures/picture.ts';
-import { between, drawUntil } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
+import { randomIntBetween, sampleUntil } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
 
 interface Operation {
   readonly at: number;
@@ -19,18 +19,18 @@ interface History {
 
 const readers = ['Ann', 'Ben', 'Eva'];
 
-export const linearizableReads: Family<History> = {
+export const linearizableReads: DrillFamily<History> = {
   id: 'linearizable-reads',
   title: 'Which operation breaks linearizability?',
 
   draw(random, level) {
-    const first = between(random, 1, 7);
+    const first = randomIntBetween(random, 1, 7);
     const writes = [
       { at: 0, until: 2, value: first + 1 },
       { at: level === 3 ? 4 : 6, until: 8, value: first + 2 },
     ];
-    const index = between(random, 0, readers.length - 1);
-    const reads = drawUntil(
+    const index = randomIntBetween(random, 0, readers.length - 1);
+    const reads = sampleUntil(
       () => drawReads(random, level, writes),
       (drawn) => drawn.toSorted((one, other) => one.at - other.at).findIndex((read) => isStale(writes, read)) === index,
     );
@@ -69,25 +69,25 @@ export const linearizableReads: Family<History> = {
   },
 };
 
-function drawReads(random: Random, level: Level, writes: readonly Operation[]): readonly Operation[] {
-  const read = (fits: (read: Operation) => boolean) => drawUntil(() => drawRead(random, writes), fits);
+function drawReads(random: Random, level: DrillLevel, writes: readonly Operation[]): readonly Operation[] {
+  const read = (fits: (read: Operation) => boolean) => sampleUntil(() => drawRead(random, writes), fits);
   const isAlone = (one: Operation) => overlapping(writes, one).length === 0;
   const stale = read((one) => isStale(writes, one) && (level > 1 || isAlone(one)));
   // Each level has one more correct read that overlaps a write.
-  const correct = drawUntil(
+  const correct = sampleUntil(
     () => [level === 1, level < 3].map((alone) => read((one) => !isStale(writes, one) && isAlone(one) === alone)),
     // If two reads contradicted each other, either of them could be blamed.
     (reads) => reads.every((one) => reads.every((other) => one.until > other.at || one.value <= other.value)),
   );
-  return shuffled([stale, ...correct], random);
+  return shuffle([stale, ...correct], random);
 }
 
 /** Reads begin and end at odd times and writes at even ones, so it is always clear which came first. */
 function drawRead(random: Random, writes: readonly Operation[]): Operation {
-  const at = 2 * between(random, 0, 4) + 1;
-  const until = Math.min(11, at + 2 * between(random, 1, 2));
+  const at = 2 * randomIntBetween(random, 0, 4) + 1;
+  const until = Math.min(11, at + 2 * randomIntBetween(random, 1, 2));
   const begun = writes.filter((write) => write.at < until);
-  return { at, until, value: (begun.at(-1)?.value ?? 0) - between(random, 0, begun.length) };
+  return { at, until, value: (begun.at(-1)?.value ?? 0) - randomIntBetween(random, 0, begun.length) };
 }
 
 const confirmedBefore = (writes: readonly Operation[], read: Operation): number =>

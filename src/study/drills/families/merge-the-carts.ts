@@ -1,9 +1,9 @@
-import { listed } from '#base/format-list.ts';
-import { shuffled, type Random } from '#base/random.ts';
-import { cellsOf } from '../cells.ts';
-import { between, drawUntil, oneOf } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
+import { formatList } from '#base/format-list.ts';
+import { shuffle, type Random } from '#base/random.ts';
+import { toGridCells } from '../cells.ts';
+import { randomIntBetween, sampleUntil, pickRandom } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
 
 const people = ['Ann', 'Ben'] as const;
 
@@ -21,14 +21,14 @@ const exchanges = {
   send: ' At “send”, only the receiver merges the sender’s state.',
 };
 
-export const mergeTheCarts: Family<Carts> = {
+export const mergeTheCarts: DrillFamily<Carts> = {
   id: 'merge-the-carts',
   title: 'What’s in this set after the merge?',
 
   draw(random, level) {
-    const products = shuffled(['tea', 'jam', 'oil', 'ham'], random).slice(0, 2);
+    const products = shuffle(['tea', 'jam', 'oil', 'ham'], random).slice(0, 2);
     const wanted = products.filter(() => random() < 0.5);
-    const steps = drawUntil(
+    const steps = sampleUntil(
       () => drawSteps(random, level, products),
       (drawn) =>
         products.every((product) => stays(drawn, product) === wanted.includes(product)) &&
@@ -41,20 +41,20 @@ export const mergeTheCarts: Family<Carts> = {
     const legend = steps.map(({ kind }) => (kind === 'sync' || kind === 'send' ? exchanges[kind] : '')).join('');
     return {
       kind: 'single',
-      prompt: `Ann and Ben have replicas of an OR-Set with ${listed(products)}.${legend} What’s in the set if they merge after step ${steps.length}?`,
+      prompt: `Ann and Ben have replicas of an OR-Set with ${formatList(products)}.${legend} What’s in the set if they merge after step ${steps.length}?`,
       grid: {
         caption: 'What each adds (+) and removes (−) locally',
         columns: steps.map((_, at) => `${at + 1}`),
         rows: people.map((name) => ({
           name,
-          cells: cellsOf(steps.map((step) => (step.who === name || step.kind === 'sync' ? textOf(step) : ''))),
+          cells: toGridCells(steps.map((step) => (step.who === name || step.kind === 'sync' ? textOf(step) : ''))),
         })),
       },
       options: [products, ...products.map((product) => [product]), []].map((cart) => {
         const misjudged = products.filter((product) => cart.includes(product) !== stays(steps, product));
         return {
           id: cart.join('-') || 'empty',
-          text: cart.length === 0 ? 'Nothing' : `${cart.length === 1 ? 'Only' : 'Both'} ${listed(cart)}`,
+          text: cart.length === 0 ? 'Nothing' : `${cart.length === 1 ? 'Only' : 'Both'} ${formatList(cart)}`,
           isRight: misjudged.length === 0,
           why:
             misjudged.map((product) => mistakeAbout(steps, product)).join(' ') ||
@@ -69,20 +69,20 @@ export const mergeTheCarts: Family<Carts> = {
 const textOf = ({ kind, product }: CartChange) => (product ? `${kind === 'add' ? '+' : '−'}${product}` : kind);
 
 /** One person adds a product that the other removes. After the first level, a copy travels between these two steps. */
-function drawSteps(random: Random, level: Level, products: readonly string[]): readonly CartChange[] {
-  const product = oneOf(random, products);
+function drawSteps(random: Random, level: DrillLevel, products: readonly string[]): readonly CartChange[] {
+  const product = pickRandom(random, products);
   const isAnnAdding = random() < 0.5;
   const steps: CartChange[] = [
     { who: isAnnAdding ? 'Ann' : 'Ben', kind: 'add', product },
     { who: isAnnAdding ? 'Ben' : 'Ann', kind: 'remove', product },
   ];
   if (level < 3 && random() < 0.25) steps.reverse();
-  if (level > 1) steps.splice(1, 0, { who: oneOf(random, people), kind: level === 2 ? 'sync' : 'send' });
+  if (level > 1) steps.splice(1, 0, { who: pickRandom(random, people), kind: level === 2 ? 'sync' : 'send' });
   while (steps.length < Math.max(4, level + 2)) {
-    steps.splice(between(random, 0, steps.length), 0, {
-      who: oneOf(random, people),
-      kind: oneOf(random, ['add', 'remove', 'remove'] as const),
-      product: oneOf(random, products),
+    steps.splice(randomIntBetween(random, 0, steps.length), 0, {
+      who: pickRandom(random, people),
+      kind: pickRandom(random, ['add', 'remove', 'remove'] as const),
+      product: pickRandom(random, products),
     });
   }
   return steps;
@@ -125,7 +125,7 @@ function fateOf(steps: readonly CartChange[], product: string): string {
   if (tag === FIRST_TAG) return `The ${product} stays, because nobody removed it.`;
   if (tag !== undefined) return `The ${product} stays, because no removal had seen its tag from step ${tag + 1}.`;
   const removals = stepsThat(steps, 'remove', product).map((at) => `step ${at + 1}`);
-  return `The ${product} is gone, because ${listed(removals)} removed all of its tags.`;
+  return `The ${product} is gone, because ${formatList(removals)} removed all of its tags.`;
 }
 
 function mistakeAbout(steps: readonly CartChange[], product: string): string {

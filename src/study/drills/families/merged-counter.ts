@@ -1,9 +1,14 @@
 import type { Random } from '#base/random.ts';
-import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../candidate-answers.ts';
-import { cellsOf } from '../cells.ts';
-import { between, drawUntil, oneOf } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
+import {
+  sampleWithMistakes,
+  buildAnswerOptions,
+  type CandidateAnswers,
+  type WithMistakes,
+} from '../candidate-answers.ts';
+import { toGridCells } from '../cells.ts';
+import { randomIntBetween, sampleUntil, pickRandom } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
 import { serverName } from '../server-name.ts';
 
 type Counts = readonly number[];
@@ -20,19 +25,19 @@ const bToA: Merge = [1, 0];
 const cToA: Merge = [2, 0];
 const cToB: Merge = [2, 1];
 
-export const mergedCounter: Family<WithMistakes<Counter>> = {
+export const mergedCounter: DrillFamily<WithMistakes<Counter>> = {
   id: 'merged-counter',
   title: 'What does this counter show after these merges?',
 
   draw(random, level) {
     const draw = () => drawCounter(random, level);
-    if (level < 3) return drawWithMistakes(random, draw, answersOf);
+    if (level < 3) return sampleWithMistakes(random, draw, answersOf);
     // A stock is shown as its distance from zero, and that must not give the answer away either.
-    const closerCount = between(random, 0, 2);
-    return drawUntil(
-      () => drawWithMistakes(random, draw, answersOf),
+    const closerCount = randomIntBetween(random, 0, 2);
+    return sampleUntil(
+      () => sampleWithMistakes(random, draw, answersOf),
       (drawn) => {
-        const [right = 0, ...wrong] = offeredAnswers(answersOf(drawn), drawn.mistakes).map(({ text }) =>
+        const [right = 0, ...wrong] = buildAnswerOptions(answersOf(drawn), drawn.mistakes).map(({ text }) =>
           Math.abs(Number(text) - (drawn.stock ?? 0)),
         );
         return !wrong.includes(right) && wrong.filter((distance) => distance < right).length === closerCount;
@@ -57,10 +62,10 @@ export const mergedCounter: Family<WithMistakes<Counter>> = {
         columns: copies.map((_, copy) => serverName(copy)),
         rows: copies.map((entries, copy) => ({
           name: `Replica ${serverName(copy)}`,
-          cells: cellsOf(entries),
+          cells: toGridCells(entries),
         })),
       },
-      options: offeredAnswers(answersOf(counter), mistakes).map((option) => ({
+      options: buildAnswerOptions(answersOf(counter), mistakes).map((option) => ({
         ...option,
         text: shown(Number(option.text), stock),
       })),
@@ -71,18 +76,18 @@ export const mergedCounter: Family<WithMistakes<Counter>> = {
   },
 };
 
-function drawCounter(random: Random, level: Level): Counter {
+function drawCounter(random: Random, level: DrillLevel): Counter {
   const own = Array.from({ length: level === 2 ? 3 : 2 }, () =>
-    level === 3 ? between(random, 3, 5) : between(random, 7, 9),
+    level === 3 ? randomIntBetween(random, 3, 5) : randomIntBetween(random, 7, 9),
   );
   const copies = own.map((_, copy) =>
-    own.map((count, entry) => count - (entry === copy ? 0 : between(random, 1, Math.min(4, count - 1)))),
+    own.map((count, entry) => count - (entry === copy ? 0 : randomIntBetween(random, 1, Math.min(4, count - 1)))),
   );
   if (level === 1) return { copies, merges: [bToA] };
   if (level === 2) {
     return {
       copies,
-      merges: oneOf(random, [
+      merges: pickRandom(random, [
         [cToB, bToA],
         [bToA, cToB],
         [bToA, bToA],
@@ -91,7 +96,7 @@ function drawCounter(random: Random, level: Level): Counter {
     };
   }
   // No copy has sold more than it believed to be in stock.
-  return { copies, merges: [bToA], stock: Math.max(sum(own) + between(random, -4, 3), ...copies.map(sum)) };
+  return { copies, merges: [bToA], stock: Math.max(sum(own) + randomIntBetween(random, -4, 3), ...copies.map(sum)) };
 }
 
 const sum = (counts: Counts): number => counts.reduce((total, count) => total + count, 0);
@@ -106,7 +111,7 @@ type Rule = (own: Counts, sent: Counts, from: number) => Counts;
 const mergedBy = ({ copies, merges }: Counter, rule: Rule): Counts =>
   merges.reduce((all, [from, to]) => all.with(to, rule(all[to] ?? [], all[from] ?? [], from)), copies)[0] ?? [];
 
-function answersOf(counter: Counter): Answers {
+function answersOf(counter: Counter): CandidateAnswers {
   const { copies, stock } = counter;
   const by = (rule: Rule) => sum(mergedBy(counter, rule));
   const total = by(higher);

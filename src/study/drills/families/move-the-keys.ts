@@ -1,9 +1,14 @@
-import { listed } from '#base/format-list.ts';
-import { shuffled, type Random } from '#base/random.ts';
-import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../candidate-answers.ts';
+import { formatList } from '#base/format-list.ts';
+import { shuffle, type Random } from '#base/random.ts';
+import {
+  sampleWithMistakes,
+  buildAnswerOptions,
+  type CandidateAnswers,
+  type WithMistakes,
+} from '../candidate-answers.ts';
 import type { PictureOf } from '#content/figures/picture.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
 
 interface Ring {
   /** The points of the servers that stay, in rising order. */
@@ -18,11 +23,11 @@ interface Ring {
 const SIZE = 100;
 const KEY_COUNT = 6;
 
-export const moveTheKeys: Family<WithMistakes<Ring>> = {
+export const moveTheKeys: DrillFamily<WithMistakes<Ring>> = {
   id: 'move-the-keys',
   title: 'How many keys move on this ring?',
 
-  draw: (random, level) => drawWithMistakes(random, () => drawRing(random, level), answersOf),
+  draw: (random, level) => sampleWithMistakes(random, () => drawRing(random, level), answersOf),
 
   ask(ring) {
     const { changing, isJoining, copies, mistakes } = ring;
@@ -37,9 +42,9 @@ export const moveTheKeys: Family<WithMistakes<Ring>> = {
       text: `A ring runs clockwise from 0 to ${SIZE - 1} and wraps around. Each key ${rule} after its hash. ${change}.`,
       prompt: question,
       picture: pictureOf(ring, []),
-      options: offeredAnswers(answersOf(ring), mistakes, ` of ${KEY_COUNT}`),
+      options: buildAnswerOptions(answersOf(ring), mistakes, ` of ${KEY_COUNT}`),
       solution: {
-        text: `Go clockwise from each key and check whether this server is ${copies === 1 ? 'the first one' : 'one of the first two'} you reach. ${moved.length === 0 ? 'That isn’t true for any key' : `That’s true for ${moved.length > 1 ? 'keys' : 'key'} ${listed(moved)}`}.`,
+        text: `Go clockwise from each key and check whether this server is ${copies === 1 ? 'the first one' : 'one of the first two'} you reach. ${moved.length === 0 ? 'That isn’t true for any key' : `That’s true for ${moved.length > 1 ? 'keys' : 'key'} ${formatList(moved)}`}.`,
         picture: pictureOf(ring, moved),
       },
     };
@@ -56,7 +61,7 @@ function pictureOf({ staying, changing, isJoining, keys }: Ring, moved: readonly
   const top = Math.ceil(ids.length / 2) - 1;
   return {
     kind: 'network',
-    meaning: `Before the change, the ring has server points at ${listed(servers)}, and keys at ${listed(keys)}.`,
+    meaning: `Before the change, the ring has server points at ${formatList(servers)}, and keys at ${formatList(keys)}.`,
     caption: `Servers are filled, and keys are open. The dashed server ${isJoining ? 'joins' : 'leaves'}.`,
     // The built-in ring layout would take seven rows, which is too tall for a phone.
     places: [
@@ -80,8 +85,8 @@ function pictureOf({ staying, changing, isJoining, keys }: Ring, moved: readonly
 
 const idOf = (point: number): string => `point-${point}`;
 
-function drawRing(random: Random, level: Level): Ring {
-  const places = shuffled([...Array(SIZE).keys()], random);
+function drawRing(random: Random, level: DrillLevel): Ring {
+  const places = shuffle([...Array(SIZE).keys()], random);
   const take = (count: number) => rising(places.splice(0, count));
   return {
     staying: take(level === 1 ? 3 : 4),
@@ -107,7 +112,7 @@ const keysOfChanging = ({ staying, changing, keys }: Ring, distance: Distance, c
     nearest(key, [...staying, ...changing], distance, copies).some((point) => changing.includes(point)),
   );
 
-function answersOf(ring: Ring): Answers {
+function answersOf(ring: Ring): CandidateAnswers {
   const { staying, changing, keys, copies } = ring;
   const count = (distance: Distance, copyCount = copies) => keysOfChanging(ring, distance, copyCount).length;
   const neighbours = changing.flatMap((point) => nearest(point, staying, clockwise, 1));

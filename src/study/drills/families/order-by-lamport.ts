@@ -1,9 +1,9 @@
-import { listed } from '#base/format-list.ts';
-import { shuffled, type Random } from '#base/random.ts';
+import { formatList } from '#base/format-list.ts';
+import { shuffle, type Random } from '#base/random.ts';
 import type { PictureOf } from '#content/figures/picture.ts';
-import { between, drawUntil } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
+import { randomIntBetween, sampleUntil } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
 import { serverName } from '../server-name.ts';
 
 interface ChatEvent {
@@ -28,12 +28,12 @@ interface Stamped extends ChatEvent {
 const ASKED = 4;
 const MOST_IN_A_ROW = 3;
 
-export const orderByLamport: Family<Chat> = {
+export const orderByLamport: DrillFamily<Chat> = {
   id: 'order-by-lamport',
   title: 'How do Lamport clocks order these events?',
 
   draw: (random, level) =>
-    drawUntil(
+    sampleUntil(
       () => drawChat(random, level),
       (chat) => isWorthAsking(chat, level),
     ),
@@ -52,7 +52,7 @@ export const orderByLamport: Family<Chat> = {
         why: `${serverName(event.server)} adds one to ${event.heard > 0 ? `the larger of its own counter (${event.before}) and the message’s timestamp (${event.heard})` : `its counter (${event.before})`}, which gives ${event.stamp}.`,
       })),
       solution: {
-        text: `These events get the timestamps ${listed(asked.map(({ stamp }) => stamp))}. Every cause comes before its effect, but concurrent events might have happened in a different order.`,
+        text: `These events get the timestamps ${formatList(asked.map(({ stamp }) => stamp))}. Every cause comes before its effect, but concurrent events might have happened in a different order.`,
         picture: pictureOf(chat, true),
       },
     };
@@ -65,7 +65,7 @@ function pictureOf(chat: Chat, showsStamps: boolean): PictureOf<'sequence'> {
   const events = stamped(chat);
   const labelOf = (event: Stamped): string => actionOf(event) + (showsStamps ? ` at ${event.stamp}` : '');
   const historyOf = (count: number, server: number): string =>
-    `${serverName(server)} starts at ${count}, then ${listed(events.filter((event) => event.server === server).map(labelOf))}.`;
+    `${serverName(server)} starts at ${count}, then ${formatList(events.filter((event) => event.server === server).map(labelOf))}.`;
   return {
     kind: 'sequence',
     meaning: chat.counts.map(historyOf).join(' '),
@@ -95,21 +95,25 @@ function pictureOf(chat: Chat, showsStamps: boolean): PictureOf<'sequence'> {
 
 const laneOf = (server: number): string => serverName(server).toLowerCase();
 
-function drawChat(random: Random, level: Level): Chat {
+function drawChat(random: Random, level: DrillLevel): Chat {
   const size = level === 1 ? 2 : 3;
   const events: ChatEvent[] = [];
-  let sender = between(random, 0, size - 1);
-  for (const name of shuffled(['x', 'y', 'z'].slice(0, level), random)) {
-    const receiver = (sender + between(random, 1, size - 1)) % size;
+  let sender = randomIntBetween(random, 0, size - 1);
+  for (const name of shuffle(['x', 'y', 'z'].slice(0, level), random)) {
+    const receiver = (sender + randomIntBetween(random, 1, size - 1)) % size;
     events.push({ server: sender, verb: 'sends', name }, { server: receiver, verb: 'gets', name });
     sender = (sender + 1) % size;
   }
   for (const name of level === 1 ? ['p', 'q'] : ['p']) {
-    events.splice(between(random, 0, events.length), 0, { server: between(random, 0, size - 1), verb: 'saves', name });
+    events.splice(randomIntBetween(random, 0, events.length), 0, {
+      server: randomIntBetween(random, 0, size - 1),
+      verb: 'saves',
+      name,
+    });
   }
-  const counts = [0, 1, 2].slice(0, size).map(() => between(random, 0, 8));
+  const counts = [0, 1, 2].slice(0, size).map(() => randomIntBetween(random, 0, 8));
   const arrivals = events.filter(({ verb }) => verb === 'gets').slice(-2);
-  const others = shuffled(
+  const others = shuffle(
     events.filter(({ verb }) => verb !== 'gets'),
     random,
   );
@@ -134,7 +138,7 @@ function stamped({ counts, events }: Chat): readonly Stamped[] {
 }
 
 /** There must be no tie. From level 2, a message is ahead of its receiver, and at level 3 another one is behind. */
-function isWorthAsking(chat: Chat, level: Level): boolean {
+function isWorthAsking(chat: Chat, level: DrillLevel): boolean {
   const rowLengths = chat.counts.map((_, server) => chat.events.filter((event) => event.server === server).length);
   if (rowLengths.some((length) => length === 0 || length > MOST_IN_A_ROW)) return false;
   const asked = stamped(chat).filter((_, at) => chat.asked.includes(at));

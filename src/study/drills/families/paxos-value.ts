@@ -1,7 +1,7 @@
-import { shuffled } from '#base/random.ts';
-import { cellsOf } from '../cells.ts';
-import { between, oneOf } from '../sampling.ts';
-import type { Family } from '../family.ts';
+import { shuffle } from '#base/random.ts';
+import { toGridCells } from '../cells.ts';
+import { randomIntBetween, pickRandom } from '../sampling.ts';
+import type { DrillFamily } from '../family.ts';
 import { serverName } from '../server-name.ts';
 
 interface Proposal {
@@ -19,25 +19,25 @@ interface Attempt {
 
 const values = ['db2', 'db3', 'db4'];
 
-export const paxosValue: Family<Attempt> = {
+export const paxosValue: DrillFamily<Attempt> = {
   id: 'paxos-value',
   title: 'Which value can this Paxos proposer use?',
 
   draw(random, level) {
-    const [wish, one, other] = shuffled(values, random) as [string, string, string];
-    const old = { ballot: between(random, 1, 4), value: one };
-    const newer = { ballot: old.ballot + between(random, 1, 3), value: other };
-    const newest = { ballot: newer.ballot + 1, value: oneOf(random, [wish, one]) };
+    const [wish, one, other] = shuffle(values, random) as [string, string, string];
+    const old = { ballot: randomIntBetween(random, 1, 4), value: one };
+    const newer = { ballot: old.ballot + randomIntBetween(random, 1, 3), value: other };
+    const newest = { ballot: newer.ballot + 1, value: pickRandom(random, [wish, one]) };
     const reports = {
-      1: [null, oneOf(random, [null, old, newer])],
+      1: [null, pickRandom(random, [null, old, newer])],
       2: [null, old, newer],
-      3: [old, newer, oneOf(random, [old, old, newest])],
+      3: [old, newer, pickRandom(random, [old, old, newest])],
     }[level];
     return {
       acceptors: 2 * reports.length - 1,
-      ballot: newest.ballot + between(random, 1, 3),
+      ballot: newest.ballot + randomIntBetween(random, 1, 3),
       wish,
-      reports: shuffled(reports, random).slice(random() < 0.25 ? 1 : 0),
+      reports: shuffle(reports, random).slice(random() < 0.25 ? 1 : 0),
     };
   },
 
@@ -102,6 +102,6 @@ const gridOf = ({ reports }: Attempt, marked?: Proposal) => ({
   columns: ['Value', 'Ballot'],
   rows: reports.map((report, acceptor) => ({
     name: serverName(acceptor),
-    cells: cellsOf([report?.value ?? 'none', report?.ballot ?? 'none'], report === marked),
+    cells: toGridCells([report?.value ?? 'none', report?.ballot ?? 'none'], report === marked),
   })),
 });

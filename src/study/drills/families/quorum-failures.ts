@@ -1,9 +1,9 @@
-import { listed } from '#base/format-list.ts';
-import { shuffled, type Random } from '#base/random.ts';
-import { cellsOf } from '../cells.ts';
-import { between, drawUntil } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
+import { formatList } from '#base/format-list.ts';
+import { shuffle, type Random } from '#base/random.ts';
+import { toGridCells } from '../cells.ts';
+import { randomIntBetween, sampleUntil } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
 import { serverName } from '../server-name.ts';
 
 interface Cluster {
@@ -19,7 +19,7 @@ interface Comparison {
   readonly asksForSurvivor: boolean;
 }
 
-export const quorumFailures: Family<Comparison> = {
+export const quorumFailures: DrillFamily<Comparison> = {
   id: 'quorum-failures',
   title: 'Which failures does this quorum survive?',
 
@@ -33,9 +33,9 @@ export const quorumFailures: Family<Comparison> = {
         const isNewSize = clusters.every((other) => membersOf(other) !== members);
         return isNewSize && members <= 9 && left === (shallSurvive ? majority : majority - 1);
       };
-      clusters.push(drawUntil(() => drawCluster(random, level), fits));
+      clusters.push(sampleUntil(() => drawCluster(random, level), fits));
     }
-    return { clusters: shuffled(clusters, random), losesZone, asksForSurvivor };
+    return { clusters: shuffle(clusters, random), losesZone, asksForSurvivor };
   },
 
   ask({ clusters, losesZone, asksForSurvivor }) {
@@ -52,7 +52,7 @@ export const quorumFailures: Family<Comparison> = {
         columns: losesZone ? clusters[0]?.zones.map((_, zone) => `Zone ${zone + 1}`) : ['Total', 'Down'],
         rows: clusters.map(({ zones, crashes }, at) => ({
           name: serverName(at),
-          cells: cellsOf(losesZone ? zones : [...zones, crashes]),
+          cells: toGridCells(losesZone ? zones : [...zones, crashes]),
         })),
       },
       options: counts.map(({ members, left, majority }, at) => ({
@@ -65,16 +65,16 @@ export const quorumFailures: Family<Comparison> = {
             : `It ${left < majority ? 'stops' : 'keeps'} accepting writes, because it needs ${majority} of its ${members} members and has ${left} left.`,
       })),
       solution: {
-        text: `A cluster needs more than half of all its members, including any that are down. ${losesZone ? `Without the largest zone${extra}` : 'Here'}, ${listed(kept)}.`,
+        text: `A cluster needs more than half of all its members, including any that are down. ${losesZone ? `Without the largest zone${extra}` : 'Here'}, ${formatList(kept)}.`,
       },
     };
   },
 };
 
-const drawCluster = (random: Random, level: Level): Cluster =>
+const drawCluster = (random: Random, level: DrillLevel): Cluster =>
   level === 1
-    ? { zones: [between(random, 3, 9)], crashes: between(random, 1, 5) }
-    : { zones: Array.from({ length: level + 1 }, () => between(random, 1, 6 - level)), crashes: level - 2 };
+    ? { zones: [randomIntBetween(random, 3, 9)], crashes: randomIntBetween(random, 1, 5) }
+    : { zones: Array.from({ length: level + 1 }, () => randomIntBetween(random, 1, 6 - level)), crashes: level - 2 };
 
 const membersOf = ({ zones }: Cluster): number => zones.reduce((total, count) => total + count);
 

@@ -1,10 +1,15 @@
-import { listed } from '#base/format-list.ts';
-import { shuffled, type Random } from '#base/random.ts';
-import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../candidate-answers.ts';
-import { cellsOf } from '../cells.ts';
-import { between } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
+import { formatList } from '#base/format-list.ts';
+import { shuffle, type Random } from '#base/random.ts';
+import {
+  sampleWithMistakes,
+  buildAnswerOptions,
+  type CandidateAnswers,
+  type WithMistakes,
+} from '../candidate-answers.ts';
+import { toGridCells } from '../cells.ts';
+import { randomIntBetween } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
 
 interface Follower {
   readonly region: string;
@@ -22,17 +27,18 @@ interface Workload {
 /** Round figures for a leader in Frankfurt, which are easy to multiply in one's head. */
 const roundTripsMs = { Paris: 10, Stockholm: 20, Madrid: 30, Virginia: 90, Mumbai: 120, Oregon: 150, Tokyo: 240 };
 
-export const quorumLatency: Family<WithMistakes<Workload>> = {
+export const quorumLatency: DrillFamily<WithMistakes<Workload>> = {
   id: 'quorum-latency',
   title: 'How long does this quorum take across these regions?',
 
   draw: (random, level) =>
-    drawWithMistakes(
+    sampleWithMistakes(
       random,
       () => drawWorkload(random, level),
       answersOf,
       // The options have equally many digits, so that none of them stands out.
-      (drawn) => new Set(offeredAnswers(answersOf(drawn), drawn.mistakes).map(({ text }) => text.length)).size === 1,
+      (drawn) =>
+        new Set(buildAnswerOptions(answersOf(drawn), drawn.mistakes).map(({ text }) => text.length)).size === 1,
     ),
 
   ask(workload) {
@@ -49,22 +55,22 @@ export const quorumLatency: Family<WithMistakes<Workload>> = {
       kind: 'single',
       prompt: `A Raft leader in Frankfurt has these ${followers.length} followers. Counting only their round trips, how long does it take to commit ${work}?`,
       grid: gridOf(followers, []),
-      options: offeredAnswers(answersOf(workload), mistakes, ' ms'),
+      options: buildAnswerOptions(answersOf(workload), mistakes, ' ms'),
       solution: {
-        text: `A majority of ${followers.length + 1} servers is ${quorum.length + 1}. The fastest majority is ${listed(['the leader', ...quorum.map(({ region }) => region)])}, so a commit takes ${waitMs} ms. ${total}`,
+        text: `A majority of ${followers.length + 1} servers is ${quorum.length + 1}. The fastest majority is ${formatList(['the leader', ...quorum.map(({ region }) => region)])}, so a commit takes ${waitMs} ms. ${total}`,
         grid: gridOf(followers, quorum),
       },
     };
   },
 };
 
-function drawWorkload(random: Random, level: Level): Workload {
-  const down = level === 3 ? [between(random, 0, 1), between(random, 0, 3)] : [];
-  const followers = shuffled(Object.entries(roundTripsMs), random)
+function drawWorkload(random: Random, level: DrillLevel): Workload {
+  const down = level === 3 ? [randomIntBetween(random, 0, 1), randomIntBetween(random, 0, 3)] : [];
+  const followers = shuffle(Object.entries(roundTripsMs), random)
     .slice(0, level === 1 ? 2 : 4)
     .toSorted(([, one], [, other]) => one - other)
     .map(([region, roundTripMs], at) => ({ region, roundTripMs, isDown: down.includes(at) }));
-  return { followers: shuffled(followers, random), writes: between(random, 2, 4), isChain: random() < 0.5 };
+  return { followers: shuffle(followers, random), writes: randomIntBetween(random, 2, 4), isChain: random() < 0.5 };
 }
 
 const nearest = (followers: readonly Follower[], count: number) =>
@@ -73,7 +79,7 @@ const running = (followers: readonly Follower[]) => followers.filter(({ isDown }
 const quorumOf = ({ followers }: Workload) => nearest(running(followers), followers.length / 2);
 const slowestMs = (followers: readonly Follower[]) => Math.max(...followers.map(({ roundTripMs }) => roundTripMs));
 
-function answersOf(workload: Workload): Answers {
+function answersOf(workload: Workload): CandidateAnswers {
   const { followers, writes, isChain } = workload;
   const up = running(followers);
   const needed = followers.length / 2;
@@ -123,6 +129,6 @@ const gridOf = (followers: readonly Follower[], marked: readonly Follower[]) => 
   rows: followers.map((follower) => ({
     name: follower.region,
     ...(follower.isDown && { note: 'down' }),
-    cells: cellsOf([`${follower.roundTripMs} ms`], marked.includes(follower)),
+    cells: toGridCells([`${follower.roundTripMs} ms`], marked.includes(follower)),
   })),
 });

@@ -1,8 +1,8 @@
 import type { Random } from '#base/random.ts';
-import { cellsOf } from '../cells.ts';
-import { between, drawUntil, oneOf } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
+import { toGridCells } from '../cells.ts';
+import { randomIntBetween, sampleUntil, pickRandom } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
 
 const sides = ['West', 'East'] as const;
 type Side = (typeof sides)[number];
@@ -21,13 +21,13 @@ interface Cut {
 
 const outcomes = ['old', 'new', 'error'] as const;
 
-export const readDuringACut: Family<Cut> = {
+export const readDuringACut: DrillFamily<Cut> = {
   id: 'read-during-a-cut',
   title: 'What does a read return during this partition?',
 
   draw(random, level) {
-    const wanted = oneOf(random, outcomes);
-    return drawUntil(
+    const wanted = pickRandom(random, outcomes);
+    return sampleUntil(
       () => drawCut(random, level),
       (cut) => outcomeOf(cut) === wanted && (isStored(cut) || !cut.tellsOutcome),
     );
@@ -45,7 +45,7 @@ export const readDuringACut: Family<Cut> = {
       grid: {
         caption: 'The two sides when the partition begins',
         columns: ['Members'],
-        rows: sides.map((name) => ({ name, cells: cellsOf([members[name]]) })),
+        rows: sides.map((name) => ({ name, cells: toGridCells([members[name]]) })),
       },
       options: outcomes.map((id) => ({
         id,
@@ -60,20 +60,20 @@ export const readDuringACut: Family<Cut> = {
   },
 };
 
-function drawCut(random: Random, level: Level): Cut {
-  const size = oneOf(random, level === 1 ? [3, 5, 7] : [4, 5, 6, 7]);
+function drawCut(random: Random, level: DrillLevel): Cut {
+  const size = pickRandom(random, level === 1 ? [3, 5, 7] : [4, 5, 6, 7]);
   const least = level === 3 ? 2 : 1;
-  const west = between(random, least, size - least);
-  const readAt = oneOf(random, sides);
-  const old = 5 * between(random, 4, 16);
+  const west = randomIntBetween(random, least, size - least);
+  const readAt = pickRandom(random, sides);
+  const old = 5 * randomIntBetween(random, 4, 16);
   return {
     members: { West: west, East: size - west },
     crashed: { West: 0, East: 0, [readAt]: level === 3 ? 1 : 0 },
-    writeAt: level === 3 && random() < 0.6 ? readAt : oneOf(random, sides),
+    writeAt: level === 3 && random() < 0.6 ? readAt : pickRandom(random, sides),
     readAt,
     tellsOutcome: level === 1,
     isLinearizable: random() < 0.5,
-    prices: { old, new: old + oneOf(random, [-5, 5]) },
+    prices: { old, new: old + pickRandom(random, [-5, 5]) },
   };
 }
 

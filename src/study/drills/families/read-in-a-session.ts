@@ -1,10 +1,15 @@
-import { listed } from '#base/format-list.ts';
-import { shuffled, type Random } from '#base/random.ts';
-import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../candidate-answers.ts';
-import { cellsOf } from '../cells.ts';
-import { between, oneOf } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
+import { formatList } from '#base/format-list.ts';
+import { shuffle, type Random } from '#base/random.ts';
+import {
+  sampleWithMistakes,
+  buildAnswerOptions,
+  type CandidateAnswers,
+  type WithMistakes,
+} from '../candidate-answers.ts';
+import { toGridCells } from '../cells.ts';
+import { randomIntBetween, pickRandom } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
 
 const guarantees = { write: 'read-your-writes', read: 'monotonic reads' };
 type Kind = keyof typeof guarantees;
@@ -22,11 +27,11 @@ interface Thread {
   readonly steps: readonly SessionOperation[];
 }
 
-export const readInASession: Family<WithMistakes<Thread>> = {
+export const readInASession: DrillFamily<WithMistakes<Thread>> = {
   id: 'read-in-a-session',
   title: 'What can this client see next?',
 
-  draw: (random, level) => drawWithMistakes(random, () => drawThread(random, level), answersOf),
+  draw: (random, level) => sampleWithMistakes(random, () => drawThread(random, level), answersOf),
 
   ask(thread) {
     const { promised, reader, steps, mistakes } = thread;
@@ -38,7 +43,7 @@ export const readInASession: Family<WithMistakes<Thread>> = {
       columns: ['', ''],
       rows: steps.map((step, at) => ({
         name: `Step ${at + 1}`,
-        cells: cellsOf(
+        cells: toGridCells(
           [step.session, step.kind === 'write' ? `posts no. ${step.comment}` : `sees 1 to ${step.comment}`],
           step === highlighted,
         ),
@@ -46,9 +51,9 @@ export const readInASession: Family<WithMistakes<Thread>> = {
     });
     return {
       kind: 'single',
-      prompt: `A forum only guarantees ${listed(promised.map((kind) => `*${guarantees[kind]}*`))}.${isDevice ? ' Each of Ann’s devices has its own session.' : ''} What’s the smallest number of comments ${who} could see next?`,
+      prompt: `A forum only guarantees ${formatList(promised.map((kind) => `*${guarantees[kind]}*`))}.${isDevice ? ' Each of Ann’s devices has its own session.' : ''} What’s the smallest number of comments ${who} could see next?`,
       grid: gridOf(),
-      options: offeredAnswers(answersOf(thread), mistakes),
+      options: buildAnswerOptions(answersOf(thread), mistakes),
       solution: {
         text: `In step ${steps.indexOf(decisive) + 1}, ${who} ${decisive.kind === 'write' ? 'posted' : 'saw'} comment ${decisive.comment}. With *${guarantees[decisive.kind]}*, the replica that serves the read must have reached that comment, but it doesn’t need anything newer.`,
         grid: gridOf(decisive),
@@ -57,16 +62,16 @@ export const readInASession: Family<WithMistakes<Thread>> = {
   },
 };
 
-function drawThread(random: Random, level: Level): Thread {
-  const [reader, other] = (level === 3 ? shuffled(['Phone', 'Laptop'], random) : ['Ann', 'Ben']) as [string, string];
+function drawThread(random: Random, level: DrillLevel): Thread {
+  const [reader, other] = (level === 3 ? shuffle(['Phone', 'Laptop'], random) : ['Ann', 'Ben']) as [string, string];
   const kinds = ['write', 'read'] as const;
-  const promised = level > 1 && random() < 0.35 ? kinds : [oneOf(random, kinds)];
+  const promised = level > 1 && random() < 0.35 ? kinds : [pickRandom(random, kinds)];
   const turns = [reader, other].flatMap((session) => kinds.map((kind) => ({ session, kind })));
   const steps: SessionOperation[] = [];
-  let newest = between(random, 3, 30);
-  for (const { session, kind } of shuffled(turns.slice(0, level === 1 ? 3 : 4), random)) {
-    newest += between(random, 1, 3);
-    const lag = kind === 'read' && level > 1 ? between(random, 0, 2) : 0;
+  let newest = randomIntBetween(random, 3, 30);
+  for (const { session, kind } of shuffle(turns.slice(0, level === 1 ? 3 : 4), random)) {
+    newest += randomIntBetween(random, 1, 3);
+    const lag = kind === 'read' && level > 1 ? randomIntBetween(random, 0, 2) : 0;
     steps.push({
       session,
       kind,
@@ -80,7 +85,7 @@ const highest = (steps: readonly SessionOperation[]) => Math.max(0, ...steps.map
 const binding = ({ promised, reader, steps }: Thread) =>
   steps.filter(({ session, kind }) => session === reader && promised.includes(kind));
 
-function answersOf(thread: Thread): Answers {
+function answersOf(thread: Thread): CandidateAnswers {
   const { promised, reader, steps } = thread;
   const least = highest(binding(thread));
   const own = (kind: Kind, verb: string, otherVerb: string) => {

@@ -1,9 +1,14 @@
 import type { Random } from '#base/random.ts';
-import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../candidate-answers.ts';
-import { cellsOf } from '../cells.ts';
-import { between, drawUntil, oneOf } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
+import {
+  sampleWithMistakes,
+  buildAnswerOptions,
+  type CandidateAnswers,
+  type WithMistakes,
+} from '../candidate-answers.ts';
+import { toGridCells } from '../cells.ts';
+import { randomIntBetween, sampleUntil, pickRandom } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
 
 interface Change {
   /** Whether the pods themselves change, or the number that you want. */
@@ -25,15 +30,15 @@ const stories = {
 };
 const troubleAt = { 1: 'down', 2: 'news', 3: 'cache' } as const;
 
-export const reconcileThePods: Family<WithMistakes<Round>> = {
+export const reconcileThePods: DrillFamily<WithMistakes<Round>> = {
   id: 'reconcile-the-pods',
   title: 'What does this controller do next?',
 
   draw: (random, level) =>
-    drawWithMistakes(
+    sampleWithMistakes(
       random,
       () =>
-        drawUntil(
+        sampleUntil(
           () => drawRound(random, level),
           (round) => gap(seen(round)) >= 0,
         ),
@@ -55,10 +60,10 @@ export const reconcileThePods: Family<WithMistakes<Round>> = {
         columns: trouble === 'down' ? ['Change'] : ['Change', 'Notification'],
         rows: changes.map((change, at) => ({
           name: `Step ${at + 1}`,
-          cells: cellsOf([textOf(change, at), ...(trouble === 'down' ? [] : [news[change.arrivals] as string])]),
+          cells: toGridCells([textOf(change, at), ...(trouble === 'down' ? [] : [news[change.arrivals] as string])]),
         })),
       },
-      options: offeredAnswers(answersOf(round), mistakes),
+      options: buildAnswerOptions(answersOf(round), mistakes),
       solution: {
         text: `According to ${trouble === 'cache' ? 'its cache' : 'the current state'}, you want ${start + net(seen(round), 'wanted')} pods and have ${start + net(seen(round), 'pods')}, so the controller creates ${gap(seen(round)) || 'none'}.${trouble === 'cache' ? ' It will check again once the cache has caught up.' : ''}`,
       },
@@ -66,10 +71,10 @@ export const reconcileThePods: Family<WithMistakes<Round>> = {
   },
 };
 
-function drawRound(random: Random, level: Level): Round {
+function drawRound(random: Random, level: DrillLevel): Round {
   const length = level + 1;
-  const scaledAt = between(random, 0, 1);
-  const cachedCount = between(random, 2, 3);
+  const scaledAt = randomIntBetween(random, 0, 1);
+  const cachedCount = randomIntBetween(random, 2, 3);
   const amountsAt = (at: number): readonly number[] => {
     if (at === scaledAt) return [-2, -1, 1, 2];
     // The first two changes can only take pods away.
@@ -77,10 +82,10 @@ function drawRound(random: Random, level: Level): Round {
   };
   const changes = Array.from({ length }, (_, at): Change => ({
     of: at === scaledAt ? 'wanted' : 'pods',
-    by: oneOf(random, amountsAt(at)),
-    arrivals: { 1: 0, 2: between(random, 0, 2), 3: Number(at < cachedCount) }[level],
+    by: pickRandom(random, amountsAt(at)),
+    arrivals: { 1: 0, 2: randomIntBetween(random, 0, 2), 3: Number(at < cachedCount) }[level],
   }));
-  return { trouble: troubleAt[level], start: between(random, 5, 7), changes };
+  return { trouble: troubleAt[level], start: randomIntBetween(random, 5, 7), changes };
 }
 
 const net = (changes: readonly Change[], of: Change['of']) =>
@@ -89,7 +94,7 @@ const gap = (changes: readonly Change[]) => net(changes, 'wanted') - net(changes
 const created = (changes: readonly Change[]) => Math.max(0, gap(changes));
 const seen = ({ trouble, changes }: Round) => changes.filter(({ arrivals }) => trouble !== 'cache' || arrivals > 0);
 
-function answersOf(round: Round): Answers {
+function answersOf(round: Round): CandidateAnswers {
   const known = seen(round);
   return [
     [

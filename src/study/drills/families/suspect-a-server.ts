@@ -1,10 +1,15 @@
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import type { Random } from '#base/random.ts';
-import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../candidate-answers.ts';
-import { cellsOf } from '../cells.ts';
-import { between, drawUntil, oneOf } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
+import {
+  sampleWithMistakes,
+  buildAnswerOptions,
+  type CandidateAnswers,
+  type WithMistakes,
+} from '../candidate-answers.ts';
+import { toGridCells } from '../cells.ts';
+import { randomIntBetween, sampleUntil, pickRandom } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
 import { serverName } from '../server-name.ts';
 
 interface Server {
@@ -27,15 +32,15 @@ const questions = {
 };
 const questionAt = { 1: 'now', 2: 'wrongly', 3: 'ever' } as const;
 
-export const suspectAServer: Family<WithMistakes<Cluster>> = {
+export const suspectAServer: DrillFamily<WithMistakes<Cluster>> = {
   id: 'suspect-a-server',
   title: 'Which servers will be marked as down?',
 
   draw: (random, level) =>
-    drawWithMistakes(
+    sampleWithMistakes(
       random,
       () =>
-        drawUntil(
+        sampleUntil(
           () => drawCluster(random, level),
           (cluster) => suspects(cluster).length > 0,
         ),
@@ -50,22 +55,22 @@ export const suspectAServer: Family<WithMistakes<Cluster>> = {
       kind: 'single',
       prompt: `A failure detector uses a timeout of ${timeout} seconds to spot crashes. It’s now t = ${now} s. Which servers ${questions[question]}?`,
       grid: gridOf(cluster, []),
-      options: offeredAnswers(answersOf(cluster), mistakes),
+      options: buildAnswerOptions(answersOf(cluster), mistakes),
       solution: {
-        text: `The detector heard nothing ${listed(silences)}, which is longer than its timeout. ${question === 'now' ? 'It can’t tell why a server is silent.' : `But ${namesOf(found)} hadn’t crashed.`}`,
+        text: `The detector heard nothing ${formatList(silences)}, which is longer than its timeout. ${question === 'now' ? 'It can’t tell why a server is silent.' : `But ${namesOf(found)} hadn’t crashed.`}`,
         grid: gridOf(cluster, found),
       },
     };
   },
 };
 
-function drawCluster(random: Random, level: Level): Cluster {
-  const timeout = between(random, 4, 8);
-  const now = between(random, 40, 59);
+function drawCluster(random: Random, level: DrillLevel): Cluster {
+  const timeout = randomIntBetween(random, 4, 8);
+  const now = randomIntBetween(random, 40, 59);
   // No silence is exactly as long as the timeout, because either answer could then be defended.
-  const silence = (longShare: number) => timeout + between(random, 1, 3) * (random() < longShare ? 1 : -1);
+  const silence = (longShare: number) => timeout + randomIntBetween(random, 1, 3) * (random() < longShare ? 1 : -1);
   const servers = Array.from({ length: 4 }, (_, server): Server => {
-    const state = oneOf(random, ['crashed', 'crashed', 'paused', 'cut off', 'running'] as const);
+    const state = pickRandom(random, ['crashed', 'crashed', 'paused', 'cut off', 'running'] as const);
     const last = now - silence(level === 3 ? 0.3 : 0.55);
     const earlier = last - silence(state === 'crashed' ? 0 : 0.5);
     return { name: serverName(server), state, heardAt: level === 3 ? [earlier - silence(0), earlier, last] : [last] };
@@ -73,7 +78,7 @@ function drawCluster(random: Random, level: Level): Cluster {
   return { question: questionAt[level], timeout, now, servers };
 }
 
-const namesOf = (servers: readonly Server[]) => listed(servers.map(({ name }) => name));
+const namesOf = (servers: readonly Server[]) => formatList(servers.map(({ name }) => name));
 const isAlive = ({ state }: Server) => state !== 'crashed';
 const longestSilence = ({ now }: Cluster, { heardAt }: Server) =>
   Math.max(...heardAt.map((second, at) => (heardAt[at + 1] ?? now) - second));
@@ -82,7 +87,7 @@ const timedOut = (cluster: Cluster) =>
 const suspects = (cluster: Cluster) =>
   timedOut(cluster).filter((server) => cluster.question === 'now' || isAlive(server));
 
-function answersOf(cluster: Cluster): Answers {
+function answersOf(cluster: Cluster): CandidateAnswers {
   const { question, servers, now, timeout } = cluster;
   const found = suspects(cluster);
   const crashed = servers.filter((server) => !isAlive(server));
@@ -144,6 +149,6 @@ const gridOf = ({ question, servers }: Cluster, highlighted: readonly Server[]) 
   columns: ['Arrived at', 'Real state'],
   rows: servers.map((server) => ({
     name: server.name,
-    cells: cellsOf([server.heardAt.join(', '), server.state], highlighted.includes(server)),
+    cells: toGridCells([server.heardAt.join(', '), server.state], highlighted.includes(server)),
   })),
 });

@@ -1,10 +1,15 @@
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import type { Random } from '#base/random.ts';
-import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../candidate-answers.ts';
-import { cellsOf } from '../cells.ts';
-import { between, drawUntil } from '../sampling.ts';
-import type { Level } from '#study/assessment/drill-metadata.ts';
-import type { Family } from '../family.ts';
+import {
+  sampleWithMistakes,
+  buildAnswerOptions,
+  type CandidateAnswers,
+  type WithMistakes,
+} from '../candidate-answers.ts';
+import { toGridCells } from '../cells.ts';
+import { randomIntBetween, sampleUntil } from '../sampling.ts';
+import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
+import type { DrillFamily } from '../family.ts';
 import { serverName } from '../server-name.ts';
 
 interface Call {
@@ -18,11 +23,11 @@ interface Page {
   readonly calls: readonly Call[];
 }
 
-export const timeAPage: Family<WithMistakes<Page>> = {
+export const timeAPage: DrillFamily<WithMistakes<Page>> = {
   id: 'time-a-page',
   title: 'How long does this page take to load?',
 
-  draw: (random, level) => drawWithMistakes(random, () => drawPage(random, level), answersOf),
+  draw: (random, level) => sampleWithMistakes(random, () => drawPage(random, level), answersOf),
 
   ask({ calls, mistakes }) {
     const chain = slowestChain(calls);
@@ -32,7 +37,7 @@ export const timeAPage: Family<WithMistakes<Page>> = {
       kind: 'single',
       prompt: `A page starts each call as soon as the responses it depends on have arrived.${loop ? ` Call ${loop.name} runs ${loop.times} times, one after another.` : ''} How long until all the calls finish?`,
       grid: gridOf(calls, []),
-      options: offeredAnswers(answersOf({ calls }), mistakes, ' ms'),
+      options: buildAnswerOptions(answersOf({ calls }), mistakes, ' ms'),
       solution: {
         text: `Calls ${namesOf(chain)} have to run one after another, which takes ${terms.join(' + ')} = ${totalMs(chain)} ms.${chain.length < calls.length ? ' Everything else runs in parallel.' : ''}`,
         grid: gridOf(calls, chain),
@@ -41,27 +46,30 @@ export const timeAPage: Family<WithMistakes<Page>> = {
   },
 };
 
-function drawPage(random: Random, level: Level): Page {
+function drawPage(random: Random, level: DrillLevel): Page {
   const names = Array.from({ length: level === 1 ? 3 : 4 }, (_, call) => serverName(call));
-  const loopAt = level === 3 ? between(random, 1, 3) : -1;
+  const loopAt = level === 3 ? randomIntBetween(random, 1, 3) : -1;
   const drawCall = (name: string, at: number): Call => ({
     name,
-    roundTripMs: at === loopAt ? between(random, 2, 8) : 10 * between(random, level === 1 || at === 0 ? 10 : 3, 16),
-    times: at === loopAt ? 10 * between(random, 2, 4) : 1,
+    roundTripMs:
+      at === loopAt
+        ? randomIntBetween(random, 2, 8)
+        : 10 * randomIntBetween(random, level === 1 || at === 0 ? 10 : 3, 16),
+    times: at === loopAt ? 10 * randomIntBetween(random, 2, 4) : 1,
     needs: names
       .slice(0, at)
       .filter(() => random() < 0.45)
       .slice(level === 1 ? -1 : -2),
   });
   return {
-    calls: drawUntil(
+    calls: sampleUntil(
       () => names.map(drawCall),
       (calls) => [2, 3].includes(slowestChain(calls).length),
     ),
   };
 }
 
-const namesOf = (calls: readonly Call[]) => listed(calls.map(({ name }) => name));
+const namesOf = (calls: readonly Call[]) => formatList(calls.map(({ name }) => name));
 const totalMs = (calls: readonly Call[]) => calls.reduce((total, call) => total + call.times * call.roundTripMs, 0);
 const slowestOf = (chains: readonly (readonly Call[])[]) =>
   chains.toSorted((one, other) => totalMs(other) - totalMs(one))[0] ?? [];
@@ -77,7 +85,7 @@ const slowestChain = (calls: readonly Call[], ends = calls): readonly Call[] =>
     ),
   );
 
-function answersOf({ calls }: Page): Answers {
+function answersOf({ calls }: Page): CandidateAnswers {
   const chain = slowestChain(calls);
   const toLast = slowestChain(calls, calls.slice(-1));
   return [
@@ -115,6 +123,6 @@ const gridOf = (calls: readonly Call[], highlighted: readonly Call[]) => ({
   columns: ['Round trip', 'Needs'],
   rows: calls.map((call) => ({
     name: call.name,
-    cells: cellsOf([`${call.roundTripMs} ms`, listed(call.needs) || 'nothing'], highlighted.includes(call)),
+    cells: toGridCells([`${call.roundTripMs} ms`, formatList(call.needs) || 'nothing'], highlighted.includes(call)),
   })),
 });

@@ -1,12 +1,12 @@
 import { cassandraSubject } from '#study/drills/designs/subjects.ts';
-import { whichChange } from '#study/drills/designs/which-change.ts';
+import { createWhichChangeFamily } from '#study/drills/designs/which-change.ts';
 
 const FRESH = 'Reads must see every acknowledged write';
 const REPAIR =
   'But a new replica starts empty, so add one at a time, and read at ALL until a full repair has filled it.';
 const mayWeaken = ['write', 'read'];
 
-const whichQuorumChange = whichChange(
+const whichQuorumChange = createWhichChangeFamily(
   { id: 'tune-the-quorums', title: 'Which change do these quorums need?' },
   cassandraSubject,
   [

@@ -1,4 +1,4 @@
-import { studyDayOf, type StudyDay } from '#study/scheduling/study-day.ts';
+import { toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
 import type { CheckRow, DayRow } from '#study/progress/projections/rows.ts';
 
 export interface CheckHistory {
@@ -11,7 +11,7 @@ export interface CheckHistory {
  * The day on which an attempt was finished, or else begun. A result has no time zone, but each day counts its finished
  * checks, so their order gives a date that stays when the learner travels. `offset` is the present one, in minutes.
  */
-export function attemptDay(attempt: CheckRow, { checks, days }: CheckHistory, offset: number): StudyDay {
+export function getAttemptDay(attempt: CheckRow, { checks, days }: CheckHistory, offset: number): StudyDay {
   const at = attempt.result?.at ?? attempt.startedAt;
   const times = checks.flatMap(({ result }) => result?.at ?? []).sort((one, other) => one - other);
   const dates = days
@@ -19,5 +19,5 @@ export function attemptDay(attempt: CheckRow, { checks, days }: CheckHistory, of
     .sort((one, other) => one - other);
   // The two lists differ if one attempt was finished on two devices.
   const logged = times.length === dates.length ? dates[times.indexOf(at)] : undefined;
-  return logged ?? studyDayOf({ at, offset });
+  return logged ?? toStudyDay({ at, offset });
 }

@@ -1,7 +1,7 @@
 /** The course offers its core puzzles, and the extras are there for whoever looks for them. */
 import type { PuzzleSummary } from '#content/compiled.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
-import { puzzleProgress } from './puzzle-progress.ts';
+import { computePuzzleProgress } from './puzzle-progress.ts';
 
 const rankOf = ({ difficulty = Number.MAX_VALUE }: PuzzleSummary): number => difficulty;
 
@@ -12,5 +12,5 @@ export const listCorePuzzles = (puzzles: readonly PuzzleSummary[]): readonly Puz
 export const listExtraPuzzles = (puzzles: readonly PuzzleSummary[]): readonly PuzzleSummary[] =>
   puzzles.filter(({ isExtra }) => isExtra);
 
-export const countSolved = (puzzles: readonly PuzzleSummary[], rows: readonly PuzzleRow[]): number =>
-  puzzles.filter((puzzle) => puzzleProgress(puzzle, rows).isSolved).length;
+export const countSolvedPuzzles = (puzzles: readonly PuzzleSummary[], rows: readonly PuzzleRow[]): number =>
+  puzzles.filter((puzzle) => computePuzzleProgress(puzzle, rows).isSolved).length;

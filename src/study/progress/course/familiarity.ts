@@ -10,7 +10,7 @@ export const isAddedSince = ({ addedAt }: SectionSummary, at: number): boolean =
  * How late an unread section is offered to somebody who has finished the course. What was added since comes first,
  * then steps, then texts, and last the topic of the first visit.
  */
-export function familiarityOf(section: SectionSummary, finishedAt: number): number {
+export function rankSectionFamiliarity(section: SectionSummary, finishedAt: number): number {
   if (isAddedSince(section, finishedAt)) return 0;
   if (section.isFamiliar) return 3;
   return section.isText ? 2 : 1;

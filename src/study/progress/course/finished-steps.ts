@@ -1,8 +1,8 @@
 /** Which sections and checks a learner finished on a given day. */
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
-import { studyDayOf, type Instant } from '#study/scheduling/study-day.ts';
+import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
-import { byTurn, type Standing } from './standing.ts';
+import { compareByTurn, type Standing } from './standing.ts';
 
 export type FinishedStep = { readonly module: ModuleSummary; readonly turn: number } & (
   | { readonly kind: 'section'; readonly section: SectionSummary }
@@ -13,8 +13,8 @@ export type FinishedStep = { readonly module: ModuleSummary; readonly turn: numb
  * Oldest first, with only the latest attempt at each check. A section's row only records its last visit, so a finished
  * section that was merely reopened today is listed too.
  */
-export function stepsFinishedOn(now: Instant, { modules, sections, checks }: Standing): readonly FinishedStep[] {
-  const isToday = (at: number): boolean => studyDayOf({ ...now, at }) === studyDayOf(now);
+export function listStepsFinishedOn(now: Instant, { modules, sections, checks }: Standing): readonly FinishedStep[] {
+  const isToday = (at: number): boolean => toStudyDay({ ...now, at }) === toStudyDay(now);
   const read = sections.filter(({ isRead, isSkipped, lastAt }) => isRead && !isSkipped && isToday(lastAt));
   return modules
     .flatMap((module): FinishedStep[] => {
@@ -25,5 +25,5 @@ export function stepsFinishedOn(now: Instant, { modules, sections, checks }: Sta
       const last = checks.findLast((row) => row.module === module.id && row.result && isToday(row.result.at));
       return last?.result ? [...steps, { kind: 'check', module, result: last.result, turn: last.turn }] : steps;
     })
-    .sort(byTurn);
+    .sort(compareByTurn);
 }

@@ -9,7 +9,10 @@ export interface ModuleProgress {
 }
 
 /** `known` are the known sections of the learner's standing. */
-export function moduleProgress({ sections, minutes }: ModuleSummary, known: ReadonlySet<string>): ModuleProgress {
+export function computeModuleProgress(
+  { sections, minutes }: ModuleSummary,
+  known: ReadonlySet<string>,
+): ModuleProgress {
   const left = sections.filter(({ id }) => !known.has(id));
   const done = sections.length - left.length;
   // Each section's minutes are rounded, so their sum may exceed those of the module.

@@ -1,6 +1,6 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import { moduleProgress, type ModuleProgress } from './module-progress.ts';
-import { stepInModule, type CourseStep } from './next-step.ts';
+import { computeModuleProgress, type ModuleProgress } from './module-progress.ts';
+import { findNextStepInModule, type CourseStep } from './next-step.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import type { Standing } from './standing.ts';
 
@@ -14,11 +14,11 @@ export interface ModuleState extends ModuleProgress {
   readonly best: { readonly right: number; readonly of: number } | null;
 }
 
-export function moduleState(module: ModuleSummary, standing: Standing): ModuleState {
+export function computeModuleState(module: ModuleSummary, standing: Standing): ModuleState {
   const { sections, checks, known } = standing;
   const isPassed = standing.passed.has(module.id);
   const rows = new Map(sections.map((row) => [row.section, row]));
-  const progress = moduleProgress(module, known);
+  const progress = computeModuleProgress(module, known);
   const isBegun = module.sections.some(({ id }) => rows.has(id));
   const best = checks
     .filter((check) => check.module === module.id && check.result !== null)
@@ -31,6 +31,6 @@ export function moduleState(module: ModuleSummary, standing: Standing): ModuleSt
     if (progress.done === module.sections.length) return 'read';
     return isBegun ? 'started' : 'new';
   };
-  const next = stepInModule(module, standing);
+  const next = findNextStepInModule(module, standing);
   return { module, next, state: state(), ...progress, isPassed, best };
 }

@@ -10,7 +10,7 @@ export interface ListedOutage extends OutageSummary {
 }
 
 /** An outage is finished once something is stored under this name. Earlier releases stored their guess there. */
-export const outagePrompt = (incident: string): string => `incident:${incident}`;
+export const outagePromptKey = (incident: string): string => `incident:${incident}`;
 
 /** Weeks begin on Monday, and day 0 was a Thursday. */
 const weekOf = (day: StudyDay): number => Math.floor((day + 3) / 7);
@@ -19,28 +19,28 @@ const weekPrompt = (day: StudyDay): string => `outage-week:${weekOf(day)}`;
 
 export const outagePath = ({ id }: Pick<OutageSummary, 'id'>): string => `/outages/${id}/`;
 
-export const outagesOf = (
+export const listOutages = (
   incidents: readonly OutageSummary[],
   prompts: readonly PromptRow[],
 ): readonly ListedOutage[] =>
   incidents.map((incident) => ({
     ...incident,
     path: outagePath(incident),
-    isDone: prompts.some(({ prompt }) => prompt === outagePrompt(incident.id)),
+    isDone: prompts.some(({ prompt }) => prompt === outagePromptKey(incident.id)),
   }));
 
 type PromptAnswered = Extract<EventBody, { kind: 'promptAnswered' }>;
 
 /** Each question has a prompt of its own, so that an answer alone does not finish the outage. */
-export const outageAnswered = (
+export const buildOutageAnswerEvent = (
   incident: string,
   question: string,
   answer: Pick<PromptRow, 'choice' | 'isRight'>,
-): PromptAnswered => ({ kind: 'promptAnswered', prompt: `${outagePrompt(incident)}#${question}`, ...answer });
+): PromptAnswered => ({ kind: 'promptAnswered', prompt: `${outagePromptKey(incident)}#${question}`, ...answer });
 
 /** The row of a prompt has no date, so a second prompt records that this week has had its outage. */
-export const outageFinished = (incident: string, today: StudyDay): readonly PromptAnswered[] => [
-  { kind: 'promptAnswered', prompt: outagePrompt(incident), choice: 'finished', isRight: false },
+export const buildOutageFinishEvents = (incident: string, today: StudyDay): readonly PromptAnswered[] => [
+  { kind: 'promptAnswered', prompt: outagePromptKey(incident), choice: 'finished', isRight: false },
   { kind: 'promptAnswered', prompt: weekPrompt(today), choice: incident, isRight: false },
 ];
 
@@ -48,12 +48,12 @@ export const outageFinished = (incident: string, today: StudyDay): readonly Prom
  * One that the learner has not seen, unless they have finished one this week. It changes with the week, even if they
  * have passed it by.
  */
-export function outageOfWeek(
+export function pickOutageOfWeek(
   incidents: readonly OutageSummary[],
   prompts: readonly PromptRow[],
   today: StudyDay,
 ): ListedOutage | undefined {
   if (prompts.some(({ prompt }) => prompt === weekPrompt(today))) return undefined;
-  const left = outagesOf(incidents, prompts).filter(({ isDone }) => !isDone);
+  const left = listOutages(incidents, prompts).filter(({ isDone }) => !isDone);
   return left[weekOf(today) % left.length];
 }

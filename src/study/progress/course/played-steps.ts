@@ -2,13 +2,13 @@
 import type { PromptRow } from '#study/progress/projections/rows.ts';
 
 /** The fragment that opens a section at its first extra step that is not played yet. */
-export const EXTRA_ID = 'extra-steps';
+export const EXTRA_STEPS_FRAGMENT = 'extra-steps';
 
 /** Something is stored under this name when a learner passes an extra step without answering it. */
-export const seenName = (step: string): string => `seen:${step}`;
+export const seenStepKey = (step: string): string => `seen:${step}`;
 
 /** The names of the steps, as in `section#step`. */
-export const playedSteps = (rows: readonly PromptRow[]): ReadonlySet<string> =>
+export const getPlayedSteps = (rows: readonly PromptRow[]): ReadonlySet<string> =>
   new Set(rows.map(({ prompt }) => prompt.replace(/#(step|seen):/, '#')));
 
 /** Whether the learner has been through what teaches a card or a question: its extra step, or else its section. */

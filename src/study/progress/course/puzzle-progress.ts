@@ -1,5 +1,5 @@
 import type { PuzzleSummary } from '#content/compiled.ts';
-import { REPAIR_ROUND } from '#content/puzzles/repair.ts';
+import { REPAIR_ROUND_ID } from '#content/puzzles/repair.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 
 export interface PuzzleProgress {
@@ -15,9 +15,9 @@ export const isRoundSolved = (
   row: PuzzleRow | undefined,
 ): boolean => row?.rounds[id]?.isSolved === true || row?.rounds[replaces]?.isSolved === true;
 
-export function puzzleProgress(puzzle: PuzzleSummary, rows: readonly PuzzleRow[]): PuzzleProgress {
+export function computePuzzleProgress(puzzle: PuzzleSummary, rows: readonly PuzzleRow[]): PuzzleProgress {
   const row = rows.find((each) => each.puzzle === puzzle.id);
-  const repair = { id: REPAIR_ROUND, isOptional: puzzle.isRepairOptional };
+  const repair = { id: REPAIR_ROUND_ID, isOptional: puzzle.isRepairOptional };
   const all = puzzle.hasRepair ? [...puzzle.rounds, repair] : puzzle.rounds;
   const rounds = all.map((round) => isRoundSolved(round, row));
   const isSolved = rounds.every((isDone, index) => isDone || all[index]?.isOptional === true);
@@ -26,6 +26,6 @@ export function puzzleProgress(puzzle: PuzzleSummary, rows: readonly PuzzleRow[]
 
 /** The goal of the first required round that isn't solved yet. */
 export function findOpenGoal(puzzle: PuzzleSummary, rows: readonly PuzzleRow[]): string | undefined {
-  const { rounds } = puzzleProgress(puzzle, rows);
+  const { rounds } = computePuzzleProgress(puzzle, rows);
   return puzzle.rounds.find(({ isOptional }, index) => !isOptional && !rounds[index])?.ask;
 }

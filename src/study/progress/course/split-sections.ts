@@ -6,10 +6,10 @@ import type { ModuleSummary } from '#content/compiled.ts';
 import type { PromptRow, SectionRow } from '#study/progress/projections/rows.ts';
 
 /** Something is stored under this name once a learner has finished only the first half of the section. */
-export const firstHalfPrompt = (section: string): string => `first-half:${section}`;
+export const firstHalfPromptKey = (section: string): string => `first-half:${section}`;
 
 /** Whoever has finished a section before it was split has finished its second half too. */
-export function withSecondHalves<Row extends SectionRow>(
+export function addSecondHalfRows<Row extends SectionRow>(
   stored: readonly Row[],
   modules: readonly ModuleSummary[],
   prompts: readonly PromptRow[],
@@ -19,7 +19,8 @@ export function withSecondHalves<Row extends SectionRow>(
     const whole = rows.get(splitFrom);
     if (!whole?.isRead || rows.get(id)?.isRead) continue;
     if (whole.isSkipped && rows.get(id)?.unskippedDay !== undefined) continue;
-    if (!prompts.some(({ prompt }) => prompt === firstHalfPrompt(splitFrom))) rows.set(id, { ...whole, section: id });
+    if (!prompts.some(({ prompt }) => prompt === firstHalfPromptKey(splitFrom)))
+      rows.set(id, { ...whole, section: id });
   }
   return [...rows.values()];
 }

@@ -1,9 +1,9 @@
 /** Where a learner stands in the course. What came first is decided by the log, and never by a clock. */
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
-import { storedName } from '#content/lessons/section-log-key.ts';
-import { playedSteps } from './played-steps.ts';
+import { toSectionLogKey } from '#content/lessons/section-log-key.ts';
+import { getPlayedSteps } from './played-steps.ts';
 import type { CheckRow, CourseOrderRow, PromptRow, SectionRow } from '#study/progress/projections/rows.ts';
-import { withSecondHalves } from './split-sections.ts';
+import { addSecondHalfRows } from './split-sections.ts';
 
 /** The later the learner has worked on a section or an attempt, the higher its turn, which is at least 1. */
 type WithTurn<Row> = Row & { readonly turn: number };
@@ -38,12 +38,12 @@ interface StandingRows {
   readonly order?: CourseOrderRow | undefined;
 }
 
-export function standingOf(modules: readonly ModuleSummary[], rows: StandingRows): Standing {
+export function computeStanding(modules: readonly ModuleSummary[], rows: StandingRows): Standing {
   const { prompts = [] } = rows;
   const ordered = inLogOrder(rows);
   const { checks } = ordered;
-  const sections = withSecondHalves(ordered.sections, modules, prompts).toSorted(byTurn);
-  const played = playedSteps(prompts);
+  const sections = addSecondHalfRows(ordered.sections, modules, prompts).toSorted(compareByTurn);
+  const played = getPlayedSteps(prompts);
   const passed = new Set(checks.filter(({ result }) => result?.passed).map(({ module }) => module));
   const covered = modules.filter(({ id }) => passed.has(id)).flatMap((module) => module.sections.map(({ id }) => id));
   const read = sections.filter(({ isRead }) => isRead).map(({ section }) => section);
@@ -62,14 +62,14 @@ export function standingOf(modules: readonly ModuleSummary[], rows: StandingRows
     played,
     known: new Set([...read, ...covered]),
     passed,
-    open: new Map([...latest].filter(([, check]) => check.result === null && isListed(check))),
-    readingTurn: Math.max(0, ...left.map((module) => lastWorkIn(module, reading)?.turn ?? 0)),
+    open: new Map([...latest].filter(([, check]) => check.result === null && isAttemptListed(check))),
+    readingTurn: Math.max(0, ...left.map((module) => findLastWorkedSection(module, reading)?.turn ?? 0)),
     isCoursePassed: left.length < modules.length && left.every(({ items }) => items === 0),
   };
 }
 
 /** The core section of a module that the learner has worked on last. */
-export const lastWorkIn = (
+export const findLastWorkedSection = (
   module: ModuleSummary,
   { sections, begun }: Pick<Standing, 'sections' | 'begun'>,
 ): WithTurn<SectionRow> | undefined =>
@@ -78,20 +78,20 @@ export const lastWorkIn = (
   );
 
 /** An attempt without an answer was only a look at the check. One without a start has not arrived whole from another device. */
-export const isListed = ({ startedAt, answers, result }: CheckRow): boolean =>
+export const isAttemptListed = ({ startedAt, answers, result }: CheckRow): boolean =>
   startedAt > 0 && (answers.length > 0 || result !== null);
 
-export const lastResult = (id: string, { checks }: Pick<Standing, 'checks'>): CheckRow['result'] | undefined =>
+export const findLastCheckResult = (id: string, { checks }: Pick<Standing, 'checks'>): CheckRow['result'] | undefined =>
   checks.findLast(({ module, result }) => module === id && result)?.result;
 
 /** The first pass of the module that was passed last, once that has finished the course. */
-export function finishingPass({ checks, isCoursePassed }: Standing): CheckRow | undefined {
+export function findCourseFinishingPass({ checks, isCoursePassed }: Standing): CheckRow | undefined {
   if (!isCoursePassed) return undefined;
-  const passes = checks.filter(({ result }) => result?.passed).sort(byTurn);
+  const passes = checks.filter(({ result }) => result?.passed).sort(compareByTurn);
   return passes.findLast((pass) => pass === passes.find(({ module }) => module === pass.module));
 }
 
-export function byTurn(one: WithTurn<object>, other: WithTurn<object>): number {
+export function compareByTurn(one: WithTurn<object>, other: WithTurn<object>): number {
   return one.turn - other.turn;
 }
 
@@ -110,8 +110,8 @@ function inLogOrder({ sections = [], checks = [], order }: StandingRows): Pick<S
 
 /** A saved place alone says nothing, because older versions save one as soon as the section is opened. */
 function isUnderWay(section: SectionSummary, row: SectionRow, played: ReadonlySet<string>): boolean {
-  return !row.isRead && ((row.stepIndex ?? row.screen) > 0 || played.has(storedName(section, row.step ?? '')));
+  return !row.isRead && ((row.stepIndex ?? row.screen) > 0 || played.has(toSectionLogKey(section, row.step ?? '')));
 }
 
 /** What a page shows until the log has been read. */
-export const noStanding: Standing = standingOf([], {});
+export const emptyStanding: Standing = computeStanding([], {});

@@ -1,15 +1,15 @@
 /** What an import's deck is called. The name is kept apart from the label, because a newer file is matched by label. */
-import { capitalized } from '#base/capitalise.ts';
-import { groupedBy } from '#base/group-by.ts';
+import { capitalise } from '#base/capitalise.ts';
+import { groupBy } from '#base/group-by.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { compareText } from '#study/progress/log/event-order.ts';
-import { type Import, nameInLabel } from './imports.ts';
+import { type DeckImport, parseImportLabelName } from './imports.ts';
 
-type Nameable = Pick<Import, 'id' | 'label' | 'names'>;
+type Nameable = Pick<DeckImport, 'id' | 'label' | 'names'>;
 
 /** The name to show for each deck, by its ID. No two are the same, even if devices chose one name before they synced. */
-export function deckNamesOf(all: readonly Nameable[]): ReadonlyMap<string, string> {
-  const groups = groupedBy(all, plainNameOf);
+export function resolveDeckNames(all: readonly Nameable[]): ReadonlyMap<string, string> {
+  const groups = groupBy(all, plainNameOf);
   const names = new Map<string, string>();
   const taken = new Set<string>();
   // Sorted by ID, so that every device numbers the decks alike.
@@ -22,22 +22,30 @@ export function deckNamesOf(all: readonly Nameable[]): ReadonlyMap<string, strin
 }
 
 /** `deck` doesn't have to be among `all` yet. */
-export const deckNameOf = (deck: Nameable, all: readonly Nameable[]): string =>
-  deckNamesOf([deck, ...all.filter(({ id }) => id !== deck.id)]).get(deck.id) ?? '';
+export const resolveDeckName = (deck: Nameable, all: readonly Nameable[]): string =>
+  resolveDeckNames([deck, ...all.filter(({ id }) => id !== deck.id)]).get(deck.id) ?? '';
 
-export const storedNameOf = ({ names }: Nameable): string | undefined => names.at(-1)?.name;
+export const getStoredDeckName = ({ names }: Nameable): string | undefined => names.at(-1)?.name;
 
 /** The deck's stored name or, without one, a name that no other deck has, such as "Flashcards (2)". */
-export function suggestedNameOf(deck: Nameable, all: readonly Nameable[], declaredName = ''): string {
+export function suggestDeckName(deck: Nameable, all: readonly Nameable[], declaredName = ''): string {
   const taken = new Set(all.filter(({ id }) => id !== deck.id).map(plainNameOf));
-  return storedNameOf(deck) ?? freeName(shortened(tidiedName(declaredName).normalize()) || plainNameOf(deck), taken);
+  return (
+    getStoredDeckName(deck) ??
+    freeName(shortened(normaliseDeckName(declaredName).normalize()) || plainNameOf(deck), taken)
+  );
 }
 
-export const numberedName = (name: string, number: number): string => (number === 1 ? name : `${name} (${number})`);
+export const formatNumberedName = (name: string, number: number): string =>
+  number === 1 ? name : `${name} (${number})`;
 
-export const tidiedName = (typed: string): string => typed.replaceAll(/\s+/g, ' ').trim();
+export const normaliseDeckName = (typed: string): string => typed.replaceAll(/\s+/g, ' ').trim();
 
-export const deckNamed = ({ id, names }: Pick<Import, 'id' | 'names'>, name: string, version: string): EventBody => ({
+export const buildDeckNamedEvent = (
+  { id, names }: Pick<DeckImport, 'id' | 'names'>,
+  name: string,
+  version: string,
+): EventBody => ({
   kind: 'deckNamed',
   version,
   import: id,
@@ -47,21 +55,21 @@ export const deckNamed = ({ id, names }: Pick<Import, 'id' | 'names'>, name: str
 
 /** Normalised, because a file's name can encode an accent differently from a keyboard. */
 const plainNameOf = (deck: Nameable): string =>
-  (storedNameOf(deck) ?? readableName(nameInLabel(deck.label))).normalize();
+  (getStoredDeckName(deck) ?? readableName(parseImportLabelName(deck.label))).normalize();
 
 /** Decks with the same name show their file, and also its time if that isn't enough. `namesakes` includes `deck`. */
 function nameAmong(deck: Nameable, namesakes: readonly Nameable[]): string {
   if (namesakes.length === 1) return plainNameOf(deck);
   if (namesakes.every(({ names }) => names.length === 0)) return deck.label;
-  const file = nameInLabel(deck.label);
-  const sharesFile = namesakes.some((other) => other !== deck && nameInLabel(other.label) === file);
+  const file = parseImportLabelName(deck.label);
+  const sharesFile = namesakes.some((other) => other !== deck && parseImportLabelName(other.label) === file);
   return `${plainNameOf(deck)} (${sharesFile ? deck.label : file})`;
 }
 
 function freeName(name: string, taken: ReadonlySet<string>): string {
   let number = 1;
-  while (taken.has(numberedName(name, number))) number += 1;
-  return numberedName(name, number);
+  while (taken.has(formatNumberedName(name, number))) number += 1;
+  return formatNumberedName(name, number);
 }
 
 /** Leaves room for a number within the limit on a deck's name. */
@@ -80,5 +88,5 @@ function readableName(file: string): string {
   const words = file.includes(' ')
     ? stem
     : stem.replaceAll(/(\d-(?=\d))|-/g, (_, inNumber?: string) => inNumber ?? ' ');
-  return capitalized(tidiedName(words)) || file;
+  return capitalise(normaliseDeckName(words)) || file;
 }

@@ -3,8 +3,8 @@
  * overwrites the card with plain text. Such an edit must not take the formatting and the pictures from the other devices.
  */
 import type { EventOf, WritingEdit } from '#study/progress/log/event.ts';
-import { applyEdit } from '#study/progress/writing/writing-edits.ts';
-import { MARKUP_FIELD, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
+import { applyWritingEdit } from '#study/progress/writing/writing-edits.ts';
+import { MARKUP_FIELD, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
 
 /** Pictures, and the signs of Markdown that the plain text of an import does not have. */
 const FORMATTING = [/\(image:/, /\]\(|\*\*|\*\w[^*\n]*\*|~~|<\/[a-z]+>|^\|.*\|$|\$[^\s$][^$]*\$/m];
@@ -16,11 +16,11 @@ export function applyCardEdit(row: WritingRow, edit: WritingEdit, event: EventOf
     const text = texts[field];
     // Whoever replaces several versions has chosen among them.
     if (text === undefined || replaces.filter((old) => old.field === field).length > 1) return false;
-    return FORMATTING.some((signs) => signs.test(textOf(row, field)) && !signs.test(text));
+    return FORMATTING.some((signs) => signs.test(getFieldText(row, field)) && !signs.test(text));
   };
-  const isOlder = !(MARKUP_FIELD in texts) && textOf(row, MARKUP_FIELD) !== '';
+  const isOlder = !(MARKUP_FIELD in texts) && getFieldText(row, MARKUP_FIELD) !== '';
   const stripped = isOlder ? ['prompt', 'answer'].filter(isStripped) : [];
-  const after = applyEdit(row, edit, event.version, event.at);
+  const after = applyWritingEdit(row, edit, event.version, event.at);
   if (stripped.length === 0) return after;
   const kept = stripped.flatMap(
     (field) => row.versions.findLast((old) => old.field === field && old.text !== '') ?? [],

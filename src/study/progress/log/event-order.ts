@@ -11,18 +11,18 @@ const DAY_MS = 86_400_000;
  * The largest tick that an event written at the time `at` can have. If the log is further ahead, a clock correction is
  * written first.
  */
-export const latestTick = (at: number): number => at + DAY_MS + 1;
+export const getMaxTick = (at: number): number => at + DAY_MS + 1;
 
 /** A clock correction. `seen` tells which events happened before it: for each device, all up to this seq. */
-export interface Correction {
+export interface ClockCorrection {
   readonly name: string;
   readonly tick: number;
   readonly seen: ReadonlyMap<string, number>;
 }
 
 /** The clock corrections in a log, or in a part of it that contains all `clockCorrected` events. */
-export function correctionsIn(log: readonly LogEvent[]): readonly Correction[] {
-  const corrections = new Map<string, Correction & { readonly seen: Map<string, number> }>();
+export function findClockCorrections(log: readonly LogEvent[]): readonly ClockCorrection[] {
+  const corrections = new Map<string, ClockCorrection & { readonly seen: Map<string, number> }>();
   for (const event of log) {
     if (!isCorrection(event)) continue;
     const { tick, device, id } = event;
@@ -50,9 +50,9 @@ const isCorrection = (event: LogEvent): event is EventOf<'clockCorrected'> => ev
  * corrections that moved it, so the result depends only on what the log contains, and not on the order in which devices
  * received the events.
  */
-export function inOrder<Event extends LogEvent>(
+export function sortEvents<Event extends LogEvent>(
   events: readonly Event[],
-  corrections: readonly Correction[] = correctionsIn(events),
+  corrections: readonly ClockCorrection[] = findClockCorrections(events),
 ): readonly Event[] {
   const sorted = [...events].sort(compareEvents);
   return corrections.length === 0 ? sorted : corrected(sorted, corrections);
@@ -64,7 +64,7 @@ export function inOrder<Event extends LogEvent>(
  */
 function corrected<Event extends LogEvent>(
   sorted: readonly Event[],
-  corrections: readonly Correction[],
+  corrections: readonly ClockCorrection[],
 ): readonly Event[] {
   const numbers = new Map<string, number>();
   const deviceOf = new Uint32Array(sorted.length);
@@ -99,14 +99,14 @@ function corrected<Event extends LogEvent>(
  * The smallest tick with which a new event sorts after all of these, or 0 if there are none. `corrections` are all
  * those in the log.
  */
-export function tickAfter(events: readonly LogEvent[], corrections: readonly Correction[]): number {
-  const last = inOrder(events, corrections).at(-1);
+export function computeNextTick(events: readonly LogEvent[], corrections: readonly ClockCorrection[]): number {
+  const last = sortEvents(events, corrections).at(-1);
   if (last === undefined) return 0;
   const moving = corrections.filter(({ seen }) => last.seq <= (seen.get(last.device) ?? 0));
   return 1 + moving.reduce((first, { tick }) => Math.min(first, tick), last.tick);
 }
 
-function compareCorrections(one: Correction, other: Correction): number {
+function compareCorrections(one: ClockCorrection, other: ClockCorrection): number {
   return one.tick - other.tick || compareText(one.name, other.name);
 }
 
@@ -137,7 +137,7 @@ export interface EventId {
   readonly nonce: string;
 }
 
-export const eventId = ({ device, seq, nonce }: EventId): string => `${device}-${seq}-${nonce}`;
+export const formatEventId = ({ device, seq, nonce }: EventId): string => `${device}-${seq}-${nonce}`;
 
 const TOKEN = '[0-9a-z]{1,40}';
 /** Fifteen digits always fit a safe integer. */

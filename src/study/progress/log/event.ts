@@ -2,13 +2,13 @@
  * The events of the log. Each says what happened, in the past tense, and what came of it, so that a replay needs
  * neither the content nor the simulator. To add a kind of event, add a member here and handle it in a reducer.
  */
-import type { Response } from '#study/assessment/item-kinds.ts';
+import type { ItemResponse } from '#study/assessment/item-kinds.ts';
 import type { Confidence } from '#study/assessment/response.ts';
 import type { ImportedMemory } from '#study/scheduling/imported-memory.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
 import type { Instant, StudyDay } from '#study/scheduling/study-day.ts';
 import type { SettingName } from './settings.ts';
-import type { Texts, WritingKind } from '#study/progress/writing/writing.ts';
+import type { FieldTexts, WritingKind } from '#study/progress/writing/writing.ts';
 
 export interface EventHead extends Instant {
   /** `device-seq-nonce`. */
@@ -44,7 +44,7 @@ export interface GradeOutcome {
 export type PuzzleRung = 'watch' | 'lastMove' | 'lastTwoMoves' | 'alone';
 
 /** One attempt at a round of a puzzle, with the help that the player used. */
-export interface PuzzleTry {
+export interface PuzzleAttemptFields {
   readonly puzzle: string;
   readonly round: string;
   readonly rung: PuzzleRung;
@@ -66,7 +66,7 @@ interface CardAnswer {
 /** A change to one writing. `writing-edits.ts` makes these. */
 export interface WritingEdit {
   readonly key: string;
-  readonly texts?: Texts;
+  readonly texts?: FieldTexts;
   /** The versions that the new texts replace. */
   readonly replaces?: readonly { readonly field: string; readonly version: string }[];
   /** Deletes the writing, unless it has a version that is not among these. */
@@ -80,10 +80,10 @@ export interface ImportedRow {
   /** The key of its text or, if the row comes from Quorum's own export, its guid. */
   readonly row: string;
   /** By the name of each field. */
-  readonly checksums: Texts;
+  readonly checksums: FieldTexts;
   readonly tags: string;
   /** The sides themselves, if the card may not have taken them, because no other event would then hold them. */
-  readonly sides?: Texts;
+  readonly sides?: FieldTexts;
 }
 
 /** A row of a newer file that is a rewording of a stored text. */
@@ -151,7 +151,7 @@ export type EventBody =
       readonly module: string;
       readonly item: string;
       readonly objective: string;
-      readonly response: Response;
+      readonly response: ItemResponse;
       readonly score: number;
     } & CardAnswer)
   | {
@@ -186,7 +186,7 @@ export type EventBody =
       readonly kind: 'puzzleAttempted';
       /** For each move, its index among the moves that were possible at that point. */
       readonly path: readonly number[];
-    } & PuzzleTry)
+    } & PuzzleAttemptFields)
   | ({
       readonly kind: 'puzzleSolved';
       readonly moves: number;
@@ -195,7 +195,7 @@ export type EventBody =
       readonly isClean: boolean;
       /** Cards that are added to the reviews because of this. */
       readonly cards: readonly string[];
-    } & PuzzleTry)
+    } & PuzzleAttemptFields)
   /** Changes to writings of one kind. `version` names the texts and deletions that they add. */
   | {
       readonly kind: 'textsWritten';

@@ -1,8 +1,8 @@
 /** What a device must know about the end of its log, so that the next events it writes sort after all others. */
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { EventBody, LogEvent, ProgressEvent } from './event.ts';
-import { MOST_EVENTS } from './log-limits.ts';
-import { type Correction, eventId, latestTick, tickAfter } from './event-order.ts';
+import { MAX_LOG_EVENTS } from './log-limits.ts';
+import { type ClockCorrection, formatEventId, getMaxTick, computeNextTick } from './event-order.ts';
 
 export interface LogEnd {
   /**
@@ -26,13 +26,13 @@ const MOST_DEVICES_SEEN = 1000;
  * tell which, but in both cases the events that are written now happened last.
  */
 export function isAheadOfClock({ nextTick }: LogEnd, at: number, eventsToWrite: number): boolean {
-  return nextTick + eventsToWrite - 1 > latestTick(at);
+  return nextTick + eventsToWrite - 1 > getMaxTick(at);
 }
 
 /**
  * Makes the events that correct the clock. `ahead` are the events of the log whose tick is later than the clock's time.
  */
-export function clockCorrections(
+export function buildClockCorrectionEvents(
   ahead: Iterable<{ readonly device: string; readonly seq: number }>,
 ): readonly Extract<EventBody, { kind: 'clockCorrected' }>[] {
   const lastSeq = new Map<string, number>();
@@ -45,7 +45,7 @@ export function clockCorrections(
 }
 
 /** Returns the events as the log will store them, corrections first, and the end of the log after them. */
-export function newEvents(
+export function stampEvents(
   { device, nextSeq, nextTick }: LogEnd,
   corrections: readonly EventBody[],
   bodies: readonly EventBody[],
@@ -56,7 +56,7 @@ export function newEvents(
   const events = [...corrections, ...bodies].map((body, index) => {
     const seq = nextSeq + index;
     const tick = index < corrections.length ? at : firstTick + index - corrections.length;
-    return { id: eventId({ device, seq, nonce }), device, seq, at, offset, tick, ...body };
+    return { id: formatEventId({ device, seq, nonce }), device, seq, at, offset, tick, ...body };
   });
   return { events, end: { device, nextSeq: nextSeq + events.length, nextTick: firstTick + bodies.length } };
 }
@@ -68,16 +68,16 @@ export function newEvents(
  * refer to an event that the device has yet to write. If a forged file mentions a seq that no device ever reaches, the
  * device takes a new id instead.
  */
-export function endAfterMerge(
+export function computeLogEndAfterMerge(
   end: LogEnd,
   merged: readonly LogEvent[],
-  corrections: readonly Correction[],
+  corrections: readonly ClockCorrection[],
   newToken: () => string,
 ): LogEnd {
-  const nextTick = Math.max(end.nextTick, tickAfter(merged, corrections));
+  const nextTick = Math.max(end.nextTick, computeNextTick(merged, corrections));
   let lastSeq = end.nextSeq - 1;
   for (const { device, seq } of merged) if (device === end.device) lastSeq = Math.max(lastSeq, seq);
   for (const { seen } of corrections) lastSeq = Math.max(lastSeq, seen.get(end.device) ?? 0);
-  if (lastSeq >= end.nextSeq && lastSeq > MOST_EVENTS) return { device: newToken(), nextSeq: 1, nextTick };
+  if (lastSeq >= end.nextSeq && lastSeq > MAX_LOG_EVENTS) return { device: newToken(), nextSeq: 1, nextTick };
   return { device: end.device, nextSeq: lastSeq + 1, nextTick };
 }

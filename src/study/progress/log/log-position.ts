@@ -1,4 +1,4 @@
-import { studyDayOf, type StudyDay } from '#study/scheduling/study-day.ts';
+import { toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
 import type { EventHead } from './event.ts';
 
 /** When an event happened. Within a study day, its tick says what came before and after it. */
@@ -7,4 +7,4 @@ export interface LogPosition {
   readonly tick: number;
 }
 
-export const positionOf = (event: EventHead): LogPosition => ({ day: studyDayOf(event), tick: event.tick });
+export const getLogPosition = (event: EventHead): LogPosition => ({ day: toStudyDay(event), tick: event.tick });

@@ -4,7 +4,7 @@
  */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from './event.ts';
-import { inOrder } from './event-order.ts';
+import { sortEvents } from './event-order.ts';
 
 /** Events with the same id differ, so one of the logs is corrupt, and a merge cannot tell which. */
 export interface LogConflict {
@@ -24,21 +24,21 @@ export function mergeLogs(
     for (const event of log) {
       const known = union.get(event.id);
       if (known === undefined) union.set(event.id, event);
-      else if (!isSameData(known, event)) conflicts.add(event.id);
+      else if (!isJsonEqual(known, event)) conflicts.add(event.id);
     }
   }
   if (conflicts.size > 0) return failed({ kind: 'conflict', ids: [...conflicts].sort() });
-  return ok(inOrder([...union.values()]));
+  return ok(sortEvents([...union.values()]));
 }
 
 /** Whether two JSON values are equal, whatever the order of their keys. */
-export function isSameData(one: unknown, other: unknown): boolean {
+export function isJsonEqual(one: unknown, other: unknown): boolean {
   if (one === other) return true;
   if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return false;
   if (Array.isArray(one) !== Array.isArray(other)) return false;
   const entries = Object.entries(one);
   if (entries.length !== Object.keys(other).length) return false;
   return entries.every(
-    ([key, value]) => Object.hasOwn(other, key) && isSameData(value, (other as Record<string, unknown>)[key]),
+    ([key, value]) => Object.hasOwn(other, key) && isJsonEqual(value, (other as Record<string, unknown>)[key]),
   );
 }

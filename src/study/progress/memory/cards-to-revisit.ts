@@ -1,10 +1,10 @@
 /** Finds the ideas that a learner keeps forgetting, or got wrong while sure. */
 import type { DeckCard } from '#content/compiled.ts';
-import { majorOf } from '#content/revision.ts';
+import { getMajorRevision } from '#content/revision.ts';
 import type { CardRow, CheckRow, MissedQuestion } from '#study/progress/projections/rows.ts';
-import { isWeak } from './weak-card.ts';
+import { isWeakCard } from './weak-card.ts';
 
-export interface Look {
+export interface DifficultCard {
   readonly card: DeckCard;
   readonly row: CardRow;
 }
@@ -12,12 +12,15 @@ export interface Look {
 const MOST_LOOKS = 3;
 
 /** First the cards that were wrong while sure, and then the weak ones that were missed most often. */
-export function troubleCards(cards: readonly DeckCard[], rows: ReadonlyMap<string, CardRow>): readonly Look[] {
+export function listDifficultCards(
+  cards: readonly DeckCard[],
+  rows: ReadonlyMap<string, CardRow>,
+): readonly DifficultCard[] {
   return cards
     .flatMap((card) => {
       const row = rows.get(card.id);
-      if (!row || row.isSuspended || row.major < majorOf(card)) return [];
-      return (row.isSureAndWrong && row.isMissedOnLastDay) || isWeak(row) ? [{ card, row }] : [];
+      if (!row || row.isSuspended || row.major < getMajorRevision(card)) return [];
+      return (row.isSureAndWrong && row.isMissedOnLastDay) || isWeakCard(row) ? [{ card, row }] : [];
     })
     .sort(
       ({ row: one }, { row: other }) =>
@@ -26,8 +29,8 @@ export function troubleCards(cards: readonly DeckCard[], rows: ReadonlyMap<strin
 }
 
 /** The first few of the `troubleCards`, with one for each step. */
-export function anotherLook(missed: readonly Look[]): readonly Look[] {
-  const looks: Look[] = [];
+export function pickCardsToRevisit(missed: readonly DifficultCard[]): readonly DifficultCard[] {
+  const looks: DifficultCard[] = [];
   for (const look of missed) {
     if (looks.length < MOST_LOOKS && looks.every(({ card }) => card.paragraph !== look.card.paragraph)) {
       looks.push(look);
@@ -37,7 +40,7 @@ export function anotherLook(missed: readonly Look[]): readonly Look[] {
 }
 
 /** The question that was asked in the card's place, if a miss of that has made it worth another look. */
-export function questionBehind(
+export function findMissedQuestionForCard(
   { card, isSureAndWrong, knownDay }: CardRow,
   checks: readonly CheckRow[],
   missed: readonly MissedQuestion[],

@@ -1,8 +1,8 @@
-import { PASS_RIGHT } from '#study/assessment/check-result.ts';
+import { MIN_CORRECT_TO_PASS } from '#study/assessment/check-result.ts';
 import type { EventOf } from '#study/progress/log/event.ts';
-import { finishingAnswers } from './finishing-answers.ts';
-import { positionOf } from '#study/progress/log/log-position.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { selectFinishingAnswers } from './finishing-answers.ts';
+import { getLogPosition } from '#study/progress/log/log-position.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import type { Projection } from './projection.ts';
 import type { CheckRow, LoggedAnswer } from './rows.ts';
 
@@ -20,7 +20,7 @@ export const checkProjection: Projection<'check'> = {
       const logged = [...(row.logged ?? []), { device, card, item, objective, response, isRight, score, confidence }];
       if (row.result !== null) return { ...row, logged };
       const first = logged.filter((answer) => answer === logged.find((other) => other.item === answer.item));
-      return withAnswers({ ...row, module, logged, answeredDay: studyDayOf(event) }, first);
+      return withAnswers({ ...row, module, logged, answeredDay: toStudyDay(event) }, first);
     },
     checkFinished: (row, finish) => {
       const { module, right, of, at } = finish;
@@ -29,18 +29,18 @@ export const checkProjection: Projection<'check'> = {
       const { logged = [], ...rest } = row;
       const finished = {
         ...rest,
-        ...(passed ? { added: positionOf(finish) } : { logged }),
+        ...(passed ? { added: getLogPosition(finish) } : { logged }),
         module,
         result: { right, of, passed, at },
       };
-      return withAnswers(finished, finishingAnswers(logged, finish));
+      return withAnswers(finished, selectFinishingAnswers(logged, finish));
     },
   },
 };
 
 /** Early releases failed a perfect score if an update had added an objective while the attempt was open. */
 function isPass({ right, of, passed }: EventOf<'checkFinished'>): boolean {
-  return right >= PASS_RIGHT && (passed || right === of);
+  return right >= MIN_CORRECT_TO_PASS && (passed || right === of);
 }
 
 function withAnswers({ missedCards: _earlier, ...row }: CheckRow, counted: readonly LoggedAnswer[]): CheckRow {

@@ -1,11 +1,11 @@
-import { memoryDigest } from '#study/scheduling/card-schedule.ts';
-import { countedMs } from '#study/scheduling/review-time.ts';
+import { computeMemoryDigest } from '#study/scheduling/card-schedule.ts';
+import { clampAnswerMs } from '#study/scheduling/review-time.ts';
 import type { EventHead, GradeOutcome } from '#study/progress/log/event.ts';
 import type { Projection } from './projection.ts';
 import type { DayRow } from './rows.ts';
 
 /** A grade with this `memoryBefore` was the card's first. */
-const newCard = memoryDigest({ card: '', memory: null, lastDay: null, latestDay: null, reps: 0 });
+const newCard = computeMemoryDigest({ card: '', memory: null, lastDay: null, latestDay: null, reps: 0 });
 
 /** What was done on one study day. The key is the day's number. */
 export const dayProjection: Projection<'day'> = {
@@ -21,7 +21,7 @@ export const dayProjection: Projection<'day'> = {
     reviewMs: 0,
   }),
   on: {
-    cardGraded: (row, event) => withGrade(row, event, event.tick, countedMs(event.elapsedMs)),
+    cardGraded: (row, event) => withGrade(row, event, event.tick, clampAnswerMs(event.elapsedMs)),
     checkAnswered: (row, { outcome, tick }) =>
       outcome === null ? withOtherAnswer(row) : withGrade(row, outcome, tick, 0),
     puzzlePredicted: (row, { outcome, tick }) =>

@@ -8,7 +8,7 @@ import type { LoggedAnswer } from './rows.ts';
 type Finish = Pick<EventOf<'checkFinished'>, 'device' | 'right' | 'of'>;
 
 /** One answer for each item, in the order of the items' first answers. `logged` are all answers before the finish. */
-export function finishingAnswers(logged: readonly LoggedAnswer[], finish: Finish): readonly LoggedAnswer[] {
+export function selectFinishingAnswers(logged: readonly LoggedAnswer[], finish: Finish): readonly LoggedAnswer[] {
   const items = [...new Set(logged.map(({ item }) => item))];
   const likeliest = items.flatMap((item) => likeliestAnswer(logged, item, finish.device) ?? []);
   return withScore(withoutSurplus(likeliest, finish), logged, finish.right);

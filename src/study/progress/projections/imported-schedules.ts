@@ -1,12 +1,12 @@
 /** Applies the schedules that an import has brought. They count as no study, so no day's row changes. */
-import { importedDueDay } from '#study/scheduling/imported-memory.ts';
+import { clampImportedDueDay } from '#study/scheduling/imported-memory.ts';
 import type { EventOf, ImportedSchedule } from '#study/progress/log/event.ts';
 import type { CardRow, OwnDeckRow } from './rows.ts';
 
 /** An event holds hundreds of cards and is applied to the row of each, so searching its list would be quadratic. */
 const indexes = new WeakMap<object, ReadonlyMap<string, ImportedSchedule>>();
 
-export function afterSchedulesImported(row: CardRow, { cards }: EventOf<'schedulesImported'>): CardRow {
+export function applyImportedSchedulesToCard(row: CardRow, { cards }: EventOf<'schedulesImported'>): CardRow {
   const index = indexes.get(cards) ?? new Map(cards.map((schedule) => [schedule.card, schedule]));
   indexes.set(cards, index);
   const schedule = index.get(row.card);
@@ -18,7 +18,7 @@ export function afterSchedulesImported(row: CardRow, { cards }: EventOf<'schedul
     isSuspended,
     major: memory ? 1 : 0,
     memory: memory && { stability: memory.stability, difficulty: memory.difficulty },
-    dueDay: memory && importedDueDay(memory),
+    dueDay: memory && clampImportedDueDay(memory),
     lastDay: memory && memory.lastDay,
     latestDay: memory && memory.lastDay,
     // The card must not count among the new cards of any day on which it is asked here.
@@ -27,11 +27,11 @@ export function afterSchedulesImported(row: CardRow, { cards }: EventOf<'schedul
 }
 
 /** Must say of each card what `afterSchedulesImported` says of a row that only imports have changed. */
-export function deckAfterSchedulesImported(row: OwnDeckRow, { cards }: EventOf<'schedulesImported'>): OwnDeckRow {
+export function applyImportedSchedulesToDeck(row: OwnDeckRow, { cards }: EventOf<'schedulesImported'>): OwnDeckRow {
   const dueDays = new Map(row.imported?.dueDays);
   const suspended = new Set(row.imported?.suspended);
   for (const { card, memory, isSuspended } of cards) {
-    if (memory) dueDays.set(card, importedDueDay(memory));
+    if (memory) dueDays.set(card, clampImportedDueDay(memory));
     else dueDays.delete(card);
     if (isSuspended) suspended.add(card);
     else if (isSuspended === false) suspended.delete(card);

@@ -2,14 +2,14 @@
  * Keeps the list of the learner's own cards. It follows the last change to each text, so a card that one device has
  * deleted after another has changed it stays out of the reviews until the learner chooses to keep it.
  */
-import { keyOfOwnCard, ownCardId } from '#content/own-cards/own-card-id.ts';
-import { partsOfPrompt } from '#content/own-cards/own-card.ts';
+import { getOwnCardKey, ownCardId } from '#content/own-cards/own-card-id.ts';
+import { listPromptVariants } from '#content/own-cards/own-card.ts';
 import type { EventOf } from '#study/progress/log/event.ts';
-import { deckAfterSchedulesImported } from './imported-schedules.ts';
-import { positionOf } from '#study/progress/log/log-position.ts';
+import { applyImportedSchedulesToDeck } from './imported-schedules.ts';
+import { getLogPosition } from '#study/progress/log/log-position.ts';
 import type { Projection } from './projection.ts';
 import type { OwnDeckRow } from './rows.ts';
-import type { Texts } from '#study/progress/writing/writing.ts';
+import type { FieldTexts } from '#study/progress/writing/writing.ts';
 
 export const ownDeckProjection: Projection<'ownDeck'> = {
   initial: () => ({ groups: [{ version: '', cards: [] }], deleted: [] }),
@@ -23,13 +23,13 @@ export const ownDeckProjection: Projection<'ownDeck'> = {
       const groups = groupsAfter(row.groups, event);
       return { ...withLastWritten(row, groups[0]?.cards ?? [], event), groups, deleted: [...deleted] };
     },
-    schedulesImported: deckAfterSchedulesImported,
+    schedulesImported: applyImportedSchedulesToDeck,
   },
 };
 
 function withLastWritten(row: OwnDeckRow, written: readonly string[], event: EventOf<'textsWritten'>): OwnDeckRow {
   const before = row.groups[0]?.cards ?? [];
-  const added = positionOf(event);
+  const added = getLogPosition(event);
   const fresh = written.filter((card, index) => card !== before[index] && !before.includes(card));
   if (fresh.length === 0) return row;
   const earlier = row.lastWritten?.filter((each) => each.added?.day === added.day) ?? [];
@@ -44,13 +44,13 @@ function groupsAfter(before: OwnDeckRow['groups'], { edits, version }: EventOf<'
   const known = new Map<string, readonly string[]>();
   for (const { cards } of before) {
     for (const id of cards) {
-      const key = keyOfOwnCard(id);
+      const key = getOwnCardKey(id);
       if (changed.has(key)) known.set(key, [...(known.get(key) ?? []), id]);
     }
   }
   // The cards of a changed text take the place of its first card.
   const renewed = (id: string): string | readonly string[] => {
-    const key = keyOfOwnCard(id);
+    const key = getOwnCardKey(id);
     const ids = known.get(key);
     if (ids === undefined) return id;
     return ids[0] === id ? cardsAfter(key, ids, changed.get(key) ?? {}) : [];
@@ -69,11 +69,11 @@ function groupsAfter(before: OwnDeckRow['groups'], { edits, version }: EventOf<'
 }
 
 /** An edit holds only the fields that it changes, so the other cards of the text stay. */
-function cardsAfter(key: string, before: readonly string[], { prompt, reversed }: Texts): readonly string[] {
+function cardsAfter(key: string, before: readonly string[], { prompt, reversed }: FieldTexts): readonly string[] {
   const back = ownCardId(key, 'back');
   const ids =
     prompt === undefined
       ? before.filter((id) => id !== back)
-      : partsOfPrompt(prompt).map((part) => ownCardId(key, part));
+      : listPromptVariants(prompt).map((part) => ownCardId(key, part));
   return (reversed === undefined ? before.includes(back) : reversed !== '') ? [...ids, back] : ids;
 }

@@ -1,4 +1,4 @@
-import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import type { EventOf } from '#study/progress/log/event.ts';
 import type { Projection } from './projection.ts';
 import type { PracticeRow } from './rows.ts';
@@ -25,7 +25,7 @@ export const practiceProjection: Projection<'practice'> = {
 /** A right answer on the day of the miss settles nothing, because the learner has only just read the solution. */
 function withAnswer(row: PracticeRow, event: EventOf<'checkAnswered' | 'questionAnswered'>): PracticeRow {
   const { item, module, card, isRight } = event;
-  const day = studyDayOf(event);
+  const day = toStudyDay(event);
   const kept = row.missed.filter((missed) => missed.item !== item || (isRight && missed.day === day));
   return { ...row, missed: isRight ? kept : [...kept, { item, module, card, day }].slice(-MAX_MISSED) };
 }

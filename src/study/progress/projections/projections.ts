@@ -1,4 +1,4 @@
-import type { Memory } from '#study/scheduling/memory.ts';
+import type { MemoryModel } from '#study/scheduling/memory.ts';
 import { cardProjection } from './card-projection.ts';
 import { calibrationProjection, checkProjection } from './check-projection.ts';
 import { courseOrderProjection } from './course-order-projection.ts';
@@ -10,7 +10,7 @@ import { practiceProjection } from './practice-projection.ts';
 import type { Projection } from './projection.ts';
 import { puzzleProjection } from './puzzle-projection.ts';
 import { conceptProjection, promptProjection, sectionProjection } from './reading-projections.ts';
-import type { Rows, SubjectKind } from './rows.ts';
+import type { RowsByKind, SubjectKind } from './rows.ts';
 import { settingsProjection } from './settings-projection.ts';
 import { writingProjection } from './writing-projection.ts';
 
@@ -41,19 +41,19 @@ const projections: { readonly [Kind in SubjectKind]: Projection<Kind> } = {
  * that the row was made from. A `gradeUndone` event cannot be applied like this, because the row already contains the
  * grade that it undoes, so the row must be replayed.
  */
-export function advance<Kind extends SubjectKind>(
+export function applyEventToRow<Kind extends SubjectKind>(
   kind: Kind,
   key: string,
-  row: Rows[Kind] | undefined,
+  row: RowsByKind[Kind] | undefined,
   event: ProgressEvent,
-  memory: Memory,
-): Rows[Kind] {
+  memory: MemoryModel,
+): RowsByKind[Kind] {
   const projection = projections[kind];
   const before = row ?? projection.initial(key);
   // The reducer that is stored under a kind takes events of that kind, but TypeScript cannot infer that from a lookup
   // by a union.
   const reduce = projection.on[event.kind] as
-    | ((row: Rows[Kind], event: ProgressEvent, memory: Memory) => Rows[Kind])
+    | ((row: RowsByKind[Kind], event: ProgressEvent, memory: MemoryModel) => RowsByKind[Kind])
     | undefined;
   return reduce === undefined ? before : reduce(before, event, memory);
 }

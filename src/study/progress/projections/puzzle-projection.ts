@@ -1,5 +1,5 @@
-import type { PuzzleTry } from '#study/progress/log/event.ts';
-import { positionOf } from '#study/progress/log/log-position.ts';
+import type { PuzzleAttemptFields } from '#study/progress/log/event.ts';
+import { getLogPosition } from '#study/progress/log/log-position.ts';
 import type { Projection } from './projection.ts';
 import type { PuzzleRound, PuzzleRow } from './rows.ts';
 
@@ -28,14 +28,14 @@ export const puzzleProjection: Projection<'puzzle'> = {
         isSolved: round.isSolved || rung === 'alone',
       }));
       const cards = [...new Set([...row.cards, ...event.cards])];
-      return cards.length > row.cards.length ? { ...solved, cards, added: positionOf(event) } : solved;
+      return cards.length > row.cards.length ? { ...solved, cards, added: getLogPosition(event) } : solved;
     },
   },
 };
 
 function changed(
   row: PuzzleRow,
-  { round, at }: Pick<PuzzleTry, 'round'> & { readonly at: number },
+  { round, at }: Pick<PuzzleAttemptFields, 'round'> & { readonly at: number },
   change: (round: PuzzleRound) => PuzzleRound,
 ): PuzzleRow {
   // A restored file can give a round any name, even `constructor`, which every object inherits.

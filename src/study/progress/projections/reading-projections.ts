@@ -1,5 +1,5 @@
-import { studyDayOf } from '#study/scheduling/study-day.ts';
-import { positionOf } from '#study/progress/log/log-position.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
+import { getLogPosition } from '#study/progress/log/log-position.ts';
 import type { Projection } from './projection.ts';
 
 export const sectionProjection: Projection<'section'> = {
@@ -14,7 +14,7 @@ export const sectionProjection: Projection<'section'> = {
       screen,
       ...(step !== undefined && { step }),
       ...(stepIndex !== undefined && { stepIndex }),
-      ...(!row.isRead && { firstDay: row.firstDay ?? studyDayOf({ at, offset }) }),
+      ...(!row.isRead && { firstDay: row.firstDay ?? toStudyDay({ at, offset }) }),
       lastAt: at,
     }),
     sectionRead: ({ section, screen, added }, event) => ({
@@ -22,16 +22,16 @@ export const sectionProjection: Projection<'section'> = {
       module: event.module,
       screen,
       isRead: true,
-      readDay: studyDayOf(event),
+      readDay: toStudyDay(event),
       lastAt: event.at,
-      added: added ?? positionOf(event),
+      added: added ?? getLogPosition(event),
     }),
     sectionMarked: (row, event) => {
       if (row.isRead && !row.isSkipped) return row;
-      const { section, screen, added = positionOf(event) } = row;
+      const { section, screen, added = getLogPosition(event) } = row;
       const { module, isKnown, at } = event;
       const marked = { section, module, screen, isRead: isKnown, lastAt: at };
-      return isKnown ? { ...marked, isSkipped: true, added } : { ...marked, unskippedDay: studyDayOf(event) };
+      return isKnown ? { ...marked, isSkipped: true, added } : { ...marked, unskippedDay: toStudyDay(event) };
     },
   },
 };
@@ -40,7 +40,7 @@ export const promptProjection: Projection<'prompt'> = {
   initial: (prompt) => ({ prompt, choice: '', isRight: false }),
   on: {
     promptAnswered: (row, event) => ({
-      added: positionOf(event),
+      added: getLogPosition(event),
       ...row,
       choice: event.choice,
       isRight: event.isRight,
@@ -52,7 +52,7 @@ export const promptProjection: Projection<'prompt'> = {
 export const conceptProjection: Projection<'concept'> = {
   initial: (concept) => ({ concept, isKept: false }),
   on: {
-    conceptKept: (row, event) => (row.isKept ? row : { ...row, isKept: true, added: positionOf(event) }),
+    conceptKept: (row, event) => (row.isKept ? row : { ...row, isKept: true, added: getLogPosition(event) }),
     conceptDropped: ({ concept }) => ({ concept, isKept: false }),
   },
 };

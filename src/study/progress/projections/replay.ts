@@ -2,16 +2,16 @@
  * Computes rows from the log: either all rows in one pass, or the row of one subject from its own events. Both give the
  * same rows as appending the events one by one. Events that this version does not know are skipped.
  */
-import type { Memory } from '#study/scheduling/memory.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
+import type { MemoryModel } from '#study/scheduling/memory.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
-import { type Correction, correctionsIn, inOrder } from '#study/progress/log/event-order.ts';
-import { advance } from './projections.ts';
-import type { Rows, Subject, SubjectKind } from './rows.ts';
-import { isKnown, partsOf, subjectsOf } from './subjects.ts';
+import { type ClockCorrection, findClockCorrections, sortEvents } from '#study/progress/log/event-order.ts';
+import { applyEventToRow } from './projections.ts';
+import type { RowsByKind, Subject, SubjectKind } from './rows.ts';
+import { isKnownEvent, parseSubject, getEventSubjects } from './subjects.ts';
 
 /** All rows that a log gives, by subject. */
-export type Replayed = ReadonlyMap<Subject, Rows[SubjectKind]>;
+export type ReplayedRows = ReadonlyMap<Subject, RowsByKind[SubjectKind]>;
 
 /**
  * Computes the row of one subject from all events that touch it, in any order, and all clock corrections of the log.
@@ -21,16 +21,16 @@ export function replaySubject<Kind extends SubjectKind>(
   kind: Kind,
   key: string,
   events: readonly LogEvent[],
-  corrections: readonly Correction[],
-  memory: Memory,
-): Rows[Kind] | undefined {
-  let row: Rows[Kind] | undefined;
-  for (const event of effectiveEvents(events, corrections)) row = advance(kind, key, row, event, memory);
+  corrections: readonly ClockCorrection[],
+  memory: MemoryModel,
+): RowsByKind[Kind] | undefined {
+  let row: RowsByKind[Kind] | undefined;
+  for (const event of listEffectiveEvents(events, corrections)) row = applyEventToRow(kind, key, row, event, memory);
   return row;
 }
 
 /** Computes every row of a log, which may be in any order. */
-export function replay(events: readonly LogEvent[], memory: Memory): Replayed {
+export function replayLog(events: readonly LogEvent[], memory: MemoryModel): ReplayedRows {
   const replaying = replayInSlices(events, memory, Number.POSITIVE_INFINITY);
   for (;;) {
     const step = replaying.next();
@@ -44,27 +44,27 @@ export function replay(events: readonly LogEvent[], memory: Memory): Replayed {
  */
 export function* replayInSlices(
   events: readonly LogEvent[],
-  memory: Memory,
+  memory: MemoryModel,
   eventsPerSlice: number,
-): Generator<number, Replayed> {
+): Generator<number, ReplayedRows> {
   const rows = new Map<Subject, Growing>();
   let done = 0;
-  for (const event of effectiveEvents(events, correctionsIn(events))) {
-    for (const subject of subjectsOf(event)) {
-      const growing = rows.get(subject) ?? { ...partsOf(subject), row: undefined };
+  for (const event of listEffectiveEvents(events, findClockCorrections(events))) {
+    for (const subject of getEventSubjects(event)) {
+      const growing = rows.get(subject) ?? { ...parseSubject(subject), row: undefined };
       if (growing.row === undefined) rows.set(subject, growing);
-      growing.row = advance(growing.kind, growing.key, growing.row, event, memory);
+      growing.row = applyEventToRow(growing.kind, growing.key, growing.row, event, memory);
     }
     if (++done % eventsPerSlice === 0) yield done;
   }
-  return new Map(Array.from(rows, ([subject, { row }]) => [subject, row as Rows[SubjectKind]]));
+  return new Map(Array.from(rows, ([subject, { row }]) => [subject, row as RowsByKind[SubjectKind]]));
 }
 
 /** A row while events are being applied to it. `row` is undefined only until the first event has been applied. */
 interface Growing {
   readonly kind: SubjectKind;
   readonly key: string;
-  row: Rows[SubjectKind] | undefined;
+  row: RowsByKind[SubjectKind] | undefined;
 }
 
 /**
@@ -72,17 +72,17 @@ interface Growing {
  * undo sorts before its grade. An undo only counts if it also names the card and the day of the grade, so that the
  * card's row and the day's row always agree on it.
  */
-export function effectiveEvents(
+export function listEffectiveEvents(
   events: readonly LogEvent[],
-  corrections: readonly Correction[],
+  corrections: readonly ClockCorrection[],
 ): readonly ProgressEvent[] {
-  const known = events.filter(isKnown);
+  const known = events.filter(isKnownEvent);
   const undone = new Set<string>();
   for (const event of known) if (event.kind === 'gradeUndone') undone.add(`${event.target} ${event.day} ${event.card}`);
   const isKept = (event: ProgressEvent): boolean => {
     if (event.kind === 'gradeUndone') return false;
     if (event.kind !== 'cardGraded' || undone.size === 0) return true;
-    return !undone.has(`${event.id} ${studyDayOf(event)} ${event.card}`);
+    return !undone.has(`${event.id} ${toStudyDay(event)} ${event.card}`);
   };
-  return inOrder(known.filter(isKept), corrections);
+  return sortEvents(known.filter(isKept), corrections);
 }

@@ -3,7 +3,7 @@
  * these subjects.
  */
 import { answerForms } from '#study/assessment/response.ts';
-import { studyDayOf, type Instant } from '#study/scheduling/study-day.ts';
+import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
 import type { EventKind, EventOf, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
 import type { Subject, SubjectKind } from './rows.ts';
 import { writingKinds } from '#study/progress/writing/writing.ts';
@@ -62,8 +62,8 @@ const subjects: SubjectsOfKind = {
 };
 
 /** The subjects of an event; none for an event that this version does not know. */
-export function subjectsOf(event: LogEvent): readonly Subject[] {
-  if (!isKnown(event)) return [];
+export function getEventSubjects(event: LogEvent): readonly Subject[] {
+  if (!isKnownEvent(event)) return [];
   return (subjects[event.kind] as (event: ProgressEvent) => readonly Subject[])(event);
 }
 
@@ -71,7 +71,7 @@ export function subjectsOf(event: LogEvent): readonly Subject[] {
  * Whether this version knows the event's kind and also the form of its answer or the kind of its writing. The log also keeps
  * the events that this version does not know, and they count as soon as a newer version knows them.
  */
-export function isKnown(event: LogEvent): event is ProgressEvent {
+export function isKnownEvent(event: LogEvent): event is ProgressEvent {
   if (event.kind === 'textsWritten') return !hasUnknownWriting(event);
   return Object.hasOwn(subjects, event.kind) && !(event.kind === 'checkAnswered' && hasUnknownAnswer(event));
 }
@@ -90,11 +90,11 @@ function hasUnknownAnswer(event: LogEvent): boolean {
 }
 
 /** Splits a subject such as `card:<key>` at its first colon. The key may contain colons too. */
-export function partsOf(subject: Subject): { readonly kind: SubjectKind; readonly key: string } {
+export function parseSubject(subject: Subject): { readonly kind: SubjectKind; readonly key: string } {
   const colon = subject.indexOf(':');
   return { kind: subject.slice(0, colon) as SubjectKind, key: subject.slice(colon + 1) };
 }
 
 function dayOf(event: Instant): Subject {
-  return `day:${studyDayOf(event)}`;
+  return `day:${toStudyDay(event)}`;
 }

@@ -2,25 +2,25 @@
  * Older apps saved all fields of a writing at once, and did not say which text they replaced. This works out what such
  * a save has changed from the saves before it. Where they leave a doubt, both texts are kept.
  */
-import { checksumOf } from '#base/checksum.ts';
+import { computeChecksum } from '#base/checksum.ts';
 import type { EventHead } from '#study/progress/log/event.ts';
-import { applyEdit } from './writing-edits.ts';
-import { fieldNamesOf, type Texts, type TextVersion, type WholeSave, type WritingRow } from './writing.ts';
+import { applyWritingEdit } from './writing-edits.ts';
+import { listFieldNames, type FieldTexts, type TextVersion, type LegacySave, type WritingRow } from './writing.ts';
 
 /** Two devices may well type the same short text, such as "no idea", so only a longer one shows that it was copied. */
 const SHORTEST_COPIED_TEXT = 12;
 
 /** The version follows from the text, so it stays the same when a merge brings earlier saves. */
-const versionOf = (field: string, text: string): string => checksumOf(`${field}\n${text}`);
+const versionOf = (field: string, text: string): string => computeChecksum(`${field}\n${text}`);
 
 /**
  * `isSharedByRestore` says that a second device can only know the writing from a backup. That holds for a design review,
  * whose key is random, but not for the wording of a card.
  */
-export function applyWholeSave(
+export function applyLegacySave(
   row: WritingRow,
   event: EventHead,
-  texts: Texts,
+  texts: FieldTexts,
   isSharedByRestore: boolean,
 ): WritingRow {
   const { device, seq, at } = event;
@@ -29,8 +29,8 @@ export function applyWholeSave(
   const ownLast = saves.find((save) => save.device === device)?.checksums ?? [];
   const wasShown = shownTo(row, device, isSharedByRestore ? texts : null);
   const given = new Map(Object.entries(texts));
-  let next = applyEdit(row, { key: row.key, revives: deletionsBy(row, device) }, event.id, at);
-  for (const field of new Set([...given.keys(), ...fieldNamesOf(row)])) {
+  let next = applyWritingEdit(row, { key: row.key, revives: deletionsBy(row, device) }, event.id, at);
+  for (const field of new Set([...given.keys(), ...listFieldNames(row)])) {
     const text = given.get(field) ?? '';
     const version = versionOf(field, text);
     if (ownLast.includes(version)) continue;
@@ -45,7 +45,7 @@ export function applyWholeSave(
     const replaced = isCopied ? [] : current.filter((old) => wasShown(old) || isExtended(old, text, origins));
     if (text === '' && replaced.length === 0) continue;
     const replaces = replaced.map((old) => ({ field, version: old.version }));
-    next = applyEdit(next, { key: row.key, texts: { [field]: text }, replaces }, version, at);
+    next = applyWritingEdit(next, { key: row.key, texts: { [field]: text }, replaces }, version, at);
   }
   const checksums = [...given].filter(([, text]) => text !== '').map(([field, text]) => versionOf(field, text));
   const firstSaved = Object.fromEntries(checksums.map((checksum) => [checksum, { device, seq }]));
@@ -59,16 +59,16 @@ export function applyWholeSave(
 }
 
 /** Deletes what the device is known to have shown. Whatever else there is stays, and the learner is asked. */
-export function applyWholeDeletion(row: WritingRow, { id, device, at }: EventHead): WritingRow {
+export function applyLegacyDeletion(row: WritingRow, { id, device, at }: EventHead): WritingRow {
   const { saves, origins } = row.older ?? { saves: [], origins: {} };
   const shown = saves.find((save) => save.device === device)?.stillShown ?? [];
   const seen = row.versions.filter(({ version, text }) => text === '' || shown.includes(version));
-  const next = applyEdit(row, { key: row.key, deletes: seen.map(({ version }) => version) }, id, at);
+  const next = applyWritingEdit(row, { key: row.key, deletes: seen.map(({ version }) => version) }, id, at);
   const after = saves.flatMap((save) => (save.device === device ? [save] : afterSave([save], [])));
   return { ...next, older: { saves: after, origins } };
 }
 
-const afterSave = (saves: readonly WholeSave[], checksums: readonly string[]): readonly WholeSave[] =>
+const afterSave = (saves: readonly LegacySave[], checksums: readonly string[]): readonly LegacySave[] =>
   saves.map((save) => ({ ...save, stillShown: save.stillShown.filter((one) => checksums.includes(one)) }));
 
 const deletionsBy = ({ deletions }: WritingRow, device: string): readonly string[] =>
@@ -79,7 +79,7 @@ const isExtended = (old: TextVersion, text: string, origins: object): boolean =>
   old.text === '' || (Object.hasOwn(origins, old.version) && text.includes(old.text));
 
 /** Returns a test of whether a version was in the form when `device` changed it. `texts` is what it saves now. */
-function shownTo({ older }: WritingRow, device: string, texts: Texts | null): (old: TextVersion) => boolean {
+function shownTo({ older }: WritingRow, device: string, texts: FieldTexts | null): (old: TextVersion) => boolean {
   const { saves, origins } = older ?? { saves: [], origins: {} };
   /** The first saves of the texts that were copied. A backup that held one of them held all earlier saves too. */
   const copied = Object.entries(texts ?? {}).flatMap(([field, text]) => {

@@ -1,37 +1,39 @@
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { BackupError, BackupSummary, RestoreReport } from '#device/services/backup/backup-service.ts';
 import type { ArchiveError } from '#device/services/images/image-files.ts';
 import type { ImageError } from '#device/services/images/image-service.ts';
-import { MOST_IMAGE_BYTES, MOST_IMAGES } from '#content/own-cards/card-images.ts';
-import { LARGEST_BACKUP_BYTES, MOST_EVENTS } from '#study/progress/log/log-limits.ts';
+import { MAX_TOTAL_IMAGE_BYTES, MAX_IMAGE_COUNT } from '#content/own-cards/card-images.ts';
+import { MAX_BACKUP_BYTES, MAX_LOG_EVENTS } from '#study/progress/log/log-limits.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { SnapshotReason } from '#device/services/snapshots/snapshot.ts';
-import { dateWords } from '#view/features/formatting/format-date.ts';
-import { storageErrorWords } from '#view/features/saving/describe-storage-error.ts';
+import { formatRelativeDate } from '#view/features/formatting/format-date.ts';
+import { describeStorageError } from '#view/features/saving/describe-storage-error.ts';
 
 /** How much a log holds, in words that a learner can picture. */
-export const answersAndChanges = (count: number): string => counted(count, 'answer or change', 'answers and changes');
+export const formatEventCount = (count: number): string =>
+  formatCount(count, 'answer or change', 'answers and changes');
 
 export const formatLogLimit = (): string =>
-  `Quorum can hold up to ${MOST_EVENTS.toLocaleString('en')} answers and changes`;
+  `Quorum can hold up to ${MAX_LOG_EVENTS.toLocaleString('en')} answers and changes`;
 
 /** What a backup holds beside the progress, as in ", with all your own cards and 3 pictures". */
-export function alsoWords(hasOwnCards: boolean, images: number): string {
-  const parts = [hasOwnCards && 'all your own cards', images > 0 && counted(images, 'image')].filter(Boolean);
+export function formatBackupExtras(hasOwnCards: boolean, images: number): string {
+  const parts = [hasOwnCards && 'all your own cards', images > 0 && formatCount(images, 'image')].filter(Boolean);
   return parts.length > 0 ? `, with ${parts.join(' and ')}` : '';
 }
 
-export function savedWords(name: string, summary: Partial<BackupSummary> = {}, images = 0): string {
+export function describeSavedBackup(name: string, summary: Partial<BackupSummary> = {}, images = 0): string {
   const { sections = 0, cards = 0, hasOwnCards = false } = summary;
-  const studied = sections + cards > 0 ? ` on ${counted(sections, 'section')} and ${counted(cards, 'card')}` : '';
-  const also = alsoWords(hasOwnCards, images);
+  const studied =
+    sections + cards > 0 ? ` on ${formatCount(sections, 'section')} and ${formatCount(cards, 'card')}` : '';
+  const also = formatBackupExtras(hasOwnCards, images);
   return `Saved your progress${studied}${also && `${also},`} as ${name}.`;
 }
 
 /** Says what has changed after a file or a copy was added. The lines that were left out are listed separately. */
-export function mergeWords(report: RestoreReport, hasAddedPictures = false): string {
+export function describeRestoreReport(report: RestoreReport, hasAddedPictures = false): string {
   if (hasAddedPictures && report.added === 0 && report.alreadyInLog > 0) return 'Your progress was already here.';
-  const cut = ` The file was truncated, so its last ${answersAndChanges(report.missing)} ${report.missing === 1 ? 'is' : 'are'} missing.`;
+  const cut = ` The file was truncated, so its last ${formatEventCount(report.missing)} ${report.missing === 1 ? 'is' : 'are'} missing.`;
   return `${addedWords(report)}${report.missing > 0 ? cut : ''}`;
 }
 
@@ -40,11 +42,11 @@ function addedWords({ added, alreadyInLog, ofUnknownKind }: RestoreReport): stri
   if (added === 0) return 'Nothing was added, because everything in it was already here.';
   const rest = alreadyInLog > 0 ? ' The rest was already here.' : '';
   const newer = ` Quorum will use ${ofUnknownKind} of the new ones once it’s updated, because a newer version wrote them.`;
-  return `Progress restored (${answersAndChanges(added)}).${rest}${ofUnknownKind > 0 ? newer : ''}`;
+  return `Progress restored (${formatEventCount(added)}).${rest}${ofUnknownKind > 0 ? newer : ''}`;
 }
 
 /** Why the app made a copy by itself. */
-export const reasonWords: Readonly<Record<SnapshotReason, string>> = {
+export const snapshotReasonLabels: Readonly<Record<SnapshotReason, string>> = {
   restore: 'Before a restore',
   upgrade: 'Before an app update',
   deletion: 'Before deleting everything',
@@ -52,16 +54,16 @@ export const reasonWords: Readonly<Record<SnapshotReason, string>> = {
 };
 
 /** "yesterday at 21:04" */
-export function dateAndTimeWords(at: number, now: Instant): string {
+export function formatDateTime(at: number, now: Instant): string {
   const local = (ms: number) => ms + now.offset * 60_000;
   const day = (ms: number) => Math.floor(local(ms) / 86_400_000);
-  return `${dateWords(day(at), day(now.at))} at ${new Date(local(at)).toISOString().slice(11, 16)}`;
+  return `${formatRelativeDate(day(at), day(now.at))} at ${new Date(local(at)).toISOString().slice(11, 16)}`;
 }
 
-export const megabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6).toLocaleString('en')} MB`;
+export const formatMegabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6).toLocaleString('en')} MB`;
 
 /** Why a chosen file could not be restored. */
-export function restoreErrorWords(error: BackupError | ImageError | ArchiveError): string {
+export function describeRestoreError(error: BackupError | ImageError | ArchiveError): string {
   switch (error.kind) {
     case 'archive-damaged':
       return 'This ZIP file is damaged or incomplete, so copy or download it again. Nothing was changed.';
@@ -76,7 +78,7 @@ export function restoreErrorWords(error: BackupError | ImageError | ArchiveError
         : 'This ZIP file isn’t a Quorum backup, because it has no file ending in “.jsonl”. Nothing was changed.';
     }
     default:
-      return backupErrorWords(error);
+      return describeBackupError(error);
   }
 }
 
@@ -89,12 +91,12 @@ function someNames(paths: readonly string[]): string {
 }
 
 /** Why a backup could not be written or read, or pictures could not be stored. */
-export function backupErrorWords(error: BackupError | ImageError): string {
+export function describeBackupError(error: BackupError | ImageError): string {
   switch (error.kind) {
     case 'not-a-backup':
       return `This file isn’t a Quorum backup: ${error.reason}. Nothing was changed.`;
     case 'too-large':
-      return `This file is ${megabytes(error.bytes)}, and a Quorum backup can be at most ${megabytes(LARGEST_BACKUP_BYTES)}. Nothing was changed.`;
+      return `This file is ${formatMegabytes(error.bytes)}, and a Quorum backup can be at most ${formatMegabytes(MAX_BACKUP_BYTES)}. Nothing was changed.`;
     case 'too-many-events':
       return `${formatLogLimit()}, and this backup would exceed that. Nothing was changed.`;
     case 'newer-backup':
@@ -102,7 +104,7 @@ export function backupErrorWords(error: BackupError | ImageError): string {
     case 'unreadable-file':
       return 'Couldn’t read this file. Nothing was changed.';
     case 'too-many-images':
-      return `Quorum can store up to ${MOST_IMAGES.toLocaleString('en')} images totalling ${megabytes(MOST_IMAGE_BYTES)} on a device, and this would make ${error.count.toLocaleString('en')} totalling ${megabytes(error.bytes)}. Nothing was changed.`;
+      return `Quorum can store up to ${MAX_IMAGE_COUNT.toLocaleString('en')} images totalling ${formatMegabytes(MAX_TOTAL_IMAGE_BYTES)} on a device, and this would make ${error.count.toLocaleString('en')} totalling ${formatMegabytes(error.bytes)}. Nothing was changed.`;
     case 'quota':
       return 'This device doesn’t have enough space. Free up some space, then try again. Nothing was changed.';
     case 'lost':
@@ -115,6 +117,6 @@ export function backupErrorWords(error: BackupError | ImageError): string {
       return 'Your progress was written by a newer version of Quorum. Reload to get that version, then try again. Nothing was changed.';
     case 'blocked':
     case 'interrupted':
-      return storageErrorWords(error);
+      return describeStorageError(error);
   }
 }

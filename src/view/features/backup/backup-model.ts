@@ -1,21 +1,26 @@
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { BackupSummary, RestoreReport } from '#device/services/backup/backup-service.ts';
 import {
-  type AbsentImages,
-  backupFile,
-  describeFile,
-  restoreFile,
+  type MissingBackupImages,
+  createBackupFile,
+  inspectBackupFile,
+  restoreBackupFile,
 } from '#device/services/backup/backup-with-images.ts';
 import { countMissingImages } from '#device/services/images/missing-images.ts';
 import type { Services } from '#device/services/services.ts';
 import type { Snapshot } from '#device/services/snapshots/snapshot.ts';
-import { interruptibly } from '#device/services/study/interruptible.ts';
-import { backupErrorWords, mergeWords, restoreErrorWords, savedWords } from './backup-messages.ts';
-import { otherCourseWarning } from './other-course-warning.ts';
-import type { Outcome } from './outcome-notice.tsx';
-import { absentPictureWords, restoredPictureWords } from './image-messages.ts';
+import { runInterruptibleAction } from '#device/services/study/interruptible.ts';
+import {
+  describeBackupError,
+  describeRestoreReport,
+  describeRestoreError,
+  describeSavedBackup,
+} from './backup-messages.ts';
+import { getOtherCourseWarning } from './other-course-warning.ts';
+import type { CommandOutcome } from './outcome-notice.tsx';
+import { describeUnrestoredImages, describeRestoredImages } from './image-messages.ts';
 import { saveFile, sendFile } from '#view/features/files/save-file.ts';
-import { stateOf } from '#view/features/page/screen-model.ts';
+import { createModelState } from '#view/features/page/screen-model.ts';
 
 /** A file or an earlier copy that the learner has chosen. None of its entries have been added yet. */
 interface ChosenFile extends BackupSummary {
@@ -23,7 +28,7 @@ interface ChosenFile extends BackupSummary {
   /** What to tell the learner if it comes from another course. */
   readonly warning: string | null;
   readonly images: number;
-  readonly absent: AbsentImages;
+  readonly absent: MissingBackupImages;
 }
 
 interface BackupState {
@@ -33,7 +38,7 @@ interface BackupState {
   readonly isBusy: boolean;
   /** How much of the restore is done, from 0 to 1, or `null` if no restore is running. */
   readonly progress: number | null;
-  readonly outcome: Outcome | null;
+  readonly outcome: CommandOutcome | null;
   /** The ids of the entries that the last restore added. They are needed to undo it. */
   readonly addedIds: RestoreReport['addedIds'];
   readonly addedImages: readonly string[];
@@ -62,7 +67,7 @@ export function createBackupModel({
   device,
   sync,
 }: Pick<Services, 'backup' | 'content' | 'images' | 'snapshots' | 'progress' | 'device' | 'sync'>) {
-  const { state, set } = stateOf<BackupState>({
+  const { state, set } = createModelState<BackupState>({
     chosen: null,
     copies: [],
     isBusy: false,
@@ -91,18 +96,18 @@ export function createBackupModel({
 
   const add = async (file: File | string): Promise<Partial<BackupState>> => {
     set({ progress: 0 });
-    const restored = await restoreFile({ backup, images }, file, (fraction) => set({ progress: fraction }));
+    const restored = await restoreBackupFile({ backup, images }, file, (fraction) => set({ progress: fraction }));
     await loadCopies();
-    if (!restored.ok) return bad(restoreErrorWords(restored.error));
+    if (!restored.ok) return bad(describeRestoreError(restored.error));
     const { added, alreadyInLog, addedIds, leftOut, images: pictures, absent } = restored.value;
     if (added + alreadyInLog > 0) {
       const log = await progress.summary();
       device.acceptLog(log.ok ? log.value : undefined);
     }
     const words =
-      mergeWords(restored.value, pictures.added.length > 0) +
-      restoredPictureWords(pictures) +
-      absentPictureWords(absent);
+      describeRestoreReport(restored.value, pictures.added.length > 0) +
+      describeRestoredImages(pictures) +
+      describeUnrestoredImages(absent);
     return {
       outcome: { isGood: added + alreadyInLog > 0, isPartial: absent.count + pictures.damaged > 0, words },
       addedIds,
@@ -115,15 +120,15 @@ export function createBackupModel({
   const withMissingPictures = async (words: string): Promise<Partial<BackupState>> => {
     const missing = await countMissingImages({ images, progress });
     const lack =
-      missing > 0 ? ` The backup is missing ${counted(missing, 'image')} that this device doesn’t have.` : '';
+      missing > 0 ? ` The backup is missing ${formatCount(missing, 'image')} that this device doesn’t have.` : '';
     return { outcome: { isGood: true, isPartial: missing > 0, words: words + lack } };
   };
 
   /** Reads what a file contains, so that the learner can confirm before anything is added. */
   const examine = async (file: File | string): Promise<Partial<BackupState>> => {
-    const described = await describeFile({ backup, images }, file);
-    if (!described.ok) return bad(restoreErrorWords(described.error));
-    return { chosen: { file, ...described.value, warning: await otherCourseWarning(described.value, content) } };
+    const described = await inspectBackupFile({ backup, images }, file);
+    if (!described.ok) return bad(describeRestoreError(described.error));
+    return { chosen: { file, ...described.value, warning: await getOtherCourseWarning(described.value, content) } };
   };
   const choose = (file: File) => inTurn(() => examine(file));
 
@@ -134,17 +139,19 @@ export function createBackupModel({
     forgetOutcome: () => set(noOutcome),
     save: () =>
       inTurn(async () => {
-        const saved = await backupFile({ backup, images });
-        if (!saved.ok) return bad(backupErrorWords(saved.error));
+        const saved = await createBackupFile({ backup, images });
+        if (!saved.ok) return bad(describeBackupError(saved.error));
         const { name, text } = saved.value;
         if (!(await saveFile(device, name, 'text/plain', saved.value.content))) return {};
         const described = await backup.describe(text);
-        return withMissingPictures(savedWords(name, described.ok ? described.value : undefined, saved.value.images));
+        return withMissingPictures(
+          describeSavedBackup(name, described.ok ? described.value : undefined, saved.value.images),
+        );
       }),
     send: () =>
       inTurn(async () => {
-        const saved = await backupFile({ backup, images });
-        if (!saved.ok) return bad(backupErrorWords(saved.error));
+        const saved = await createBackupFile({ backup, images });
+        if (!saved.ok) return bad(describeBackupError(saved.error));
         // Browsers do not share .jsonl files, but they do share .txt files.
         const name = saved.value.name.replace(/\.jsonl$/, '.txt');
         const sent = await sendFile(device, name, 'text/plain', saved.value.content);
@@ -174,7 +181,7 @@ export function createBackupModel({
     undo: () => {
       const { addedIds, addedImages } = state.value;
       return inTurn(async () => {
-        const undone = await interruptibly(async () => {
+        const undone = await runInterruptibleAction(async () => {
           const taken = await (sync.isOn() ? await sync.open() : progress).takeBack(addedIds);
           if (taken.ok && addedImages.length > 0) await images.remove(addedImages);
           return taken;
@@ -182,7 +189,7 @@ export function createBackupModel({
         if (!undone.ok) {
           return undone.error.kind === 'uploaded'
             ? bad(UPLOADED)
-            : { ...bad(backupErrorWords(undone.error)), addedIds, addedImages };
+            : { ...bad(describeBackupError(undone.error)), addedIds, addedImages };
         }
         return good('Restore undone. Nothing else was changed.');
       });

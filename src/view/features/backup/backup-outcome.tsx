@@ -1,10 +1,10 @@
 import { Button } from '#view/ui/controls/button.tsx';
-import { Rail } from '#view/ui/charts/progress-bar.tsx';
+import { ProgressBar } from '#view/ui/charts/progress-bar.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import type { BackupModel } from './backup-model.ts';
 import { OutcomeNotice } from './outcome-notice.tsx';
 
-const loadOpenChoices = async () => (await import('#view/features/writing/conflict-list.tsx')).OpenChoices;
+const loadOpenChoices = async () => (await import('#view/features/writing/conflict-list.tsx')).ConflictList;
 
 /** How many lines are listed here. The file that the learner can save has all of them. */
 const LINES_SHOWN = 3;
@@ -21,7 +21,7 @@ export function BackupOutcome({ model, onDismiss }: BackupOutcomeProps) {
     return (
       <div class="stack tight">
         <p>Restoring… Keep this page open until it’s done.</p>
-        <Rail value={progress} label="Restore" />
+        <ProgressBar value={progress} label="Restore" />
       </div>
     );
   }

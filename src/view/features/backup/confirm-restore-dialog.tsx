@@ -1,16 +1,16 @@
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import type { BackupModel } from './backup-model.ts';
-import { alsoWords, dateAndTimeWords } from './backup-messages.ts';
-import { absentPictureWords } from './image-messages.ts';
+import { formatBackupExtras, formatDateTime } from './backup-messages.ts';
+import { describeUnrestoredImages } from './image-messages.ts';
 import { SyncWarning } from './sync-warning.tsx';
 import styles from './backup.module.css';
 
 /** Asks the learner to confirm before the entries of a chosen file are added. */
-export function AddQuestion({ model }: { readonly model: BackupModel }) {
+export function ConfirmRestoreDialog({ model }: { readonly model: BackupModel }) {
   const { clock } = useServices();
   const { chosen } = model.state.value;
   return (
@@ -30,13 +30,13 @@ export function AddQuestion({ model }: { readonly model: BackupModel }) {
       {chosen?.warning && <p class={styles.withFileName}>{chosen.warning}</p>}
       {chosen && (
         <p>
-          {chosen.savedAt !== null && `This file was saved ${dateAndTimeWords(chosen.savedAt, clock.now())}. `}
-          It has your progress on {counted(chosen.sections, 'section')} and {counted(chosen.cards, 'card')}
-          {alsoWords(chosen.hasOwnCards, chosen.images)}. Everything on this device is kept, and only what’s missing is
-          added.
+          {chosen.savedAt !== null && `This file was saved ${formatDateTime(chosen.savedAt, clock.now())}. `}
+          It has your progress on {formatCount(chosen.sections, 'section')} and {formatCount(chosen.cards, 'card')}
+          {formatBackupExtras(chosen.hasOwnCards, chosen.images)}. Everything on this device is kept, and only what’s
+          missing is added.
         </p>
       )}
-      {chosen && chosen.absent.count > 0 && <Notice tone="bad">{absentPictureWords(chosen.absent)}</Notice>}
+      {chosen && chosen.absent.count > 0 && <Notice tone="bad">{describeUnrestoredImages(chosen.absent)}</Notice>}
       <SyncWarning />
     </Dialog>
   );

@@ -1,22 +1,23 @@
-import { counted } from '#base/plural.ts';
-import type { AbsentImages } from '#device/services/backup/backup-with-images.ts';
-import type { FileWithImages, StoredImages } from '#device/services/images/image-files.ts';
+import { formatCount } from '#base/plural.ts';
+import type { MissingBackupImages } from '#device/services/backup/backup-with-images.ts';
+import type { FileWithImages, StoreImagesResult } from '#device/services/images/image-files.ts';
 
 /** Goes after what else a file holds, as in "12 cards and 3 pictures". */
-export const andPictures = (count: number): string => (count > 0 ? ` and ${counted(count, 'image')}` : '');
+export const formatImageCountSuffix = (count: number): string =>
+  count > 0 ? ` and ${formatCount(count, 'image')}` : '';
 
-export const missingPictureWords = ({ missing }: Pick<FileWithImages, 'missing'>): string =>
-  missing > 0 ? ` It’s missing ${counted(missing, 'image')} that this device doesn’t have.` : '';
+export const describeUnexportedImages = ({ missing }: Pick<FileWithImages, 'missing'>): string =>
+  missing > 0 ? ` It’s missing ${formatCount(missing, 'image')} that this device doesn’t have.` : '';
 
 /** Anki reads no ZIP file of text and pictures, and looks for pictures in a folder of its own. */
-export const UNPACK_FOR_ANKI =
+export const ANKI_UNZIP_HINT =
   'For Anki, unzip it and copy the files in “pictures” into your Anki profile’s “collection.media” folder.';
 
-export const restoredPictureWords = ({ added, damaged }: StoredImages): string =>
-  (added.length > 0 ? ` Added ${counted(added.length, 'image')}.` : '') +
-  (damaged > 0 ? ` Skipped ${counted(damaged, 'damaged image')}, which another backup may still have.` : '');
+export const describeRestoredImages = ({ added, damaged }: StoreImagesResult): string =>
+  (added.length > 0 ? ` Added ${formatCount(added.length, 'image')}.` : '') +
+  (damaged > 0 ? ` Skipped ${formatCount(damaged, 'damaged image')}, which another backup may still have.` : '');
 
-const absenceWords: Readonly<Record<AbsentImages['source'], string>> = {
+const absenceWords: Readonly<Record<MissingBackupImages['source'], string>> = {
   text: 'because this file contains only text. Choose the backup’s ZIP file instead. If you’ve unzipped it, compress its folder again, with “pictures” in it.',
   archive:
     'because this ZIP file is incomplete. Choose the original ZIP file instead, or a backup from a device that shows the images.',
@@ -24,5 +25,5 @@ const absenceWords: Readonly<Record<AbsentImages['source'], string>> = {
 };
 
 /** Is empty if no picture is absent, and begins with a space otherwise. */
-export const absentPictureWords = ({ count, source }: AbsentImages): string =>
-  count > 0 ? ` ${counted(count, 'image is', 'images are')} missing, ${absenceWords[source]}` : '';
+export const describeUnrestoredImages = ({ count, source }: MissingBackupImages): string =>
+  count > 0 ? ` ${formatCount(count, 'image is', 'images are')} missing, ${absenceWords[source]}` : '';

@@ -1,8 +1,8 @@
 import { useEffect } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import {
-  findInterruption,
-  forgetInterruption,
+  detectInterruption,
+  clearInterruption,
   type Interruption,
   interruption,
 } from '#device/services/backup/interruptions.ts';
@@ -21,14 +21,14 @@ const remedies = {
 /** Says at a start that an import or a restore did not come to its end, and how to finish it. */
 export function InterruptedNotice() {
   const { images } = useServices();
-  useEffect(() => void findInterruption(images), []);
+  useEffect(() => void detectInterruption(images), []);
   const found = interruption.value;
   const words = found && interruptionWords(found);
   useEffect(() => void (words && announce(words)), [words]);
   if (found === null) return null;
   const { path, label } = remedies[found.kind];
   return (
-    <Notice tone="bad" onDismiss={() => void forgetInterruption()} actions={<Button href={href(path)}>{label}</Button>}>
+    <Notice tone="bad" onDismiss={() => void clearInterruption()} actions={<Button href={href(path)}>{label}</Button>}>
       <p class={styles.withFileName}>{words}</p>
     </Notice>
   );
@@ -39,7 +39,7 @@ function interruptionWords({ kind, fileName, missingImages }: Interruption): str
   const work = fileName === '' ? `Your last ${kind}` : `The ${kind} of ${fileName}`;
   const loss =
     missingImages > 0
-      ? `and ${counted(missingImages, 'image is', 'images are')} still missing. Its ${content} may be missing too`
+      ? `and ${formatCount(missingImages, 'image is', 'images are')} still missing. Its ${content} may be missing too`
       : `so its ${content} may be missing`;
   return `${work} was interrupted, ${loss}. ${advice}, which only adds what’s missing.`;
 }

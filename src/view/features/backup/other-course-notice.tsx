@@ -1,12 +1,12 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { type ForeignShare, foreignShareOf } from '#device/services/content/foreign-ids.ts';
+import { type ForeignIdShare, checkForeignIds } from '#device/services/content/foreign-ids.ts';
 import { useServices } from '#device/services/services.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
-type Words = Partial<Record<ForeignShare, string>>;
+type Words = Partial<Record<ForeignIdShare, string>>;
 
 const onToday: Words = {
   all: 'Another course has used this URL, so the progress you see here is from that course. To keep the two apart, open each at its own URL.',
@@ -26,7 +26,7 @@ export function OtherCourseNotice({ isDeleting }: { readonly isDeleting: boolean
       if (!standing.ok) return;
       const { sections, checks } = standing.value;
       const ids = [...sections.map(({ section }) => section), ...checks.flatMap(({ items }) => items)];
-      const found = (isDeleting ? beforeDeleting : onToday)[await foreignShareOf(ids, services.content)];
+      const found = (isDeleting ? beforeDeleting : onToday)[await checkForeignIds(ids, services.content)];
       setWords(found);
       if (found) announce(found);
     });

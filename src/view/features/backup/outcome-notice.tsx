@@ -4,7 +4,7 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
 /** The outcome of a command, as a sentence for the learner. */
-export interface Outcome {
+export interface CommandOutcome {
   readonly isGood: boolean;
   /** The command has worked, but the words also tell of something that is missing. */
   readonly isPartial?: boolean;
@@ -12,7 +12,7 @@ export interface Outcome {
 }
 
 interface OutcomeNoticeProps {
-  readonly outcome: Outcome | null;
+  readonly outcome: CommandOutcome | null;
   /**
    * Details that follow the sentence. They are not announced to screen readers, so that the announcement stays short.
    */

@@ -1,12 +1,12 @@
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import type { BackupModel } from './backup-model.ts';
-import { answersAndChanges, dateAndTimeWords, reasonWords } from './backup-messages.ts';
+import { formatEventCount, formatDateTime, snapshotReasonLabels } from './backup-messages.ts';
 import { SyncWarning } from './sync-warning.tsx';
 import styles from './backup.module.css';
 
 /** The copies that the app made by itself, each with a button to restore it. */
-export function EarlierCopies({ model }: { readonly model: BackupModel }) {
+export function SnapshotList({ model }: { readonly model: BackupModel }) {
   const { clock } = useServices();
   const { copies, isBusy } = model.state.value;
   return (
@@ -17,10 +17,10 @@ export function EarlierCopies({ model }: { readonly model: BackupModel }) {
           <li key={copy.at}>
             <div>
               <span class={styles.moment} id={`copy-${copy.at}`}>
-                {dateAndTimeWords(copy.at, clock.now())}
+                {formatDateTime(copy.at, clock.now())}
               </span>
               <span class="quiet">
-                {reasonWords[copy.reason]} · {answersAndChanges(copy.events)}
+                {snapshotReasonLabels[copy.reason]} · {formatEventCount(copy.events)}
               </span>
             </div>
             <Button isOff={isBusy} describedBy={`copy-${copy.at}`} onClick={() => void model.bringBack(copy)}>

@@ -3,10 +3,10 @@ import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
-import { AddQuestion } from './confirm-restore-dialog.tsx';
+import { ConfirmRestoreDialog } from './confirm-restore-dialog.tsx';
 import { createBackupModel } from './backup-model.ts';
 import { BackupOutcome } from './backup-outcome.tsx';
-import { answersAndChanges, dateAndTimeWords } from './backup-messages.ts';
+import { formatEventCount, formatDateTime } from './backup-messages.ts';
 import { FileButton } from './file-button.tsx';
 
 const WORDS = 'This browser’s storage was cleared, and your progress went with it. New answers are being saved.';
@@ -15,7 +15,7 @@ const WORDS = 'This browser’s storage was cleared, and your progress went with
  * Tells the learner on any page that the browser has cleared the storage, and offers to restore the progress from a
  * copy or from a backup file.
  */
-export function EmptiedNotice({ onClose }: { readonly onClose: () => void }) {
+export function StorageClearedNotice({ onClose }: { readonly onClose: () => void }) {
   const services = useServices();
   const model = useMemo(() => createBackupModel(services), []);
   useEffect(() => {
@@ -37,7 +37,7 @@ export function EmptiedNotice({ onClose }: { readonly onClose: () => void }) {
           <div class="ways">
             {fullest && (
               <Button isOff={isBusy} onClick={() => void model.bringBack(fullest)}>
-                Restore {answersAndChanges(fullest.events)}
+                Restore {formatEventCount(fullest.events)}
               </Button>
             )}
             <FileButton isOff={isBusy} onChoose={(file) => void model.choose(file)}>
@@ -46,10 +46,10 @@ export function EmptiedNotice({ onClose }: { readonly onClose: () => void }) {
           </div>
         }
       >
-        {WORDS} {fullest && `Quorum still has a copy from ${dateAndTimeWords(fullest.at, services.clock.now())}.`}
+        {WORDS} {fullest && `Quorum still has a copy from ${formatDateTime(fullest.at, services.clock.now())}.`}
       </Notice>
       <BackupOutcome model={model} />
-      <AddQuestion model={model} />
+      <ConfirmRestoreDialog model={model} />
     </>
   );
 }

@@ -8,13 +8,13 @@ import type { StudyCard } from '#device/services/cards/study-card.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { useServices } from '#device/services/services.ts';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
-import { draftOfItem, draftOfSelection } from './card-draft.ts';
-import { reportedPlace, type Reported } from './mistake-report.ts';
+import { createCardFromItem, createCardFromSelection } from './card-draft.ts';
+import { formatReportSubject, type ReportSubject } from './mistake-report.ts';
 import { OwnCardEditor } from './own-card-editor.tsx';
 import { ReportForm } from './report-form.tsx';
 import { RewordDialog } from './reword-dialog.tsx';
 
-export type CardTask =
+export type CardDialogRequest =
   | { readonly kind: 'new'; readonly start: Partial<CardText> }
   | { readonly kind: 'fromQuestion'; readonly item: Item }
   | {
@@ -25,10 +25,10 @@ export type CardTask =
       readonly paragraph: string;
     }
   | { readonly kind: 'edit'; readonly card: StudyCard; readonly row: CardRow | undefined }
-  | { readonly kind: 'report'; readonly what: 'card' | 'question'; readonly reported: Reported };
+  | { readonly kind: 'report'; readonly what: 'card' | 'question'; readonly reported: ReportSubject };
 
 export interface CardDialogProps {
-  readonly task: CardTask;
+  readonly task: CardDialogRequest;
   /** `saved` is the sentence that tells the learner what was saved, or `null` if nothing was. */
   readonly onClose: (saved: string | null) => void;
 }
@@ -43,7 +43,7 @@ export function CardDialog({ task, onClose }: CardDialogProps) {
         <p class="quiet">
           Your report includes the {task.what} <code>{task.reported.id}</code> and its revision.
         </p>
-        <ReportForm subject={task.reported.id} place={reportedPlace(task.what, task.reported)} />
+        <ReportForm subject={task.reported.id} place={formatReportSubject(task.what, task.reported)} />
       </Dialog>
     );
   }
@@ -57,13 +57,13 @@ export function CardDialog({ task, onClose }: CardDialogProps) {
   );
 }
 
-function startOf(task: Exclude<CardTask, { kind: 'edit' | 'report' }>, course: Course): CardText {
+function startOf(task: Exclude<CardDialogRequest, { kind: 'edit' | 'report' }>, course: Course): CardText {
   if (task.kind === 'new') return { ...emptyCardText, ...task.start };
-  if (task.kind === 'fromQuestion') return draftOfItem(task.item, course);
+  if (task.kind === 'fromQuestion') return createCardFromItem(task.item, course);
   const near =
     course.cards.find(({ paragraph }) => paragraph === task.paragraph) ??
     course.cards.find(({ section }) => task.paragraph.startsWith(`${section}#`));
-  return { ...draftOfSelection(...task.texts), place: task.place, concept: near?.concept ?? '' };
+  return { ...createCardFromSelection(...task.texts), place: task.place, concept: near?.concept ?? '' };
 }
 
 /** A card can be written even if the course's cards are not on the device yet. */

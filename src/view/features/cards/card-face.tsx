@@ -1,15 +1,15 @@
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import { sidesOf } from '#content/own-cards/own-card-sides.ts';
+import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import type { CardWords } from '#device/services/cards/study-card.ts';
-import { hiddenBlank } from '#view/ui/text/markup.tsx';
+import type { CardWording } from '#device/services/cards/study-card.ts';
+import { renderHiddenBlank } from '#view/ui/text/markup.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import styles from './card-face.module.css';
 import { CardFigure } from './card-figure.tsx';
-import { OwnText } from './own-card-side.tsx';
+import { OwnCardSide } from './own-card-side.tsx';
 
 interface CardFaceProps {
-  readonly card: CardWords;
+  readonly card: CardWording;
   readonly isShown: boolean;
   /** Moves the focus to the question, and to the answer when it appears, so that a screen reader says each. */
   readonly takesFocus?: boolean;
@@ -31,7 +31,7 @@ export function CardFace({ card, isShown, takesFocus = false, position }: CardFa
   }, [isShown]);
   const answer = isShown && answerOf(card);
   const note = isShown && 'note' in card && card.note;
-  const isAnswerSpoken = answer && !('text' in card && sidesOf(card, true).hasGap);
+  const isAnswerSpoken = answer && !('text' in card && buildCardSides(card, true).hasGap);
   const hasFigure = 'figureId' in card && card.figureId !== undefined;
   const hint = isShown ? hasFigure && 'A diagram follows.' : position;
   const id = useId();
@@ -70,12 +70,12 @@ export function CardFace({ card, isShown, takesFocus = false, position }: CardFa
 
 /** The question of a card, inline. */
 export function CardPrompt({ card, isShown }: Pick<CardFaceProps, 'card' | 'isShown'>) {
-  if ('text' in card) return <OwnText stretches={sidesOf(card, isShown).prompt} isShown={isShown} />;
-  return isShown ? <Prose text={card.prompt} /> : <Prose text={card.prompt} blank={hiddenBlank} />;
+  if ('text' in card) return <OwnCardSide stretches={buildCardSides(card, isShown).prompt} isShown={isShown} />;
+  return isShown ? <Prose text={card.prompt} /> : <Prose text={card.prompt} blank={renderHiddenBlank} />;
 }
 
-function answerOf(card: CardWords) {
+function answerOf(card: CardWording) {
   if (!('text' in card)) return card.answer ? <Prose text={card.answer} /> : null;
-  const { answer } = sidesOf(card, true);
-  return answer.length > 0 ? <OwnText stretches={answer} isShown /> : null;
+  const { answer } = buildCardSides(card, true);
+  return answer.length > 0 ? <OwnCardSide stretches={answer} isShown /> : null;
 }

@@ -1,11 +1,11 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { CardWords } from '#device/services/cards/study-card.ts';
+import type { CardWording } from '#device/services/cards/study-card.ts';
 import { useServices } from '#device/services/services.ts';
-import { allStyles } from '#view/ui/styles/stylesheets.ts';
+import { loadAllStyles } from '#view/ui/styles/stylesheets.ts';
 
 interface CardFigureProps {
-  readonly card: CardWords;
+  readonly card: CardWording;
   readonly isShown: boolean;
   /** Whether the page scrolls to show all of the figure when it appears. */
   readonly scrolls: boolean;
@@ -24,9 +24,9 @@ function LoadedFigure({ id, isShown, scrolls }: Omit<CardFigureProps, 'card'> & 
   const { content } = useServices();
   const [drawn, setDrawn] = useState<VNode | null>(null);
   useEffect(() => {
-    Promise.all([content.cardFigures(), import('#view/figures/pictures/answer-figure.tsx'), allStyles()]).then(
-      ([{ [id]: figure }, { DrawnAnswer }]) =>
-        setDrawn(figure ? <DrawnAnswer figure={figure} scrolls={scrolls} /> : null),
+    Promise.all([content.cardFigures(), import('#view/figures/pictures/answer-figure.tsx'), loadAllStyles()]).then(
+      ([{ [id]: figure }, { AnswerFigureView }]) =>
+        setDrawn(figure ? <AnswerFigureView figure={figure} scrolls={scrolls} /> : null),
       // The answer is complete without its figure.
       () => {},
     );

@@ -1,9 +1,9 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { imageUrlOf } from '#device/services/images/image-url.ts';
+import { createImageSrc } from '#device/services/images/image-url.ts';
 import { useServices } from '#device/services/services.ts';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import styles from './card-image.module.css';
-import { hasNoWidth, type ImageLook, lookOf } from './image-appearance.ts';
+import { isSvgWithoutWidth, type ImageAppearance, computeImageAppearance } from './image-appearance.ts';
 
 interface CardImageProps {
   readonly id: string;
@@ -15,7 +15,7 @@ const LOOK_AGAIN_MS = 2000;
 const TALL = 'Enlarge image to see all of it';
 
 /** A picture of the learner's, which opens large on a tap. */
-export function CardImage({ id, description }: CardImageProps) {
+export function CardImageView({ id, description }: CardImageProps) {
   return (
     <>
       {/* A screen reader skips buttons when it says a side, and does not wait until the picture is read. */}
@@ -28,7 +28,7 @@ export function CardImage({ id, description }: CardImageProps) {
 function Picture({ id, description }: CardImageProps) {
   const { sync } = useServices();
   const image = useImage(id);
-  const [look, setLook] = useState<ImageLook>();
+  const [look, setLook] = useState<ImageAppearance>();
   const [view, setView] = useState<'small' | 'large' | 'zoomed' | 'broken'>('small');
   const name = description || 'Image';
   if (image === undefined) return <span class={styles.waiting} />;
@@ -58,7 +58,7 @@ function Picture({ id, description }: CardImageProps) {
         <img
           src={url}
           alt={name}
-          onLoad={(event) => setLook(lookOf(event.currentTarget))}
+          onLoad={(event) => setLook(computeImageAppearance(event.currentTarget))}
           onError={() => setView('broken')}
         />
         {look?.isTall && <span class={styles.more}>{TALL}</span>}
@@ -100,7 +100,8 @@ function useImage(id: string): ReadImage | null | undefined {
     const read = async (): Promise<void> => {
       const image = await images.get(id);
       if (isGone) return;
-      const found = image.ok && image.value ? { url: imageUrlOf(image.value), isFluid: hasNoWidth(image.value) } : null;
+      const found =
+        image.ok && image.value ? { url: createImageSrc(image.value), isFluid: isSvgWithoutWidth(image.value) } : null;
       const timer = found === null ? setTimeout(() => void read(), LOOK_AGAIN_MS) : undefined;
       release = () => (found === null ? clearTimeout(timer) : URL.revokeObjectURL(found.url));
       setShown(found);

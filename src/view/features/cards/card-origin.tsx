@@ -1,14 +1,14 @@
-import { nounFor } from '#base/plural.ts';
+import { pluralise } from '#base/plural.ts';
 import type { Source } from '#content/reference/source.ts';
-import { majorOf } from '#content/revision.ts';
+import { getMajorRevision } from '#content/revision.ts';
 import { isWordingOutdated } from '#study/progress/writing/card-wording.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
+import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { SourceLine } from '#view/ui/text/source-line.tsx';
 import styles from './card-face.module.css';
-import { EarlierWording } from './outdated-wording.tsx';
+import { OutdatedWording } from './outdated-wording.tsx';
 
 interface CardOriginProps {
   readonly card: StudyCard;
@@ -25,14 +25,14 @@ interface CardOriginProps {
  * its sources.
  */
 export function CardOrigin({ card, row, sources, isShown, onLeave }: CardOriginProps) {
-  const path = 'text' in card ? card.text.place : pathOfParagraph(card.paragraph, card.module);
+  const path = 'text' in card ? card.text.place : getParagraphPath(card.paragraph, card.module);
   // A place can come from a file, and must not lead out of the app.
   if (!isShown || !/^\/(learn|concepts|outages)\//.test(path)) return null;
-  const isEdited = row?.reworded != null && !isWordingOutdated(row, majorOf(card));
+  const isEdited = row?.reworded != null && !isWordingOutdated(row, getMajorRevision(card));
   const cited = 'text' in card || isEdited ? [] : sources.filter(({ id }) => card.sources.includes(id));
   return (
     <div class={`quiet stack ${styles.origin}`}>
-      <EarlierWording card={card} row={row} />
+      <OutdatedWording card={card} row={row} />
       {isEdited && <p>You’ve edited this card.</p>}
       <div class={styles.links}>
         <a href={href(path)} onClick={onLeave}>
@@ -40,7 +40,7 @@ export function CardOrigin({ card, row, sources, isShown, onLeave }: CardOriginP
         </a>
         {cited.length > 0 && (
           <details>
-            <summary>{nounFor(cited.length, 'Source')}</summary>
+            <summary>{pluralise(cited.length, 'Source')}</summary>
             {cited.map((source) => (
               <p key={source.id}>
                 <SourceLine source={source} />

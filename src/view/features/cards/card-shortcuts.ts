@@ -1,7 +1,7 @@
 import type { Shortcuts } from '#view/ui/controls/shortcuts.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 
-export interface CardActions {
+export interface CardShortcutOptions {
   readonly isShown: boolean;
   /** Whether this is the first card, after whose answer a screen reader names the keys. */
   readonly isFirst: boolean;
@@ -13,7 +13,7 @@ export interface CardActions {
  * The keys that every card has, so that it takes two presses. Screen readers keep the digits from 1 upwards and most letters
  * for moving through a page, but they pass on Space, 0 and Z.
  */
-export function cardKeys({ isShown, isFirst, show, answer }: CardActions): Shortcuts {
+export function createCardShortcuts({ isShown, isFirst, show, answer }: CardShortcutOptions): Shortcuts {
   if (isShown) return { ' ': () => answer(true), 0: () => answer(false) };
   return {
     ' ': () => {

@@ -1,11 +1,12 @@
 import type { Ref, VNode } from 'preact';
 import { LengthNotice } from '#view/features/writing/length-notice.tsx';
-import { tooLongWords } from '#view/features/writing/text-length.ts';
-import { tidiedName } from '#study/progress/decks/deck-naming.ts';
+import { checkTextLength } from '#view/features/writing/text-length.ts';
+import { normaliseDeckName } from '#study/progress/decks/deck-naming.ts';
 
 const LONGEST_DECK_NAME_CHARACTERS = 80;
 
-export const isNameTooLong = (name: string): boolean => tooLongWords(name, LONGEST_DECK_NAME_CHARACTERS) !== null;
+export const isDeckNameTooLong = (name: string): boolean =>
+  checkTextLength(name, LONGEST_DECK_NAME_CHARACTERS) !== null;
 
 interface DeckNameFieldProps {
   readonly value: string;
@@ -30,7 +31,7 @@ export function DeckNameField({ value, onInput, placeholder, elementRef = null }
           onInput={({ currentTarget }) => onInput(currentTarget.value)}
         />
       </label>
-      <LengthNotice text={tidiedName(value)} limit={LONGEST_DECK_NAME_CHARACTERS} />
+      <LengthNotice text={normaliseDeckName(value)} limit={LONGEST_DECK_NAME_CHARACTERS} />
     </>
   );
 }

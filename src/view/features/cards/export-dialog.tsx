@@ -1,16 +1,20 @@
 import { useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
-import { partsOfText } from '#content/own-cards/own-card.ts';
-import { missingPartWords } from '#view/features/page/download-failure.tsx';
+import { formatCount } from '#base/plural.ts';
+import { listCardVariants } from '#content/own-cards/own-card.ts';
+import { describeDownloadFailure } from '#view/features/page/download-failure.tsx';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
-import { fileWithImages } from '#device/services/images/image-files.ts';
+import { buildFileWithImages } from '#device/services/images/image-files.ts';
 import { type Services, useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
-import { backupErrorWords } from '#view/features/backup/backup-messages.ts';
-import type { Outcome } from '#view/features/backup/outcome-notice.tsx';
-import { andPictures, missingPictureWords, UNPACK_FOR_ANKI } from '#view/features/backup/image-messages.ts';
+import { describeBackupError } from '#view/features/backup/backup-messages.ts';
+import type { CommandOutcome } from '#view/features/backup/outcome-notice.tsx';
+import {
+  formatImageCountSuffix,
+  describeUnexportedImages,
+  ANKI_UNZIP_HINT,
+} from '#view/features/backup/image-messages.ts';
 import { saveFile } from '#view/features/files/save-file.ts';
 import styles from './card-forms.module.css';
 
@@ -20,7 +24,7 @@ export interface ExportDialogProps {
   /** Whether the learner has picked nothing but cards of the course, and so has asked for them already. */
   readonly startsWithCourse: boolean;
   /** `outcome` is `null` if the learner has not exported anything. */
-  readonly onClose: (outcome: Outcome | null) => void;
+  readonly onClose: (outcome: CommandOutcome | null) => void;
 }
 
 /** Says what an export leaves behind, and saves it. The course's cards are only included if the learner asks. */
@@ -47,7 +51,7 @@ export function ExportDialog({ cards, rows, startsWithCourse, onClose }: ExportD
         <strong>Notes imported from Anki will be duplicated there</strong>, because Quorum never overwrites your
         originals.
       </p>
-      {own.some(({ text }) => partsOfText(text).join() !== 'front') && (
+      {own.some(({ text }) => listCardVariants(text).join() !== 'front') && (
         <p class="quiet">
           Because some cards are cloze or reversed, Anki needs its note types under their English names: “Basic”, “Basic
           (and reversed card)” and “Cloze”.
@@ -56,11 +60,11 @@ export function ExportDialog({ cards, rows, startsWithCourse, onClose }: ExportD
       {own.length < cards.length && (
         <label class={styles.tick}>
           <input type="checkbox" checked={hasCourse} onChange={() => setHasCourse(!hasCourse)} />
-          Include {counted(cards.length - own.length, 'course card')}
+          Include {formatCount(cards.length - own.length, 'course card')}
         </label>
       )}
       <Button variant="go" isOff={isSaving || chosen.length === 0} onClick={() => void save()}>
-        {chosen.length === 0 ? 'You have no cards of your own' : `Export ${counted(chosen.length, 'card')}`}
+        {chosen.length === 0 ? 'You have no cards of your own' : `Export ${formatCount(chosen.length, 'card')}`}
       </Button>
     </Dialog>
   );
@@ -73,24 +77,24 @@ async function saveCards(
   { device, images }: Services,
   cards: readonly StudyCard[],
   rows: ReadonlyMap<string, CardRow>,
-): Promise<Outcome | null> {
+): Promise<CommandOutcome | null> {
   const exporter = await import('#device/services/cards/card-export.ts').catch(() => null);
-  if (!exporter) return { isGood: false, words: await missingPartWords(device, NOT_LOADED) };
+  if (!exporter) return { isGood: false, words: await describeDownloadFailure(device, NOT_LOADED) };
   const exported = exporter.exportCards(cards, rows);
   let text = '';
-  const file = await fileWithImages(
+  const file = await buildFileWithImages(
     images,
     exported.images,
     'quorum-cards.txt',
     (names) => (text = exported.textWith(names)),
   );
-  if (!file.ok) return { isGood: false, words: backupErrorWords(file.error) };
+  if (!file.ok) return { isGood: false, words: describeBackupError(file.error) };
   const { name, content, images: pictures, missing } = file.value;
   if (!(await saveFile(device, name, 'text/plain', content))) return null;
-  const fits = exporter.canBeImported(exported.count, text);
+  const fits = exporter.isWithinImportLimits(exported.count, text);
   const sentences = [
-    `Saved ${counted(exported.count, 'card')}${andPictures(pictures)} as ${name}.${missingPictureWords(file.value)}`,
-    pictures > 0 && UNPACK_FOR_ANKI,
+    `Saved ${formatCount(exported.count, 'card')}${formatImageCountSuffix(pictures)} as ${name}.${describeUnexportedImages(file.value)}`,
+    pictures > 0 && ANKI_UNZIP_HINT,
     'In Anki, choose File, Import.',
     !fits && 'The file is too large for Quorum, so export fewer cards at a time for a colleague.',
   ];

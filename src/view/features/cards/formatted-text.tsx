@@ -2,33 +2,33 @@
 import { type ComponentChildren, h } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { looksLikeCode } from '#content/own-cards/looks-like-code.ts';
-import { type CardElement, type CardNode, markdownNodes } from '#content/own-cards/markdown-nodes.ts';
-import type { WordRun } from '#content/own-cards/own-card-sides.ts';
+import { type CardElement, type CardNode, parseCardMarkdown } from '#content/own-cards/markdown-nodes.ts';
+import type { TextRun } from '#content/own-cards/own-card-sides.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { directionOf } from '#view/ui/text/direction.ts';
+import { detectTextDirection } from '#view/ui/text/direction.ts';
 import face from './card-face.module.css';
-import { CardImage } from './card-image.tsx';
+import { CardImageView } from './card-image.tsx';
 import styles from './formatted-text.module.css';
 import { Formula, loadFormulas } from './formula.tsx';
 
 interface FormattedTextProps {
-  readonly runs: readonly WordRun[];
+  readonly runs: readonly TextRun[];
   readonly isShown: boolean;
   /** The class that sets the size of the type. */
   readonly size: string | undefined;
-  readonly wordsOf: (run: WordRun) => ComponentChildren;
+  readonly wordsOf: (run: TextRun) => ComponentChildren;
 }
 
 export function FormattedText({ runs, isShown, wordsOf, size }: FormattedTextProps) {
   const source = JSON.stringify([isShown, runs]);
   const box = useRef<HTMLDivElement>(null);
   const content = useMemo(() => {
-    const nodes = markdownNodes(runs, isShown);
+    const nodes = parseCardMarkdown(runs, isShown);
     const show = (node: CardNode): ComponentChildren => {
       if (node.kind === 'words') return wordsOf(node);
-      if (node.kind === 'image') return <CardImage key={node.id} id={node.id} description={node.description} />;
+      if (node.kind === 'image') return <CardImageView key={node.id} id={node.id} description={node.description} />;
       if (node.kind === 'formula') return <Formula runs={node.runs} isBlock={node.isBlock} isShown={isShown} />;
       return elementOf(node, node.children.map(show));
     };
@@ -47,11 +47,11 @@ export function FormattedText({ runs, isShown, wordsOf, size }: FormattedTextPro
 }
 
 /** Fetches what these cards need, so that a formula is there when its card comes up, even without a network by then. */
-export function prepareFor(texts: readonly CardText[]): void {
+export function preloadFormulas(texts: readonly CardText[]): void {
   const hasFormula = (node: CardNode): boolean =>
     node.kind === 'formula' || (node.kind === 'element' && node.children.some(hasFormula));
   const sides = texts.flatMap(({ prompt, answer }) => [prompt, answer]).filter((side) => side.includes('$'));
-  if (sides.some((text) => markdownNodes([{ text, isGap: false }], true).some(hasFormula))) void loadFormulas();
+  if (sides.some((text) => parseCardMarkdown([{ text, isGap: false }], true).some(hasFormula))) void loadFormulas();
 }
 
 /** A formula has its words beside it. */
@@ -76,7 +76,7 @@ function unmarkedText(node: CardNode): string {
 
 function elementOf(node: CardElement, children: ComponentChildren): ComponentChildren {
   const { tag, href = '', start = 1, align, marker } = node;
-  const dir = (): 'ltr' | 'rtl' => directionOf(proseOf(node));
+  const dir = (): 'ltr' | 'rtl' => detectTextDirection(proseOf(node));
   switch (tag) {
     case 'br':
     case 'hr':

@@ -6,7 +6,7 @@ type Rgb = readonly number[];
 const MOST_ON_LIGHT = 0.14;
 const LEAST_ON_DARK = 0.28;
 
-export function adaptColours(math: Element): void {
+export function adaptFormulaColours(math: Element): void {
   // Temml draws a rule as a black space.
   for (const rule of math.querySelectorAll('mspace[mathbackground]')) {
     rule.setAttribute('mathbackground', 'currentColor');

@@ -50,7 +50,7 @@ const TOKEN = /\\text\w*\s*\{[^{}]*\}|\\[a-zA-Z]+|\\[^]|\d+(?:\.\d+)?|\p{L}+|%.*
 /** Groups that lie deeper are read without their structure. */
 const DEEPEST = 20;
 
-export function formulaWords(tex: string): string {
+export function texToSpeech(tex: string): string {
   const tokens = (tex.replaceAll('\\\\', ',').replaceAll(LAYOUT, ' ').match(TOKEN) ?? []).toReversed();
   const next = (depth: number): string => {
     const token = tokens.pop() ?? '';

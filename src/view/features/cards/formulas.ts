@@ -1,8 +1,8 @@
 /** Sets TeX as MathML, which the browser lays out itself. `service-worker/file-groups.ts` knows this file by its name. */
 import fontUrl from '@fontsource/stix-two-math/files/stix-two-math-latin-400-normal.woff2?url';
 import temml, { type Options } from 'temml';
-import { LONGEST_FORMULA_CHARACTERS } from '#content/own-cards/card-limit.ts';
-import { adaptColours } from './formula-colours.ts';
+import { MAX_FORMULA_CHARACTERS } from '#content/own-cards/card-limit.ts';
+import { adaptFormulaColours } from './formula-colours.ts';
 
 /**
  * Many phones have no font whose brackets and roots can grow. The pages' policy lets no style sheet load a font, so it is
@@ -22,23 +22,23 @@ const canGrow = (tex: string): boolean =>
   (/\\(?:g?def|\w*command|DeclareMathOperator)/.test(tex) && (tex.includes('#') || tex.length > 500));
 
 /** TeX cannot name a class without being trusted, so a gap is written in this colour, which no author uses. */
-export const GAP_COLOUR = '#010203';
+export const CLOZE_MARKER_COLOUR = '#010203';
 
 function markGaps(math: Element): void {
   for (const part of [math, ...math.querySelectorAll('*')] as MathMLElement[]) {
-    if (![GAP_COLOUR, 'rgb(1, 2, 3)'].includes(part.style?.color)) continue;
+    if (![CLOZE_MARKER_COLOUR, 'rgb(1, 2, 3)'].includes(part.style?.color)) continue;
     part.style.color = '';
     if (!part.closest('[data-gap]')) part.setAttribute('data-gap', '');
   }
 }
 
 /** Returns `null` for TeX that cannot be set. Commands that link, load or style anything count as such. */
-export function mathOf(tex: string, isBlock: boolean): Element | null {
-  if (tex.length > LONGEST_FORMULA_CHARACTERS || canGrow(tex)) return null;
+export function renderTex(tex: string, isBlock: boolean): Element | null {
+  if (tex.length > MAX_FORMULA_CHARACTERS || canGrow(tex)) return null;
   try {
     const math = isBlock ? blockOf(tex) : piecesOf(tex);
     markGaps(math);
-    adaptColours(math);
+    adaptFormulaColours(math);
     return math;
   } catch {
     return null;

@@ -1,5 +1,5 @@
 import type { EventBody, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 
 const isGrade = (event: LogEvent): event is Extract<ProgressEvent, { kind: 'cardGraded' }> =>
   event.kind === 'cardGraded';
@@ -8,7 +8,7 @@ const isGrade = (event: LogEvent): event is Extract<ProgressEvent, { kind: 'card
  * Returns the events that undo the grades among `written`. Each names the study day of its grade, which may already be
  * over.
  */
-export const gradesUndone = (written: readonly LogEvent[]): readonly EventBody[] =>
+export const buildGradeUndoEvents = (written: readonly LogEvent[]): readonly EventBody[] =>
   written
     .filter(isGrade)
-    .map((event) => ({ kind: 'gradeUndone', target: event.id, card: event.card, day: studyDayOf(event) }));
+    .map((event) => ({ kind: 'gradeUndone', target: event.id, card: event.card, day: toStudyDay(event) }));

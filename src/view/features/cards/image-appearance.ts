@@ -1,6 +1,6 @@
 /** Finds out from a loaded picture what it needs in order to be legible. */
 
-export interface ImageLook {
+export interface ImageAppearance {
   /** What lies behind the picture, in both themes. */
   readonly backdrop: 'white' | 'grey' | 'dark';
   /** A tall picture would be too narrow to read if all of it had to fit the screen. */
@@ -9,7 +9,7 @@ export interface ImageLook {
 
 const SAMPLE_PIXELS = 160;
 
-export function lookOf(image: HTMLImageElement): ImageLook {
+export function computeImageAppearance(image: HTMLImageElement): ImageAppearance {
   const share = lightShareOfOutlines(image);
   const isTall = image.naturalHeight > Math.max(900, 3 * image.naturalWidth);
   if (share > 0.9) return { backdrop: 'dark', isTall };
@@ -17,7 +17,7 @@ export function lookOf(image: HTMLImageElement): ImageLook {
 }
 
 /** An SVG file without a width of its own takes that of its box, which would otherwise shrink to nothing. */
-export function hasNoWidth({ type, bytes }: { readonly type: string; readonly bytes: Uint8Array }): boolean {
+export function isSvgWithoutWidth({ type, bytes }: { readonly type: string; readonly bytes: Uint8Array }): boolean {
   const [tag] = (type === 'image/svg+xml' && /<svg\b[^>]*>/.exec(new TextDecoder().decode(bytes))) || [];
   return tag !== undefined && !/\swidth\s*=\s*["'][\d.]+[a-z]*["']/.test(tag);
 }

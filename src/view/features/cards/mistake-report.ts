@@ -1,5 +1,5 @@
-import { plainText } from '#content/text/markup.ts';
-import { revisionOf } from '#content/revision.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { getRevision } from '#content/revision.ts';
 
 interface Mistake {
   /** Names the card or question, or is in the words of the learner. It may be empty. */
@@ -14,7 +14,7 @@ interface Mistake {
 const TITLE = 'A mistake in Quorum';
 
 /** Writes a report that says where the mistake is and in which version it was found. */
-export function mistakeReport({ place, words, build, origin }: Mistake): string {
+export function formatMistakeReport({ place, words, build, origin }: Mistake): string {
   const lines = [
     TITLE,
     '',
@@ -26,21 +26,21 @@ export function mistakeReport({ place, words, build, origin }: Mistake): string 
   return lines.map((line) => `${line}\n`).join('');
 }
 
-export interface Reported {
+export interface ReportSubject {
   readonly id: string;
   readonly rev?: string | undefined;
   readonly prompt: string;
 }
 
 /** Names a card or a question so that an author can find it. */
-export const reportedPlace = (kind: 'card' | 'question', reported: Reported): string =>
-  `${kind} ${reported.id}, revision ${revisionOf(reported)}: “${plainText(reported.prompt)}”`;
+export const formatReportSubject = (kind: 'card' | 'question', reported: ReportSubject): string =>
+  `${kind} ${reported.id}, revision ${getRevision(reported)}: “${markupToPlainText(reported.prompt)}”`;
 
 /**
  * The address that the course names for reports, with the report filled in if it is a mail address or the form for a new
  * issue on GitHub. Any other page gets the report through the clipboard.
  */
-export function reportAddress(reportTo: string, report: string): { readonly url: string; readonly isFilled: boolean } {
+export function buildReportUrl(reportTo: string, report: string): { readonly url: string; readonly isFilled: boolean } {
   const titleField = reportTo.startsWith('mailto:') ? 'subject' : /\/issues\/new\/?(\?|$)/.test(reportTo) && 'title';
   if (!titleField) return { url: reportTo, isFilled: false };
   const title = reportTo.includes(`${titleField}=`) ? '' : `${titleField}=${encodeURIComponent(TITLE)}&`;

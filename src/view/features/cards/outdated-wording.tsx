@@ -1,11 +1,11 @@
-import { majorOf } from '#content/revision.ts';
+import { getMajorRevision } from '#content/revision.ts';
 import { isWordingOutdated } from '#study/progress/writing/card-wording.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
 
 /** The learner's wording of a card whose question the course has changed since. The card itself shows the new one. */
-export function EarlierWording({ card, row }: { readonly card: StudyCard; readonly row: CardRow | undefined }) {
-  if (!row?.reworded || !isWordingOutdated(row, majorOf(card))) return null;
+export function OutdatedWording({ card, row }: { readonly card: StudyCard; readonly row: CardRow | undefined }) {
+  if (!row?.reworded || !isWordingOutdated(row, getMajorRevision(card))) return null;
   return (
     <p class="quiet">
       The course has changed this card since you edited it. Your version: <q>{row.reworded.prompt}</q>{' '}

@@ -1,34 +1,41 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
-import { cardLengthOf, LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
-import { clozeNumbers } from '#content/own-cards/clozes.ts';
+import { formatCount } from '#base/plural.ts';
+import { measureCardLength, MAX_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
+import { findClozeNumbers } from '#content/own-cards/clozes.ts';
 import type { Deck } from '#content/compiled.ts';
 import { hasFormatting } from '#content/own-cards/markdown-escapes.ts';
-import { type CardPart, ownCardId } from '#content/own-cards/own-card-id.ts';
-import { sidesOf } from '#content/own-cards/own-card-sides.ts';
-import { partsOfPrompt, partsOfText, type CardText } from '#content/own-cards/own-card.ts';
-import { cardFields, tagsIn } from '#study/progress/decks/own-card-fields.ts';
-import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { type CardVariant, ownCardId } from '#content/own-cards/own-card-id.ts';
+import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
+import { listPromptVariants, listCardVariants, type CardText } from '#content/own-cards/own-card.ts';
+import { cardTextToFields, parseTags } from '#study/progress/decks/own-card-fields.ts';
+import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import type { WritingRow } from '#study/progress/writing/writing.ts';
 import { useServices } from '#device/services/services.ts';
-import { newVersion } from '#device/services/study/version-id.ts';
+import { createVersionId } from '#device/services/study/version-id.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
-import { onEnter } from '#view/ui/controls/enter-key.ts';
+import { enterKeyProps } from '#view/ui/controls/enter-key.ts';
 import { DiscardButton, DraftNotice } from '#view/features/writing/draft-controls.tsx';
-import { cardLengthError, draftError, tagsError, withGap, withImages, withPicturesShown } from './card-draft.ts';
+import {
+  checkCardLength,
+  checkRequiredSides,
+  checkTagsLength,
+  insertCloze,
+  insertImageMarkdown,
+  toMarkdownIfHasImages,
+} from './card-draft.ts';
 import { CardPrompt } from './card-face.tsx';
 import styles from './card-forms.module.css';
-import { ChoiceField, conceptOptions } from './select-field.tsx';
+import { SelectField, toConceptOptions } from './select-field.tsx';
 import { WRITTEN_DECK_NAME } from './deck-names.ts';
-import { DraftOffers } from './unsaved-drafts.tsx';
-import { OwnText } from './own-card-side.tsx';
+import { UnsavedDrafts } from './unsaved-drafts.tsx';
+import { OwnCardSide } from './own-card-side.tsx';
 import { SaveRow } from './save-row.tsx';
 import { TextField } from './text-field.tsx';
-import { useAddingImages } from './use-draft-images.ts';
+import { useDraftImages } from './use-draft-images.ts';
 import { useOwnCardDraft } from './use-own-card-draft.ts';
-import { useSaving } from './use-save-events.tsx';
+import { useSaveEvents } from './use-save-events.tsx';
 
 interface OwnCardEditorProps {
   readonly start: CardText;
@@ -42,14 +49,14 @@ interface OwnCardEditorProps {
 /** Writes or changes a card of the learner's own. What is typed stays as a draft until it is saved or discarded. */
 export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEditorProps) {
   const services = useServices();
-  const { save, isSaving, notice } = useSaving();
+  const { save, isSaving, notice } = useSaveEvents();
   const form = useOwnCardDraft(start, writing);
   const { fields: draft, shown } = form.value;
   const [advice, setAdvice] = useState('');
   const fields = { prompt: useRef<HTMLTextAreaElement>(null), answer: useRef<HTMLTextAreaElement>(null) };
   const question = fields.prompt;
   const lastSide = useRef<keyof typeof fields>('prompt');
-  const pictures = useAddingImages();
+  const pictures = useDraftImages();
   useLayoutEffect(() => question.current?.focus(), []);
   useEffect(() => services.navigation.holdUpdates(), []);
   const edit = (change: Partial<typeof draft>) => {
@@ -61,22 +68,22 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
     setAdvice('');
     question.current?.focus();
   };
-  const hasGap = clozeNumbers(draft.prompt).length > 0;
-  const text = withPicturesShown({
+  const hasGap = findClozeNumbers(draft.prompt).length > 0;
+  const text = toMarkdownIfHasImages({
     ...draft,
     prompt: draft.prompt.trim(),
     answer: draft.answer.trim(),
     isReversed: draft.isReversed && !hasGap,
-    tags: tagsIn(draft.tags),
+    tags: parseTags(draft.tags),
   });
-  const parts = partsOfText(text);
+  const parts = listCardVariants(text);
 
   const hide = () => {
     const { selectionStart: from = 0, selectionEnd: to = 0 } = question.current ?? {};
     if (draft.prompt.slice(from, to).trim() === '') {
       return setAdvice('First select the words you want to hide in the question.');
     }
-    edit({ prompt: withGap(draft.prompt, from, to) });
+    edit({ prompt: insertCloze(draft.prompt, from, to) });
     setAdvice(`“${draft.prompt.slice(from, to).trim()}” is hidden.`);
   };
   /** The pictures go where the learner has typed last. */
@@ -84,7 +91,8 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
     const side = lastSide.current;
     const { markdown, words } = await pictures.add(files);
     const typed = form.latest().fields[side];
-    if (markdown !== '') edit({ [side]: withImages(typed, fields[side].current?.selectionEnd ?? Infinity, markdown) });
+    if (markdown !== '')
+      edit({ [side]: insertImageMarkdown(typed, fields[side].current?.selectionEnd ?? Infinity, markdown) });
     setAdvice(words);
   };
   const sideProps = (side: keyof typeof fields) => ({
@@ -95,15 +103,18 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
     onFiles: (files: readonly File[]) => void addPictures(files),
   });
   const submit = () => {
-    const error = draftError(text, hasGap) ?? cardLengthError(text, writing && start) ?? tagsError(text.tags);
+    const error =
+      checkRequiredSides(text, hasGap) ?? checkCardLength(text, writing && start) ?? checkTagsLength(text.tags);
     if (error !== null) return setAdvice(error);
-    const version = newVersion(services);
+    const version = createVersionId(services);
     // A card keeps its markup for as long as it has nothing to format.
     const markup = hasFormatting({ ...text, markup: 'markdown' }) ? text.markup : start.markup;
-    const edited = editOf(writing?.key ?? version, shown, cardFields({ ...text, markup }));
-    save(textsWritten('ownCard', [edited], version), () => {
+    const edited = buildWritingEdit(writing?.key ?? version, shown, cardTextToFields({ ...text, markup }));
+    save(buildTextsWrittenEvents('ownCard', [edited], version), () => {
       form.remove();
-      close(writing ? 'Changes saved.' : `Added ${counted(parts.length, 'card')} to the deck “${WRITTEN_DECK_NAME}”.`);
+      close(
+        writing ? 'Changes saved.' : `Added ${formatCount(parts.length, 'card')} to the deck “${WRITTEN_DECK_NAME}”.`,
+      );
     });
   };
   const close = (saved: string | null) => {
@@ -113,7 +124,7 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
 
   return (
     <Dialog title={writing ? 'Edit your card' : 'New card'} isOpen onClose={() => close(null)}>
-      <DraftOffers drafts={form.offered} onChoose={goOnWith} />
+      <UnsavedDrafts drafts={form.offered} onChoose={goOnWith} />
       <DraftNotice draft={form} />
       <TextField label="Question" {...sideProps('prompt')} />
       <Button onClick={hide}>Hide selected words</Button>
@@ -135,14 +146,14 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
             type="text"
             autocapitalize="none"
             value={draft.tags}
-            {...onEnter('done', () => isSaving || pictures.isAdding || submit())}
+            {...enterKeyProps('done', () => isSaving || pictures.isAdding || submit())}
             onInput={(event) => edit({ tags: event.currentTarget.value })}
           />
         </label>
-        <ChoiceField
+        <SelectField
           label="Concept"
           value={draft.concept}
-          options={[['', 'None'], ...conceptOptions(concepts)]}
+          options={[['', 'None'], ...toConceptOptions(concepts)]}
           onChange={(concept) => edit({ concept })}
         />
         {!hasGap && (
@@ -172,15 +183,15 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
   );
 }
 
-const cardOf = (text: CardText, part: CardPart) => ({ id: ownCardId('draft', part), text, concept: '', module: '' });
+const cardOf = (text: CardText, part: CardVariant) => ({ id: ownCardId('draft', part), text, concept: '', module: '' });
 
 /** Shows how a card with gaps is asked, and how a formatted one looks. A plain card looks as it is typed. */
 function DraftPreview({ text }: { readonly text: CardText }) {
-  const parts = partsOfPrompt(text.prompt);
+  const parts = listPromptVariants(text.prompt);
   const hasGap = parts[0] !== 'front';
   const isFormatted = hasFormatting(text);
   // Whoever pastes a whole book by mistake should not have to wait for its preview.
-  if ((!hasGap && !isFormatted) || cardLengthOf(text) > 3 * LONGEST_CARD_CHARACTERS) return null;
+  if ((!hasGap && !isFormatted) || measureCardLength(text) > 3 * MAX_CARD_CHARACTERS) return null;
   return (
     <ol class={`stack ${styles.preview}`} aria-label={hasGap ? 'Card preview' : 'Preview'}>
       {parts.slice(0, isFormatted && text.prompt.length > 300 ? 1 : 3).map((part) => (
@@ -190,7 +201,7 @@ function DraftPreview({ text }: { readonly text: CardText }) {
       ))}
       {isFormatted && text.answer !== '' && (
         <li class={styles.back}>
-          <OwnText stretches={sidesOf(cardOf(text, 'front'), true).answer} isShown />
+          <OwnCardSide stretches={buildCardSides(cardOf(text, 'front'), true).answer} isShown />
         </li>
       )}
     </ol>

@@ -1,16 +1,16 @@
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { looksLikeCode } from '#content/own-cards/looks-like-code.ts';
-import type { WordRun, Stretch } from '#content/own-cards/own-card-sides.ts';
+import type { TextRun, SideSegment } from '#content/own-cards/own-card-sides.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import { directionOf } from '#view/ui/text/direction.ts';
-import { hiddenBlank } from '#view/ui/text/markup.tsx';
-import { allStyles } from '#view/ui/styles/stylesheets.ts';
+import { detectTextDirection } from '#view/ui/text/direction.ts';
+import { renderHiddenBlank } from '#view/ui/text/markup.tsx';
+import { loadAllStyles } from '#view/ui/styles/stylesheets.ts';
 import styles from './card-face.module.css';
 import type * as formatted from './formatted-text.tsx';
 
 interface OwnTextProps {
-  readonly stretches: readonly Stretch[];
+  readonly stretches: readonly SideSegment[];
   /** Whether the gaps hold their words. Until then, they hold at most a hint. */
   readonly isShown: boolean;
   /** Whether the gaps stand for the words in which two versions differ. */
@@ -23,21 +23,21 @@ const BRIEF_CHARACTERS = 240;
 const formatting = signal<typeof formatted | 'loading' | 'unavailable'>('loading');
 
 /** Only a learner with formatted cards loads the parser. Call this ahead of such a card, so that it appears at once. */
-export const loadFormatting = (): Promise<typeof formatted | 'unavailable'> =>
-  Promise.all([import('./formatted-text.tsx'), allStyles()]).then(
+export const loadMarkdownRenderer = (): Promise<typeof formatted | 'unavailable'> =>
+  Promise.all([import('./formatted-text.tsx'), loadAllStyles()]).then(
     ([file]) => (formatting.value = file),
     () => (formatting.value = 'unavailable'),
   );
 
 /** One side of an own card. Its words only ever become text nodes. */
-export function OwnText({ stretches, isShown, isCompared }: OwnTextProps) {
-  const wordsOf = ({ text, isGap }: WordRun) => {
+export function OwnCardSide({ stretches, isShown, isCompared }: OwnTextProps) {
+  const wordsOf = ({ text, isGap }: TextRun) => {
     if (!isGap) return breakable(text);
     if (isCompared) return <mark data-differs>{breakable(text)}</mark>;
     return isShown || text !== ' ' ? (
       <b class={styles.gap}>{isShown ? breakable(text) : `[${text}]`}</b>
     ) : (
-      hiddenBlank()
+      renderHiddenBlank()
     );
   };
   const length = stretches.flatMap(({ runs }) => runs).reduce((sum, { text }) => sum + text.length, 0);
@@ -47,7 +47,7 @@ export function OwnText({ stretches, isShown, isCompared }: OwnTextProps) {
     const loaded = formatting.value;
     if (typeof loaded === 'object') return <loaded.FormattedText runs={first.runs} {...{ isShown, wordsOf, size }} />;
     if (loaded === 'loading') {
-      void loadFormatting();
+      void loadMarkdownRenderer();
       return null;
     }
   }
@@ -55,7 +55,7 @@ export function OwnText({ stretches, isShown, isCompared }: OwnTextProps) {
   return (
     <span
       class={classNames(styles.own, looksLikeCode(prose.join('')) ? styles.typed : size)}
-      dir={directionOf(prose.join(' '))}
+      dir={detectTextDirection(prose.join(' '))}
     >
       {stretches.map(({ kind, runs }) => {
         const words = runs.map(wordsOf);

@@ -2,15 +2,15 @@ import type { VNode } from 'preact';
 import { Button } from '#view/ui/controls/button.tsx';
 import { KeyHint } from '#view/ui/controls/key-hint.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
-import { type CardActions, cardKeys } from './card-shortcuts.ts';
+import { type CardShortcutOptions, createCardShortcuts } from './card-shortcuts.ts';
 
 /** The buttons and keys of a card that is either missed or known. */
-export function RecallButtons(actions: CardActions): VNode {
+export function RecallButtons(actions: CardShortcutOptions): VNode {
   const { isShown, show, answer } = actions;
   const miss = (): void => answer(false);
   const know = (): void => answer(true);
   // 2 is the second button here, and 3 is Good in a review.
-  useShortcuts({ ...cardKeys(actions), ...(isShown && { 1: miss, 2: know, 3: know }) });
+  useShortcuts({ ...createCardShortcuts(actions), ...(isShown && { 1: miss, 2: know, 3: know }) });
   if (!isShown) {
     return (
       <Button variant="go" onClick={show}>

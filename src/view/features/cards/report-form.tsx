@@ -3,11 +3,11 @@ import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.
 import { siteOrigin } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { copied } from '#view/ui/controls/copy-button.tsx';
+import { copyToClipboard } from '#view/ui/controls/copy-button.tsx';
 import { saveFile } from '#view/features/files/save-file.ts';
 import { DiscardButton, DraftNotice } from '#view/features/writing/draft-controls.tsx';
 import { useFormDraft } from '#view/features/writing/use-form-draft.ts';
-import { mistakeReport, reportAddress } from './mistake-report.ts';
+import { formatMistakeReport, buildReportUrl } from './mistake-report.ts';
 
 interface ReportFormProps {
   readonly place: string;
@@ -30,14 +30,14 @@ export function ReportForm({ place, subject, onPassedOn }: ReportFormProps) {
       .then((track) => setReportTo(track?.reportTo));
   }, []);
   const isOff = words.trim() === '';
-  const text = () => mistakeReport({ place, words, build: import.meta.env.BUILD_ID, origin: siteOrigin() });
+  const text = () => formatMistakeReport({ place, words, build: import.meta.env.BUILD_ID, origin: siteOrigin() });
   const passOn = (sentence: string) => {
     draft.remove();
     onPassedOn?.();
     setDone(sentence);
   };
   const copy = async (sentence: string) => {
-    if (await copied(text())) passOn(sentence);
+    if (await copyToClipboard(text())) passOn(sentence);
     else setDone('The browser didn’t allow copying. Save the report as a file instead.');
   };
   const save = async (): Promise<void> => {
@@ -51,7 +51,7 @@ export function ReportForm({ place, subject, onPassedOn }: ReportFormProps) {
       (error: unknown) => (error instanceof DOMException && error.name === 'AbortError') || void save(),
     );
   const send = async (address: string) => {
-    const { url, isFilled } = reportAddress(address, text());
+    const { url, isFilled } = buildReportUrl(address, text());
     if (isFilled) passOn('The report is filled in, so you only need to send it. If nothing opened, copy it.');
     else await copy('Report copied. Paste it into the page that just opened.');
     window.open(url, url.startsWith('mailto:') ? '_self' : '_blank', 'noopener');

@@ -1,19 +1,19 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { DeckCard } from '#content/compiled.ts';
-import { majorOf } from '#content/revision.ts';
+import { getMajorRevision } from '#content/revision.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import { deletionOf, editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
-import { takeOlderDraft } from '#device/services/device/drafts.ts';
+import { buildDeleteEdit, buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
+import { takeLegacyDraft } from '#device/services/device/drafts.ts';
 import { useServices } from '#device/services/services.ts';
-import { newVersion } from '#device/services/study/version-id.ts';
+import { createVersionId } from '#device/services/study/version-id.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { DiscardButton, DraftNotice } from '#view/features/writing/draft-controls.tsx';
 import { useFormDraft, type FormDraft } from '#view/features/writing/use-form-draft.ts';
-import { draftError, wordingLengthError } from './card-draft.ts';
+import { checkRequiredSides, checkWordingLength } from './card-draft.ts';
 import { SaveRow } from './save-row.tsx';
 import { TextField } from './text-field.tsx';
-import { useSaving } from './use-save-events.tsx';
+import { useSaveEvents } from './use-save-events.tsx';
 
 interface RewordDialogProps {
   readonly card: DeckCard;
@@ -25,7 +25,7 @@ interface RewordDialogProps {
 /** Lets the learner put a card of the course into their own words, and go back to the original. */
 export function RewordDialog({ card, row, onClose }: RewordDialogProps) {
   const services = useServices();
-  const { save, isSaving, notice } = useSaving();
+  const { save, isSaving, notice } = useSaveEvents();
   const form = useWordingDraft(card, row);
   const { words, wording } = form.value;
   const [advice, setAdvice] = useState('');
@@ -40,17 +40,18 @@ export function RewordDialog({ card, row, onClose }: RewordDialogProps) {
     onClose(saved);
   };
   const restore = () =>
-    save(textsWritten('wording', wording ? [deletionOf(wording)] : [], newVersion(services)), () =>
+    save(buildTextsWrittenEvents('wording', wording ? [buildDeleteEdit(wording)] : [], createVersionId(services)), () =>
       close('Original restored.'),
     );
   const submit = () => {
     const prompt = words.prompt.trim();
     const answer = words.answer.trim();
-    const error = draftError({ prompt, answer }, prompt.includes('{{')) ?? wordingLengthError({ prompt, answer });
+    const error =
+      checkRequiredSides({ prompt, answer }, prompt.includes('{{')) ?? checkWordingLength({ prompt, answer });
     if (error !== null) return setAdvice(error);
     if (prompt === card.prompt && answer === (card.answer ?? '')) return row?.reworded ? restore() : close(null);
-    const edited = editOf(card.id, wording, { prompt, answer, revision: String(majorOf(card)) });
-    save(textsWritten('wording', [edited], newVersion(services)), () => close('Changes saved.'));
+    const edited = buildWritingEdit(card.id, wording, { prompt, answer, revision: String(getMajorRevision(card)) });
+    save(buildTextsWrittenEvents('wording', [edited], createVersionId(services)), () => close('Changes saved.'));
   };
   return (
     <Dialog title="In your words" isOpen onClose={() => onClose(null)}>
@@ -83,7 +84,7 @@ function useWordingDraft(card: DeckCard, row: CardRow | undefined): FormDraft<Wo
   const { prompt, answer = '' } = row?.reworded ?? card;
   const start = { words: { prompt, answer }, wording: row?.wording };
   const older = (): WordingDraft | undefined => {
-    const typed = takeOlderDraft(card.id);
+    const typed = takeLegacyDraft(card.id);
     return typed && { ...start, words: { ...start.words, ...typed } };
   };
   return useFormDraft<WordingDraft>(`wording ${card.id}`, start, { older });

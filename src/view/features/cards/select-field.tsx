@@ -9,7 +9,7 @@ interface ChoiceFieldProps {
   readonly onChange: (value: string) => void;
 }
 
-export function ChoiceField({ label, value, options, onChange }: ChoiceFieldProps) {
+export function SelectField({ label, value, options, onChange }: ChoiceFieldProps) {
   const id = useId();
   return (
     <div class="field">
@@ -25,5 +25,5 @@ export function ChoiceField({ label, value, options, onChange }: ChoiceFieldProp
   );
 }
 
-export const conceptOptions = (concepts: Deck['concepts']) =>
+export const toConceptOptions = (concepts: Deck['concepts']) =>
   concepts.map(({ id, name }) => [id, name] as const).sort((one, other) => one[1].localeCompare(other[1]));

@@ -1,13 +1,13 @@
 /** What the buttons on a deck, a concept or a filtered list of cards do. */
-import { counted, nounFor } from '#base/plural.ts';
+import { formatCount, pluralise } from '#base/plural.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
-import { formatReviewSize, STUDY_MORE, taskWords } from '#view/features/day/task-labels.ts';
-import { reviewForMore } from '#study/planner/review.ts';
-import { type CardFilter, filterCards, queryOfFilter } from '#device/services/cards/card-filter.ts';
+import { formatReviewSize, STUDY_MORE_LINK, describeTask } from '#view/features/day/task-labels.ts';
+import { buildStudyMoreReview } from '#study/planner/review.ts';
+import { type CardFilter, filterCards, serialiseCardFilter } from '#device/services/cards/card-filter.ts';
 import type { CardList, ListedCard } from '#device/services/cards/card-list.ts';
-import { openReview } from '#study/planner/day-plan.ts';
-import { reviewOfFilter } from '#device/services/cards/read-filtered-review.ts';
+import { findOpenReviewTask } from '#study/planner/day-plan.ts';
+import { planReviewForFilter } from '#device/services/cards/read-filtered-review.ts';
 
 export interface StudyAction {
   /** Only `review` is part of today's plan. */
@@ -17,44 +17,50 @@ export interface StudyAction {
 }
 
 /** Reviews these cards' share of today's review or, if they have none, studies more of them. Both count towards the schedule. */
-export function reviewAction(
+export function getReviewAction(
   list: CardList,
   filter: CardFilter,
   found?: readonly ListedCard[],
 ): StudyAction | undefined {
-  const query = queryOfFilter(filter);
+  const query = serialiseCardFilter(filter);
   if (query !== '') {
-    const filtered = reviewOfFilter(list, filter, found);
+    const filtered = planReviewForFilter(list, filter, found);
     return actionFor(filtered.filter.isShareOfToday ? 'review' : 'more', filtered.entries.length, `/review/${query}`);
   }
-  const review = openReview(list.collection);
+  const review = findOpenReviewTask(list.collection);
   if (review) {
-    const { path } = taskWords(review, list.collection.studyRows);
+    const { path } = describeTask(review, list.collection.studyRows);
     return { kind: 'review', label: `Review ${formatReviewSize(review)}`, path };
   }
-  return actionFor('more', reviewForMore(list.collection).entries.length, STUDY_MORE.path);
+  return actionFor('more', buildStudyMoreReview(list.collection).entries.length, STUDY_MORE_LINK.path);
 }
 
 function actionFor(kind: 'review' | 'more', count: number, path: string): StudyAction | undefined {
-  const label = `${kind === 'review' ? `Review ${count}` : `Study ${count} more`} ${nounFor(count, 'card')}`;
+  const label = `${kind === 'review' ? `Review ${count}` : `Study ${count} more`} ${pluralise(count, 'card')}`;
   return count > 0 ? { kind, label, path } : undefined;
 }
 
 /** There is none if all the cards are suspended. */
-export function cramAction(list: CardList, filter: CardFilter, found: readonly ListedCard[]): StudyAction | undefined {
+export function getCramAction(
+  list: CardList,
+  filter: CardFilter,
+  found: readonly ListedCard[],
+): StudyAction | undefined {
   const left = found.filter(({ card }) => !list.collection.rows.get(card.id)?.isSuspended).length;
-  const path = `/cards/cram/${queryOfFilter(filter)}`;
-  return left > 0 ? { kind: 'cram', label: `Cram ${counted(left, 'card')}`, path } : undefined;
+  const path = `/cards/cram/${serialiseCardFilter(filter)}`;
+  return left > 0 ? { kind: 'cram', label: `Cram ${formatCount(left, 'card')}`, path } : undefined;
 }
 
 /** The primary button of a key concept, whose cards `filter` finds. */
-export function conceptAction(
+export function getConceptAction(
   concept: Pick<Concept, 'module'>,
   list: CardList,
   filter: CardFilter,
 ): StudyAction | undefined {
   const found = filterCards(list, filter);
-  return reviewAction(list, filter, found) ?? sectionAction(concept, list, found) ?? cramAction(list, filter, found);
+  return (
+    getReviewAction(list, filter, found) ?? sectionAction(concept, list, found) ?? getCramAction(list, filter, found)
+  );
 }
 
 function sectionAction(

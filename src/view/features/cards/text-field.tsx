@@ -1,5 +1,5 @@
 import type { Ref } from 'preact';
-import { directionOf } from '#view/ui/text/direction.ts';
+import { detectTextDirection } from '#view/ui/text/direction.ts';
 
 interface TextFieldProps {
   readonly label: string;
@@ -32,7 +32,7 @@ export function TextField({ label, value, onInput, onFiles, onFocus, elementRef 
       <span>{label}</span>
       <textarea
         rows={Math.min(MOST_ROWS, Math.max(3, rowsOf(value)))}
-        dir={directionOf(value)}
+        dir={detectTextDirection(value)}
         ref={elementRef}
         value={value}
         onFocus={onFocus}

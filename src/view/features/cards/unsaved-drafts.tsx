@@ -1,5 +1,5 @@
-import { counted } from '#base/plural.ts';
-import { tagsIn } from '#study/progress/decks/own-card-fields.ts';
+import { formatCount } from '#base/plural.ts';
+import { parseTags } from '#study/progress/decks/own-card-fields.ts';
 import type { Draft } from '#device/services/device/drafts.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
@@ -15,7 +15,7 @@ interface DraftOffersProps {
 const SHOWN_CHARACTERS = 50;
 
 /** Offers the cards that were begun and not saved. Each names its tags, because the form has them in a fold. */
-export function DraftOffers({ drafts, onChoose }: DraftOffersProps) {
+export function UnsavedDrafts({ drafts, onChoose }: DraftOffersProps) {
   const [latest, ...earlier] = drafts.map((draft) => {
     const words = draftWords(draft.restored?.fields);
     return (
@@ -31,7 +31,7 @@ export function DraftOffers({ drafts, onChoose }: DraftOffersProps) {
     <>
       {latest}
       {earlier.length > 0 && (
-        <Disclosure summary={counted(earlier.length, 'earlier draft')}>
+        <Disclosure summary={formatCount(earlier.length, 'earlier draft')}>
           <div class="stack tight">{earlier}</div>
         </Disclosure>
       )}
@@ -42,7 +42,7 @@ export function DraftOffers({ drafts, onChoose }: DraftOffersProps) {
 function draftWords({ prompt = '', answer = '', tags = '' }: Partial<OwnCardDraft['fields']> = {}): string {
   const text = (prompt.trim() || answer.trim()).replaceAll(/!\[[^[\]\n]*\]\(image:\w+\)/g, '(picture)');
   const words = text === '' ? 'a card without text' : `“${shortened(text)}”`;
-  return tags.trim() === '' ? words : `${words}, tagged ${shortened(tagsIn(tags).join(', '))}`;
+  return tags.trim() === '' ? words : `${words}, tagged ${shortened(parseTags(tags).join(', '))}`;
 }
 
 function shortened(text: string): string {

@@ -6,7 +6,7 @@ import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 
 /** Saves what a dialog has collected. If that fails, `notice` says why and offers to try again. */
-export function useSaving() {
+export function useSaveEvents() {
   const services = useServices();
   const [error, setError] = useState<StorageError | null>(null);
   const [isSaving, setSaving] = useState(false);

@@ -1,5 +1,5 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { Day } from '#study/planner/day-overview.ts';
+import type { DayOverview } from '#study/planner/day-overview.ts';
 import { findRetakeTime, type RetakeTime } from '#study/planner/retake-time.ts';
 
 const endings: Readonly<Record<RetakeTime, string>> = {
@@ -10,5 +10,5 @@ const endings: Readonly<Record<RetakeTime, string>> = {
 };
 
 /** The result and Today both show this on the day of a failure, so that they never give different advice. */
-export const describeRetake = (module: ModuleSummary, day: Day): string =>
+export const describeRetake = (module: ModuleSummary, day: DayOverview): string =>
   `The check comes back ${endings[findRetakeTime(module, day)]}.`;

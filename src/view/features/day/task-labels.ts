@@ -1,37 +1,37 @@
 /** The names of the steps of the course and of the day's tasks, on Today and at the endings. */
-import { CHECK_ITEMS } from '#study/assessment/check-size.ts';
-import { capitalized } from '#base/capitalise.ts';
-import { counted } from '#base/plural.ts';
-import { FEW_CARDS, type OpenTask, type ReviewTask } from '#study/planner/tasks.ts';
-import { pathOfStep, type CourseStep } from '#study/progress/course/next-step.ts';
-import { type Standing, lastResult } from '#study/progress/course/standing.ts';
+import { ITEMS_PER_CHECK } from '#study/assessment/check-size.ts';
+import { capitalise } from '#base/capitalise.ts';
+import { formatCount } from '#base/plural.ts';
+import { SHORT_DAY_CARDS, type OpenTask, type ReviewTask } from '#study/planner/tasks.ts';
+import { getCourseStepPath, type CourseStep } from '#study/progress/course/next-step.ts';
+import { type Standing, findLastCheckResult } from '#study/progress/course/standing.ts';
 
-export interface Way {
+export interface ActionLink {
   readonly label: string;
   readonly path: string;
 }
 
-export const FIVE_CARDS: Way = { label: 'Just five cards', path: `/review/#${FEW_CARDS}` };
+export const FIVE_CARDS_LINK: ActionLink = { label: 'Just five cards', path: `/review/#${SHORT_DAY_CARDS}` };
 
 /** Goes on past what the day asks for. */
-export const STUDY_MORE: Way = { label: 'Study more', path: '/review/#more' };
+export const STUDY_MORE_LINK: ActionLink = { label: 'Study more', path: '/review/#more' };
 
 /** "a section", "2 sections", "a check" */
-export const stepCounts = (steps: readonly Pick<CourseStep, 'kind'>[]): readonly string[] =>
+export const formatStepCounts = (steps: readonly Pick<CourseStep, 'kind'>[]): readonly string[] =>
   (['section', 'check'] as const).flatMap((kind) => {
     const count = steps.filter((step) => step.kind === kind).length;
     if (count === 0) return [];
-    return count === 1 ? `a ${kind}` : counted(count, kind);
+    return count === 1 ? `a ${kind}` : formatCount(count, kind);
   });
 
-interface StepWords extends Way {
+interface StepWords extends ActionLink {
   readonly title: string;
   readonly note: string;
 }
 
-export function stepWords(step: CourseStep, standing: Standing): StepWords {
+export function describeCourseStep(step: CourseStep, standing: Standing): StepWords {
   const { id, sections } = step.module;
-  const path = pathOfStep(step);
+  const path = getCourseStepPath(step);
   if (step.kind === 'section') {
     const { section, number, at } = step;
     const { title, steps, isClosing } = section;
@@ -55,10 +55,10 @@ export function stepWords(step: CourseStep, standing: Standing): StepWords {
       path,
     };
   }
-  const last = lastResult(id, standing);
+  const last = findLastCheckResult(id, standing);
   const label = 'Start check';
   if (last) return { title: `Try check ${id} again`, note: `Last time ${last.right} of ${last.of}`, label, path };
-  return { title: `Take check ${id}`, note: `${CHECK_ITEMS} questions`, label, path };
+  return { title: `Take check ${id}`, note: `${ITEMS_PER_CHECK} questions`, label, path };
 }
 
 /** A check's step only leaves out the open attempt if that has too many wrong answers to pass. */
@@ -67,11 +67,11 @@ export const hasLostAttempt = (step: CourseStep, { open }: Standing): boolean =>
 
 /** "12 cards", or "up to 45 cards" if the time limit may stop the review before the last one. */
 export const formatReviewSize = ({ cards, retries, canRunOut }: ReviewTask): string =>
-  (canRunOut ? 'up to ' : '') + counted(cards + retries, 'card');
+  (canRunOut ? 'up to ' : '') + formatCount(cards + retries, 'card');
 
-export function taskWords(task: OpenTask, standing: Standing): StepWords {
+export function describeTask(task: OpenTask, standing: Standing): StepWords {
   if (task.kind === 'course') {
-    const words = stepWords(task.step, standing);
+    const words = describeCourseStep(task.step, standing);
     const more = task.moreSteps.length;
     return more > 0 ? { ...words, note: `${words.note}, then ${more} more` } : words;
   }
@@ -79,7 +79,7 @@ export function taskWords(task: OpenTask, standing: Standing): StepWords {
   const way = { label: `Review ${cards}`, path: task.isPart ? `/review/#${task.cards}` : '/review/' };
   return {
     title: 'Today’s review',
-    note: capitalized(cards),
-    ...(task.isPart && task.cards === FEW_CARDS ? FIVE_CARDS : way),
+    note: capitalise(cards),
+    ...(task.isPart && task.cards === SHORT_DAY_CARDS ? FIVE_CARDS_LINK : way),
   };
 }

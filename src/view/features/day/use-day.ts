@@ -1,18 +1,23 @@
-import { keepLoading, latestLoad, stateOf, useWatched } from '#view/features/page/screen-model.ts';
-import type { Day } from '#study/planner/day-overview.ts';
+import {
+  loadAndWatch,
+  createLatestLoader,
+  createModelState,
+  useScreenModel,
+} from '#view/features/page/screen-model.ts';
+import type { DayOverview } from '#study/planner/day-overview.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { Services } from '#device/services/services.ts';
 import { readToday } from '#device/services/study/read-day.ts';
 
 /** The day as Today would show it now. It is `undefined` while it loads, and `null` if the log is empty or cannot be read. */
-export const useDay = (): Day | null | undefined => useWatched(createDayModel).state.value.day;
+export const useDay = (): DayOverview | null | undefined => useScreenModel(createDayModel).state.value.day;
 
 function createDayModel(services: Services) {
-  const { state, set } = stateOf<{ readonly day?: Day | null }>({});
-  const load = latestLoad(async (isLatest) => {
+  const { state, set } = createModelState<{ readonly day?: DayOverview | null }>({});
+  const load = createLatestLoader(async (isLatest) => {
     const track = await services.content.track().catch(nullIfUnavailable);
     const read = track && (await readToday(services, track.modules));
     if (isLatest()) set({ day: read?.ok ? read.value.dayAt(services.clock.now()) : null });
   });
-  return { state, watch: () => keepLoading(services.progress, load) };
+  return { state, watch: () => loadAndWatch(services.progress, load) };
 }

@@ -20,8 +20,8 @@ export async function saveFile(
   const file = toFile(name, type, content);
   const result = await shareFile(file);
   if (result === 'shared' || result === 'cancelled') return result === 'shared';
-  const { askToShare } = await import('./share-prompt.tsx');
-  return askToShare({ file, needsTap: result === 'notAllowed', download });
+  const { showSharePrompt } = await import('./share-prompt.tsx');
+  return showSharePrompt({ file, needsTap: result === 'notAllowed', download });
 }
 
 /** Opens the share sheet on any device. If the system refuses the file, it's downloaded for the learner to send by hand. */

@@ -17,7 +17,7 @@ interface UnsavedFile {
  * Keeps the file in a dialog until the learner has shared it or given up, and resolves with whether it was shared. The
  * dialog has its own root, so that it can open above any screen or dialog.
  */
-export function askToShare(unsaved: UnsavedFile): Promise<boolean> {
+export function showSharePrompt(unsaved: UnsavedFile): Promise<boolean> {
   const root = document.body.appendChild(document.createElement('div'));
   return new Promise((resolve) => {
     const close = (isShared: boolean): void => {

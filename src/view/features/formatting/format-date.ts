@@ -1,20 +1,20 @@
-import { DAY_MS, localDateOf, type StudyDay } from '#study/scheduling/study-day.ts';
+import { DAY_MS, toLocalDate, type StudyDay } from '#study/scheduling/study-day.ts';
 
 // The names are written out, because the first `Intl.DateTimeFormat` of a page delays Today by a tenth of a second.
 const weekdays = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
 const months = 'January February March April May June July August September October November December'.split(' ');
 
 /** "Tuesday". A device with a wrong clock can store a day that no date stands for, and such a day has no name. */
-export const weekdayName = (day: StudyDay): string => weekdays[new Date(day * DAY_MS).getUTCDay()] ?? '';
+export const formatWeekday = (day: StudyDay): string => weekdays[new Date(day * DAY_MS).getUTCDay()] ?? '';
 
 /** "Tuesday 3 June" */
-export const dayWords = (day: StudyDay): string => `${weekdayName(day)} ${dayAndMonth(day)}`;
+export const formatWeekdayAndDate = (day: StudyDay): string => `${formatWeekday(day)} ${dayAndMonth(day)}`;
 
 /** "June" */
-export const monthName = (day: StudyDay): string => months[new Date(day * DAY_MS).getUTCMonth()] ?? '';
+export const formatMonth = (day: StudyDay): string => months[new Date(day * DAY_MS).getUTCMonth()] ?? '';
 
 /** "today", "yesterday" or the date. */
-export function dateWords(day: StudyDay, today: StudyDay): string {
+export function formatRelativeDate(day: StudyDay, today: StudyDay): string {
   if (day === today) return 'today';
   if (day === today - 1) return 'yesterday';
   return formatDate(day, today);
@@ -22,14 +22,14 @@ export function dateWords(day: StudyDay, today: StudyDay): string {
 
 /** "3 June", with the year if it is not the current one. */
 export function formatDate(day: StudyDay, today: StudyDay): string {
-  const { year } = localDateOf(day);
-  return year === localDateOf(today).year ? dayAndMonth(day) : `${dayAndMonth(day)} ${year}`;
+  const { year } = toLocalDate(day);
+  return year === toLocalDate(today).year ? dayAndMonth(day) : `${dayAndMonth(day)} ${year}`;
 }
 
 /** "3 June 2026". A printed page needs the year, because it may be read much later. */
-export const datedWords = (day: StudyDay): string => `${dayAndMonth(day)} ${localDateOf(day).year}`;
+export const formatFullDate = (day: StudyDay): string => `${dayAndMonth(day)} ${toLocalDate(day).year}`;
 
 /** "3 June 2025" of "2025-06-03" */
-export const isoDateWords = (date: string): string => datedWords(Date.parse(date) / DAY_MS);
+export const formatIsoAsFullDate = (date: string): string => formatFullDate(Date.parse(date) / DAY_MS);
 
-const dayAndMonth = (day: StudyDay): string => `${localDateOf(day).day} ${monthName(day)}`;
+const dayAndMonth = (day: StudyDay): string => `${toLocalDate(day).day} ${formatMonth(day)}`;

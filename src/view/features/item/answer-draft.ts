@@ -1,6 +1,6 @@
-import type { Response } from '#study/assessment/item-kinds.ts';
+import type { ItemResponse } from '#study/assessment/item-kinds.ts';
 import type { AnswerForms } from '#study/assessment/response.ts';
-import { numberText } from '#view/ui/controls/number-input.ts';
+import { formatNumberInput } from '#view/ui/controls/number-input.ts';
 
 /** An answer while it is being put together. It has the same shape for every kind of item. */
 export interface AnswerDraft {
@@ -17,10 +17,10 @@ export interface AnswerDraft {
   readonly typed: string;
 }
 
-export const emptyDraft: AnswerDraft = { chosen: [], order: [], pairs: {}, typed: '' };
+export const emptyAnswerDraft: AnswerDraft = { chosen: [], order: [], pairs: {}, typed: '' };
 
 /** Turns an answer back into a draft, so that an answered item can be shown again. */
-export function draftOf(response: Response): AnswerDraft {
+export function responseToDraft(response: ItemResponse): AnswerDraft {
   const { chosen = [], order = [], matches, filled, value, ...unhandled }: Partial<AnswerForms> = response;
   // A new form of answer does not compile until it has its part in the draft.
   unhandled satisfies Record<string, never>;
@@ -28,6 +28,6 @@ export function draftOf(response: Response): AnswerDraft {
     chosen: [chosen].flat(),
     order,
     pairs: matches ?? filled ?? {},
-    typed: value === undefined ? '' : numberText(value),
+    typed: value === undefined ? '' : formatNumberInput(value),
   };
 }

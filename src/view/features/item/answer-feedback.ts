@@ -1,17 +1,20 @@
 /** What a question says about the answer that the learner has given. */
-import type { Marked } from '#study/assessment/response.ts';
+import type { MarkResult } from '#study/assessment/response.ts';
 import type { Item } from '#content/questions/item.ts';
-import { plainText } from '#content/text/markup.ts';
-import type { Reasons } from './item-renderer.ts';
-import type { Given } from './open-item.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import type { WrongAnswerReasons } from './item-renderer.ts';
+import type { SubmittedAnswer } from './open-item.ts';
 
-export function answerVerdict({ isRight, score }: Marked): string {
+export function formatAnswerVerdict({ isRight, score }: MarkResult): string {
   if (isRight) return 'Correct.';
   return score > 0 ? `Partly correct, ${Math.round(score * 100)}%. Only a fully correct answer counts.` : 'Not quite.';
 }
 
 /** Corrects a wrong answer for a listener, since the Tab key skips the options. `rightParts` are markup. */
-export function correctionWords(rightParts: readonly string[], { mistakes, corrections }: Reasons): string {
+export function describeCorrection(
+  rightParts: readonly string[],
+  { mistakes, corrections }: WrongAnswerReasons,
+): string {
   const sentences = [
     ...mistakes.flatMap(({ text, why }) => [`Your answer: ${text}`, ...(why === undefined ? [] : [why])]),
     ...(rightParts.length > 0 ? [`The correct answer is: ${rightParts.map(bareWords).join('; ')}`] : []),
@@ -21,22 +24,22 @@ export function correctionWords(rightParts: readonly string[], { mistakes, corre
 }
 
 /** A fact is a part of the question, so it may end with that sentence's full stop or comma. */
-export const withoutStop = (text: string): string => text.replace(/[.,]$/, '');
+export const stripFinalPunctuation = (text: string): string => text.replace(/[.,]$/, '');
 
-const bareWords = (markup: string): string => withoutStop(plainText(markup));
+const bareWords = (markup: string): string => stripFinalPunctuation(markupToPlainText(markup));
 
 /** Tells a listener what stands between a question and its controls, because the Tab key skips it. */
-export function evidenceWords(item: Item): string {
+export function describeQuestionContext(item: Item): string {
   const count = item.kind === 'multiple' ? `Choose ${item.options.filter(({ isRight }) => isRight).length}. ` : '';
-  if (item.picture) return `${count}A diagram follows: ${withoutStop(item.picture.meaning)}.`;
+  if (item.picture) return `${count}A diagram follows: ${stripFinalPunctuation(item.picture.meaning)}.`;
   return 'run' in item ? 'A diagram follows, with its steps as a list.' : count;
 }
 
 /**
  * The sentence after the verdict. `comesBack` says when the card of a missed item comes back, for example "tomorrow".
  */
-export function adviceWords(
-  { isRight, confidence, countsAs }: Pick<Given, 'isRight' | 'confidence' | 'countsAs'>,
+export function describeAnswerAdvice(
+  { isRight, confidence, countsAs }: Pick<SubmittedAnswer, 'isRight' | 'confidence' | 'countsAs'>,
   comesBack: string | null,
 ): string {
   if (countsAs) {

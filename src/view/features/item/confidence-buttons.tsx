@@ -5,8 +5,8 @@ import { KeyHint } from '#view/ui/controls/key-hint.tsx';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { moveFocus } from '#view/ui/layout/focus.ts';
-import { Foot } from '#view/ui/layout/footer.tsx';
-import { confidenceWords } from './confidence-labels.ts';
+import { Footer } from '#view/ui/layout/footer.tsx';
+import { confidenceLabels } from './confidence-labels.ts';
 import styles from './confidence-buttons.module.css';
 
 interface HowSureProps {
@@ -18,18 +18,18 @@ interface HowSureProps {
 const LABEL_ID = 'how-sure';
 
 /** Leads from the answer to the buttons, which also closes the on-screen keyboard. */
-export function focusHowSure(): void {
+export function focusConfidenceButtons(): void {
   const label = document.getElementById(LABEL_ID);
   moveFocus(label);
   label?.parentElement?.scrollIntoView({ block: 'nearest' });
 }
 
 /** Asks "How sure are you?" below a question. A button or its first letter submits the answer, and Enter only leads here. */
-export function HowSure({ isOff, onChoose }: HowSureProps): VNode {
+export function ConfidenceButtons({ isOff, onChoose }: HowSureProps): VNode {
   const letters = Object.fromEntries(confidences.map((each) => [each.charAt(0), () => onChoose(each)]));
-  useShortcuts(isOff ? {} : { ...letters, Enter: focusHowSure });
+  useShortcuts(isOff ? {} : { ...letters, Enter: focusConfidenceButtons });
   return (
-    <Foot isInline>
+    <Footer isInline>
       <div class={`stack ${styles.howSure}`} role="group" aria-labelledby={LABEL_ID}>
         <p class="quiet" id={LABEL_ID}>
           {isOff ? 'Answer, then say how sure you are.' : 'How sure are you? Tap to submit.'}
@@ -44,13 +44,13 @@ export function HowSure({ isOff, onChoose }: HowSureProps): VNode {
                 shortcut={shortcutsEnabled.value ? key : undefined}
                 onClick={() => onChoose(confidence)}
               >
-                {confidenceWords[confidence]}
+                {confidenceLabels[confidence]}
                 <KeyHint name={key} />
               </Button>
             );
           })}
         </div>
       </div>
-    </Foot>
+    </Footer>
   );
 }

@@ -1,6 +1,6 @@
 import type { Confidence } from '#study/assessment/response.ts';
 
-export const confidenceWords: Readonly<Record<Confidence, string>> = {
+export const confidenceLabels: Readonly<Record<Confidence, string>> = {
   guess: 'Guess',
   think: 'Think so',
   sure: 'Sure',

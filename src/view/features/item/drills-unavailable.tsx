@@ -1,10 +1,10 @@
-import { MissingPart } from '#view/features/page/download-failure.tsx';
+import { DownloadFailureText } from '#view/features/page/download-failure.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
 export function DrillsUnavailable() {
   return (
     <Notice>
-      <MissingPart offlineWords="Some questions haven’t been downloaded yet. Reload when you’re back online." />
+      <DownloadFailureText offlineWords="Some questions haven’t been downloaded yet. Reload when you’re back online." />
     </Notice>
   );
 }

@@ -1,23 +1,28 @@
 import type { Ref } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import { optionsAsRows } from '#study/assessment/arrange-choices.ts';
-import { rightIds } from '#study/assessment/kinds/options.ts';
+import { orderOptionsByPictureRows } from '#study/assessment/arrange-choices.ts';
+import { getCorrectOptionIds } from '#study/assessment/kinds/options.ts';
 import type { Item } from '#content/questions/item.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { countHint } from '#view/ui/answers/checkbox-list.tsx';
-import { showFeedback } from '#view/ui/answers/scroll-to-feedback.ts';
+import { formatSelectionHint } from '#view/ui/answers/checkbox-list.tsx';
+import { scrollToFeedback } from '#view/ui/answers/scroll-to-feedback.ts';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { QuestionMenu } from '#view/features/cards/question-menu.tsx';
-import type { Given, OpenItem } from './open-item.ts';
-import { adviceWords, answerVerdict, correctionWords, evidenceWords } from './answer-feedback.ts';
+import type { SubmittedAnswer, OpenItem } from './open-item.ts';
+import {
+  describeAnswerAdvice,
+  formatAnswerVerdict,
+  describeCorrection,
+  describeQuestionContext,
+} from './answer-feedback.ts';
 import { ChangedFact } from './changed-fact.tsx';
-import { emptyDraft } from './answer-draft.ts';
+import { emptyAnswerDraft } from './answer-draft.ts';
 import styles from './item.module.css';
 import type { AnswerProps } from './item-renderer.ts';
-import { drawnKindOf, responseOf } from './renderers.ts';
-import { diagramOf, QuestionPicture } from './question-picture.tsx';
-import { useWholeFoot } from './use-reveal-footer.ts';
+import { getItemRenderer, draftToResponse } from './renderers.ts';
+import { getDiagramAttribute, QuestionPicture } from './question-picture.tsx';
+import { useRevealFooter } from './use-reveal-footer.ts';
 
 interface AskedItemProps {
   readonly open: OpenItem;
@@ -36,7 +41,7 @@ interface AskedItemProps {
 }
 
 /** A question with the means to answer it. When it has been answered, it shows the verdict and the reasons. */
-export function AskedItem({
+export function ItemQuestion({
   open: { item, shown, draft, given },
   comesBack = null,
   kicker,
@@ -55,15 +60,15 @@ export function AskedItem({
   useLayoutEffect(() => {
     if (isAnswered && !isPast) {
       verdict.current?.focus({ preventScroll: true });
-      showFeedback(verdict.current);
+      scrollToFeedback(verdict.current);
       return;
     }
     window.scrollTo(0, 0);
     moveFocus(question.current);
   }, [isAnswered]);
-  useWholeFoot(!isAnswered && draft !== emptyDraft && responseOf(item, draft) ? draft : null);
+  useRevealFooter(!isAnswered && draft !== emptyAnswerDraft && draftToResponse(item, draft) ? draft : null);
 
-  const { Answer, below } = drawnKindOf(item);
+  const { Answer, below } = getItemRenderer(item);
   const props: AnswerProps<Item> = {
     item,
     shown,
@@ -73,7 +78,7 @@ export function AskedItem({
     isAnswered,
     labelledBy: `${id}-answer`,
   };
-  const isPointing = !isAnswered && optionsAsRows(item) !== undefined;
+  const isPointing = !isAnswered && orderOptionsByPictureRows(item) !== undefined;
   const heardAfterQuestion = [
     below && `${id}-sentence`,
     given && isPast ? `${id}-verdict` : `${id}-evidence`,
@@ -103,14 +108,14 @@ export function AskedItem({
         )}
         <div
           class={`stack ${styles.above}`}
-          data-diagram={diagramOf(item)}
+          data-diagram={getDiagramAttribute(item)}
           data-explains={isMissed && item.solution?.picture !== undefined}
         >
           <QuestionPicture {...props} />
         </div>
       </div>
       <span hidden id={`${id}-evidence`}>
-        {evidenceWords(item)}
+        {describeQuestionContext(item)}
       </span>
       {kicker === undefined && (
         <span hidden id={`${id}-position`}>
@@ -136,13 +141,13 @@ export function AskedItem({
 const QuestionWords = ({ item }: { readonly item: Item }) => (
   <>
     {item.text && <Prose as="span" class={styles.facts} text={`${item.text} `} />}
-    {drawnKindOf(item).below?.heading ?? <Prose text={item.prompt} />}
+    {getItemRenderer(item).below?.heading ?? <Prose text={item.prompt} />}
   </>
 );
 
 interface VerdictProps extends Pick<OpenItem, 'item' | 'draft'> {
   readonly comesBack: string | null;
-  readonly given: Given;
+  readonly given: SubmittedAnswer;
   readonly id: string;
   readonly hintId: string | undefined;
   readonly elementRef: Ref<HTMLDivElement>;
@@ -160,9 +165,9 @@ function Verdict({ item, draft, given, comesBack, id, hintId, elementRef }: Verd
     >
       <Icon name={given.isRight ? 'check' : 'cross'} />
       <p>
-        <strong>{answerVerdict(given)}</strong>{' '}
+        <strong>{formatAnswerVerdict(given)}</strong>{' '}
         {!given.isRight && <span class="hidden-text">{correctionOf(item, draft)}</span>}
-        {adviceWords(given, comesBack)}
+        {describeAnswerAdvice(given, comesBack)}
       </p>
       {item.solution?.text && <Prose as="p" class={styles.solution} text={item.solution.text} />}
     </div>
@@ -170,13 +175,16 @@ function Verdict({ item, draft, given, comesBack, id, hintId, elementRef }: Verd
 }
 
 function correctionOf(item: Item, draft: OpenItem['draft']): string {
-  const { rightAnswer, reasons } = drawnKindOf(item);
+  const { rightAnswer, reasons } = getItemRenderer(item);
   const { mistakes = [], corrections = [] } = reasons?.(item, draft) ?? {};
   // A solution is heard with the verdict anyway, and it explains the right answer.
-  return correctionWords(rightAnswer?.(item) ?? [], { mistakes, corrections: item.solution?.text ? [] : corrections });
+  return describeCorrection(rightAnswer?.(item) ?? [], {
+    mistakes,
+    corrections: item.solution?.text ? [] : corrections,
+  });
 }
 
 const pointingHint = (item: Item, chosen: readonly string[]): string =>
   item.kind === 'multiple'
-    ? `Tap the rows in the diagram. ${countHint(rightIds(item.options).length, chosen)}`
+    ? `Tap the rows in the diagram. ${formatSelectionHint(getCorrectOptionIds(item.options).length, chosen)}`
     : 'Tap a row in the diagram.';

@@ -1,6 +1,6 @@
 /** What checks, mixed questions and drills show around their questions. */
 import type { ComponentProps } from 'preact';
-import { Beads } from '#view/ui/drawing/progress-dots.tsx';
+import { ProgressDots } from '#view/ui/drawing/progress-dots.tsx';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
 import styles from './item.module.css';
 
@@ -18,11 +18,11 @@ export function QuestionBeads({ count, answers, at, label }: QuestionBeadsProps)
     isLit: answers[index] === true,
     isMissed: answers[index] === false,
   }));
-  return <Beads beads={beads} at={at} label={label} />;
+  return <ProgressDots beads={beads} at={at} label={label} />;
 }
 
 /** The ring and the words before the first question or after the last. */
-export const RoundHead = (props: ComponentProps<typeof Milestone>) => (
+export const RoundHeader = (props: ComponentProps<typeof Milestone>) => (
   <div class={styles.head}>
     <Milestone {...props} />
   </div>

@@ -1,34 +1,34 @@
 /** How each kind of item is drawn. docs/how-to/add-a-kind-of-question.md says how to add one. */
 import type { ItemKind } from '#study/assessment/item-rules.ts';
-import type { AnswerTo, Response } from '#study/assessment/item-kinds.ts';
+import type { ItemAnswer, ItemResponse } from '#study/assessment/item-kinds.ts';
 import type { AnswerForm } from '#study/assessment/response.ts';
 import type { Item, ItemOf } from '#content/questions/item.ts';
 import type { AnswerDraft } from './answer-draft.ts';
-import type { DrawnKind } from './item-renderer.ts';
-import { drawnCloze } from './kinds/cloze.tsx';
-import { drawnHotSpot } from './kinds/hot-spot.tsx';
-import { drawnMatching } from './kinds/matching.tsx';
-import { drawnMultiple } from './kinds/multiple.tsx';
-import { drawnNumeric } from './kinds/numeric.tsx';
-import { drawnOrdering } from './kinds/ordering.tsx';
-import { drawnPredict } from './kinds/predict.tsx';
-import { drawnSingle } from './kinds/single.tsx';
+import type { ItemRenderer } from './item-renderer.ts';
+import { clozeRenderer } from './kinds/cloze.tsx';
+import { hotSpotRenderer } from './kinds/hot-spot.tsx';
+import { matchingRenderer } from './kinds/matching.tsx';
+import { multipleRenderer } from './kinds/multiple.tsx';
+import { numericRenderer } from './kinds/numeric.tsx';
+import { orderingRenderer } from './kinds/ordering.tsx';
+import { predictRenderer } from './kinds/predict.tsx';
+import { singleRenderer } from './kinds/single.tsx';
 
-const drawnKinds: { readonly [Kind in ItemKind]: DrawnKind<ItemOf<Kind>, AnswerTo<Kind>> } = {
-  single: drawnSingle,
-  multiple: drawnMultiple,
-  ordering: drawnOrdering,
-  matching: drawnMatching,
-  numeric: drawnNumeric,
-  cloze: drawnCloze,
-  'hot-spot': drawnHotSpot,
-  predict: drawnPredict,
+const drawnKinds: { readonly [Kind in ItemKind]: ItemRenderer<ItemOf<Kind>, ItemAnswer<Kind>> } = {
+  single: singleRenderer,
+  multiple: multipleRenderer,
+  ordering: orderingRenderer,
+  matching: matchingRenderer,
+  numeric: numericRenderer,
+  cloze: clozeRenderer,
+  'hot-spot': hotSpotRenderer,
+  predict: predictRenderer,
 };
 
-export const drawnKindOf = ({ kind }: Item) => drawnKinds[kind] as DrawnKind<Item, AnswerForm>;
+export const getItemRenderer = ({ kind }: Item) => drawnKinds[kind] as ItemRenderer<Item, AnswerForm>;
 
 /** The answer that a draft amounts to, or `undefined` while something is missing. */
-export function responseOf(item: Item, draft: AnswerDraft): Response | undefined {
-  const answer = drawnKindOf(item).answerIn(draft, item);
-  return answer && ({ kind: item.kind, ...answer } as Response);
+export function draftToResponse(item: Item, draft: AnswerDraft): ItemResponse | undefined {
+  const answer = getItemRenderer(item).answerIn(draft, item);
+  return answer && ({ kind: item.kind, ...answer } as ItemResponse);
 }

@@ -1,19 +1,19 @@
 import type { ComponentChildren } from 'preact';
 import { useId, useState } from 'preact/hooks';
-import { arrangeParts } from '#study/assessment/arrange-choices.ts';
-import { mark } from '#study/assessment/mark.ts';
+import { arrangeItemChoices } from '#study/assessment/arrange-choices.ts';
+import { markResponse } from '#study/assessment/mark.ts';
 import { hashText } from '#base/random.ts';
 import type { Item } from '#content/questions/item.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
-import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
+import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
 import { href } from '#device/services/device/navigation-service.ts';
-import { AskedItem } from './item-question.tsx';
-import { emptyDraft } from './answer-draft.ts';
-import { responseOf } from './renderers.ts';
-import type { QuestionWork } from './open-item.ts';
+import { ItemQuestion } from './item-question.tsx';
+import { emptyAnswerDraft } from './answer-draft.ts';
+import { draftToResponse } from './renderers.ts';
+import type { QuestionProgress } from './open-item.ts';
 
 export interface UnscoredQuestionProps {
   readonly item: Item;
@@ -29,8 +29,8 @@ export interface UnscoredQuestionProps {
   /** Further actions, below the question. */
   readonly children?: ComponentChildren;
   /** Where the learner had left the question. */
-  readonly restored?: QuestionWork | undefined;
-  readonly onWork?: (work: QuestionWork) => void;
+  readonly restored?: QuestionProgress | undefined;
+  readonly onWork?: (work: QuestionProgress) => void;
   readonly onRight?: () => void;
   readonly onMissed?: (elapsedMs: number) => void;
   /** The learner leaves for the step that teaches the answer. */
@@ -47,18 +47,20 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
   const { newSeed, pageAgeMs } = useServices();
   const hintId = useId();
   const [askedAtMs] = useState(pageAgeMs);
-  const [work, setWork] = useState<QuestionWork>(() => restored ?? { seed: newSeed(), draft: emptyDraft, given: null });
+  const [work, setWork] = useState<QuestionProgress>(
+    () => restored ?? { seed: newSeed(), draft: emptyAnswerDraft, given: null },
+  );
   const { seed, draft, given } = work;
-  const [shown] = useState(() => arrangeParts(item, hashText(`${item.id} ${seed}`)));
-  const response = isWaiting ? undefined : responseOf(item, draft);
-  const change = (part: Partial<QuestionWork>) => {
+  const [shown] = useState(() => arrangeItemChoices(item, hashText(`${item.id} ${seed}`)));
+  const response = isWaiting ? undefined : draftToResponse(item, draft);
+  const change = (part: Partial<QuestionProgress>) => {
     setWork({ ...work, ...part });
     onWork?.({ ...work, ...part });
   };
 
   const answer = () => {
     if (response === undefined) return;
-    const marked = mark(item, response);
+    const marked = markResponse(item, response);
     change({ given: { response, ...marked, confidence: null } });
     if (marked.isRight) onRight?.();
     else onMissed?.(Math.round(pageAgeMs() - askedAtMs));
@@ -68,7 +70,7 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
 
   return (
     <>
-      <AskedItem
+      <ItemQuestion
         open={{ item, shown, draft, given }}
         comesBack={comesBack}
         kicker={kicker}
@@ -77,24 +79,24 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
         onSubmit={answer}
       />
       {children}
-      <StudyFoot
+      <StudyFooter
         canScroll
         onBack={props.onBack}
         hint={hint && <span id={hintId}>{hint}</span>}
         secondary={
           given ? (
-            <FootAction href={href(pathOfParagraph(item.teaches, props.module))} onClick={props.onLookUp}>
+            <FooterAction href={href(getParagraphPath(item.teaches, props.module))} onClick={props.onLookUp}>
               See the lesson
-            </FootAction>
+            </FooterAction>
           ) : (
-            props.onSkip && <FootAction onClick={props.onSkip}>Skip</FootAction>
+            props.onSkip && <FooterAction onClick={props.onSkip}>Skip</FooterAction>
           )
         }
       >
         <Button variant="go" isOff={!given && response === undefined} onClick={goOn}>
           {given ? 'Next' : 'Submit'}
         </Button>
-      </StudyFoot>
+      </StudyFooter>
     </>
   );
 }

@@ -8,7 +8,7 @@ const WAIT_MS = 500;
  * The buttons that submit an answer follow a long question, so the edge of the window may cut them off. Once there is
  * an answer to submit, this scrolls them into view, but only if the learner has seen the question to its end.
  */
-export function useWholeFoot(answer: AnswerDraft | null): void {
+export function useRevealFooter(answer: AnswerDraft | null): void {
   useEffect(() => {
     const timer = answer ? setTimeout(showWholeFoot, WAIT_MS) : undefined;
     return () => clearTimeout(timer);

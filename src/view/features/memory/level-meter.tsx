@@ -1,14 +1,14 @@
 import type { VNode } from 'preact';
 import { strengths, type ConceptLevel } from '#study/progress/memory/concept-level.ts';
 import styles from './level-meter.module.css';
-import { levelWords } from './memory-labels.ts';
+import { formatConceptLevel } from './memory-labels.ts';
 
 /** A concept's level as a word and up to four bars. While it's fading, they're all grey, and the word is the warning. */
 export function LevelMeter({ level }: { readonly level: ConceptLevel | undefined }): VNode {
   const bars = level && !level.isFading ? strengths.indexOf(level.strength) + 1 : 0;
   return (
     <span class={styles.level} data-level={level?.isFading ? 'fading' : level?.strength}>
-      {levelWords(level)}
+      {formatConceptLevel(level)}
       <svg viewBox="0 0 27 18" aria-hidden>
         {strengths.map((strength, index) => (
           <rect

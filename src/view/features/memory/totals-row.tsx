@@ -1,9 +1,9 @@
-import { nounFor } from '#base/plural.ts';
-import type { Totals } from '#study/progress/course/totals.ts';
+import { pluralise } from '#base/plural.ts';
+import type { ProgressTotals } from '#study/progress/course/totals.ts';
 import styles from './totals-row.module.css';
 
 /** What the learner has done so far. A count appears once it is more than zero, but not alone, where it looks stray. */
-export function TotalsRow({ totals: { sections, puzzles, outages } }: { readonly totals: Totals }) {
+export function TotalsRow({ totals: { sections, puzzles, outages } }: { readonly totals: ProgressTotals }) {
   const counts = Object.entries({ section: sections, puzzle: puzzles, outage: outages });
   const shown = counts.filter(([, count]) => count > 0);
   if (shown.length < 2) return null;
@@ -11,7 +11,7 @@ export function TotalsRow({ totals: { sections, puzzles, outages } }: { readonly
     <ul class={styles.totals} aria-label="Done so far">
       {shown.map(([noun, count]) => (
         <li key={noun}>
-          <b>{count}</b> {nounFor(count, noun)}
+          <b>{count}</b> {pluralise(count, noun)}
         </li>
       ))}
     </ul>

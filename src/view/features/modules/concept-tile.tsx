@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
@@ -18,6 +18,6 @@ export const ConceptTile = ({ concept: { id, name, meaning, drawing }, ...rest }
     href={href(`/concepts/${id}/`)}
     picture={<DrawingView drawing={drawing} isDecorative />}
     title={name}
-    note={plainText(meaning)}
+    note={markupToPlainText(meaning)}
   />
 );

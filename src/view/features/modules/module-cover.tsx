@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { ModuleState } from '#study/progress/course/module-state.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import { CheckRing, checkWords } from './check-ring.tsx';
+import { CheckRing, formatCheckStatus } from './check-ring.tsx';
 import styles from './module-cover.module.css';
 
 interface ModuleCoverProps {
@@ -38,8 +38,8 @@ export function ModuleCover({ module, state, children }: ModuleCoverProps) {
 
 function stateWords(module: ModuleSummary, state: ModuleState | undefined): string {
   if (module.status === 'outline') return 'concepts and cards only';
-  if (state?.isPassed) return checkWords(state);
+  if (state?.isPassed) return formatCheckStatus(state);
   if (!state || state.done === 0) return `${module.minutes} min`;
   if (state.done < module.sections.length) return `${state.minutesLeft} min left`;
-  return state.best ? checkWords(state) : 'done · ready for the check';
+  return state.best ? formatCheckStatus(state) : 'done · ready for the check';
 }

@@ -1,21 +1,21 @@
 import type { ComponentChildren } from 'preact';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { Drawings, ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import type { ModuleState } from '#study/progress/course/module-state.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { WORD_GAP } from '#view/ui/text/word-separator.ts';
-import { pathOfStep } from '#study/progress/course/next-step.ts';
-import { CheckRing, checkWords } from './check-ring.tsx';
-import type { ExtraOffers } from './extra-step-offers.ts';
+import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
+import { getCourseStepPath } from '#study/progress/course/next-step.ts';
+import { CheckRing, formatCheckStatus } from './check-ring.tsx';
+import type { ExtraStepOffers } from './extra-step-offers.ts';
 import styles from './section-list.module.css';
-import { isDone, type SectionMarks } from './section-status.ts';
+import { isSectionDone, type SectionStatuses } from './section-status.ts';
 
 interface SectionListProps {
   readonly module: ModuleSummary;
-  readonly marks: SectionMarks;
-  readonly extras: ExtraOffers;
+  readonly marks: SectionStatuses;
+  readonly extras: ExtraStepOffers;
   readonly drawings: Drawings;
 }
 
@@ -36,12 +36,12 @@ export function CoreSections({ state, isOverview = false, isCurrent = true, ...l
   const check: Entry = {
     path: `/check/${module.id}/`,
     title: 'Module check',
-    note: checkWords(state),
+    note: formatCheckStatus(state),
     picture: hasDrawings && <CheckRing state={state} />,
     isFinished: state?.isPassed === true,
   };
   const entries = [...module.sections.map((section) => entryOf(section, list)), ...(module.items > 0 ? [check] : [])];
-  const next = state ? entries.findIndex(({ path }) => state.next && path === pathOfStep(state.next)) : 0;
+  const next = state ? entries.findIndex(({ path }) => state.next && path === getCourseStepPath(state.next)) : 0;
   const first = Math.max(0, Math.min(next, entries.length - SHORT_ENTRIES));
   return (
     <ol class={`${styles.steps} ${isOverview ? styles.overview : styles.tiles}`}>
@@ -81,9 +81,9 @@ function entryOf({ id, title, minutes }: SectionSummary, { module, marks, extras
     path: `/learn/${module.id}/${id}/${extra ? `#${extra.fragment}` : ''}`,
     title,
     note: standing,
-    extraNote: extra && ` · go deeper: ${counted(extra.count, 'step')}`,
+    extraNote: extra && ` · go deeper: ${formatCount(extra.count, 'step')}`,
     picture: <DrawingView drawing={drawings[`section:${id}`]} isDecorative />,
-    isFinished: isDone(mark),
+    isFinished: isSectionDone(mark),
   };
 }
 
@@ -101,7 +101,7 @@ const EntryLink = ({
     <span class={styles.words}>
       <span>
         {title}
-        {WORD_GAP}
+        {WORD_SEPARATOR}
       </span>
       <span class={isNext ? 'kicker' : 'quiet'}>
         {isFinished && <Icon name="check" />}

@@ -1,16 +1,16 @@
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
 
-export type SectionMark = 'new' | 'open' | 'read' | 'known';
+export type SectionStatus = 'new' | 'open' | 'read' | 'known';
 
 /** By the id of the section. A section without an entry is new. */
-export type SectionMarks = ReadonlyMap<string, SectionMark>;
+export type SectionStatuses = ReadonlyMap<string, SectionStatus>;
 
-export function sectionMarks(
+export function getSectionStatuses(
   modules: readonly ModuleSummary[],
   { sections: rows, known, begun }: Standing,
-): SectionMarks {
-  const markOf = ({ id }: SectionSummary): SectionMark => {
+): SectionStatuses {
+  const markOf = ({ id }: SectionSummary): SectionStatus => {
     const row = rows.find(({ section }) => section === id);
     if (row?.isRead && !row.isSkipped) return 'read';
     if (known.has(id)) return 'known';
@@ -21,4 +21,4 @@ export function sectionMarks(
   );
 }
 
-export const isDone = (mark: SectionMark | undefined): boolean => mark === 'read' || mark === 'known';
+export const isSectionDone = (mark: SectionStatus | undefined): boolean => mark === 'read' || mark === 'known';

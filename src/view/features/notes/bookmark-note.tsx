@@ -1,16 +1,16 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { isPresent } from '#study/progress/writing/writing.ts';
-import { useWriting, type Writing } from '#view/features/writing/use-writing.ts';
+import { hasWritingContent } from '#study/progress/writing/writing.ts';
+import { useWriting, type WritingEditor } from '#view/features/writing/use-writing.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import type { Note, NotePlace } from './note.ts';
-import { NoteField, typeNote } from './note-field.tsx';
+import type { LearnerNote, NoteTarget } from './note.ts';
+import { NoteField, updateNoteFields } from './note-field.tsx';
 import styles from './note.module.css';
 
 interface BookmarkNoteProps {
-  readonly place: NotePlace;
+  readonly place: NoteTarget;
   /** The note as it was read. Without one, the bookmark is made now. */
-  readonly note: Note | undefined;
+  readonly note: LearnerNote | undefined;
 }
 
 /** A bookmark with its note. Removing it can be undone for as long as the screen stays open. */
@@ -19,12 +19,12 @@ export function BookmarkNote({ place, note }: BookmarkNoteProps) {
   const field = useRef<HTMLTextAreaElement>(null);
   const [removedText, setRemovedText] = useState<string | null>(null);
   const keep = (text: string) => {
-    typeNote(writing, place, text);
+    updateNoteFields(writing, place, text);
     void writing.save();
   };
   useEffect(() => {
     if (!writing.isLoaded || note) return;
-    if (!isPresent(writing.row)) keep('');
+    if (!hasWritingContent(writing.row)) keep('');
     announce('Bookmarked.');
     field.current?.focus();
   }, [writing.isLoaded]);
@@ -41,7 +41,7 @@ export function BookmarkNote({ place, note }: BookmarkNoteProps) {
           writing={writing}
           label="Your note"
           fieldRef={field}
-          onInput={(text) => typeNote(writing, place, text)}
+          onInput={(text) => updateNoteFields(writing, place, text)}
         />
       )}
       <div class={styles.actions}>
@@ -54,7 +54,7 @@ export function BookmarkNote({ place, note }: BookmarkNoteProps) {
   );
 }
 
-function savingWords({ isSaved, isTooLong }: Writing): string {
+function savingWords({ isSaved, isTooLong }: WritingEditor): string {
   if (isTooLong) return 'Not saved';
   return isSaved ? 'Saved' : 'Saves as you type';
 }

@@ -1,9 +1,9 @@
 import type { Ref } from 'preact';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { LengthNotice } from '#view/features/writing/length-notice.tsx';
-import { TextChoice } from '#view/features/writing/conflict-resolver.tsx';
-import type { Writing } from '#view/features/writing/use-writing.ts';
-import type { NotePlace } from './note.ts';
+import { ConflictResolver } from '#view/features/writing/conflict-resolver.tsx';
+import type { WritingEditor } from '#view/features/writing/use-writing.ts';
+import type { NoteTarget } from './note.ts';
 import styles from './note.module.css';
 
 const LONGEST_QUOTE_CHARACTERS = 2000;
@@ -12,14 +12,14 @@ const LINE_CHARACTERS = 32;
 const MOST_ROWS = 12;
 
 /** Writes a note together with what it is about. Without a place, the note is emptied, which removes it from the lists. */
-export function typeNote(writing: Writing, place: NotePlace | null, text: string): void {
+export function updateNoteFields(writing: WritingEditor, place: NoteTarget | null, text: string): void {
   const { module = '', title = '', quote = '' } = place ?? {};
   const texts = { module, title, quote: quote.slice(0, LONGEST_QUOTE_CHARACTERS), text };
   for (const [field, value] of Object.entries(texts)) if (writing.text(field) !== value) writing.type(field, value);
 }
 
 interface NoteFieldProps {
-  readonly writing: Writing;
+  readonly writing: WritingEditor;
   readonly label: string;
   readonly describedBy?: string | undefined;
   readonly onInput: (text: string) => void;
@@ -46,7 +46,7 @@ export function NoteField({ writing, label, describedBy, onInput, fieldRef = nul
         />
       </label>
       <LengthNotice text={text} />
-      <TextChoice
+      <ConflictResolver
         kind="note"
         row={writing.row}
         labels={{ text: 'Your note', quote: 'The quoted text', title: 'The title' }}

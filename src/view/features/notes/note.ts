@@ -2,11 +2,11 @@
  * A note belongs to a paragraph, or answers the question at the end of a section. It keeps a copy of the words that it
  * is about, so it still makes sense after the course has changed, and can be listed without loading any section.
  */
-import { isPresent, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
-import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
+import { hasWritingContent, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
+import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
 
 /** What a note is about. Its key is `section#block`. */
-export interface NotePlace {
+export interface NoteTarget {
   readonly key: string;
   readonly module: string;
   /** The title of the section. */
@@ -14,18 +14,18 @@ export interface NotePlace {
   readonly quote: string;
 }
 
-export interface Note extends NotePlace {
+export interface LearnerNote extends NoteTarget {
   /** Empty for a bookmark without a note. */
   readonly text: string;
   readonly path: string;
   readonly row: WritingRow;
 }
 
-export function notesIn(rows: readonly WritingRow[]): readonly Note[] {
-  return rows.filter(isPresent).map((row) => {
+export function rowsToNotes(rows: readonly WritingRow[]): readonly LearnerNote[] {
+  return rows.filter(hasWritingContent).map((row) => {
     const [module = '', title = '', quote = '', text = ''] = ['module', 'title', 'quote', 'text'].map((field) =>
-      textOf(row, field),
+      getFieldText(row, field),
     );
-    return { key: row.key, module, title, quote, text, path: pathOfParagraph(row.key, module), row };
+    return { key: row.key, module, title, quote, text, path: getParagraphPath(row.key, module), row };
   });
 }

@@ -1,23 +1,23 @@
 import { signal } from '@preact/signals';
 import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
-import { keepLoading, useWatched } from '#view/features/page/screen-model.ts';
-import { notesIn, type Note } from './note.ts';
+import { loadAndWatch, useScreenModel } from '#view/features/page/screen-model.ts';
+import { rowsToNotes, type LearnerNote } from './note.ts';
 
 /** The learner's notes, which are `null` until the log has been read. */
 export function useNotes() {
-  const { notes, error, load } = useWatched((services) => {
-    const notes = signal<readonly Note[] | null>(null);
+  const { notes, error, load } = useScreenModel((services) => {
+    const notes = signal<readonly LearnerNote[] | null>(null);
     const error = signal<StorageError | null>(null);
     const load = async () => {
       const rows = await services.progress.rows('note');
-      if (rows.ok) notes.value = notesIn(rows.value);
+      if (rows.ok) notes.value = rowsToNotes(rows.value);
       error.value = rows.ok ? null : rows.error;
     };
     const watch = () => {
       // A note that was being typed when the last page closed is still in the journal.
       if (services.journal.entries().length > 0) void moveJournalToLog(services);
-      return keepLoading(services.progress, load, ['note']);
+      return loadAndWatch(services.progress, load, ['note']);
     };
     return { notes, error, load, watch };
   });

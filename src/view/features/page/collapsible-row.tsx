@@ -11,7 +11,7 @@ interface FoldRowProps {
 }
 
 /** A part of a page that is seldom needed, folded to one row of a list. It keeps its heading, for listeners and on paper. */
-export function FoldRow({ title, end, isOpen = false, children }: FoldRowProps) {
+export function CollapsibleRow({ title, end, isOpen = false, children }: FoldRowProps) {
   const summary = (
     <>
       <h2 class={styles.title}>{title}</h2> {end !== undefined && <span class={`quiet ${styles.end}`}>{end}</span>}
@@ -25,6 +25,6 @@ export function FoldRow({ title, end, isOpen = false, children }: FoldRowProps) 
 }
 
 /** A list of `FoldRow` and `LinkRow`. */
-export const Rows = ({ children }: { readonly children: ComponentChildren }) => (
+export const RowList = ({ children }: { readonly children: ComponentChildren }) => (
   <div class={`box lines ${styles.rows}`}>{children}</div>
 );

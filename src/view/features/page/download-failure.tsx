@@ -7,13 +7,13 @@ const REPLACED =
   'A new version of Quorum has been published, so this version can no longer download the part it needs here. Choose “Update now” when it appears, or reload the page, and then try again. Your progress is safe.';
 
 /** Says why a part of the app could not be downloaded. `offlineWords` are right if the host still has this version. */
-export const missingPartWords = async (device: DeviceService, offlineWords: string): Promise<string> =>
+export const describeDownloadFailure = async (device: DeviceService, offlineWords: string): Promise<string> =>
   (await device.isVersionReplaced()) ? REPLACED : offlineWords;
 
 /** The same for a screen, which shows `offlineWords` until the host has answered. */
-export function MissingPart({ offlineWords }: { readonly offlineWords: string }) {
+export function DownloadFailureText({ offlineWords }: { readonly offlineWords: string }) {
   const { device } = useServices();
   const [words, setWords] = useState(offlineWords);
-  useEffect(() => void missingPartWords(device, offlineWords).then(setWords), [offlineWords]);
+  useEffect(() => void describeDownloadFailure(device, offlineWords).then(setWords), [offlineWords]);
   return <>{words}</>;
 }

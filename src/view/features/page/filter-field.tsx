@@ -16,7 +16,7 @@ interface FindFieldProps {
 }
 
 /** A search field that filters while the learner types. The key "/" moves the focus to it. */
-export function FindField({ label, value, onInput, count, isCompact, elementRef }: FindFieldProps) {
+export function FilterField({ label, value, onInput, count, isCompact, elementRef }: FindFieldProps) {
   const own = useRef<HTMLInputElement>(null);
   const field = elementRef ?? own;
   useShortcuts({

@@ -1,13 +1,13 @@
 /** What a list keeps in its history entry, so that it comes back as it was left. The router keeps folds, scroll and focus. */
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { EntryKey } from '#device/services/device/navigation-service.ts';
+import type { HistoryStateKey } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 
-const FIND_WORDS: EntryKey<string> = { name: 'findWords' };
+const FIND_WORDS: HistoryStateKey<string> = { name: 'findWords' };
 
 /** The words in the field that filters a list. */
-export function useFindWords(): readonly [string, (words: string) => void] {
+export function useFilterText(): readonly [string, (words: string) => void] {
   const { navigation } = useServices();
   const [words, setWords] = useState('');
   useLayoutEffect(() => setWords(navigation.entryState(FIND_WORDS) ?? ''), []);
@@ -25,10 +25,10 @@ interface ShownRows<List> {
   readonly showMore: (added: number) => void;
 }
 
-const SHOWN_ROWS: EntryKey<{ readonly query: string; readonly count: number }> = { name: 'shownRows' };
+const SHOWN_ROWS: HistoryStateKey<{ readonly query: string; readonly count: number }> = { name: 'shownRows' };
 
 /** How many rows of a long list are drawn. Another query begins the list anew. The list must not be prerendered. */
-export function useShownRows<List extends HTMLElement>(query: string, firstCount: number): ShownRows<List> {
+export function useVisibleRows<List extends HTMLElement>(query: string, firstCount: number): ShownRows<List> {
   const { navigation } = useServices();
   const [shown, setShown] = useState(() => navigation.entryState(SHOWN_ROWS));
   const list = useRef<List>(null);

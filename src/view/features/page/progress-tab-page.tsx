@@ -19,7 +19,7 @@ interface YouPageProps {
 }
 
 /** The frame of Progress, Settings and Sync. On a wide screen, the sidebar takes over the links between them. */
-export function YouPage({ title, notice, children }: YouPageProps) {
+export function ProgressTabPage({ title, notice, children }: YouPageProps) {
   return (
     <div class={`stack ${styles.page}`} data-wide>
       {title === 'Progress' ? (
@@ -61,7 +61,7 @@ interface PartProps {
 }
 
 /** One section of the screen, with its heading. */
-export function Part({ title, children, id, headingRef = null }: PartProps) {
+export function PageSection({ title, children, id, headingRef = null }: PartProps) {
   const titleId = useId();
   return (
     <section class="stack roomy" id={id} aria-labelledby={titleId}>

@@ -2,11 +2,11 @@
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { SubjectKind } from '#study/progress/projections/rows.ts';
-import { onTimePassed } from '#device/services/device/return-or-day-change.ts';
+import { onReturnOrDayChange } from '#device/services/device/return-or-day-change.ts';
 import { useServices, type Services } from '#device/services/services.ts';
 
 /** Creates the signal of a model, and a function that replaces some of its fields. */
-export function stateOf<State extends object>(initial: State) {
+export function createModelState<State extends object>(initial: State) {
   const state = signal(initial);
   const set = (change: Partial<State>): void => {
     state.value = { ...state.value, ...change };
@@ -19,13 +19,13 @@ export function stateOf<State extends object>(initial: State) {
  * again when the learner returns to the app and when the study day changes, so `load` must read the clock anew and
  * leave alone what the learner is typing. Returns a function that stops this.
  */
-export function keepLoading(
+export function loadAndWatch(
   progress: Services['progress'],
   load: () => Promise<void>,
   kinds?: readonly SubjectKind[],
 ): () => void {
   void load();
-  const stopTime = onTimePassed(() => void load());
+  const stopTime = onReturnOrDayChange(() => void load());
   const stopLog = progress.subscribe((changed) => {
     if (kinds === undefined || kinds.some((kind) => changed.has(kind))) void load();
   });
@@ -36,7 +36,7 @@ export function keepLoading(
 }
 
 /** A load that began earlier but ends later has older data, so it asks `isLatest` before it shows anything. */
-export function latestLoad(load: (isLatest: () => boolean) => Promise<void>): () => Promise<void> {
+export function createLatestLoader(load: (isLatest: () => boolean) => Promise<void>): () => Promise<void> {
   let loads = 0;
   return () => {
     const turn = ++loads;
@@ -45,7 +45,7 @@ export function latestLoad(load: (isLatest: () => boolean) => Promise<void>): ()
 }
 
 /** Creates the model of a screen, and lets it watch the log for as long as the screen is open. */
-export function useWatched<Model extends { readonly watch: () => () => void }>(
+export function useScreenModel<Model extends { readonly watch: () => () => void }>(
   create: (services: Services) => Model,
 ): Model {
   const services = useServices();

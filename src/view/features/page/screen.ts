@@ -2,7 +2,7 @@ import type { ComponentType } from 'preact';
 import type { ContentService } from '#device/services/content/content-service.ts';
 
 /** The values of a route's `:names`. */
-export type Params = Readonly<Record<string, string>>;
+export type RouteParams = Readonly<Record<string, string>>;
 
 /**
  * What the router needs to know about a screen. `load` reads only the content, so that the build can prerender the
@@ -10,7 +10,7 @@ export type Params = Readonly<Record<string, string>>;
  */
 export interface Screen<Data> {
   /** Resolves to `undefined` if the page does not exist. */
-  readonly load: (params: Params, content: ContentService) => Promise<Data | undefined>;
+  readonly load: (params: RouteParams, content: ContentService) => Promise<Data | undefined>;
   /** Whether to hide the tabs, so that the learner can concentrate on one thing. */
   readonly isFocused?: boolean;
   /** The document's title, to which the name of the app is added. */
@@ -21,7 +21,7 @@ export interface Screen<Data> {
    * The content of the `main` element, which the layout provides. It begins with the header of the screen, and has one
    * `h1`.
    */
-  readonly View: ComponentType<{ readonly data: Data; readonly params: Params }>;
+  readonly View: ComponentType<{ readonly data: Data; readonly params: RouteParams }>;
 }
 
-export const documentTitle = (title: string): string => `${title} · Quorum`;
+export const formatDocumentTitle = (title: string): string => `${title} · Quorum`;

@@ -14,7 +14,7 @@ interface OnPaperProps<Props> {
  * Content that appears only in print. Its code is loaded after the screen, so that printing does not have to wait for
  * it, and it is rendered only while the browser prints.
  */
-export function OnPaper<Props extends object>({ load, props, isAdded = false }: OnPaperProps<Props>) {
+export function PrintOnly<Props extends object>({ load, props, isAdded = false }: OnPaperProps<Props>) {
   const [Component, setComponent] = useState<ComponentType<Props> | null>(null);
   const isPrinting = useIsPrinting();
   useEffect(() => {

@@ -1,15 +1,15 @@
 /** The text of sections for print. It is complete, shows every figure at the end of its run, and has no buttons. */
 import type { ModuleContent, ModuleSummary } from '#content/compiled.ts';
 import type { Lesson } from '#content/lessons/lesson.ts';
-import { textsOfSummary } from '#content/lessons/summary.ts';
+import { getSummaryTexts } from '#content/lessons/summary.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { hiddenBlank } from '#view/ui/text/markup.tsx';
+import { renderHiddenBlank } from '#view/ui/text/markup.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
 import { PrintedBlock, PrintedSteps } from './printed-steps.tsx';
 import styles from './printed-reading.module.css';
-import { References } from '#view/features/reading/references-provider.tsx';
-import { WholeIdea } from '#view/features/reading/section-recap.tsx';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
+import { SectionRecap } from '#view/features/reading/section-recap.tsx';
 
 interface PrintedSectionProps {
   readonly content: ModuleContent;
@@ -37,15 +37,15 @@ interface ReadingProps extends PrintedSectionProps {
 
 function Reading({ content, section, heading: Heading, subheading: Subheading }: ReadingProps) {
   const { module } = content;
-  const sources = citedOrder([textsOfSummary(section), section.steps, section.atWork], content.sources);
+  const sources = listCitedSources([getSummaryTexts(section), section.steps, section.atWork], content.sources);
   return (
-    <References sources={sources}>
+    <ReferencesProvider sources={sources}>
       <article class={styles.section} data-hue={module.hue}>
         <p class="kicker">
           {module.id} {module.title} · {placeWords(content.summary, section.id)}
         </p>
         <Heading>{section.title}</Heading>
-        <WholeIdea section={section} heading={Subheading} />
+        <SectionRecap section={section} heading={Subheading} />
         <PrintedSteps section={section} content={content} heading={Subheading} />
         {section.atWork && (
           <section>
@@ -68,7 +68,7 @@ function Reading({ content, section, heading: Heading, subheading: Subheading }:
           </section>
         )}
       </article>
-    </References>
+    </ReferencesProvider>
   );
 }
 
@@ -84,7 +84,7 @@ function TakeAlong({
       <Heading>From memory</Heading>
       <ul class={styles.recall}>
         {cards.map(({ id, prompt }) => (
-          <Prose as="li" key={id} text={prompt} blank={hiddenBlank} />
+          <Prose as="li" key={id} text={prompt} blank={renderHiddenBlank} />
         ))}
       </ul>
       {ask && <Heading>Ask this about your system</Heading>}

@@ -6,9 +6,9 @@ import type { Figure, Run } from '#content/figures/figure.ts';
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts';
 import type { Block, ScreenBlock } from '#content/lessons/section.ts';
 import { ProseBlock } from '#view/features/reading/prose-block.tsx';
-import { ToldStep } from '#view/features/reading/step-as-prose.tsx';
+import { StepAsProse } from '#view/features/reading/step-as-prose.tsx';
 import { Prose } from '#view/figures/prose.tsx';
-import { seenOnAndWhen } from '#view/figures/transcript/seen-on.ts';
+import { formatSeenOnWithDate } from '#view/figures/transcript/seen-on.ts';
 import { Banner } from '#view/ui/drawing/banner.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { RunDiagram } from '#view/figures/player/run-diagram.tsx';
@@ -48,7 +48,7 @@ export function PrintedSteps({ section, content: { records, questions }, heading
     ) : (
       <Fragment key={step.id}>
         {step.question && <Heading class="subhead">{questions.find(({ id }) => id === step.question)?.text}</Heading>}
-        <ToldStep {...{ steps, step, records, isNamed }} />
+        <StepAsProse {...{ steps, step, records, isNamed }} />
         {below?.({ ...step, kind: 'step' })}
       </Fragment>
     );
@@ -113,7 +113,7 @@ export function PrintedBlock({ block, records }: PrintedBlockProps) {
 const PrintedRecord = ({ record }: { readonly record: RecordSummary | undefined }) =>
   record && (
     <p>
-      <b>{seenOnAndWhen(record)}:</b> {record.title}
+      <b>{formatSeenOnWithDate(record)}:</b> {record.title}
     </p>
   );
 

@@ -1,5 +1,5 @@
 import type { QuestionSummary } from '#content/compiled.ts';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import styles from './question-banner.module.css';
 
@@ -19,7 +19,7 @@ export function QuestionBanner({ question: { id, text, why }, isExplained = fals
       <span class={styles.words}>
         <span class={isExplained ? 'kicker' : 'hidden-text'}>A question to ask </span>
         <b>{text} </b>
-        {isExplained && <span class="quiet">{plainText(why)}</span>}
+        {isExplained && <span class="quiet">{markupToPlainText(why)}</span>}
       </span>
     </a>
   );

@@ -1,5 +1,5 @@
 import type { QuestionSummary } from '#content/compiled.ts';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import styles from './questions-table.module.css';
 
@@ -26,7 +26,7 @@ export function QuestionsTable({ questions, hasRoom = false }: QuestionsTablePro
             <th scope="row">
               <a href={href(`/questions/#${id}`)}>{text}</a>
             </th>
-            <td>{plainText(why)}</td>
+            <td>{markupToPlainText(why)}</td>
             {hasRoom && <td class={styles.room} />}
           </tr>
         ))}

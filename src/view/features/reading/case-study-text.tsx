@@ -1,10 +1,10 @@
-import { blocksOfCase, type OpeningCase } from '#content/lessons/opening-case.ts';
+import { openingCaseToBlocks, type OpeningCase } from '#content/lessons/opening-case.ts';
 import { ProseBlock } from './prose-block.tsx';
 
 /** The frames and paragraphs of a module's opening case, without its title. */
-export const CaseText = ({ openingCase }: { readonly openingCase: OpeningCase }) => (
+export const CaseStudyText = ({ openingCase }: { readonly openingCase: OpeningCase }) => (
   <>
-    {blocksOfCase(openingCase).map((block) => (
+    {openingCaseToBlocks(openingCase).map((block) => (
       <ProseBlock key={block.id} block={block} isNamed={false} records={[]} />
     ))}
   </>

@@ -20,7 +20,7 @@ const parts = [
 ] as const;
 
 /** The card of a key concept, on a screen and on paper. It shows as much as the course has written. */
-export function KeyCard({ concept, questions, heading: Heading, isEnding }: KeyCardProps) {
+export function KeyConceptCard({ concept, questions, heading: Heading, isEnding }: KeyCardProps) {
   const { name, meaning, drawing, summary } = concept;
   return (
     <article class={styles.card} data-ending={isEnding}>

@@ -2,15 +2,15 @@ import { useEffect, useState } from 'preact/hooks';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
-import { loadParagraph, type Paragraph } from './load-paragraph.ts';
-import { pathOfParagraph } from './paragraph-path.ts';
+import { loadParagraph, type ParagraphExcerpt } from './load-paragraph.ts';
+import { getParagraphPath } from './paragraph-path.ts';
 import { Paragraphs } from './paragraphs.tsx';
 import styles from './prose-block.module.css';
 
 /** Quotes the paragraph that teaches something, with a link to its place in the course. */
-export function TaughtParagraph({ paragraph, module }: { readonly paragraph: string; readonly module: string }) {
+export function LessonExcerpt({ paragraph, module }: { readonly paragraph: string; readonly module: string }) {
   const { content } = useServices();
-  const [found, setFound] = useState<Paragraph | null | undefined>();
+  const [found, setFound] = useState<ParagraphExcerpt | null | undefined>();
   useEffect(() => void loadParagraph(content, paragraph, module).catch(nullIfUnavailable).then(setFound), [paragraph]);
   if (!found) return null;
   return (
@@ -20,7 +20,7 @@ export function TaughtParagraph({ paragraph, module }: { readonly paragraph: str
         <Paragraphs key={text} text={text} />
       ))}
       <p>
-        <a href={href(pathOfParagraph(paragraph, module))}>See the lesson</a>
+        <a href={href(getParagraphPath(paragraph, module))}>See the lesson</a>
       </p>
     </section>
   );

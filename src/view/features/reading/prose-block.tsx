@@ -1,8 +1,8 @@
 import type { RecordSummary } from '#content/compiled.ts';
-import type { Block, Code } from '#content/lessons/section.ts';
-import { plainText } from '#content/text/markup.ts';
+import type { Block, CodeSnippetBlock } from '#content/lessons/section.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { seenOn } from '#view/figures/transcript/seen-on.ts';
+import { formatSeenOn } from '#view/figures/transcript/seen-on.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { CodeBlock } from '#view/ui/text/code-block.tsx';
 import { FrameList } from './frame-list.tsx';
@@ -29,7 +29,7 @@ export function ProseBlock({ block, heading: Heading = 'h2', isNamed = true, rec
     case 'paragraph':
       return (
         <Paragraphs id={id} text={block.text}>
-          <SeenOn records={records.filter(({ id: record }) => block.records?.includes(record))} />
+          <RecordedRunLinks records={records.filter(({ id: record }) => block.records?.includes(record))} />
         </Paragraphs>
       );
     case 'list': {
@@ -72,17 +72,17 @@ export function ProseBlock({ block, heading: Heading = 'h2', isNamed = true, rec
   }
 }
 
-const checkedWords = (checked: NonNullable<Code['checked']>): string =>
+const checkedWords = (checked: NonNullable<CodeSnippetBlock['checked']>): string =>
   checked.how === 'run'
     ? `Tested as shown on ${checked.version}.`
     : `Not run, but checked against the documentation or source of ${checked.version} [@${checked.source}].`;
 
 /** Links to the runs on real servers that bear out a paragraph. */
-export const SeenOn = ({ records }: { readonly records: readonly RecordSummary[] }) => (
+export const RecordedRunLinks = ({ records }: { readonly records: readonly RecordSummary[] }) => (
   <>
     {records.map((record) => (
       <span key={record.id} class={styles.seenOn}>
-        {seenOn(record)}: <a href={href(`/learn/records/${record.id}/`)}>{record.title}</a>
+        {formatSeenOn(record)}: <a href={href(`/learn/records/${record.id}/`)}>{record.title}</a>
       </span>
     ))}
   </>
@@ -113,7 +113,7 @@ function Table({ head, rows }: { readonly head: readonly string[]; readonly rows
           <tr>
             {row.map((text, column) => (
               <td>
-                {isWordy && head[column] && <small aria-hidden>{plainText(head[column] ?? '')}</small>}
+                {isWordy && head[column] && <small aria-hidden>{markupToPlainText(head[column] ?? '')}</small>}
                 <Prose text={text} />
               </td>
             ))}

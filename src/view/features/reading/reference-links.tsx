@@ -12,17 +12,17 @@ interface ReferenceLinksProps {
 
 /** The pages on which one can look up the protocol of a section, a concept or a lab. Shows nothing if there are none. */
 export function ReferenceLinks({ of }: ReferenceLinksProps) {
-  const pages = useReferencePagesOf(of);
-  return pages.length === 0 ? null : <Sheet tone="list">{pages.map(referenceRow)}</Sheet>;
+  const pages = useReferencePages(of);
+  return pages.length === 0 ? null : <Sheet tone="list">{pages.map(renderReferenceRow)}</Sheet>;
 }
 
-export const referenceRow = ({ protocol, name }: ReferencePage) => (
+export const renderReferenceRow = ({ protocol, name }: ReferencePage) => (
   <LinkRow key={protocol} href={href(`/reference/${protocol}/`)}>
     {name}: state, messages and rules
   </LinkRow>
 );
 
-export function useReferencePagesOf(of: ReferenceLinksProps['of']): readonly ReferencePage[] {
+export function useReferencePages(of: ReferenceLinksProps['of']): readonly ReferencePage[] {
   const { content } = useServices();
   const [pages, setPages] = useState<readonly ReferencePage[]>([]);
   useEffect(() => {

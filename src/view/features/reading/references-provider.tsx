@@ -16,7 +16,7 @@ interface ReferencesProps {
 }
 
 /** Gives the texts inside it what they need to resolve links and citations. A citation opens in place. */
-export function References({ sources, meanings, children }: ReferencesProps) {
+export function ReferencesProvider({ sources, meanings, children }: ReferencesProps) {
   const [shown, setShown] = useState<Source>();
   const references = useMemo(() => {
     const numbers = new Map(sources.map(({ id }, index) => [id, index + 1]));

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { Lesson } from '#content/lessons/lesson.ts';
-import { pointsBesideCard } from '#content/lessons/summary.ts';
+import { omitPointsRepeatingCard } from '#content/lessons/summary.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { PictureView } from '#view/figures/pictures/picture-view.tsx';
 import styles from './section-recap.module.css';
@@ -21,7 +21,7 @@ interface WholeIdeaProps {
 }
 
 /** The summary of a section: one picture, the takeaway, and the points in their order. */
-export function WholeIdea({
+export function SectionRecap({
   section: { summary, takeaway = '' },
   heading: Heading,
   id,
@@ -31,7 +31,7 @@ export function WholeIdea({
   children,
 }: WholeIdeaProps) {
   if (!summary) return null;
-  const points = isOnCard ? pointsBesideCard(summary) : summary.points;
+  const points = isOnCard ? omitPointsRepeatingCard(summary) : summary.points;
   return (
     <div class={styles.frame} id={id}>
       <div class={styles.idea} data-on-card={isOnCard || undefined}>

@@ -1,11 +1,11 @@
-import { rulesOf } from '#content/actions/actions.ts';
+import { getActionRules } from '#content/actions/actions.ts';
 import type { RecordSummary } from '#content/compiled.ts';
-import { answeredPicture, openingPicture } from '#content/lessons/step-pictures.ts';
+import { buildAnsweredPicture, buildOpeningPicture } from '#content/lessons/step-pictures.ts';
 import type { Step } from '#content/lessons/step.ts';
 import { PictureView } from '#view/figures/pictures/picture-view.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { RunDiagram } from '#view/figures/player/run-diagram.tsx';
-import { SeenOn } from './prose-block.tsx';
+import { RecordedRunLinks } from './prose-block.tsx';
 import styles from './step-as-prose.module.css';
 
 interface ToldStepProps {
@@ -17,10 +17,10 @@ interface ToldStepProps {
 }
 
 /** A step as a piece of running text: its facts, its question with the answer, and the picture that the answer leaves. */
-export function ToldStep({ steps, step, records, isNamed = true }: ToldStepProps) {
+export function StepAsProse({ steps, step, records, isNamed = true }: ToldStepProps) {
   const { id, text, ask, why } = step;
-  const { answer, points, diagram } = ask ? rulesOf(ask).told(ask) : {};
-  const opening = openingPicture(steps, step);
+  const { answer, points, diagram } = ask ? getActionRules(ask).told(ask) : {};
+  const opening = buildOpeningPicture(steps, step);
   return (
     <div class={styles.told} id={isNamed ? id : undefined}>
       <p class="read">
@@ -37,10 +37,10 @@ export function ToldStep({ steps, step, records, isNamed = true }: ToldStepProps
       {answer !== undefined && why && <Prose as="p" class="read" text={`${answer} ${why}`} />}
       {step.records && (
         <p>
-          <SeenOn records={records.filter((record) => step.records?.includes(record.id))} />
+          <RecordedRunLinks records={records.filter((record) => step.records?.includes(record.id))} />
         </p>
       )}
-      {opening && <PictureView picture={answeredPicture(opening, step)} />}
+      {opening && <PictureView picture={buildAnsweredPicture(opening, step)} />}
       {diagram && <RunDiagram run={diagram.run} title={diagram.title} isInText />}
     </div>
   );

@@ -2,10 +2,10 @@
  * Writes a calendar file (RFC 5545) with an alarm on each day of reviews. It reads no clock, so the caller passes every
  * time that it needs.
  */
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { Settings } from '#study/progress/log/settings.ts';
-import { nextReviewDay, reviewMinutesOn } from '#study/planner/rhythm.ts';
-import { DAY_MS, localDateOf, studyDayOf, type StudyDay } from '#study/scheduling/study-day.ts';
+import { getNextReviewDay, getReviewMinutes } from '#study/planner/rhythm.ts';
+import { DAY_MS, toLocalDate, toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
 
 const LONGEST_LINE_OCTETS = 75;
 /** A file's revision is the number of seconds since then, so that a later file replaces an earlier one in a calendar. */
@@ -31,7 +31,7 @@ export interface Reminder {
   readonly url: string | null;
 }
 
-export function reminderCalendar(reminder: Reminder): string {
+export function buildReminderCalendar(reminder: Reminder): string {
   const lines = [
     'BEGIN:VCALENDAR',
     'VERSION:2.0',
@@ -40,7 +40,7 @@ export function reminderCalendar(reminder: Reminder): string {
     ...seriesOf(reminder).flatMap((series) => eventLines(series, reminder)),
     'END:VCALENDAR',
   ];
-  return lines.map((line) => `${foldLine(line)}\r\n`).join('');
+  return lines.map((line) => `${foldCalendarLine(line)}\r\n`).join('');
 }
 
 /** One event that repeats. */
@@ -56,17 +56,17 @@ function seriesOf({ day, hour, settings }: Reminder): readonly Series[] {
   const first = studyDayAt(day, hour);
   if (settings.reviewOn === 'everyDay') return [{ name: 'review', first, rule: 'FREQ=DAILY' }];
   const dailyDays = Math.max(0, settings.readyBy + 1 - first);
-  const weekly = { name: 'review', first: nextReviewDay(settings, first + dailyDays), rule: 'FREQ=WEEKLY' };
+  const weekly = { name: 'review', first: getNextReviewDay(settings, first + dailyDays), rule: 'FREQ=WEEKLY' };
   return dailyDays === 0 ? [weekly] : [weekly, { name: 'deadline', first, rule: `FREQ=DAILY;COUNT=${dailyDays}` }];
 }
 
 /** An alarm in the small hours belongs to the study day before its date. */
 const studyDayAt = (day: number, hour: number): StudyDay =>
-  studyDayOf({ at: day * DAY_MS + hour * 3_600_000, offset: 0 });
+  toStudyDay({ at: day * DAY_MS + hour * 3_600_000, offset: 0 });
 
 function eventLines({ name, first, rule }: Series, { day, hour, settings, at, device, url }: Reminder): string[] {
   const date = first + day - studyDayAt(day, hour);
-  const minutes = reviewMinutesOn(settings, first);
+  const minutes = getReviewMinutes(settings, first);
   return [
     'BEGIN:VEVENT',
     `UID:${textValue(`quorum-${name}-${device}`)}`,
@@ -77,7 +77,7 @@ function eventLines({ name, first, rule }: Series, { day, hour, settings, at, de
     `DURATION:PT${minutes}M`,
     `RRULE:${rule}`,
     `SUMMARY:${textValue('Quorum: review')}`,
-    `DESCRIPTION:${textValue(`Your cards, ${counted(minutes, 'minute')} at most.\n${url === null ? 'Open Quorum from its icon.' : `${url}\n${ICON}`}`)}`,
+    `DESCRIPTION:${textValue(`Your cards, ${formatCount(minutes, 'minute')} at most.\n${url === null ? 'Open Quorum from its icon.' : `${url}\n${ICON}`}`)}`,
     ...(url === null ? [] : [`URL:${url}`]),
     'TRANSP:TRANSPARENT',
     'BEGIN:VALARM',
@@ -93,7 +93,7 @@ function eventLines({ name, first, rule }: Series, { day, hour, settings, at, de
  * Continues a line that is longer than 75 octets on the next line, after a space. It never splits a character (RFC 5545
  * §3.1).
  */
-export function foldLine(line: string): string {
+export function foldCalendarLine(line: string): string {
   const parts: string[] = [];
   let part = '';
   let octets = 0;
@@ -123,7 +123,7 @@ function utcTime(at: number): string {
 }
 
 function dateDigits(day: StudyDay): string {
-  const { year, month, day: dayOfMonth } = localDateOf(day);
+  const { year, month, day: dayOfMonth } = toLocalDate(day);
   return `${String(year).padStart(4, '0')}${twoDigits(month)}${twoDigits(dayOfMonth)}`;
 }
 

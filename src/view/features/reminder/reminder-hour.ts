@@ -1,11 +1,12 @@
 /** The hour that a review has offered for the reminder, or that the learner has chosen. Settings begin with it. */
-import { keepText, keptText } from '#device/services/device/web-storage.ts';
+import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
 
-export const hourWords = (hour: number): string => `${String(hour).padStart(2, '0')}:00`;
+export const formatHour = (hour: number): string => `${String(hour).padStart(2, '0')}:00`;
 
-export const keepReminderHour = (hour: number): boolean => keepText('localStorage', 'reminderHour', String(hour));
+export const saveReminderHour = (hour: number): boolean =>
+  writeWebStorage('localStorage', 'reminderHour', String(hour));
 
-export function keptReminderHour(): number | null {
-  const kept = keptText('localStorage', 'reminderHour') ?? '';
+export function readReminderHour(): number | null {
+  const kept = readWebStorage('localStorage', 'reminderHour') ?? '';
   return /^(1?\d|2[0-3])$/.test(kept) ? Number(kept) : null;
 }

@@ -17,11 +17,21 @@ export async function saveReminder(
   hour: number,
   settings: Settings,
 ): Promise<string> {
-  const [{ reminderCalendar }, summary] = await Promise.all([import('./reminder-calendar.ts'), progress.summary()]);
+  const [{ buildReminderCalendar }, summary] = await Promise.all([
+    import('./reminder-calendar.ts'),
+    progress.summary(),
+  ]);
   const { at, offset } = clock.now();
   const day = Math.floor((at + offset * 60_000) / DAY_MS);
   const url = hasSeparateStorage() ? null : fullHref('/review/');
-  const text = reminderCalendar({ day, hour, settings, at, device: summary.ok ? summary.value.device : 'quorum', url });
+  const text = buildReminderCalendar({
+    day,
+    hour,
+    settings,
+    at,
+    device: summary.ok ? summary.value.device : 'quorum',
+    url,
+  });
   device.downloadFile(FILE_NAME, 'text/calendar', text);
   // The download may have done nothing there, so the end of a review can still offer the reminder.
   if (isInstalledOnIos()) {

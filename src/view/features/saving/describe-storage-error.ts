@@ -1,7 +1,7 @@
 import type { StorageError } from '#device/services/study/progress-service.ts';
 
 /** Says why progress could not be saved or read, and what the learner can do about it. */
-export function storageErrorWords(error: StorageError): string {
+export function describeStorageError(error: StorageError): string {
   switch (error.kind) {
     case 'blocked':
       return 'An older version of Quorum is open in another tab. Close the other Quorum tabs, then try again.';

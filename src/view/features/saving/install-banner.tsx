@@ -10,13 +10,13 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { type InstallProps, InstallSteps, useIsAtRisk } from './install-steps.tsx';
+import { type InstallProps, InstallSteps, useIsStorageAtRisk } from './install-steps.tsx';
 import styles from './install.module.css';
 
 /** Says whether the app is ready for offline use, and offers to install it, until the learner dismisses it on this device. */
-export function InstallLine({ hasProgress }: InstallProps): VNode | null {
+export function InstallBanner({ hasProgress }: InstallProps): VNode | null {
   const { device } = useServices();
-  const isAtRisk = useIsAtRisk();
+  const isAtRisk = useIsStorageAtRisk();
   const [isClosed, setClosed] = useState(false);
   const [isExplaining, setExplaining] = useState(false);
   const line = useRef<HTMLDivElement>(null);

@@ -17,7 +17,7 @@ export interface InstallProps {
 }
 
 /** Whether this browser deletes the progress after seven days without a visit. */
-export function useIsAtRisk(): boolean {
+export function useIsStorageAtRisk(): boolean {
   const install = useServices().device.install.value;
   return install === 'ios' || install === 'safari';
 }

@@ -4,7 +4,7 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
 /** The last step of installing on an Apple device, for an app that is still empty. */
-export function ProgressFromSafari() {
+export function SafariRestoreNotice() {
   if (!hasSeparateStorage()) return null;
   return (
     <Notice actions={<Button href={href('/you/settings/#backup')}>Restore a backup</Button>}>

@@ -5,20 +5,20 @@ import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
-import { storageErrorWords } from './describe-storage-error.ts';
+import { describeStorageError } from './describe-storage-error.ts';
 
-export interface StorageTroubleProps {
+export interface StorageErrorNoticeProps {
   readonly error: StorageError;
   /** Tries again to save the answers that are still waiting. */
   readonly onRetry: () => void;
 }
 
-export function StorageTrouble({ error, onRetry }: StorageTroubleProps) {
+export function StorageErrorNotice({ error, onRetry }: StorageErrorNoticeProps) {
   const { journal, navigation } = useServices();
   // If storage is denied, the notice already says that everything is lost when the window is closed.
   const wouldLose = error.kind !== 'denied' && !journal.survivesReload();
   const warning = wouldLose ? ' Don’t reload until you’ve freed up some space, or you’ll lose your last answers.' : '';
-  const words = storageErrorWords(error) + warning;
+  const words = describeStorageError(error) + warning;
   useEffect(() => announce(words), [words]);
   const action =
     error.kind === 'newer' && !wouldLose ? (

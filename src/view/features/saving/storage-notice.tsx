@@ -7,7 +7,7 @@ interface StorageNoticeProps {
   readonly onRetry: () => void;
 }
 
-const load = async () => (await import('./storage-error-notice.tsx')).StorageTrouble;
+const load = async () => (await import('./storage-error-notice.tsx')).StorageErrorNotice;
 
 /** Says that an answer could not be saved. In the meantime, the answer waits in the journal. */
 export function StorageNotice({ error, onRetry }: StorageNoticeProps) {

@@ -1,24 +1,24 @@
 import { useEffect, useState } from 'preact/hooks';
-import { answersAndChanges } from '#view/features/backup/backup-messages.ts';
+import { formatEventCount } from '#view/features/backup/backup-messages.ts';
 import { useServices } from '#device/services/services.ts';
 import type { Pairing, SyncService } from '#device/services/sync/sync-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
-import { KeepCodeButtons } from './save-code-buttons.tsx';
-import { failureWords } from './sync-error-messages.ts';
+import { SaveSyncCodeButtons } from './save-code-buttons.tsx';
+import { describeSyncFailure } from './sync-error-messages.ts';
 import { ServerMessage } from './server-message.tsx';
 import { useSync } from './use-sync.ts';
 
 /** For every dialog that makes this device forget its code. It offers to send what is unsent, and to keep the code. */
-export function BeforeLeaving() {
+export function LeaveSyncWarning() {
   const sync = useSync();
   const { pairing, isCodeKept } = sync?.state.value ?? {};
   if (!sync || !pairing) return null;
   return (
     <>
       <Unsent sync={sync} pairing={pairing} />
-      <Notice tone={isCodeKept ? 'plain' : 'bad'} actions={<KeepCodeButtons pairing={pairing} />}>
+      <Notice tone={isCodeKept ? 'plain' : 'bad'} actions={<SaveSyncCodeButtons pairing={pairing} />}>
         {isCodeKept
           ? 'You need your sync code to join this storage again.'
           : 'Save your sync code first. Unless another device has it, nothing else can decrypt what’s in your storage.'}
@@ -47,7 +47,7 @@ function Unsent({ sync, pairing }: { readonly sync: SyncService; readonly pairin
     await sync.syncNow();
     const failure = sync.state.value.failed;
     const words = unsentWords(await count(), failure !== undefined);
-    announce(failure ? `${failureWords(failure, pairing.access)} ${words}` : words);
+    announce(failure ? `${describeSyncFailure(failure, pairing.access)} ${words}` : words);
   };
   const isSafe = unsent === 0 && !failed;
   const idleLabel = isSafe ? 'Sync again' : 'Sync first';
@@ -63,7 +63,7 @@ function Unsent({ sync, pairing }: { readonly sync: SyncService; readonly pairin
       {unsent === null ? 'Counting unsynced changes…' : unsentWords(unsent, failed !== undefined)}
       {isAsked && failed && !isRunning && (
         <>
-          {` ${failureWords(failed, pairing.access)}`}
+          {` ${describeSyncFailure(failed, pairing.access)}`}
           <ServerMessage problem={failed.problem} />
         </>
       )}
@@ -74,7 +74,7 @@ function Unsent({ sync, pairing }: { readonly sync: SyncService; readonly pairin
 function unsentWords(unsent: number | 'unknown', hasFailed: boolean): string {
   if (unsent === 'unknown') return 'Quorum can’t tell whether everything on this device has reached your storage.';
   if (unsent > 0) {
-    return `${answersAndChanges(unsent)} on this device ${unsent === 1 ? 'hasn’t' : 'haven’t'} reached your storage.`;
+    return `${formatEventCount(unsent)} on this device ${unsent === 1 ? 'hasn’t' : 'haven’t'} reached your storage.`;
   }
   return hasFailed
     ? 'Everything was sent, but the last sync failed, so Quorum can’t tell whether your storage still has it.'

@@ -1,6 +1,6 @@
 import { saveFile } from '#view/features/files/save-file.ts';
 import { useServices } from '#device/services/services.ts';
-import { codeOf } from '#device/services/sync/sync-code.ts';
+import { encodeSyncCode } from '#device/services/sync/sync-code.ts';
 import type { Pairing } from '#device/services/sync/sync-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { CopyButton } from '#view/ui/controls/copy-button.tsx';
@@ -9,16 +9,16 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 const FILE_NAME = 'quorum-sync-code.txt';
 
 /** The two ways to take the code off this device. */
-export function KeepCodeButtons({ pairing }: { readonly pairing: Pairing }) {
+export function SaveSyncCodeButtons({ pairing }: { readonly pairing: Pairing }) {
   const { device } = useServices();
   const save = async (): Promise<void> => {
     const about = 'To get your progress back, open Quorum, go to Settings, Sync, and paste this code. Keep it secret.';
-    const isSaved = await saveFile(device, FILE_NAME, 'text/plain', `${about}\n\n${codeOf(pairing)}\n`);
+    const isSaved = await saveFile(device, FILE_NAME, 'text/plain', `${about}\n\n${encodeSyncCode(pairing)}\n`);
     if (isSaved) announce(`Saved as ${FILE_NAME}.`);
   };
   return (
     <>
-      <CopyButton text={() => codeOf(pairing)} instead="Save the code as a file instead.">
+      <CopyButton text={() => encodeSyncCode(pairing)} instead="Save the code as a file instead.">
         Copy code
       </CopyButton>
       <Button onClick={() => void save()}>Save as a file</Button>

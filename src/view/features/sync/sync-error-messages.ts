@@ -1,21 +1,21 @@
 /** Says what went wrong with a sync, and what the learner can do about it. */
-import { counted } from '#base/plural.ts';
-import { backupErrorWords, formatLogLimit } from '#view/features/backup/backup-messages.ts';
-import type { CodeError } from '#device/services/sync/sync-code.ts';
-import { webAddressOf } from '#device/services/sync/access-fields.ts';
+import { formatCount } from '#base/plural.ts';
+import { describeBackupError, formatLogLimit } from '#view/features/backup/backup-messages.ts';
+import type { SyncCodeError } from '#device/services/sync/sync-code.ts';
+import { getRemoteWebUrl } from '#device/services/sync/access-fields.ts';
 import type { SyncFailure, RemoteAccess, SyncProblem, SyncStatus } from '#device/services/sync/sync-service.ts';
-import { isUnconfirmed } from '#device/services/sync/sync-status.ts';
+import { isUnconfirmedFailure } from '#device/services/sync/sync-status.ts';
 
 /** For a device on which sync is on. */
-export function failureWords(failure: SyncFailure, access: RemoteAccess): string {
-  if (!isUnconfirmed(failure)) return problemWords(failure.problem, access, true);
-  const { host } = new URL(webAddressOf(access));
+export function describeSyncFailure(failure: SyncFailure, access: RemoteAccess): string {
+  if (!isUnconfirmedFailure(failure)) return describeSyncProblem(failure.problem, access, true);
+  const { host } = new URL(getRemoteWebUrl(access));
   return `The last sync with ${host} didn’t go through. This is often temporary, so Quorum will try again soon.`;
 }
 
 /** `hasWorked` says whether some device has already synced through this address. */
-export function problemWords(problem: SyncProblem, access: RemoteAccess, hasWorked: boolean): string {
-  const { host } = new URL(webAddressOf(access));
+export function describeSyncProblem(problem: SyncProblem, access: RemoteAccess, hasWorked: boolean): string {
+  const { host } = new URL(getRemoteWebUrl(access));
   if (problem.kind === 'no-cors' && hasWorked) {
     return isR2(host)
       ? `${host} worked before, but now sends a response that this site can’t read. Check the access key first, because R2 can respond like this if it’s mistyped, expired or revoked. Otherwise, R2 may be down, or the bucket’s CORS rule may have changed.`
@@ -53,7 +53,7 @@ const causes: { readonly [Kind in SyncProblem['kind']]: CauseWords<Kind> } = {
     `${host} isn’t responding. If this continues, check the URL, and whether this network can reach it.`,
   'no-cors': ({ host, access }) =>
     `${host} responds, but doesn’t let this site read the response. ${isR2(host) ? R2_REMEDY : corsRemedies[access.kind]}`,
-  insecure: () => codeErrorWords.insecure,
+  insecure: () => syncCodeErrorMessages.insecure,
   moved: ({ storage }) =>
     `The ${storage} has moved or was renamed. Enter its new URL${storage === 'bucket' ? ', with its region' : ''}.`,
   'bad-token': ({ host, token }) =>
@@ -73,7 +73,7 @@ const causes: { readonly [Kind in SyncProblem['kind']]: CauseWords<Kind> } = {
   'wrong-clock': ({ host }) =>
     `${host} is rejecting requests because this device’s clock is wrong. Set the date and time, and try again.`,
   'rate-limit': ({ host }, { waitMs }) =>
-    `${host} has received too many requests, and asks for a pause of ${counted(Math.ceil(waitMs / 60_000), 'minute')}. Nothing is lost, and sync can continue after that.`,
+    `${host} has received too many requests, and asks for a pause of ${formatCount(Math.ceil(waitMs / 60_000), 'minute')}. Nothing is lost, and sync can continue after that.`,
   'daily-cap': ({ host }) =>
     `Your account at ${host} has reached its daily cap on downloads or requests. Backblaze resets the cap at midnight GMT, and sync can continue after that. Raising the cap helps sooner, but may cost money.`,
   busy: ({ host }, { status }) =>
@@ -89,12 +89,12 @@ const causes: { readonly [Kind in SyncProblem['kind']]: CauseWords<Kind> } = {
   'too-many-images': () =>
     'Your progress is synced, but your cards have more images than Quorum can store on one device. Delete cards you no longer need, and then remove the unused images in Settings.',
   'too-many-events': () => `${formatLogLimit()}, and syncing would exceed that. Your progress on this device is safe.`,
-  device: (_names, { fault }) => backupErrorWords(fault),
+  device: (_names, { fault }) => describeBackupError(fault),
   'no-worker': () => 'Couldn’t start sync on this device. Reload the page, and accept an update if one is offered.',
 };
 
-export const tooLargeWords = (pictures: number): string =>
-  `${counted(pictures, 'image seems', 'images seem')} too large for your storage, but everything else was synced. A poor connection can look the same, so Quorum tries again every day, and when you choose “Sync now”. If this continues, put a smaller image on the card, or raise the server’s upload limit.`;
+export const describeOversizedImages = (pictures: number): string =>
+  `${formatCount(pictures, 'image seems', 'images seem')} too large for your storage, but everything else was synced. A poor connection can look the same, so Quorum tries again every day, and when you choose “Sync now”. If this continues, put a smaller image on the card, or raise the server’s upload limit.`;
 
 const corsRemedies: Readonly<Record<RemoteAccess['kind'], string>> = {
   github: 'GitHub itself allows every site, so it may be down, or a proxy or a browser extension may be blocking it.',
@@ -123,7 +123,7 @@ const permissionRemedies: Readonly<Record<RemoteAccess['kind'], string>> = {
 
 type Trouble = NonNullable<SyncStatus['worked']>['troubles'][number]['trouble'];
 
-export const troubleWords: Readonly<Record<Trouble, string>> = {
+export const syncFileIssueMessages: Readonly<Record<Trouble, string>> = {
   damaged:
     'A file in the storage is damaged, but everything else was synced. The device that wrote the file replaces it at its next sync. If you no longer have that device, delete the file.',
   'too-large': 'A file in the storage is larger than any that Quorum writes, so it was skipped. You can delete it.',
@@ -135,7 +135,7 @@ export const troubleWords: Readonly<Record<Trouble, string>> = {
     'The storage also has files that were encrypted with another key. Enter this device’s code on the device that wrote them, and then delete them.',
 };
 
-export const codeErrorWords: Readonly<Record<CodeError, string>> = {
+export const syncCodeErrorMessages: Readonly<Record<SyncCodeError, string>> = {
   'not-a-code':
     'This isn’t a sync code. Your other device shows the code under Settings, Sync, and it starts with “QUORUM”.',
   damaged: 'This code is incomplete or has a typo. Copy all of it again, or scan it.',

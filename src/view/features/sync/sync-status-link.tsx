@@ -2,11 +2,11 @@ import { useEffect } from 'preact/hooks';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { lineWords } from './sync-status-text.ts';
+import { formatSyncStatus } from './sync-status-text.ts';
 import { useSync } from './use-sync.ts';
 
 /** Says when sync last worked. A learner who comes here has finished a step, so their answers are sent now. */
-export function SyncLine() {
+export function SyncStatusLink() {
   const { clock } = useServices();
   const sync = useSync();
   useEffect(() => void sync?.syncChanges(), [sync]);
@@ -14,7 +14,7 @@ export function SyncLine() {
   if (!state?.pairing) return null;
   return (
     <Button variant="quiet" href={href('/you/sync/')}>
-      <span class="quiet">{lineWords(state, clock.now())}</span>
+      <span class="quiet">{formatSyncStatus(state, clock.now())}</span>
     </Button>
   );
 }

@@ -1,18 +1,18 @@
 import { signal } from '@preact/signals';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import {
-  needsChoice,
-  textsOf,
+  hasWritingConflict,
+  getFieldTexts,
   writingKinds,
   type WritingKind,
   type WritingRow,
 } from '#study/progress/writing/writing.ts';
 import type { Services } from '#device/services/services.ts';
-import { fieldLabels } from '#device/services/design-review/review-fields.ts';
+import { buildReviewFieldLabels } from '#device/services/design-review/review-fields.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
-import { keepLoading, useWatched } from '#view/features/page/screen-model.ts';
+import { loadAndWatch, useScreenModel } from '#view/features/page/screen-model.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
-import { TextChoice } from './conflict-resolver.tsx';
+import { ConflictResolver } from './conflict-resolver.tsx';
 
 const kindNames: Readonly<Record<WritingKind, string>> = {
   ownCard: 'Your card',
@@ -40,29 +40,29 @@ function createChoicesModel({ progress, content }: Services) {
   const load = async () => {
     const ofKinds = writingKinds.map(async (kind) => {
       const rows = await progress.rows(kind);
-      return (rows.ok ? rows.value : []).filter(needsChoice).map((row) => ({ kind, row }));
+      return (rows.ok ? rows.value : []).filter(hasWritingConflict).map((row) => ({ kind, row }));
     });
     open.value = (await Promise.all(ofKinds)).flat();
     if (!open.value.some(({ kind }) => kind === 'designReview')) return;
     const questions = (await content.questions().catch(nullIfUnavailable))?.questions ?? [];
     labels.value = {
       ...fieldNames,
-      ...fieldLabels(questions),
+      ...buildReviewFieldLabels(questions),
     };
   };
-  return { open, labels, watch: () => keepLoading(progress, load, writingKinds) };
+  return { open, labels, watch: () => loadAndWatch(progress, load, writingKinds) };
 }
 
 /** Lists every writing that waits for a choice, so that the learner need not come across it by chance. */
-export function OpenChoices() {
-  const { open, labels } = useWatched(createChoicesModel);
+export function ConflictList() {
+  const { open, labels } = useScreenModel(createChoicesModel);
   if (open.value.length === 0) return null;
   return (
-    <Disclosure summary={`${counted(open.value.length, 'item')} with conflicting edits`} isOpen>
+    <Disclosure summary={`${formatCount(open.value.length, 'item')} with conflicting edits`} isOpen>
       {open.value.slice(0, MOST_SHOWN).map(({ kind, row }) => (
         <div key={`${kind}:${row.key}`} class="stack">
           <h3>{titleOf(kind, row)}</h3>
-          <TextChoice kind={kind} row={row} labels={labels.value} />
+          <ConflictResolver kind={kind} row={row} labels={labels.value} />
         </div>
       ))}
     </Disclosure>
@@ -70,7 +70,7 @@ export function OpenChoices() {
 }
 
 function titleOf(kind: WritingKind, row: WritingRow): string {
-  const { system, prompt, text } = textsOf(row);
+  const { system, prompt, text } = getFieldTexts(row);
   const name = (kind === 'labSetUp' ? row.key : (system ?? prompt ?? text ?? '')).trim();
   if (name === '') return kindNames[kind];
   return `${kindNames[kind]}: ${name.length > LONGEST_TITLE ? `${name.slice(0, LONGEST_TITLE)}…` : name}`;

@@ -2,21 +2,26 @@ import type { ComponentChildren } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { SideVersion } from '#content/own-cards/own-card-diff.ts';
 import type { WritingEdit } from '#study/progress/log/event.ts';
-import { LONGEST_OWN_WORDS_CHARACTERS } from '#study/progress/log/log-limits.ts';
-import { choiceOf, deletionOf, revivalOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { MAX_OWN_WORDS_CHARACTERS } from '#study/progress/log/log-limits.ts';
 import {
-  disputedFields,
-  isDeletionDisputed,
+  buildConflictResolutionEdit,
+  buildDeleteEdit,
+  buildUndeleteEdit,
+  buildTextsWrittenEvents,
+} from '#study/progress/writing/writing-edits.ts';
+import {
+  listConflictingFields,
+  hasDeletionConflict,
   MARKUP_FIELD,
-  needsChoice,
-  rivalsOf,
-  textOf,
+  hasWritingConflict,
+  listConflictingVersions,
+  getFieldText,
   type TextVersion,
   type WritingKind,
   type WritingRow,
 } from '#study/progress/writing/writing.ts';
-import { isAnswerField, versionInWords } from '#device/services/design-review/review-fields.ts';
-import { newVersion } from '#device/services/study/version-id.ts';
+import { isAnswerField, describeFieldVersion } from '#device/services/design-review/review-fields.ts';
+import { createVersionId } from '#device/services/study/version-id.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
@@ -25,7 +30,7 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import styles from './conflict-resolver.module.css';
-import { tooLongWords } from './text-length.ts';
+import { checkTextLength } from './text-length.ts';
 
 interface TextChoiceProps {
   readonly kind: WritingKind;
@@ -36,25 +41,25 @@ interface TextChoiceProps {
 
 /** Joined texts must still fit into their field, and a side of a reworded card holds less than the others. */
 const fits = (kind: WritingKind, text: string): boolean =>
-  kind === 'wording' ? text.length <= LONGEST_OWN_WORDS_CHARACTERS : tooLongWords(text) === null;
+  kind === 'wording' ? text.length <= MAX_OWN_WORDS_CHARACTERS : checkTextLength(text) === null;
 
 /** Two names, links or lists cannot be put one after the other. */
 const isProse = (kind: WritingKind, field: string): boolean =>
   kind === 'designReview' ? isAnswerField(field) : ['text', 'prompt', 'answer'].includes(field);
 
-const loadComparedSide = async () => (await import('#view/features/cards/card-side-diff.tsx')).ComparedSide;
+const loadComparedSide = async () => (await import('#view/features/cards/card-side-diff.tsx')).CardSideDiffView;
 
 /** A version of a side has the markup that was saved with it, or else that of its card. */
 function sideOf(row: WritingRow, { text, version }: TextVersion): SideVersion {
   const saved = row.versions.find((other) => other.field === MARKUP_FIELD && other.version === version);
-  return { text, markup: (saved?.text ?? textOf(row, MARKUP_FIELD)) === 'markdown' ? 'markdown' : '' };
+  return { text, markup: (saved?.text ?? getFieldText(row, MARKUP_FIELD)) === 'markdown' ? 'markdown' : '' };
 }
 
 /** Shows the texts that two devices wrote without knowing of each other, and saves the one that the learner chooses. */
-export function TextChoice({ kind, row, labels }: TextChoiceProps) {
+export function ConflictResolver({ kind, row, labels }: TextChoiceProps) {
   const services = useServices();
   const [error, setError] = useState<StorageError | null>(null);
-  const queue = useMemo(() => (row && needsChoice(row) ? createWriteQueue(services, setError) : null), [row]);
+  const queue = useMemo(() => (row && hasWritingConflict(row) ? createWriteQueue(services, setError) : null), [row]);
   const box = useRef<HTMLDivElement>(null);
   if (row === undefined || queue === null) return null;
 
@@ -63,26 +68,29 @@ export function TextChoice({ kind, row, labels }: TextChoiceProps) {
     const around = box.current?.parentElement;
     around?.setAttribute('tabindex', around.getAttribute('tabindex') ?? '-1');
     around?.focus({ preventScroll: true });
-    if (await queue.write(textsWritten(kind, [edit], newVersion(services)))) announce(words);
+    if (await queue.write(buildTextsWrittenEvents(kind, [edit], createVersionId(services)))) announce(words);
   };
   const inWords = (field: string, text: string): string =>
-    kind === 'designReview' ? versionInWords(field, text) : text;
+    kind === 'designReview' ? describeFieldVersion(field, text) : text;
   const keep = (field: string, text: string) =>
-    void settle(choiceOf(row, { [field]: text }), text === '' ? 'It’s empty now.' : `Kept: ${inWords(field, text)}`);
+    void settle(
+      buildConflictResolutionEdit(row, { [field]: text }),
+      text === '' ? 'It’s empty now.' : `Kept: ${inWords(field, text)}`,
+    );
 
   return (
     <div class={`stack loose ${styles.choice}`} ref={box}>
       <StorageNotice error={error} onRetry={() => void queue.flush()} />
-      {isDeletionDisputed(row) && (
+      {hasDeletionConflict(row) && (
         <div class="stack">
           <p>You deleted this on one device and changed it on another, so it’s still here.</p>
           <div class="buttons even">
-            <Button onClick={() => void settle(revivalOf(row), 'Kept.')}>Keep it</Button>
-            <Button onClick={() => void settle(deletionOf(row), 'Deleted.')}>Delete it</Button>
+            <Button onClick={() => void settle(buildUndeleteEdit(row), 'Kept.')}>Keep it</Button>
+            <Button onClick={() => void settle(buildDeleteEdit(row), 'Deleted.')}>Delete it</Button>
           </div>
         </div>
       )}
-      {disputedFields(row).map((field) => (
+      {listConflictingFields(row).map((field) => (
         <Rivals
           key={field}
           label={
@@ -90,7 +98,7 @@ export function TextChoice({ kind, row, labels }: TextChoiceProps) {
               ? (labels[field] ?? field)
               : field.replace(/^(accepted|set-up|trap):.*/, 'A part of the review')
           }
-          rivals={rivalsOf(row, field)}
+          rivals={listConflictingVersions(row, field)}
           card={kind === 'ownCard' && isProse(kind, field) ? row : undefined}
           inWords={(text) => inWords(field, text)}
           canJoin={(joined) => isProse(kind, field) && fits(kind, joined)}

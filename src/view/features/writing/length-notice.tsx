@@ -2,11 +2,11 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import styles from './length-notice.module.css';
-import { tooLongWords } from './text-length.ts';
+import { checkTextLength } from './text-length.ts';
 
 /** Stands below a field and says when its text is too long. `maxLength` would silently cut off what is pasted. */
 export function LengthNotice({ text, limit }: { readonly text: string; readonly limit?: number }) {
-  const words = tooLongWords(text, limit);
+  const words = checkTextLength(text, limit);
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     if (words === null) return;

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
-import { type Draft, draftsAbout, newDraft, openDraft } from '#device/services/device/drafts.ts';
+import { type Draft, findDraftsByPrefix, createDraft, openDraft } from '#device/services/device/drafts.ts';
 
 interface DraftState<Value> {
   readonly value: Value;
@@ -76,5 +76,5 @@ function openDrafts<Value>(subject: string, { offersFrom, older }: DraftOptions<
   const olderValue = found.restored === undefined ? older?.() : undefined;
   if (olderValue !== undefined) found.keep(olderValue);
   if (offersFrom === undefined) return { draft: found, opened: found.restored ?? olderValue, offered: [] };
-  return { draft: newDraft(subject), opened: undefined, offered: draftsAbout(offersFrom) };
+  return { draft: createDraft(subject), opened: undefined, offered: findDraftsByPrefix(offersFrom) };
 }

@@ -2,10 +2,10 @@ import { useEffect } from 'preact/hooks';
 import type { WritingKind, WritingRow } from '#study/progress/writing/writing.ts';
 import { useServices } from '#device/services/services.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
-import { useWatched } from '#view/features/page/screen-model.ts';
+import { useScreenModel } from '#view/features/page/screen-model.ts';
 import { createWritingModel } from './writing-model.ts';
 
-export type Writing = ReturnType<typeof useWriting>;
+export type WritingEditor = ReturnType<typeof useWriting>;
 
 /**
  * A writing whose fields save themselves. Call `type` for each input and `save` when a field loses the focus. The key
@@ -13,7 +13,7 @@ export type Writing = ReturnType<typeof useWriting>;
  */
 export function useWriting(kind: WritingKind, key: string, known?: WritingRow) {
   const { navigation } = useServices();
-  const model = useWatched((services) => createWritingModel(services, kind, key, known));
+  const model = useScreenModel((services) => createWritingModel(services, kind, key, known));
   const isSaved = model.isSaved.value;
   useEffect(() => (isSaved ? undefined : navigation.holdUpdates()), [isSaved]);
   useEffect(() => {

@@ -4,30 +4,35 @@
  */
 import { computed } from '@preact/signals';
 import type { WritingEdit } from '#study/progress/log/event.ts';
-import { applyEdit, deletionOf, editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
 import {
-  blankWriting,
-  textOf,
-  type Texts,
+  applyWritingEdit,
+  buildDeleteEdit,
+  buildWritingEdit,
+  buildTextsWrittenEvents,
+} from '#study/progress/writing/writing-edits.ts';
+import {
+  createEmptyWriting,
+  getFieldText,
+  type FieldTexts,
   type WritingKind,
   type WritingRow,
 } from '#study/progress/writing/writing.ts';
 import { openDraft } from '#device/services/device/drafts.ts';
 import type { JournalEntry } from '#device/services/journal/journal.ts';
 import { moveEntryToLog } from '#device/services/journal/journal-to-log.ts';
-import { newVersion } from '#device/services/study/version-id.ts';
+import { createVersionId } from '#device/services/study/version-id.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { Services } from '#device/services/services.ts';
-import { keepLoading, stateOf } from '#view/features/page/screen-model.ts';
+import { loadAndWatch, createModelState } from '#view/features/page/screen-model.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
-import { tooLongWords } from './text-length.ts';
+import { checkTextLength } from './text-length.ts';
 
 interface WritingState {
   /** The writing in the log and the journal, without what is being typed. `null` until the log has been read. */
   readonly row: WritingRow | null;
   readonly typing: Typing | null;
   /** Texts that stay in their fields, but cannot be saved until the learner shortens them. */
-  readonly tooLong: Texts;
+  readonly tooLong: FieldTexts;
   /** Whether the journal holds changes that the log does not have yet. */
   readonly isWaiting: boolean;
   readonly error: StorageError | null;
@@ -37,13 +42,13 @@ interface WritingState {
 interface Typing {
   /** The row that was shown when the typing began. Versions that arrive later were not seen, so they are not replaced. */
   readonly shown: WritingRow;
-  readonly texts: Texts;
+  readonly texts: FieldTexts;
   readonly version: string;
   readonly entry: JournalEntry;
 }
 
 /** Applies the changes that still wait in the journal to the rows of the log, and adds the writings that are new. */
-export function withUnwritten(
+export function applyJournalEdits(
   kind: WritingKind,
   rows: readonly WritingRow[],
   entries: readonly JournalEntry[],
@@ -53,7 +58,10 @@ export function withUnwritten(
     for (const event of events) {
       if (event.kind !== 'textsWritten' || event.of !== kind) continue;
       for (const edit of event.edits) {
-        byKey.set(edit.key, applyEdit(byKey.get(edit.key) ?? blankWriting(edit.key), edit, event.version, at));
+        byKey.set(
+          edit.key,
+          applyWritingEdit(byKey.get(edit.key) ?? createEmptyWriting(edit.key), edit, event.version, at),
+        );
       }
     }
   }
@@ -62,8 +70,8 @@ export function withUnwritten(
 
 export function createWritingModel(services: Services, kind: WritingKind, key: string, known?: WritingRow) {
   const { progress, journal, clock } = services;
-  const draft = openDraft<Texts>(`too long ${kind} ${key}`);
-  const { state, set } = stateOf<WritingState>({
+  const draft = openDraft<FieldTexts>(`too long ${kind} ${key}`);
+  const { state, set } = createModelState<WritingState>({
     row: known ?? null,
     typing: null,
     tooLong: draft.restored ?? {},
@@ -73,33 +81,33 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
   const queue = createWriteQueue(services, (error) => set({ error }));
 
   const after = (row: WritingRow, entries: readonly JournalEntry[]) =>
-    withUnwritten(kind, [row], entries).get(key) ?? row;
+    applyJournalEdits(kind, [row], entries).get(key) ?? row;
   const waitingEntries = () =>
     journal
       .entries()
       .filter(({ token }) => token !== state.value.typing?.entry.token)
-      .filter((entry) => withUnwritten(kind, [], [entry]).has(key));
+      .filter((entry) => applyJournalEdits(kind, [], [entry]).has(key));
 
   const load = async () => {
     await queue.leftoversWritten;
     const stored = await progress.row(kind, key);
     const waiting = waitingEntries();
-    const row = (stored.ok ? stored.value : state.value.row) ?? blankWriting(key);
+    const row = (stored.ok ? stored.value : state.value.row) ?? createEmptyWriting(key);
     set({ row: after(row, waiting), isWaiting: waiting.length > 0, ...(!stored.ok && { error: stored.error }) });
   };
 
   /** Writes an entry of the journal to the log. Resolves to whether that has succeeded. */
   const commit = async (entry: JournalEntry): Promise<boolean> => {
-    set({ row: after(state.value.row ?? blankWriting(key), [entry]), typing: null, isWaiting: true });
+    set({ row: after(state.value.row ?? createEmptyWriting(key), [entry]), typing: null, isWaiting: true });
     await queue.add(() => moveEntryToLog(services, entry));
     set({ isWaiting: waitingEntries().length > 0 });
     return !state.value.isWaiting;
   };
 
-  const addToJournal = (edit: WritingEdit, version = newVersion(services)) =>
-    journal.add(textsWritten(kind, [edit], version), clock.now());
+  const addToJournal = (edit: WritingEdit, version = createVersionId(services)) =>
+    journal.add(buildTextsWrittenEvents(kind, [edit], version), clock.now());
 
-  const keepTooLong = (tooLong: Texts): void => {
+  const keepTooLong = (tooLong: FieldTexts): void => {
     if (Object.keys(tooLong).length > 0) draft.keep(tooLong);
     else draft.remove();
     set({ tooLong });
@@ -107,22 +115,22 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
 
   const type = (field: string, text: string): void => {
     const { [field]: _earlier, ...others } = state.value.tooLong;
-    if (tooLongWords(text) !== null) return keepTooLong({ ...others, [field]: text });
+    if (checkTextLength(text) !== null) return keepTooLong({ ...others, [field]: text });
     keepTooLong(others);
     const before = state.value.typing;
     // Another tab or screen may have moved the entry to the log, and then the typing goes on from that version.
     if (before && !journal.entries().some(({ token }) => token === before.entry.token)) void commit(before.entry);
     const { typing, row } = state.value;
-    const shown = typing?.shown ?? row ?? blankWriting(key);
+    const shown = typing?.shown ?? row ?? createEmptyWriting(key);
     const texts = { ...typing?.texts, [field]: text };
-    const edit = editOf(key, shown, texts);
+    const edit = buildWritingEdit(key, shown, texts);
     if (edit === null) set({ typing: null });
     else {
       // The last keystroke is named too, in case that it is on its way to the log at this very moment.
       const last = typing
         ? Object.keys(edit.texts ?? {}).map((name) => ({ field: name, version: typing.version }))
         : [];
-      const version = newVersion(services);
+      const version = createVersionId(services);
       const entry = addToJournal({ ...edit, replaces: [...(edit.replaces ?? []), ...last] }, version);
       set({ typing: { shown, texts, version, entry } });
     }
@@ -143,7 +151,7 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
   /** Begins to save what was typed, and returns the writing with it. */
   const finish = (): WritingRow => {
     if (state.value.typing) void save();
-    return state.value.row ?? blankWriting(key);
+    return state.value.row ?? createEmptyWriting(key);
   };
 
   return {
@@ -151,17 +159,19 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     isSaved: computed(() => state.value.typing === null && !state.value.isWaiting && !isTooLong.value),
     isTooLong,
     text: (field: string): string =>
-      state.value.tooLong[field] ?? state.value.typing?.texts[field] ?? textOf(state.value.row ?? undefined, field),
+      state.value.tooLong[field] ??
+      state.value.typing?.texts[field] ??
+      getFieldText(state.value.row ?? undefined, field),
     type,
     save,
     finish,
     remove: (): Promise<boolean> => {
       keepTooLong({});
-      return commit(addToJournal(deletionOf(finish())));
+      return commit(addToJournal(buildDeleteEdit(finish())));
     },
     /** Loads, and loads again after each change. Returns a function that stops this and saves what was typed. */
     watch: () => {
-      const stop = keepLoading(progress, load, [kind]);
+      const stop = loadAndWatch(progress, load, [kind]);
       return () => {
         stop();
         finish();

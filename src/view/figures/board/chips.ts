@@ -1,7 +1,7 @@
 /** Turns the messages on their way into chips. One send is one chip, however many receivers it has. */
 import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
 
-export interface Chip {
+export interface MessageChip {
   /** It stays the same while the messages of the send arrive one by one. */
   readonly key: string;
   readonly from: number;
@@ -13,7 +13,7 @@ export interface Chip {
 }
 
 /** A message that no longer matters gets no chip. */
-export function chipsOf({ nodes, messages }: BoardState): readonly Chip[] {
+export function buildMessageChips({ nodes, messages }: BoardState): readonly MessageChip[] {
   const live = messages.filter(({ isIdle }) => !isIdle);
   const sends = new Map<string, BoardMessage[]>();
   for (const message of live) {
@@ -28,7 +28,7 @@ export function chipsOf({ nodes, messages }: BoardState): readonly Chip[] {
     const names = sent.map(({ to }) => nodes[to]?.name ?? '');
     const receivers = listOfNames(names);
     const route = first.hasArrived ? `reached ${receivers}` : `${nodes[first.from]?.name} → ${receivers}`;
-    return { key, from: first.from, messages: sent, label: distinctLabel(sent, live), route };
+    return { key, from: first.from, messages: sent, label: getDistinctMessageLabel(sent, live), route };
   });
 }
 
@@ -36,9 +36,9 @@ const listOfNames = (names: readonly string[]): string =>
   names.join(names.every((name) => name.length === 1) ? ' ' : ', ');
 
 /** Which of these chips a move selects by itself: the newest, or else the one that was selected, as long as it is there. */
-export function selectedAfter(
-  chips: readonly Chip[],
-  earlier: readonly Chip[],
+export function selectChipAfterMove(
+  chips: readonly MessageChip[],
+  earlier: readonly MessageChip[],
   selected: string | undefined,
 ): string | undefined {
   const keysBefore = new Set(earlier.flatMap(({ messages }) => messages.map(({ key }) => key)));
@@ -50,7 +50,7 @@ export function selectedAfter(
  * Messages on one wire that would look the same also show what tells them apart, such as "try 2" or "term 1". That is where
  * their full names differ, with the word before it.
  */
-export function distinctLabel(sent: readonly BoardMessage[], all: readonly BoardMessage[]): string {
+export function getDistinctMessageLabel(sent: readonly BoardMessage[], all: readonly BoardMessage[]): string {
   const message = sent[0] as BoardMessage;
   const words = message.noun.split(' ');
   const alike = all.find(

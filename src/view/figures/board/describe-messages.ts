@@ -5,7 +5,11 @@ export const isCutBetween = ({ cuts = [] }: BoardState, from: number, to: number
   cuts.some((cut) => cut.includes(from) && cut.includes(to));
 
 /** `isHeld` says that the player has no move that delivers the message. */
-export function messageWords({ noun, from, to, hasArrived }: BoardMessage, state: BoardState, isHeld: boolean): string {
+export function describeMessageStatus(
+  { noun, from, to, hasArrived }: BoardMessage,
+  state: BoardState,
+  isHeld: boolean,
+): string {
   const { name, status } = state.nodes[to] as BoardNode;
   if (hasArrived) return `${noun} has reached ${name}.`;
   if (status !== 'up') return `${noun} can’t arrive while ${name} is ${status}.`;
@@ -16,7 +20,7 @@ export function messageWords({ noun, from, to, hasArrived }: BoardMessage, state
 }
 
 /** What a screen reader hears about the messages for one machine. */
-export function waitingWords(messages: readonly BoardMessage[]): string {
+export function describeInbox(messages: readonly BoardMessage[]): string {
   const listed = (start: string, some: readonly BoardMessage[]): string =>
     some.length === 0 ? '' : `${start}: ${some.map(({ noun }) => noun).join('; ')}.`;
   const arrived = messages.filter(({ hasArrived }) => hasArrived);

@@ -6,7 +6,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ForbiddenMove } from '#simulation/simulator/board.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
-import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { createDigitShortcuts, useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import styles from './move-list.module.css';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
@@ -23,7 +23,7 @@ const KEYS = 9;
 export function MoveList({ moves, forbidden, onMove }: MoveListProps) {
   const list = useRef<HTMLDivElement>(null);
   const firstKey = useFocusInPlace(list, moves);
-  useShortcuts(digitKeys(moves, ({ index }) => onMove(index)));
+  useShortcuts(createDigitShortcuts(moves, ({ index }) => onMove(index)));
   return (
     <div
       class={styles.list}
@@ -96,7 +96,7 @@ function useFocusInPlace(list: { readonly current: HTMLElement | null }, shown: 
 }
 
 /** Adds the move that Enter would make now, because a screen reader does not notice when that button’s text changes. */
-export function withSelectedMove(words: string): string {
+export function appendFocusedMove(words: string): string {
   const move = document.activeElement?.closest('[data-moves] button')?.firstChild?.textContent;
   return move ? `${words} Now selected: ${move}.` : words;
 }
@@ -105,7 +105,7 @@ export function withSelectedMove(words: string): string {
 export function useMoveAnnouncer(): (words: string) => void {
   const [said, setSaid] = useState<{ readonly words: string }>();
   useEffect(() => {
-    if (said) announce(withSelectedMove(said.words));
+    if (said) announce(appendFocusedMove(said.words));
   }, [said]);
   return (words) => setSaid({ words });
 }

@@ -1,24 +1,34 @@
 import { useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { HashRingBlock } from '#content/figures/hash-ring.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import styles from './hash-ring.module.css';
-import { allServers, MANY_POINTS, type Rule, type Server } from './placement.ts';
-import { RingPicture } from './ring-diagram.tsx';
-import { changeWords, placeKeys, startingRing, toggleServer, type PlacedKey, type RingState } from './ring-state.ts';
+import { allRingServers, VIRTUAL_NODE_COUNT, type PlacementRule, type RingServer } from './placement.ts';
+import { HashRingDiagram } from './ring-diagram.tsx';
+import {
+  describeRingChange,
+  placeKeys,
+  initialRingState,
+  toggleServer,
+  type PlacedKey,
+  type RingState,
+} from './ring-state.ts';
 
-const rules: readonly Rule[] = ['remainder', 'one-point', 'many-points'];
+const rules: readonly PlacementRule[] = ['remainder', 'one-point', 'many-points'];
 
-const ruleWords: Readonly<Record<Rule, { readonly name: string; readonly meaning: string }>> = {
+const ruleWords: Readonly<Record<PlacementRule, { readonly name: string; readonly meaning: string }>> = {
   remainder: { name: 'Remainder', meaning: 'The remainder of a key’s hash determines its server.' },
   'one-point': { name: 'Ring', meaning: 'A key belongs to the next server clockwise.' },
-  'many-points': { name: `Ring × ${MANY_POINTS}`, meaning: `Each server has ${MANY_POINTS} points on the ring.` },
+  'many-points': {
+    name: `Ring × ${VIRTUAL_NODE_COUNT}`,
+    meaning: `Each server has ${VIRTUAL_NODE_COUNT} points on the ring.`,
+  },
 };
 
 /** Lets the reader add and remove servers, and shows which keys that moves under each rule. */
 export function HashRing({ block }: { readonly block: HashRingBlock }) {
-  const [state, setState] = useState(startingRing);
+  const [state, setState] = useState(initialRingState);
   const keys = placeKeys(block, state);
   const show = (next: RingState) => {
     const placed = placeKeys(block, next);
@@ -27,26 +37,26 @@ export function HashRing({ block }: { readonly block: HashRingBlock }) {
     announce(
       next === state
         ? 'The last server has to stay.'
-        : `${rule}${changeWords(next, placed)} ${shareWords(next, placed)}`,
+        : `${rule}${describeRingChange(next, placed)} ${shareWords(next, placed)}`,
     );
   };
-  const toggle = (server: Server) => show(toggleServer(state, server));
+  const toggle = (server: RingServer) => show(toggleServer(state, server));
   return (
     <figure class={styles.figure} aria-label={block.title}>
       <figcaption>
         <b>{block.title}</b>
         <span class="quiet">{ruleWords[state.rule].meaning}</span>
       </figcaption>
-      <RingPicture
+      <HashRingDiagram
         serverPrefix={block.serverPrefix}
         state={state}
         keys={keys}
         meaning={`A ring of keys. ${shareWords(state, keys)}`}
         onToggle={toggle}
       />
-      <p class={styles.result}>{changeWords(state, keys)}</p>
+      <p class={styles.result}>{describeRingChange(state, keys)}</p>
       <div class={styles.servers} role="group" aria-label="Servers">
-        {allServers.map((server) => {
+        {allRingServers.map((server) => {
           const isIn = state.servers.includes(server);
           return (
             <button
@@ -74,9 +84,9 @@ export function HashRing({ block }: { readonly block: HashRingBlock }) {
   );
 }
 
-function keyWords(server: Server, keys: readonly PlacedKey[]): string {
+function keyWords(server: RingServer, keys: readonly PlacedKey[]): string {
   const count = keys.filter(({ owner }) => owner === server).length;
-  return counted(count, 'key');
+  return formatCount(count, 'key');
 }
 
 const shareWords = ({ servers }: RingState, keys: readonly PlacedKey[]): string =>

@@ -1,7 +1,14 @@
 import type { Point } from '#content/figures/drawing.ts';
-import { canvas } from '#view/ui/drawing/canvas.ts';
+import { svgCanvasClass } from '#view/ui/drawing/canvas.ts';
 import styles from './hash-ring.module.css';
-import { allServers, KEY_COUNT, pointsOf, turnOf, type Server, type ServerPoint } from './placement.ts';
+import {
+  allRingServers,
+  KEY_COUNT,
+  computeServerPoints,
+  hashToRingFraction,
+  type RingServer,
+  type ServerPoint,
+} from './placement.ts';
 import type { PlacedKey, RingState } from './ring-state.ts';
 
 const RING_RADIUS = 124;
@@ -14,17 +21,17 @@ interface RingPictureProps {
   readonly state: RingState;
   readonly keys: readonly PlacedKey[];
   readonly meaning: string;
-  readonly onToggle: (server: Server) => void;
+  readonly onToggle: (server: RingServer) => void;
 }
 
 /** The servers' shares are arcs of the ring, and the keys lie inside it, each at the angle of its hash. */
-export function RingPicture({ serverPrefix, state, keys, meaning, onToggle }: RingPictureProps) {
+export function HashRingDiagram({ serverPrefix, state, keys, meaning, onToggle }: RingPictureProps) {
   const { rule, servers, changed } = state;
-  const points = pointsOf(serverPrefix, servers, rule);
+  const points = computeServerPoints(serverPrefix, servers, rule);
   const places = placesOf(keys);
   const movedCount = keys.filter(({ movedFrom }) => movedFrom).length;
   return (
-    <svg class={`${canvas} ${styles.picture}`} viewBox="-144 -144 288 288" role="img" aria-label={meaning}>
+    <svg class={`${svgCanvasClass} ${styles.picture}`} viewBox="-144 -144 288 288" role="img" aria-label={meaning}>
       <circle class={styles.track} r={RING_RADIUS} />
       {points.map((point, index) => (
         <Arc key={point.hash} from={points.at(index - 1) as ServerPoint} to={point} />
@@ -42,13 +49,13 @@ export function RingPicture({ serverPrefix, state, keys, meaning, onToggle }: Ri
         </g>
       ))}
       {rule === 'one-point' &&
-        pointsOf(serverPrefix, allServers, rule).map(({ server, hash }) => (
+        computeServerPoints(serverPrefix, allRingServers, rule).map(({ server, hash }) => (
           <g
             key={server}
             class={styles.server}
             data-server={server}
             data-absent={!servers.includes(server)}
-            transform={`translate(${pointAt(turnOf(hash), RING_RADIUS).join(' ')})`}
+            transform={`translate(${pointAt(hashToRingFraction(hash), RING_RADIUS).join(' ')})`}
             onClick={() => onToggle(server)}
           >
             <circle class={styles.target} r="24" />
@@ -68,8 +75,8 @@ export function RingPicture({ serverPrefix, state, keys, meaning, onToggle }: Ri
 
 /** The part of the ring that ends at a server's point. If it also begins there, it is the whole ring. */
 function Arc({ from, to }: { readonly from: ServerPoint; readonly to: ServerPoint }) {
-  const start = turnOf(from.hash);
-  const length = (turnOf(to.hash) - start + 1) % 1 || 1;
+  const start = hashToRingFraction(from.hash);
+  const length = (hashToRingFraction(to.hash) - start + 1) % 1 || 1;
   const halves = [0.5, 1].map((share) => pointAt(start + share * length, RING_RADIUS).join(' '));
   const path = halves.map((end) => `A${RING_RADIUS} ${RING_RADIUS} 0 0 1 ${end}`).join('');
   return <path class={styles.arc} data-server={to.server} d={`M${pointAt(start, RING_RADIUS).join(' ')}${path}`} />;
@@ -86,8 +93,8 @@ function placesOf(keys: readonly PlacedKey[]): readonly Point[] {
   const isTaken = ([x, y]: Point) => places.some((other) => Math.hypot(x - other[0], y - other[1]) < KEY_GAP);
   for (const { hash } of keys) {
     let radius = OUTER_LANE_RADIUS;
-    while (radius > 0 && isTaken(pointAt(turnOf(hash), radius))) radius--;
-    places.push(pointAt(turnOf(hash), radius));
+    while (radius > 0 && isTaken(pointAt(hashToRingFraction(hash), radius))) radius--;
+    places.push(pointAt(hashToRingFraction(hash), radius));
   }
   return places;
 }

@@ -1,20 +1,20 @@
 import { useId, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { strongerThan } from '#content/reference/model-order.ts';
-import type { Model } from '#content/reference/models.ts';
+import { findStrongerModels } from '#content/reference/model-order.ts';
+import type { ConsistencyModel } from '#content/reference/models.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { TryList } from '#view/ui/answers/answer-buttons.tsx';
-import { modelNames, runOfHistory } from './model-history.ts';
+import { AnswerButtons } from '#view/ui/answers/answer-buttons.tsx';
+import { formatModelNames, historyToRun } from './model-history.ts';
 import styles from './model-map.module.css';
 import { Prose } from '../prose.tsx';
 import { DiagramWithText } from '#view/figures/player/diagram-with-text.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 
 interface JudgedHistoryProps {
-  readonly models: readonly Model[];
+  readonly models: readonly ConsistencyModel[];
   /** The model by which the reader judges the history. */
-  readonly model: Model;
+  readonly model: ConsistencyModel;
   /** The model to which the history belongs, which may be the same one. */
-  readonly owner: Model;
+  readonly owner: ConsistencyModel;
   readonly position: { readonly number: number; readonly of: number };
   readonly takesFocus: boolean;
   /** Whether the reader said that the model allows the history, or `undefined` before the answer. */
@@ -24,10 +24,10 @@ interface JudgedHistoryProps {
 }
 
 /** Draws what the clients saw, asks whether a model allows it, and explains the answer. */
-export function JudgedHistory(props: JudgedHistoryProps) {
+export function HistoryQuestion(props: JudgedHistoryProps) {
   const { model, owner, position, takesFocus, answer, onAnswer } = props;
   const heading = useRef<HTMLHeadingElement>(null);
-  const run = useMemo(() => runOfHistory(owner.history.operations), [owner]);
+  const run = useMemo(() => historyToRun(owner.history.operations), [owner]);
   useLayoutEffect(() => {
     if (takesFocus) heading.current?.focus();
   }, []);
@@ -51,7 +51,7 @@ export function JudgedHistory(props: JudgedHistoryProps) {
       <p class="ask" id={questionId}>
         {model.name}: is this history allowed?
       </p>
-      <TryList
+      <AnswerButtons
         labelledBy={questionId}
         options={options}
         onTap={isAsked ? (id) => onAnswer(id === 'true') : undefined}
@@ -70,7 +70,7 @@ function Outcome({ models, model, owner, position, answer, onAnother }: OutcomeP
   // The pressed button is disabled, so the verdict gets the focus.
   useLayoutEffect(() => moveFocus(verdict.current, { scrolls: true }), []);
   const isAllowed = !owner.history.forbiddenBy.includes(model.id);
-  const stronger = strongerThan(models, owner.id);
+  const stronger = findStrongerModels(models, owner.id);
   const forbidding = models.filter(({ id }) => owner.history.forbiddenBy.includes(id));
   const allowing = models.filter((each) => !forbidding.includes(each));
   return (
@@ -80,12 +80,12 @@ function Outcome({ models, model, owner, position, answer, onAnother }: OutcomeP
       </p>
       <p class="read">
         {stronger.length > 0 &&
-          `${owner.name} allows it, and next above it ${modelNames(stronger)} ${stronger.length > 1 ? 'forbid' : 'forbids'} it. `}
+          `${owner.name} allows it, and next above it ${formatModelNames(stronger)} ${stronger.length > 1 ? 'forbid' : 'forbids'} it. `}
         <Prose text={owner.history.why} />
       </p>
       <p class={styles.note}>
-        Allowed by {modelNames(allowing)}. {forbidding.length > 0 && `Forbidden by ${modelNames(forbidding)}. `}The map
-        shows it too.
+        Allowed by {formatModelNames(allowing)}.{' '}
+        {forbidding.length > 0 && `Forbidden by ${formatModelNames(forbidding)}. `}The map shows it too.
       </p>
       {position.of > 1 && <Button onClick={onAnother}>Another history</Button>}
     </>

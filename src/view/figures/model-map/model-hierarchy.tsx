@@ -1,27 +1,27 @@
-import { allImplied, layersOf, strongerThan } from '#content/reference/model-order.ts';
-import type { Model } from '#content/reference/models.ts';
+import { findImpliedModels, groupModelsIntoLayers, findStrongerModels } from '#content/reference/model-order.ts';
+import type { ConsistencyModel } from '#content/reference/models.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { modelNames } from './model-history.ts';
+import { formatModelNames } from './model-history.ts';
 import styles from './model-map.module.css';
 
-type Layers = readonly (readonly Model[])[];
+type Layers = readonly (readonly ConsistencyModel[])[];
 
 interface OrderOfModelsProps {
-  readonly models: readonly Model[];
-  readonly chosen: Model | undefined;
+  readonly models: readonly ConsistencyModel[];
+  readonly chosen: ConsistencyModel | undefined;
   /** The history that the reader has judged. Each model then shows whether it allows that history. */
-  readonly told: Model['history'] | undefined;
-  readonly onChoose: (model: Model) => void;
+  readonly told: ConsistencyModel['history'] | undefined;
+  readonly onChoose: (model: ConsistencyModel) => void;
 }
 
 /**
  * Draws each layer of models as a row. All rows have the same height and their models are evenly spread, so the lines
  * between them can be drawn without measuring anything.
  */
-export function OrderOfModels({ models, chosen, told, onChoose }: OrderOfModelsProps) {
-  const layers = layersOf(models);
-  const implied = chosen ? allImplied(models, chosen.id) : new Set<string>();
+export function ModelHierarchy({ models, chosen, told, onChoose }: OrderOfModelsProps) {
+  const layers = groupModelsIntoLayers(models);
+  const implied = chosen ? findImpliedModels(models, chosen.id) : new Set<string>();
   const isInCone = (id: string) => id === chosen?.id || implied.has(id);
   return (
     <div class={styles.map} onKeyDown={(event) => walk(event, models, layers)}>
@@ -53,7 +53,7 @@ export function OrderOfModels({ models, chosen, told, onChoose }: OrderOfModelsP
 /** The up and down keys follow the lines, and the left and right keys move along a row. */
 function walk(
   event: KeyboardEvent & { readonly currentTarget: HTMLElement },
-  models: readonly Model[],
+  models: readonly ConsistencyModel[],
   layers: Layers,
 ) {
   const from = event.target instanceof HTMLElement ? event.target.dataset['model'] : undefined;
@@ -63,7 +63,7 @@ function walk(
   const layer = layers.find((each) => each.some(({ id }) => id === from)) ?? [];
   const index = layer.findIndex(({ id }) => id === from);
   const to: Readonly<Record<string, string | undefined>> = {
-    ArrowUp: strongerThan(models, from)[0]?.id,
+    ArrowUp: findStrongerModels(models, from)[0]?.id,
     ArrowDown: layer[index]?.implies[0],
     ArrowLeft: layer[index - 1]?.id,
     ArrowRight: layer[index + 1]?.id,
@@ -71,9 +71,9 @@ function walk(
   event.currentTarget.querySelector<HTMLElement>(`[data-model="${to[event.key]}"]`)?.focus();
 }
 
-function neighboursOf(models: readonly Model[], model: Model): string {
-  const below = modelNames(models.filter(({ id }) => model.implies.includes(id))) || 'none of the others';
-  const above = modelNames(strongerThan(models, model.id));
+function neighboursOf(models: readonly ConsistencyModel[], model: ConsistencyModel): string {
+  const below = formatModelNames(models.filter(({ id }) => model.implies.includes(id))) || 'none of the others';
+  const above = formatModelNames(findStrongerModels(models, model.id));
   return ` implies ${below}${above && `, implied by ${above}`}`;
 }
 
@@ -87,7 +87,7 @@ function Verdict({ isAllowed }: { readonly isAllowed: boolean }) {
 }
 
 interface LinesProps {
-  readonly models: readonly Model[];
+  readonly models: readonly ConsistencyModel[];
   readonly layers: Layers;
   readonly isInCone: (id: string) => boolean;
 }

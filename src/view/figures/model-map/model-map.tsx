@@ -3,14 +3,14 @@
  * a model before seeing the verdict.
  */
 import { useId, useState } from 'preact/hooks';
-import { plainText } from '#content/text/markup.ts';
-import { allImplied, strongerThan } from '#content/reference/model-order.ts';
-import type { Model, ModelsBlock } from '#content/reference/models.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { findImpliedModels, findStrongerModels } from '#content/reference/model-order.ts';
+import type { ConsistencyModel, ModelsBlock } from '#content/reference/models.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { judgedBy, modelNames } from './model-history.ts';
-import { JudgedHistory } from './history-question.tsx';
+import { selectModelsToJudge, formatModelNames } from './model-history.ts';
+import { HistoryQuestion } from './history-question.tsx';
 import styles from './model-map.module.css';
-import { OrderOfModels } from './model-hierarchy.tsx';
+import { ModelHierarchy } from './model-hierarchy.tsx';
 import { Prose } from '../prose.tsx';
 
 interface ModelMapProps {
@@ -23,22 +23,22 @@ export function ModelMap({ block: { title, models } }: ModelMapProps) {
   const [turns, setTurns] = useState(0);
   const [answers, setAnswers] = useState<Readonly<Record<string, boolean>>>({});
   const chosen = models.find(({ id }) => id === chosenId);
-  const histories = chosen ? judgedBy(models, chosen) : [];
+  const histories = chosen ? selectModelsToJudge(models, chosen) : [];
   const owner = histories[turns % histories.length];
   const prompt = `${chosenId} ${owner?.id}`;
   const answer = answers[prompt];
 
-  const choose = (model: Model) => {
+  const choose = (model: ConsistencyModel) => {
     setChosen(model.id);
     setTurns(0);
-    announce(`${model.name}. ${plainText(model.meaning)}`);
+    announce(`${model.name}. ${markupToPlainText(model.meaning)}`);
   };
   return (
     <figure class={styles.figure} aria-labelledby={titleId}>
       <figcaption id={titleId} class={styles.title}>
         {title}
       </figcaption>
-      <OrderOfModels
+      <ModelHierarchy
         models={models}
         chosen={chosen}
         told={answer === undefined ? undefined : owner?.history}
@@ -47,7 +47,7 @@ export function ModelMap({ block: { title, models } }: ModelMapProps) {
       {chosen && owner ? (
         <>
           <About models={models} model={chosen} />
-          <JudgedHistory
+          <HistoryQuestion
             key={prompt}
             models={models}
             model={chosen}
@@ -70,12 +70,13 @@ export function ModelMap({ block: { title, models } }: ModelMapProps) {
 }
 
 /** What the model promises, and which models it implies or is implied by. */
-function About({ models, model }: { readonly models: readonly Model[]; readonly model: Model }) {
-  const all = allImplied(models, model.id);
+function About({ models, model }: { readonly models: readonly ConsistencyModel[]; readonly model: ConsistencyModel }) {
+  const all = findImpliedModels(models, model.id);
   const direct = models.filter(({ id }) => model.implies.includes(id));
   const further = models.filter(({ id }) => all.has(id) && !model.implies.includes(id));
-  const stronger = strongerThan(models, model.id);
-  const through = further.length > 0 && `, and through ${direct.length > 1 ? 'them' : 'it'} ${modelNames(further)}`;
+  const stronger = findStrongerModels(models, model.id);
+  const through =
+    further.length > 0 && `, and through ${direct.length > 1 ? 'them' : 'it'} ${formatModelNames(further)}`;
   return (
     <div class={styles.about}>
       <h2 class={styles.name}>{model.name}</h2>
@@ -85,13 +86,13 @@ function About({ models, model }: { readonly models: readonly Model[]; readonly 
       <p class={styles.note}>
         {direct.length > 0 ? (
           <>
-            Implies {modelNames(direct)}
+            Implies {formatModelNames(direct)}
             {through}.
           </>
         ) : (
           'Implies none of the others.'
         )}{' '}
-        {stronger.length > 0 ? `Implied directly by ${modelNames(stronger)}.` : 'None of the others implies it.'}
+        {stronger.length > 0 ? `Implied directly by ${formatModelNames(stronger)}.` : 'None of the others implies it.'}
       </p>
     </div>
   );

@@ -12,7 +12,7 @@ interface DrawnAnswerProps {
 }
 
 /** Draws the figure below the answer of a card. */
-export function DrawnAnswer({ figure, scrolls }: DrawnAnswerProps) {
+export function AnswerFigureView({ figure, scrolls }: DrawnAnswerProps) {
   const box = useRef<HTMLDivElement>(null);
   // A picture only has its final height once it has measured its room and drawn itself again.
   useLayoutEffect(() => (scrolls ? afterLayout(() => clearOfFoot(box.current)) : undefined), []);

@@ -1,9 +1,9 @@
 import type { PictureOf } from '#content/figures/picture.ts';
-import { everyPart, roomAt, shareOf } from './sketch.ts';
+import { listDistinctParts, getAvailableWidth, getColumnFraction } from './sketch.ts';
 
 type Network = PictureOf<'network'>;
 
-export interface Place {
+export interface NetworkPosition {
   readonly x: number;
   readonly row: number;
   /** How wide its note may be. */
@@ -13,23 +13,27 @@ export interface Place {
 type Seat = readonly [id: string, share: number];
 
 /** Where each node stands that any state of the picture has, by its id. */
-export function placesOf(states: readonly Network[], width: number): ReadonlyMap<string, Place> {
-  const ids = everyPart(states.map(({ nodes }) => nodes)).map(({ id }) => id);
-  const places = new Map<string, Place>();
+export function computeNetworkPositions(
+  states: readonly Network[],
+  width: number,
+): ReadonlyMap<string, NetworkPosition> {
+  const ids = listDistinctParts(states.map(({ nodes }) => nodes)).map(({ id }) => id);
+  const places = new Map<string, NetworkPosition>();
   for (const [row, seats] of rowsOf(states[0]?.places ?? 'row', ids).entries()) {
     const taken = seats.filter(([id]) => ids.includes(id));
     const xs = taken.map(([, share]) => share * width);
-    for (const [id, share] of taken) places.set(id, { x: share * width, row, room: roomAt(share * width, xs, width) });
+    for (const [id, share] of taken)
+      places.set(id, { x: share * width, row, room: getAvailableWidth(share * width, xs, width) });
   }
   return places;
 }
 
-export const idsInRow = (row: string): readonly string[] => row.trim().split(/\s+/);
+export const parseRowIds = (row: string): readonly string[] => row.trim().split(/\s+/);
 
 function rowsOf(places: NonNullable<Network['places']>, ids: readonly string[]): readonly (readonly Seat[])[] {
   if (places === 'ring' && ids.length > 2) return ringOf(ids);
-  const rows = typeof places === 'string' ? [ids] : places.map(idsInRow);
-  return rows.map((row) => row.map((id, index) => [id, shareOf(index, row.length)]));
+  const rows = typeof places === 'string' ? [ids] : places.map(parseRowIds);
+  return rows.map((row) => row.map((id, index) => [id, getColumnFraction(index, row.length)]));
 }
 
 /** Clockwise from the top. Two nodes that mirror each other share a row. */

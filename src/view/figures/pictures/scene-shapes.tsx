@@ -1,10 +1,10 @@
 /** The parts that only the pictures of steps have. They belong inside an `svg` with the class `canvas`. */
 import type { SceneBar, SceneChart, SceneLog, SceneNote } from '#content/figures/scene.ts';
 import { CELL_GAP, CELL_HEIGHT, CELL_WIDTH } from './cell-size.ts';
-import { PILL_LINE, pillSize } from './pill-size.ts';
+import { PILL_LINE_HEIGHT, pillSize } from './pill-size.ts';
 import styles from './scene.module.css';
 
-export function Words({ at: [x, y], text, tone, align, isPill }: SceneNote) {
+export function NoteShape({ at: [x, y], text, tone, align, isPill }: SceneNote) {
   if (!isPill) {
     return (
       <text class={styles.words} x={x} y={y} data-tone={tone} data-align={align}>
@@ -18,7 +18,7 @@ export function Words({ at: [x, y], text, tone, align, isPill }: SceneNote) {
     <g class={styles.pill} data-tone={tone}>
       <rect x={middle - width / 2} y={y - height / 2} width={width} height={height} rx={10} />
       {text.split('\n').map((line, index, { length }) => (
-        <text key={index} x={middle} y={y + (index - (length - 1) / 2) * PILL_LINE}>
+        <text key={index} x={middle} y={y + (index - (length - 1) / 2) * PILL_LINE_HEIGHT}>
           {line}
         </text>
       ))}
@@ -26,7 +26,7 @@ export function Words({ at: [x, y], text, tone, align, isPill }: SceneNote) {
   );
 }
 
-export function Bar({ at: [x, y], size: [width, height], label, tone, rim, hue }: SceneBar) {
+export function BarShape({ at: [x, y], size: [width, height], label, tone, rim, hue }: SceneBar) {
   const isFrame = tone === 'frame';
   return (
     <g class={styles.bar} data-tone={tone} data-rim={rim} data-hue={hue}>
@@ -40,7 +40,7 @@ export function Bar({ at: [x, y], size: [width, height], label, tone, rim, hue }
   );
 }
 
-export function Chart({ at: [left, base], width, heights, limit }: SceneChart) {
+export function ChartShape({ at: [left, base], width, heights, limit }: SceneChart) {
   const pitch = width / heights.length;
   return (
     <g>
@@ -63,7 +63,7 @@ export function Chart({ at: [left, base], width, heights, limit }: SceneChart) {
   );
 }
 
-export function Log({ at: [left, y], cellWidth = CELL_WIDTH, cells }: SceneLog) {
+export function LogShape({ at: [left, y], cellWidth = CELL_WIDTH, cells }: SceneLog) {
   return (
     <g>
       {cells.map(({ text, state, hue }, index) => {

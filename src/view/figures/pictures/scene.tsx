@@ -1,15 +1,15 @@
 import type { ComponentChildren } from 'preact';
 import type { Scene } from '#content/figures/scene.ts';
-import { canvas as canvasClass } from '#view/ui/drawing/canvas.ts';
-import { Cross, Node } from '#view/ui/drawing/shapes.tsx';
-import { layWire, OnWire } from '#view/ui/drawing/drawing-view.tsx';
+import { svgCanvasClass as canvasClass } from '#view/ui/drawing/canvas.ts';
+import { Cross, NodeShape } from '#view/ui/drawing/shapes.tsx';
+import { layOutWire, WireOverlay } from '#view/ui/drawing/drawing-view.tsx';
 import { Wire } from '#view/ui/drawing/wire.tsx';
-import type { Canvas } from './lay-out-picture.ts';
-import { Bar, Chart, Log, Words } from './scene-shapes.tsx';
+import type { PictureLayout } from './lay-out-picture.ts';
+import { BarShape, ChartShape, LogShape, NoteShape } from './scene-shapes.tsx';
 import styles from './scene.module.css';
 
 interface SceneCanvasProps {
-  readonly canvas: Canvas;
+  readonly canvas: PictureLayout;
   /** The scene before a change. What has been added since then fades in. */
   readonly before: Scene;
   /** Drawn on the same canvas, but outside the image, so that it can hold controls. */
@@ -44,17 +44,20 @@ export function SceneCanvas({ canvas: { scene, width, height }, before, children
   return (
     <div class={styles.scene}>
       <svg class={canvasClass} viewBox={viewBox} role="img" aria-label={meaning}>
-        {layer('bars', (bar) => bar.tone === 'frame' && <Bar {...bar} />)}
+        {layer('bars', (bar) => bar.tone === 'frame' && <BarShape {...bar} />)}
         {layer('wires', (wire) => (
-          <Wire {...layWire(wire, nodes)} />
+          <Wire {...layOutWire(wire, nodes)} />
         ))}
-        {layer('bars', (bar) => bar.tone !== 'frame' && <Bar {...bar} />)}
-        {layer('charts', Chart)}
-        {layer('logs', Log)}
-        {layer('nodes', Node)}
-        {layer('wires', (wire) => (wire.message ?? wire.state === 'cut') && <OnWire {...layWire(wire, nodes)} />)}
+        {layer('bars', (bar) => bar.tone !== 'frame' && <BarShape {...bar} />)}
+        {layer('charts', ChartShape)}
+        {layer('logs', LogShape)}
+        {layer('nodes', NodeShape)}
+        {layer(
+          'wires',
+          (wire) => (wire.message ?? wire.state === 'cut') && <WireOverlay {...layOutWire(wire, nodes)} />,
+        )}
         {layer('crosses', Cross)}
-        {layer('notes', Words)}
+        {layer('notes', NoteShape)}
       </svg>
       {children && (
         <svg class={canvasClass} viewBox={viewBox} role="none">

@@ -2,28 +2,28 @@
 import type { PictureOf } from '#content/figures/picture.ts';
 import { pillWidth } from '#view/ui/drawing/geometry.ts';
 import {
-  crownOf,
-  type Drawn,
+  getCrownHeight,
+  type SizedSketch,
   drawServer,
-  EDGE,
-  emptySketch,
-  everyPart,
-  halfOfServer,
-  inSlots,
-  LINE,
-  linesOf,
-  most,
-  mostOfEach,
+  CANVAS_MARGIN,
+  createSketch,
+  listDistinctParts,
+  getServerHalfSize,
+  assignPartSlots,
+  LINE_HEIGHT,
+  wrapLabel,
+  maxOrZero,
+  maxPerSlot,
   NODE_RADIUS,
-  onCanvas,
-  REACH,
-  roomAt,
-  type Setting,
-  shareOf,
+  clampToCanvas,
+  MIN_TAP_TARGET_UNITS,
+  getAvailableWidth,
+  type PictureLayoutContext,
+  getColumnFraction,
   type Sketch,
   sum,
-  widthOf,
-  write,
+  estimateLabelWidth,
+  drawTextLines,
 } from './sketch.ts';
 
 type Sequence = PictureOf<'sequence'>;
@@ -40,35 +40,39 @@ interface Lanes {
   readonly xOf: (lane: string | undefined) => number;
 }
 
-export function layOutSequence(picture: Sequence, { states, width, targets }: Setting<Sequence>): Drawn {
-  const ids = everyPart(states.map(({ lanes }) => lanes)).map(({ id }) => id);
-  const xs = ids.map((_, index) => shareOf(index, ids.length) * width);
+export function layOutSequence(
+  picture: Sequence,
+  { states, width, targets }: PictureLayoutContext<Sequence>,
+): SizedSketch {
+  const ids = listDistinctParts(states.map(({ lanes }) => lanes)).map(({ id }) => id);
+  const xs = ids.map((_, index) => getColumnFraction(index, ids.length) * width);
   const lanes: Lanes = { width, xOf: (lane) => xs[ids.indexOf(lane ?? '')] ?? 0 };
-  const noteOf = ({ id, note }: Sequence['lanes'][number]) => linesOf(note, roomAt(lanes.xOf(id), xs, width));
+  const noteOf = ({ id, note }: Sequence['lanes'][number]) =>
+    wrapLabel(note, getAvailableWidth(lanes.xOf(id), xs, width));
   const servers = states.flatMap((state) => state.lanes);
-  const headY = EDGE + most(servers.map(crownOf)) + NODE_RADIUS;
-  const top = headY + NODE_RADIUS + 3 + most(servers.map((lane) => noteOf(lane).length)) * LINE;
+  const headY = CANVAS_MARGIN + maxOrZero(servers.map(getCrownHeight)) + NODE_RADIUS;
+  const top = headY + NODE_RADIUS + 3 + maxOrZero(servers.map((lane) => noteOf(lane).length)) * LINE_HEIGHT;
 
-  const slotsOf = ({ events }: Sequence) => inSlots(states[0]?.events ?? [], events);
+  const slotsOf = ({ events }: Sequence) => assignPartSlots(states[0]?.events ?? [], events);
   const heightOf = (event: Event | undefined): number =>
-    event ? Math.max(ownHeight(event, lanes), targets.includes(event.id ?? '') ? REACH : 0) : 0;
+    event ? Math.max(ownHeight(event, lanes), targets.includes(event.id ?? '') ? MIN_TAP_TARGET_UNITS : 0) : 0;
   const inEachSlot = (need: (event: Event | undefined, state: Sequence) => number): readonly number[] =>
-    mostOfEach(states.map((state) => slotsOf(state).map((event) => need(event, state))));
+    maxPerSlot(states.map((state) => slotsOf(state).map((event) => need(event, state))));
   const newRows = inEachSlot((event) => (event && !event.isBeside ? 1 : 0));
   const rows = newRows.map((_, slot) => sum(newRows.slice(1, slot + 1)));
   const inEachRow = (needs: readonly number[]): readonly number[] =>
-    [...new Set(rows)].map((row) => most(needs.filter((_, slot) => rows[slot] === row)));
+    [...new Set(rows)].map((row) => maxOrZero(needs.filter((_, slot) => rows[slot] === row)));
   const heights = inEachRow(inEachSlot(heightOf));
   const arrivals = inEachRow(inEachSlot((event, state) => (isOvertaking(event, state) ? ARROW + 2 : 0)));
   const topOf = (row: number): number => top + sum(heights.slice(0, row)) + sum(arrivals.slice(0, row));
-  const height = topOf(heights.length) + EDGE + 2;
+  const height = topOf(heights.length) + CANVAS_MARGIN + 2;
 
-  const sketch = emptySketch();
+  const sketch = createSketch();
   for (const lane of picture.lanes) {
     const x = lanes.xOf(lane.id);
-    sketch.wires.push({ from: [x, headY], to: [x, height - EDGE], state: 'faint' });
-    drawServer(sketch, lane, [onCanvas(x, 2 * halfOfServer(lane)[0], width), headY]);
-    write(sketch, noteOf(lane), [x, headY + NODE_RADIUS + 2], lane.tone);
+    sketch.wires.push({ from: [x, headY], to: [x, height - CANVAS_MARGIN], state: 'faint' });
+    drawServer(sketch, lane, [clampToCanvas(x, 2 * getServerHalfSize(lane)[0], width), headY]);
+    drawTextLines(sketch, noteOf(lane), [x, headY + NODE_RADIUS + 2], lane.tone);
   }
   const slots = slotsOf(picture);
   const bottomOf = (id: string | undefined): number | undefined => {
@@ -80,9 +84,10 @@ export function layOutSequence(picture: Sequence, { states, width, targets }: Se
     const row = rows[slot] ?? 0;
     const y = topOf(row) + ((heights[row] ?? 0) - ownHeight(event, lanes)) / 2;
     const end = bottomOf(event.arrivesAfter ?? event.until);
-    if (event.from) drawMessage(sketch, event, lanes, y, event.state === 'cut' ? height - EDGE : end && end - 5);
+    if (event.from)
+      drawMessage(sketch, event, lanes, y, event.state === 'cut' ? height - CANVAS_MARGIN : end && end - 5);
     else if (event.at) drawAtLane(sketch, event, lanes, y + crownAbove(event) + PILL_ROW / 2, end);
-    else write(sketch, wordsOf(event, lanes), [width / 2, y + 3], event.tone ?? 'strong');
+    else drawTextLines(sketch, wordsOf(event, lanes), [width / 2, y + 3], event.tone ?? 'strong');
   }
   return { ...sketch, height };
 }
@@ -91,13 +96,13 @@ const isOvertaking = (event: Event | undefined, { events }: Sequence): boolean =
   event?.id !== undefined && events.some(({ arrivesAfter }) => arrivesAfter === event.id);
 
 const wordsOf = ({ from, to, label }: Event, { xOf, width }: Lanes): readonly string[] =>
-  linesOf(label, from ? Math.abs(xOf(to) - xOf(from)) - 8 : width - 2 * EDGE);
+  wrapLabel(label, from ? Math.abs(xOf(to) - xOf(from)) - 8 : width - 2 * CANVAS_MARGIN);
 
 const crownAbove = ({ hasCrown }: Event): number => (hasCrown ? 11 : 0);
 
 function ownHeight(event: Event, lanes: Lanes): number {
   if (event.at) return PILL_ROW + crownAbove(event);
-  return wordsOf(event, lanes).length * LINE + (event.from ? ARROW : 5);
+  return wordsOf(event, lanes).length * LINE_HEIGHT + (event.from ? ARROW : 5);
 }
 
 /** `endY` is where a late message arrives, or where a cut ends. */
@@ -106,10 +111,10 @@ function drawMessage(sketch: Sketch, event: Event, lanes: Lanes, top: number, en
   const fromX = lanes.xOf(event.from);
   const toX = lanes.xOf(event.to);
   const words = wordsOf(event, lanes);
-  const y = top + words.length * LINE + 4;
+  const y = top + words.length * LINE_HEIGHT + 4;
   const way = Math.sign(toX - fromX);
   const middle = (fromX + toX) / 2;
-  write(sketch, words, [middle, top], tone ?? (state === 'cut' ? 'bad' : 'strong'));
+  drawTextLines(sketch, words, [middle, top], tone ?? (state === 'cut' ? 'bad' : 'strong'));
   sketch.areas.set(id, { at: [middle, (top + y + 5) / 2], size: [Math.abs(toX - fromX) - 4, y - top + 9] });
   const start = { from: [fromX, y] satisfies [number, number], tone };
   if (state === 'lost') {
@@ -138,7 +143,7 @@ function drawAtLane(sketch: Sketch, event: Event, { xOf, width }: Lanes, y: numb
   const x = xOf(at);
   if (state !== 'down') {
     const across = pillWidth(label);
-    const centre = onCanvas(x, across + 8, width);
+    const centre = clampToCanvas(x, across + 8, width);
     const tone = event.tone === 'faint' ? undefined : event.tone;
     // Only a node wears a crown, so a dot stands behind the words.
     if (hasCrown) sketch.nodes.push({ id: `crown-${x}-${y}`, at: [centre, y - 3], size: 'dot', hasCrown });
@@ -156,6 +161,15 @@ function drawAtLane(sketch: Sketch, event: Event, { xOf, width }: Lanes, y: numb
   }
   const way = x > width / 2 ? -1 : 1;
   sketch.crosses.push({ at: [x, y] });
-  write(sketch, linesOf(label, Infinity), [x + way * 11, y - LINE / 2], event.tone ?? 'bad', way > 0 ? 'start' : 'end');
-  sketch.areas.set(id, { at: [x + (way * widthOf(label)) / 2, y], size: [widthOf(label) + 30, PILL_ROW] });
+  drawTextLines(
+    sketch,
+    wrapLabel(label, Infinity),
+    [x + way * 11, y - LINE_HEIGHT / 2],
+    event.tone ?? 'bad',
+    way > 0 ? 'start' : 'end',
+  );
+  sketch.areas.set(id, {
+    at: [x + (way * estimateLabelWidth(label)) / 2, y],
+    size: [estimateLabelWidth(label) + 30, PILL_ROW],
+  });
 }

@@ -1,12 +1,12 @@
 import type { VNode } from 'preact';
-import { canvas } from '#view/ui/drawing/canvas.ts';
+import { svgCanvasClass } from '#view/ui/drawing/canvas.ts';
 import { Cross, Crown } from '#view/ui/drawing/shapes.tsx';
 import styles from './table.module.css';
 
 /** Goes inside an element with the class `server`. */
 export const ServerBadge = ({ sign }: { readonly sign: 'crown' | 'cross' }): VNode => (
   <span class={sign === 'crown' ? styles.crown : styles.cross} aria-hidden="true">
-    <svg class={canvas} viewBox="-10 -10 20 20">
+    <svg class={svgCanvasClass} viewBox="-10 -10 20 20">
       {sign === 'crown' ? <Crown at={[0, 0]} /> : <Cross at={[0, 0]} />}
     </svg>
   </span>

@@ -1,21 +1,34 @@
 /** Draws a table of facts, which a screen reader can walk through, or logs, of which it says each as one sentence. */
-import { indexOfCell } from '#content/figures/picture-changes.ts';
-import type { Server } from '#content/figures/picture.ts';
+import { findCellIndex } from '#content/figures/picture-changes.ts';
+import type { PictureServer } from '#content/figures/picture.ts';
 import { useIsWide } from '#view/ui/layout/use-media-query.ts';
-import { partOf, type Table } from './lay-out-picture.ts';
+import { getTargetPartId, type TableOrLogsPicture } from './lay-out-picture.ts';
 import { ServerBadge } from './server-badge.tsx';
 import { sum } from './sketch.ts';
-import { labelOf, layOutTable, LETTERS_PX, type Row, serversOf, type TableLayout } from './table-layout.ts';
-import { cellWords, isCommitted, logWords, serverWords, toneOf } from './describe-table.ts';
+import {
+  getCellLabel,
+  layOutTable,
+  TABLE_FONT_PX,
+  type PictureTableRow,
+  getServerAxis,
+  type TableLayout,
+} from './table-layout.ts';
+import {
+  describeTableCell,
+  isCellCommitted,
+  describeLogRow,
+  describeTableServer,
+  getCellTone,
+} from './describe-table.ts';
 import styles from './table.module.css';
-import { CellTarget, needsRoom, type ShownTarget } from './targets.tsx';
-import type { Room } from './use-picture-space.ts';
+import { CellTarget, needsTapSpace, type TargetView } from './targets.tsx';
+import type { PictureSpace } from './use-picture-space.ts';
 
 interface TablePictureProps {
-  readonly picture: Table;
-  readonly states: readonly Table[];
-  readonly targets: readonly ShownTarget[];
-  readonly room: Room;
+  readonly picture: TableOrLogsPicture;
+  readonly states: readonly TableOrLogsPicture[];
+  readonly targets: readonly TargetView[];
+  readonly room: PictureSpace;
 }
 
 /** The sizes of the letters where there is room, as in the stylesheet. */
@@ -23,17 +36,17 @@ const USUAL_LETTERS_PX = 14;
 const WIDE_LETTERS_PX = 16;
 
 export function TablePicture({ picture, states, targets, room }: TablePictureProps) {
-  const tappable = targets.filter(needsRoom);
+  const tappable = targets.filter(needsTapSpace);
   const { leastPx } = layOutTable(picture, states, 0, tappable);
   const isWide = useIsWide() && room.isMeasured;
   const wantedPx = (isWide ? WIDE_LETTERS_PX : USUAL_LETTERS_PX) * room.scale;
-  const lettersPx = Math.min(wantedPx, (LETTERS_PX * room.widthPx) / leastPx);
-  const layout = layOutTable(picture, states, (room.widthPx * LETTERS_PX) / lettersPx, tappable);
+  const lettersPx = Math.min(wantedPx, (TABLE_FONT_PX * room.widthPx) / leastPx);
+  const layout = layOutTable(picture, states, (room.widthPx * TABLE_FONT_PX) / lettersPx, tappable);
   const columnIds = layout.columns.map((column) => column?.id);
   const targetAt = (id: string | undefined, index?: number) =>
     targets.find((target) => {
-      const [part, key] = partOf(target).split('.');
-      return part === id && (key === undefined ? undefined : indexOfCell(key, columnIds)) === index;
+      const [part, key] = getTargetPartId(target).split('.');
+      return part === id && (key === undefined ? undefined : findCellIndex(key, columnIds)) === index;
     });
   const isLogs = picture.kind === 'logs';
   const measures = { '--row-width': `${room.widthPx}px`, ...(lettersPx < wantedPx && { fontSize: `${lettersPx}px` }) };
@@ -68,10 +81,10 @@ export function TablePicture({ picture, states, targets, room }: TablePicturePro
 }
 
 interface PartProps {
-  readonly picture: Table;
+  readonly picture: TableOrLogsPicture;
   readonly layout: TableLayout;
   /** The target on a row or a column, or on the cell of a row with this index. */
-  readonly targetAt: (id: string | undefined, index?: number) => ShownTarget | undefined;
+  readonly targetAt: (id: string | undefined, index?: number) => TargetView | undefined;
 }
 
 function Head({ picture, layout, targetAt }: PartProps) {
@@ -80,10 +93,10 @@ function Head({ picture, layout, targetAt }: PartProps) {
     <thead data-has-crowns={layout.hasCrowns || undefined}>
       <tr>
         <td />
-        {layout.columns.map((column: Server | undefined, index) =>
+        {layout.columns.map((column: PictureServer | undefined, index) =>
           column ? (
             <th key={index} scope="col" data-tone={column.tone}>
-              <Heading of={column} isServer={serversOf(picture) === 'columns'} said={isLogs ? '' : undefined} />
+              <Heading of={column} isServer={getServerAxis(picture) === 'columns'} said={isLogs ? '' : undefined} />
               {layout.hasColumnNotes && <span class={styles.note}> {column.note}</span>}
               <CellTarget target={targetAt(column.id)} />
             </th>
@@ -97,19 +110,19 @@ function Head({ picture, layout, targetAt }: PartProps) {
   );
 }
 
-function BodyRow({ picture, layout, targetAt, row }: PartProps & { readonly row: Row }) {
+function BodyRow({ picture, layout, targetAt, row }: PartProps & { readonly row: PictureTableRow }) {
   const isLogs = picture.kind === 'logs';
   const hues = isLogs ? picture.hues : undefined;
-  const said = isLogs ? logWords(row, layout.columns) : undefined;
+  const said = isLogs ? describeLogRow(row, layout.columns) : undefined;
   return (
     <tr data-state={row.state}>
       <th scope="row" data-tone={row.tone}>
-        <Heading of={row} isServer={serversOf(picture) === 'rows'} said={said} />
+        <Heading of={row} isServer={getServerAxis(picture) === 'rows'} said={said} />
         <CellTarget target={targetAt(row.id)} isOfRow />
       </th>
       {layout.columns.map((_, index) => (
-        <td key={index} data-hue={hues?.[labelOf(row.cells[index])]}>
-          <CellWords row={row} index={index} said={isLogs ? '' : cellWords(row, index)} />
+        <td key={index} data-hue={hues?.[getCellLabel(row.cells[index])]}>
+          <CellWords row={row} index={index} said={isLogs ? '' : describeTableCell(row, index)} />
           <CellTarget target={targetAt(row.id, index)} />
         </td>
       ))}
@@ -122,9 +135,17 @@ function BodyRow({ picture, layout, targetAt, row }: PartProps & { readonly row:
   );
 }
 
-function CellWords({ row, index, said }: { readonly row: Row; readonly index: number; readonly said: string }) {
-  const label = labelOf(row.cells[index]);
-  const tone = toneOf(row.cells[index]);
+function CellWords({
+  row,
+  index,
+  said,
+}: {
+  readonly row: PictureTableRow;
+  readonly index: number;
+  readonly said: string;
+}) {
+  const label = getCellLabel(row.cells[index]);
+  const tone = getCellTone(row.cells[index]);
   if (!tone && !label) return null;
   const isReworded = said !== label;
   return (
@@ -132,7 +153,7 @@ function CellWords({ row, index, said }: { readonly row: Row; readonly index: nu
       <span
         class={styles.cell}
         data-tone={tone}
-        data-committed={isCommitted(row, index) || undefined}
+        data-committed={isCellCommitted(row, index) || undefined}
         aria-hidden={isReworded || undefined}
       >
         {label}
@@ -143,13 +164,13 @@ function CellWords({ row, index, said }: { readonly row: Row; readonly index: nu
 }
 
 interface HeadingProps {
-  readonly of: Server;
+  readonly of: PictureServer;
   readonly isServer: boolean;
   /** What a screen reader says in place of the heading's own words. */
   readonly said: string | undefined;
 }
 
-function Heading({ of: server, isServer, said = isServer ? serverWords(server) : server.label }: HeadingProps) {
+function Heading({ of: server, isServer, said = isServer ? describeTableServer(server) : server.label }: HeadingProps) {
   const { label, state, hasCrown } = server;
   const isReworded = said !== label;
   if (!isServer && !isReworded) return <>{label}</>;

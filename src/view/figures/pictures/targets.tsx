@@ -1,6 +1,6 @@
 /** The things in a picture that can be tapped or have changed, each with an outline that says how it stands. */
-import type { Target } from '#content/lessons/step.ts';
-import type { Area } from './sketch.ts';
+import type { PointTarget } from '#content/lessons/step.ts';
+import type { PartArea } from './sketch.ts';
 import styles from './targets.module.css';
 
 /** What stands in the badge of a target. */
@@ -10,10 +10,10 @@ const SIGNS = {
   wrong: 'M-2.5-2.5l5 5m0-5l-5 5',
 };
 
-export type Look = keyof typeof SIGNS | 'open' | 'unchosen' | 'changed';
+export type TargetAppearance = keyof typeof SIGNS | 'open' | 'unchosen' | 'changed';
 
-export interface ShownTarget extends Target {
-  readonly look: Look;
+export interface TargetView extends PointTarget {
+  readonly look: TargetAppearance;
   /** Absent unless the reader marks several targets. */
   readonly isPressed: boolean | undefined;
   /** Absent once the step is answered. */
@@ -21,11 +21,11 @@ export interface ShownTarget extends Target {
 }
 
 /** A part that is only outlined as changed needs no room for a finger, which would make the letters smaller. */
-export const needsRoom = ({ look }: ShownTarget): boolean => look !== 'changed';
+export const needsTapSpace = ({ look }: TargetView): boolean => look !== 'changed';
 
 interface CanvasTargetProps {
-  readonly target: ShownTarget;
-  readonly area: Area | undefined;
+  readonly target: TargetView;
+  readonly area: PartArea | undefined;
   /** What a finger needs, in the units of the canvas. */
   readonly reach: number;
 }
@@ -65,11 +65,11 @@ export function CanvasTarget({ target, area, reach }: CanvasTargetProps) {
   );
 }
 
-const outlineOf = ({ at: [x, y], size: [width, height] }: Area, [originX, originY]: Area['at']): string =>
+const outlineOf = ({ at: [x, y], size: [width, height] }: PartArea, [originX, originY]: PartArea['at']): string =>
   `M${x - originX - width / 2} ${y - originY - height / 2}h${width}v${height}h${-width}z`;
 
 /** Covers the cell of a table in which it stands, or the whole row. */
-export function CellTarget({ target, isOfRow }: { readonly target: ShownTarget | undefined; readonly isOfRow?: true }) {
+export function CellTarget({ target, isOfRow }: { readonly target: TargetView | undefined; readonly isOfRow?: true }) {
   if (!target) return null;
   return (
     <span class={`${styles.target} ${styles.inCell}`} data-look={target.look} data-of-row={isOfRow}>
@@ -81,12 +81,12 @@ export function CellTarget({ target, isOfRow }: { readonly target: ShownTarget |
   );
 }
 
-function TargetButton({ target: { id, name, look, isPressed, onTap } }: { readonly target: ShownTarget }) {
+function TargetButton({ target: { id, name, look, isPressed, onTap } }: { readonly target: TargetView }) {
   const label = look === 'wrong' && isPressed === undefined ? `Wrong: ${name}` : name;
   return <button type="button" value={id} aria-label={label} aria-pressed={isPressed} onClick={onTap} />;
 }
 
-function Badge({ look }: { readonly look: Look }) {
+function Badge({ look }: { readonly look: TargetAppearance }) {
   if (look === 'open' || look === 'unchosen' || look === 'changed') return null;
   return (
     <g class={styles.badge}>

@@ -30,7 +30,7 @@ interface Font {
 }
 
 /** In CSS pixels. */
-export function textWidth(text: string, font: Font): number {
+export function estimateTextWidth(text: string, font: Font): number {
   let width = 0;
   for (const character of text) width += reckon(character);
   return width * font.size * (font.isBold ? 1.07 : 1);
@@ -40,15 +40,15 @@ export function textWidth(text: string, font: Font): number {
 const piecesOf = (text: string): readonly string[] => text.match(/\(?[^ (]* ?/g) ?? [];
 
 /** Whether the text can be wrapped to this width without breaking a word. */
-export const isWhole = (text: string, roomPx: number, font: Font): boolean =>
-  piecesOf(text).every((piece) => textWidth(piece.trimEnd(), font) <= roomPx);
+export const canWrapWithoutBreaking = (text: string, roomPx: number, font: Font): boolean =>
+  piecesOf(text).every((piece) => estimateTextWidth(piece.trimEnd(), font) <= roomPx);
 
 /** Wraps the text into lines no wider than `roomPx`. A single word that is wider than that is broken. */
 function wrapText(text: string, roomPx: number, font: Font): string[] {
   const lines: string[] = [];
   let line = '';
   for (const piece of piecesOf(text).flatMap((each) => broken(each, roomPx, font))) {
-    if (line !== '' && textWidth((line + piece).trimEnd(), font) > roomPx) {
+    if (line !== '' && estimateTextWidth((line + piece).trimEnd(), font) > roomPx) {
       lines.push(line.trimEnd());
       line = piece;
     } else line += piece;
@@ -57,7 +57,7 @@ function wrapText(text: string, roomPx: number, font: Font): string[] {
 }
 
 /** Wraps the text into as few lines as `wrapText` does, but makes them similar in length. */
-export function balanced(text: string, roomPx: number, font: Font): string[] {
+export function wrapBalanced(text: string, roomPx: number, font: Font): string[] {
   let best = wrapText(text, roomPx, font);
   if (best.length === 1) return best;
   const widestWordPx = measureWidest(piecesOf(text), font);
@@ -74,14 +74,14 @@ export function balanced(text: string, roomPx: number, font: Font): string[] {
 }
 
 const measureWidest = (texts: readonly string[], font: Font): number =>
-  Math.max(...texts.map((text) => textWidth(text.trimEnd(), font)));
+  Math.max(...texts.map((text) => estimateTextWidth(text.trimEnd(), font)));
 
 function broken(piece: string, roomPx: number, font: Font): string[] {
-  if (textWidth(piece.trimEnd(), font) <= roomPx) return [piece];
+  if (estimateTextWidth(piece.trimEnd(), font) <= roomPx) return [piece];
   const parts: string[] = [];
   let part = '';
   for (const character of piece) {
-    if (part !== '' && textWidth((part + character).trimEnd(), font) > roomPx) {
+    if (part !== '' && estimateTextWidth((part + character).trimEnd(), font) > roomPx) {
       parts.push(part);
       part = character;
     } else part += character;

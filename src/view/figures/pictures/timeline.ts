@@ -1,23 +1,23 @@
 /** Lays out rows of time, to scale. Words that do not fit into their span stand above or below its row. */
-import type { PictureOf, Tone } from '#content/figures/picture.ts';
+import type { PictureOf, PictureTone } from '#content/figures/picture.ts';
 import {
-  amountWords,
-  type Drawn,
-  EDGE,
-  emptySketch,
-  inSlots,
-  isSame,
-  LINE,
-  linesOf,
-  most,
-  mostOfEach,
-  onCanvas,
-  REACH,
-  type Setting,
+  formatValueWithUnit,
+  type SizedSketch,
+  CANVAS_MARGIN,
+  createSketch,
+  assignPartSlots,
+  isSamePart,
+  LINE_HEIGHT,
+  wrapLabel,
+  maxOrZero,
+  maxPerSlot,
+  clampToCanvas,
+  MIN_TAP_TARGET_UNITS,
+  type PictureLayoutContext,
   type Sketch,
   sum,
-  widthOf,
-  write,
+  estimateLabelWidth,
+  drawTextLines,
 } from './sketch.ts';
 
 type Timeline = PictureOf<'timeline'>;
@@ -38,41 +38,51 @@ interface Axis {
 interface Label {
   readonly lines: readonly string[];
   readonly x: number;
-  readonly tone: Tone;
+  readonly tone: PictureTone;
 }
 
-export function layOutTimeline(picture: Timeline, { states, width, targets }: Setting<Timeline>): Drawn {
+export function layOutTimeline(
+  picture: Timeline,
+  { states, width, targets }: PictureLayoutContext<Timeline>,
+): SizedSketch {
   const opening = states[0] ?? picture;
-  const nameOf = (row: Row | undefined) => linesOf(row?.label, width * 0.24);
-  const left = most(states.flatMap(({ rows }) => rows.map((row) => widthOf(...nameOf(row))))) + EDGE + 10;
+  const nameOf = (row: Row | undefined) => wrapLabel(row?.label, width * 0.24);
+  const left =
+    maxOrZero(states.flatMap(({ rows }) => rows.map((row) => estimateLabelWidth(...nameOf(row))))) + CANVAS_MARGIN + 10;
   const axis = axisOf(states, left, width);
-  const slotsOf = ({ rows }: Timeline) => inSlots(opening.rows, rows);
+  const slotsOf = ({ rows }: Timeline) => assignPartSlots(opening.rows, rows);
   const labelsOf = (state: Timeline, row: Row | undefined) => inTwoTiers(rowLabels(state, opening, row, axis));
   const needs = (need: (state: Timeline, row: Row | undefined) => number) =>
-    mostOfEach(states.map((state) => slotsOf(state).map((row) => need(state, row))));
+    maxPerSlot(states.map((state) => slotsOf(state).map((row) => need(state, row))));
   const above = needs((state, row) => heightOf(labelsOf(state, row)[0]));
   const below = needs((state, row) => heightOf(labelsOf(state, row)[1]));
-  const least = targets.length > 0 ? REACH - ROW_GAP : TRACK;
-  const tracks = needs((_, row) => Math.max(least, nameOf(row).length * LINE));
+  const least = targets.length > 0 ? MIN_TAP_TARGET_UNITS - ROW_GAP : TRACK;
+  const tracks = needs((_, row) => Math.max(least, nameOf(row).length * LINE_HEIGHT));
   const lineTiers = (state: Timeline) => inTwoTiers((state.lines ?? []).map((line) => labelAt(line, line.at, axis)));
-  const [near = 0, far = 0] = mostOfEach(states.map((state) => lineTiers(state).map(heightOf)));
-  const top = EDGE + near + far + (near > 0 && targets.length > 0 ? EDGE : 0);
+  const [near = 0, far = 0] = maxPerSlot(states.map((state) => lineTiers(state).map(heightOf)));
+  const top = CANVAS_MARGIN + near + far + (near > 0 && targets.length > 0 ? CANVAS_MARGIN : 0);
   const topOf = (slot: number): number =>
     top + sum([above, below, tracks].flatMap((each) => each.slice(0, slot))) + slot * ROW_GAP + 2;
   const bottom = topOf(tracks.length);
 
-  const sketch = emptySketch();
+  const sketch = createSketch();
   for (const [slot, row] of slotsOf(picture).entries()) {
     if (!row) continue;
     const y = topOf(slot) + (above[slot] ?? 0) + (tracks[slot] ?? 0) / 2;
     const [upper, lower] = labelsOf(picture, row);
-    write(sketch, nameOf(row), [EDGE, y - (nameOf(row).length * LINE) / 2], row.tone ?? 'strong', 'start');
+    drawTextLines(
+      sketch,
+      nameOf(row),
+      [CANVAS_MARGIN, y - (nameOf(row).length * LINE_HEIGHT) / 2],
+      row.tone ?? 'strong',
+      'start',
+    );
     sketch.wires.push({ from: [left, y], to: [axis.xOf(axis.to), y], state: 'faint' });
     sketch.areas.set(row.id, { at: [width / 2, y], size: [width - 2, TRACK + 10] });
     for (const span of picture.spans ?? []) if (span.row === row.id) drawSpan(sketch, span, y, axis);
     for (const mark of picture.marks ?? []) if (mark.row === row.id) drawMark(sketch, mark, y, axis);
     writeAbove(sketch, upper, y - least / 2);
-    for (const { lines, x, tone } of lower) write(sketch, lines, [x, y + least / 2], tone);
+    for (const { lines, x, tone } of lower) drawTextLines(sketch, lines, [x, y + least / 2], tone);
   }
   const [nearLabels, farLabels] = lineTiers(picture);
   writeAbove(sketch, nearLabels, top);
@@ -81,10 +91,13 @@ export function layOutTimeline(picture: Timeline, { states, width, targets }: Se
     const { lines, x } = labelAt(line, line.at, axis);
     const lineX = axis.xOf(line.at);
     sketch.wires.push({ from: [lineX, top + 2], to: [lineX, bottom], state: 'dashed', tone: line.tone ?? 'strong' });
-    sketch.areas.set(line.id, { at: [x, top - LINE / 2], size: [widthOf(...lines) + 22, LINE + 8] });
+    sketch.areas.set(line.id, {
+      at: [x, top - LINE_HEIGHT / 2],
+      size: [estimateLabelWidth(...lines) + 22, LINE_HEIGHT + 8],
+    });
   }
   drawAxis(sketch, picture, bottom, axis);
-  return { ...sketch, height: bottom + LINE + 2 * EDGE };
+  return { ...sketch, height: bottom + LINE_HEIGHT + 2 * CANVAS_MARGIN };
 }
 
 function axisOf(states: readonly Timeline[], left: number, width: number): Axis {
@@ -94,23 +107,28 @@ function axisOf(states: readonly Timeline[], left: number, width: number): Axis 
   ]);
   const from = Math.min(states[0]?.from ?? 0, ...times);
   const to = Math.max(states[0]?.to ?? from, ...times);
-  return { width, from, to, xOf: (time) => left + ((time - from) / (to - from || 1)) * (width - left - EDGE - 8) };
+  return {
+    width,
+    from,
+    to,
+    xOf: (time) => left + ((time - from) / (to - from || 1)) * (width - left - CANVAS_MARGIN - 8),
+  };
 }
 
 const fitsInside = ({ from, to, label = '' }: Span, { xOf }: Axis): boolean =>
-  widthOf(label) + 6 <= xOf(to) - xOf(from);
+  estimateLabelWidth(label) + 6 <= xOf(to) - xOf(from);
 
 const middleOf = (times: readonly number[]): number => (Math.min(...times) + Math.max(...times)) / 2;
 
 function labelAt({ label, tone }: Pick<Mark, 'label' | 'tone'>, time: number, { xOf, width }: Axis): Label {
-  const lines = linesOf(label, width * 0.45);
-  return { lines, tone, x: onCanvas(xOf(time), widthOf(...lines), width) };
+  const lines = wrapLabel(label, width * 0.45);
+  return { lines, tone, x: clampToCanvas(xOf(time), estimateLabelWidth(...lines), width) };
 }
 
 /** Those of the opening come first, so that a new label takes no place away from them. */
 function rowLabels(state: Timeline, opening: Timeline, row: Row | undefined, axis: Axis): readonly Label[] {
   const first = [...(opening.spans ?? []), ...(opening.marks ?? [])];
-  const isNew = (part: Span | Mark): number => Number(!first.some((other) => isSame(part, other)));
+  const isNew = (part: Span | Mark): number => Number(!first.some((other) => isSamePart(part, other)));
   return [...(state.spans ?? []).filter((span) => !fitsInside(span, axis)), ...(state.marks ?? [])]
     .filter((part) => part.row === row?.id && part.label)
     .toSorted((one, other) => isNew(one) - isNew(other))
@@ -122,16 +140,16 @@ function inTwoTiers(labels: readonly Label[]): readonly [readonly Label[], reado
   const tiers: [Label[], Label[]] = [[], []];
   for (const label of labels) {
     const touches = (other: Label): boolean =>
-      Math.abs(label.x - other.x) < (widthOf(...label.lines) + widthOf(...other.lines)) / 2 + 6;
+      Math.abs(label.x - other.x) < (estimateLabelWidth(...label.lines) + estimateLabelWidth(...other.lines)) / 2 + 6;
     tiers[tiers[0].some(touches) ? 1 : 0].push(label);
   }
   return tiers;
 }
 
-const heightOf = (labels: readonly Label[]): number => most(labels.map(({ lines }) => lines.length)) * LINE;
+const heightOf = (labels: readonly Label[]): number => maxOrZero(labels.map(({ lines }) => lines.length)) * LINE_HEIGHT;
 
 function writeAbove(sketch: Sketch, labels: readonly Label[], bottom: number): void {
-  for (const { lines, x, tone } of labels) write(sketch, lines, [x, bottom - lines.length * LINE], tone);
+  for (const { lines, x, tone } of labels) drawTextLines(sketch, lines, [x, bottom - lines.length * LINE_HEIGHT], tone);
 }
 
 function drawSpan({ bars, areas }: Sketch, span: Span, y: number, axis: Axis): void {
@@ -155,10 +173,10 @@ function drawMark({ nodes, crosses, areas }: Sketch, { id, at, isCross, tone }: 
 function drawAxis(sketch: Sketch, { ticks, unit }: Timeline, y: number, axis: Axis): void {
   const { xOf, from, to, width } = axis;
   sketch.wires.push({ from: [xOf(from), y], to: [xOf(to) + 7, y], state: 'faint', hasArrow: true });
-  if (!ticks && !unit) write(sketch, ['time'], [width - EDGE, y + 4], undefined, 'end');
+  if (!ticks && !unit) drawTextLines(sketch, ['time'], [width - CANVAS_MARGIN, y + 4], undefined, 'end');
   for (const { at, label } of ticks ?? roundTicks(axis, unit)) {
     sketch.wires.push({ from: [xOf(at), y - 2], to: [xOf(at), y + 3], state: 'faint' });
-    write(sketch, [label], [onCanvas(xOf(at), widthOf(label), width), y + 4]);
+    drawTextLines(sketch, [label], [clampToCanvas(xOf(at), estimateLabelWidth(label), width), y + 4]);
   }
 }
 
@@ -166,13 +184,14 @@ function drawAxis(sketch: Sketch, { ticks, unit }: Timeline, y: number, axis: Ax
 function roundTicks({ from, to, xOf }: Axis, unit: string | undefined): NonNullable<Timeline['ticks']> {
   if (!unit || to <= from) return [];
   const power = 10 ** Math.floor(Math.log10((to - from) / 6));
-  const room = widthOf(amountWords(to, unit)) + widthOf(amountWords(to, undefined)) / 2 + 8;
+  const room =
+    estimateLabelWidth(formatValueWithUnit(to, unit)) + estimateLabelWidth(formatValueWithUnit(to, undefined)) / 2 + 8;
   const isRoomy = (step: number): boolean => (to - from) / step <= 6 && xOf(step) - xOf(0) >= room;
   const step = [1, 2, 5, 10, 20, 50].map((factor) => factor * power).find(isRoomy) ?? to - from;
   const first = Math.ceil(from / step);
   const count = Math.floor(to / step + 1e-9) - first + 1;
   return Array.from({ length: count }, (_, index) => {
     const at = (first + index) * step;
-    return { at, label: amountWords(at, index === count - 1 ? unit : undefined) };
+    return { at, label: formatValueWithUnit(at, index === count - 1 ? unit : undefined) };
   });
 }

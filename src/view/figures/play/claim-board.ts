@@ -1,10 +1,10 @@
 import type { Round } from '#content/puzzles/puzzle.ts';
-import { sceneryOfGame, withoutSpareRoom, type Scenery } from '#view/figures/stage/scenery.ts';
+import { buildGameScenery, withoutReservedSpace, type Scenery } from '#view/figures/stage/scenery.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
+import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
 import { replayAll, type Replay } from '#simulation/simulator/replay.ts';
-import { finalBoard } from './final-board.ts';
+import { buildFinalBoard } from './final-board.ts';
 
 export interface ClaimBoard {
   readonly replay: Replay<unknown, unknown>;
@@ -13,19 +13,19 @@ export interface ClaimBoard {
 }
 
 /** The board on which a claim asks its question: the end of the player's `own` run, or of the example attempt. `hides` are those of the puzzle. */
-export function claimBoard(
+export function buildClaimBoard(
   game: Game,
   round: Round,
   hides: readonly string[] | undefined,
   own?: Replay<unknown, unknown>,
 ): ClaimBoard {
-  const path = own?.indexes ?? nearMissOf(game, round);
+  const path = own?.indexes ?? resolveNearMissPath(game, round);
   const { replay } = replayAll(game.system, path);
-  const { state } = finalBoard(game, replay, round.claim?.evidence);
+  const { state } = buildFinalBoard(game, replay, round.claim?.evidence);
   return {
     replay,
     // A message that no longer matters is no target.
     state: { ...state, messages: state.messages.filter(({ isIdle }) => !isIdle) },
-    scenery: withoutSpareRoom(sceneryOfGame(game, path, round.claim?.hides ?? hides)),
+    scenery: withoutReservedSpace(buildGameScenery(game, path, round.claim?.hides ?? hides)),
   };
 }

@@ -1,6 +1,6 @@
-import { narratorOf } from '#simulation/narration/narrate.ts';
+import { createMoveNarrator } from '#simulation/narration/narrate.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { reworded } from '#simulation/puzzles/story-wording.ts';
+import { replacePhrasesDeep } from '#simulation/puzzles/story-wording.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import { lastState, type Replay } from '#simulation/simulator/replay.ts';
@@ -10,7 +10,7 @@ import type { World } from '#simulation/simulator/world.ts';
  * What the last move made a node decide and why, or else the move itself, without the full stop. Empty before the first
  * move. If the board looks the same as before, the player is told so, because the tap would seem to have been lost.
  */
-export function lastMoveWords(game: Game, replay: Replay<unknown, unknown>): string {
+export function describeLastMove(game: Game, replay: Replay<unknown, unknown>): string {
   const step = replay.moves.at(-1);
   if (step === undefined) return '';
   const before = replay.states.at(-2);
@@ -36,7 +36,7 @@ function wordsOf({ picture, tell, say, names }: Game, before: unknown, step: unk
   if (picture.kind === 'steps') {
     return { decision: tell?.(before, step, after) ?? undefined, sentence: say(before, step), names };
   }
-  const narrator = narratorOf(picture.config, picture.variant);
+  const narrator = createMoveNarrator(picture.config, picture.variant);
   const world = before as World<AnyProtocol>;
   const move = step as Move<AnyProtocol>;
   const told: MoveWords = {
@@ -44,5 +44,5 @@ function wordsOf({ picture, tell, say, names }: Game, before: unknown, step: unk
     sentence: narrator.sentence(world, move),
     names: narrator.names,
   };
-  return reworded(told, picture.variant.words);
+  return replacePhrasesDeep(told, picture.variant.words);
 }

@@ -1,7 +1,7 @@
 import type { Game } from '#simulation/puzzles/game.ts';
-import type { BoardMessage, BoardState, ForbiddenMove, Handle } from '#simulation/simulator/board.ts';
+import type { BoardMessage, BoardState, ForbiddenMove, MoveHandle } from '#simulation/simulator/board.ts';
 import type { Replay } from '#simulation/simulator/replay.ts';
-import { boardOfReplay } from './replay-board.ts';
+import { buildReplayBoard } from './replay-board.ts';
 
 /** More messages than this would leave no room for the lesson below the board. */
 const MOST_MESSAGES = 2;
@@ -21,12 +21,16 @@ export interface FinalBoard {
  * that has arrived. Without any such message, it shows those that are on their way, unless they are too many. A piece
  * can also name a move that a rule forbids in the last position, as in "S3 tries to commit".
  */
-export function finalBoard(game: Game, replay: Replay<unknown, unknown>, evidence: readonly string[] = []): FinalBoard {
-  const { state, forbidden = [] } = boardOfReplay(game, replay);
-  const all = [...state.messages, ...arrivals(game, replay)];
+export function buildFinalBoard(
+  game: Game,
+  replay: Replay<unknown, unknown>,
+  evidence: readonly string[] = [],
+): FinalBoard {
+  const { state, forbidden = [] } = buildReplayBoard(game, replay);
+  const all = [...state.messages, ...listArrivedMessages(game, replay)];
   const chosen = new Set<BoardMessage>();
   for (const piece of evidence) {
-    const message = all.findLast((each) => !chosen.has(each) && messagePhrase(each).includes(piece));
+    const message = all.findLast((each) => !chosen.has(each) && formatMessageEvidence(each).includes(piece));
     if (message) chosen.add(message);
   }
   const messages =
@@ -34,7 +38,7 @@ export function finalBoard(game: Game, replay: Replay<unknown, unknown>, evidenc
       ? state.messages
       : all.filter((each) => chosen.has(each));
   const refused = forbidden.flatMap(({ handle, rule }) => {
-    const verb = refusalPhrase(state, handle);
+    const verb = formatForbiddenMove(state, handle);
     return evidence.some((piece) => isStartOf(verb, piece)) ? [{ handle: { ...handle, verb }, rule }] : [];
   });
   return {
@@ -46,17 +50,17 @@ export function finalBoard(game: Game, replay: Replay<unknown, unknown>, evidenc
 }
 
 /** Every phrase that the `evidence` of this run can name, with the latest message last. */
-export function quotableEvidence(game: Game, replay: Replay<unknown, unknown>): readonly string[] {
-  const { state, forbidden = [] } = boardOfReplay(game, replay);
+export function listQuotableEvidence(game: Game, replay: Replay<unknown, unknown>): readonly string[] {
+  const { state, forbidden = [] } = buildReplayBoard(game, replay);
   return [
-    ...forbidden.map(({ handle }) => refusalPhrase(state, handle)),
-    ...[...state.messages, ...arrivals(game, replay)].map(messagePhrase),
+    ...forbidden.map(({ handle }) => formatForbiddenMove(state, handle)),
+    ...[...state.messages, ...listArrivedMessages(game, replay)].map(formatMessageEvidence),
   ];
 }
 
-export const messagePhrase = ({ brief, noun }: BoardMessage): string => `${brief} ${noun}`;
+export const formatMessageEvidence = ({ brief, noun }: BoardMessage): string => `${brief} ${noun}`;
 
-export const refusalPhrase = ({ nodes }: BoardState, handle: Handle): string =>
+export const formatForbiddenMove = ({ nodes }: BoardState, handle: MoveHandle): string =>
   handle.on === 'node' ? tryWords(nodes[handle.node]?.name, handle.verb) : handle.verb;
 
 const isStartOf = (verb: string, piece: string): boolean =>
@@ -65,7 +69,7 @@ const isStartOf = (verb: string, piece: string): boolean =>
 const tryWords = (name: string | undefined, verb: string): string =>
   `${name} tries to ${verb.charAt(0).toLowerCase()}${verb.slice(1)}`;
 
-export const arrivals = (game: Game, { states, moves }: Replay<unknown, unknown>): readonly BoardMessage[] =>
+export const listArrivedMessages = (game: Game, { states, moves }: Replay<unknown, unknown>): readonly BoardMessage[] =>
   moves.flatMap((step, index) => {
     const [handle] = game.handles(states[index], step);
     if (handle?.on !== 'message' || handle.kind === 'drop') return [];

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Run } from '#content/figures/figure.ts';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { DiagramWithText } from '#view/figures/player/diagram-with-text.tsx';
 import styles from './history.module.css';
@@ -17,7 +17,7 @@ export function GrowingDiagram({ run, title }: GrowingDiagramProps) {
   const latest = useMemo(() => latestOf(run), [run]);
   if (run.events.length === 0) return <p class="quiet">Each move will be drawn here, from top to bottom.</p>;
   const chosenEvent = chosen === null ? undefined : run.events[chosen];
-  const caption = chosenEvent && <p class={styles.says}>{plainText(chosenEvent.text)}</p>;
+  const caption = chosenEvent && <p class={styles.says}>{markupToPlainText(chosenEvent.text)}</p>;
   return (
     <div class={styles.diagram}>
       <DiagramWithText run={run} title={title} selected={chosen ?? latest} onSelect={setChosen} caption={caption}>

@@ -3,32 +3,32 @@
  * or the whole words of one target, such as "B: voted for A".
  */
 import type { BoardNode } from '#simulation/simulator/board.ts';
-import type { CellRow, Fact } from '#simulation/simulator/node-summary.ts';
+import type { CellRow, NodeFact } from '#simulation/simulator/node-summary.ts';
 
-export type Marks = readonly string[];
+export type MarkPhrases = readonly string[];
 
 export interface BoardMarking {
-  readonly pieces: Marks;
+  readonly pieces: MarkPhrases;
   /** Further pieces, which only count on the machines that sent the messages on the board. */
-  readonly causes?: { readonly pieces: Marks; readonly senders: readonly number[] };
+  readonly causes?: { readonly pieces: MarkPhrases; readonly senders: readonly number[] };
   /** Whether the marked phrases are what went wrong, or what prevented it. */
   readonly meaning: 'broken' | 'safe';
 }
 
-export const marksOn = (self: number, { pieces, causes }: BoardMarking): Marks =>
+export const getNodeMarks = (self: number, { pieces, causes }: BoardMarking): MarkPhrases =>
   causes?.senders.includes(self) ? [...pieces, ...causes.pieces] : pieces;
 
-export const isMarked = (phrase: string | null | undefined, marks: Marks): boolean =>
+export const matchesAnyMark = (phrase: string | null | undefined, marks: MarkPhrases): boolean =>
   marks.some((mark) => phrase?.includes(mark));
 
-export const factPhrase = ({ name, value }: Fact): string => `${name} ${value}`;
+export const formatFactPhrase = ({ name, value }: NodeFact): string => `${name} ${value}`;
 
-export const rowPhrase = ({ name, cells }: CellRow): string =>
+export const formatRowPhrase = ({ name, cells }: CellRow): string =>
   `${name} ${cells.map(({ text, mark }) => (mark ? `${text} ${mark}` : text)).join(', ') || 'empty'}`;
 
 /** Every phrase on a machine that a mark can point at. */
-export const phrasesOn = ({ role, summary: { facts = [], row } }: BoardNode): readonly string[] => [
+export const listMarkablePhrases = ({ role, summary: { facts = [], row } }: BoardNode): readonly string[] => [
   ...(role === null ? [] : [role]),
-  ...facts.map(factPhrase),
-  ...(row ? [rowPhrase(row)] : []),
+  ...facts.map(formatFactPhrase),
+  ...(row ? [formatRowPhrase(row)] : []),
 ];

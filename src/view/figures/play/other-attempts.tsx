@@ -1,11 +1,11 @@
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import styles from './history.module.css';
-import { sharedMoves, pathsBack, type Play, type MovePath } from '#simulation/puzzles/play.ts';
+import { commonPrefixLength, listAlternativePaths, type PlayState, type MovePath } from '#simulation/puzzles/play.ts';
 
 interface OtherPathsProps {
-  readonly play: Play;
+  readonly play: PlayState;
   readonly onFollow: (path: MovePath) => void;
 }
 
@@ -13,8 +13,8 @@ interface OtherPathsProps {
  * Lists the sequences of moves that the learner has tried and left, and the one that continues from here after a step
  * back.
  */
-export function OtherPaths({ play, onFollow }: OtherPathsProps) {
-  const paths = pathsBack(play);
+export function OtherAttempts({ play, onFollow }: OtherPathsProps) {
+  const paths = listAlternativePaths(play);
   if (paths.length === 0) return null;
   return (
     <Disclosure summary={`Other attempts (${paths.length})`}>
@@ -29,9 +29,9 @@ export function OtherPaths({ play, onFollow }: OtherPathsProps) {
   );
 }
 
-function pathWords(path: MovePath, { replay }: Play): string {
-  const shared = sharedMoves(replay.indexes, path);
-  const length = counted(path.length, 'move');
+function pathWords(path: MovePath, { replay }: PlayState): string {
+  const shared = commonPrefixLength(replay.indexes, path);
+  const length = formatCount(path.length, 'move');
   if (shared === replay.indexes.length) return `Continues from here: ${length}`;
   return shared === 0 ? `Different opening: ${length}` : `Branches after move ${shared}: ${length}`;
 }

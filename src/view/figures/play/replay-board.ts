@@ -1,18 +1,18 @@
 import type { Game } from '#simulation/puzzles/game.ts';
 import { lastState, type Replay } from '#simulation/simulator/replay.ts';
-import type { BoardMessage, BoardState, ForbiddenMove, Handle } from '#simulation/simulator/board.ts';
+import type { BoardMessage, BoardState, ForbiddenMove, MoveHandle } from '#simulation/simulator/board.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { World } from '#simulation/simulator/world.ts';
 
-export interface BoardOfReplay {
+export interface ReplayBoard {
   readonly state: BoardState;
   readonly before: BoardState | undefined;
-  readonly lastMove: Handle | undefined;
+  readonly lastMove: MoveHandle | undefined;
   readonly forbidden: readonly ForbiddenMove[] | undefined;
 }
 
 /** What the board shows after the moves of a replay. */
-export function boardOfReplay(game: Game, replay: Replay<unknown, unknown>): BoardOfReplay {
+export function buildReplayBoard(game: Game, replay: Replay<unknown, unknown>): ReplayBoard {
   const { states, moves } = replay;
   const state = lastState(replay);
   const count = moves.length;

@@ -1,19 +1,19 @@
 /** The rules of a step with moves: what its board shows and offers, and when its goal is won or lost. */
-import { movesOfSolution } from '#content/actions/move.ts';
-import type { AskOf } from '#content/lessons/step.ts';
-import { testOf } from '#simulation/puzzles/game-condition.ts';
+import { getSolutionMoveIndexes } from '#content/actions/move.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import { compileCondition } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { allowing } from '#simulation/puzzles/puzzle-restrictions.ts';
+import { createMoveFilter } from '#simulation/puzzles/puzzle-restrictions.ts';
 import type { MovePath } from '#simulation/puzzles/play.ts';
-import { startOf } from '#simulation/puzzles/round-paths.ts';
-import type { BoardMessage, Handle } from '#simulation/simulator/board.ts';
+import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
+import type { BoardMessage, MoveHandle } from '#simulation/simulator/board.ts';
 import { lastState, replayAll, type Replay } from '#simulation/simulator/replay.ts';
-import { boardOfReplay } from './replay-board.ts';
-import { boardMoves, type BoardMove } from '#simulation/puzzles/board-moves.ts';
+import { buildReplayBoard } from './replay-board.ts';
+import { listBoardMoves, type BoardMove } from '#simulation/puzzles/board-moves.ts';
 
 export interface StepPlay {
   readonly game: Game;
-  readonly ask: AskOf<'move'>;
+  readonly ask: StepActionOf<'move'>;
   /** The moves that are already made when the step opens. */
   readonly start: MovePath;
   readonly isGoal: (state: unknown) => boolean;
@@ -21,9 +21,9 @@ export interface StepPlay {
   readonly needed: readonly string[];
 }
 
-export function stepPlay(whole: Game, ask: AskOf<'move'>): StepPlay {
-  const start = startOf(whole, ask);
-  const { states, moves } = replayAll(whole.system, [...start, ...movesOfSolution(ask)]).replay;
+export function createStepPlay(whole: Game, ask: StepActionOf<'move'>): StepPlay {
+  const start = resolveOpeningPath(whole, ask);
+  const { states, moves } = replayAll(whole.system, [...start, ...getSolutionMoveIndexes(ask)]).replay;
   const needed = keysIn(
     moves.flatMap((move, index) => (index < start.length ? [] : whole.handles(states[index], move))),
   );
@@ -32,24 +32,24 @@ export function stepPlay(whole: Game, ask: AskOf<'move'>): StepPlay {
     const { nodes, notes = [], ...rest } = whole.board(state);
     return { ...rest, nodes: nodes.map(({ timing: _told, ...node }) => node), notes: ask.shows ? [] : notes };
   };
-  return { game: { ...whole, board }, ask, start, isGoal: testOf(ask.goal, whole), needed };
+  return { game: { ...whole, board }, ask, start, isGoal: compileCondition(ask.goal, whole), needed };
 }
 
-const keysIn = (handles: readonly Handle[]): readonly string[] =>
+const keysIn = (handles: readonly MoveHandle[]): readonly string[] =>
   handles.flatMap((handle) => (handle.on === 'message' ? [handle.key] : []));
 
 /** `made` are the reader's own moves. */
-export const replayOf = ({ game, start }: StepPlay, made: MovePath): Replay<unknown, unknown> =>
+export const replayStepMoves = ({ game, start }: StepPlay, made: MovePath): Replay<unknown, unknown> =>
   replayAll(game.system, [...start, ...made]).replay;
 
-export type StepBoard = ReturnType<typeof boardOfReplay> & { readonly moves: readonly BoardMove[] };
+export type StepBoard = ReturnType<typeof buildReplayBoard> & { readonly moves: readonly BoardMove[] };
 
 /** It leaves out the messages that can change nothing or are stuck. The newest comes last. */
-export function stepBoard(play: StepPlay, made: MovePath): StepBoard {
+export function buildStepBoard(play: StepPlay, made: MovePath): StepBoard {
   const { game, isGoal, needed } = play;
-  const replay = replayOf(play, made);
-  const { state, ...board } = boardOfReplay(game, replay);
-  const moves = boardMoves(game, lastState(replay), isGoal);
+  const replay = replayStepMoves(play, made);
+  const { state, ...board } = buildReplayBoard(game, replay);
+  const moves = listBoardMoves(game, lastState(replay), isGoal);
   const movable = keysIn(moves.flatMap(({ handles }) => handles));
   const matters = ({ key, isIdle, age }: BoardMessage): boolean =>
     needed.includes(key) || (!isIdle && (age === 0 || movable.includes(key)));
@@ -63,12 +63,12 @@ export function stepBoard(play: StepPlay, made: MovePath): StepBoard {
 }
 
 /** `tooLong`: a way to the goal is left, but it takes more moves than the reader still has. */
-export type Standing = 'won' | 'open' | 'tooLong' | 'lost';
+export type StepGoalStatus = 'won' | 'open' | 'tooLong' | 'lost';
 
-export function standingAfter(play: StepPlay, made: MovePath): Standing {
+export function computeStepGoalStatus(play: StepPlay, made: MovePath): StepGoalStatus {
   const { game, ask, isGoal } = play;
   const { moves, apply, key } = game.system;
-  let states = [lastState(replayOf(play, made))];
+  let states = [lastState(replayStepMoves(play, made))];
   if (states.some(isGoal)) return 'won';
   const left = ask.moves - made.length;
   // The move before still had a way, so after a move that was only wasted, the goal is one move too far.
@@ -81,8 +81,8 @@ export function standingAfter(play: StepPlay, made: MovePath): Standing {
 }
 
 /** The step's own reply to the last move, if that has lost the goal and was not only wasted. */
-export function replyTo(play: StepPlay, made: MovePath): string | undefined {
-  const last = replayOf(play, made).moves.at(-1);
-  const mistake = play.ask.mistakes?.find(({ moves }) => allowing(moves, play.game.namesOf)(last));
-  return mistake && standingAfter(play, made) === 'lost' ? mistake.why : undefined;
+export function findMistakeFeedback(play: StepPlay, made: MovePath): string | undefined {
+  const last = replayStepMoves(play, made).moves.at(-1);
+  const mistake = play.ask.mistakes?.find(({ moves }) => createMoveFilter(moves, play.game.namesOf)(last));
+  return mistake && computeStepGoalStatus(play, made) === 'lost' ? mistake.why : undefined;
 }

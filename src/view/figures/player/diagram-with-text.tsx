@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Run } from '#content/figures/figure.ts';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import type { ButtonProps } from '#view/ui/controls/button.tsx';
 import { RunDiagram } from './run-diagram.tsx';
 import { StepList } from './step-list.tsx';
@@ -27,7 +27,7 @@ interface DiagramWithTextProps {
 export function DiagramWithText(props: DiagramWithTextProps) {
   const { run, title, until = run.events.length, isOpen = false, selected = null, onSelect, caption } = props;
   const [isText, setText] = useState(false);
-  const sentences = useMemo(() => run.events.map(({ text }) => plainText(text)), [run]);
+  const sentences = useMemo(() => run.events.map(({ text }) => markupToPlainText(text)), [run]);
   return (
     <>
       <RunDiagram {...{ run, until, isOpen, selected, onSelect }} title={title} isInText={props.isInText} />

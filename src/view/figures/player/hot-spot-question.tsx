@@ -1,5 +1,5 @@
 import type { ItemOf } from '#content/questions/item.ts';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { OptionList, type OptionListProps } from '#view/ui/answers/option-list.tsx';
@@ -28,7 +28,7 @@ export function HotSpotRun(props: HotSpotRunProps) {
   const { run, spots, title, chosen, onChoose } = props;
   const point = (id: string) => {
     onChoose(id);
-    announce(`Chosen: ${plainText(spots.find((spot) => spot.id === id)?.text ?? '')}`);
+    announce(`Chosen: ${markupToPlainText(spots.find((spot) => spot.id === id)?.text ?? '')}`);
   };
   return (
     <div class={styles.question}>
@@ -37,7 +37,7 @@ export function HotSpotRun(props: HotSpotRunProps) {
         {/* The steps have no numbers, which would be mistaken for those of the places. */}
         <ul class={`box lines ${styles.steps}`} aria-label="Steps as text">
           {run.events.map(({ text }, index) => (
-            <li key={index}>{plainText(text)}</li>
+            <li key={index}>{markupToPlainText(text)}</li>
           ))}
         </ul>
       </Disclosure>
@@ -75,7 +75,7 @@ export function HotSpotList(props: SpotsProps & Pick<OptionListProps, 'legend' |
           </p>
           {spots.map(({ id, text }) => (
             <p key={id} data-shown={id === chosen}>
-              {plainText(text)}
+              {markupToPlainText(text)}
             </p>
           ))}
         </div>

@@ -2,10 +2,10 @@ import type { Run } from '#content/figures/figure.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { Simulation } from '#content/simulations/simulation.ts';
 import { href } from '#device/services/device/navigation-service.ts';
-import { diagramScale, UNITS_A_MOVE } from '#view/figures/runs/diagram-time.ts';
+import { computeDiagramScale, TIME_UNITS_PER_MOVE } from '#view/figures/runs/diagram-time.ts';
 
 /** A link that opens the lab at the moment that the reader is looking at: after the first `shown` events of a run. */
-export function labLink({ events }: Pick<Run, 'events'>, simulation: Simulation, shown: number): string {
+export function buildRunLabLink({ events }: Pick<Run, 'events'>, simulation: Simulation, shown: number): string {
   const { moves, timed } = simulation;
   const end = Math.max(0, ...events.slice(0, shown).map((event) => ('arrives' in event ? event.arrives : event.at)));
   return linkOf([
@@ -22,13 +22,13 @@ export function labLink({ events }: Pick<Run, 'events'>, simulation: Simulation,
     ['think', timed?.thinkTime?.join('-')],
     ['clocks', timed?.clockRates?.join('-')],
     ['told', written(timed?.faults)],
-    ['script', written(moves?.slice(0, Math.ceil(end / UNITS_A_MOVE)))],
-    ['time', timed && end / diagramScale(timed)],
+    ['script', written(moves?.slice(0, Math.ceil(end / TIME_UNITS_PER_MOVE)))],
+    ['time', timed && end / computeDiagramScale(timed)],
   ]);
 }
 
 /** A link that opens the position of a puzzle in the lab, where every fault is possible. */
-export const labLinkOfPuzzle = (system: PuzzleSystem, script: readonly string[]): string =>
+export const buildPuzzleLabLink = (system: PuzzleSystem, script: readonly string[]): string =>
   linkOf([
     ...clusterParts(system),
     ['options', written(system.options)],
@@ -37,7 +37,7 @@ export const labLinkOfPuzzle = (system: PuzzleSystem, script: readonly string[])
   ]);
 
 /** A link that runs a protocol in the lab, perhaps without one of its rules. The lab then shows what goes wrong. */
-export const labLinkOfProtocol = (protocol: string, broken?: string): string =>
+export const buildProtocolLabLink = (protocol: string, broken?: string): string =>
   linkOf([['protocol', protocol], ['without', broken], ...healthyNetwork]);
 
 type Part = readonly [name: string, value: string | number | undefined];

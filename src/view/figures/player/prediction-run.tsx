@@ -12,7 +12,7 @@ interface RunBeforeAnswerProps {
 }
 
 /** The diagram for the check question "What happens next?". The screen shows the options. */
-export function RunBeforeAnswer({ run, title, shownBefore, isAnswered }: RunBeforeAnswerProps) {
+export function PredictionRun({ run, title, shownBefore, isAnswered }: RunBeforeAnswerProps) {
   const player = useRunPlayer(run.events.length, isAnswered ? run.events.length : shownBefore);
   return <RunView run={run} title={title} player={player} isPlayable={isAnswered} />;
 }

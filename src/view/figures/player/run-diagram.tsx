@@ -1,17 +1,17 @@
 /** Draws a `Run` on the timeline. It doesn't know where the run comes from, and loads neither the simulator nor a board. */
 import type { RefObject, VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import type { Run } from '#content/figures/figure.ts';
 import scene from '#view/figures/pictures/scene.module.css';
-import { USUAL, useRoom } from '#view/figures/pictures/use-picture-space.ts';
-import { canvasWidth, isCrowded, LaneNames } from '#view/figures/timeline/lane-names.tsx';
-import { playbackOf } from '#view/figures/timeline/playback.ts';
+import { DEFAULT_PICTURE_SPACE, usePictureSpace } from '#view/figures/pictures/use-picture-space.ts';
+import { computeTimelineWidth, areLanesCrowded, LaneNames } from '#view/figures/timeline/lane-names.tsx';
+import { createPlaybackLayout } from '#view/figures/timeline/playback.ts';
 import { StoryCanvas } from '#view/figures/timeline/story-canvas.tsx';
-import { storyOfRun } from '#view/figures/timeline/run-to-story.ts';
+import { runToStory } from '#view/figures/timeline/run-to-story.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import styles from './run-diagram.module.css';
-import { areaOfEvent, EventTargets, Highlight, Spots, type SpotChoice } from './run-targets.tsx';
+import { findEventArea, EventTargets, EventHighlight, SpotTargets, type SpotChoice } from './run-targets.tsx';
 import { useOverflow } from './use-overflow.ts';
 
 interface RunDiagramProps {
@@ -33,15 +33,16 @@ interface RunDiagramProps {
 export function RunDiagram(props: RunDiagramProps): VNode {
   const { run, title, until = run.events.length, isOpen = false, selected = null, onSelect, choice, isInText } = props;
   const frame = useRef<HTMLDivElement>(null);
-  const measured = useRoom(frame, 'run');
-  const room = isInText && measured.widthPx / measured.scale >= USUAL.widthPx ? USUAL : measured;
-  const width = canvasWidth(room, run.nodes.length + (run.timeAxis ? 1 : 0));
+  const measured = usePictureSpace(frame, 'run');
+  const room =
+    isInText && measured.widthPx / measured.scale >= DEFAULT_PICTURE_SPACE.widthPx ? DEFAULT_PICTURE_SPACE : measured;
+  const width = computeTimelineWidth(room, run.nodes.length + (run.timeAxis ? 1 : 0));
   const known = isOpen ? until : run.events.length;
-  const story = useMemo(() => storyOfRun(run, known, choice?.spots), [run, known, choice?.spots]);
-  const layoutAt = useMemo(() => playbackOf(story, width), [story, width]);
+  const story = useMemo(() => runToStory(run, known, choice?.spots), [run, known, choice?.spots]);
+  const layoutAt = useMemo(() => createPlaybackLayout(story, width), [story, width]);
   const layout = useMemo(() => layoutAt(until), [layoutAt, until]);
   const height = Math.max(layout.height, layoutAt(known).height) + 4;
-  const area = selected === null ? undefined : areaOfEvent(layout, selected);
+  const area = selected === null ? undefined : findEventArea(layout, selected);
   const scrolls = useOverflow(frame, [room, height]);
   const unitPx = room.widthPx / width;
   // Playback follows the end of what is drawn, and a tap follows its event.
@@ -53,7 +54,7 @@ export function RunDiagram(props: RunDiagramProps): VNode {
       class={classNames(scene.picture, styles.frame, isInText && styles.inText)}
       ref={frame}
       data-run
-      data-crowded={isCrowded(story, width)}
+      data-crowded={areLanesCrowded(story, width)}
       // A prerendered page may not have a `style` attribute.
       style={room.isMeasured ? { '--unit': `${unitPx}px` } : undefined}
       {...(scrolls && { tabIndex: 0, role: 'group', 'aria-label': 'Diagram' })}
@@ -63,13 +64,13 @@ export function RunDiagram(props: RunDiagramProps): VNode {
         layout={{ ...layout, height, scene: { ...layout.scene, meaning: runSummary(run, until, title) } }}
         ground={
           <>
-            {area && <Highlight area={area} width={width} />}
+            {area && <EventHighlight area={area} width={width} />}
             <path class={styles.lanes} d={layout.laneXs.map((x) => `M${x} 0V${height - 4}`).join('')} />
           </>
         }
       >
         {onSelect && <EventTargets {...{ layout, until, onSelect }} />}
-        {choice && <Spots {...choice} layout={layout} />}
+        {choice && <SpotTargets {...choice} layout={layout} />}
       </StoryCanvas>
       {isOpen && (
         <p class={styles.open} aria-hidden="true">
@@ -82,7 +83,7 @@ export function RunDiagram(props: RunDiagramProps): VNode {
 
 function runSummary({ nodes, events }: Run, until: number, title: string): string {
   const shown = until >= events.length ? `all ${events.length}` : `${until} of ${events.length}`;
-  return `${title}. Timeline of ${listed(nodes.map(({ name }) => name))}, time running down, ${shown} steps shown.`;
+  return `${title}. Timeline of ${formatList(nodes.map(({ name }) => name))}, time running down, ${shown} steps shown.`;
 }
 
 /** Room for the names above the canvas, and for the event that ends at the height to be shown. */

@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'preact/hooks';
-import { leftOut } from '#base/excluded-import.ts';
+import { rejectExcludedImport } from '#base/excluded-import.ts';
 import type { Run } from '#content/figures/figure.ts';
 import { RunView } from './run-view.tsx';
 import { useRunPlayer } from './use-run-player.ts';
@@ -7,7 +7,7 @@ import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 
 const loadProofPanel = import.meta.env.WITHOUT_LAB
-  ? leftOut
+  ? rejectExcludedImport
   : async () => (await import('#view/figures/proof/proof-panel.tsx')).ProofPanel;
 
 interface RunDialogProps {

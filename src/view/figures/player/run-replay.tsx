@@ -3,7 +3,7 @@ import { useEffect, useId, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Run } from '#content/figures/figure.ts';
 import { bringIntoView } from '#view/ui/layout/bring-into-view.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { RunView } from './run-view.tsx';
 import styles from './run-replay.module.css';
 import { useRunPlayer } from './use-run-player.ts';
@@ -31,7 +31,7 @@ export function RunReplay({ run, title, top, outcome }: RunReplayProps) {
   useEffect(() => {
     if (!player.hasEnded) return;
     bringIntoView(end.current, 'nearest');
-    announce(`${plainText(run.events.at(-1)?.text ?? '')} ${end.current?.textContent}`);
+    announce(`${markupToPlainText(run.events.at(-1)?.text ?? '')} ${end.current?.textContent}`);
   }, [player.hasEnded]);
   return (
     <figure class={styles.figure} aria-labelledby={titleId}>

@@ -1,7 +1,7 @@
 /** What can be tapped or highlighted in the diagram of a run. */
 import type { VNode } from 'preact';
 import type { StoryLayout } from '#view/figures/timeline/lay-out-story.ts';
-import type { Area } from '#view/figures/timeline/timeline-sheet.ts';
+import type { EventArea } from '#view/figures/timeline/timeline-sheet.ts';
 import { SPOT_RADIUS } from '#view/figures/timeline/story-marks.ts';
 import type { Spot } from '#view/figures/timeline/run-to-story.ts';
 import styles from './run-diagram.module.css';
@@ -15,14 +15,14 @@ export interface SpotChoice {
 }
 
 /** Where the words of a run's event are. */
-export const areaOfEvent = ({ areas }: StoryLayout, index: number): Area | undefined =>
+export const findEventArea = ({ areas }: StoryLayout, index: number): EventArea | undefined =>
   [...areas].find(([{ move }]) => move === index + 1)?.[1];
 
-export function Highlight({
+export function EventHighlight({
   area: { left, right, y, up, down },
   width,
 }: {
-  readonly area: Area;
+  readonly area: EventArea;
   readonly width: number;
 }): VNode {
   const x = Math.max(0, left - 4);
@@ -66,7 +66,7 @@ export function EventTargets({ layout, until, onSelect }: EventTargetsProps): VN
   );
 }
 
-export function Spots({
+export function SpotTargets({
   layout,
   spots,
   chosen,
@@ -81,7 +81,7 @@ export function Spots({
   return (
     <g>
       {spots.map(({ id }, index) => {
-        const area = [...layout.areas].find(([{ kind, label }]) => kind === 'spot' && label === id)?.[1] as Area;
+        const area = [...layout.areas].find(([{ kind, label }]) => kind === 'spot' && label === id)?.[1] as EventArea;
         return (
           <g
             key={id}

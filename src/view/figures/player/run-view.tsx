@@ -1,10 +1,10 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Run } from '#content/figures/figure.ts';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { DiagramWithText } from './diagram-with-text.tsx';
-import { labLink } from './lab-link.ts';
+import { buildRunLabLink } from './lab-link.ts';
 import { PlayerButtons } from './player-buttons.tsx';
 import { Prose } from '../prose.tsx';
 import styles from './run-view.module.css';
@@ -49,7 +49,7 @@ export function RunView({ run, title, player, isPlayable, callerSaysEnd = false 
               <div class="buttons">
                 <Button {...textSwitch} />
                 {isPlayable && run.simulation && (
-                  <Button href={labLink(run, run.simulation, until)}>Take over from here</Button>
+                  <Button href={buildRunLabLink(run, run.simulation, until)}>Take over from here</Button>
                 )}
               </div>
             )}
@@ -70,7 +70,7 @@ function useSpoken({ events }: Run, latest: number | null, player: RunPlayer, ca
     before.current = { latest, hasEnded };
     if (isFirstEnd && callerSaysEnd) return;
     const event = latest === null ? undefined : events[latest];
-    if (isNew && isMoved && event) announce(plainText(event.text));
+    if (isNew && isMoved && event) announce(markupToPlainText(event.text));
   }, [latest, isMoved]);
 }
 

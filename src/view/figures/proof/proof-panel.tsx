@@ -1,21 +1,21 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Simulation } from '#content/simulations/simulation.ts';
-import type { SearchOutcome, SearchQuestion } from '#device/services/simulation/search-service.ts';
+import type { SearchOutcome, ProtocolSearchRequest } from '#device/services/simulation/search-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { StepList } from '#view/figures/player/step-list.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import { DEVICE_LIMIT, shownIn } from './figure-question.ts';
+import { MAX_DEVICE_SEARCH_WORLDS, listFigureMoves } from './figure-question.ts';
 import styles from './proof-panel.module.css';
-import { proofQuestion } from './proof-questions.ts';
-import { formattedCount, verdict } from './proof-text.ts';
-import { storedAnswer, type StoredAnswer } from './stored-answer.ts';
+import { getProofQuestionText } from './proof-questions.ts';
+import { formatLargeCount, describeSearchOutcome } from './proof-text.ts';
+import { findStoredAnswer, type StoredAnswer } from './stored-answer.ts';
 import { useProof } from './use-proof.ts';
 
 interface ProofPanelProps {
   /** The cluster that the figure runs. It must not change while the panel is shown. */
-  readonly question: Omit<SearchQuestion, 'limit'> & Simulation;
+  readonly question: Omit<ProtocolSearchRequest, 'limit'> & Simulation;
 }
 
 /**
@@ -26,10 +26,12 @@ interface ProofPanelProps {
 export function ProofPanel({ question }: ProofPanelProps) {
   const { searches } = useServices();
   const { protocol } = question;
-  const stored = storedAnswer(question);
+  const stored = findStoredAnswer(question);
   const { proof, start, stop } = useProof<SearchOutcome | StoredAnswer>(
-    async (options) => stored ?? searches.run({ ...question, shown: shownIn(question), limit: DEVICE_LIMIT }, options),
-    verdict,
+    async (options) =>
+      stored ??
+      searches.run({ ...question, shown: listFigureMoves(question), limit: MAX_DEVICE_SEARCH_WORLDS }, options),
+    describeSearchOutcome,
   );
   const startButton = useRef<HTMLElement>(null);
   const isRunning = proof.kind === 'running';
@@ -41,7 +43,7 @@ export function ProofPanel({ question }: ProofPanelProps) {
       </p>
       <div class={classNames('buttons', styles.buttons)}>
         <Button isOff={isRunning} onClick={() => void start()} elementRef={startButton}>
-          {proofQuestion(protocol)}
+          {getProofQuestionText(protocol)}
         </Button>
         {isRunning && <StopButton onClick={stop} next={startButton} />}
       </div>
@@ -49,7 +51,7 @@ export function ProofPanel({ question }: ProofPanelProps) {
         <p class={styles.note}>
           {proof.states === 0
             ? 'Searching.'
-            : `Searching: ${formattedCount(proof.states, 'world')} so far, ${formattedCount(proof.depth, 'move')} deep.`}
+            : `Searching: ${formatLargeCount(proof.states, 'world')} so far, ${formatLargeCount(proof.depth, 'move')} deep.`}
         </p>
       )}
       {proof.kind === 'ended' && <Outcome outcome={proof.outcome} firings={firingsIn(question)} />}
@@ -89,7 +91,7 @@ interface OutcomeProps {
 function Outcome({ outcome, firings }: OutcomeProps) {
   return (
     <>
-      <p class={styles.verdict}>{verdict(outcome)}</p>
+      <p class={styles.verdict}>{describeSearchOutcome(outcome)}</p>
       {outcome.kind === 'found' && (
         <Disclosure summary="How it happens">
           {outcome.missing !== undefined && <p>One rule is missing: {outcome.missing}</p>}
@@ -102,8 +104,8 @@ function Outcome({ outcome, firings }: OutcomeProps) {
       {outcome.kind === 'holds' && (
         <Disclosure summary="What was searched">
           <p>
-            The solver checked all {formattedCount(outcome.states, 'world')} that can be reached, up to{' '}
-            {formattedCount(outcome.depth, 'move')} deep. It allowed: {outcome.bounds.join(', ')}.
+            The solver checked all {formatLargeCount(outcome.states, 'world')} that can be reached, up to{' '}
+            {formatLargeCount(outcome.depth, 'move')} deep. It allowed: {outcome.bounds.join(', ')}.
           </p>
           {'notes' in outcome && outcome.notes.map((note) => <p key={note}>{note}</p>)}
           {firings > (outcome.firings ?? Infinity) && (
@@ -122,7 +124,7 @@ function Outcome({ outcome, firings }: OutcomeProps) {
       )}
       {outcome.kind === 'unknown' && (
         <Disclosure summary="What was searched">
-          <p>The solver gave up after {formattedCount(outcome.states, 'world')}, without finding a broken rule.</p>
+          <p>The solver gave up after {formatLargeCount(outcome.states, 'world')}, without finding a broken rule.</p>
         </Disclosure>
       )}
     </>

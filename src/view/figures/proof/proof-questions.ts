@@ -29,5 +29,5 @@ const questions: Readonly<Record<string, string>> = {
 };
 
 /** The question for a protocol, or a general question if the protocol has none of its own. */
-export const proofQuestion = (protocol: string): string =>
+export const getProofQuestionText = (protocol: string): string =>
   questions[protocol] ?? 'Can another order of events break a rule?';

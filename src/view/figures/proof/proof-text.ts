@@ -1,13 +1,13 @@
 /** Words for the result of a search. */
-import { nounFor } from '#base/plural.ts';
+import { pluralise } from '#base/plural.ts';
 import type { SearchOutcome } from '#device/services/simulation/search-service.ts';
 import type { StoredAnswer } from './stored-answer.ts';
 
-export const formattedCount = (number: number, noun: string): string =>
-  `${number.toLocaleString('en-GB')} ${nounFor(number, noun)}`;
+export const formatLargeCount = (number: number, noun: string): string =>
+  `${number.toLocaleString('en-GB')} ${pluralise(number, noun)}`;
 
 /** Answers the figure's question in one sentence. `ProofPanel` explains separately how the search found the answer. */
-export function verdict(outcome: SearchOutcome | StoredAnswer): string {
+export function describeSearchOutcome(outcome: SearchOutcome | StoredAnswer): string {
   switch (outcome.kind) {
     case 'holds':
       if ('isNarrower' in outcome && outcome.isNarrower) {
@@ -19,7 +19,7 @@ export function verdict(outcome: SearchOutcome | StoredAnswer): string {
     case 'found':
       return outcome.moves.length === 0
         ? 'Yes, right from the start.'
-        : `Yes, and the shortest sequence takes ${formattedCount(outcome.moves.length, 'step')}.`;
+        : `Yes, and the shortest sequence takes ${formatLargeCount(outcome.moves.length, 'step')}.`;
     case 'unknown':
       return 'Not settled: there are too many orders to try here.';
     case 'stopped':

@@ -1,6 +1,6 @@
 import type { Simulation } from '#content/simulations/simulation.ts';
 import type { SearchOutcome } from '#device/services/simulation/search-service.ts';
-import { questionKey } from './figure-question.ts';
+import { computeStoredAnswerKey } from './figure-question.ts';
 import answers from './stored-answers.json' with { type: 'json' };
 
 /** What a search has found before the app was built. `npm run prove -- --figures` writes these answers. */
@@ -14,5 +14,5 @@ export type StoredAnswer =
     });
 
 /** `undefined` if the device can search for the answer itself. */
-export const storedAnswer = (simulation: Simulation): StoredAnswer | undefined =>
-  (answers as Readonly<Record<string, StoredAnswer>>)[questionKey(simulation)];
+export const findStoredAnswer = (simulation: Simulation): StoredAnswer | undefined =>
+  (answers as Readonly<Record<string, StoredAnswer>>)[computeStoredAnswerKey(simulation)];

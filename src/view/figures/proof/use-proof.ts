@@ -38,7 +38,7 @@ export function useProof<Outcome>(
       seen = states;
       if (current.current === controller) setProof({ kind: 'running', states, depth });
     };
-    const outcome = await search({ signal: controller.signal, onProgress }).catch(brokenOff);
+    const outcome = await search({ signal: controller.signal, onProgress }).catch(toSolverFailure);
     // The panel has disappeared, so nobody needs the result.
     if (current.current !== controller) return;
     setProof({ kind: 'ended', outcome, seen });
@@ -47,7 +47,7 @@ export function useProof<Outcome>(
   return { proof, start, stop: () => current.current?.abort() };
 }
 
-export const brokenOff = (error: unknown): Failed => ({
+export const toSolverFailure = (error: unknown): Failed => ({
   kind: 'failed',
   why: `The solver failed: ${String(error)}`,
 });

@@ -2,30 +2,31 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import type { Run, RunEvent } from '#content/figures/figure.ts';
 import type { Simulation, SimulationError } from '#content/simulations/simulation.ts';
-import type { CatalogEntry, Example } from '#simulation/protocols/kit/catalog-entry.ts';
-import { exampleOf, variationErrorPath, variationErrorText } from '#simulation/protocols/kit/variation.ts';
-import { apply, initialWorld } from '#simulation/simulator/apply.ts';
-import { firstViolation } from '#simulation/simulator/checkers/invariants.ts';
-import { moves } from '#simulation/simulator/moves.ts';
+import type { CatalogEntry, ProtocolExample } from '#simulation/protocols/kit/catalog-entry.ts';
+import { buildExample, variationErrorPath, describeVariationError } from '#simulation/protocols/kit/variation.ts';
+import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
+import { findFirstViolation } from '#simulation/simulator/checkers/invariants.ts';
+import { listPossibleMoves } from '#simulation/simulator/moves.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
-import { schedule, type Happening } from '#simulation/simulator/schedule.ts';
+import { schedule, type TimedMove } from '#simulation/simulator/schedule.ts';
 import type { ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
-import { scriptLine } from '#simulation/simulator/script-line.ts';
-import { anyFault, faultSaid } from '#simulation/simulator/scripted-faults.ts';
+import { formatScriptLine } from '#simulation/simulator/script-line.ts';
+import { unlimitedFaults, parseFaultLine } from '#simulation/simulator/scripted-faults.ts';
 import type { RunConfig, World } from '#simulation/simulator/world.ts';
-import { diagramScale, UNITS_A_MOVE } from './diagram-time.ts';
-import { runOfTrace } from './trace-to-run.ts';
+import { computeDiagramScale, TIME_UNITS_PER_MOVE } from './diagram-time.ts';
+import { traceToRun } from './trace-to-run.ts';
 
 type Outcome<Value> = Result<Value, SimulationError>;
-type Happenings = readonly Happening<AnyProtocol>[];
+type Happenings = readonly TimedMove<AnyProtocol>[];
 
 /** A figure with more moves than this would be too long to follow. */
 const MOST_MOVES = 300;
 
 /** Returns the run that the simulation describes, on the cluster of `entry`. */
 export function simulate(entry: CatalogEntry, simulation: Simulation): Outcome<Run> {
-  const varied = exampleOf(entry, simulation);
-  if (!varied.ok) return failed({ path: variationErrorPath(varied.error), reason: variationErrorText(varied.error) });
+  const varied = buildExample(entry, simulation);
+  if (!varied.ok)
+    return failed({ path: variationErrorPath(varied.error), reason: describeVariationError(varied.error) });
   const { moves: script, timed, breaks } = simulation;
   const example = timed ? varied.value : withAnyFault(varied.value);
   const start = initialWorld(example.config);
@@ -33,8 +34,8 @@ export function simulate(entry: CatalogEntry, simulation: Simulation): Outcome<R
   if (!happenings.ok) return happenings;
   const verdict = verdictError(example, [start, ...happenings.value.map(({ world }) => world)], breaks);
   if (verdict !== null) return failed({ path: 'breaks', reason: verdict });
-  const run = runOfTrace(example.config, start, happenings.value, {
-    scale: timed ? diagramScale(timed) : 1,
+  const run = traceToRun(example.config, start, happenings.value, {
+    scale: timed ? computeDiagramScale(timed) : 1,
     showsClocks: simulation.showsClocks === true,
     showsRows: simulation.showsRows === true,
     showsTimers: simulation.showsTimers ?? [],
@@ -44,9 +45,9 @@ export function simulate(entry: CatalogEntry, simulation: Simulation): Outcome<R
   return ordered.ok ? inOtherWords(ordered.value, simulation.says ?? []) : ordered;
 }
 
-const withAnyFault = (example: Example<AnyProtocol>): Example<AnyProtocol> => ({
+const withAnyFault = (example: ProtocolExample<AnyProtocol>): ProtocolExample<AnyProtocol> => ({
   ...example,
-  config: { ...example.config, budget: anyFault, sheltered: [] },
+  config: { ...example.config, budget: unlimitedFaults, sheltered: [] },
 });
 
 function byHand(
@@ -54,11 +55,11 @@ function byHand(
   start: World<AnyProtocol>,
   script: readonly string[],
 ): Outcome<Happenings> {
-  const happenings: Happening<AnyProtocol>[] = [];
+  const happenings: TimedMove<AnyProtocol>[] = [];
   let world = start;
   for (const [index, wanted] of script.entries()) {
-    const possible = moves(config, world);
-    const said = possible.map((move) => scriptLine(config, world, move));
+    const possible = listPossibleMoves(config, world);
+    const said = possible.map((move) => formatScriptLine(config, world, move));
     const move = possible[said.indexOf(wanted)];
     if (move === undefined) {
       return failed({
@@ -66,18 +67,18 @@ function byHand(
         reason: `“${wanted}” cannot be done here; what can: ${said.join('; ')}`,
       });
     }
-    world = apply(config, world, move);
-    happenings.push({ at: (index + 1) * UNITS_A_MOVE, move, world });
+    world = applyMove(config, world, move);
+    happenings.push({ at: (index + 1) * TIME_UNITS_PER_MOVE, move, world });
   }
   return ok(happenings);
 }
 
 function byClock(
-  { config, timed }: Example<AnyProtocol>,
+  { config, timed }: ProtocolExample<AnyProtocol>,
   start: World<AnyProtocol>,
   { seed, until, faults, ...options }: NonNullable<Simulation['timed']>,
 ): Outcome<Happenings> {
-  const made = faults?.map(({ at, move }) => ({ at, move: faultSaid(config, move), said: move }));
+  const made = faults?.map(({ at, move }) => ({ at, move: parseFaultLine(config, move), said: move }));
   const unknown = made?.findIndex(({ move }) => move === undefined) ?? -1;
   if (unknown >= 0) {
     return failed({
@@ -90,7 +91,7 @@ function byClock(
     ...options,
     ...(made && { faults: made.flatMap(({ at, move }) => (move ? [{ at, move }] : [])) }),
   } as ScheduleOptions<AnyProtocol>;
-  const happenings: Happening<AnyProtocol>[] = [];
+  const happenings: TimedMove<AnyProtocol>[] = [];
   for (const happening of schedule(config, seed, given, start)) {
     if (happening.at > until) break;
     if (happenings.length === MOST_MOVES) {
@@ -103,11 +104,11 @@ function byClock(
 
 /** Returns what is wrong if the run does not break exactly the invariant that its author names. */
 function verdictError(
-  { invariants }: Example<AnyProtocol>,
+  { invariants }: ProtocolExample<AnyProtocol>,
   worlds: readonly World<AnyProtocol>[],
   breaks: string | undefined,
 ): string | null {
-  const violation = firstViolation(invariants, worlds);
+  const violation = findFirstViolation(invariants, worlds);
   if (violation?.invariant === breaks) return null;
   return violation === null
     ? `the run does not break “${breaks}”`

@@ -3,12 +3,12 @@
  * the worlds of the run, so a figure cannot show anything that its protocol does not do.
  */
 import { assert } from '#base/assert.ts';
-import type { DrawnCell, Run, RunEvent } from '#content/figures/figure.ts';
+import type { RunCell, Run, RunEvent } from '#content/figures/figure.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
-import type { Happening } from '#simulation/simulator/schedule.ts';
+import type { TimedMove } from '#simulation/simulator/schedule.ts';
 import { nodeName } from '#simulation/simulator/node-name.ts';
 import type { NodeState, Packet, RunConfig, World } from '#simulation/simulator/world.ts';
-import { drawnCells } from './drawn-cells.ts';
+import { toDrawnCells } from './drawn-cells.ts';
 
 export interface TraceOptions {
   /** How many of the diagram's units of time correspond to one unit of simulated time. */
@@ -51,10 +51,10 @@ const isHidden = <P extends AnyProtocol>(
 const nodeId = (node: NodeId): string => `n${node}`;
 
 /** Draws the run that begins in the world `start`. */
-export function runOfTrace<P extends AnyProtocol>(
+export function traceToRun<P extends AnyProtocol>(
   config: RunConfig<P>,
   start: World<P>,
-  happenings: readonly Happening<P>[],
+  happenings: readonly TimedMove<P>[],
   options: TraceOptions,
 ): Run {
   const drawing: Drawing<P> = { config, options, events: [], sentAt: new Map(), open: new Map(), cutAt: new Map() };
@@ -84,7 +84,7 @@ export function runOfTrace<P extends AnyProtocol>(
 function drawMove<P extends AnyProtocol>(
   drawing: Drawing<P>,
   at: number,
-  move: Happening<P>['move'],
+  move: TimedMove<P>['move'],
   before: World<P>,
   after: World<P>,
 ): void {
@@ -179,8 +179,8 @@ function followRow<P extends AnyProtocol>(
   is: NodeState<P>,
 ): void {
   if (!options.showsRows || is.status === 'down') return;
-  const cellsOf = ({ durable, volatile, clock }: NodeState<P>): readonly DrawnCell[] =>
-    drawnCells(config.protocol.labels.summary(durable, volatile, self, clock));
+  const cellsOf = ({ durable, volatile, clock }: NodeState<P>): readonly RunCell[] =>
+    toDrawnCells(config.protocol.labels.summary(durable, volatile, self, clock));
   const cells = cellsOf(is);
   if (cells.length === 0 || JSON.stringify(cells) === JSON.stringify(cellsOf(was))) return;
   const label = cells.map(({ text, isCommitted }) => (isCommitted ? `${text} committed` : text)).join(', ');

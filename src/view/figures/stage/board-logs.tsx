@@ -1,14 +1,14 @@
 import type { VNode } from 'preact';
-import { huesOfTerms } from '#content/figures/term-hues.ts';
+import { assignTermHues } from '#content/figures/term-hues.ts';
 import { ServerBadge } from '#view/figures/pictures/server-badge.tsx';
 import table from '#view/figures/pictures/table.module.css';
 import styles from './board-logs.module.css';
-import { LogEntry } from './log-entry.tsx';
-import { NodeItem, type ShownPosition } from './node-item.tsx';
-import { logWords, roleWords } from './target-labels.ts';
-import { Target } from './target.tsx';
+import { LogEntryCell } from './log-entry.tsx';
+import { NodeItem, type BoardPositionProps } from './node-item.tsx';
+import { formatLogTarget, formatRoleTarget } from './target-labels.ts';
+import { BoardTarget } from './target.tsx';
 
-interface BoardLogsProps extends ShownPosition {
+interface BoardLogsProps extends BoardPositionProps {
   /** The server whose moves are on offer. Absent while the board can only be looked at. */
   readonly actor: number | undefined;
   readonly onSelect: (server: number) => void;
@@ -17,7 +17,9 @@ interface BoardLogsProps extends ShownPosition {
 /** A row for each server and its log, as in the lessons. */
 export function BoardLogs({ actor, onSelect, ...position }: BoardLogsProps): VNode {
   const { nodes } = position.state;
-  const hues = huesOfTerms(nodes.flatMap(({ summary }) => summary.row?.cells.flatMap(({ term }) => term ?? []) ?? []));
+  const hues = assignTermHues(
+    nodes.flatMap(({ summary }) => summary.row?.cells.flatMap(({ term }) => term ?? []) ?? []),
+  );
   return (
     <>
       <ul class={styles.logs} aria-label="Logs" data-kind="logs" data-logs>
@@ -41,17 +43,17 @@ export function BoardLogs({ actor, onSelect, ...position }: BoardLogsProps): VNo
             <div class={styles.entries}>
               {node.summary.row?.cells.map(({ term, mark }, index) => (
                 <span key={index} aria-hidden="true" data-mark={mark}>
-                  <LogEntry hue={hues[`${term}`]} isFilled={mark === 'committed'}>
+                  <LogEntryCell hue={hues[`${term}`]} isFilled={mark === 'committed'}>
                     {term}
-                  </LogEntry>
+                  </LogEntryCell>
                 </span>
               ))}
               {node.summary.row?.cells.length === 0 && <small aria-hidden="true">empty log</small>}
-              <Target words={logWords(node)} />
+              <BoardTarget words={formatLogTarget(node)} />
             </div>
-            <Target words={roleWords(node)}>
+            <BoardTarget words={formatRoleTarget(node)}>
               <small aria-hidden="true">{node.role}</small>
-            </Target>
+            </BoardTarget>
           </NodeItem>
         ))}
       </ul>

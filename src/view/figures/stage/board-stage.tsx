@@ -1,21 +1,21 @@
 /** Puts a position on the stage, with a target over each node. */
-import { marksOn, type BoardMarking } from '#view/figures/play/marks.ts';
-import type { BoardState, Handle } from '#simulation/simulator/board.ts';
+import { getNodeMarks, type BoardMarking } from '#view/figures/play/marks.ts';
+import type { BoardState, MoveHandle } from '#simulation/simulator/board.ts';
 import { Wire } from '#view/ui/drawing/wire.tsx';
-import { bendOf, crownOf, isClear, type Seat } from './board-layout.ts';
+import { findBendPoint, getCrownPosition, isWireUnobstructed, type NodeSeat } from './board-layout.ts';
 import styles from './board.module.css';
-import { Flight } from './flying-message.tsx';
+import { FlyingMessage } from './flying-message.tsx';
 import { isCutBetween } from '#view/figures/board/describe-messages.ts';
-import { ChipTargets, Messages, Routes, type MessagesProps } from './messages.tsx';
-import { along, distinctLinks, styleOf, targetOf, type Link } from './stage-geometry.ts';
+import { ChipTargets, MessageButtons, MessageRoutes, type MessageLayerProps } from './messages.tsx';
+import { getPointBetweenNodes, dedupeStageLinks, boxToStyle, getNodeHitBox, type StageLink } from './stage-geometry.ts';
 import { Stage, type StageNode } from './stage.tsx';
-import { hasMark } from '#view/figures/board/node-tags.ts';
+import { hasMarkedTag } from '#view/figures/board/node-tags.ts';
 import { useIsPointing } from './target.tsx';
 
-interface BoardStageProps extends MessagesProps {
+interface BoardStageProps extends MessageLayerProps {
   readonly before: BoardState | undefined;
-  readonly lastMove: Handle | undefined;
-  readonly wires: readonly Link[];
+  readonly lastMove: MoveHandle | undefined;
+  readonly wires: readonly StageLink[];
   readonly marks: BoardMarking | undefined;
 }
 
@@ -24,30 +24,34 @@ export function BoardStage(props: BoardStageProps) {
   const { open, toggle } = controls;
   const subject = subjectOf(props);
   const isPointing = useIsPointing();
-  const placeOf = (self: number) => (seats[self] as Seat).place;
+  const placeOf = (self: number) => (seats[self] as NodeSeat).place;
   const nodes = state.nodes.map((node, self): StageNode => {
-    const { place, label } = seats[self] as Seat;
+    const { place, label } = seats[self] as NodeSeat;
     const isInCharge = node.summary.isInCharge === true && node.status !== 'down';
     return {
       place,
       label,
       status: node.status,
       isInCharge,
-      crown: isInCharge ? crownOf(seats[self] as Seat) : null,
+      crown: isInCharge ? getCrownPosition(seats[self] as NodeSeat) : null,
       isSubject: self === subject,
-      mark: marks && hasMark(node, marksOn(self, marks)) ? marks.meaning : undefined,
+      mark: marks && hasMarkedTag(node, getNodeMarks(self, marks)) ? marks.meaning : undefined,
     };
   });
   // A move between two nodes shows as a wire while it's possible.
-  const possible = controls.moves.flatMap(({ handles: [one, other] }): readonly Link[] =>
+  const possible = controls.moves.flatMap(({ handles: [one, other] }): readonly StageLink[] =>
     one?.on === 'node' && other?.on === 'node' ? [[one.node, other.node]] : [],
   );
-  const used = distinctLinks([...wires, ...possible, ...state.messages.map(({ from, to }): Link => [from, to])]);
+  const used = dedupeStageLinks([
+    ...wires,
+    ...possible,
+    ...state.messages.map(({ from, to }): StageLink => [from, to]),
+  ]);
   const trails = [...new Map(state.trails?.map((trail) => [trail.join(), trail])).values()];
-  const drawn = new Set(distinctLinks(trails).map(String));
+  const drawn = new Set(dedupeStageLinks(trails).map(String));
   // The servers of a table stand in one row, where wires between neighbours would look like a chain.
-  const hasWire = (link: Link): boolean =>
-    isClear(link, seats) &&
+  const hasWire = (link: StageLink): boolean =>
+    isWireUnobstructed(link, seats) &&
     !link.every((self) => seats[self]?.isInTable) &&
     !isCutBetween(state, ...link) &&
     !drawn.has(String(link));
@@ -56,12 +60,12 @@ export function BoardStage(props: BoardStageProps) {
       <Stage
         nodes={nodes}
         wires={used.filter(hasWire)}
-        cuts={(state.cuts ?? []).filter((link) => isClear(link, seats))}
+        cuts={(state.cuts ?? []).filter((link) => isWireUnobstructed(link, seats))}
         ground={trails.map((link) => (
           <Trail key={link.join()} link={link} seats={seats} />
         ))}
       >
-        <Routes {...props} />
+        <MessageRoutes {...props} />
       </Stage>
       <div aria-hidden="true">
         {open !== null && <div class={styles.outside} onClick={() => toggle(null)} />}
@@ -70,7 +74,7 @@ export function BoardStage(props: BoardStageProps) {
             key={self}
             type="button"
             class={styles.node}
-            style={styleOf(targetOf(placeOf(self)))}
+            style={boxToStyle(getNodeHitBox(placeOf(self)))}
             tabIndex={-1}
             title={name}
             data-opens={self}
@@ -78,8 +82,8 @@ export function BoardStage(props: BoardStageProps) {
             onClick={() => toggle(self)}
           />
         ))}
-        <Messages {...props} />
-        <Flight {...props} />
+        <MessageButtons {...props} />
+        <FlyingMessage {...props} />
       </div>
       {isPointing && <ChipTargets {...props} />}
     </>
@@ -87,15 +91,15 @@ export function BoardStage(props: BoardStageProps) {
 }
 
 /** An arrow for something that one node has told another. */
-function Trail({ link, seats }: { readonly link: Link; readonly seats: readonly Seat[] }) {
-  const from = (seats[link[0]] as Seat).place;
-  const to = (seats[link[1]] as Seat).place;
-  const at = bendOf(link, seats);
-  if (!at) return <Wire from={along(from, to, 0)} tip={along(from, to, 1)} hasArrow />;
+function Trail({ link, seats }: { readonly link: StageLink; readonly seats: readonly NodeSeat[] }) {
+  const from = (seats[link[0]] as NodeSeat).place;
+  const to = (seats[link[1]] as NodeSeat).place;
+  const at = findBendPoint(link, seats);
+  if (!at) return <Wire from={getPointBetweenNodes(from, to, 0)} tip={getPointBetweenNodes(from, to, 1)} hasArrow />;
   return (
     <>
-      <Wire from={along(from, { at, half: 0 }, 0)} tip={at} />
-      <Wire from={at} tip={along(to, { at, half: 0 }, 0)} hasArrow />
+      <Wire from={getPointBetweenNodes(from, { at, half: 0 }, 0)} tip={at} />
+      <Wire from={at} tip={getPointBetweenNodes(to, { at, half: 0 }, 0)} hasArrow />
     </>
   );
 }

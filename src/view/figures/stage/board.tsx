@@ -1,38 +1,38 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import type { BoardMarking } from '#view/figures/play/marks.ts';
-import type { BoardNode, BoardState, Handle } from '#simulation/simulator/board.ts';
-import { seatsIn, type Seat } from './board-layout.ts';
+import type { BoardNode, BoardState, MoveHandle } from '#simulation/simulator/board.ts';
+import { layOutSeats, type NodeSeat } from './board-layout.ts';
 import { BoardLogs } from './board-logs.tsx';
 import { BoardStage } from './board-stage.tsx';
 import styles from './board.module.css';
-import { chipsOf } from '#view/figures/board/chips.ts';
+import { buildMessageChips } from '#view/figures/board/chips.ts';
 import { FactTable } from './fact-table.tsx';
-import { machineRows } from './machine-rows.ts';
-import { menuParts } from './menu-sections.tsx';
+import { splitMachineRows } from './machine-rows.ts';
+import { buildMenuSections } from './menu-sections.tsx';
 import { MoveList } from '#view/figures/board/move-list.tsx';
 import { MoveMenu } from './move-menu.tsx';
-import { mostCellsIn, NodeRow } from './node-row.tsx';
-import { longRow, nodeView } from '#view/figures/board/node-view.ts';
+import { computeMaxCells, NodeRow } from './node-row.tsx';
+import { describeLongRow, buildNodeView } from '#view/figures/board/node-view.ts';
 import type { Scenery } from './scenery.ts';
 import { SiteMap } from './site-map.tsx';
 import { StageActions } from './stage-actions.tsx';
-import { ticksIn, TickBars } from './tick-bars.tsx';
-import { Disk } from './tag-list.tsx';
-import { tagsOf } from '#view/figures/board/node-tags.ts';
-import { Target, useIsPointing } from './target.tsx';
-import { letteringOfPage } from './measure-text.ts';
-import { useChipPlaces } from './use-chip-layout.ts';
-import { useControls, type BoardControls, type Playable } from './use-board-controls.ts';
+import { getNodeTickCounts, TickBars } from './tick-bars.tsx';
+import { DiskIcon } from './tag-list.tsx';
+import { buildNodeTags } from '#view/figures/board/node-tags.ts';
+import { BoardTarget, useIsPointing } from './target.tsx';
+import { readPageFont } from './measure-text.ts';
+import { useChipLayout } from './use-chip-layout.ts';
+import { useBoardControls, type BoardControls, type PlayableBoardProps } from './use-board-controls.ts';
 import { useFactTable } from './use-fact-table.ts';
-import { useStageRoom } from './use-stage-size.ts';
+import { useStageSize } from './use-stage-size.ts';
 
-interface BoardProps extends Playable {
+interface BoardProps extends PlayableBoardProps {
   readonly scenery: Scenery;
   /** The state one move earlier. If it is given, the tags mark what has changed. */
   readonly before?: BoardState | undefined;
   /** Where the last move was made. */
-  readonly lastMove?: Handle | undefined;
+  readonly lastMove?: MoveHandle | undefined;
   /** What to point at when a run is over. */
   readonly marks?: BoardMarking | undefined;
   /** Goes below the buttons of a board that is played. */
@@ -47,7 +47,7 @@ interface BoardProps extends Playable {
  */
 export function Board(props: BoardProps): VNode {
   const { state, scenery, before, marks, caption, isFrozen = false } = props;
-  const controls = useControls(props);
+  const controls = useBoardControls(props);
   const { isPlayed, moves, forbidden } = controls;
   const { comparesLogs, distances } = state;
   const actor = comparesLogs && isPlayed ? actorOf(controls, props.lastMove) : undefined;
@@ -73,7 +73,7 @@ export function Board(props: BoardProps): VNode {
 }
 
 /** The server that the player has selected, or else the one that a hint points at, or else the one that moved last. */
-function actorOf({ open, moves, shown }: BoardControls, lastMove: Handle | undefined): number {
+function actorOf({ open, moves, shown }: BoardControls, lastMove: MoveHandle | undefined): number {
   if (typeof open === 'number') return open;
   const handle = moves.find(({ index }) => index === shown)?.handles[0] ?? lastMove;
   return handle?.on === 'node' ? handle.node : 0;
@@ -84,32 +84,32 @@ function Panel(props: BoardProps & { readonly controls: BoardControls }): VNode 
   const isPointing = useIsPointing();
   const middle = useRef<HTMLDivElement>(null);
   const { open } = controls;
-  const room = useStageRoom(middle);
-  const lettering = useMemo(letteringOfPage, [room]);
+  const room = useStageSize(middle);
+  const lettering = useMemo(readPageFont, [room]);
   const table = useFactTable(props, room.width, lettering);
-  const [above, below] = machineRows(state, scenery.table.servers);
+  const [above, below] = splitMachineRows(state, scenery.table.servers);
   const seats = useMemo(
-    () => seatsIn(room, state.nodes, [above, below], scenery.wires, table.start),
+    () => layOutSeats(room, state.nodes, [above, below], scenery.wires, table.start),
     [room, scenery, state.nodes.length, table.start],
   );
-  const places = useChipPlaces(room, seats, controls, state, lettering);
-  const cellsAbove = mostCellsIn(room.width / lettering.scale, above.length, false);
-  const cellsBelow = mostCellsIn(
+  const places = useChipLayout(room, seats, controls, state, lettering);
+  const cellsAbove = computeMaxCells(room.width / lettering.scale, above.length, false);
+  const cellsBelow = computeMaxCells(
     (room.width - (table.start ?? 0)) / lettering.scale,
     below.length,
     table.start !== undefined,
   );
-  const parts = menuParts(state, controls, places, scenery.showsDisk);
+  const parts = buildMenuSections(state, controls, places, scenery.showsDisk);
   // The menu of a node opens next to it, and that of a chip on the far side, so that the chip stays in view.
   const isMenuAbove =
     typeof open === 'number' ? above.includes(open) : (places.get(open ?? '')?.[0][1] ?? 0) > room.height / 2;
   const side = isMenuAbove ? 'above' : 'below';
   const shared = { state, before, seats, marks };
-  const ticks = above.length === 0 ? ticksIn(state) : undefined;
+  const ticks = above.length === 0 ? getNodeTickCounts(state) : undefined;
   const needs = isPointing ? leastRoom(state, above.length === 0) : roomFor(props, above.length === 0);
   const isQuiet = needs === 'chips' && above.length === 0 && state.messages.length === 0;
   const insetOf = (row: readonly number[]): string =>
-    `${Math.max(0, ...row.map((self) => (seats[self] as Seat).inset))}px`;
+    `${Math.max(0, ...row.map((self) => (seats[self] as NodeSeat).inset))}px`;
   return (
     <div class={styles.panel} style={{ '--above': insetOf(above), '--below': insetOf(below) }}>
       {above.length > 0 && <NodeRow {...shared} scenery={scenery} mostCells={cellsAbove} row={above} side="above" />}
@@ -151,7 +151,7 @@ function roomFor(
   isOneRow: boolean,
 ): 'row' | 'rows' | 'chip' | 'chips' {
   // When a round opens, its whole goal is in view, so a single chip has to get by with less.
-  if (moves && !before && chipsOf(state).length === 1) return 'chip';
+  if (moves && !before && buildMessageChips(state).length === 1) return 'chip';
   const expectsChips = wires.length > 0 && fullest.length > 0;
   if (expectsChips || state.messages.length > 0) return 'chips';
   return isOneRow && !state.trails?.length ? 'row' : 'rows';
@@ -174,22 +174,22 @@ function Notes({ state: { nodes, notes = [] }, scenery }: Pick<BoardProps, 'stat
     [
       ...scenery.fullest.flat(),
       ...scenery.table.rows.flatMap(({ contents }) => contents.flat()),
-      ...nodes.flatMap((node) => tagsOf(node, undefined, scenery.hides, [])),
+      ...nodes.flatMap((node) => buildNodeTags(node, undefined, scenery.hides, [])),
     ].some(({ isOnDisk }) => isOnDisk);
   if (notes.length === 0 && !hasDisk && !scenery.hasNotes) return null;
   return (
     <p class={styles.notes} data-notes>
       {notes.map((text) => (
-        <Target key={text} words={text}>
+        <BoardTarget key={text} words={text}>
           <b>
             {withoutLogIndex(text)}
             <span class="hidden-text">. </span>
           </b>
-        </Target>
+        </BoardTarget>
       ))}
       {hasDisk && notes.length < 2 && (
         <span aria-hidden="true">
-          <Disk />
+          <DiskIcon />
           on disk, so it survives a crash
         </span>
       )}
@@ -201,7 +201,7 @@ function Notes({ state: { nodes, notes = [] }, scenery }: Pick<BoardProps, 'stat
 const LongRows = ({ state, before }: Pick<BoardProps, 'state' | 'before'>) => (
   <>
     {state.nodes.map((node, self) => {
-      const recited = longRow(nodeView(node, before?.nodes[self]));
+      const recited = describeLongRow(buildNodeView(node, before?.nodes[self]));
       return (
         recited && (
           <p key={self} class="hidden-text">

@@ -1,18 +1,18 @@
 /** The facts of the servers of one kind, with a column below each server and a row for each fact. */
 import type { BoardMarking } from '#view/figures/play/marks.ts';
-import { isOnDisk } from './fact-columns.ts';
-import { headingOf, STATE, type FactRow } from './fact-rows.ts';
+import { isFactRowOnDisk } from './fact-columns.ts';
+import { getTagHeading, STATE_HEADING, type FactRow } from './fact-rows.ts';
 import styles from './fact-table.module.css';
-import { rowWords } from '#view/figures/board/node-view.ts';
-import { Cells, Disk } from './tag-list.tsx';
-import { Target } from './target.tsx';
-import { tagWords, type Tag } from '#view/figures/board/node-tags.ts';
+import { describeCellRow } from '#view/figures/board/node-view.ts';
+import { TagCells, DiskIcon } from './tag-list.tsx';
+import { BoardTarget } from './target.tsx';
+import { formatTagWithOwner, type NodeTag } from '#view/figures/board/node-tags.ts';
 
 interface ServerColumn {
   readonly name: string;
   /** Whether the node above the column has room for the whole name. */
   readonly isNamed: boolean;
-  readonly tags: readonly Tag[];
+  readonly tags: readonly NodeTag[];
 }
 
 interface FactTableProps {
@@ -55,16 +55,16 @@ export function FactTable({ columns, rows, headingWidth, mostCells, showsDisk, m
           <tr key={row.heading}>
             <th scope="row">
               <span>
-                {showsDisk && isOnDisk(row) && <Disk />}
+                {showsDisk && isFactRowOnDisk(row) && <DiskIcon />}
                 {row.heading}
-                {showsDisk && isOnDisk(row) && <span class="hidden-text">, on disk</span>}
+                {showsDisk && isFactRowOnDisk(row) && <span class="hidden-text">, on disk</span>}
               </span>
             </th>
             {columns.map(({ name, tags }, column) => (
               <td key={name} data-cell={`${row.heading} of ${name}`}>
                 <div>
                   <Held
-                    tags={tags.filter((tag) => headingOf(tag) === row.heading)}
+                    tags={tags.filter((tag) => getTagHeading(tag) === row.heading)}
                     row={row}
                     mostCells={mostCells}
                     owner={name}
@@ -87,14 +87,14 @@ export function FactTable({ columns, rows, headingWidth, mostCells, showsDisk, m
 }
 
 interface HeldProps extends Pick<FactTableProps, 'mostCells'> {
-  readonly tags: readonly Tag[];
+  readonly tags: readonly NodeTag[];
   readonly row: FactRow;
   /** The name of their server. Only tags that have one can be targets. */
   readonly owner?: string;
 }
 
 function Held({ tags, row, mostCells, owner }: HeldProps) {
-  if (tags.length === 0 && row.heading === STATE) return <div class={styles.nothing}>up</div>;
+  if (tags.length === 0 && row.heading === STATE_HEADING) return <div class={styles.nothing}>up</div>;
   if (tags.length === 0) {
     return (
       <div class={styles.nothing}>
@@ -108,7 +108,7 @@ function Held({ tags, row, mostCells, owner }: HeldProps) {
       {tags.map((tag) => {
         const { kind, name, value = name, brief = value, row: list, isNew, isMarked } = tag;
         return (
-          <Target key={`${kind} ${name}`} words={tagWords(owner, tag)}>
+          <BoardTarget key={`${kind} ${name}`} words={formatTagWithOwner(owner, tag)}>
             <span
               class={styles.value}
               data-tag={kind}
@@ -119,9 +119,9 @@ function Held({ tags, row, mostCells, owner }: HeldProps) {
                 <>
                   <span aria-hidden="true">
                     {/* A count of the entries that have gone would add a line, so the cell is only marked as new. */}
-                    <Cells row={{ ...list, goneCount: 0 }} most={mostCells} />
+                    <TagCells row={{ ...list, goneCount: 0 }} most={mostCells} />
                   </span>
-                  <span class="hidden-text">{rowWords(list)}</span>
+                  <span class="hidden-text">{describeCellRow(list)}</span>
                 </>
               ) : (
                 brief
@@ -129,7 +129,7 @@ function Held({ tags, row, mostCells, owner }: HeldProps) {
               {isNew && <span class="hidden-text"> (just changed)</span>}
               {isMarked && <span class="hidden-text"> (marked)</span>}{' '}
             </span>
-          </Target>
+          </BoardTarget>
         );
       })}
     </div>

@@ -1,16 +1,16 @@
 import { useRef } from 'preact/hooks';
-import type { Handle } from '#simulation/simulator/board.ts';
-import type { Seat } from './board-layout.ts';
+import type { MoveHandle } from '#simulation/simulator/board.ts';
+import type { NodeSeat } from './board-layout.ts';
 import styles from './messages.module.css';
-import type { MessagesProps } from './messages.tsx';
-import { styleOf } from './stage-geometry.ts';
+import type { MessageLayerProps } from './messages.tsx';
+import { boxToStyle } from './stage-geometry.ts';
 
-interface FlightProps extends MessagesProps {
-  readonly lastMove: Handle | undefined;
+interface FlightProps extends MessageLayerProps {
+  readonly lastMove: MoveHandle | undefined;
 }
 
 /** The message that the last move has taken off its chip. It flies only if that chip was on the screen, so not after Undo. */
-export function Flight(props: FlightProps) {
+export function FlyingMessage(props: FlightProps) {
   const seen = useRef({ now: props, before: props, count: 0 });
   const { now, before, count } = seen.current;
   seen.current =
@@ -22,12 +22,12 @@ export function Flight(props: FlightProps) {
   const message = chip?.messages.find(({ key }) => key === lastMove.key);
   const box = chip && places.get(chip.key);
   if (!message || !box) return null;
-  const [x, y] = (seats[message.to] as Seat).place.at;
+  const [x, y] = (seats[message.to] as NodeSeat).place.at;
   return (
     <div
       key={seen.current.count}
       class={styles.flight}
-      style={{ ...styleOf(box), '--receiver': `${Math.round(x - box[0][0])}px ${Math.round(y - box[0][1])}px` }}
+      style={{ ...boxToStyle(box), '--receiver': `${Math.round(x - box[0][0])}px ${Math.round(y - box[0][1])}px` }}
       data-flight={lastMove.kind === 'drop' ? 'lost' : 'arrives'}
       data-label={chip.label}
     />

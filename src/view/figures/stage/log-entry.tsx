@@ -9,7 +9,7 @@ interface LogEntryProps {
 }
 
 /** A lesson's log cell, for use inside an element with `data-kind="logs"`. */
-export const LogEntry = ({ hue, isFilled, isStruck, children }: LogEntryProps): VNode => (
+export const LogEntryCell = ({ hue, isFilled, isStruck, children }: LogEntryProps): VNode => (
   <span
     class={styles.cell}
     data-hue={hue}

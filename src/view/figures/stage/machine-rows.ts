@@ -7,7 +7,10 @@ export type MachineRow = readonly number[];
  * Clients stand above their servers if a phone has room for that, because most messages then cross the stage. Otherwise
  * the rows are equally long. The servers that are `inTable` have the lower row to themselves.
  */
-export function machineRows({ nodes }: BoardState, inTable: readonly number[] = []): readonly [MachineRow, MachineRow] {
+export function splitMachineRows(
+  { nodes }: BoardState,
+  inTable: readonly number[] = [],
+): readonly [MachineRow, MachineRow] {
   const order = [...nodes.keys()];
   if (inTable.length > 0) return [order.filter((node) => !inTable.includes(node)), inTable];
   const clients = order.filter((node) => nodes[node]?.isClient);

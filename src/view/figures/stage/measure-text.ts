@@ -1,5 +1,5 @@
 /** Measures text in the font of this device, without laying out the page. */
-export interface Lettering {
+export interface PageFont {
   /** The size of text, where 1 is the usual size. */
   readonly scale: number;
   readonly fontFamily: string;
@@ -9,7 +9,7 @@ const USUAL_SIZE = 16;
 /** The average width of a letter, as a share of its size. It stands in where nothing can be measured. */
 const LETTER_WIDTH = 0.6;
 
-export function letteringOfPage(): Lettering {
+export function readPageFont(): PageFont {
   const { fontSize } = getComputedStyle(document.documentElement);
   const { fontFamily } = getComputedStyle(document.body);
   return { scale: (Number.parseFloat(fontSize) || USUAL_SIZE) / USUAL_SIZE, fontFamily };
@@ -19,7 +19,7 @@ let pen: CanvasRenderingContext2D | null | undefined;
 const widths = new Map<string, number>();
 
 /** In pixels. `size` is the font size at the usual size of text. */
-export function widthOfText(text: string, weight: number, size: number, { scale, fontFamily }: Lettering): number {
+export function measureTextWidth(text: string, weight: number, size: number, { scale, fontFamily }: PageFont): number {
   const font = `${weight} ${size * scale}px ${fontFamily}`;
   const known = widths.get(font + text);
   if (known !== undefined) return known;

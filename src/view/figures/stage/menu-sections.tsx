@@ -1,18 +1,18 @@
 /** What the menu of a node, of a chip and of the fold holds. */
 import type { BoardMessage, BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import styles from './move-menu.module.css';
-import { choicesOn, deliveryOf, forbiddenOn } from '#view/figures/board/move-choices.ts';
-import { messageWords } from '#view/figures/board/describe-messages.ts';
-import type { MenuPart } from './move-menu.tsx';
+import { listMoveChoices, findDeliveryMove, filterForbiddenMoves } from '#view/figures/board/move-choices.ts';
+import { describeMessageStatus } from '#view/figures/board/describe-messages.ts';
+import type { MoveMenuSection } from './move-menu.tsx';
 import type { StageBox } from './stage-geometry.ts';
 import { TagList } from './tag-list.tsx';
-import { tagsOf } from '#view/figures/board/node-tags.ts';
-import { DROPS, FOLD, type BoardControls } from './use-board-controls.ts';
+import { buildNodeTags } from '#view/figures/board/node-tags.ts';
+import { DROP_MENU_KEY, COLLAPSED_MESSAGES_KEY, type BoardControls } from './use-board-controls.ts';
 
 const MOST_CELLS = 16;
 
 /** The messages that are old or whose chips have found no room. */
-export function foldedMessages(
+export function listCollapsedMessages(
   { messages }: BoardState,
   { chips }: BoardControls,
   places: ReadonlyMap<string, StageBox>,
@@ -22,37 +22,45 @@ export function foldedMessages(
 }
 
 /** Empty if no menu is open. */
-export function menuParts(
+export function buildMenuSections(
   state: BoardState,
   controls: BoardControls,
   places: ReadonlyMap<string, StageBox>,
   showsDisk: boolean,
-): readonly MenuPart[] {
+): readonly MoveMenuSection[] {
   const { open, chips } = controls;
   if (typeof open === 'number') return [nodePart(open, state, controls, showsDisk)];
-  if (open === DROPS) return state.messages.flatMap((message) => dropPart(messagePart(message, state, controls)));
+  if (open === DROP_MENU_KEY)
+    return state.messages.flatMap((message) => dropPart(messagePart(message, state, controls)));
   const messages =
-    open === FOLD ? foldedMessages(state, controls, places) : chips.find(({ key }) => key === open)?.messages;
+    open === COLLAPSED_MESSAGES_KEY
+      ? listCollapsedMessages(state, controls, places)
+      : chips.find(({ key }) => key === open)?.messages;
   return messages?.map((message) => messagePart(message, state, controls)) ?? [];
 }
 
-function dropPart(part: MenuPart): MenuPart | [] {
+function dropPart(part: MoveMenuSection): MoveMenuSection | [] {
   const choices = part.choices.filter(({ kind }) => kind === 'drop');
   return choices.length > 0 ? { ...part, choices } : [];
 }
 
-function nodePart(self: number, state: BoardState, { moves, forbidden }: BoardControls, showsDisk: boolean): MenuPart {
+function nodePart(
+  self: number,
+  state: BoardState,
+  { moves, forbidden }: BoardControls,
+  showsDisk: boolean,
+): MoveMenuSection {
   const node = state.nodes[self] as BoardNode;
   const { row } = node.summary;
   const legend = row?.cells.length ? row.legend : undefined;
   return {
     title: [node.name, ...node.troubles.map(({ text }) => text)].join(', '),
-    choices: choicesOn(moves, self),
-    forbidden: forbiddenOn(forbidden, self),
+    choices: listMoveChoices(moves, self),
+    forbidden: filterForbiddenMoves(forbidden, self),
     facts: (
       <div class={styles.facts}>
         <TagList
-          tags={tagsOf(node, undefined, [], []).filter(({ kind }) => kind !== 'trouble')}
+          tags={buildNodeTags(node, undefined, [], []).filter(({ kind }) => kind !== 'trouble')}
           showsDisk={showsDisk}
           mostCells={MOST_CELLS}
         />
@@ -66,10 +74,10 @@ const messagePart = (
   message: BoardMessage,
   state: BoardState,
   { isPlayed, moves, forbidden }: BoardControls,
-): MenuPart => ({
-  title: messageWords(message, state, isPlayed && !deliveryOf(moves, message.key)),
-  choices: choicesOn(moves, message.key).map((choice) =>
+): MoveMenuSection => ({
+  title: describeMessageStatus(message, state, isPlayed && !findDeliveryMove(moves, message.key)),
+  choices: listMoveChoices(moves, message.key).map((choice) =>
     choice.kind === 'drop' ? { ...choice, verb: 'Drop' } : choice,
   ),
-  forbidden: forbiddenOn(forbidden, message.key),
+  forbidden: filterForbiddenMoves(forbidden, message.key),
 });

@@ -1,23 +1,23 @@
 /** The messages on the board: a chip for each send, the routes of the selected one, and the fold with all the rest. */
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { Point } from '#content/figures/drawing.ts';
 import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
 import { Cross } from '#view/ui/drawing/shapes.tsx';
 import { Wire } from '#view/ui/drawing/wire.tsx';
-import type { Seat } from './board-layout.ts';
-import type { Chip } from '#view/figures/board/chips.ts';
-import { deliveryOf } from '#view/figures/board/move-choices.ts';
-import { foldedMessages } from './menu-sections.tsx';
+import type { NodeSeat } from './board-layout.ts';
+import type { MessageChip } from '#view/figures/board/chips.ts';
+import { findDeliveryMove } from '#view/figures/board/move-choices.ts';
+import { listCollapsedMessages } from './menu-sections.tsx';
 import { isCutBetween } from '#view/figures/board/describe-messages.ts';
 import styles from './messages.module.css';
-import { along, styleOf, TARGET, type StageBox } from './stage-geometry.ts';
-import { chipWords } from './target-labels.ts';
-import { Target } from './target.tsx';
-import { FOLD, type BoardControls } from './use-board-controls.ts';
+import { getPointBetweenNodes, boxToStyle, TAP_TARGET_SIZE, type StageBox } from './stage-geometry.ts';
+import { formatChipTarget } from './target-labels.ts';
+import { BoardTarget } from './target.tsx';
+import { COLLAPSED_MESSAGES_KEY, type BoardControls } from './use-board-controls.ts';
 
-export interface MessagesProps {
+export interface MessageLayerProps {
   readonly state: BoardState;
-  readonly seats: readonly Seat[];
+  readonly seats: readonly NodeSeat[];
   readonly places: ReadonlyMap<string, StageBox>;
   readonly controls: BoardControls;
 }
@@ -25,7 +25,7 @@ export interface MessagesProps {
 /** On a board that is only looked at, so many chips can all show their routes at once. */
 const MOST_WITH_ROUTES = 2;
 
-function chipsWithRoutes({ chips, selected, isPlayed }: BoardControls): readonly Chip[] {
+function chipsWithRoutes({ chips, selected, isPlayed }: BoardControls): readonly MessageChip[] {
   return !isPlayed && chips.length <= MOST_WITH_ROUTES ? chips : chips.filter(({ key }) => key === selected);
 }
 
@@ -34,20 +34,21 @@ function isBlocked({ from, to }: BoardMessage, state: BoardState): boolean {
 }
 
 /** Belongs inside the stage. A solid line is the way that a message has come, so it ends at the chip until the message arrives. */
-export function Routes({ state, seats, places, controls }: MessagesProps) {
+export function MessageRoutes({ state, seats, places, controls }: MessageLayerProps) {
   return (
     <>
       {chipsWithRoutes(controls).map(({ key, from, messages }) => {
-        const sender = (seats[from] as Seat).place;
+        const sender = (seats[from] as NodeSeat).place;
         const at = places.get(key)?.[0] ?? sender.at;
         const chip = { at, half: 0 };
         return (
           <g key={key} class={styles.routes} data-routes>
-            {at !== sender.at && <Wire from={along(sender, chip, 0)} tip={at} />}
+            {at !== sender.at && <Wire from={getPointBetweenNodes(sender, chip, 0)} tip={at} />}
             {messages.map((message) => {
-              const { inbox, place } = seats[message.to] as Seat;
-              const hasInbox = deliveryOf(controls.moves, message.key) !== undefined;
-              if (message.hasArrived) return <Wire key={message.key} from={at} tip={along(place, chip, 0)} hasArrow />;
+              const { inbox, place } = seats[message.to] as NodeSeat;
+              const hasInbox = findDeliveryMove(controls.moves, message.key) !== undefined;
+              if (message.hasArrived)
+                return <Wire key={message.key} from={at} tip={getPointBetweenNodes(place, chip, 0)} hasArrow />;
               if (!controls.isPlayed && !isBlocked(message, state)) return null;
               return (
                 <g key={message.key} data-stuck={!hasInbox}>
@@ -72,11 +73,11 @@ const Stop = ({ at, isBroken }: { readonly at: Point; readonly isBroken: boolean
 );
 
 /** The buttons, which lie over the stage. */
-export function Messages(props: MessagesProps) {
+export function MessageButtons(props: MessageLayerProps) {
   const { state, seats, places, controls } = props;
   const { chips, selected, moves, shown, makeMove, toggle } = controls;
-  const fold = places.get(FOLD);
-  const folded = foldedMessages(state, controls, places);
+  const fold = places.get(COLLAPSED_MESSAGES_KEY);
+  const folded = listCollapsedMessages(state, controls, places);
   return (
     <>
       {chips.map((chip) => {
@@ -86,15 +87,15 @@ export function Messages(props: MessagesProps) {
       {chips
         .find(({ key }) => key === selected)
         ?.messages.map(({ key, to }) => {
-          const { inbox, isAbove } = seats[to] as Seat;
-          const index = deliveryOf(moves, key)?.index;
+          const { inbox, isAbove } = seats[to] as NodeSeat;
+          const index = findDeliveryMove(moves, key)?.index;
           if (index === undefined) return null;
           return (
             <button
               key={key}
               type="button"
               class={styles.inbox}
-              style={styleOf([inbox, [TARGET, TARGET]])}
+              style={boxToStyle([inbox, [TAP_TARGET_SIZE, TAP_TARGET_SIZE]])}
               tabIndex={-1}
               title={`Deliver to ${state.nodes[to]?.name}`}
               data-inbox={state.nodes[to]?.name}
@@ -114,12 +115,12 @@ export function Messages(props: MessagesProps) {
         <button
           type="button"
           class={styles.fold}
-          style={styleOf(fold)}
+          style={boxToStyle(fold)}
           tabIndex={-1}
           data-fold
-          onClick={() => toggle(FOLD)}
+          onClick={() => toggle(COLLAPSED_MESSAGES_KEY)}
         >
-          <span>{counted(folded.length, 'more message')}</span>
+          <span>{formatCount(folded.length, 'more message')}</span>
         </button>
       )}
     </>
@@ -127,14 +128,14 @@ export function Messages(props: MessagesProps) {
 }
 
 /** A target over each chip. It stands apart from the chips, because those are hidden from screen readers. */
-export const ChipTargets = ({ state, places, controls }: MessagesProps) => (
+export const ChipTargets = ({ state, places, controls }: MessageLayerProps) => (
   <>
     {controls.chips.map((chip) => {
       const box = places.get(chip.key);
       return (
         box && (
-          <div key={chip.key} class={styles.overChip} style={styleOf(box)}>
-            <Target words={chipWords(state, chip)} />
+          <div key={chip.key} class={styles.overChip} style={boxToStyle(box)}>
+            <BoardTarget words={formatChipTarget(state, chip)} />
           </div>
         )
       );
@@ -143,16 +144,21 @@ export const ChipTargets = ({ state, places, controls }: MessagesProps) => (
 );
 
 /** The first tap selects the chip, and a tap on the selected chip opens its menu. */
-function ChipButton({ chip, box, seats, controls }: MessagesProps & { readonly chip: Chip; readonly box: StageBox }) {
+function ChipButton({
+  chip,
+  box,
+  seats,
+  controls,
+}: MessageLayerProps & { readonly chip: MessageChip; readonly box: StageBox }) {
   const { key, from, messages, label, route } = chip;
   const { selected, isPlayed, select, toggle } = controls;
   const isSelected = key === selected;
-  const [x, y] = (seats[from] as Seat).place.at;
+  const [x, y] = (seats[from] as NodeSeat).place.at;
   return (
     <button
       type="button"
       class={styles.chip}
-      style={{ ...styleOf(box), '--sender': `${Math.round(x - box[0][0])}px ${Math.round(y - box[0][1])}px` }}
+      style={{ ...boxToStyle(box), '--sender': `${Math.round(x - box[0][0])}px ${Math.round(y - box[0][1])}px` }}
       tabIndex={-1}
       data-chip={messages.map((each) => each.key).join('\n')}
       data-kind={messages[0]?.kind}

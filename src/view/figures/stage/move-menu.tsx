@@ -2,21 +2,21 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ForbiddenMove } from '#simulation/simulator/board.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import type { Choice } from '#view/figures/board/move-choices.ts';
+import type { MoveChoice } from '#view/figures/board/move-choices.ts';
 import styles from './move-menu.module.css';
 import type { BoardControls } from './use-board-controls.ts';
 
 /** One node or message, and what can and cannot be done with it. */
-export interface MenuPart {
+export interface MoveMenuSection {
   readonly title: string;
-  readonly choices: readonly Choice[];
+  readonly choices: readonly MoveChoice[];
   readonly forbidden: readonly ForbiddenMove[];
   /** What stands between the title and the buttons. */
   readonly facts?: ComponentChildren;
 }
 
 interface MoveMenuProps {
-  readonly parts: readonly MenuPart[];
+  readonly parts: readonly MoveMenuSection[];
   /** The side of the stage from which it opens. */
   readonly side: 'above' | 'below';
   readonly controls: BoardControls;
@@ -57,7 +57,7 @@ export function MoveMenu({ parts, side, controls: { shown, makeMove, toggle } }:
               {verb}
             </button>
           ))}
-          <Forbidden moves={forbidden} />
+          <ForbiddenMoveList moves={forbidden} />
         </div>
       ))}
     </div>
@@ -65,7 +65,7 @@ export function MoveMenu({ parts, side, controls: { shown, makeMove, toggle } }:
 }
 
 /** Each rule stands once, after all the moves that it forbids. */
-export function Forbidden({ moves }: { readonly moves: readonly ForbiddenMove[] }) {
+export function ForbiddenMoveList({ moves }: { readonly moves: readonly ForbiddenMove[] }) {
   return (
     <>
       {[...new Set(moves.map(({ rule }) => rule))].map((rule) => {

@@ -1,17 +1,17 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { waitingWords } from '#view/figures/board/describe-messages.ts';
-import { nodeSentences, nodeView, withoutFacts } from '#view/figures/board/node-view.ts';
-import { hasMark } from '#view/figures/board/node-tags.ts';
-import { marksOn, type BoardMarking } from '#view/figures/play/marks.ts';
+import { describeInbox } from '#view/figures/board/describe-messages.ts';
+import { describeNodeView, buildNodeView, omitFacts } from '#view/figures/board/node-view.ts';
+import { hasMarkedTag } from '#view/figures/board/node-tags.ts';
+import { getNodeMarks, type BoardMarking } from '#view/figures/play/marks.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 
-export interface ShownPosition {
+export interface BoardPositionProps {
   readonly state: BoardState;
   readonly before?: BoardState | undefined;
   readonly marks?: BoardMarking | undefined;
 }
 
-interface NodeItemProps extends ShownPosition {
+interface NodeItemProps extends BoardPositionProps {
   readonly self: number;
   /** The facts that a screen reader finds in a table instead. */
   readonly inTable?: readonly string[];
@@ -25,14 +25,14 @@ const markWords = { broken: 'This is where it went wrong. ', safe: 'This is what
 /** A node in a board's list of nodes, which starts with its state in sentences for screen readers. */
 export function NodeItem({ self, state, before, marks, inTable = [], children, ...look }: NodeItemProps): VNode {
   const node = state.nodes[self] as BoardNode;
-  const meaning = marks && hasMark(node, marksOn(self, marks)) ? marks.meaning : undefined;
+  const meaning = marks && hasMarkedTag(node, getNodeMarks(self, marks)) ? marks.meaning : undefined;
   return (
     <li {...look} data-machine={self} data-name={node.name} data-status={node.status} data-marked={meaning}>
       <p class="hidden-text">
-        {nodeSentences(withoutFacts(nodeView(node, before?.nodes[self]), inTable))}{' '}
+        {describeNodeView(omitFacts(buildNodeView(node, before?.nodes[self]), inTable))}{' '}
         {node.timing !== undefined && `Its request ${node.timing}. `}
         {meaning && markWords[meaning]}
-        {waitingWords(state.messages.filter(({ to }) => to === self))}
+        {describeInbox(state.messages.filter(({ to }) => to === self))}
       </p>
       {children}
     </li>

@@ -1,13 +1,13 @@
 /** What stands outside the stage, beside each node of one row: its tags, and the same in sentences. */
-import { marksOn, type BoardMarking } from '#view/figures/play/marks.ts';
+import { getNodeMarks, type BoardMarking } from '#view/figures/play/marks.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
-import { GAP_OF_TWO, type Seat } from './board-layout.ts';
+import { TWO_COLUMN_GAP_FRACTION, type NodeSeat } from './board-layout.ts';
 import type { MachineRow } from './machine-rows.ts';
 import { NodeItem } from './node-item.tsx';
 import type { Scenery } from './scenery.ts';
 import { TagList } from './tag-list.tsx';
 import styles from './tags.module.css';
-import { tagsOf, type Tag } from '#view/figures/board/node-tags.ts';
+import { buildNodeTags, type NodeTag } from '#view/figures/board/node-tags.ts';
 import { useIsPointing } from './target.tsx';
 
 export interface NodeRowProps {
@@ -15,7 +15,7 @@ export interface NodeRowProps {
   readonly side: 'above' | 'below';
   readonly state: BoardState;
   readonly before: BoardState | undefined;
-  readonly seats: readonly Seat[];
+  readonly seats: readonly NodeSeat[];
   readonly scenery: Scenery;
   readonly marks: BoardMarking | undefined;
   /** How many cells of a log fit one node's column. */
@@ -28,8 +28,8 @@ const WIDEST_COLUMN = 300;
 const PIXELS_A_CELL = 45;
 
 /** How many cells fit beside one node in a row of so many. The row's `width` is in pixels at the usual size of text. */
-export function mostCellsIn(width: number, count: number, isInTable: boolean): number {
-  const share = count === 2 && !isInTable ? (1 - GAP_OF_TWO) / 2 : 1 / count;
+export function computeMaxCells(width: number, count: number, isInTable: boolean): number {
+  const share = count === 2 && !isInTable ? (1 - TWO_COLUMN_GAP_FRACTION) / 2 : 1 / count;
   return Math.max(2, Math.floor(Math.min(WIDEST_COLUMN, width * share - 4) / PIXELS_A_CELL));
 }
 
@@ -41,7 +41,7 @@ export function NodeRow(props: NodeRowProps) {
       data-side={side}
       data-columns={row.length}
       data-below-table={tableStart !== undefined}
-      style={{ '--gap': `${100 * GAP_OF_TWO}%`, paddingInlineStart: `${tableStart ?? 0}px` }}
+      style={{ '--gap': `${100 * TWO_COLUMN_GAP_FRACTION}%`, paddingInlineStart: `${tableStart ?? 0}px` }}
     >
       {row.map((self) => (
         <Beside key={self} {...props} self={self} />
@@ -53,11 +53,11 @@ export function NodeRow(props: NodeRowProps) {
 function Beside({ self, state, before, seats, scenery, marks, mostCells }: NodeRowProps & { readonly self: number }) {
   const node = state.nodes[self] as BoardNode;
   const isPointing = useIsPointing();
-  const { label, inset, isInTable } = seats[self] as Seat;
-  const pieces = marks ? marksOn(self, marks) : [];
-  const name: readonly Tag[] = label === node.name ? [] : [{ kind: 'name', name: node.name }];
+  const { label, inset, isInTable } = seats[self] as NodeSeat;
+  const pieces = marks ? getNodeMarks(self, marks) : [];
+  const name: readonly NodeTag[] = label === node.name ? [] : [{ kind: 'name', name: node.name }];
   const list = { showsDisk: scenery.showsDisk, mostCells };
-  const tags = tagsOf(node, before?.nodes[self], scenery.hides, pieces);
+  const tags = buildNodeTags(node, before?.nodes[self], scenery.hides, pieces);
   const inTable = isInTable ? tags.map((tag) => tag.name) : [];
   const fullest = scenery.fullest[self];
   return (

@@ -1,23 +1,23 @@
 /** What stays the same on a board during a whole run, so that nothing jumps from one move to the next. */
-import { randomFrom } from '#base/random.ts';
+import { createRandom } from '#base/random.ts';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
-import { gridFor, type StageGrid } from './stage-buttons.ts';
-import { factRows, serversOfOneKind, type FactRow } from './fact-rows.ts';
-import { distinctLinks, type Link } from './stage-geometry.ts';
-import { bulkOf, tagsOf, type Hidden, type Tag } from '#view/figures/board/node-tags.ts';
+import { computeStageGrid, type StageGrid } from './stage-buttons.ts';
+import { buildFactRows, findFactTableServers, type FactRow } from './fact-rows.ts';
+import { dedupeStageLinks, type StageLink } from './stage-geometry.ts';
+import { estimateTagsLength, buildNodeTags, type HiddenFacts, type NodeTag } from '#view/figures/board/node-tags.ts';
 
 export interface Scenery {
   /** The pairs of nodes that talk to each other. */
-  readonly wires: readonly Link[];
+  readonly wires: readonly StageLink[];
   /** The most that ever stands beside each node. */
-  readonly fullest: readonly (readonly Tag[])[];
+  readonly fullest: readonly (readonly NodeTag[])[];
   readonly grid: StageGrid;
   /** The servers that share a table of facts instead of having tags, and the rows for which it keeps room. */
   readonly table: { readonly servers: readonly number[]; readonly rows: readonly FactRow[] };
-  readonly hides: Hidden;
+  readonly hides: HiddenFacts;
   /** Whether a node can crash, so that it matters what is on disk. */
   readonly showsDisk: boolean;
   /** Whether a line below the stage is kept for the board's notes. */
@@ -30,27 +30,30 @@ interface Position {
 }
 
 /** The scenery that has room for all `positions`, and also shows the wires and disks that matter in the `others`. */
-export function sceneryOf(
+export function buildScenery(
   positions: readonly Position[],
-  hides: Hidden = [],
+  hides: HiddenFacts = [],
   others: readonly Position[] = [],
 ): Scenery {
   const all = [...positions, ...others];
   const boards = positions.map(({ board }) => board);
   const nodes = boards[0]?.nodes ?? [];
   const logs = boards[0]?.comparesLogs ? nodes.flatMap(({ summary }) => summary.row?.name ?? []) : [];
-  const hidden: Hidden =
+  const hidden: HiddenFacts =
     'allBut' in hides ? { allBut: hides.allBut.filter((name) => !logs.includes(name)) } : [...hides, ...logs];
-  const fullestOf = (self: number): readonly Tag[] =>
+  const fullestOf = (self: number): readonly NodeTag[] =>
     positions
-      .map(({ board }) => (board.nodes[self] ? tagsOf(board.nodes[self], undefined, hidden, []) : []))
-      .reduce((most, tags) => (bulkOf(tags) > bulkOf(most) ? tags : most), []);
+      .map(({ board }) => (board.nodes[self] ? buildNodeTags(board.nodes[self], undefined, hidden, []) : []))
+      .reduce((most, tags) => (estimateTagsLength(tags) > estimateTagsLength(most) ? tags : most), []);
   return {
-    wires: distinctLinks(
-      all.flatMap(({ board }) => [...(board.links ?? []), ...board.messages.map(({ from, to }): Link => [from, to])]),
+    wires: dedupeStageLinks(
+      all.flatMap(({ board }) => [
+        ...(board.links ?? []),
+        ...board.messages.map(({ from, to }): StageLink => [from, to]),
+      ]),
     ),
     fullest: nodes.map((_, self) => fullestOf(self)),
-    grid: gridFor(nodes.length, [], false),
+    grid: computeStageGrid(nodes.length, [], false),
     table: { servers: [], rows: [] },
     hides: hidden,
     showsDisk: all.some(canCrash),
@@ -63,7 +66,7 @@ const RANDOM_MOVES = 60;
 const MOVES_A_WALK = 12;
 
 /** `path` is a way that a player is likely to take, and its first `given` moves are already made. */
-export function sceneryOfGame(game: Game, path: readonly number[], hides: Hidden = [], given = 0): Scenery {
+export function buildGameScenery(game: Game, path: readonly number[], hides: HiddenFacts = [], given = 0): Scenery {
   const { system } = game;
   const likely = replayAll(system, path).replay.states;
   const positionOf = (state: unknown): Position => ({
@@ -74,24 +77,24 @@ export function sceneryOfGame(game: Game, path: readonly number[], hides: Hidden
   const positions = likely.map((state, made) => (made < given ? { board: game.board(state) } : positionOf(state)));
   // Random games keep the wires and rows from giving the likely way away.
   const others = randomStates(game, likely[0]).map(positionOf);
-  const scenery = sceneryOf(positions, hides, others);
+  const scenery = buildScenery(positions, hides, others);
   const boards = [...positions, ...others].map(({ board }) => board);
-  const servers = serversOfOneKind(boards);
+  const servers = findFactTableServers(boards);
   const held = boards.flatMap(({ nodes }) =>
-    servers.map((self) => tagsOf(nodes[self] as BoardNode, undefined, scenery.hides, [])),
+    servers.map((self) => buildNodeTags(nodes[self] as BoardNode, undefined, scenery.hides, [])),
   );
   const count = game.names.length;
-  const grid = gridFor(
+  const grid = computeStageGrid(
     count,
     [...positions, ...others].map(({ moves = [] }) => moves),
     servers.length === count,
   );
   const size = (boards[0]?.comparesLogs && { columns: 2, rows: 3 }) || (boards[0]?.distances && { rows: 0 });
-  return { ...scenery, grid: { ...grid, ...size }, table: { servers, rows: factRows(held) } };
+  return { ...scenery, grid: { ...grid, ...size }, table: { servers, rows: buildFactRows(held) } };
 }
 
 function randomStates({ system, isWithin }: Game, first: unknown): readonly unknown[] {
-  const random = randomFrom(1);
+  const random = createRandom(1);
   const states: unknown[] = [];
   for (let walk = 0; walk < RANDOM_MOVES / MOVES_A_WALK; walk++) {
     let state = first;
@@ -106,7 +109,7 @@ function randomStates({ system, isWithin }: Game, first: unknown): readonly unkn
 }
 
 /** For a board on which nothing moves any more, so that no room is kept for what might come. */
-export const withoutSpareRoom = (scenery: Scenery): Scenery => ({
+export const withoutReservedSpace = (scenery: Scenery): Scenery => ({
   ...scenery,
   fullest: [],
   table: { ...scenery.table, rows: [] },

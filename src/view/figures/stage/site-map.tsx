@@ -2,17 +2,17 @@ import type { VNode } from 'preact';
 import type { Point } from '#content/figures/drawing.ts';
 import { ServerBadge } from '#view/figures/pictures/server-badge.tsx';
 import table from '#view/figures/pictures/table.module.css';
-import type { Distances } from '#simulation/simulator/board.ts';
-import { NodeItem, type ShownPosition } from './node-item.tsx';
+import type { NodeDistances } from '#simulation/simulator/board.ts';
+import { NodeItem, type BoardPositionProps } from './node-item.tsx';
 import styles from './site-map.module.css';
-import { placementAt } from './stage-buttons.ts';
-import { roleWords } from './target-labels.ts';
-import { Target } from './target.tsx';
+import { findPlacementMove } from './stage-buttons.ts';
+import { formatRoleTarget } from './target-labels.ts';
+import { BoardTarget } from './target.tsx';
 import type { BoardControls } from './use-board-controls.ts';
 import { WaitsTable } from './waits-table.tsx';
 
-interface SiteMapProps extends ShownPosition {
-  readonly distances: Distances;
+interface SiteMapProps extends BoardPositionProps {
+  readonly distances: NodeDistances;
   readonly controls: BoardControls;
   readonly isFrozen: boolean;
 }
@@ -28,7 +28,7 @@ export function SiteMap({ distances, controls, isFrozen, ...position }: SiteMapP
         <ul aria-label={distances.title}>
           {nodes.map((node, self) => {
             const [x, y] = placeOf(self, nodes.length);
-            const index = placementAt(self, controls.moves);
+            const index = findPlacementMove(self, controls.moves);
             return (
               <NodeItem key={self} {...position} self={self} style={{ left: `${x}%`, top: `${y}%` }}>
                 <p class="hidden-text">
@@ -52,7 +52,7 @@ export function SiteMap({ distances, controls, isFrozen, ...position }: SiteMapP
                     onClick={() => !isFrozen && controls.makeMove(index)}
                   />
                 )}
-                <Target words={roleWords(node)} />
+                <BoardTarget words={formatRoleTarget(node)} />
               </NodeItem>
             );
           })}
@@ -72,7 +72,7 @@ function placeOf(site: number, count: number): Point {
 }
 
 /** The leader's wires stand out, because most waits start there. */
-function Wires({ rows, leader }: Pick<Distances, 'rows'> & { readonly leader: number }): VNode {
+function Wires({ rows, leader }: Pick<NodeDistances, 'rows'> & { readonly leader: number }): VNode {
   return (
     <svg aria-hidden="true">
       {rows.flatMap((row, from) =>

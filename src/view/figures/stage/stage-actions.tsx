@@ -2,12 +2,18 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { ActionButton } from '#view/figures/timeline/action-buttons.ts';
 import { ActionGrid } from '#view/figures/timeline/action-grid.tsx';
-import { Caption } from '#view/figures/timeline/caption.tsx';
-import { FAULTS, faultsAmong } from '#view/figures/timeline/faults.ts';
-import { rowsFor, slotted, type Slotted } from '#view/figures/timeline/slots.ts';
+import { BoardCaption } from '#view/figures/timeline/caption.tsx';
+import { FAULT_BUTTONS, listHandleFaults } from '#view/figures/timeline/faults.ts';
+import { countSlotRows, assignButtonSlots, type SlottedButton } from '#view/figures/timeline/slots.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
-import { onGrid, SHARED, stageButtons, type StageButton, type StageGrid } from './stage-buttons.ts';
-import { DROPS, type BoardControls } from './use-board-controls.ts';
+import {
+  placeButtonsOnGrid,
+  SHARED_GROUP,
+  buildStageButtons,
+  type StageButton,
+  type StageGrid,
+} from './stage-buttons.ts';
+import { DROP_MENU_KEY, type BoardControls } from './use-board-controls.ts';
 
 interface StageActionsProps {
   readonly state: BoardState;
@@ -30,15 +36,17 @@ interface Refusal {
 export function StageActions({ state, grid, controls, caption, isFrozen, actor }: StageActionsProps): VNode {
   const { moves, forbidden, shown, open } = controls;
   const [refused, setRefused] = useState<Refusal>();
-  const slots = useRef<readonly Slotted<StageButton>[]>([]);
-  const offered = [...stageButtons({ state, moves, forbidden }), ...(grid.canDrop ? [dropButton(controls)] : [])];
-  slots.current = slotted(offered, slots.current);
+  const slots = useRef<readonly SlottedButton<StageButton>[]>([]);
+  const offered = [...buildStageButtons({ state, moves, forbidden }), ...(grid.canDrop ? [dropButton(controls)] : [])];
+  slots.current = assignButtonSlots(offered, slots.current);
   const buttons =
-    actor === undefined ? onGrid(slots.current, grid) : slots.current.filter(({ group }) => group === actor);
+    actor === undefined
+      ? placeButtonsOnGrid(slots.current, grid)
+      : slots.current.filter(({ group }) => group === actor);
   const press = ({ index, isOff, refusal }: ActionButton): void => {
     if (isFrozen) return;
     if (isOff) setRefused({ state, shown, words: refusal });
-    else if (index === undefined) controls.toggle(DROPS);
+    else if (index === undefined) controls.toggle(DROP_MENU_KEY);
     else controls.makeMove(index);
   };
   const words = refused?.state === state && refused.shown === shown ? refused.words : caption;
@@ -47,21 +55,21 @@ export function StageActions({ state, grid, controls, caption, isFrozen, actor }
       <ActionGrid
         buttons={buttons}
         columns={grid.columns}
-        rows={Math.max(grid.rows + Number(grid.hasSharedRow), rowsFor(buttons, grid.columns))}
-        chosen={open === DROPS ? 'drop' : undefined}
+        rows={Math.max(grid.rows + Number(grid.hasSharedRow), countSlotRows(buttons, grid.columns))}
+        chosen={open === DROP_MENU_KEY ? 'drop' : undefined}
         isShown={({ index }) => shown !== undefined && index === shown}
         onPress={press}
       />
-      <Caption>{words}</Caption>
+      <BoardCaption>{words}</BoardCaption>
     </>
   );
 }
 
 const dropButton = ({ moves }: BoardControls): StageButton => ({
-  key: DROPS,
-  group: SHARED,
+  key: DROP_MENU_KEY,
+  group: SHARED_GROUP,
   fault: 'drop',
-  label: FAULTS.drop.label,
-  isOff: !faultsAmong(moves.flatMap(({ handles }) => handles)).includes('drop'),
+  label: FAULT_BUTTONS.drop.label,
+  isOff: !listHandleFaults(moves.flatMap(({ handles }) => handles)).includes('drop'),
   refusal: 'You can’t drop a message now.',
 });

@@ -1,10 +1,10 @@
 /** The buttons below the stage: one for each move that isn't made on a message. */
-import { most } from '#view/figures/pictures/sketch.ts';
+import { maxOrZero } from '#view/figures/pictures/sketch.ts';
 import type { ActionButton } from '#view/figures/timeline/action-buttons.ts';
-import type { Offer } from '#view/figures/timeline/move-offer.ts';
-import { rowsFor, type Slotted } from '#view/figures/timeline/slots.ts';
+import type { MoveOffer } from '#view/figures/timeline/move-offer.ts';
+import { countSlotRows, type SlottedButton } from '#view/figures/timeline/slots.ts';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
-import type { BoardState, Handle } from '#simulation/simulator/board.ts';
+import type { BoardState, MoveHandle } from '#simulation/simulator/board.ts';
 
 /** The room for the buttons of a whole game. */
 export interface StageGrid {
@@ -22,15 +22,19 @@ export interface StageButton extends ActionButton {
   readonly group: number;
 }
 
-export const SHARED = -1;
+export const SHARED_GROUP = -1;
 /** A phone has no room to reserve more. */
 const MOST_ROWS = 4;
 
 /** The `samples` are the moves of positions that a game passes through. */
-export function gridFor(nodes: number, samples: readonly (readonly BoardMove[])[], isByNode: boolean): StageGrid {
+export function computeStageGrid(
+  nodes: number,
+  samples: readonly (readonly BoardMove[])[],
+  isByNode: boolean,
+): StageGrid {
   const handles = samples.map((moves) => moves.flatMap((move) => move.handles.slice(-1)));
   const owners = handles.map((all) => all.flatMap((handle) => (handle.on === 'node' ? handle.node : [])));
-  const busiest = most(owners.flatMap((all) => all.map((node) => all.filter((other) => other === node).length)));
+  const busiest = maxOrZero(owners.flatMap((all) => all.map((node) => all.filter((other) => other === node).length)));
   const columns = isByNode ? nodes : Math.max(2, Math.ceil(nodes / 2));
   return {
     columns,
@@ -42,7 +46,7 @@ export function gridFor(nodes: number, samples: readonly (readonly BoardMove[])[
 }
 
 /** A move between two nodes has a handle on each, and the last one names both. */
-export function stageButtons({ state, moves, forbidden = [] }: Offer): readonly StageButton[] {
+export function buildStageButtons({ state, moves, forbidden = [] }: MoveOffer): readonly StageButton[] {
   return [
     ...moves.map(({ index, handles }) => ({ handle: handles.at(-1), index, isOff: false })),
     ...forbidden.map(({ handle, rule }) => ({ handle, refusal: rule, isOff: true })),
@@ -54,13 +58,13 @@ export function stageButtons({ state, moves, forbidden = [] }: Offer): readonly 
       ...button,
       label,
       key: label.replace(/term \d+/, 'term'),
-      group: handle.on === 'node' ? handle.node : SHARED,
+      group: handle.on === 'node' ? handle.node : SHARED_GROUP,
     };
   });
 }
 
 /** On a map, such a move is made by tapping its site. */
-const isPlacement = ({ verb }: Handle): boolean => verb.endsWith(' here');
+const isPlacement = ({ verb }: MoveHandle): boolean => verb.endsWith(' here');
 
 /** On a map, says what the player chooses next once there's a leader. */
 export function describeNextChoice(moves: readonly BoardMove[]): string | undefined {
@@ -71,11 +75,11 @@ export function describeNextChoice(moves: readonly BoardMove[]): string | undefi
   return undefined;
 }
 
-export const placementAt = (site: number, moves: readonly BoardMove[]): number | undefined =>
+export const findPlacementMove = (site: number, moves: readonly BoardMove[]): number | undefined =>
   moves.find(({ handles: [handle] }) => handle?.on === 'node' && handle.node === site && isPlacement(handle))?.index;
 
 /** Away from its node, a verb has to name it. On a map, the nodes are places, which don't act. */
-function labelOf(handle: Handle, { nodes, distances }: BoardState): string {
+function labelOf(handle: MoveHandle, { nodes, distances }: BoardState): string {
   const { verb } = handle;
   const name = (handle.on === 'node' && nodes[handle.node]?.name) || '';
   if (distances) return verb;
@@ -84,9 +88,9 @@ function labelOf(handle: Handle, { nodes, distances }: BoardState): string {
 
 /** A button that its column has no room for takes the lowest free place in another. */
 function withinRows(
-  buttons: readonly Slotted<StageButton>[],
+  buttons: readonly SlottedButton<StageButton>[],
   { columns, rows }: StageGrid,
-): readonly Slotted<StageButton>[] {
+): readonly SlottedButton<StageButton>[] {
   const size = rows * columns;
   const upwards = Array.from(
     { length: size },
@@ -98,16 +102,19 @@ function withinRows(
 }
 
 /** Turns each button's slot within its group into one in the grid, which mirrors the stage where it can. */
-export function onGrid(buttons: readonly Slotted<StageButton>[], grid: StageGrid): readonly Slotted<StageButton>[] {
+export function placeButtonsOnGrid(
+  buttons: readonly SlottedButton<StageButton>[],
+  grid: StageGrid,
+): readonly SlottedButton<StageButton>[] {
   const { columns, rows, isByNode } = grid;
-  const own = buttons.filter(({ group }) => group !== SHARED);
+  const own = buttons.filter(({ group }) => group !== SHARED_GROUP);
   const hasOneEach = new Set(own.map(({ group }) => group)).size === own.length;
   const wanted = own.map((button, place) => {
     if (isByNode) return { ...button, slot: button.slot * columns + button.group };
     return { ...button, slot: hasOneEach ? button.group : place };
   });
   const placed = withinRows(wanted, grid);
-  const start = Math.max(rows, rowsFor(placed, columns)) * columns;
-  const shared = buttons.filter(({ group }) => group === SHARED);
+  const start = Math.max(rows, countSlotRows(placed, columns)) * columns;
+  const shared = buttons.filter(({ group }) => group === SHARED_GROUP);
   return [...placed, ...shared.map((button) => ({ ...button, slot: start + button.slot }))];
 }

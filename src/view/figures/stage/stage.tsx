@@ -3,16 +3,16 @@
  * moves or time. The lab adds messages that fly, and the board adds chips that wait for a tap.
  */
 import type { ComponentChildren } from 'preact';
-import type { DrawnNode, Point } from '#content/figures/drawing.ts';
-import { canvas } from '#view/ui/drawing/canvas.ts';
-import { Cross, Crown, Node } from '#view/ui/drawing/shapes.tsx';
+import type { DrawingNode, Point } from '#content/figures/drawing.ts';
+import { svgCanvasClass } from '#view/ui/drawing/canvas.ts';
+import { Cross, Crown, NodeShape } from '#view/ui/drawing/shapes.tsx';
 import { Wire } from '#view/ui/drawing/wire.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import { along, type Link, type Place } from './stage-geometry.ts';
+import { getPointBetweenNodes, type StageLink, type NodePlacement } from './stage-geometry.ts';
 import styles from './stage.module.css';
 
 export interface StageNode {
-  readonly place: Place;
+  readonly place: NodePlacement;
   readonly status: 'up' | 'paused' | 'down';
   /** What is written in the node. `null` draws a person. */
   readonly label: string | null;
@@ -27,8 +27,8 @@ export interface StageNode {
 
 interface StageProps {
   readonly nodes: readonly StageNode[];
-  readonly wires: readonly Link[];
-  readonly cuts: readonly Link[];
+  readonly wires: readonly StageLink[];
+  readonly cuts: readonly StageLink[];
   /** Drawn below the wires. */
   readonly ground: ComponentChildren;
   /** Drawn above the nodes. */
@@ -37,10 +37,10 @@ interface StageProps {
 
 /** It fills the positioned element around it. */
 export function Stage({ nodes, wires, cuts, ground, children }: StageProps) {
-  const at = ([one, other]: Link, share: number): Point =>
-    along((nodes[one] as StageNode).place, (nodes[other] as StageNode).place, share);
+  const at = ([one, other]: StageLink, share: number): Point =>
+    getPointBetweenNodes((nodes[one] as StageNode).place, (nodes[other] as StageNode).place, share);
   return (
-    <svg class={classNames(canvas, styles.stage)} aria-hidden="true">
+    <svg class={classNames(svgCanvasClass, styles.stage)} aria-hidden="true">
       {ground}
       <g class={styles.wires}>
         {wires.map((link) => (
@@ -66,7 +66,7 @@ function NodeOnStage(node: StageNode) {
   const [x, y] = place.at;
   return (
     <g class={styles.node} data-hue={hue} data-status={status} data-long={(label?.length ?? 0) > 2} data-mark={mark}>
-      <Node
+      <NodeShape
         at={[x, y]}
         size="large"
         // A node without a label would have its cross in the middle, where the person stands.
@@ -82,7 +82,7 @@ function NodeOnStage(node: StageNode) {
   );
 }
 
-function stateOf({ status, isInCharge }: StageNode): DrawnNode['state'] {
+function stateOf({ status, isInCharge }: StageNode): DrawingNode['state'] {
   if (status === 'down') return 'down';
   if (status === 'paused') return 'faint';
   return isInCharge ? 'filled' : undefined;

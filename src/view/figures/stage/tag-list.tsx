@@ -1,12 +1,12 @@
 import cellStyles from '#view/ui/answers/cell.module.css';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import type { RowView } from '#view/figures/board/node-view.ts';
+import type { CellRowView } from '#view/figures/board/node-view.ts';
 import styles from './tags.module.css';
-import { Target } from './target.tsx';
-import { cellPrefix, tagWords, type Tag } from '#view/figures/board/node-tags.ts';
+import { BoardTarget } from './target.tsx';
+import { formatCellPrefix, formatTagWithOwner, type NodeTag } from '#view/figures/board/node-tags.ts';
 
 interface TagListProps {
-  readonly tags: readonly Tag[];
+  readonly tags: readonly NodeTag[];
   /** Whether it matters what is on disk, because a node can crash. */
   readonly showsDisk: boolean;
   /** Of a longer row, only the end is shown, because that is where something happens. */
@@ -22,33 +22,39 @@ export function TagList({ tags, showsDisk, mostCells, owner }: TagListProps) {
       {tags.map((tag) => {
         const { kind, name, value, row, isNew, isOnDisk, isMarked } = tag;
         return (
-          <Target key={`${kind} ${name}`} words={tagWords(owner, tag)}>
+          <BoardTarget key={`${kind} ${name}`} words={formatTagWithOwner(owner, tag)}>
             <span class={styles.tag} data-tag={kind} data-new={isNew} data-pointed={isMarked}>
-              {showsDisk && isOnDisk && <Disk />}
+              {showsDisk && isOnDisk && <DiskIcon />}
               {name} {value !== undefined && <b>{value.replaceAll(' = ', '\u00A0=\u00A0')}</b>}
-              {row && <Cells row={row} most={mostCells} />}
+              {row && <TagCells row={row} most={mostCells} />}
             </span>
-          </Target>
+          </BoardTarget>
         );
       })}
     </>
   );
 }
 
-export const Disk = () => (
+export const DiskIcon = () => (
   <svg class={styles.disk} viewBox="0 0 12 12" aria-hidden="true" data-disk>
     <path d="M1.5 3c0-2.4 9-2.4 9 0s-9 2.4-9 0v6c0 2.4 9 2.4 9 0V3" />
   </svg>
 );
 
-export function Cells({ row: { cells, goneCount, tagName }, most }: { readonly row: RowView; readonly most: number }) {
+export function TagCells({
+  row: { cells, goneCount, tagName },
+  most,
+}: {
+  readonly row: CellRowView;
+  readonly most: number;
+}) {
   return (
     <>
       {cells.length === 0 && <b>empty</b>}
       {cells.length > most && '… '}
       {cells.slice(-most).map((cell, index) => (
         <span key={index} class={classNames(cellStyles.cell, styles.entry)} data-mark={cell.mark} data-new={cell.isNew}>
-          {cell.tag !== undefined && <small>{cellPrefix(cell.tag, tagName)}</small>}
+          {cell.tag !== undefined && <small>{formatCellPrefix(cell.tag, tagName)}</small>}
           {cell.text}
         </span>
       ))}

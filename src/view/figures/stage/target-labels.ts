@@ -1,30 +1,34 @@
 /** The words of everything on a board at which a player can point. Screen readers say them, and authors quote them. */
-import type { BoardNode, BoardState, Waits } from '#simulation/simulator/board.ts';
-import { chipsOf, type Chip } from '#view/figures/board/chips.ts';
-import { listWords, tagsOf, tagWords, type Hidden } from '#view/figures/board/node-tags.ts';
+import type { BoardNode, BoardState, CustomerLatencies } from '#simulation/simulator/board.ts';
+import { buildMessageChips, type MessageChip } from '#view/figures/board/chips.ts';
+import { formatCellRow, buildNodeTags, formatTagWithOwner, type HiddenFacts } from '#view/figures/board/node-tags.ts';
 
-export const logWords = ({ name, summary: { row } }: BoardNode): string | undefined =>
-  row && `${name}: ${listWords(row)}`;
+export const formatLogTarget = ({ name, summary: { row } }: BoardNode): string | undefined =>
+  row && `${name}: ${formatCellRow(row)}`;
 
-export const roleWords = (node: BoardNode): string | undefined =>
-  tagsOf(node, undefined, [], []).flatMap((tag) => (tag.kind === 'role' ? tagWords(node.name, tag) : []))[0];
+export const formatRoleTarget = (node: BoardNode): string | undefined =>
+  buildNodeTags(node, undefined, [], []).flatMap((tag) =>
+    tag.kind === 'role' ? formatTagWithOwner(node.name, tag) : [],
+  )[0];
 
-export function chipWords({ nodes }: BoardState, { from, messages, label }: Chip): string {
+export function formatChipTarget({ nodes }: BoardState, { from, messages, label }: MessageChip): string {
   const receivers = messages.map(({ to }) => nodes[to]?.name).join(' and ');
   return `Message from ${nodes[from]?.name} to ${receivers}: ${label}`;
 }
 
-export const waitsWords = ({ name, times, median }: Waits, unit: string): string =>
+export const formatWaitsTarget = ({ name, times, median }: CustomerLatencies, unit: string): string =>
   `${name}: median ${times[median]} ${unit}`;
 
 /** `hides` are those of the board's scenery. */
-export function targetsOn(state: BoardState, hides: Hidden): readonly string[] {
+export function listBoardTargets(state: BoardState, hides: HiddenFacts): readonly string[] {
   const { nodes, notes = [], distances, comparesLogs } = state;
   return [
-    ...(distances?.waits?.map((waits) => waitsWords(waits, distances.unit)) ?? []),
-    ...chipsOf(state).map((chip) => chipWords(state, chip)),
-    ...nodes.flatMap((node) => tagsOf(node, undefined, hides, []).flatMap((tag) => tagWords(node.name, tag) ?? [])),
-    ...(comparesLogs ? nodes.flatMap((node) => logWords(node) ?? []) : []),
+    ...(distances?.waits?.map((waits) => formatWaitsTarget(waits, distances.unit)) ?? []),
+    ...buildMessageChips(state).map((chip) => formatChipTarget(state, chip)),
+    ...nodes.flatMap((node) =>
+      buildNodeTags(node, undefined, hides, []).flatMap((tag) => formatTagWithOwner(node.name, tag) ?? []),
+    ),
+    ...(comparesLogs ? nodes.flatMap((node) => formatLogTarget(node) ?? []) : []),
     ...notes,
   ];
 }

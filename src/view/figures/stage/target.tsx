@@ -3,13 +3,13 @@ import { createContext, type ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import styles from './target.module.css';
 
-export interface Pointing {
+export interface PointingState {
   /** The words of the target that was wrong. After it, no other one can be tapped. */
   readonly missed: string | undefined;
   readonly onPoint: (words: string) => void;
 }
 
-export const PointingContext = createContext<Pointing | null>(null);
+export const PointingContext = createContext<PointingState | null>(null);
 
 export const useIsPointing = (): boolean => useContext(PointingContext) !== null;
 
@@ -20,7 +20,7 @@ interface TargetProps {
   readonly children?: ComponentChildren;
 }
 
-export function Target({ words, children }: TargetProps) {
+export function BoardTarget({ words, children }: TargetProps) {
   const pointing = useContext(PointingContext);
   if (!pointing || words === undefined) return <>{children}</>;
   const { missed, onPoint } = pointing;

@@ -1,17 +1,17 @@
 import type { VNode } from 'preact';
 import type { BoardState } from '#simulation/simulator/board.ts';
-import type { Seat } from './board-layout.ts';
+import type { NodeSeat } from './board-layout.ts';
 import styles from './board.module.css';
 
 /** By node, if a number of ticks is all there is to know about each. */
-export function ticksIn({ nodes }: BoardState): readonly number[] | undefined {
+export function getNodeTickCounts({ nodes }: BoardState): readonly number[] | undefined {
   const values = nodes.map(({ summary: { facts = [] } }) => facts.map(({ value }) => value).join());
   return values.every((value) => /^\d+ ticks$/.test(value)) ? values.map((value) => parseInt(value, 10)) : undefined;
 }
 
 interface TickBarsProps {
   readonly ticks: readonly number[];
-  readonly seats: readonly Seat[];
+  readonly seats: readonly NodeSeat[];
 }
 
 const SHORTEST_SCALE = 6;

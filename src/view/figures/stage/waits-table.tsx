@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
-import type { Distances, BoardNode, Waits } from '#simulation/simulator/board.ts';
-import { waitsWords } from './target-labels.ts';
-import { Target } from './target.tsx';
+import type { NodeDistances, BoardNode, CustomerLatencies } from '#simulation/simulator/board.ts';
+import { formatWaitsTarget } from './target-labels.ts';
+import { BoardTarget } from './target.tsx';
 
 interface WaitsTableProps {
-  readonly distances: Distances;
+  readonly distances: NodeDistances;
   readonly nodes: readonly BoardNode[];
 }
 
@@ -35,7 +35,7 @@ export function WaitsTable({ distances: { unit, shortNames, waits = [] }, nodes 
 }
 
 interface WaitsRowProps {
-  readonly waits: Waits;
+  readonly waits: CustomerLatencies;
   readonly unit: string;
   /** The time that fills a cell with its bar. */
   readonly longest: number;
@@ -49,7 +49,7 @@ function WaitsRow({ waits, unit, longest }: WaitsRowProps) {
       <th scope="row">
         {name}
         {isLowerBound ? ' ≥' : ' take'}
-        <Target words={waitsWords(waits, unit)} />
+        <BoardTarget words={formatWaitsTarget(waits, unit)} />
       </th>
       {times.map((time, node) => (
         <td key={node} data-median={node === median} style={{ '--share': `${(100 * time) / longest}%` }}>

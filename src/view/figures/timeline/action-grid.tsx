@@ -1,16 +1,16 @@
 import type { VNode } from 'preact';
 import type { ActionButton } from './action-buttons.ts';
-import type { Fault } from './faults.ts';
-import { keepFocus } from './move-offer.ts';
-import type { Slotted } from './slots.ts';
+import type { BoardFault } from './faults.ts';
+import { preventFocusChange } from './move-offer.ts';
+import type { SlottedButton } from './slots.ts';
 import styles from './timeline-board.module.css';
-import { unbroken } from './name-breaks.ts';
+import { preventNameBreaks } from './name-breaks.ts';
 
 interface ActionGridProps {
-  readonly buttons: readonly Slotted<ActionButton>[];
+  readonly buttons: readonly SlottedButton<ActionButton>[];
   readonly columns: number;
   readonly rows: number;
-  readonly chosen: Fault | undefined;
+  readonly chosen: BoardFault | undefined;
   readonly isShown: (button: ActionButton) => boolean;
   readonly onPress: (button: ActionButton) => void;
 }
@@ -22,7 +22,7 @@ export function ActionGrid({ buttons, columns, rows, chosen, isShown, onPress }:
         class={styles.actions}
         style={{ '--rows': `${rows}`, '--columns': `${columns}` }}
         aria-hidden="true"
-        onMouseDown={keepFocus}
+        onMouseDown={preventFocusChange}
       >
         {buttons.map((button) => (
           <button
@@ -38,7 +38,7 @@ export function ActionGrid({ buttons, columns, rows, chosen, isShown, onPress }:
             data-off={button.isOff}
             onClick={() => onPress(button)}
           >
-            {unbroken(button.label)} {button.detail && <small>{button.detail}</small>}
+            {preventNameBreaks(button.label)} {button.detail && <small>{button.detail}</small>}
           </button>
         ))}
       </div>

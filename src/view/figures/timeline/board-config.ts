@@ -1,11 +1,11 @@
 /** What stays the same during a game, including the room that keeps its buttons in place. */
-import { most } from '#view/figures/pictures/sketch.ts';
-import type { Budget } from '#simulation/simulator/world.ts';
-import { actionButtons, type Controls } from './action-buttons.ts';
-import type { Offer } from './move-offer.ts';
-import { stripLines, type StripSetting } from './strip-lines.ts';
+import { maxOrZero } from '#view/figures/pictures/sketch.ts';
+import type { FaultBudget } from '#simulation/simulator/world.ts';
+import { buildActionButtons, type ActionButtonConfig } from './action-buttons.ts';
+import type { MoveOffer } from './move-offer.ts';
+import { buildStripLines, type StripConfig } from './strip-lines.ts';
 
-export interface BoardSetting extends Controls, StripSetting {
+export interface TimelineBoardConfig extends ActionButtonConfig, StripConfig {
   /** For each machine, the longest texts that the strip is expected to show. */
   readonly longestFacts: readonly (readonly string[])[];
   readonly actionColumns: number;
@@ -16,12 +16,12 @@ export interface BoardSetting extends Controls, StripSetting {
 const NARROW_LABEL = 27;
 
 /** The `samples` are positions that a game typically passes through. */
-export function boardSetting(
-  setting: Controls & StripSetting,
-  samples: readonly (Offer & { readonly budget?: Budget })[],
-): BoardSetting {
-  const buttons = samples.map((offer) => actionButtons(offer, setting, offer.budget));
-  const count = most(buttons.map(({ length }) => length));
+export function buildTimelineBoardConfig(
+  setting: ActionButtonConfig & StripConfig,
+  samples: readonly (MoveOffer & { readonly budget?: FaultBudget })[],
+): TimelineBoardConfig {
+  const buttons = samples.map((offer) => buildActionButtons(offer, setting, offer.budget));
+  const count = maxOrZero(buttons.map(({ length }) => length));
   const isNarrow = buttons.flat().every(({ label }) => label.length <= NARROW_LABEL);
   const actionRows = Math.ceil(count / (isNarrow ? 4 : 3));
   const longestFacts = (samples[0]?.state.nodes ?? []).map((_, self) => [
@@ -29,7 +29,7 @@ export function boardSetting(
       samples.map(({ state }) =>
         state.nodes
           .slice(self, self + 1)
-          .flatMap((node) => stripLines(node, undefined, setting).map(({ text }) => text))
+          .flatMap((node) => buildStripLines(node, undefined, setting).map(({ text }) => text))
           .join('\n'),
       ),
     ),

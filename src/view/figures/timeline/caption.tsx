@@ -1,13 +1,13 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { whatToTap, type Offer } from './move-offer.ts';
+import { getTapHint, type MoveOffer } from './move-offer.ts';
 import styles from './timeline-board.module.css';
 
 /** Says what the last tap on a board did. */
-export const Caption = ({ children }: { readonly children: ComponentChildren }): VNode => (
+export const BoardCaption = ({ children }: { readonly children: ComponentChildren }): VNode => (
   <div class={styles.caption} data-caption>
     {children}
   </div>
 );
 
 /** The caption before the first move. Screen readers have the list of moves, so they aren't told to tap. */
-export const WhatToTap = (offer: Offer): VNode => <span aria-hidden="true">{whatToTap(offer)}</span>;
+export const TapHint = (offer: MoveOffer): VNode => <span aria-hidden="true">{getTapHint(offer)}</span>;

@@ -1,7 +1,7 @@
 import type { Story, StoryEvent } from './story.ts';
 
 /** What a timeline shows, for those who cannot see it: how the run begins, and then each move with its effects. */
-export function storySentences({ names, zones = [], events, moves }: Story): readonly string[] {
+export function describeStory({ names, zones = [], events, moves }: Story): readonly string[] {
   const places = zones.flatMap((zone, node) => (zone ? `${names[node]} is in ${zone}` : []));
   return [['At the start', ...places].join('; '), ...moves].flatMap((sentence, move) => {
     const effects = events.filter((event) => event.move === move).flatMap((event) => effectWords(event, names) ?? []);
@@ -32,7 +32,7 @@ export interface TurningPoint {
 }
 
 /** The highlighted events, and those that no machine's state shows, which a reader would lose once they scroll away. Oldest first. */
-export const turningPointsOf = ({ events, names }: Story, heights: readonly number[]): readonly TurningPoint[] =>
+export const findTurningPoints = ({ events, names }: Story, heights: readonly number[]): readonly TurningPoint[] =>
   events.flatMap((event, index) => {
     const y = heights[index] ?? 0;
     if (event.kind === 'erasure' || (event.kind === 'fact' && event.tone)) {

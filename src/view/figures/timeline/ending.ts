@@ -1,13 +1,13 @@
 /** Edits the story of a run that is over, so that its cause and its outcome stand out. */
-import { listed } from '#base/format-list.ts';
-import { marksOn, type BoardMarking } from '#view/figures/play/marks.ts';
+import { formatList } from '#base/format-list.ts';
+import { getNodeMarks, type BoardMarking } from '#view/figures/play/marks.ts';
 import { isCutBetween } from '#view/figures/board/describe-messages.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
-import { decidingFacts, drawnLabel, type Telling } from './deciding-facts.ts';
-import { valuesIn } from '#simulation/puzzles/phrases.ts';
-import { factEvent, type EventOf, type Story, type StoryEvent } from './story.ts';
+import { selectDecidingFacts, getDrawnFactLabel, type TimelineOptions } from './deciding-facts.ts';
+import { matchPhrase } from '#simulation/puzzles/phrases.ts';
+import { createFactEvent, type StoryEventOf, type Story, type StoryEvent } from './story.ts';
 
-export interface Ending {
+export interface StoryEnding {
   /** The last board, with only those messages that explain the ending. */
   readonly state: BoardState;
   readonly marks: BoardMarking;
@@ -15,24 +15,30 @@ export interface Ending {
   readonly highlights?: readonly string[] | undefined;
 }
 
-export function withEnding(story: Story, { state, marks, highlights = [] }: Ending, telling: Telling): Story {
+export function applyStoryEnding(
+  story: Story,
+  { state, marks, highlights = [] }: StoryEnding,
+  telling: TimelineOptions,
+): Story {
   const events = story.events.map((event) =>
     event.kind === 'sending' ? withoutLeftovers(event, story, state, telling) : event,
   );
   const tone = marks.meaning === 'broken' ? 'bad' : 'good';
-  const places = highlights.map((phrase) => events.findLastIndex((event) => isHighlighted(event, story.names, phrase)));
+  const places = highlights.map((phrase) =>
+    events.findLastIndex((event) => matchesHighlightPhrase(event, story.names, phrase)),
+  );
   if (places.some((place) => place >= 0)) {
     return { ...story, events: events.map((event, place) => (places.includes(place) ? asPill(event, tone) : event)) };
   }
   for (const [self, node] of state.nodes.entries()) {
-    for (const fact of decidingFacts(node, telling, { marks: marksOn(self, marks) })) {
+    for (const fact of selectDecidingFacts(node, telling, { marks: getNodeMarks(self, marks) })) {
       if (!fact.tags.some(({ isMarked }) => isMarked)) continue;
       const drawn = events.findLastIndex(
-        (event) => event.kind === 'fact' && event.node === self && event.label === drawnLabel(fact),
+        (event) => event.kind === 'fact' && event.node === self && event.label === getDrawnFactLabel(fact),
       );
       const place = drawn < 0 ? whereItMatters(events, self) : drawn;
       const move = events[place]?.move ?? story.moves.length;
-      events.splice(place, drawn < 0 ? 0 : 1, { ...factEvent(fact, node, self, move), tone });
+      events.splice(place, drawn < 0 ? 0 : 1, { ...createFactEvent(fact, node, self, move), tone });
     }
   }
   return { ...story, events };
@@ -40,10 +46,10 @@ export function withEnding(story: Story, { state, marks, highlights = [] }: Endi
 
 const PILL_KINDS: ReadonlySet<StoryEvent['kind']> = new Set(['fact', 'lapse', 'erasure', 'action']);
 
-export const isHighlighted = (event: StoryEvent, names: readonly string[], phrase: string): boolean =>
+export const matchesHighlightPhrase = (event: StoryEvent, names: readonly string[], phrase: string): boolean =>
   PILL_KINDS.has(event.kind) &&
   'node' in event &&
-  valuesIn(`${names[event.node]}: ${event.label}`, phrase) !== undefined;
+  matchPhrase(`${names[event.node]}: ${event.label}`, phrase) !== undefined;
 
 const asPill = (event: StoryEvent, tone: 'good' | 'bad'): StoryEvent =>
   'node' in event ? { hasCrown: false, ...event, kind: 'fact', tone } : event;
@@ -54,13 +60,18 @@ function whereItMatters(events: readonly StoryEvent[], node: number): number {
   return sending < 0 ? events.findLastIndex(({ kind }) => kind !== 'note') + 1 : sending;
 }
 
-export const isMissed = ({ label }: StoryEvent, { missed = [] }: Telling): boolean =>
-  missed.some((phrase) => valuesIn(label, phrase));
+export const isMissedMessage = ({ label }: StoryEvent, { missed = [] }: TimelineOptions): boolean =>
+  missed.some((phrase) => matchPhrase(label, phrase));
 
-function withoutLeftovers(sending: EventOf<'sending'>, story: Story, state: BoardState, telling: Telling): StoryEvent {
-  const matters = isMissed(sending, telling) && sending.move < story.moves.length;
+function withoutLeftovers(
+  sending: StoryEventOf<'sending'>,
+  story: Story,
+  state: BoardState,
+  telling: TimelineOptions,
+): StoryEvent {
+  const matters = isMissedMessage(sending, telling) && sending.move < story.moves.length;
   const waiting = sending.waiting.filter(({ key }) => matters || state.messages.some((kept) => kept.key === key));
-  const receivers = listed(waiting.map(({ to }) => story.names[to] ?? ''));
+  const receivers = formatList(waiting.map(({ to }) => story.names[to] ?? ''));
   const destination = story.lanes.length > 2 ? ` to ${receivers}` : '';
   const saying = (label: string): StoryEvent => ({ ...sending, waiting, label });
   if (waiting.every(({ from, to }) => isCutBetween(state, from, to))) {

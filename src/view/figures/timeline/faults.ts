@@ -1,7 +1,7 @@
 /** A fault has one button, because it could hit many targets. The player taps a fault and then its target. */
-import type { Handle } from '#simulation/simulator/board.ts';
+import type { MoveHandle } from '#simulation/simulator/board.ts';
 
-export const FAULTS = {
+export const FAULT_BUTTONS = {
   drop: { budget: 'drops', label: 'Drop a message', question: 'Drop which message?' },
   duplicate: { budget: 'duplicates', label: 'Duplicate a message', question: 'Duplicate which message?' },
   crash: { budget: 'crashes', label: 'Crash a machine', question: 'Crash which machine?' },
@@ -9,11 +9,12 @@ export const FAULTS = {
   cut: { budget: 'cuts', label: 'Cut a link', question: 'Cut which link?' },
 } as const;
 
-export type Fault = keyof typeof FAULTS;
+export type BoardFault = keyof typeof FAULT_BUTTONS;
 
-export const isFault = (kind: string | undefined): kind is Fault => kind !== undefined && kind in FAULTS;
+export const isBoardFault = (kind: string | undefined): kind is BoardFault =>
+  kind !== undefined && kind in FAULT_BUTTONS;
 
-export const ALL_FAULTS = Object.keys(FAULTS) as readonly Fault[];
+export const ALL_BOARD_FAULTS = Object.keys(FAULT_BUTTONS) as readonly BoardFault[];
 
-export const faultsAmong = (handles: readonly Handle[]): readonly Fault[] =>
-  ALL_FAULTS.filter((fault) => handles.some((handle) => handle.on !== 'board' && handle.kind === fault));
+export const listHandleFaults = (handles: readonly MoveHandle[]): readonly BoardFault[] =>
+  ALL_BOARD_FAULTS.filter((fault) => handles.some((handle) => handle.on !== 'board' && handle.kind === fault));

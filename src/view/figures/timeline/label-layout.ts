@@ -1,24 +1,24 @@
 /** Wraps and places the words of a timeline. A reader gives words to the nearest lane, so they must stay with their own. */
 import type { SceneNote } from '#content/figures/scene.ts';
 import { pillSize } from '#view/figures/pictures/pill-size.ts';
-import { linesOf, onCanvas, widthOf, write } from '#view/figures/pictures/sketch.ts';
-import type { Box, Sheet } from './timeline-sheet.ts';
+import { wrapLabel, clampToCanvas, estimateLabelWidth, drawTextLines } from '#view/figures/pictures/sketch.ts';
+import type { EventBox, TimelineSheet } from './timeline-sheet.ts';
 
-export interface Label extends Box {
+export interface TimelineLabel extends EventBox {
   readonly writeAt: (y: number, tone?: SceneNote['tone']) => void;
 }
 
 interface LabelPlace {
   /** The centre of the words, unless they would leave their span. */
   readonly x: number;
-  readonly span: Span;
+  readonly span: HorizontalSpan;
   /** The width at which the words wrap, if that is less than their span. */
   readonly room?: number;
   /** Whether they stand on a line. */
   readonly isAbove?: boolean;
 }
 
-export type Span = readonly [left: number, right: number];
+export type HorizontalSpan = readonly [left: number, right: number];
 
 const LINE = 13;
 /** The space that stays free beside another machine's lane, and at the edge of the canvas. */
@@ -26,17 +26,21 @@ const CLEARANCE = 8;
 const MARGIN = 2;
 
 /** Where the words of these neighbouring nodes may stand, which is anywhere short of the next lane on either side. */
-export function spanOf({ xOf, pitch, width, gutter }: Sheet, ...nodes: readonly number[]): Span {
+export function getLaneSpan({ xOf, pitch, width, gutter }: TimelineSheet, ...nodes: readonly number[]): HorizontalSpan {
   const lanes = nodes.map(xOf);
   const reach = pitch - CLEARANCE;
   return [Math.max(gutter + MARGIN, Math.min(...lanes) - reach), Math.min(width - MARGIN, Math.max(...lanes) + reach)];
 }
 
-export const fullSpan = ({ width, gutter }: Sheet): Span => [gutter + MARGIN, width - MARGIN];
+export const getFullSpan = ({ width, gutter }: TimelineSheet): HorizontalSpan => [gutter + MARGIN, width - MARGIN];
 
-export function labelOn(sheet: Sheet, text: string, { x, span, room = Infinity, isAbove }: LabelPlace): Label {
+export function layOutLabel(
+  sheet: TimelineSheet,
+  text: string,
+  { x, span, room = Infinity, isAbove }: LabelPlace,
+): TimelineLabel {
   const lines = wrapped(text, Math.min(room, span[1] - span[0]));
-  const across = widthOf(...lines);
+  const across = estimateLabelWidth(...lines);
   const high = lines.length * LINE + 1;
   const centre = centreIn(sheet, span, x, across);
   const up = isAbove ? high + 3 : high / 2;
@@ -46,7 +50,8 @@ export function labelOn(sheet: Sheet, text: string, { x, span, room = Infinity, 
     up,
     down: high - up,
     writeAt: (y, tone) => {
-      for (const [index, line] of lines.entries()) write(sheet.sketch, [line], [centre, y - up + index * LINE], tone);
+      for (const [index, line] of lines.entries())
+        drawTextLines(sheet.sketch, [line], [centre, y - up + index * LINE], tone);
     },
   };
 }
@@ -55,21 +60,26 @@ export function labelOn(sheet: Sheet, text: string, { x, span, room = Infinity, 
  * One line that begins `offset` away from the lane of `node`, to the left if that is negative. Returns `undefined` if the
  * words would then leave the canvas or stand nearer to another lane.
  */
-export function labelBeside(sheet: Sheet, text: string, node: number, offset: number): Label | undefined {
-  const across = widthOf(text);
+export function layOutSideLabel(
+  sheet: TimelineSheet,
+  text: string,
+  node: number,
+  offset: number,
+): TimelineLabel | undefined {
+  const across = estimateLabelWidth(text);
   const side = Math.sign(offset);
-  const span = spanOf(sheet, node);
+  const span = getLaneSpan(sheet, node);
   const start = sheet.xOf(node) + offset;
   const [left, right] = side > 0 ? [start, start + across] : [start - across, start];
   if (left < span[0] || right > span[1] || Math.abs(offset) + across / 2 >= sheet.pitch / 2) return undefined;
   const half = (LINE + 1) / 2;
-  const writeAt: Label['writeAt'] = (y, tone) =>
-    write(sheet.sketch, [text], [start, y - half], tone, side > 0 ? 'start' : 'end');
+  const writeAt: TimelineLabel['writeAt'] = (y, tone) =>
+    drawTextLines(sheet.sketch, [text], [start, y - half], tone, side > 0 ? 'start' : 'end');
   return { left, right, up: half, down: half, writeAt };
 }
 
 /** A long fact wraps inside one pill, because two pills would read as two facts. */
-export function pillOn(sheet: Sheet, label: string, node: number, span: Span): Label {
+export function layOutPill(sheet: TimelineSheet, label: string, node: number, span: HorizontalSpan): TimelineLabel {
   const text = pillText(label, Math.min(span[1] - span[0], sheet.width * 0.75));
   const [across, high] = pillSize(text);
   const x = centreIn(sheet, span, sheet.xOf(node), across);
@@ -92,13 +102,13 @@ function pillText(label: string, room: number): string {
 /** A number stays with its noun, as in "token 2", if the two fit on a line. */
 function wrapped(text: string, room: number): readonly string[] {
   const joined = text.replaceAll(/\S+(?: \d\S*)+/g, (words) =>
-    widthOf(words) < room - 1 ? words.replaceAll(' ', '\u00A0') : words,
+    estimateLabelWidth(words) < room - 1 ? words.replaceAll(' ', '\u00A0') : words,
   );
-  return linesOf(joined, room).map((line) => line.replaceAll('\u00A0', ' '));
+  return wrapLabel(joined, room).map((line) => line.replaceAll('\u00A0', ' '));
 }
 
 /** A single word that is wider than the span sticks out on both sides, as far as the canvas allows. */
-function centreIn({ width }: Sheet, [left, right]: Span, x: number, across: number): number {
+function centreIn({ width }: TimelineSheet, [left, right]: HorizontalSpan, x: number, across: number): number {
   const half = Math.min(across, right - left) / 2;
-  return onCanvas(Math.max(left + half, Math.min(right - half, x)), across, width);
+  return clampToCanvas(Math.max(left + half, Math.min(right - half, x)), across, width);
 }

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { Room } from '#view/figures/pictures/use-picture-space.ts';
+import type { PictureSpace } from '#view/figures/pictures/use-picture-space.ts';
 import { Crown } from '#view/ui/drawing/shapes.tsx';
 import type { Story } from './story.ts';
 import styles from './timeline.module.css';
@@ -48,10 +48,10 @@ const ROOMY_LANE = 79;
 /** Many lanes get by with so many units together, because their letters would otherwise be too small. */
 const MANY_LANES = 276;
 
-export const isCrowded = ({ lanes }: Story, width: number): boolean => width / lanes.length < ROOMY_LANE;
+export const areLanesCrowded = ({ lanes }: Story, width: number): boolean => width / lanes.length < ROOMY_LANE;
 
 /** In units. A narrower canvas is scaled up more, so the words grow with the reader's text as far as the lanes allow. */
-export const canvasWidth = ({ widthPx, scale }: Room, lanes: number): number =>
+export const computeTimelineWidth = ({ widthPx, scale }: PictureSpace, lanes: number): number =>
   Math.floor(
     Math.max(
       NARROWEST,

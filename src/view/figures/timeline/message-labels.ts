@@ -1,7 +1,7 @@
 /** Labels the buttons of the messages in flight, so that no two read the same. */
 import type { RunTimeline } from '#content/simulations/run-timeline.ts';
-import { distinctLabel } from '#view/figures/board/chips.ts';
-import { labelOf } from '#simulation/puzzles/phrases.ts';
+import { getDistinctMessageLabel } from '#view/figures/board/chips.ts';
+import { rewordLabel } from '#simulation/puzzles/phrases.ts';
 import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
 
 export interface LabelledMessage {
@@ -16,8 +16,8 @@ const SHORT_NAMES = 6;
 
 export function labelMessages(state: BoardState, timeline: RunTimeline): readonly LabelledMessage[] {
   const labelled = state.messages.map((message) => {
-    const full = distinctLabel([message], state.messages);
-    return { message, label: (full === message.brief && labelOf(full, timeline)) || full };
+    const full = getDistinctMessageLabel([message], state.messages);
+    return { message, label: (full === message.brief && rewordLabel(full, timeline)) || full };
   });
   return labelled.map(({ message, label }) => {
     const alike = labelled.filter((other) => other.label === label).map((other) => other.message);

@@ -2,14 +2,14 @@
  * Decides how each message of a run gets from its sender to its receiver. A level arrow is the easiest to read, and is
  * drawn where the message was sent, so it's only used if nothing that matters happens while the message is in flight.
  */
-import type { Passage, StoryEvent } from './story.ts';
+import type { TransitEvent, StoryEvent } from './story.ts';
 
 export type TimedEvent = StoryEvent & { readonly at: number };
 
-type TimedPassage = Passage & TimedEvent;
+type TimedPassage = TransitEvent & TimedEvent;
 
 /** Takes the events in order of time. The messages of a broadcast end up with a single sending. */
-export function withRoutes(timed: readonly TimedEvent[], isToScale: boolean): readonly StoryEvent[] {
+export function assignMessageRoutes(timed: readonly TimedEvent[], isToScale: boolean): readonly StoryEvent[] {
   const routed: TimedEvent[] = [];
   for (const event of timed) {
     if (event.kind === 'sending' && sendingIn(routed, event.id) >= 0) continue;
@@ -31,7 +31,7 @@ function isHeld({ kind, sending, from, node }: TimedPassage, earlier: readonly T
   const [sent, ...meanwhile] = earlier.slice(sendingIn(earlier, sending)) as [TimedEvent, ...TimedEvent[]];
   const isAt = (event: StoryEvent, lane: number): boolean =>
     ('node' in event && event.node === lane) || ('other' in event && event.other === lane);
-  const overtakes = (other: Passage): boolean => (earlier[sendingIn(earlier, other.sending)]?.at ?? 0) > sent.at;
+  const overtakes = (other: TransitEvent): boolean => (earlier[sendingIn(earlier, other.sending)]?.at ?? 0) > sent.at;
   return meanwhile.some((event) => {
     if (FAULTS.has(event.kind)) return isAt(event, node) || isAt(event, from);
     if (kind === 'loss' || event.kind === 'loss' || event.kind === 'flight') return false;
@@ -41,8 +41,8 @@ function isHeld({ kind, sending, from, node }: TimedPassage, earlier: readonly T
 }
 
 /** Those that arrive come first, so that the shared label only says "lost" if all of them are. */
-function placeInBroadcast(passage: Passage, events: readonly StoryEvent[]): number {
-  const rank = ({ kind }: Passage): number => ['arrival', 'flight', 'loss'].indexOf(kind);
+function placeInBroadcast(passage: TransitEvent, events: readonly StoryEvent[]): number {
+  const rank = ({ kind }: TransitEvent): number => ['arrival', 'flight', 'loss'].indexOf(kind);
   const before = events.filter(
     (event) =>
       'sending' in event &&
@@ -55,7 +55,7 @@ function placeInBroadcast(passage: Passage, events: readonly StoryEvent[]): numb
 
 /** Two messages that pass each other between neighbouring lanes, with no third one around, are drawn as an X. */
 function crossesOneOther(passage: TimedPassage, events: readonly TimedEvent[]): boolean {
-  const sentAt = ({ sending }: Passage): number => events[sendingIn(events, sending)]?.at ?? 0;
+  const sentAt = ({ sending }: TransitEvent): number => events[sendingIn(events, sending)]?.at ?? 0;
   const overlapping = (one: TimedPassage): readonly TimedPassage[] =>
     events.filter(
       (other): other is TimedPassage =>

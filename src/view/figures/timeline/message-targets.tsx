@@ -4,13 +4,13 @@ import type { DrawnMessage } from './story-messages.ts';
 import board from './timeline-board.module.css';
 import styles from './timeline.module.css';
 
-export interface InFlight {
+export interface InFlightTapHandlers {
   /** Gets the keys of all messages that were sent together, and where the tap was, as a share of the width. */
   readonly onTap: (keys: readonly string[], share: number) => void;
   readonly canTap: (key: string) => boolean;
 }
 
-interface DrawnProps extends InFlight {
+interface DrawnProps extends InFlightTapHandlers {
   readonly messages: readonly DrawnMessage[];
 }
 

@@ -1,27 +1,27 @@
 import type { VNode } from 'preact';
-import { envelopeAt } from './envelope.ts';
-import type { Fault } from './faults.ts';
-import { keepFocus } from './move-offer.ts';
-import type { Slotted } from './slots.ts';
+import { envelopePath } from './envelope.ts';
+import type { BoardFault } from './faults.ts';
+import { preventFocusChange } from './move-offer.ts';
+import type { SlottedButton } from './slots.ts';
 import styles from './timeline-board.module.css';
 import type { TrayButton } from './tray-buttons.ts';
-import { unbroken } from './name-breaks.ts';
+import { preventNameBreaks } from './name-breaks.ts';
 
 interface MessageTrayProps {
-  readonly buttons: readonly Slotted<TrayButton>[];
+  readonly buttons: readonly SlottedButton<TrayButton>[];
   readonly rows: number;
   readonly lanes: readonly number[];
-  readonly fault: Fault | undefined;
+  readonly fault: BoardFault | undefined;
   readonly shown: number | undefined;
   readonly onPress: (button: TrayButton) => void;
 }
 
 /** More rows scroll. */
-export const ROWS_IN_VIEW = 4;
+export const MAX_VISIBLE_TRAY_ROWS = 4;
 
 const Envelope = (): VNode => (
   <svg class={styles.envelope} viewBox="-8 -6 16 12">
-    <path d={envelopeAt([0, 0])} />
+    <path d={envelopePath([0, 0])} />
   </svg>
 );
 
@@ -30,10 +30,10 @@ export function MessageTray({ buttons, rows, lanes, fault, shown, onPress }: Mes
   return (
     <div
       class={styles.rows}
-      data-scrolls={rows > ROWS_IN_VIEW}
+      data-scrolls={rows > MAX_VISIBLE_TRAY_ROWS}
       aria-hidden="true"
       tabIndex={-1}
-      onMouseDown={keepFocus}
+      onMouseDown={preventFocusChange}
     >
       <div
         class={styles.tray}
@@ -57,7 +57,7 @@ export function MessageTray({ buttons, rows, lanes, fault, shown, onPress }: Mes
             onClick={({ detail }) => detail < 2 && onPress(button)}
           >
             {fault === 'drop' ? '✕ ' : button.kind === 'message' && <Envelope />}
-            {unbroken(button.label)} {button.detail && <small>{unbroken(button.detail)}</small>}
+            {preventNameBreaks(button.label)} {button.detail && <small>{preventNameBreaks(button.detail)}</small>}
           </button>
         ))}
       </div>

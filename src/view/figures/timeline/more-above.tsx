@@ -10,7 +10,7 @@ interface MarkerProps {
 }
 
 /** Invisible markers for the top of the canvas and for each turning point. They must be the last child of the past. */
-export function Markers({ markers, turningPoints }: MarkerProps) {
+export function ScrollMarkers({ markers, turningPoints }: MarkerProps) {
   return (
     <span class={styles.markers} ref={markers}>
       {markerHeights(turningPoints).map((y, index) => (
@@ -24,7 +24,7 @@ export function Markers({ markers, turningPoints }: MarkerProps) {
  * Covers the top edge of the past while its beginning is out of view. It only names a turning point that has scrolled
  * away too, because it would otherwise stand above events that came before it.
  */
-export function MoreAbove({ markers, turningPoints }: MarkerProps) {
+export function MoreAboveHint({ markers, turningPoints }: MarkerProps) {
   const scrolledAway = useScrolledAway(markers, markerHeights(turningPoints));
   const latest = turningPoints.findLast(({ y }) => scrolledAway.includes(y));
   return (

@@ -2,7 +2,7 @@ import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { BoardState, ForbiddenMove } from '#simulation/simulator/board.ts';
 
 /** A position, and what can and can't be done in it. A named action is a move whose handle is on the board. */
-export interface Offer {
+export interface MoveOffer {
   readonly state: BoardState;
   readonly moves: readonly BoardMove[];
   readonly forbidden?: readonly ForbiddenMove[] | undefined;
@@ -20,7 +20,7 @@ export interface BoardButton {
 }
 
 /** The controls in one sentence. */
-export function whatToTap({ state, moves }: Offer): string {
+export function getTapHint({ state, moves }: MoveOffer): string {
   if (state.comparesLogs) return 'Tap a server to see its moves.';
   if (state.distances) return 'Tap a site to put the leader there.';
   if (moves.every(({ handles }) => handles[0]?.on !== 'message')) return 'Tap an action to start.';
@@ -29,4 +29,4 @@ export function whatToTap({ state, moves }: Offer): string {
 }
 
 /** A button that screen readers can't see must not take the focus. */
-export const keepFocus = (event: Event): void => event.preventDefault();
+export const preventFocusChange = (event: Event): void => event.preventDefault();

@@ -1,5 +1,5 @@
 /** A lane is narrow, and would often tear a name such as "Client 2" or "db-0" apart. */
-export const unbroken = (text: string): string =>
+export const preventNameBreaks = (text: string): string =>
   text
     .replaceAll(/\b(\w) = (?=\d\b)/g, '$1\u00A0=\u00A0')
     .replaceAll(/\b(\w{1,6}) (?=[A-Z\d]\b|\()/g, '$1\u00A0')

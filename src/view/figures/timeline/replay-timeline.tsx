@@ -1,24 +1,24 @@
 import { useMemo } from 'preact/hooks';
 import type { Game } from '#simulation/puzzles/game.ts';
 import type { Replay } from '#simulation/simulator/replay.ts';
-import type { Telling } from './deciding-facts.ts';
-import { withEnding, type Ending } from './ending.ts';
-import { storyOf, withReceivers } from './story.ts';
+import type { TimelineOptions } from './deciding-facts.ts';
+import { applyStoryEnding, type StoryEnding } from './ending.ts';
+import { buildStory, addReceiversToLabels } from './story.ts';
 import { Timeline, type TimelineProps } from './timeline.tsx';
 
-export interface TimelineOfRunProps extends Omit<TimelineProps, 'story'> {
+export interface ReplayTimelineProps extends Omit<TimelineProps, 'story'> {
   readonly game: Game;
   readonly replay: Replay<unknown, unknown>;
-  readonly telling: Telling;
+  readonly telling: TimelineOptions;
   /** Present once the run is over. */
-  readonly ending?: Ending | undefined;
+  readonly ending?: StoryEnding | undefined;
 }
 
 /** A run that can only be looked at. It is drawn anew when its replay changes. */
-export function TimelineOfRun({ game, replay, telling, ending, ...frame }: TimelineOfRunProps) {
+export function ReplayTimeline({ game, replay, telling, ending, ...frame }: ReplayTimelineProps) {
   const story = useMemo(() => {
-    const whole = storyOf(game, replay, telling);
-    return ending ? withEnding(whole, ending, telling) : withReceivers(whole);
+    const whole = buildStory(game, replay, telling);
+    return ending ? applyStoryEnding(whole, ending, telling) : addReceiversToLabels(whole);
   }, [replay]);
   return <Timeline story={story} {...frame} />;
 }

@@ -1,6 +1,6 @@
 /** Turns a run, whose events have times, into a story. The event at index `i` of the run becomes move `i + 1`. */
 import type { Run, RunEvent } from '#content/figures/figure.ts';
-import { withRoutes, type TimedEvent } from './message-routes.ts';
+import { assignMessageRoutes, type TimedEvent } from './message-routes.ts';
 import type { Story } from './story.ts';
 
 /** A point in the diagram that the learner can choose as the answer to a question. */
@@ -22,7 +22,7 @@ const STATUS = {
 } as const;
 
 /** The story of the first `known` events. Later ones only decide which messages are still in flight. */
-export function storyOfRun(whole: Run, known = whole.events.length, spots: readonly Spot[] = []): Story {
+export function runToStory(whole: Run, known = whole.events.length, spots: readonly Spot[] = []): Story {
   const now = known < whole.events.length ? (whole.events[known - 1]?.at ?? 0) : Infinity;
   const run = { ...whole, events: knownEvents(whole, known, now) };
   const ranked = [
@@ -35,7 +35,7 @@ export function storyOfRun(whole: Run, known = whole.events.length, spots: reado
   return {
     names: run.nodes.map(({ name }) => name),
     lanes: run.nodes.map((_, lane) => lane),
-    events: withRoutes(events, run.timeAxis !== undefined),
+    events: assignMessageRoutes(events, run.timeAxis !== undefined),
     moves: run.events.map(({ text }) => text),
     timeAxis: run.timeAxis,
   };

@@ -1,8 +1,8 @@
 import { Fragment, type VNode } from 'preact';
-import { groupedBy } from '#base/group-by.ts';
-import { longRow, nodeSentences, nodeView } from '#view/figures/board/node-view.ts';
+import { groupBy } from '#base/group-by.ts';
+import { describeLongRow, describeNodeView, buildNodeView } from '#view/figures/board/node-view.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
-import { stripLines, type StripLine, type StripSetting } from './strip-lines.ts';
+import { buildStripLines, type StripLine, type StripConfig } from './strip-lines.ts';
 import styles from './timeline-board.module.css';
 
 interface PresentProps {
@@ -10,24 +10,25 @@ interface PresentProps {
   readonly before?: BoardState | undefined;
   readonly lanes: readonly number[];
   /** The strip is as tall as the `longestFacts` need, so that the messages above it don't move. */
-  readonly setting: StripSetting & { readonly longestFacts?: readonly (readonly string[])[] };
+  readonly setting: StripConfig & { readonly longestFacts?: readonly (readonly string[])[] };
 }
 
 /** The strip below the lanes, which says what each machine holds now. A screen reader gets all its facts. */
-export function Present({ state, before, lanes, setting }: PresentProps): VNode {
+export function StateStrip({ state, before, lanes, setting }: PresentProps): VNode {
   return (
     <div class={styles.present} role="group" aria-label="Now">
       {lanes.map((self) => {
         const node = state.nodes[self] as BoardNode;
-        const view = nodeView(node, before?.nodes[self]);
+        const view = buildNodeView(node, before?.nodes[self]);
         return (
           <div key={self} data-machine={self} data-name={node.name} data-status={node.status}>
             <p class="hidden-text">
-              {nodeSentences(view)} {longRow(view)} {node.timing !== undefined && `Its request ${node.timing}.`}
+              {describeNodeView(view)} {describeLongRow(view)}{' '}
+              {node.timing !== undefined && `Its request ${node.timing}.`}
             </p>
             <strong aria-hidden="true">{node.name}</strong>
             <div aria-hidden="true">
-              {stripLines(node, before?.nodes[self], setting).map(({ text, kind, isNew }, index) => (
+              {buildStripLines(node, before?.nodes[self], setting).map(({ text, kind, isNew }, index) => (
                 <p key={index} data-tag={kind} data-new={isNew}>
                   {text}
                 </p>
@@ -44,10 +45,10 @@ export function Present({ state, before, lanes, setting }: PresentProps): VNode 
 }
 
 /** The same for more machines than fit side by side. Those that are in the same state share a row. */
-export function PresentInRows({ state, before, lanes, setting }: PresentProps): VNode {
+export function StateStripRows({ state, before, lanes, setting }: PresentProps): VNode {
   const linesOf = (self: number): readonly StripLine[] =>
-    stripLines(state.nodes[self] as BoardNode, before?.nodes[self], setting);
-  const rows = groupedBy(lanes, (self) =>
+    buildStripLines(state.nodes[self] as BoardNode, before?.nodes[self], setting);
+  const rows = groupBy(lanes, (self) =>
     linesOf(self)
       .map(({ text }) => text)
       .join(),

@@ -1,61 +1,63 @@
 /** Works out what the board of a lesson shows. */
-import { movesOfSolution } from '#content/actions/move.ts';
-import type { AskOf } from '#content/lessons/step.ts';
-import { replayOf, stepBoard, type StepPlay } from '#view/figures/play/step-play.ts';
+import { getSolutionMoveIndexes } from '#content/actions/move.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import { replayStepMoves, buildStepBoard, type StepPlay } from '#view/figures/play/step-play.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
-import { CLOCK, ROLE, type Hidden } from '#view/figures/board/node-tags.ts';
+import { CLOCK_FACT, ROLE_FACT, type HiddenFacts } from '#view/figures/board/node-tags.ts';
 import type { MovePath } from '#simulation/puzzles/play.ts';
-import { isMissed, withEnding } from './ending.ts';
-import { faultsAmong } from './faults.ts';
-import { storyOf, withMessagesOf, withReceivers, type Story, type StoryEvent } from './story.ts';
-import { boardSetting, type BoardSetting } from './board-config.ts';
+import { isMissedMessage, applyStoryEnding } from './ending.ts';
+import { listHandleFaults } from './faults.ts';
+import { buildStory, filterWaitingMessages, addReceiversToLabels, type Story, type StoryEvent } from './story.ts';
+import { buildTimelineBoardConfig, type TimelineBoardConfig } from './board-config.ts';
 
 /** A node lists its most important facts first. */
 const MAIN_FACTS = 2;
 
-export interface StepOnTimeline extends StepPlay {
-  readonly setting: BoardSetting;
+export interface TimelineStepPlay extends StepPlay {
+  readonly setting: TimelineBoardConfig;
 }
 
-export function settingOfStep(play: StepPlay): BoardSetting {
+export function buildStepBoardConfig(play: StepPlay): TimelineBoardConfig {
   const { game, ask, start } = play;
-  const solution = movesOfSolution(ask);
-  const states = replayOf(play, solution).states.slice(start.length);
+  const solution = getSolutionMoveIndexes(ask);
+  const states = replayStepMoves(play, solution).states.slice(start.length);
   const handles = states.flatMap((state) => game.system.moves(state).flatMap((move) => game.handles(state, move)));
-  return boardSetting(
+  return buildTimelineBoardConfig(
     {
       telling: { ...ask.timeline, hides: hiddenIn(game, ask, states) },
       showsDisk: handles.some((handle) => handle.on === 'node' && handle.kind === 'restart'),
       actions: [],
-      faults: faultsAmong(handles),
+      faults: listHandleFaults(handles),
     },
-    solution.map((_, made) => stepBoard(play, solution.slice(0, made))),
+    solution.map((_, made) => buildStepBoard(play, solution.slice(0, made))),
   );
 }
 
 /** The story after the reader has `made` these moves. Only the messages that are on the board `state` wait in it. */
-export function stepStory(play: StepOnTimeline, made: MovePath, state: BoardState): Story {
+export function buildStepStory(play: TimelineStepPlay, made: MovePath, state: BoardState): Story {
   const { game, start, setting, isGoal } = play;
   const { telling } = setting;
-  const replay = replayOf(play, made);
-  const whole = storyOf(game, replay, telling);
+  const replay = replayStepMoves(play, made);
+  const whole = buildStory(game, replay, telling);
   // An opening loses messages to clear the board, which is no part of what the step tells.
   const events = whole.events.filter(
-    (event) => event.kind !== 'loss' || event.move > start.length || isMissed(event, telling),
+    (event) => event.kind !== 'loss' || event.move > start.length || isMissedMessage(event, telling),
   );
   if (!isGoal(replay.states.at(-1))) {
-    const shown = events.map((event) => (isMissed(event, telling) ? event : withMessagesOf(event, state)));
+    const shown = events.map((event) =>
+      isMissedMessage(event, telling) ? event : filterWaitingMessages(event, state),
+    );
     const all = game.board(replay.states.at(-1));
     return {
       ...whole,
-      events: withReceivers({ ...whole, events: shown }).events.map((event) => withReason(event, state, all)),
+      events: addReceiversToLabels({ ...whole, events: shown }).events.map((event) => withReason(event, state, all)),
     };
   }
   const stressed = events.map((event): StoryEvent =>
     event.kind === 'fact' && event.move === whole.moves.length ? { ...event, tone: 'strong' } : event,
   );
-  return withEnding(
+  return applyStoryEnding(
     { ...whole, events: stressed },
     { state: { ...state, messages: [] }, marks: { pieces: [], meaning: 'safe' } },
     telling,
@@ -72,12 +74,12 @@ function withReason(event: StoryEvent, offered: BoardState, all: BoardState): St
   return { ...event, label: `${event.label} (${reason})` };
 }
 
-function hiddenIn(game: Game, { shows, hides }: AskOf<'move'>, states: readonly unknown[]): Hidden {
+function hiddenIn(game: Game, { shows, hides }: StepActionOf<'move'>, states: readonly unknown[]): HiddenFacts {
   if (shows) return { allBut: shows };
   if (hides) return hides;
   const first = game.board(states[0]).nodes;
   const changed = game.board(states.at(-1)).nodes.flatMap((node, self) => changedFacts(first[self] ?? node, node));
-  return { allBut: changed.length > 0 ? changed : [ROLE] };
+  return { allBut: changed.length > 0 ? changed : [ROLE_FACT] };
 }
 
 function changedFacts(before: BoardNode, after: BoardNode): readonly string[] {
@@ -86,7 +88,7 @@ function changedFacts(before: BoardNode, after: BoardNode): readonly string[] {
     .slice(0, MAIN_FACTS)
     .filter(({ name, value }) => !before.summary.facts?.some((old) => old.name === name && old.value === value));
   return [
-    ...(before.clock === after.clock ? [] : [CLOCK]),
+    ...(before.clock === after.clock ? [] : [CLOCK_FACT]),
     ...changed.map(({ name, heading = name }) => heading),
     ...(row && JSON.stringify(row.cells) !== JSON.stringify(before.summary.row?.cells ?? []) ? [row.name] : []),
   ];

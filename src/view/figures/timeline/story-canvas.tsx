@@ -3,17 +3,17 @@
  * all wires of one kind are a single path, and a label keeps its element when it moves.
  */
 import type { ComponentChildren, VNode } from 'preact';
-import { groupedBy } from '#base/group-by.ts';
+import { groupBy } from '#base/group-by.ts';
 import type { Point } from '#content/figures/drawing.ts';
 import type { Scene } from '#content/figures/scene.ts';
-import { PILL_LINE } from '#view/figures/pictures/pill-size.ts';
-import { Bar, Words } from '#view/figures/pictures/scene-shapes.tsx';
+import { PILL_LINE_HEIGHT } from '#view/figures/pictures/pill-size.ts';
+import { BarShape, NoteShape } from '#view/figures/pictures/scene-shapes.tsx';
 import sceneCss from '#view/figures/pictures/scene.module.css';
-import { canvas as canvasClass } from '#view/ui/drawing/canvas.ts';
-import { Cross, Node } from '#view/ui/drawing/shapes.tsx';
-import { envelopeAt } from './envelope.ts';
+import { svgCanvasClass as canvasClass } from '#view/ui/drawing/canvas.ts';
+import { Cross, NodeShape } from '#view/ui/drawing/shapes.tsx';
+import { envelopePath } from './envelope.ts';
 import type { StoryLayout } from './lay-out-story.ts';
-import type { Shape } from './timeline-sheet.ts';
+import type { TimelineShape } from './timeline-sheet.ts';
 import styles from './timeline.module.css';
 
 interface StoryCanvasProps {
@@ -30,13 +30,13 @@ export function StoryCanvas({
   children,
 }: StoryCanvasProps): VNode {
   const { meaning, wires = [], bars = [], nodes = [], crosses = [], notes = [] } = scene;
-  const kinds = groupedBy(wires, ({ state, tone }) => `${state} ${tone}`);
+  const kinds = groupBy(wires, ({ state, tone }) => `${state} ${tone}`);
   const seen = new Map<string, number>();
   const keyOf = (text: string): string => `${text} ${seen.set(text, (seen.get(text) ?? 0) + 1).get(text)}`;
   return (
     <div class={`${sceneCss.scene} ${styles.story}`}>
       <svg class={canvasClass} viewBox={`0 0 ${width} ${height}`} role="img" aria-label={meaning}>
-        {bars.map((bar, index) => bar.tone === 'frame' && <Bar key={index} {...bar} />)}
+        {bars.map((bar, index) => bar.tone === 'frame' && <BarShape key={index} {...bar} />)}
         {ground}
         {shapes.map((shape, index) => !shape.lines && <Rectangle key={index} {...shape} />)}
         {[...kinds].map(([kind, all]) => (
@@ -48,17 +48,17 @@ export function StoryCanvas({
             d={all.map(lineOf).join('')}
           />
         ))}
-        {bars.map((bar, index) => bar.tone !== 'frame' && <Bar key={index} {...bar} />)}
-        <path class={styles.envelopes} d={envelopes.map(envelopeAt).join('')} />
+        {bars.map((bar, index) => bar.tone !== 'frame' && <BarShape key={index} {...bar} />)}
+        <path class={styles.envelopes} d={envelopes.map(envelopePath).join('')} />
         {nodes.map((node, index) => (
-          <Node key={index} {...node} />
+          <NodeShape key={index} {...node} />
         ))}
         {crosses.map(({ at }, index) => (
           <Cross key={index} at={at} />
         ))}
         {shapes.map((shape, index) => shape.lines && <Rectangle key={index} {...shape} />)}
         {notes.map((note) => (
-          <Words key={keyOf(note.text)} {...note} />
+          <NoteShape key={keyOf(note.text)} {...note} />
         ))}
         {children}
       </svg>
@@ -66,7 +66,7 @@ export function StoryCanvas({
   );
 }
 
-function Rectangle({ kind, at: [x, y], size: [width, height], lines, tone }: Shape): VNode {
+function Rectangle({ kind, at: [x, y], size: [width, height], lines, tone }: TimelineShape): VNode {
   const rect = (
     <rect data-shape={kind} {...{ x, y, width, height }} rx={Math.min(kind === 'pill' ? 10 : 5, width / 2)} />
   );
@@ -75,7 +75,7 @@ function Rectangle({ kind, at: [x, y], size: [width, height], lines, tone }: Sha
     <g data-tone={tone}>
       {rect}
       {lines.map((line, index) => (
-        <text key={index} x={x + width / 2} y={y + height / 2 + (index - (lines.length - 1) / 2) * PILL_LINE}>
+        <text key={index} x={x + width / 2} y={y + height / 2 + (index - (lines.length - 1) / 2) * PILL_LINE_HEIGHT}>
           {line}
         </text>
       ))}

@@ -1,18 +1,18 @@
 /** Draws what the machines know and hold: pills, log cells and the boxes of operations. */
-import type { DrawnCell } from '#content/figures/figure.ts';
-import { linesOf, most, onCanvas, sum, widthOf } from '#view/figures/pictures/sketch.ts';
-import { PILL_LINE, pillSize } from '#view/figures/pictures/pill-size.ts';
-import { pillOn, spanOf, type Label, type Span } from './label-layout.ts';
-import { claim, type Box, type Sheet } from './timeline-sheet.ts';
-import type { EventOf } from './story.ts';
+import type { RunCell } from '#content/figures/figure.ts';
+import { wrapLabel, maxOrZero, clampToCanvas, sum, estimateLabelWidth } from '#view/figures/pictures/sketch.ts';
+import { PILL_LINE_HEIGHT, pillSize } from '#view/figures/pictures/pill-size.ts';
+import { layOutPill, getLaneSpan, type TimelineLabel, type HorizontalSpan } from './label-layout.ts';
+import { recordEventArea, type EventBox, type TimelineSheet } from './timeline-sheet.ts';
+import type { StoryEventOf } from './story.ts';
 
-type Fact = EventOf<'fact'>;
+type Fact = StoryEventOf<'fact'>;
 
 /** One label, which can stand for the same fact on neighbouring lanes. */
 interface Part {
   readonly facts: readonly Fact[];
-  readonly label: Label;
-  readonly boxes: readonly Box[];
+  readonly label: TimelineLabel;
+  readonly boxes: readonly EventBox[];
 }
 
 const CROWN = { halfWidth: 9, height: 14 };
@@ -20,7 +20,7 @@ const LEAST_REACH = 80;
 const CELL = { height: 18, padding: 10, gap: 2 };
 
 /** Draws simultaneous facts side by side. One that doesn't fit beside its neighbour goes directly below. */
-export function drawFacts(sheet: Sheet, facts: readonly Fact[], step?: number): void {
+export function drawFacts(sheet: TimelineSheet, facts: readonly Fact[], step?: number): void {
   const tiers: Part[][] = [];
   for (const part of partsOf(sheet, facts)) {
     const tier = tiers.find((others) => others.every(({ label }) => label.right <= part.label.left));
@@ -36,10 +36,10 @@ export function drawFacts(sheet: Sheet, facts: readonly Fact[], step?: number): 
   }
 }
 
-function drawPart(sheet: Sheet, { facts, label, boxes }: Part, y: number): void {
+function drawPart(sheet: TimelineSheet, { facts, label, boxes }: Part, y: number): void {
   label.writeAt(y, facts[0]?.tone);
   for (const fact of facts) {
-    claim(sheet, fact, y, boxes);
+    recordEventArea(sheet, fact, y, boxes);
     const x = sheet.xOf(fact.node);
     const { hasCrown } = fact;
     // Only a node wears a crown, so a faint dot stands below it, which the timeline does not paint.
@@ -55,7 +55,7 @@ function drawPart(sheet: Sheet, { facts, label, boxes }: Part, y: number): void 
   }
 }
 
-function partsOf(sheet: Sheet, row: readonly Fact[]): readonly Part[] {
+function partsOf(sheet: TimelineSheet, row: readonly Fact[]): readonly Part[] {
   const { xOf, pitch } = sheet;
   const groups: Fact[][] = [];
   for (const fact of row.toSorted((one, other) => xOf(one.node) - xOf(other.node))) {
@@ -82,25 +82,29 @@ function partsOf(sheet: Sheet, row: readonly Fact[]): readonly Part[] {
  * A fact gets half of the way to the others in its row. In a run with times, it also stays clear of the next lanes, where
  * it would look like a pill that they share.
  */
-function spanInRow(sheet: Sheet, { node, at }: Fact, row: readonly Fact[]): Span {
+function spanInRow(sheet: TimelineSheet, { node, at }: Fact, row: readonly Fact[]): HorizontalSpan {
   const { xOf, pitch } = sheet;
   const x = xOf(node);
   const reach = at === undefined ? Infinity : Math.max(LEAST_REACH, 0.8 * pitch);
   const borders = row.map((other) => (x + xOf(other.node)) / 2);
-  const [left, right] = spanOf(sheet, node);
+  const [left, right] = getLaneSpan(sheet, node);
   return [
     Math.max(left, x - reach, ...borders.flatMap((border) => (border < x ? border + 1 : []))),
     Math.min(right, x + reach, ...borders.flatMap((border) => (border > x ? border - 1 : []))),
   ];
 }
 
-function labelOfFact(sheet: Sheet, { label, node, cells = [], lasts }: Fact, span: Span): Label {
+function labelOfFact(
+  sheet: TimelineSheet,
+  { label, node, cells = [], lasts }: Fact,
+  span: HorizontalSpan,
+): TimelineLabel {
   if (cells.length > 0) return cellsOn(sheet, cells, sheet.xOf(node), span);
   // On a time axis, the next lane may have a label at the same height.
   if (sheet.gutter > 0 && lasts !== 'box') {
-    return pillOfWidth(sheet, label, sheet.xOf(node), widthOf(...linesOf(label, sheet.pitch - 8)) + 8);
+    return pillOfWidth(sheet, label, sheet.xOf(node), estimateLabelWidth(...wrapLabel(label, sheet.pitch - 8)) + 8);
   }
-  if (lasts !== 'box') return pillOn(sheet, label, node, span);
+  if (lasts !== 'box') return layOutPill(sheet, label, node, span);
   // A box begins at its event, and is drawn once its end is known.
   const x = sheet.xOf(node);
   const half = Math.min(sheet.pitch / 2 - 2.5, 60);
@@ -108,36 +112,41 @@ function labelOfFact(sheet: Sheet, { label, node, cells = [], lasts }: Fact, spa
     left: x - half,
     right: x + half,
     up: 0,
-    down: boxLines(label, 2 * half).length * PILL_LINE + 9,
+    down: wrapBoxLabel(label, 2 * half).length * PILL_LINE_HEIGHT + 9,
     writeAt: () => {},
   };
 }
 
 /** Breaks between the operations of a transaction before it breaks within one. */
-export const boxLines = (label: string, width: number): readonly string[] =>
-  widthOf(label) <= width - 4 ? [label] : label.split(/ · |, /).flatMap((part) => linesOf(part, width));
+export const wrapBoxLabel = (label: string, width: number): readonly string[] =>
+  estimateLabelWidth(label) <= width - 4 ? [label] : label.split(/ · |, /).flatMap((part) => wrapLabel(part, width));
 
-function pillOfWidth(sheet: Sheet, label: string, x: number, width: number): Label {
-  const left = onCanvas(x, width, sheet.width) - width / 2;
-  const lines = linesOf(label, width - 7);
+function pillOfWidth(sheet: TimelineSheet, label: string, x: number, width: number): TimelineLabel {
+  const left = clampToCanvas(x, width, sheet.width) - width / 2;
+  const lines = wrapLabel(label, width - 7);
   const half = pillSize(lines.join('\n'))[1] / 2;
-  const writeAt: Label['writeAt'] = (y, tone) =>
+  const writeAt: TimelineLabel['writeAt'] = (y, tone) =>
     sheet.shapes.push({ kind: 'pill', at: [left, y - half], size: [width, 2 * half], lines, tone });
   return { left, right: left + width, up: half + 1.5, down: half + 1.5, writeAt };
 }
 
-const cellPitch = ({ text }: DrawnCell): number => widthOf(text) + CELL.padding + CELL.gap;
+const cellPitch = ({ text }: RunCell): number => estimateLabelWidth(text) + CELL.padding + CELL.gap;
 
 /** A log that is too long for its span continues on the next line. */
-function cellsOn(sheet: Sheet, cells: readonly DrawnCell[], x: number, [from, to]: Span): Label {
-  const lines: DrawnCell[][] = [];
+function cellsOn(
+  sheet: TimelineSheet,
+  cells: readonly RunCell[],
+  x: number,
+  [from, to]: HorizontalSpan,
+): TimelineLabel {
+  const lines: RunCell[][] = [];
   for (const cell of cells) {
     const line = lines.at(-1);
     if (line && sum([...line, cell].map(cellPitch)) <= to - from) line.push(cell);
     else lines.push([cell]);
   }
-  const width = most(lines.map((line) => sum(line.map(cellPitch)))) - CELL.gap;
-  const left = onCanvas(x, width + 2, sheet.width) - width / 2;
+  const width = maxOrZero(lines.map((line) => sum(line.map(cellPitch)))) - CELL.gap;
+  const left = clampToCanvas(x, width + 2, sheet.width) - width / 2;
   const half = (lines.length * (CELL.height + CELL.gap)) / 2;
   const writeAt = (y: number): void => {
     for (const [row, line] of lines.entries()) {

@@ -1,7 +1,7 @@
 /** Draws whatever lasts, from the event that begins it to the one that ends it: roles, operations, outages and partitions. */
-import { boxLines } from './story-facts.ts';
-import type { Area, Sheet } from './timeline-sheet.ts';
-import type { EventOf, StoryEvent } from './story.ts';
+import { wrapBoxLabel } from './story-facts.ts';
+import type { EventArea, TimelineSheet } from './timeline-sheet.ts';
+import type { StoryEventOf, StoryEvent } from './story.ts';
 
 interface Stretch<Event = StoryEvent> {
   readonly event: Event;
@@ -14,8 +14,8 @@ const NESTED = 8.5;
 const STRIP = 9;
 
 /** What hasn't ended reaches down to `bottom`. */
-export function drawStates(
-  sheet: Sheet,
+export function drawIntervals(
+  sheet: TimelineSheet,
   events: readonly StoryEvent[],
   heights: readonly number[],
   bottom: number,
@@ -30,14 +30,14 @@ export function drawStates(
     });
   drawPartitions(
     sheet,
-    stretchesOf((event): event is EventOf<'cut'> => event.kind === 'cut'),
+    stretchesOf((event): event is StoryEventOf<'cut'> => event.kind === 'cut'),
   );
   drawBars(
     sheet,
-    stretchesOf((event): event is EventOf<'fact'> => event.kind === 'fact' && event.lasts !== undefined),
+    stretchesOf((event): event is StoryEventOf<'fact'> => event.kind === 'fact' && event.lasts !== undefined),
   );
   for (const outage of stretchesOf(
-    (event): event is EventOf<'crash' | 'pause'> => event.kind === 'crash' || event.kind === 'pause',
+    (event): event is StoryEventOf<'crash' | 'pause'> => event.kind === 'crash' || event.kind === 'pause',
   )) {
     drawOutage(sheet, outage);
   }
@@ -57,7 +57,10 @@ function ends(later: StoryEvent, event: StoryEvent): boolean {
     : later.kind === 'recovery' || later.kind === 'crash';
 }
 
-function drawOutage({ sketch, shapes, xOf }: Sheet, { event, top, bottom }: Stretch<EventOf<'crash' | 'pause'>>): void {
+function drawOutage(
+  { sketch, shapes, xOf }: TimelineSheet,
+  { event, top, bottom }: Stretch<StoryEventOf<'crash' | 'pause'>>,
+): void {
   const x = xOf(event.node);
   // A paused machine keeps its role, so the edges of its bar stay visible.
   shapes.push({ kind: 'gap', at: [x - 1.5, top], size: [3, bottom - top] });
@@ -71,17 +74,17 @@ function drawOutage({ sketch, shapes, xOf }: Sheet, { event, top, bottom }: Stre
 }
 
 /** Bars that overlap on one lane stand side by side. */
-function drawBars({ shapes, areas, xOf }: Sheet, stretches: readonly Stretch<EventOf<'fact'>>[]): void {
+function drawBars({ shapes, areas, xOf }: TimelineSheet, stretches: readonly Stretch<StoryEventOf<'fact'>>[]): void {
   const takenUntil = new Map<number, number>();
   for (const { event, top, bottom } of stretches) {
     const { lasts = 'bar', label, node } = event;
     if (lasts === 'box') {
-      const { left, right } = areas.get(event) as Area;
+      const { left, right } = areas.get(event) as EventArea;
       shapes.push({
         kind: 'box',
         at: [left, top],
         size: [right - left, bottom - top],
-        lines: boxLines(label, right - left),
+        lines: wrapBoxLabel(label, right - left),
       });
       continue;
     }
@@ -101,7 +104,10 @@ function drawBars({ shapes, areas, xOf }: Sheet, stretches: readonly Stretch<Eve
  * Shades only the gaps between neighbours, so that two machines on the same side never look separated. Any other cut gets
  * a strip beside each of its ends, unless it crosses a shaded gap anyway.
  */
-function drawPartitions({ shapes, xOf, pitch }: Sheet, stretches: readonly Stretch<EventOf<'cut'>>[]): void {
+function drawPartitions(
+  { shapes, xOf, pitch }: TimelineSheet,
+  stretches: readonly Stretch<StoryEventOf<'cut'>>[],
+): void {
   const cuts = stretches.map(({ event: { node, other }, top, bottom }) => {
     const left = Math.min(xOf(node), xOf(other)) + 5;
     const right = Math.max(xOf(node), xOf(other)) - 5;

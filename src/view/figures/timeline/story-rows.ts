@@ -1,10 +1,10 @@
 /** Groups the events of a story into rows, and says how far down playback has come. */
-import type { Passage, Story, StoryEvent } from './story.ts';
+import type { TransitEvent, Story, StoryEvent } from './story.ts';
 
-export type Row<Event = StoryEvent> = readonly [Event, ...Event[]];
+export type StoryRow<Event = StoryEvent> = readonly [Event, ...Event[]];
 
 /** Simultaneous things share a row, because a staircase would suggest an order. */
-export function rowsOf(events: readonly StoryEvent[]): readonly Row[] {
+export function groupStoryRows(events: readonly StoryEvent[]): readonly StoryRow[] {
   const rows: [StoryEvent, ...StoryEvent[]][] = [];
   for (const event of events) {
     const row = rows.at(-1);
@@ -34,15 +34,15 @@ function sharesRow(one: StoryEvent, other: StoryEvent): boolean {
  * What is drawn once `until` moves have been played. It's always the top of the whole story, so playback never jumps
  * upwards. A message that arrives further down is still in flight.
  */
-export function eventsUpTo({ events, moves }: Story, until: number): readonly StoryEvent[] {
+export function getEventsUpToMove({ events, moves }: Story, until: number): readonly StoryEvent[] {
   if (until >= moves.length) return events;
-  const rows = rowsOf(events);
+  const rows = groupStoryRows(events);
   const begins = (event: StoryEvent): boolean =>
     'sending' in event ? event.route === 'level' : !['end', 'heal', 'spot'].includes(event.kind);
   const last = rows.findLastIndex((row) => row.some((event) => event.move <= until && begins(event)));
   const next = rows.findIndex((row, index) => index > last && row.every(({ move }) => move > until));
   const shown = rows.slice(0, next < 0 ? undefined : next).flat();
-  const isSent = ({ sending }: Passage): boolean =>
+  const isSent = ({ sending }: TransitEvent): boolean =>
     shown.some((event) => event.kind === 'sending' && event.id === sending);
   const inFlight = events
     .slice(shown.length)

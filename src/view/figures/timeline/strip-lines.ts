@@ -1,11 +1,11 @@
 /** Chooses the few facts that the strip shows for a machine. */
-import { cellWords, tagPhrase, tagsOf, type Tag } from '#view/figures/board/node-tags.ts';
+import { formatRowCell, formatNodeTag, buildNodeTags, type NodeTag } from '#view/figures/board/node-tags.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
-import { stripFacts, type Telling } from './deciding-facts.ts';
-import { unbroken } from './name-breaks.ts';
+import { selectStripFacts, type TimelineOptions } from './deciding-facts.ts';
+import { preventNameBreaks } from './name-breaks.ts';
 
-export interface StripSetting {
-  readonly telling: Telling;
+export interface StripConfig {
+  readonly telling: TimelineOptions;
   /** Whether a machine can restart, so that it matters what is on disk. */
   readonly showsDisk: boolean;
 }
@@ -25,15 +25,15 @@ interface Fact {
 
 const MOST_FACTS = 3;
 
-export function stripLines(
+export function buildStripLines(
   node: BoardNode,
   before: BoardNode | undefined,
-  setting: StripSetting,
+  setting: StripConfig,
 ): readonly StripLine[] {
   const facts = factsOf(node, setting.telling);
   const earlier = before ? factsOf(before, setting.telling) : facts;
   const lineOf = ({ text, isTrouble }: Fact): StripLine => ({
-    text: unbroken(text),
+    text: preventNameBreaks(text),
     kind: isTrouble ? 'trouble' : 'fact',
     isNew: earlier.every((old) => old.text !== text),
   });
@@ -45,12 +45,12 @@ export function stripLines(
   ];
 }
 
-function factsOf(node: BoardNode, { strip, hides = [] }: Telling): readonly Fact[] {
-  const all = tagsOf(node, undefined, [], []);
+function factsOf(node: BoardNode, { strip, hides = [] }: TimelineOptions): readonly Fact[] {
+  const all = buildNodeTags(node, undefined, [], []);
   if (strip) {
     return [
       ...all.filter(({ kind }) => kind === 'trouble').map(factOfTag),
-      ...stripFacts(node, all, strip)
+      ...selectStripFacts(node, all, strip)
         .filter(({ tags }) => tags.length > 0 || node.status === 'up')
         .slice(0, MOST_FACTS)
         .map(({ label, tags }) => ({
@@ -61,13 +61,13 @@ function factsOf(node: BoardNode, { strip, hides = [] }: Telling): readonly Fact
     ];
   }
   // The past shows how requests lie in time. A leader's role is never hidden, because its crown may have scrolled away.
-  const shown = tagsOf(node, undefined, hides, []).filter(({ kind }) => kind !== 'timing');
+  const shown = buildNodeTags(node, undefined, hides, []).filter(({ kind }) => kind !== 'timing');
   const needsRole = node.summary.isInCharge && shown.every(({ kind }) => kind !== 'role');
   return [...(needsRole ? all.filter(({ kind }) => kind === 'role') : []), ...shown].map(factOfTag);
 }
 
-const factOfTag = (tag: Tag): Fact => ({
-  text: tag.row ? `${tag.name}: ${tag.row.cells.map(cellWords).join(', ') || 'empty'}` : tagPhrase(tag),
+const factOfTag = (tag: NodeTag): Fact => ({
+  text: tag.row ? `${tag.name}: ${tag.row.cells.map(formatRowCell).join(', ') || 'empty'}` : formatNodeTag(tag),
   isTrouble: tag.kind === 'trouble',
   isOnDisk: tag.isOnDisk === true,
 });

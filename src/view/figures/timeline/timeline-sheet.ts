@@ -1,23 +1,23 @@
 /** The canvas of a timeline while it is filled from the top. */
 import type { Point } from '#content/figures/drawing.ts';
 import type { SceneNote } from '#content/figures/scene.ts';
-import { emptySketch, most, type Sketch } from '#view/figures/pictures/sketch.ts';
+import { createSketch, maxOrZero, type Sketch } from '#view/figures/pictures/sketch.ts';
 import type { StoryEvent } from './story.ts';
 
 /** The room that a part needs: where it begins and ends, and how far it reaches above and below its event. */
-export interface Box {
+export interface EventBox {
   readonly left: number;
   readonly right: number;
   readonly up: number;
   readonly down: number;
 }
 
-export interface Area extends Box {
+export interface EventArea extends EventBox {
   readonly y: number;
 }
 
 /** A rectangle that pictures don't have. A `gap` hides a part of a lane, and a `rule` belongs to the time axis. */
-export interface Shape {
+export interface TimelineShape {
   readonly kind: 'partition' | 'rule' | 'bar' | 'gap' | 'box' | 'committed' | 'pill' | 'highlight';
   /** Its top left corner. */
   readonly at: Point;
@@ -26,12 +26,12 @@ export interface Shape {
   readonly tone?: SceneNote['tone'];
 }
 
-export interface Sheet {
+export interface TimelineSheet {
   readonly sketch: Sketch;
-  readonly shapes: Shape[];
+  readonly shapes: TimelineShape[];
   readonly envelopes: Point[];
   /** Where each event has been drawn. */
-  readonly areas: Map<StoryEvent, Area>;
+  readonly areas: Map<StoryEvent, EventArea>;
   /** The room for a time axis, to the left of the lanes. */
   readonly gutter: number;
   readonly width: number;
@@ -39,7 +39,7 @@ export interface Sheet {
   readonly pitch: number;
   readonly xOf: (node: number) => number;
   /** Returns the height of the next event, which lies at least `step` below the last one and covers nothing. */
-  readonly place: (boxes: readonly Box[], step?: number) => number;
+  readonly place: (boxes: readonly EventBox[], step?: number) => number;
   /** Keeps all later boxes below the last event. */
   readonly close: () => void;
   readonly bottom: () => number;
@@ -50,14 +50,19 @@ const STEP = 12;
 const TOP = 6;
 
 /** `spacing` is added between events, where height is less scarce than on a board. */
-export function emptySheet(lanes: readonly number[], width: number, { gutter = 0, spacing = 0 } = {}): Sheet {
+export function createTimelineSheet(
+  lanes: readonly number[],
+  width: number,
+  { gutter = 0, spacing = 0 } = {},
+): TimelineSheet {
   const pitch = (width - gutter) / lanes.length;
   const taken = [{ left: 0, right: width, bottom: TOP }];
   let y = 0;
-  const freeAt = ({ left, right, up }: Box): number =>
-    up + most(taken.filter((other) => other.left < right + 3 && left - 3 < other.right).map(({ bottom }) => bottom));
+  const freeAt = ({ left, right, up }: EventBox): number =>
+    up +
+    maxOrZero(taken.filter((other) => other.left < right + 3 && left - 3 < other.right).map(({ bottom }) => bottom));
   return {
-    sketch: emptySketch(),
+    sketch: createSketch(),
     shapes: [],
     envelopes: [],
     areas: new Map(),
@@ -71,23 +76,28 @@ export function emptySheet(lanes: readonly number[], width: number, { gutter = 0
       return y;
     },
     close: () => taken.push({ left: 0, right: width, bottom: y }),
-    bottom: () => most(taken.map(({ bottom }) => bottom)),
+    bottom: () => maxOrZero(taken.map(({ bottom }) => bottom)),
   };
 }
 
-export function placeEvent(sheet: Sheet, event: StoryEvent, boxes: readonly Box[], step?: number): number {
+export function placeEvent(sheet: TimelineSheet, event: StoryEvent, boxes: readonly EventBox[], step?: number): number {
   const y = sheet.place(boxes, step);
-  claim(sheet, event, y, boxes);
+  recordEventArea(sheet, event, y, boxes);
   return y;
 }
 
-export function claim({ areas }: Sheet, event: StoryEvent, y: number, boxes: readonly Box[]): void {
-  const furthest = (side: keyof Box): number => most(boxes.map((box) => box[side]));
+export function recordEventArea(
+  { areas }: TimelineSheet,
+  event: StoryEvent,
+  y: number,
+  boxes: readonly EventBox[],
+): void {
+  const furthest = (side: keyof EventBox): number => maxOrZero(boxes.map((box) => box[side]));
   const left = Math.min(...boxes.map((box) => box.left));
   areas.set(event, { y, left, right: furthest('right'), up: furthest('up'), down: furthest('down') });
 }
 
-export const boxBetween = (one: number, other: number, half: number): Box => ({
+export const createBoxBetween = (one: number, other: number, half: number): EventBox => ({
   left: Math.min(one, other),
   right: Math.max(one, other),
   up: half,

@@ -1,11 +1,11 @@
 /** The buttons at the end of the lanes: the messages in flight, or the targets of a fault. */
 import type { RunTimeline } from '#content/simulations/run-timeline.ts';
-import { choicesOn, forbiddenOn } from '#view/figures/board/move-choices.ts';
-import { messageWords } from '#view/figures/board/describe-messages.ts';
+import { listMoveChoices, filterForbiddenMoves } from '#view/figures/board/move-choices.ts';
+import { describeMessageStatus } from '#view/figures/board/describe-messages.ts';
 import type { BoardMessage } from '#simulation/simulator/board.ts';
-import type { Fault } from './faults.ts';
+import type { BoardFault } from './faults.ts';
 import { labelMessages } from './message-labels.ts';
-import type { BoardButton, Offer } from './move-offer.ts';
+import type { BoardButton, MoveOffer } from './move-offer.ts';
 
 export interface TrayButton extends BoardButton {
   /** The machine in whose lane it stands. */
@@ -15,31 +15,36 @@ export interface TrayButton extends BoardButton {
 }
 
 /** Each message stands in its receiver's lane. Once a `fault` is chosen, the buttons are its targets. */
-export const trayButtons = (offer: Offer, timeline: RunTimeline, fault?: Fault): readonly TrayButton[] => [
-  ...(fault ? machineTargets(offer, fault) : []),
-  ...messageButtons(offer, timeline, fault),
-];
+export const buildTrayButtons = (
+  offer: MoveOffer,
+  timeline: RunTimeline,
+  fault?: BoardFault,
+): readonly TrayButton[] => [...(fault ? machineTargets(offer, fault) : []), ...messageButtons(offer, timeline, fault)];
 
 function messageButtons(
-  { state, moves, forbidden = [] }: Offer,
+  { state, moves, forbidden = [] }: MoveOffer,
   timeline: RunTimeline,
-  fault?: Fault,
+  fault?: BoardFault,
 ): readonly TrayButton[] {
   const wanted = fault ?? 'deliver';
   return labelMessages(state, timeline).flatMap(({ message, label, detail }): TrayButton | [] => {
     const { key, to, isIdle } = message;
-    const index = choicesOn(moves, key).find(({ kind }) => kind === wanted)?.index;
-    const rule = forbiddenOn(forbidden, key).find(
+    const index = listMoveChoices(moves, key).find(({ kind }) => kind === wanted)?.index;
+    const rule = filterForbiddenMoves(forbidden, key).find(
       ({ handle }) => handle.on === 'message' && handle.kind === wanted,
     )?.rule;
     if (fault && index === undefined && rule === undefined) return [];
-    const refusal = rule ?? messageWords(message, state, true);
+    const refusal = rule ?? describeMessageStatus(message, state, true);
     return { key, group: to, kind: 'message', label, detail, isIdle, index, refusal };
   });
 }
 
 /** Messages that were `sent` both ways have an envelope on each side of their sender. Returns the keys on the tapped side. */
-export function tappedAmong(sent: readonly BoardMessage[], lanes: readonly number[], share: number): readonly string[] {
+export function findTappedMessageKeys(
+  sent: readonly BoardMessage[],
+  lanes: readonly number[],
+  share: number,
+): readonly string[] {
   const tapped = share * lanes.length - 0.5;
   const near = sent.filter(
     ({ from, to }) => (lanes.indexOf(to) - lanes.indexOf(from)) * (tapped - lanes.indexOf(from)) > 0,
@@ -48,7 +53,7 @@ export function tappedAmong(sent: readonly BoardMessage[], lanes: readonly numbe
 }
 
 /** A link has two ends, but only gets a button at the first, which names both. */
-function machineTargets({ state, moves, forbidden = [] }: Offer, fault: Fault): readonly TrayButton[] {
+function machineTargets({ state, moves, forbidden = [] }: MoveOffer, fault: BoardFault): readonly TrayButton[] {
   const options = [
     ...moves.map(({ index, handles: [handle] }) => ({ handle, index, refusal: undefined })),
     ...forbidden.map(({ handle, rule }) => ({ handle, index: undefined, refusal: rule })),

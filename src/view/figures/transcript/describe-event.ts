@@ -1,4 +1,4 @@
-import { capitalized } from '#base/capitalise.ts';
+import { capitalise } from '#base/capitalise.ts';
 import type { RecordedStep } from '#content/figures/record.ts';
 
 /** What the signals do that a run sends to a process. */
@@ -9,7 +9,7 @@ const signals: Readonly<Record<string, string>> = {
 };
 
 /** Something that happened in a recorded run, as markup: "B is the new leader" */
-export function eventSentence({ who, event = '' }: Pick<RecordedStep, 'who' | 'event'>): string {
+export function describeRecordedEvent({ who, event = '' }: Pick<RecordedStep, 'who' | 'event'>): string {
   // The network has only one thing to say of itself: which of its links work.
-  return capitalized(who === 'network' ? event : `${who} ${signals[event] ?? event}`);
+  return capitalise(who === 'network' ? event : `${who} ${signals[event] ?? event}`);
 }

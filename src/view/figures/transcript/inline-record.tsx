@@ -10,11 +10,11 @@ import { RunFigure } from '#view/figures/player/run-figure.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { useServices } from '#device/services/services.ts';
-import { ChangedSince } from '../version-changes.tsx';
+import { VersionChanges } from '../version-changes.tsx';
 import { Prose } from '../prose.tsx';
-import { runOfRecord } from './record-to-run.ts';
+import { recordToRun } from './record-to-run.ts';
 import { ScratchWarning } from './scratch-warning.tsx';
-import { seenOnAndWhen } from './seen-on.ts';
+import { formatSeenOnWithDate } from './seen-on.ts';
 import { Transcript } from './transcript.tsx';
 import { TryIt } from './try-it.tsx';
 
@@ -29,7 +29,7 @@ interface RecordInTextProps {
   readonly question?: (ending: string) => ComponentChildren;
 }
 
-export function RecordInText(props: RecordInTextProps): VNode | null {
+export function InlineRecord(props: RecordInTextProps): VNode | null {
   const { content } = useServices();
   const [pages, setPages] = useState(props.loaded);
   useEffect(() => {
@@ -42,14 +42,14 @@ export function RecordInText(props: RecordInTextProps): VNode | null {
 
 function RecordFigure(props: RecordInTextProps & { readonly record: RecordPage }): VNode {
   const { record, block, isAnswered, question } = props;
-  const run = useMemo(() => runOfRecord(record), [record]);
+  const run = useMemo(() => recordToRun(record), [record]);
   const title = block.ask?.title ?? record.title;
   const stopsAt = isAnswered ? undefined : block.ask?.shownBefore;
   const summary = <Prose as="p" class="read" text={record.summary} />;
   return (
     <figure class="stack loose" aria-label={title}>
       <div class="stack tight">
-        <p class="kicker">{seenOnAndWhen(record)}</p>
+        <p class="kicker">{formatSeenOnWithDate(record)}</p>
         <h3>{title}</h3>
       </div>
       {!block.ask && summary}
@@ -64,7 +64,7 @@ function RecordFigure(props: RecordInTextProps & { readonly record: RecordPage }
         <>
           {block.ask && !run && <Transcript steps={record.steps} from={block.ask.shownBefore} />}
           {block.ask && summary}
-          <ChangedSince record={record} />
+          <VersionChanges record={record} />
           <div>
             <TryIt commands={record.tryIt} />
             <p class="quiet">

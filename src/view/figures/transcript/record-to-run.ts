@@ -2,17 +2,17 @@
  * Draws the Raft messages of a recorded run. A message takes a fraction of a millisecond and an election waits for a
  * second, so the diagram keeps the order of the events and gives each of them the same room.
  */
-import { capitalized } from '#base/capitalise.ts';
+import { capitalise } from '#base/capitalise.ts';
 import type { Run, RunEvent } from '#content/figures/figure.ts';
 import type { RecordedMessage, RecordedRun, RecordedStep } from '#content/figures/record.ts';
-import { eventSentence } from './describe-event.ts';
+import { describeRecordedEvent } from './describe-event.ts';
 
 /** In the diagram's units of time. */
 const MESSAGE_TAKES = 5;
 const NEXT_AFTER = 6;
 
 /** The diagram of a record, or `undefined` if the record holds no messages. */
-export function runOfRecord({ steps, messages = [] }: Pick<RecordedRun, 'steps' | 'messages'>): Run | undefined {
+export function recordToRun({ steps, messages = [] }: Pick<RecordedRun, 'steps' | 'messages'>): Run | undefined {
   if (messages.length === 0) return undefined;
   // A server that has crashed sends nothing, but the diagram needs it to show why the others do.
   const stopped = steps.flatMap(({ who, event }) => (event !== undefined && event in signals ? [who] : []));
@@ -24,7 +24,7 @@ export function runOfRecord({ steps, messages = [] }: Pick<RecordedRun, 'steps' 
     ...messages.map((message) => ({ atMs: message.atMs, draw: (at: number) => messageEvent(message, at) })),
   ].toSorted((one, other) => one.atMs - other.atMs);
   return {
-    nodes: servers.map((name) => ({ id: name, name: capitalized(name) })),
+    nodes: servers.map((name) => ({ id: name, name: capitalise(name) })),
     events: drawn.map(({ draw }, index) => draw(index * NEXT_AFTER)),
   };
 }
@@ -39,16 +39,16 @@ const signals: Readonly<Record<string, 'crash' | 'pause' | 'resume'>> = {
 function stepEvent({ who, at: server = who, command, event = '' }: RecordedStep, at: number): RunEvent {
   if (command !== undefined) {
     const label = command.replace(/^etcdctl /, '').replaceAll(/ --(command-timeout|print-value-only)\S*/g, '');
-    return { kind: 'local', at, node: server, label, text: `${capitalized(who)} sends \`${command}\` to ${server}.` };
+    return { kind: 'local', at, node: server, label, text: `${capitalise(who)} sends \`${command}\` to ${server}.` };
   }
   const kind = signals[event];
-  const text = `${eventSentence({ who, event })}.`;
+  const text = `${describeRecordedEvent({ who, event })}.`;
   return kind ? { kind, at, node: who, text } : { kind: 'local', at, node: who, label: event, text };
 }
 
 function messageEvent(message: RecordedMessage, at: number): RunEvent {
   const { from, to } = message;
-  const [label, text] = wordsOf(message, capitalized(from), to);
+  const [label, text] = wordsOf(message, capitalise(from), to);
   return { kind: 'message', at, arrives: at + MESSAGE_TAKES, from, to, label, text };
 }
 

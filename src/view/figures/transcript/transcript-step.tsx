@@ -1,5 +1,5 @@
 import type { RecordedStep } from '#content/figures/record.ts';
-import { eventSentence } from './describe-event.ts';
+import { describeRecordedEvent } from './describe-event.ts';
 import { Prose } from '../prose.tsx';
 import styles from './transcript.module.css';
 
@@ -19,10 +19,10 @@ export function TranscriptStep({ step, isSilent }: TranscriptStepProps) {
           <Who who={who} at={at} />
         ) : (
           <p class={styles.event}>
-            <Prose text={eventSentence(step)} />
+            <Prose text={describeRecordedEvent(step)} />
           </p>
         )}
-        {command !== undefined && <Command text={command} />}
+        {command !== undefined && <ShellCommand text={command} />}
         {output.map((line, index) => (
           <samp key={index} class={styles.line} data-marked={marked.includes(index) || undefined}>
             <Words text={line} />
@@ -54,7 +54,7 @@ const Who = ({ who, at }: Pick<RecordedStep, 'who' | 'at'>) => (
 );
 
 /** A command after the `$` of a terminal, which is not copied with it. */
-export const Command = ({ text }: { readonly text: string }) => (
+export const ShellCommand = ({ text }: { readonly text: string }) => (
   <code class={styles.command}>
     <Words text={text} />
   </code>

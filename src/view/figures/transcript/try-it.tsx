@@ -1,6 +1,6 @@
 import { CopyButton } from '#view/ui/controls/copy-button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
-import { Command } from './transcript-step.tsx';
+import { ShellCommand } from './transcript-step.tsx';
 import styles from './transcript.module.css';
 
 interface TryItProps {
@@ -22,7 +22,7 @@ export const TryIt = ({ commands }: TryItProps) => (
     <ol class={`terminal ${styles.commands}`}>
       {commands.map((command, index) => (
         <li key={index} data-preparation={index < commands.indexOf(experimentBegins) || undefined}>
-          <Command text={command} />
+          <ShellCommand text={command} />
         </li>
       ))}
     </ol>

@@ -1,14 +1,14 @@
 import { useState } from 'preact/hooks';
-import { listed } from '#base/format-list.ts';
-import { ALL_OTHERS, type Columns } from '#study/card-files/columns.ts';
-import { readField } from '#study/card-files/html-text.ts';
-import { MOST_COLUMNS } from '#study/card-files/limits.ts';
+import { formatList } from '#base/format-list.ts';
+import { ALL_OTHER_COLUMNS, type ColumnMapping } from '#study/card-files/columns.ts';
+import { parseField } from '#study/card-files/html-text.ts';
+import { MAX_IMPORT_COLUMNS } from '#study/card-files/limits.ts';
 import { isCustomSeparator } from '#study/card-files/separator.ts';
 import type { TableGuesses } from '#device/services/cards/source-preview.ts';
 import forms from '#view/features/cards/card-forms.module.css';
-import { ChoiceField } from '#view/features/cards/select-field.tsx';
+import { SelectField } from '#view/features/cards/select-field.tsx';
 import type { ImportModel } from './import-model.ts';
-import { shortened } from './import-messages.ts';
+import { truncateWithEllipsis } from './import-messages.ts';
 import type { ImportChoices } from './load-preview.ts';
 import { SeparatorFields } from './separator-choices.tsx';
 
@@ -30,10 +30,10 @@ export function ColumnChoices({ model, guesses }: { readonly model: ImportModel;
   const choose = (change: ImportChoices) => void model.choose(change);
   const options = table.names.map((name, column) => {
     const example = samples.get(type)?.find(({ cells }) => cells[column]?.trim())?.cells[column] ?? '';
-    const words = name || readField(example.slice(0, 2000), table.isHtml).text;
-    return [String(column), shortened(`${column + 1}: ${words || 'no text'}`, 40)] as const;
+    const words = name || parseField(example.slice(0, 2000), table.isHtml).text;
+    return [String(column), truncateWithEllipsis(`${column + 1}: ${words || 'no text'}`, 40)] as const;
   });
-  const assign = (before: Columns, role: keyof Columns, column: number) => {
+  const assign = (before: ColumnMapping, role: keyof ColumnMapping, column: number) => {
     // A column has one role, so the role that had it takes the other's. That also swaps question and answer.
     const other = roles.find(([each]) => column >= 0 && before[each] === column)?.[0];
     const after = { ...before, ...(other && { [other]: Math.max(-1, before[role]) }), [role]: column };
@@ -42,7 +42,7 @@ export function ColumnChoices({ model, guesses }: { readonly model: ImportModel;
   return (
     <>
       {types.length > 1 && (
-        <ChoiceField
+        <SelectField
           label="For the note type"
           value={type}
           options={types.map((each) => [each, each])}
@@ -51,13 +51,13 @@ export function ColumnChoices({ model, guesses }: { readonly model: ImportModel;
       )}
       {current &&
         roles.map(([role, label]) => (
-          <ChoiceField
+          <SelectField
             key={role}
             label={label}
             value={String(current[role])}
             options={[
               ...options,
-              ...(role === 'remark' ? [[String(ALL_OTHERS), 'All other columns'] as const] : []),
+              ...(role === 'remark' ? [[String(ALL_OTHER_COLUMNS), 'All other columns'] as const] : []),
               ['-1', 'None'],
             ]}
             onChange={(column) => assign(current, role, Number(column))}
@@ -65,7 +65,7 @@ export function ColumnChoices({ model, guesses }: { readonly model: ImportModel;
         ))}
       {table.separators.length > 0 && <SeparatorFields model={model} table={table} />}
       {!table.doubtfulRow && !table.hasKeys && (
-        <Tick
+        <LabelledCheckbox
           label="First row contains column names"
           isOn={chosen.hasNames}
           onChange={(hasNames) => choose({ hasNames })}
@@ -78,7 +78,7 @@ export function ColumnChoices({ model, guesses }: { readonly model: ImportModel;
 
 export function HtmlChoice({ model, table }: { readonly model: ImportModel; readonly table: TableGuesses['table'] }) {
   return (
-    <Tick
+    <LabelledCheckbox
       label="Cells contain HTML"
       isOn={model.choices.value.isHtml ?? table.isHtml}
       onChange={(isHtml) => void model.choose({ isHtml })}
@@ -92,7 +92,7 @@ interface TickProps {
   readonly onChange: (isOn: boolean) => void;
 }
 
-export function Tick({ label, isOn, onChange }: TickProps) {
+export function LabelledCheckbox({ label, isOn, onChange }: TickProps) {
   return (
     <label class={forms.tick}>
       <input type="checkbox" checked={isOn} onChange={(event) => onChange(event.currentTarget.checked)} />
@@ -102,8 +102,8 @@ export function Tick({ label, isOn, onChange }: TickProps) {
 }
 
 /** Says how the table was split and where its names came from, and names the columns whose text is on no card. */
-export function tableWords({ table, columns, unused }: TableGuesses): string {
-  const quoted = (name: string): string => `“${shortened(name, 30)}”`;
+export function describeTableGuesses({ table, columns, unused }: TableGuesses): string {
+  const quoted = (name: string): string => `“${truncateWithEllipsis(name, 30)}”`;
   const names = unused.map((column) => (table.names[column] ? quoted(table.names[column]) : `${column + 1}`));
   const { question = -1, answer = -1, remark = -1 } = columns.get('') ?? {};
   const [questionKey, answerKey, remarkKey] = [question, answer, remark].map((column) => table.names[column]);
@@ -116,8 +116,8 @@ export function tableWords({ table, columns, unused }: TableGuesses): string {
     table.hasKeys && remarkKey && `${quoted(remarkKey)} goes below the answer.`,
     table.hasNames && !table.hasKeys && !table.doubtfulRow && 'The first row of the table contains the column names.',
     names.length === 1 && `Column ${names[0]} isn’t imported.`,
-    names.length > 1 && `Columns ${listed(names)} aren’t imported.`,
-    table.hasMoreColumns && `Only the first ${MOST_COLUMNS} columns are read.`,
+    names.length > 1 && `Columns ${formatList(names)} aren’t imported.`,
+    table.hasMoreColumns && `Only the first ${MAX_IMPORT_COLUMNS} columns are read.`,
   ];
   return sentences.filter(Boolean).join(' ');
 }

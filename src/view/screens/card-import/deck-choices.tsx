@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks';
 import type { PackageDeck } from '#device/services/cards/package-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FoldRow } from '#view/features/page/collapsible-row.tsx';
-import { Tick } from './column-choices.tsx';
+import { CollapsibleRow } from '#view/features/page/collapsible-row.tsx';
+import { LabelledCheckbox } from './column-choices.tsx';
 import type { ImportModel } from './import-model.ts';
 
 interface DeckChoicesProps {
@@ -25,10 +25,10 @@ export function DeckChoices({ model, decks, isNeeded }: DeckChoicesProps) {
       decks.map(({ name }) => name).filter((name) => (`${name}::`.startsWith(`${deck}::`) ? !isOn : leftOut.has(name))),
     );
   return (
-    <FoldRow title="Decks" end={`${decks.length - leftOut.size} of ${decks.length}`} isOpen={startsOpen}>
+    <CollapsibleRow title="Decks" end={`${decks.length - leftOut.size} of ${decks.length}`} isOpen={startsOpen}>
       <div role="group" aria-label="Decks">
         {decks.map(({ name, cards }) => (
-          <Tick
+          <LabelledCheckbox
             key={name}
             label={`${name.replaceAll('::', ' › ')} (${cards})`}
             isOn={!leftOut.has(name)}
@@ -41,6 +41,6 @@ export function DeckChoices({ model, decks, isNeeded }: DeckChoicesProps) {
           {leftOut.size > 0 ? 'Select all' : 'Select none'}
         </Button>
       )}
-    </FoldRow>
+    </CollapsibleRow>
   );
 }

@@ -1,4 +1,4 @@
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import styles from './import-screen.module.css';
 
@@ -23,7 +23,7 @@ export function HistoryChoice({ cards, origin, outlook, isTaken, onChange }: His
   });
   return (
     <OptionList
-      legend={`${counted(cards, 'card has', 'cards have')} review history ${origin}. Is it yours?`}
+      legend={`${formatCount(cards, 'card has', 'cards have')} review history ${origin}. Is it yours?`}
       options={[
         option('mine', 'Yes, continue where I left off', outlook),
         option('new', 'No, start them as new', 'A shared deck often includes its author’s reviews.'),

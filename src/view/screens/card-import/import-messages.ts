@@ -1,28 +1,33 @@
-import { counted } from '#base/plural.ts';
-import { listed } from '#base/format-list.ts';
+import { formatCount } from '#base/plural.ts';
+import { formatList } from '#base/format-list.ts';
 import {
-  LARGEST_COLLECTION_BYTES,
-  LARGEST_FILE_MEGABYTES,
-  LARGEST_PACKAGE_BYTES,
-  LONGEST_HEADER_CHARACTERS,
-  MOST_CARDS,
-  MOST_ROWS,
+  MAX_COLLECTION_BYTES,
+  MAX_IMPORT_FILE_MEGABYTES,
+  MAX_PACKAGE_BYTES,
+  MAX_HEADER_CHARACTERS,
+  MAX_IMPORT_CARDS,
+  MAX_IMPORT_ROWS,
 } from '#study/card-files/limits.ts';
-import { type ChangeKind, type LeftOutKind, type Remark, SPOKEN_TEXT } from '#study/card-files/import-warning.ts';
-import { LARGEST_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
-import { LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
-import { countCards, type ImportPlan, schedulesOf } from '#device/services/cards/import-plan.ts';
-import type { ImportSource, SourceError } from '#device/services/cards/import-source.ts';
-import type { ReadingError } from '#device/services/cards/source-preview.ts';
+import {
+  type AlteredRowKind,
+  type SkippedRowKind,
+  type ImportWarning,
+  SPOKEN_TEXT,
+} from '#study/card-files/import-warning.ts';
+import { MAX_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
+import { MAX_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
+import { countCardsByOutcome, type ImportPlan, listPlannedSchedules } from '#device/services/cards/import-plan.ts';
+import type { ImportSource, ImportSourceError } from '#device/services/cards/import-source.ts';
+import type { SourcePreviewError } from '#device/services/cards/source-preview.ts';
 import type { ImageError } from '#device/services/images/image-service.ts';
-import { backupErrorWords } from '#view/features/backup/backup-messages.ts';
-import { storageErrorWords } from '#view/features/saving/describe-storage-error.ts';
+import { describeBackupError } from '#view/features/backup/backup-messages.ts';
+import { describeStorageError } from '#view/features/saving/describe-storage-error.ts';
 
-export type ImportError = ImageError | SourceError | ReadingError;
+export type ImportError = ImageError | ImportSourceError | SourcePreviewError;
 
 const number = (count: number): string => count.toLocaleString('en');
 
-export const TOO_MANY_IN_DECKS = `This has more than ${number(MOST_CARDS)} cards, the limit for one import, so choose some of its decks now and the others afterwards. If one deck is too large, split it in Anki.`;
+export const TOO_MANY_CARDS_MESSAGE = `This has more than ${number(MAX_IMPORT_CARDS)} cards, the limit for one import, so choose some of its decks now and the others afterwards. If one deck is too large, split it in Anki.`;
 
 const refusals: Readonly<Record<Extract<ImportError, string>, string>> = {
   notPackage: 'This is a ZIP file, but not an Anki package. Unzip it, and choose the files inside.',
@@ -34,8 +39,8 @@ const refusals: Readonly<Record<Extract<ImportError, string>, string>> = {
   damagedPackage: 'This package is damaged or incomplete, so nothing was changed. Download or export it again.',
   newerPackage:
     'This package has a newer format than Quorum can read. Export it again in Anki, with “Support older Anki versions” ticked.',
-  packageTooLarge: `This package is larger than ${number(LARGEST_PACKAGE_BYTES / 1e6)} MB, the limit for one import. Export its decks one by one in Anki.`,
-  collectionTooLarge: `The notes and reviews in this package take up more than ${LARGEST_COLLECTION_BYTES / 2 ** 20} MB. Export its decks one by one in Anki.`,
+  packageTooLarge: `This package is larger than ${number(MAX_PACKAGE_BYTES / 1e6)} MB, the limit for one import. Export its decks one by one in Anki.`,
+  collectionTooLarge: `The notes and reviews in this package take up more than ${MAX_COLLECTION_BYTES / 2 ** 20} MB. Export its decks one by one in Anki.`,
   noReader:
     'The Anki package parser couldn’t run. It’s downloaded when you first need it, so check your connection and try again.',
   noTextReader: 'The card parser hasn’t been downloaded yet. Check your connection and reload the page.',
@@ -43,21 +48,21 @@ const refusals: Readonly<Record<Extract<ImportError, string>, string>> = {
     'No cards were found in this Markdown, because no line has an answer below it. A card can be a heading with its answer below, “Q:” and “A:”, or a line with :: between its two sides.',
   severalFiles: 'Only Markdown files and their images can be imported together, so choose any other file by itself.',
   onlyPictures: 'These are only images. Choose them together with the file whose cards show them.',
-  tooManyRows: `This has more than ${number(MOST_ROWS)} rows, the limit for one import. Split it, and import the parts one at a time.`,
-  longHeader: `A header at the top of this file, such as #tags, is longer than ${number(LONGEST_HEADER_CHARACTERS)} characters. Shorten it, and try again.`,
+  tooManyRows: `This has more than ${number(MAX_IMPORT_ROWS)} rows, the limit for one import. Split it, and import the parts one at a time.`,
+  longHeader: `A header at the top of this file, such as #tags, is longer than ${number(MAX_HEADER_CHARACTERS)} characters. Shorten it, and try again.`,
   workbook: 'This is a spreadsheet file, so save or download the sheet as CSV, or copy its rows and paste them here.',
   backup: 'This is a Quorum backup, which you can restore under Progress, Settings.',
   syncFile: 'This is one of Quorum’s encrypted sync files. To get the cards in it, set up sync in Settings.',
   notTable: 'This file doesn’t contain rows of text. Choose an Anki deck, a CSV or TSV file, JSON or Markdown.',
   noJsonCards:
     'This JSON doesn’t contain a list of cards. Quorum expects a list such as [{"question": "…", "answer": "…"}].',
-  tooLarge: `This is larger than ${LARGEST_FILE_MEGABYTES} MB, the limit for one import. Split it, and import the parts one at a time.`,
-  tooMany: `This has more than ${number(MOST_CARDS)} cards, the limit for one import. Split it, and import the parts one at a time.`,
+  tooLarge: `This is larger than ${MAX_IMPORT_FILE_MEGABYTES} MB, the limit for one import. Split it, and import the parts one at a time.`,
+  tooMany: `This has more than ${number(MAX_IMPORT_CARDS)} cards, the limit for one import. Split it, and import the parts one at a time.`,
   unreadable: 'Couldn’t read the file. Save a copy on this device, and choose that.',
   empty: 'There’s nothing to import, because this is empty.',
 };
 
-export function refusalWords(error: ImportError): string {
+export function describeImportError(error: ImportError): string {
   if (typeof error === 'string') return refusals[error];
   if (error.kind === 'invalidJson') {
     return error.isCutOff
@@ -73,10 +78,10 @@ export function refusalWords(error: ImportError): string {
   if (error.kind === 'interrupted') {
     return 'This was interrupted when you left the page, so it may not have finished. Trying again won’t duplicate any cards.';
   }
-  return error.kind === 'too-many-images' ? backupErrorWords(error) : storageErrorWords(error);
+  return error.kind === 'too-many-images' ? describeBackupError(error) : describeStorageError(error);
 }
 
-const leftOut: Readonly<Record<LeftOutKind, string>> = {
+const leftOut: Readonly<Record<SkippedRowKind, string>> = {
   title: 'looks like a title',
   names: 'repeats the column names',
   comment: 'starts with #, which makes it a comment',
@@ -94,10 +99,10 @@ const leftOut: Readonly<Record<LeftOutKind, string>> = {
   ofCourse: 'is a course card, which you already have',
   known: 'belongs to a card you already have or have deleted',
   repeated: 'repeats an earlier row',
-  tooLong: `is longer than a card’s limit of ${number(LONGEST_CARD_CHARACTERS)} characters, or has too many tags`,
+  tooLong: `is longer than a card’s limit of ${number(MAX_CARD_CHARACTERS)} characters, or has too many tags`,
 };
 
-const changes: Readonly<Record<ChangeKind, string>> = {
+const changes: Readonly<Record<AlteredRowKind, string>> = {
   media: 'is imported without',
   webPicture: 'has an image on a website, which its card only links to',
   sameName: 'may show the wrong image, because one in another folder has the same name. Rename one of them',
@@ -130,12 +135,12 @@ const changes: Readonly<Record<ChangeKind, string>> = {
   cut: 'has more cells than the other rows, and is imported without the rest',
 };
 
-export const isLeftOut = ({ kind }: Remark): boolean => kind in leftOut;
+export const isSkippedRowWarning = ({ kind }: ImportWarning): boolean => kind in leftOut;
 
 const places = { table: 'Row', json: 'Item', package: 'Note', markdown: 'Line' } as const;
 const units = { table: 'row', json: 'item', package: 'note', markdown: 'passage' } as const;
 
-const LARGE = `larger than ${LARGEST_IMAGE_BYTES / 1e6} MB`;
+const LARGE = `larger than ${MAX_IMAGE_BYTES / 1e6} MB`;
 const lossWordsByKind = {
   sound: 'its sound or video',
   large: `an image that is ${LARGE}`,
@@ -153,7 +158,7 @@ function lossOf(name: string, large: ReadonlySet<string>): keyof typeof lossWord
 }
 
 /** What may make a card wrong or incomplete comes before any other kind, and what only changes its look comes last. */
-const ranks: Partial<Record<Remark['kind'], number>> = {
+const ranks: Partial<Record<ImportWarning['kind'], number>> = {
   openCode: 0,
   field: 0,
   ambiguousOption: 0,
@@ -175,49 +180,49 @@ const USUAL_RANK = 3;
 const RANK_OF_SOUND = 4;
 
 /** The lower it is, the more the remark matters. */
-export function rankOf({ kind, media = [] }: Remark): number {
+export function getWarningRank({ kind, media = [] }: ImportWarning): number {
   if (kind === 'media' && media.every(isSound)) return RANK_OF_SOUND;
   return ranks[kind] ?? USUAL_RANK;
 }
 
-export function remarkWords(
-  { row, kind, detail, media = [], others = 0 }: Remark,
+export function describeImportWarning(
+  { row, kind, detail, media = [], others = 0 }: ImportWarning,
   source: ImportSource,
   large: ReadonlySet<string>,
 ): string {
   const file = source.kind !== 'package' && source.files.length > 1 ? ` of ${row.file}` : '';
   if (kind === 'otherList') {
-    return `${detail ? `The list “${shortened(detail, 60)}”` : 'Another list'} ${leftOut[kind]}.`;
+    return `${detail ? `The list “${truncateWithEllipsis(detail, 60)}”` : 'Another list'} ${leftOut[kind]}.`;
   }
   if (kind === 'around') return `Line ${row.number} ${changes[kind]}.`;
   const unit = units[source.kind];
   const place = kind === 'unknownFile' ? row.file || 'The text' : `${places[source.kind]} ${row.number}${file}`;
   const words = { ...leftOut, ...changes }[kind].replace(/ row$/, ` ${unit}`);
   const losses =
-    kind === 'media' ? ` ${listed([...new Set(media.map((name) => lossWordsByKind[lossOf(name, large)]))])}` : '';
-  const alike = others > 0 ? ` The same goes for ${counted(others, `more ${unit}`)}.` : '';
-  return `${place} ${words}${losses}${detail ? ` (${shortened(detail, 200)})` : ''}.${alike}`;
+    kind === 'media' ? ` ${formatList([...new Set(media.map((name) => lossWordsByKind[lossOf(name, large)]))])}` : '';
+  const alike = others > 0 ? ` The same goes for ${formatCount(others, `more ${unit}`)}.` : '';
+  return `${place} ${words}${losses}${detail ? ` (${truncateWithEllipsis(detail, 200)})` : ''}.${alike}`;
 }
 
 /** Sums up what cannot be shown, the worst first, because the list of remarks may be long. */
-export function lossWords(
-  remarks: readonly Remark[],
+export function summariseImportLosses(
+  remarks: readonly ImportWarning[],
   pictures: number,
   source: ImportSource,
   large: ReadonlySet<string>,
 ): string {
-  const count = (...kinds: readonly Remark['kind'][]): number =>
+  const count = (...kinds: readonly ImportWarning['kind'][]): number =>
     new Set(remarks.filter(({ kind }) => kinds.includes(kind)).map(({ row }) => row)).size;
   const losing = (loss: keyof typeof lossWordsByKind): number =>
     remarks.filter(({ media = [] }) => media.some((name) => lossOf(name, large) === loss)).length;
   const unit = units[source.kind];
   const have = (rows: number, what: string): string | false =>
-    rows > 0 && `${counted(rows, `${unit} has`, `${unit}s have`)} ${what}.`;
+    rows > 0 && `${formatCount(rows, `${unit} has`, `${unit}s have`)} ${what}.`;
   const scripts = count('script');
   const occlusions = count('occlusion');
   const open = remarks.find(({ kind }) => kind === 'openCode');
   const sentences = [
-    open && remarkWords(open, source, large),
+    open && describeImportWarning(open, source, large),
     have(count('ambiguousOption'), 'an answer that could mean more than one option'),
     have(count('unknownOption', 'noCorrectOption'), 'no option that’s marked as correct'),
     have(count('openFold'), 'collapsed text that stays visible in a question'),
@@ -228,27 +233,34 @@ export function lossWords(
     have(count('webPicture'), 'images on a website, which Quorum never fetches and only links to'),
     have(losing('large'), lossWordsByKind.large),
     have(count('missing'), 'text that isn’t imported, as listed under “Worth checking”'),
-    occlusions > 0 && `Image occlusion isn’t supported, which affects ${counted(occlusions, unit)}.`,
+    occlusions > 0 && `Image occlusion isn’t supported, which affects ${formatCount(occlusions, unit)}.`,
     have(losing('sound'), 'sound or video, which Quorum doesn’t play'),
     have(count('hidden'), 'hidden text, which is left out'),
     have(count('colours', 'oneColour'), 'colours that Quorum doesn’t show'),
-    scripts > 0 && `The scripts in ${counted(scripts, unit)} don’t run here.`,
-    pictures > 0 && `${counted(pictures, 'image is', 'images are')} included.`,
+    scripts > 0 && `The scripts in ${formatCount(scripts, unit)} don’t run here.`,
+    pictures > 0 && `${formatCount(pictures, 'image is', 'images are')} included.`,
   ];
   return sentences.filter(Boolean).join(' ');
 }
 
-export const shortened = (text: string, length: number): string =>
+export const truncateWithEllipsis = (text: string, length: number): string =>
   text.length > length ? `${text.slice(0, length).replace(/[\ud800-\udbff]$/, '')}…` : text;
 
 /** While the preview awaits the learner's answer, the plan holds the cards that the file may change among the new ones. */
-export function previewWords({ texts, doubt }: ImportPlan, leftOutRows: number, { kind }: ImportSource): string {
+export function describeImportPreview(
+  { texts, doubt }: ImportPlan,
+  leftOutRows: number,
+  { kind }: ImportSource,
+): string {
   const total = texts.reduce((sum, { cards }) => sum + cards, 0);
-  const { added, restored, updated, unchanged, kept, deleted } = countCards(texts.filter(({ conflict }) => !conflict));
-  const rows = leftOutRows === 0 ? '' : ` ${counted(leftOutRows, `${units[kind]} is`, `${units[kind]}s are`)} skipped.`;
+  const { added, restored, updated, unchanged, kept, deleted } = countCardsByOutcome(
+    texts.filter(({ conflict }) => !conflict),
+  );
+  const rows =
+    leftOutRows === 0 ? '' : ` ${formatCount(leftOutRows, `${units[kind]} is`, `${units[kind]}s are`)} skipped.`;
   if (total === 0) return `Found no cards to import.${rows}`;
   const unknown = doubt && doubt.changed + doubt.reworded > 0 ? 'new or changed' : 'new';
-  if (total === added) return `Found ${counted(added, `${unknown} card`)}.${rows}`;
+  if (total === added) return `Found ${formatCount(added, `${unknown} card`)}.${rows}`;
   const parts = Object.entries({
     [unknown]: added,
     'previously removed': restored,
@@ -258,24 +270,24 @@ export function previewWords({ texts, doubt }: ImportPlan, leftOutRows: number, 
     'deleted by you': deleted,
     'changed both here and in the file': total - added - restored - updated - unchanged - kept - deleted,
   }).filter(([, count]) => count > 0);
-  return `Found ${counted(total, 'card')}: ${listed(parts.map(([word, count]) => `${count} ${word}`))}.${rows}`;
+  return `Found ${formatCount(total, 'card')}: ${formatList(parts.map(([word, count]) => `${count} ${word}`))}.${rows}`;
 }
 
-export function importedWords(plan: ImportPlan): string {
-  const { added, restored, updated, kept, deleted } = countCards(plan.texts);
+export function describeImportResult(plan: ImportPlan): string {
+  const { added, restored, updated, kept, deleted } = countCardsByOutcome(plan.texts);
   const { putsAway = [] } = plan;
-  const { length: schedules } = schedulesOf(plan);
+  const { length: schedules } = listPlannedSchedules(plan);
   const away = plan.texts.filter(({ shelving }) => shelving.some(({ after }) => after.isSuspended)).length;
   const sentences = [
-    added > away && `Added ${counted(added - away, 'card')} to your reviews.`,
-    away > 0 && `Added ${counted(away, 'card')} without an answer, and suspended ${away === 1 ? 'it' : 'them'}.`,
-    restored > 0 && `Restored ${counted(restored, 'card')}.`,
+    added > away && `Added ${formatCount(added - away, 'card')} to your reviews.`,
+    away > 0 && `Added ${formatCount(away, 'card')} without an answer, and suspended ${away === 1 ? 'it' : 'them'}.`,
+    restored > 0 && `Restored ${formatCount(restored, 'card')}.`,
     updated > 0 &&
-      `Updated ${counted(updated, 'card')} and kept ${updated === 1 ? 'its schedule' : 'their schedules'}.`,
-    schedules > 0 && `Imported the history of ${counted(schedules, 'card')}.`,
-    kept > 0 && `Kept your version of ${counted(kept, 'card')}.`,
-    putsAway.length > 0 && `Suspended ${counted(putsAway.length, 'card')}.`,
-    deleted > 0 && `${counted(deleted, 'card stays', 'cards stay')} deleted.`,
+      `Updated ${formatCount(updated, 'card')} and kept ${updated === 1 ? 'its schedule' : 'their schedules'}.`,
+    schedules > 0 && `Imported the history of ${formatCount(schedules, 'card')}.`,
+    kept > 0 && `Kept your version of ${formatCount(kept, 'card')}.`,
+    putsAway.length > 0 && `Suspended ${formatCount(putsAway.length, 'card')}.`,
+    deleted > 0 && `${formatCount(deleted, 'card stays', 'cards stay')} deleted.`,
   ];
   return sentences.filter(Boolean).join(' ') || 'Your cards are up to date.';
 }

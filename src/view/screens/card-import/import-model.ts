@@ -1,32 +1,32 @@
 /** The steps of an import: choosing files or pasting text, the preview, and the result, which can be undone. */
 import { signal } from '@preact/signals';
-import { missingPartWords } from '#view/features/page/download-failure.tsx';
-import { notingInterruption } from '#device/services/backup/interruptions.ts';
+import { describeDownloadFailure } from '#view/features/page/download-failure.tsx';
+import { withInterruptionTracking } from '#device/services/backup/interruptions.ts';
 import { applyImport, undoImport } from '#device/services/cards/card-import.ts';
-import { imagesOfPlan, type NamedImage, storeImages } from '#device/services/cards/import-images.ts';
+import { selectPlanImages, type NamedImage, storeImportImages } from '#device/services/cards/import-images.ts';
 import { removeUnusedImages } from '#device/services/images/unused-images.ts';
 import type { ImportPlan } from '#device/services/cards/import-plan.ts';
-import { type Chosen, openSource, type ImportSource } from '#device/services/cards/import-source.ts';
+import { type ImportInput, openImportSource, type ImportSource } from '#device/services/cards/import-source.ts';
 import { openDraft } from '#device/services/device/drafts.ts';
 import type { Services } from '#device/services/services.ts';
-import { interruptibly } from '#device/services/study/interruptible.ts';
-import { type ImportError, refusalWords } from './import-messages.ts';
-import { type ImportChoices, type Preview, previewOf } from './load-preview.ts';
+import { runInterruptibleAction } from '#device/services/study/interruptible.ts';
+import { type ImportError, describeImportError } from './import-messages.ts';
+import { type ImportChoices, type ImportPreviewData, loadImportPreview } from './load-preview.ts';
 
 export interface PreviewStep {
   readonly kind: 'preview';
-  readonly chosen: Chosen;
+  readonly chosen: ImportInput;
   readonly source: ImportSource;
-  readonly preview: Preview;
+  readonly preview: ImportPreviewData;
 }
 
 export interface ImportedStep {
   readonly kind: 'imported';
-  readonly chosen: Chosen;
+  readonly chosen: ImportInput;
   readonly plan: ImportPlan;
   /** The ids of the pictures that were new. */
   readonly images: readonly string[];
-  readonly pace: Preview['pace'];
+  readonly pace: ImportPreviewData['pace'];
 }
 
 type ImportStage = { readonly kind: 'start' } | PreviewStep | ImportedStep | { readonly kind: 'undone' };
@@ -61,23 +61,25 @@ export function createImportModel(services: Services) {
   const refuse = async (error: ImportError) => {
     const { signal: stop } = reading;
     const isMissingPart = error === 'noReader' || error === 'noTextReader';
-    const words = isMissingPart ? await missingPartWords(services.device, refusalWords(error)) : refusalWords(error);
+    const words = isMissingPart
+      ? await describeDownloadFailure(services.device, describeImportError(error))
+      : describeImportError(error);
     // The learner may have chosen another file while the host was asked.
     if (isMissingPart && stop.aborted) return;
     work.value = null;
     refusal.value = { words };
   };
 
-  const read = async (chosen: Chosen, wanted: ImportChoices, knownImages: Preview['images'] = []) => {
+  const read = async (chosen: ImportInput, wanted: ImportChoices, knownImages: ImportPreviewData['images'] = []) => {
     reading.abort();
     reading = new AbortController();
     const stop = reading.signal;
     const onProgress = (fraction: number) => void (!stop.aborted && (work.value = { doing: 'Reading', fraction }));
     [choices.value, refusal.value] = [wanted, null];
     onProgress(0);
-    const source = await openSource(chosen, wanted.legacyEncoding);
+    const source = await openImportSource(chosen, wanted.legacyEncoding);
     if (!source.ok) return void (!stop.aborted && refuse(source.error));
-    const preview = await previewOf(services, source.value, wanted, { knownImages, onProgress, signal: stop });
+    const preview = await loadImportPreview(services, source.value, wanted, { knownImages, onProgress, signal: stop });
     if (stop.aborted) return;
     if (!preview.ok) return refuse(preview.error);
     step.value = { kind: 'preview', chosen, source: source.value, preview: preview.value };
@@ -93,10 +95,12 @@ export function createImportModel(services: Services) {
   const apply = async ({ chosen, source, preview }: PreviewStep, plan: ImportPlan) => {
     if (work.value) return;
     begin('Importing');
-    const wanted = imagesOfPlan(plan, preview.images);
+    const wanted = selectPlanImages(plan, preview.images);
     const fileName = typeof chosen === 'string' ? '' : source.name;
     const imageIds = wanted.map(({ id }) => id);
-    const images = await notingInterruption({ kind: 'import', fileName, imageIds }, () => write(source, plan, wanted));
+    const images = await withInterruptionTracking({ kind: 'import', fileName, imageIds }, () =>
+      write(source, plan, wanted),
+    );
     if (!images.ok) {
       // Another page may have changed the cards since the plan was made.
       if (typeof images.error === 'object' && images.error.kind === 'interrupted') {
@@ -112,7 +116,7 @@ export function createImportModel(services: Services) {
   const write = async (source: ImportSource, plan: ImportPlan, wanted: readonly NamedImage[]) => {
     // A picture takes about as long as twenty cards.
     const share = (20 * wanted.length) / Math.max(1, 20 * wanted.length + plan.texts.length);
-    const images = await storeImages(services, source, wanted, begin('Importing', 0, share));
+    const images = await storeImportImages(services, source, wanted, begin('Importing', 0, share));
     if (!images.ok) return images;
     const written = await applyImport(services, plan, begin('Importing', share));
     if (written.ok) return images;
@@ -122,7 +126,7 @@ export function createImportModel(services: Services) {
 
   const undo = async ({ chosen, plan, images }: ImportedStep) => {
     if (work.value) return;
-    const written = await interruptibly(() => undoImport(services, plan, begin('Undoing')));
+    const written = await runInterruptibleAction(() => undoImport(services, plan, begin('Undoing')));
     if (!written.ok) return refuse(written.error);
     await removeUnusedImages(services, images);
     if (typeof chosen === 'string') paste(chosen);
@@ -140,7 +144,7 @@ export function createImportModel(services: Services) {
     paste,
     /** Call this after the first render, because the prerendered page has an empty field. */
     restorePasted: () => void (pasted.value = draft.restored ?? ''),
-    open: (chosen: Chosen) => read(chosen, { updates: updates.value }),
+    open: (chosen: ImportInput) => read(chosen, { updates: updates.value }),
     choose: async (change: ImportChoices) => {
       const shown = step.value;
       if (shown.kind === 'preview' && !isWriting()) {

@@ -1,33 +1,38 @@
 import { type Signal, useSignal } from '@preact/signals';
 import { useMemo, useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
-import { imagesOfPlan } from '#device/services/cards/import-images.ts';
+import { formatCount } from '#base/plural.ts';
+import { selectPlanImages } from '#device/services/cards/import-images.ts';
 import {
-  changedOf,
-  countCards,
-  partedOf,
-  rewordedOf,
-  schedulesOf,
-  withChoices,
+  listChangedTexts,
+  countCardsByOutcome,
+  findUnpairedKeys,
+  listRewordedTexts,
+  listPlannedSchedules,
+  applyAlternativeOutcomes,
   withoutSchedules,
-  withPairsParted,
-  withUnmatchedAway,
+  unpairTexts,
+  suspendUnmatchedCards,
 } from '#device/services/cards/import-plan.ts';
-import { ChoiceField } from '#view/features/cards/select-field.tsx';
+import { SelectField } from '#view/features/cards/select-field.tsx';
 import { DeckNameField } from '#view/features/cards/deck-name-field.tsx';
-import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
-import { ColumnChoices, tableWords, Tick } from './column-choices.tsx';
+import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
+import { ColumnChoices, describeTableGuesses, LabelledCheckbox } from './column-choices.tsx';
 import { DeckChoices } from './deck-choices.tsx';
 import { HistoryChoice } from './history-choice.tsx';
 import type { ImportModel, PreviewStep } from './import-model.ts';
-import { Spoken } from './import-status.tsx';
-import { isLeftOut, lossWords, previewWords, TOO_MANY_IN_DECKS } from './import-messages.ts';
+import { AnnouncedResult } from './import-status.tsx';
+import {
+  isSkippedRowWarning,
+  summariseImportLosses,
+  describeImportPreview,
+  TOO_MANY_CARDS_MESSAGE,
+} from './import-messages.ts';
 import { MergeChoices } from './merge-choices.tsx';
-import { PreviewCards, WithFilePictures } from './preview-cards.tsx';
-import { PreviewFoot } from './preview-footer.tsx';
-import { ReadingChoices } from './parsing-choices.tsx';
-import { hasRemarkLists, RemarkLists, unmatchedOf } from './warning-lists.tsx';
-import { ChangedCards, ContinuedChoice, PairChoices } from './update-choices.tsx';
+import { PreviewCards, PreviewImagesProvider } from './preview-cards.tsx';
+import { PreviewFooter } from './preview-footer.tsx';
+import { ParsingChoices } from './parsing-choices.tsx';
+import { hasWarningLists, WarningLists, getUnmatchedTexts } from './warning-lists.tsx';
+import { ChangedCards, NewerVersionChoice, RewordedCardChoices } from './update-choices.tsx';
 
 export function ImportPreview({ model, step }: { readonly model: ImportModel; readonly step: PreviewStep }) {
   const { source, preview } = step;
@@ -39,25 +44,28 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
   const [putsAway, setPutsAway] = useState(false);
   // This is a signal so that typing doesn't render the preview's cards again.
   const typedName = useSignal<string | null>(null);
-  const reworded = useMemo(() => rewordedOf(preview.plan), [preview]);
-  const parted = useMemo(() => partedOf(preview.plan, ticks), [preview, ticks]);
-  const plan = useMemo(() => withPairsParted(preview.plan, parted), [preview, parted]);
-  const chosen = useMemo(() => withChoices(putsAway ? withUnmatchedAway(plan) : plan, taken), [plan, taken, putsAway]);
+  const reworded = useMemo(() => listRewordedTexts(preview.plan), [preview]);
+  const parted = useMemo(() => findUnpairedKeys(preview.plan, ticks), [preview, ticks]);
+  const plan = useMemo(() => unpairTexts(preview.plan, parted), [preview, parted]);
+  const chosen = useMemo(
+    () => applyAlternativeOutcomes(putsAway ? suspendUnmatchedCards(plan) : plan, taken),
+    [plan, taken, putsAway],
+  );
   const final = useMemo(() => (takesHistory ? chosen : withoutSchedules(chosen)), [chosen, takesHistory]);
-  const schedules = useMemo(() => schedulesOf(chosen), [chosen]);
-  const pictures = useMemo(() => imagesOfPlan(chosen, preview.images).length, [chosen]);
-  const { updated, kept } = useMemo(() => countCards(chosen.texts), [chosen]);
-  const changed = useMemo(() => changedOf(chosen), [chosen]);
+  const schedules = useMemo(() => listPlannedSchedules(chosen), [chosen]);
+  const pictures = useMemo(() => selectPlanImages(chosen, preview.images).length, [chosen]);
+  const { updated, kept } = useMemo(() => countCardsByOutcome(chosen.texts), [chosen]);
+  const changed = useMemo(() => listChangedTexts(chosen), [chosen]);
   const awaitsAnswer = plan.doubt?.needsAnswer === true;
-  const found = useMemo(() => previewWords(plan, remarks.filter(isLeftOut).length, source), [plan]);
-  const unmatched = unmatchedOf(step, plan).flatMap(({ cards }) => cards).length;
+  const found = useMemo(() => describeImportPreview(plan, remarks.filter(isSkippedRowWarning).length, source), [plan]);
+  const unmatched = getUnmatchedTexts(step, plan).flatMap(({ cards }) => cards).length;
   const changesGaps = plan.texts.some(({ mine, outcome }) => mine && outcome.edit?.texts?.['prompt']?.includes('{{c'));
   const [startsOpen] = useState(plan.texts.length === 0);
   return (
     <>
       <div class="stack tight">
         <p class="kicker">{source.name}</p>
-        <Spoken>{isTooMany ? TOO_MANY_IN_DECKS : found}</Spoken>
+        <AnnouncedResult>{isTooMany ? TOO_MANY_CARDS_MESSAGE : found}</AnnouncedResult>
         {plan.continuedName !== undefined && <p>This updates your deck “{plan.continuedName}”.</p>}
         {updated > 0 && (
           <p>
@@ -67,23 +75,23 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
         )}
         {updated === 0 && kept > 0 && <p>Your edits and tags stay as they are.</p>}
         <p class="quiet">
-          {guesses && tableWords(guesses)} {decks.length > 0 && 'Decks become tags.'}{' '}
-          {lossWords(remarks, pictures, source, new Set(preview.largeImages))}
+          {guesses && describeTableGuesses(guesses)} {decks.length > 0 && 'Decks become tags.'}{' '}
+          {summariseImportLosses(remarks, pictures, source, new Set(preview.largeImages))}
           {source.kind !== 'package' &&
             source.legacyEncoding !== '' &&
             ' If characters look wrong, choose another encoding below.'}
         </p>
       </div>
-      <ContinuedChoice model={model} plan={plan} />
+      <NewerVersionChoice model={model} plan={plan} />
       {plan.texts.length > 0 && <NameField typed={typedName} suggested={plan.deckName} />}
       {unmatched > 0 && (
-        <Tick
-          label={`Suspend ${counted(unmatched, 'card')} no longer in this version`}
+        <LabelledCheckbox
+          label={`Suspend ${formatCount(unmatched, 'card')} no longer in this version`}
           isOn={putsAway}
           onChange={setPutsAway}
         />
       )}
-      <ReadingChoices model={model} preview={preview} />
+      <ParsingChoices model={model} preview={preview} />
       {schedules.length > 0 && (
         <HistoryChoice
           cards={schedules.length}
@@ -93,26 +101,30 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
           onChange={setTakesHistory}
         />
       )}
-      <WithFilePictures step={step}>
-        <PairChoices reworded={reworded} parted={parted} onChange={(said) => setTicks(new Map([...ticks, ...said]))} />
+      <PreviewImagesProvider step={step}>
+        <RewordedCardChoices
+          reworded={reworded}
+          parted={parted}
+          onChange={(said) => setTicks(new Map([...ticks, ...said]))}
+        />
         <MergeChoices plan={plan} taken={taken} onChange={setTaken} />
         <ChangedCards changed={changed} />
-      </WithFilePictures>
-      {(decks.length > 1 || guesses || hasRemarkLists(step, plan)) && (
-        <Rows>
+      </PreviewImagesProvider>
+      {(decks.length > 1 || guesses || hasWarningLists(step, plan)) && (
+        <RowList>
           {decks.length > 1 && <DeckChoices model={model} decks={decks} isNeeded={isTooMany} />}
           {guesses && (
-            <FoldRow title="Choose columns" isOpen={startsOpen}>
+            <CollapsibleRow title="Choose columns" isOpen={startsOpen}>
               <ColumnChoices model={model} guesses={guesses} />
               <FileChoices model={model} step={step} />
-            </FoldRow>
+            </CollapsibleRow>
           )}
-          <RemarkLists step={step} plan={plan} startsOpen={startsOpen} />
-        </Rows>
+          <WarningLists step={step} plan={plan} startsOpen={startsOpen} />
+        </RowList>
       )}
       {!guesses && <FileChoices model={model} step={step} />}
       <PreviewCards step={step} />
-      <PreviewFoot model={model} step={step} plan={final} typedName={typedName} awaitsAnswer={awaitsAnswer} />
+      <PreviewFooter model={model} step={step} plan={final} typedName={typedName} awaitsAnswer={awaitsAnswer} />
     </>
   );
 }
@@ -147,7 +159,7 @@ function FileChoices({
   return (
     <>
       {source.kind !== 'package' && source.legacyEncoding !== '' && (
-        <ChoiceField
+        <SelectField
           label="Encoding"
           value={legacyEncoding ?? source.legacyEncoding}
           options={encodings}
@@ -155,7 +167,7 @@ function FileChoices({
         />
       )}
       {preview.hasCourseCards && (
-        <Tick
+        <LabelledCheckbox
           label="Import copies of the course’s cards too"
           isOn={copiesCourse}
           onChange={(isOn) => void model.choose({ copiesCourse: isOn })}

@@ -1,22 +1,22 @@
 import { useComputed } from '@preact/signals';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { nounFor } from '#base/plural.ts';
-import { queryOfFilter } from '#device/services/cards/card-filter.ts';
-import { importDeck } from '#device/services/cards/decks.ts';
-import { countCards, renamesDeck, schedulesOf } from '#device/services/cards/import-plan.ts';
+import { pluralise } from '#base/plural.ts';
+import { serialiseCardFilter } from '#device/services/cards/card-filter.ts';
+import { importDeckId } from '#device/services/cards/decks.ts';
+import { countCardsByOutcome, renamesDeck, listPlannedSchedules } from '#device/services/cards/import-plan.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { Ring } from '#view/ui/drawing/progress-ring.tsx';
-import { Foot } from '#view/ui/layout/footer.tsx';
+import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
+import { Footer } from '#view/ui/layout/footer.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
 import { createImportModel, type ImportedStep, type ImportModel } from './import-model.ts';
 import { ImportPreview } from './import-preview.tsx';
 import styles from './import-screen.module.css';
 import { ImportStart } from './import-start.tsx';
-import { ImportStatus, Spoken } from './import-status.tsx';
-import { importedWords } from './import-messages.ts';
+import { ImportStatus, AnnouncedResult } from './import-status.tsx';
+import { describeImportResult } from './import-messages.ts';
 
 export const importScreen: Screen<null> = {
   // The preview needs the deck. It is loaded here, so that the page says so if the deck is unavailable.
@@ -51,12 +51,12 @@ function ImportView() {
       {step.kind === 'imported' && <Imported model={model} step={step} />}
       {step.kind === 'undone' && (
         <>
-          <Spoken>{`${model.updates.value ? 'Update' : 'Import'} undone. Your cards are back as they were.`}</Spoken>
-          <Foot>
+          <AnnouncedResult>{`${model.updates.value ? 'Update' : 'Import'} undone. Your cards are back as they were.`}</AnnouncedResult>
+          <Footer>
             <Button variant="go" onClick={model.startAgain}>
               {model.updates.value ? 'Choose another file' : 'Import other cards'}
             </Button>
-          </Foot>
+          </Footer>
         </>
       )}
     </article>
@@ -70,29 +70,29 @@ const hues = ['indigo', 'amber', 'teal'] as const;
 function Imported({ model, step }: { readonly model: ImportModel; readonly step: ImportedStep }) {
   const { plan } = step;
   const isBusy = useComputed(() => model.work.value !== null).value;
-  const { added, restored, updated } = countCards(plan.texts);
+  const { added, restored, updated } = countCardsByOutcome(plan.texts);
   const isUpdate = model.updates.value !== undefined && plan.continuedName !== undefined;
   const count = added + restored + updated;
   return (
     <>
       <div class={`stack ${styles.end}`}>
-        <Ring
+        <ProgressRing
           nodes={Array.from({ length: Math.min(count, MOST_NODES) }, (_, index) => ({
             isLit: true,
             hue: hues[index % hues.length],
           }))}
-          centre={count > 0 ? { count: String(count), unit: nounFor(count, 'card') } : { seal: true }}
+          centre={count > 0 ? { count: String(count), unit: pluralise(count, 'card') } : { seal: true }}
           isLighting
         />
-        <Spoken>{importedWords(plan)}</Spoken>
+        <AnnouncedResult>{describeImportResult(plan)}</AnnouncedResult>
         {renamesDeck(plan) && <p class="read">The deck is now called “{plan.deckName}”.</p>}
-        {added > schedulesOf(plan).length && (
+        {added > listPlannedSchedules(plan).length && (
           <p class="read">{step.pace} To go through all of them now, open your cards and choose Cram.</p>
         )}
       </div>
-      <Foot>
+      <Footer>
         <ImportStatus model={model} />
-        <Button variant="go" href={href(`/cards/${queryOfFilter({ deck: importDeck(plan.import) })}`)}>
+        <Button variant="go" href={href(`/cards/${serialiseCardFilter({ deck: importDeckId(plan.import) })}`)}>
           See your cards
         </Button>
         <div class={`buttons ${styles.actions}`}>
@@ -105,7 +105,7 @@ function Imported({ model, step }: { readonly model: ImportModel; readonly step:
             </Button>
           )}
         </div>
-      </Foot>
+      </Footer>
     </>
   );
 }

@@ -3,10 +3,10 @@ import type { Drawing } from '#content/figures/drawing.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Banner } from '#view/ui/drawing/banner.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import { Foot } from '#view/ui/layout/footer.tsx';
+import { Footer } from '#view/ui/layout/footer.tsx';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import { FileButton } from '#view/features/backup/file-button.tsx';
-import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
+import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import type { ImportModel } from './import-model.ts';
 import styles from './import-screen.module.css';
 import { ImportStatus } from './import-status.tsx';
@@ -54,15 +54,15 @@ export function ImportStart({ model }: { readonly model: ImportModel }) {
             : 'You’ll see the cards before anything is added, and your files stay on this device.'}
         </p>
       </div>
-      <Rows>
-        <FoldRow title="Supported files">
+      <RowList>
+        <CollapsibleRow title="Supported files">
           {sources.map(([name, , words]) => (
             <p key={name}>
               <strong>{name}.</strong> {words}
             </p>
           ))}
-        </FoldRow>
-        <FoldRow title="Paste text instead" isOpen={hadText}>
+        </CollapsibleRow>
+        <CollapsibleRow title="Paste text instead" isOpen={hadText}>
           <label class="field">
             <span>Paste rows, each with a question and its answer, or JSON or Markdown</span>
             <textarea
@@ -76,14 +76,14 @@ export function ImportStart({ model }: { readonly model: ImportModel }) {
           <Button isOff={isOff || pasted.trim() === ''} onClick={() => void model.open(pasted)}>
             Preview rows
           </Button>
-        </FoldRow>
-      </Rows>
-      <Foot>
+        </CollapsibleRow>
+      </RowList>
+      <Footer>
         <ImportStatus model={model} />
         <FileButton isOff={isOff} isMultiple isMain onChoose={(_, all) => void model.open(all)}>
           Choose a file
         </FileButton>
-      </Foot>
+      </Footer>
     </>
   );
 }

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { Rail } from '#view/ui/charts/progress-bar.tsx';
+import { ProgressBar } from '#view/ui/charts/progress-bar.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
@@ -32,14 +32,14 @@ export function ImportStatus({ model }: { readonly model: ImportModel }) {
     doing && (
       <div class="stack tight">
         <p class="quiet">{doing}…</p>
-        <Rail value={work?.fraction ?? 0} label={doing} />
+        <ProgressBar value={work?.fraction ?? 0} label={doing} />
       </div>
     )
   );
 }
 
 /** The result of a step. It takes the focus when it appears, and is announced when it changes. */
-export function Spoken({ children }: { readonly children: string }) {
+export function AnnouncedResult({ children }: { readonly children: string }) {
   const words = useRef<HTMLParagraphElement>(null);
   const isShown = useRef(false);
   useLayoutEffect(() => {

@@ -1,17 +1,22 @@
 import { useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
-import { plainWordsOf } from '#content/own-cards/card-plain-text.ts';
-import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
+import { formatCount } from '#base/plural.ts';
+import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
+import { fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
 import type { SideVersion } from '#content/own-cards/own-card-diff.ts';
-import type { Texts } from '#study/progress/writing/writing.ts';
-import { countCards, type ImportPlan, type PlannedText, shortenedOf } from '#device/services/cards/import-plan.ts';
+import type { FieldTexts } from '#study/progress/writing/writing.ts';
+import {
+  countCardsByOutcome,
+  type ImportPlan,
+  type PlannedText,
+  listShortenedTexts,
+} from '#device/services/cards/import-plan.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { ComparedSide } from '#view/features/cards/card-side-diff.tsx';
-import { Tick } from './column-choices.tsx';
+import { CardSideDiffView } from '#view/features/cards/card-side-diff.tsx';
+import { LabelledCheckbox } from './column-choices.tsx';
 import styles from './import-screen.module.css';
-import { shortened } from './import-messages.ts';
+import { truncateWithEllipsis } from './import-messages.ts';
 
 const CONFLICTS_AT_ONCE = 20;
 
@@ -27,7 +32,7 @@ export function MergeChoices({ plan, taken, onChange }: MergeChoicesProps) {
   const [shown, setShown] = useState(CONFLICTS_AT_ONCE);
   const conflicts = plan.texts.filter(({ conflict }) => conflict);
   const deleted = plan.texts.filter(({ conflict, outcome }) => !conflict && outcome.kind === 'deleted');
-  const shorter = shortenedOf(plan);
+  const shorter = listShortenedTexts(plan);
   const choose = (texts: readonly PlannedText[], isTaken: boolean): void => {
     const keys = new Set(texts.map(({ key }) => key));
     onChange(new Set(isTaken ? [...taken, ...keys] : [...taken].filter((key) => !keys.has(key))));
@@ -40,8 +45,8 @@ export function MergeChoices({ plan, taken, onChange }: MergeChoicesProps) {
   return (
     <>
       {deleted.length > 0 && (
-        <Tick
-          label={`Restore ${counted(countCards(deleted).deleted, 'deleted card')}`}
+        <LabelledCheckbox
+          label={`Restore ${formatCount(countCardsByOutcome(deleted).deleted, 'deleted card')}`}
           isOn={deleted.every(({ key }) => taken.has(key))}
           onChange={(isOn) => choose(deleted, isOn)}
         />
@@ -49,10 +54,10 @@ export function MergeChoices({ plan, taken, onChange }: MergeChoicesProps) {
       {shorter.length > 0 && (
         <div class="stack tight">
           <p>
-            This file makes {counted(countCards(shorter).updated, 'card')} much shorter. Is it older than the one you
-            imported before?
+            This file makes {formatCount(countCardsByOutcome(shorter).updated, 'card')} much shorter. Is it older than
+            the one you imported before?
           </p>
-          <Tick
+          <LabelledCheckbox
             label="Keep the longer text"
             isOn={shorter.every(({ key }) => taken.has(key))}
             onChange={(isOn) => choose(shorter, isOn)}
@@ -90,14 +95,14 @@ function Conflict({ text: { mine = {}, conflict = {}, outcome }, isTaken, onChoo
   const fields = Object.keys(fieldNames).filter((field) => field in conflict && conflict[field] !== mine[field]);
   const question = sideOf(mine, 'prompt');
   const files = { ...mine, ...outcome.edit?.texts, ...conflict };
-  const version = (title: string, texts: Texts, other: Texts) => (
+  const version = (title: string, texts: FieldTexts, other: FieldTexts) => (
     <>
       <strong>{title}</strong>{' '}
       {fields.map((field) => (
         <div key={field} class={styles.version}>
           <span class="quiet">{fieldNames[field]}:</span>{' '}
           {['prompt', 'answer'].includes(field) && texts[field] ? (
-            <ComparedSide side={sideOf(texts, field)} other={sideOf(other, field)} />
+            <CardSideDiffView side={sideOf(texts, field)} other={sideOf(other, field)} />
           ) : (
             texts[field] || 'none'
           )}{' '}
@@ -107,7 +112,11 @@ function Conflict({ text: { mine = {}, conflict = {}, outcome }, isTaken, onChoo
   );
   return (
     <OptionList
-      legend={<bdi>{shortened(plainWordsOf(filledIn(parseClozes(question.text)), question.markup), 200)}</bdi>}
+      legend={
+        <bdi>
+          {truncateWithEllipsis(cardSideToPlainText(fillClozes(parseClozes(question.text)), question.markup), 200)}
+        </bdi>
+      }
       options={[
         { id: 'mine', text: isDeleted ? <strong>Leave it deleted</strong> : version('Mine', mine, files) },
         { id: 'file', text: version(isDeleted ? 'Restore with changes' : 'The file’s', files, mine) },
@@ -118,9 +127,14 @@ function Conflict({ text: { mine = {}, conflict = {}, outcome }, isTaken, onChoo
   );
 }
 
-const sideOf = (texts: Texts, field: string): SideVersion => ({
+const sideOf = (texts: FieldTexts, field: string): SideVersion => ({
   text: texts[field] ?? '',
   markup: texts['markup'] === 'markdown' ? 'markdown' : '',
 });
 
-const fieldNames: Texts = { prompt: 'Question', answer: 'Answer', reversed: 'Asked both ways', concept: 'Concept' };
+const fieldNames: FieldTexts = {
+  prompt: 'Question',
+  answer: 'Answer',
+  reversed: 'Asked both ways',
+  concept: 'Concept',
+};

@@ -1,15 +1,15 @@
 /** The questions about a file that only the learner can answer for certain. Our guess is chosen until they do. */
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { StyleGuess } from '#study/card-files/markdown/markdown-cards.ts';
 import { type MarkdownStyle, markdownStyles } from '#study/card-files/markdown/card-styles.ts';
-import { filledCells } from '#study/card-files/source-rows.ts';
+import { dropBlankCells } from '#study/card-files/source-rows.ts';
 import type { TableGuesses } from '#device/services/cards/source-preview.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
-import { ChoiceField } from '#view/features/cards/select-field.tsx';
-import { HtmlChoice, Tick } from './column-choices.tsx';
+import { SelectField } from '#view/features/cards/select-field.tsx';
+import { HtmlChoice, LabelledCheckbox } from './column-choices.tsx';
 import type { ImportModel } from './import-model.ts';
-import { shortened } from './import-messages.ts';
-import type { Preview } from './load-preview.ts';
+import { truncateWithEllipsis } from './import-messages.ts';
+import type { ImportPreviewData } from './load-preview.ts';
 import { SeparatorChoice } from './separator-choices.tsx';
 
 const styleNames: Readonly<Record<MarkdownStyle, string>> = {
@@ -25,7 +25,13 @@ const styleNames: Readonly<Record<MarkdownStyle, string>> = {
   paragraphs: 'First lines of paragraphs',
 };
 
-export function ReadingChoices({ model, preview }: { readonly model: ImportModel; readonly preview: Preview }) {
+export function ParsingChoices({
+  model,
+  preview,
+}: {
+  readonly model: ImportModel;
+  readonly preview: ImportPreviewData;
+}) {
   const { styles, guesses, unanswered } = preview;
   return (
     <>
@@ -36,8 +42,8 @@ export function ReadingChoices({ model, preview }: { readonly model: ImportModel
       {guesses && <FirstRowChoice model={model} table={guesses.table} />}
       {guesses?.table.isHtmlGuessed && <HtmlChoice model={model} table={guesses.table} />}
       {unanswered > 0 && (
-        <Tick
-          label={`Import ${counted(unanswered, 'card')} without an answer (suspended)`}
+        <LabelledCheckbox
+          label={`Import ${formatCount(unanswered, 'card')} without an answer (suspended)`}
           isOn={model.choices.value.takesUnanswered === true}
           onChange={(takesUnanswered) => void model.choose({ takesUnanswered })}
         />
@@ -55,14 +61,14 @@ function StyleChoice({ model, styles }: { readonly model: ImportModel; readonly 
       {guessed.length === 0 && !model.choices.value.style && (
         <p>This reads like a document. If it does contain cards, choose their style.</p>
       )}
-      <ChoiceField
+      <SelectField
         label="Card style"
         value={model.choices.value.style ?? only ?? ''}
         options={[
           ...(only ? [] : [['', without] as const]),
           ...Array.from(
             counts,
-            ([style, count]) => [style, `${styleNames[style]} (${counted(count, 'card')})`] as const,
+            ([style, count]) => [style, `${styleNames[style]} (${formatCount(count, 'card')})`] as const,
           ),
         ]}
         onChange={(value) => void model.choose({ style: markdownStyles.find((style) => style === value) })}
@@ -76,13 +82,13 @@ function DoubtfulLinesChoice({
   remarks,
 }: {
   readonly model: ImportModel;
-  readonly remarks: Preview['remarks'];
+  readonly remarks: ImportPreviewData['remarks'];
 }) {
   const doubtful = remarks.filter(({ kind }) => kind === 'readAsQuestion' || kind === 'readAsAnswer');
   const { doubtfulLines } = model.choices.value;
   if (doubtful.length === 0 && doubtfulLines === undefined) return null;
-  const example = `“${shortened(doubtful[0]?.row.cells[0] ?? '', 60)}”`;
-  const lines = doubtful.length === 1 ? example : `${counted(doubtful.length, 'line')}, such as ${example},`;
+  const example = `“${truncateWithEllipsis(doubtful[0]?.row.cells[0] ?? '', 60)}”`;
+  const lines = doubtful.length === 1 ? example : `${formatCount(doubtful.length, 'line')}, such as ${example},`;
   return (
     <OptionList
       legend={`${doubtful.length > 0 ? `${lines} could start a card or continue an answer. ` : ''}How should lines like this be read?`}
@@ -103,7 +109,13 @@ const notations = [
   { id: 'text', text: 'The answer itself' },
 ] as const;
 
-function NotationChoice({ model, remarks }: { readonly model: ImportModel; readonly remarks: Preview['remarks'] }) {
+function NotationChoice({
+  model,
+  remarks,
+}: {
+  readonly model: ImportModel;
+  readonly remarks: ImportPreviewData['remarks'];
+}) {
   const { notation } = model.choices.value;
   if (notation === undefined && !remarks.some(({ kind }) => kind === 'ambiguousOption')) return null;
   return (
@@ -120,7 +132,7 @@ function FirstRowChoice({ model, table }: { readonly model: ImportModel; readonl
   if (!table.doubtfulRow) return null;
   return (
     <OptionList
-      legend={`What is the first row, “${shortened(filledCells(table.doubtfulRow).join(', '), 60)}”?`}
+      legend={`What is the first row, “${truncateWithEllipsis(dropBlankCells(table.doubtfulRow).join(', '), 60)}”?`}
       options={[
         { id: 'names', text: 'Column names' },
         { id: 'card', text: 'A card' },

@@ -2,15 +2,15 @@ import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { ok } from '#base/result.ts';
 import type { FileCard } from '#study/card-files/file-card.ts';
-import { filledCells } from '#study/card-files/source-rows.ts';
+import { dropBlankCells } from '#study/card-files/source-rows.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
-import { partsOfText } from '#content/own-cards/own-card.ts';
-import { imageInSource } from '#device/services/cards/import-images.ts';
+import { listCardVariants } from '#content/own-cards/own-card.ts';
+import { loadPreviewImage } from '#device/services/cards/import-images.ts';
 import { type Services, ServicesContext, useServices } from '#device/services/services.ts';
 import { CardFace } from '#view/features/cards/card-face.tsx';
 import type { PreviewStep } from './import-model.ts';
 import styles from './import-screen.module.css';
-import { shortened } from './import-messages.ts';
+import { truncateWithEllipsis } from './import-messages.ts';
 
 export function PreviewCards({ step }: { readonly step: PreviewStep }) {
   const { firstCards, hasMoreCards } = step.preview;
@@ -18,18 +18,18 @@ export function PreviewCards({ step }: { readonly step: PreviewStep }) {
   return (
     <section class="stack">
       <h2 class={styles.heading}>{hasMoreCards ? 'First cards' : 'Cards'}</h2>
-      <WithFilePictures step={step}>
+      <PreviewImagesProvider step={step}>
         <ul class="stack" aria-label="Preview">
           {firstCards.map((card, index) => (
             <PreviewCard key={`${index} ${card.identity}`} card={card} />
           ))}
         </ul>
-      </WithFilePictures>
+      </PreviewImagesProvider>
     </section>
   );
 }
 
-export function WithFilePictures({
+export function PreviewImagesProvider({
   step,
   children,
 }: {
@@ -47,7 +47,7 @@ function withImagesOf({ source, preview }: PreviewStep, services: Services): Ser
   const get: Services['images']['get'] = (id) => {
     const name = preview.images.find((image) => image.id === id)?.name;
     if (name === undefined) return services.images.get(id);
-    const image = last.then(async () => ok(await imageInSource(source, name)));
+    const image = last.then(async () => ok(await loadPreviewImage(source, name)));
     last = image;
     return image;
   };
@@ -55,7 +55,7 @@ function withImagesOf({ source, preview }: PreviewStep, services: Services): Ser
 }
 
 function PreviewCard({ card: { text } }: { readonly card: FileCard }) {
-  const parts = partsOfText(text);
+  const parts = listCardVariants(text);
   const about = [
     parts.length > 1 ? `Creates ${parts.length} cards` : '',
     text.tags.length > 0 ? `Tags: ${text.tags.join(', ')}` : '',
@@ -67,7 +67,7 @@ function PreviewCard({ card: { text } }: { readonly card: FileCard }) {
         card={{ id: ownCardId('preview', parts[0] ?? 'front'), text: shown, concept: '', module: '' }}
         isShown
       />
-      {about.some(Boolean) && <p class="quiet">{shortened(filledCells(about).join(' · '), 200)}</p>}
+      {about.some(Boolean) && <p class="quiet">{truncateWithEllipsis(dropBlankCells(about).join(' · '), 200)}</p>}
     </li>
   );
 }
@@ -75,5 +75,5 @@ function PreviewCard({ card: { text } }: { readonly card: FileCard }) {
 /** Ends with a line if it can, because half a link or formula would show as signs. */
 function beginning(side: string, length: number): string {
   const end = side.indexOf('\n', length);
-  return end >= 0 && end < 3 * length ? `${side.slice(0, end)}\n…` : shortened(side, 3 * length);
+  return end >= 0 && end < 3 * length ? `${side.slice(0, end)}\n…` : truncateWithEllipsis(side, 3 * length);
 }

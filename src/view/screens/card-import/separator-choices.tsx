@@ -1,8 +1,8 @@
 /** Lets the learner choose the separator of a table, or type one that we haven't found. */
-import { separators } from '#study/card-files/separator.ts';
+import { standardSeparators } from '#study/card-files/separator.ts';
 import type { TableGuesses } from '#device/services/cards/source-preview.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
-import { ChoiceField } from '#view/features/cards/select-field.tsx';
+import { SelectField } from '#view/features/cards/select-field.tsx';
 import type { ImportModel } from './import-model.ts';
 
 interface SeparatorProps {
@@ -11,7 +11,7 @@ interface SeparatorProps {
 }
 
 const nameOf = (separator: string): string =>
-  [...separators].find(([, each]) => each === separator)?.[0] ?? `“${separator.trim()}”`;
+  [...standardSeparators].find(([, each]) => each === separator)?.[0] ?? `“${separator.trim()}”`;
 
 const choose = (model: ImportModel, separator: string): void => void model.choose({ separator, columns: new Map() });
 
@@ -30,10 +30,10 @@ export function SeparatorChoice({ model, table }: SeparatorProps) {
 
 export function SeparatorFields({ model, table }: SeparatorProps) {
   const chosen = model.choices.value.separator ?? table.separator;
-  const offered = new Set([...separators.values(), ...table.separators, chosen]);
+  const offered = new Set([...standardSeparators.values(), ...table.separators, chosen]);
   return (
     <>
-      <ChoiceField
+      <SelectField
         label="Separator"
         value={chosen}
         options={Array.from(offered, (separator) => [separator, nameOf(separator)])}

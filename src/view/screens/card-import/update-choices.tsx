@@ -1,22 +1,22 @@
 /** What the learner decides about a file that is a newer version of an earlier import. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
-import { plainWordsOf } from '#content/own-cards/card-plain-text.ts';
-import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
-import type { Texts } from '#study/progress/writing/writing.ts';
+import { formatCount } from '#base/plural.ts';
+import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
+import { fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
+import type { FieldTexts } from '#study/progress/writing/writing.ts';
 import type { ImportPlan, PlannedText } from '#device/services/cards/import-plan.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { ComparedSide } from '#view/features/cards/card-side-diff.tsx';
-import { Tick } from './column-choices.tsx';
+import { CardSideDiffView } from '#view/features/cards/card-side-diff.tsx';
+import { LabelledCheckbox } from './column-choices.tsx';
 import type { ImportModel } from './import-model.ts';
 import styles from './import-screen.module.css';
-import { shortened } from './import-messages.ts';
+import { truncateWithEllipsis } from './import-messages.ts';
 
 /** No answer is chosen beforehand, because a stored card only changes without an id once the learner has said yes. */
-export function ContinuedChoice({ model, plan }: { readonly model: ImportModel; readonly plan: ImportPlan }) {
+export function NewerVersionChoice({ model, plan }: { readonly model: ImportModel; readonly plan: ImportPlan }) {
   const { continues } = model.choices.value;
   const [asked, setAsked] = useState<ImportPlan['doubt']>();
   const doubt = continues === undefined ? plan.doubt : asked;
@@ -48,9 +48,9 @@ function reasonsOf({
   const change = hasIds ? 'the same ID or question but different text' : 'the same question but a different answer';
   const reasons = [
     !hasMatch && 'No card matches exactly. ',
-    changed + changedById > 0 && `${counted(changed + changedById, 'card has', 'cards have')} ${change}. `,
-    reworded > 0 && `${counted(reworded, 'card looks', 'cards look')} reworded. `,
-    hasMatch && lacking > 0 && `The file is missing ${counted(lacking, 'card')} from an earlier import. `,
+    changed + changedById > 0 && `${formatCount(changed + changedById, 'card has', 'cards have')} ${change}. `,
+    reworded > 0 && `${formatCount(reworded, 'card looks', 'cards look')} reworded. `,
+    hasMatch && lacking > 0 && `The file is missing ${formatCount(lacking, 'card')} from an earlier import. `,
   ];
   return reasons.filter(Boolean).join('');
 }
@@ -63,18 +63,18 @@ interface PairChoicesProps {
   readonly onChange: (ticks: ReadonlyMap<string, boolean>) => void;
 }
 
-export function PairChoices({ reworded, parted, onChange }: PairChoicesProps) {
+export function RewordedCardChoices({ reworded, parted, onChange }: PairChoicesProps) {
   if (reworded.length === 0) return null;
   const isDoubtful = ({ pair }: PlannedText): boolean => pair?.rewording?.isDoubtful === true;
   const doubtful = reworded.filter(isDoubtful);
   const areAllTicked = doubtful.every(({ key }) => !parted.has(key));
   const tickAll = (): void => {
     onChange(new Map(doubtful.map(({ key }) => [key, !areAllTicked])));
-    announce(`${counted(doubtful.length, 'pair is', 'pairs are')} ${areAllTicked ? 'unticked' : 'ticked'}.`);
+    announce(`${formatCount(doubtful.length, 'pair is', 'pairs are')} ${areAllTicked ? 'unticked' : 'ticked'}.`);
   };
   return (
     <section class="stack">
-      <h2 class={styles.heading}>{counted(reworded.length, 'reworded card')}</h2>
+      <h2 class={styles.heading}>{formatCount(reworded.length, 'reworded card')}</h2>
       <p class="quiet">
         {doubtful.length > 0 && 'A pair starts unticked if it may well be two different cards. '}
         If a pair is unticked, your card stays as it is, and the file’s card is added.
@@ -138,34 +138,34 @@ interface PairProps {
 function Pair({ text: { pair, outcome }, isSame, onChoose }: PairProps) {
   if (!pair?.rewording) return null;
   const { last, now, isShared } = pair.rewording;
-  const question = shortened(plainWordsOf(filledIn(parseClozes(now.prompt)), now.markup), 80);
+  const question = truncateWithEllipsis(cardSideToPlainText(fillClozes(parseClozes(now.prompt)), now.markup), 80);
   return (
     <>
       <Versions before={last} now={now} isDeleted={outcome.kind === 'deleted'} />
       {isShared && <p class="quiet">Another import has this card too, so ticking it also changes it there.</p>}
       <div role="group" aria-label={question}>
-        <Tick label="This is the same card" isOn={isSame} onChange={onChoose} />
+        <LabelledCheckbox label="This is the same card" isOn={isSame} onChange={onChoose} />
       </div>
     </>
   );
 }
 
 interface VersionsProps {
-  readonly before: Texts;
-  readonly now: Texts;
+  readonly before: FieldTexts;
+  readonly now: FieldTexts;
   readonly isDeleted?: boolean;
 }
 
 /** Two versions of a card, with the words marked in which they differ. */
 function Versions({ before, now, isDeleted = false }: VersionsProps) {
   const hasSameAnswer = before['answer'] === now['answer'];
-  const sideOf = (version: Texts, side: string) =>
+  const sideOf = (version: FieldTexts, side: string) =>
     ({ text: version[side] ?? '', markup: version['markup'] ? 'markdown' : '' }) as const;
-  const compared = (title: string, version: Texts, other: Texts) => (
+  const compared = (title: string, version: FieldTexts, other: FieldTexts) => (
     <div>
       <span class="quiet">{title}</span>
-      <ComparedSide side={sideOf(version, 'prompt')} other={sideOf(other, 'prompt')} />
-      {!hasSameAnswer && <ComparedSide side={sideOf(version, 'answer')} other={sideOf(other, 'answer')} />}
+      <CardSideDiffView side={sideOf(version, 'prompt')} other={sideOf(other, 'prompt')} />
+      {!hasSameAnswer && <CardSideDiffView side={sideOf(version, 'answer')} other={sideOf(other, 'answer')} />}
     </div>
   );
   return (

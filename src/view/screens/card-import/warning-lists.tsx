@@ -1,23 +1,23 @@
 /** The folded lists of what an import leaves out, changes or cannot match. */
 import { useState } from 'preact/hooks';
-import type { Remark } from '#study/card-files/import-warning.ts';
-import { filledCells } from '#study/card-files/source-rows.ts';
-import { plainWordsOf } from '#content/own-cards/card-plain-text.ts';
-import { type ImportPlan, shortenedOf } from '#device/services/cards/import-plan.ts';
+import type { ImportWarning } from '#study/card-files/import-warning.ts';
+import { dropBlankCells } from '#study/card-files/source-rows.ts';
+import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
+import { type ImportPlan, listShortenedTexts } from '#device/services/cards/import-plan.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FoldRow } from '#view/features/page/collapsible-row.tsx';
+import { CollapsibleRow } from '#view/features/page/collapsible-row.tsx';
 import type { PreviewStep } from './import-model.ts';
 import styles from './import-screen.module.css';
-import { isLeftOut, rankOf, remarkWords, shortened } from './import-messages.ts';
+import { isSkippedRowWarning, getWarningRank, describeImportWarning, truncateWithEllipsis } from './import-messages.ts';
 
 const FIRST_REMARKS = 10;
 const MORE_REMARKS = 200;
 
-export const unmatchedOf = ({ preview }: PreviewStep, plan: ImportPlan): ImportPlan['unmatched'] =>
+export const getUnmatchedTexts = ({ preview }: PreviewStep, plan: ImportPlan): ImportPlan['unmatched'] =>
   preview.isTooMany ? [] : plan.unmatched;
 
-export const hasRemarkLists = (step: PreviewStep, plan: ImportPlan): boolean =>
-  step.preview.remarks.length > 0 || unmatchedOf(step, plan).length > 0 || shortenedOf(plan).length > 0;
+export const hasWarningLists = (step: PreviewStep, plan: ImportPlan): boolean =>
+  step.preview.remarks.length > 0 || getUnmatchedTexts(step, plan).length > 0 || listShortenedTexts(plan).length > 0;
 
 interface RemarkListsProps {
   readonly step: PreviewStep;
@@ -26,30 +26,30 @@ interface RemarkListsProps {
   readonly startsOpen: boolean;
 }
 
-export function RemarkLists({ step, plan, startsOpen }: RemarkListsProps) {
+export function WarningLists({ step, plan, startsOpen }: RemarkListsProps) {
   const { remarks, largeImages } = step.preview;
   const large = new Set(largeImages);
-  const itemOf = (remark: Remark): Item => [
-    remarkWords(remark, step.source, large),
-    filledCells(remark.row.cells).join(' · '),
+  const itemOf = (remark: ImportWarning): Item => [
+    describeImportWarning(remark, step.source, large),
+    dropBlankCells(remark.row.cells).join(' · '),
   ];
   return (
     <>
-      <Remarks title="Skipped" remarks={remarks.filter(isLeftOut)} itemOf={itemOf} isOpen={startsOpen} />
+      <Remarks title="Skipped" remarks={remarks.filter(isSkippedRowWarning)} itemOf={itemOf} isOpen={startsOpen} />
       <Remarks title="Worth checking" remarks={worthChecking(remarks)} itemOf={itemOf} />
       <Remarks
         title="Much shorter"
-        remarks={shortenedOf(plan)}
+        remarks={listShortenedTexts(plan)}
         itemOf={({ mine = {}, outcome }) => {
           const { answer = '' } = { ...mine, ...outcome.edit?.texts };
-          const question = shortened(plainWordsOf(mine['prompt'] ?? '', 'markdown'), 120);
-          return [question, answer && `The file’s answer: ${plainWordsOf(answer, 'markdown')}`];
+          const question = truncateWithEllipsis(cardSideToPlainText(mine['prompt'] ?? '', 'markdown'), 120);
+          return [question, answer && `The file’s answer: ${cardSideToPlainText(answer, 'markdown')}`];
         }}
       />
       <Remarks
         title="No longer in the file"
-        remarks={unmatchedOf(step, plan)}
-        itemOf={({ prompt }) => [shortened(plainWordsOf(prompt, 'markdown'), 120), '']}
+        remarks={getUnmatchedTexts(step, plan)}
+        itemOf={({ prompt }) => [truncateWithEllipsis(cardSideToPlainText(prompt, 'markdown'), 120), '']}
       />
     </>
   );
@@ -58,8 +58,10 @@ export function RemarkLists({ step, plan, startsOpen }: RemarkListsProps) {
 /** The first of the added remarks takes the focus, because the button that added them may be gone. */
 const focus = (item: HTMLElement | null) => item?.focus();
 
-const worthChecking = (remarks: readonly Remark[]): readonly Remark[] =>
-  remarks.filter((remark) => !isLeftOut(remark)).sort((one, other) => rankOf(one) - rankOf(other));
+const worthChecking = (remarks: readonly ImportWarning[]): readonly ImportWarning[] =>
+  remarks
+    .filter((remark) => !isSkippedRowWarning(remark))
+    .sort((one, other) => getWarningRank(one) - getWarningRank(other));
 
 type Item = readonly [words: string, cells: string];
 
@@ -75,7 +77,7 @@ function Remarks<Listed>({ title, remarks, itemOf, isOpen = false }: RemarksProp
   if (remarks.length === 0) return null;
   const rest = remarks.length - shown;
   return (
-    <FoldRow title={title} end={remarks.length} isOpen={isOpen}>
+    <CollapsibleRow title={title} end={remarks.length} isOpen={isOpen}>
       <ul class="stack" aria-label={title}>
         {remarks
           .slice(0, shown)
@@ -84,7 +86,7 @@ function Remarks<Listed>({ title, remarks, itemOf, isOpen = false }: RemarksProp
             <li key={index} {...(index === shown - MORE_REMARKS && { tabIndex: -1, ref: focus })}>
               {words}
               <span class={`quiet ${styles.cells}`} dir="auto">
-                {shortened(cells, 120)}
+                {truncateWithEllipsis(cells, 120)}
               </span>
             </li>
           ))}
@@ -94,6 +96,6 @@ function Remarks<Listed>({ title, remarks, itemOf, isOpen = false }: RemarksProp
           {rest > MORE_REMARKS ? `Show ${MORE_REMARKS} more of ${rest}` : `Show ${rest} more`}
         </Button>
       )}
-    </FoldRow>
+    </CollapsibleRow>
   );
 }

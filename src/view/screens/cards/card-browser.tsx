@@ -1,18 +1,18 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { reviewAction } from '#view/features/cards/study-actions.ts';
-import { FindField } from '#view/features/page/filter-field.tsx';
+import { getReviewAction } from '#view/features/cards/study-actions.ts';
+import { FilterField } from '#view/features/page/filter-field.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { type CardFilter, noFilter, queryOfFilter } from '#device/services/cards/card-filter.ts';
+import { type CardFilter, emptyCardFilter, serialiseCardFilter } from '#device/services/cards/card-filter.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { EmptyState } from '#view/ui/layout/empty-state.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { CardFilters } from './card-filters.tsx';
 import { CardRows } from './card-rows.tsx';
-import { CardsFoot } from './cards-footer.tsx';
+import { CardsFooter } from './cards-footer.tsx';
 import type { CardsModel } from './cards-model.ts';
 import styles from './cards-screen.module.css';
 import { CramButton } from './cram-button.tsx';
@@ -46,8 +46,8 @@ export function CardBrowser({ model, modules, onPress, decks, onFilter }: Search
     model.filter.value = { ...model.filter.value, ...part };
     model.outcome.value = null;
     const retiredCount = findRetiredMatches(list, model.filter.value.q).length;
-    const retiredWords = retiredCount > 0 ? ` and ${counted(retiredCount, 'retired card')}` : '';
-    announce(counted(model.found.value.length, 'card') + retiredWords);
+    const retiredWords = retiredCount > 0 ? ` and ${formatCount(retiredCount, 'retired card')}` : '';
+    announce(formatCount(model.found.value.length, 'card') + retiredWords);
   };
   const onChange = (part: Partial<CardFilter>): void => {
     onFilter();
@@ -56,15 +56,15 @@ export function CardBrowser({ model, modules, onPress, decks, onFilter }: Search
   return (
     <div class={styles.columns} data-decks={decks ? true : undefined}>
       <div class={styles.filters} data-print="no">
-        <FindField isCompact label="Search cards" value={filter.q} onInput={(q) => find({ q })} />
+        <FilterField isCompact label="Search cards" value={filter.q} onInput={(q) => find({ q })} />
         {!decks && <CardFilters {...{ modules, list, filter, onChange }} />}
       </div>
       <div class={`page ${styles.results}`}>
         <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />
         {decks || (
           <>
-            <FoundCards {...{ model, modules, onPress }} onShowAll={() => onChange(noFilter)} />
-            <CardsFoot model={model} />
+            <FoundCards {...{ model, modules, onPress }} onShowAll={() => onChange(emptyCardFilter)} />
+            <CardsFooter model={model} />
           </>
         )}
       </div>
@@ -81,7 +81,7 @@ function FoundCards({
   const list = model.list.value;
   const found = model.found.value;
   const ticked = model.ticked.value;
-  const query = queryOfFilter(model.filter.value);
+  const query = serialiseCardFilter(model.filter.value);
   if (!list) return <FirstRows {...{ model, modules, onPress }} />;
   const matches = findRetiredMatches(list, model.filter.value.q);
   const retired = matches.length > 0 ? <RetiredMatches matches={matches} /> : null;
@@ -114,7 +114,7 @@ function FoundCards({
 function ReviewButton({ model }: Pick<CardBrowserProps, 'model'>): VNode | null {
   const list = model.list.value;
   const found = model.found.value;
-  const action = useMemo(() => list && reviewAction(list, model.filter.value, found), [found]);
+  const action = useMemo(() => list && getReviewAction(list, model.filter.value, found), [found]);
   if (!action) return null;
   // A phone has no room for the label's last word in this row.
   const cut = action.label.lastIndexOf(' ');
@@ -129,13 +129,13 @@ function ReviewButton({ model }: Pick<CardBrowserProps, 'model'>): VNode | null 
 /** The top of a very long list, until all of it is read. */
 function FirstRows({ model, modules, onPress }: CardBrowserProps): VNode | null {
   const first = model.first.value;
-  const query = queryOfFilter(model.filter.value);
+  const query = serialiseCardFilter(model.filter.value);
   if (first === null || model.error.value) return null;
   if (query !== '' && query !== '?from=mine') return <p class="quiet">Searching your cards…</p>;
   return (
     <>
       <div class={`row ${styles.bar}`}>
-        <h2>{counted(first.count + (query === '' ? first.collection.deck.cards.length : 0), 'card')}</h2>
+        <h2>{formatCount(first.count + (query === '' ? first.collection.deck.cards.length : 0), 'card')}</h2>
       </div>
       <CardRows found={first.own} ticked={null} collection={first.collection} {...{ query, modules, onPress }} />
     </>

@@ -1,10 +1,10 @@
 /** What can be done to many cards at once. Each change knows the events that undo it, except for a reset. */
-import { counted } from '#base/plural.ts';
-import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
+import { formatCount } from '#base/plural.ts';
+import { getOwnCardKey } from '#content/own-cards/own-card-id.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import { deletionOf, revivalOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
-import { partsOfText } from '#content/own-cards/own-card.ts';
+import { buildDeleteEdit, buildUndeleteEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
+import { listCardVariants } from '#content/own-cards/own-card.ts';
 import type { ListedCard } from '#device/services/cards/card-list.ts';
 
 export interface CardChange {
@@ -19,7 +19,10 @@ export interface CardChange {
 }
 
 /** The changes that apply to at least one of these cards. */
-export function changesFor(chosen: readonly ListedCard[], rows: ReadonlyMap<string, CardRow>): readonly CardChange[] {
+export function listCardChanges(
+  chosen: readonly ListedCard[],
+  rows: ReadonlyMap<string, CardRow>,
+): readonly CardChange[] {
   const present = chosen.filter(({ isDeleted }) => !isDeleted);
   const idsWhere = (test: (row: CardRow | undefined) => boolean) =>
     present.map(({ card }) => card.id).filter((id) => test(rows.get(id)));
@@ -30,32 +33,32 @@ export function changesFor(chosen: readonly ListedCard[], rows: ReadonlyMap<stri
   const deleted = ownTexts(chosen.filter(({ isDeleted }) => isDeleted));
   /** A single card needs no count on its buttons. */
   const label = (verb: string, count: number) =>
-    chosen.length === 1 && count === 1 ? verb : `${verb} (${counted(count, 'card')})`;
+    chosen.length === 1 && count === 1 ? verb : `${verb} (${formatCount(count, 'card')})`;
   const changes: readonly (CardChange | false)[] = [
     active.length > 0 && {
       label: label('Suspend', active.length),
-      done: `Suspended ${counted(active.length, 'card')}.`,
+      done: `Suspended ${formatCount(active.length, 'card')}.`,
       events: () => forEach('cardSuspended', active),
       undo: () => forEach('cardResumed', active),
     },
     away.length > 0 && {
       label: label('Unsuspend', away.length),
-      done: `Unsuspended ${counted(away.length, 'card')}.`,
+      done: `Unsuspended ${formatCount(away.length, 'card')}.`,
       events: () => forEach('cardResumed', away),
       undo: () => forEach('cardSuspended', away),
     },
     started.length > 0 && {
       label: label('Reset', started.length),
-      warning: `This resets ${counted(started.length, 'card')} to new. You can’t undo this.`,
-      done: `Reset ${counted(started.length, 'card')}.`,
+      warning: `This resets ${formatCount(started.length, 'card')} to new. You can’t undo this.`,
+      done: `Reset ${formatCount(started.length, 'card')}.`,
       events: () => forEach('cardReset', started),
     },
     own.cards > 0 && {
       label: label('Delete', own.cards),
-      done: `Deleted ${counted(own.cards, 'card')}. You can restore deleted cards later under “More filters”.`,
-      events: (version) => textsWritten('ownCard', own.writings.map(deletionOf), version),
+      done: `Deleted ${formatCount(own.cards, 'card')}. You can restore deleted cards later under “More filters”.`,
+      events: (version) => buildTextsWrittenEvents('ownCard', own.writings.map(buildDeleteEdit), version),
       undo: (version) =>
-        textsWritten(
+        buildTextsWrittenEvents(
           'ownCard',
           own.writings.map(({ key }) => ({ key, revives: [version] })),
           `${version}-undone`,
@@ -63,8 +66,8 @@ export function changesFor(chosen: readonly ListedCard[], rows: ReadonlyMap<stri
     },
     deleted.cards > 0 && {
       label: label('Restore', deleted.cards),
-      done: `Restored ${counted(deleted.cards, 'card')}.`,
-      events: (version) => textsWritten('ownCard', deleted.writings.map(revivalOf), version),
+      done: `Restored ${formatCount(deleted.cards, 'card')}.`,
+      events: (version) => buildTextsWrittenEvents('ownCard', deleted.writings.map(buildUndeleteEdit), version),
     },
   ];
   return changes.filter((change) => change !== false);
@@ -75,10 +78,12 @@ const forEach = (kind: 'cardSuspended' | 'cardResumed' | 'cardReset', ids: reado
 
 /** The texts of the own cards, each once, and how many cards they give. A text is deleted with all of its cards. */
 function ownTexts(listed: readonly ListedCard[]) {
-  const byKey = new Map(listed.flatMap(({ card }) => ('text' in card ? [[keyOfOwnCard(card.id), card] as const] : [])));
+  const byKey = new Map(
+    listed.flatMap(({ card }) => ('text' in card ? [[getOwnCardKey(card.id), card] as const] : [])),
+  );
   const cards = [...byKey.values()];
   return {
     writings: cards.map(({ writing }) => writing),
-    cards: cards.reduce((sum, { text }) => sum + partsOfText(text).length, 0),
+    cards: cards.reduce((sum, { text }) => sum + listCardVariants(text).length, 0),
   };
 }

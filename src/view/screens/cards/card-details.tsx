@@ -1,24 +1,24 @@
 import { useEffect, useState } from 'preact/hooks';
-import { majorOf } from '#content/revision.ts';
-import { lengthWords } from '#view/features/memory/memory-labels.ts';
-import { dateWords } from '#view/features/formatting/format-date.ts';
+import { getMajorRevision } from '#content/revision.ts';
+import { formatDayInterval } from '#view/features/memory/memory-labels.ts';
+import { formatRelativeDate } from '#view/features/formatting/format-date.ts';
 import type { CardHistory } from '#study/scheduling/card-history.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { CardList, ListedCard } from '#device/services/cards/card-list.ts';
-import { statusOf } from '#device/services/cards/card-status.ts';
-import { shownWords } from '#device/services/cards/study-card.ts';
+import { getCardStatus } from '#device/services/cards/card-status.ts';
+import { getCardWording } from '#device/services/cards/study-card.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { CardFace } from '#view/features/cards/card-face.tsx';
 import { CardOrigin } from '#view/features/cards/card-origin.tsx';
-import { EarlierWording } from '#view/features/cards/outdated-wording.tsx';
+import { OutdatedWording } from '#view/features/cards/outdated-wording.tsx';
 import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
-import { TaughtParagraph } from '#view/features/reading/lesson-excerpt.tsx';
-import { TextChoice } from '#view/features/writing/conflict-resolver.tsx';
-import { type CardChange, changesFor } from './card-changes.ts';
-import { aboutCard } from './describe-card.ts';
+import { LessonExcerpt } from '#view/features/reading/lesson-excerpt.tsx';
+import { ConflictResolver } from '#view/features/writing/conflict-resolver.tsx';
+import { type CardChange, listCardChanges } from './card-changes.ts';
+import { describeListedCard } from './describe-card.ts';
 import styles from './cards-screen.module.css';
 import { ChangeButtons } from './change-buttons.tsx';
 
@@ -44,21 +44,21 @@ export function CardDetails({ listed, collection, deckNames, onApply, onClose }:
   const { card, isDeleted, fromImport } = listed;
   const { progress } = useServices();
   const row = collection.rows.get(card.id);
-  const status = statusOf(card, row, collection.today);
+  const status = getCardStatus(card, row, collection.today);
   const [saved, setSaved] = useState('');
   const { open, dialog } = useCardDialog(setSaved);
   const [history, setHistory] = useState<CardHistory>([]);
   useEffect(() => {
-    if (!row?.memory || row.major < majorOf(card)) setHistory([]);
+    if (!row?.memory || row.major < getMajorRevision(card)) setHistory([]);
     else void progress.cardHistories([card.id]).then((read) => read.ok && setHistory(read.value.get(card.id) ?? []));
   }, [row?.reps]);
   const isOwn = 'text' in card;
   return (
     <>
       <Dialog title={isOwn ? 'Your card' : 'Card'} isOpen onClose={onClose}>
-        <CardFace card={shownWords(card, row)} isShown />
+        <CardFace card={getCardWording(card, row)} isShown />
         <p class="quiet">
-          {aboutCard(listed, collection)}
+          {describeListedCard(listed, collection)}
           {status.kind === 'learning' && ` · estimated recall ${Math.round(status.recall * 100)}\u00a0%`}
         </p>
         {deckNames.map((name) => (
@@ -68,8 +68,12 @@ export function CardDetails({ listed, collection, deckNames, onApply, onClose }:
         ))}
         {isOwn && card.text.tags.length > 0 && <p class="quiet">Tags: {card.text.tags.join(', ')}</p>}
         {fromImport && <p class="quiet">Imported from {fromImport}</p>}
-        <EarlierWording card={card} row={row} />
-        <TextChoice kind={isOwn ? 'ownCard' : 'wording'} row={isOwn ? card.writing : row?.wording} labels={labels} />
+        <OutdatedWording card={card} row={row} />
+        <ConflictResolver
+          kind={isOwn ? 'ownCard' : 'wording'}
+          row={isOwn ? card.writing : row?.wording}
+          labels={labels}
+        />
         {isOwn && <CardOrigin card={card} row={row} sources={[]} isShown />}
         <div class="lines">
           {!isOwn && row?.reworded && (
@@ -79,7 +83,7 @@ export function CardDetails({ listed, collection, deckNames, onApply, onClose }:
           )}
           {!isOwn && (
             <Disclosure summary="Related lessons">
-              <TaughtParagraph paragraph={card.paragraph} module={card.module} />
+              <LessonExcerpt paragraph={card.paragraph} module={card.module} />
             </Disclosure>
           )}
           {history.length > 0 && (
@@ -92,7 +96,7 @@ export function CardDetails({ listed, collection, deckNames, onApply, onClose }:
           {!isDeleted && <Button onClick={() => open({ kind: 'edit', card, row })}>Edit</Button>}
           {!isOwn && <Button onClick={() => open({ kind: 'report', what: 'card', reported: card })}>Report</Button>}
         </div>
-        <ChangeButtons changes={changesFor([listed], collection.rows)} onApply={onApply} />
+        <ChangeButtons changes={listCardChanges([listed], collection.rows)} onApply={onApply} />
         <p class="quiet" role="status">
           {saved}
         </p>
@@ -116,9 +120,9 @@ function HistoryTable({ history, today }: { readonly history: CardHistory; reado
       <tbody>
         {history.map(({ day, grade, stability }, index) => (
           <tr key={index}>
-            <td>{dateWords(day, today)}</td>
+            <td>{formatRelativeDate(day, today)}</td>
             <td>{grade}</td>
-            <td>{lengthWords(stability)}</td>
+            <td>{formatDayInterval(stability)}</td>
           </tr>
         ))}
       </tbody>

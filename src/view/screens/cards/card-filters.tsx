@@ -1,14 +1,14 @@
 import { useMemo, useRef } from 'preact/hooks';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { type CardFilter, type CardState, noFilter } from '#device/services/cards/card-filter.ts';
+import { type CardFilter, type CardState, emptyCardFilter } from '#device/services/cards/card-filter.ts';
 import type { CardList } from '#device/services/cards/card-list.ts';
-import { importDeck } from '#device/services/cards/decks.ts';
+import { importDeckId } from '#device/services/cards/decks.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { useMedia } from '#view/ui/layout/use-media-query.ts';
+import { useMediaQuery } from '#view/ui/layout/use-media-query.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { ChoiceField, conceptOptions } from '#view/features/cards/select-field.tsx';
+import { SelectField, toConceptOptions } from '#view/features/cards/select-field.tsx';
 import styles from './cards-screen.module.css';
-import { importName, writtenDeck } from './named-decks.ts';
+import { getImportDeckName, writtenDeck } from './named-decks.ts';
 
 const stateNames: Readonly<Record<CardState, string>> = {
   due: 'For today',
@@ -42,14 +42,14 @@ export function CardFilters(props: CardFiltersProps) {
 }
 
 function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
-  const isWide = useMedia('(min-width: 1100px)');
+  const isWide = useMediaQuery('(min-width: 1100px)');
   // A wide window opens the menus, but narrowing it doesn't close them.
   const wasWide = useRef(false);
   wasWide.current ||= isWide;
   const tags = useMemo(() => mostUsedTags(list?.own ?? []), [list?.own]);
-  const concepts = useMemo(() => conceptOptions(list?.collection.deck.concepts ?? []), [list?.collection.deck]);
+  const concepts = useMemo(() => toConceptOptions(list?.collection.deck.concepts ?? []), [list?.collection.deck]);
   const hasOptionalCards = list?.collection.deck.cards.some(({ isDeeper }) => isDeeper);
-  const imported = list?.imports.find((each) => importDeck(each) === filter.from);
+  const imported = list?.imports.find((each) => importDeckId(each) === filter.from);
   const toggle = (name: keyof typeof filter, value: string, words: string, isFromMenu = false) => (
     <Button
       isPressed={filter[name] === value}
@@ -74,7 +74,7 @@ function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
           .map(({ id, title }) => [`section:${id}`, title] as const)
           .filter(([from]) => from === filter.from),
         ...concepts.map(([id, name]) => [`concept:${id}`, name] as const).filter(([from]) => from === filter.from),
-        ...(list && imported ? [[filter.from, importName(imported, list)] as const] : []),
+        ...(list && imported ? [[filter.from, getImportDeckName(imported, list)] as const] : []),
       ],
     },
     concept: { label: 'Concept', options: [['', 'Any concept'], ...concepts] },
@@ -119,14 +119,14 @@ function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
         </summary>
         <div class={styles.menus}>
           {names.map((name) => (
-            <ChoiceField
+            <SelectField
               key={name}
               {...menus[name]}
               value={filter[name]}
               onChange={(value) => onChange({ [name]: value })}
             />
           ))}
-          {list && <YourCards list={list} onChoose={(part) => onChange({ ...noFilter, ...part })} />}
+          {list && <YourCards list={list} onChoose={(part) => onChange({ ...emptyCardFilter, ...part })} />}
         </div>
       </details>
     </>

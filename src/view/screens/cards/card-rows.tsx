@@ -1,10 +1,10 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import { statusOf } from '#device/services/cards/card-status.ts';
+import { getCardStatus } from '#device/services/cards/card-status.ts';
 import type { CardList, ListedCard } from '#device/services/cards/card-list.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { CardLine } from '#view/features/cards/card-line.tsx';
-import { useShownRows } from '#view/features/page/list-state.ts';
-import { aboutCard } from './describe-card.ts';
+import { useVisibleRows } from '#view/features/page/list-state.ts';
+import { describeListedCard } from './describe-card.ts';
 import styles from './cards-screen.module.css';
 import type { NamedDeck } from './named-decks.ts';
 
@@ -25,7 +25,7 @@ interface CardRowsProps {
 }
 
 export function CardRows({ found, modules, collection, query, ticked, onPress, deck }: CardRowsProps) {
-  const { list, count, showMore } = useShownRows<HTMLUListElement>(query, CARDS_PER_PAGE);
+  const { list, count, showMore } = useVisibleRows<HTMLUListElement>(query, CARDS_PER_PAGE);
   const shown = found.slice(0, count);
   const next = Math.min(found.length - shown.length, 5 * CARDS_PER_PAGE);
   return (
@@ -36,7 +36,7 @@ export function CardRows({ found, modules, collection, query, ticked, onPress, d
           const words = (
             <span>
               <CardLine card={listed.card} row={collection.rows.get(id)} />{' '}
-              <span class={`quiet ${styles.about}`}>{aboutCard(listed, collection, deck)}</span>
+              <span class={`quiet ${styles.about}`}>{describeListedCard(listed, collection, deck)}</span>
             </span>
           );
           return (
@@ -48,7 +48,7 @@ export function CardRows({ found, modules, collection, query, ticked, onPress, d
                 </label>
               ) : (
                 <button class={styles.card} type="button" data-print="yes" onClick={() => onPress(id)}>
-                  <i data-status={statusOf(listed.card, collection.rows.get(id), collection.today).kind} />
+                  <i data-status={getCardStatus(listed.card, collection.rows.get(id), collection.today).kind} />
                   {words}
                 </button>
               )}

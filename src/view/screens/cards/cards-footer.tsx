@@ -1,14 +1,14 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import { ExportDialog } from '#view/features/cards/export-dialog.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
-import { Foot } from '#view/ui/layout/footer.tsx';
+import { Footer } from '#view/ui/layout/footer.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
-import { changesFor } from './card-changes.ts';
+import { listCardChanges } from './card-changes.ts';
 import type { CardsModel } from './cards-model.ts';
 import styles from './cards-screen.module.css';
 import { ChangeButtons } from './change-buttons.tsx';
@@ -21,14 +21,14 @@ interface CardsFootProps {
 }
 
 /** Says what a change has done, and has the actions for the ticked cards while the learner is selecting. */
-export function CardsFoot({ model, children }: CardsFootProps) {
+export function CardsFooter({ model, children }: CardsFootProps) {
   const [isActing, setActing] = useState(false);
   const isSelecting = model.ticked.value !== null;
   return (
     <>
       {(children || isSelecting || model.isWriting.value || model.outcome.value) && (
         <div class={styles.foot}>
-          <Foot isOneRow={!isSelecting && !model.outcome.value}>
+          <Footer isOneRow={!isSelecting && !model.outcome.value}>
             <Outcome model={model} />
             {!isSelecting && children}
             {isSelecting && (
@@ -39,7 +39,7 @@ export function CardsFoot({ model, children }: CardsFootProps) {
                 </Button>
               </div>
             )}
-          </Foot>
+          </Footer>
         </div>
       )}
       {isActing && <SelectionDialog model={model} onClose={() => setActing(false)} />}
@@ -74,11 +74,11 @@ function SelectionDialog({ model, onClose }: { readonly model: CardsModel; reado
   const chosen = model.chosen.value;
   const rows = model.list.value?.collection.rows ?? new Map<string, never>();
   const [isExporting, setExporting] = useState(false);
-  if (isExporting) return <ExportChosen {...{ model, onClose }} />;
+  if (isExporting) return <ExportSelectionDialog {...{ model, onClose }} />;
   return (
-    <Dialog title={`${counted(chosen.length, 'card')} selected`} isOpen onClose={onClose}>
+    <Dialog title={`${formatCount(chosen.length, 'card')} selected`} isOpen onClose={onClose}>
       <ChangeButtons
-        changes={changesFor(chosen, rows)}
+        changes={listCardChanges(chosen, rows)}
         onApply={(change) => {
           onClose();
           void model.apply(change);
@@ -90,7 +90,13 @@ function SelectionDialog({ model, onClose }: { readonly model: CardsModel; reado
 }
 
 /** Exports the ticked cards or, if the learner isn't selecting, all that are listed. */
-export function ExportChosen({ model, onClose }: { readonly model: CardsModel; readonly onClose: () => void }): VNode {
+export function ExportSelectionDialog({
+  model,
+  onClose,
+}: {
+  readonly model: CardsModel;
+  readonly onClose: () => void;
+}): VNode {
   const cards = model.chosen.value.map(({ card }) => card);
   return (
     <ExportDialog

@@ -2,15 +2,15 @@
 import { computed, signal } from '@preact/signals';
 import { ok } from '#base/result.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { type CardFilter, filterCards, noFilter } from '#device/services/cards/card-filter.ts';
+import { type CardFilter, filterCards, emptyCardFilter } from '#device/services/cards/card-filter.ts';
 import { type CardList, readCardList } from '#device/services/cards/card-list.ts';
-import { type FirstCards, readFirstCards } from '#device/services/cards/first-cards.ts';
+import { type FirstCardPage, readFirstCardPage } from '#device/services/cards/first-cards.ts';
 import type { Services } from '#device/services/services.ts';
-import { interruptibly } from '#device/services/study/interruptible.ts';
-import { newVersion } from '#device/services/study/version-id.ts';
+import { runInterruptibleAction } from '#device/services/study/interruptible.ts';
+import { createVersionId } from '#device/services/study/version-id.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
-import { keepLoading, latestLoad } from '#view/features/page/screen-model.ts';
-import { storageErrorWords } from '#view/features/saving/describe-storage-error.ts';
+import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-model.ts';
+import { describeStorageError } from '#view/features/saving/describe-storage-error.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import type { CardChange } from './card-changes.ts';
 
@@ -31,8 +31,8 @@ export function createCardsModel(services: Services) {
   const { progress, clock } = services;
   const list = signal<CardList | null>(null);
   /** What a very long list begins with. It is shown until `list` has been read. */
-  const first = signal<FirstCards | null>(null);
-  const filter = signal<CardFilter>(noFilter);
+  const first = signal<FirstCardPage | null>(null);
+  const filter = signal<CardFilter>(emptyCardFilter);
   /** `null` unless the learner is selecting cards. */
   const ticked = signal<ReadonlySet<string> | null>(null);
   const outcome = signal<Outcome | null>(null);
@@ -42,9 +42,9 @@ export function createCardsModel(services: Services) {
   const queue = createWriteQueue(services, (failure) => (error.value = failure));
 
   let own: CardList['own'] | undefined;
-  const load = latestLoad(async (isLatest) => {
+  const load = createLatestLoader(async (isLatest) => {
     await queue.leftoversWritten;
-    if (first.value === null && list.value === null) first.value = await readFirstCards(services);
+    if (first.value === null && list.value === null) first.value = await readFirstCardPage(services);
     const read = await readCardList(services, own);
     if (!isLatest()) return;
     if (!read.ok) error.value = read.error;
@@ -59,11 +59,11 @@ export function createCardsModel(services: Services) {
     };
     if (JSON.stringify(events).length <= MOST_JOURNAL_CHARACTERS) return queue.write(events, finish);
     return queue.add(async () => {
-      const written = await interruptibly(() => progress.append(events, clock.now()));
+      const written = await runInterruptibleAction(() => progress.append(events, clock.now()));
       if (written.ok) finish();
       if (written.ok || written.error.kind !== 'interrupted') return written;
       // The change has to leave the queue, or the next write would repeat it.
-      [isWriting.value, outcome.value] = [false, { words: storageErrorWords(written.error) }];
+      [isWriting.value, outcome.value] = [false, { words: describeStorageError(written.error) }];
       return ok(null);
     });
   };
@@ -87,7 +87,7 @@ export function createCardsModel(services: Services) {
       const stopListening = progress.subscribe((kinds) => {
         if (kinds.has('ownCard')) own = undefined;
       });
-      const stopLoading = keepLoading(progress, load);
+      const stopLoading = loadAndWatch(progress, load);
       return () => {
         stopListening();
         stopLoading();
@@ -99,7 +99,7 @@ export function createCardsModel(services: Services) {
       ticked.value = ids;
     },
     apply: async ({ events, undo, done }: CardChange) => {
-      const version = newVersion(services);
+      const version = createVersionId(services);
       ticked.value = null;
       const takeBack = undo && (async () => void (await write(undo(version), { words: 'Undone.' })));
       await write(events(version), { words: done, undo: takeBack });

@@ -3,10 +3,10 @@ import type { VNode } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { useWatched } from '#view/features/page/screen-model.ts';
-import { documentTitle, type Screen } from '#view/features/page/screen.ts';
-import { noFilter } from '#device/services/cards/card-filter.ts';
-import { deckNamesOfCard } from '#device/services/cards/decks.ts';
+import { useScreenModel } from '#view/features/page/screen-model.ts';
+import { formatDocumentTitle, type Screen } from '#view/features/page/screen.ts';
+import { emptyCardFilter } from '#device/services/cards/card-filter.ts';
+import { listCardDeckNames } from '#device/services/cards/decks.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { CardBrowser } from './card-browser.tsx';
@@ -17,14 +17,14 @@ import { DeckList } from './deck-list.tsx';
 import { DeckPage } from './deck-page.tsx';
 import {
   type CardsData,
-  conceptDecks,
+  listConceptDecks,
   deeperDeck,
-  importDecks,
+  toNamedImportDecks,
   type NamedDeck,
-  pathOfDeck,
+  getDeckPath,
   writtenDeck,
 } from './named-decks.ts';
-import { useCardsAddress } from './use-cards-url.ts';
+import { useCardsUrl } from './use-cards-url.ts';
 
 export const cardsScreen: Screen<CardsData> = {
   load: async (_params, content) => {
@@ -38,17 +38,17 @@ export const cardsScreen: Screen<CardsData> = {
 
 function CardsView({ data }: { readonly data: CardsData }): VNode {
   const { modules } = data;
-  const model = useWatched(createCardsModel);
-  const { view, stayInList, openId, setOpenId } = useCardsAddress(model);
+  const model = useScreenModel(createCardsModel);
+  const { view, stayInList, openId, setOpenId } = useCardsUrl(model);
   const list = model.list.value;
   const filter = model.filter.value;
   const decks = useMemo(
-    () => [...conceptDecks(data), deeperDeck, writtenDeck, ...(list ? importDecks(list) : [])],
+    () => [...listConceptDecks(data), deeperDeck, writtenDeck, ...(list ? toNamedImportDecks(list) : [])],
     [list],
   );
   const deck = decks.find(({ id }) => id === filter.deck);
   const title = { decks: 'Flashcards', deck: deck?.name ?? 'Deck', browser: 'All cards' }[view];
-  useEffect(() => void (document.title = documentTitle(title)), [title]);
+  useEffect(() => void (document.title = formatDocumentTitle(title)), [title]);
   const newCard = useNewCard(model, deck);
   const { collection, own } = list ?? model.first.value ?? {};
   const opened = openId === '' ? undefined : (list?.cards ?? own)?.find(({ card }) => card.id === openId);
@@ -92,7 +92,7 @@ function CardsView({ data }: { readonly data: CardsData }): VNode {
           key={openId}
           listed={opened}
           collection={collection}
-          deckNames={list ? deckNamesOfCard(opened.card, list) : []}
+          deckNames={list ? listCardDeckNames(opened.card, list) : []}
           onClose={() => setOpenId('')}
           onApply={(chosen) => {
             setOpenId('');
@@ -113,9 +113,14 @@ function useNewCard(
   const { open, dialog } = useCardDialog((words) => {
     // The other filters would hide the new card.
     if (!deck) {
-      model.filter.value = { ...noFilter, from: ['mine', writtenDeck.id].includes(from) ? from : '', concept, tag };
+      model.filter.value = {
+        ...emptyCardFilter,
+        from: ['mine', writtenDeck.id].includes(from) ? from : '',
+        concept,
+        tag,
+      };
     }
-    model.outcome.value = { words, deckPath: deck === writtenDeck ? undefined : pathOfDeck(writtenDeck) };
+    model.outcome.value = { words, deckPath: deck === writtenDeck ? undefined : getDeckPath(writtenDeck) };
     scrollTo(0, 0);
   });
   const start = { concept: deck?.concept?.id ?? concept, tags: tag === '' ? [] : [tag] };

@@ -1,9 +1,9 @@
-import { counted } from '#base/plural.ts';
-import { BATCH_CARDS, type Cram, doneCount, hasBatches } from '#study/scheduling/cram.ts';
+import { formatCount } from '#base/plural.ts';
+import { CRAM_BATCH_SIZE, type CramState, countFinishedCramCards, hasCramBatches } from '#study/scheduling/cram.ts';
 import { SECONDS_PER_CARD } from '#study/scheduling/review-time.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { Foot } from '#view/ui/layout/footer.tsx';
+import { Footer } from '#view/ui/layout/footer.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
@@ -11,15 +11,16 @@ import styles from './cards-screen.module.css';
 import type { CramModel } from './cram-model.ts';
 
 interface BatchProps {
-  readonly cram: Cram;
+  readonly cram: CramState;
   readonly model: CramModel;
 }
 
-const timeWords = (cards: number): string => `about ${counted(Math.ceil((cards * SECONDS_PER_CARD) / 60), 'minute')}`;
+const timeWords = (cards: number): string =>
+  `about ${formatCount(Math.ceil((cards * SECONDS_PER_CARD) / 60), 'minute')}`;
 
-function leftWords(cram: Cram): string {
-  const left = cram.size - doneCount(cram);
-  return `${counted(left, 'card')} to go, ${timeWords(left)}${hasBatches(left) ? ` in batches of ${BATCH_CARDS}` : ''}.`;
+function leftWords(cram: CramState): string {
+  const left = cram.size - countFinishedCramCards(cram);
+  return `${formatCount(left, 'card')} to go, ${timeWords(left)}${hasCramBatches(left) ? ` in batches of ${CRAM_BATCH_SIZE}` : ''}.`;
 }
 
 /** Stands above the first card of a visit, and says how long the round will take. */
@@ -28,7 +29,7 @@ export function CramOutlook({ cram, model }: BatchProps) {
     return (
       <div class={styles.outlook}>
         <p class="quiet">{leftWords(cram)} Your place is saved if you leave.</p>
-        <OptionalOffer model={model} />
+        <AddOptionalCardsButton model={model} />
       </div>
     );
   }
@@ -41,21 +42,21 @@ export function CramOutlook({ cram, model }: BatchProps) {
 }
 
 /** Offers the cards that a round of the core leaves out. */
-export function OptionalOffer({ model }: { readonly model: CramModel }) {
+export function AddOptionalCardsButton({ model }: { readonly model: CramModel }) {
   const { round, optional } = model.state.value;
   if (!round?.isCore || optional.size === 0) return null;
   const add = () => {
     model.addOptional();
-    announce(`Added ${counted(optional.size, 'card')} at the end.`);
+    announce(`Added ${formatCount(optional.size, 'card')} at the end.`);
   };
-  return <Button onClick={add}>Add the {counted(optional.size, 'card')} from “Go deeper”</Button>;
+  return <Button onClick={add}>Add the {formatCount(optional.size, 'card')} from “Go deeper”</Button>;
 }
 
 /** The place to stop between two batches. */
-export function CramRest({ cram, model }: BatchProps) {
+export function CramBreak({ cram, model }: BatchProps) {
   const heading = useFocus<HTMLHeadingElement>();
-  const known = doneCount(cram);
-  const nodes = Array.from({ length: BATCH_CARDS }, () => ({ isLit: true }));
+  const known = countFinishedCramCards(cram);
+  const nodes = Array.from({ length: CRAM_BATCH_SIZE }, () => ({ isLit: true }));
   return (
     <>
       <div class={styles.ending}>
@@ -67,14 +68,14 @@ export function CramRest({ cram, model }: BatchProps) {
           {leftWords(cram)} Your place is saved if you stop.
         </Milestone>
       </div>
-      <Foot keys="Z: undo">
+      <Footer keys="Z: undo">
         <div class="buttons even">
           <Button href={href('/')}>Stop here</Button>
           <Button variant="go" onClick={model.nextBatch}>
             Next batch
           </Button>
         </div>
-      </Foot>
+      </Footer>
     </>
   );
 }

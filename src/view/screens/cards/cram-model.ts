@@ -1,20 +1,20 @@
 /** A round of cramming. It changes no schedule, and is kept on the device so that it can be continued. */
 import { computed } from '@preact/signals';
-import { answerCram, endsBatch, openIndex, startCram } from '#study/scheduling/cram.ts';
-import { type StudyDay, studyDayOf } from '#study/scheduling/study-day.ts';
-import { filterOfQuery } from '#device/services/cards/card-filter.ts';
+import { answerCram, endsCramBatch, getCurrentCramIndex, startCram } from '#study/scheduling/cram.ts';
+import { type StudyDay, toStudyDay } from '#study/scheduling/study-day.ts';
+import { parseCardFilter } from '#device/services/cards/card-filter.ts';
 import { type CardList, readCardList } from '#device/services/cards/card-list.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
-import type { EntryKey } from '#device/services/device/navigation-service.ts';
+import type { HistoryStateKey } from '#device/services/device/navigation-service.ts';
 import type { Services } from '#device/services/services.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import { isDoubleTap } from '#view/features/cards/double-tap.ts';
-import { prepareCards } from '#view/features/cards/preload-renderers.ts';
-import { keepLoading, stateOf } from '#view/features/page/screen-model.ts';
+import { preloadCardRenderers } from '#view/features/cards/preload-renderers.ts';
+import { loadAndWatch, createModelState } from '#view/features/page/screen-model.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
-import { cardsToCram, startsWithCore, TICKED_CARDS, TICKED_QUERY } from './cram-round.ts';
-import { keepRound, keptRound, type CramRound } from './saved-rounds.ts';
+import { selectCardsToCram, shouldStartWithCore, SELECTED_CARDS_KEY, SELECTED_CARDS_QUERY } from './cram-round.ts';
+import { saveCramRound, loadCramRound, type CramRound } from './saved-rounds.ts';
 
 interface CramState {
   readonly collection: CardList['collection'] | null;
@@ -33,13 +33,13 @@ interface CramState {
 const MOST_UNDOS = 20;
 
 /** Only unfinished rounds are kept on the device, so this lets the result of a finished round survive a reload too. */
-const ROUND: EntryKey<CramRound> = { name: 'cramRound' };
+const ROUND: HistoryStateKey<CramRound> = { name: 'cramRound' };
 
 export type CramModel = ReturnType<typeof createCramModel>;
 
 export function createCramModel(services: Services) {
   const { navigation } = services;
-  const { state, set } = stateOf<CramState>({
+  const { state, set } = createModelState<CramState>({
     collection: null,
     cards: new Map(),
     round: null,
@@ -57,12 +57,12 @@ export function createCramModel(services: Services) {
   let seenPlace: string | undefined;
   const keep = (round: CramRound, past: readonly CramRound[], isResting = false) => {
     set({ round, past, isShown: false, isResting });
-    keepRound(query, round);
-    seenPlace = JSON.stringify(keptRound(query));
+    saveCramRound(query, round);
+    seenPlace = JSON.stringify(loadCramRound(query));
     navigation.setEntryState(ROUND, round);
   };
   const hasMovedElsewhere = (): boolean => {
-    const kept = keptRound(query);
+    const kept = loadCramRound(query);
     return kept !== undefined && JSON.stringify(kept) !== seenPlace;
   };
   const begin = (ids: readonly string[], past: readonly CramRound[] = []) =>
@@ -77,7 +77,7 @@ export function createCramModel(services: Services) {
   let markedDay: StudyDay | undefined;
   /** Makes today a day of study in the calendar, unless another answer already has. */
   const markStudyDay = async (): Promise<void> => {
-    const today = studyDayOf(services.clock.now());
+    const today = toStudyDay(services.clock.now());
     if (markedDay === today) return;
     markedDay = today;
     const row = await services.progress.row('day', String(today));
@@ -90,19 +90,19 @@ export function createCramModel(services: Services) {
     if (!list.ok) return set({ error: list.error });
     const cards = new Map(list.value.cards.flatMap(({ card, isDeleted }) => (isDeleted ? [] : [[card.id, card]])));
     if (!state.value.round) query = navigation.address().query;
-    const ids = cardsToCram(list.value, query, navigation.entryState(TICKED_CARDS));
+    const ids = selectCardsToCram(list.value, query, navigation.entryState(SELECTED_CARDS_KEY));
     // A formatted card is blank until its parser has loaded.
-    await prepareCards([...ids, ...(keptRound(query)?.ids ?? [])].flatMap((id) => cards.get(id) ?? []));
+    await preloadCardRenderers([...ids, ...(loadCramRound(query)?.ids ?? [])].flatMap((id) => cards.get(id) ?? []));
     if (!isOpen) return;
     chosen = ids;
     const optional = new Set(chosen.filter((id) => 'isDeeper' in (cards.get(id) ?? {})));
     set({ collection: list.value.collection, cards, optional, error: null });
-    const kept = keptRound(query);
+    const kept = loadCramRound(query);
     if (hasMovedElsewhere()) set({ round: null, past: [], isShown: false, isResting: false });
     seenPlace = JSON.stringify(kept);
     const round = state.value.round ?? (kept ? continued(kept, selected(kept.isCore)) : navigation.entryState(ROUND));
-    if (!round && query === TICKED_QUERY) begin(chosen);
-    else if (!round) beginFiltered(startsWithCore(filterOfQuery(query)));
+    if (!round && query === SELECTED_CARDS_QUERY) begin(chosen);
+    else if (!round) beginFiltered(shouldStartWithCore(parseCardFilter(query)));
     else if (unfinished(round).every((id) => cards.has(id))) set({ round });
     // A card was deleted in the meantime, so a new round takes over the cards that do not stick yet.
     else begin(unfinished(round).filter((id) => cards.has(id)));
@@ -116,10 +116,10 @@ export function createCramModel(services: Services) {
     },
     card: computed(() => {
       const { round, cards } = state.value;
-      return round ? cards.get(round.ids[openIndex(round.cram) ?? -1] ?? '') : undefined;
+      return round ? cards.get(round.ids[getCurrentCramIndex(round.cram) ?? -1] ?? '') : undefined;
     }),
     watch: () => {
-      const stop = keepLoading(services.progress, load, ['ownCard', 'wording']);
+      const stop = loadAndWatch(services.progress, load, ['ownCard', 'wording']);
       const stopFollowing = onWindowEvents({ storage: () => void (hasMovedElsewhere() && load()) });
       return () => {
         isOpen = false;
@@ -136,7 +136,7 @@ export function createCramModel(services: Services) {
       if (!round || !isShown || isDoubleTap(shownAtMs, services.pageAgeMs())) return;
       const cram = answerCram(round.cram, isKnown);
       shownAtMs = services.pageAgeMs();
-      keep({ ...round, cram }, [...past, round].slice(-MOST_UNDOS), endsBatch(round.cram, cram));
+      keep({ ...round, cram }, [...past, round].slice(-MOST_UNDOS), endsCramBatch(round.cram, cram));
       void markStudyDay();
     },
     nextBatch: () => {
@@ -151,7 +151,7 @@ export function createCramModel(services: Services) {
     startAgain: () => {
       const { round, cards } = state.value;
       if (!round) return;
-      if (query !== TICKED_QUERY) beginFiltered(round.isCore, [round]);
+      if (query !== SELECTED_CARDS_QUERY) beginFiltered(round.isCore, [round]);
       else {
         begin(
           round.ids.filter((id) => cards.has(id)),

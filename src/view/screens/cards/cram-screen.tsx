@@ -1,24 +1,24 @@
 import { useEffect } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { TrackIndex } from '#content/compiled.ts';
-import { BATCH_CARDS, type Cram, doneCount, hasBatches } from '#study/scheduling/cram.ts';
-import { filterOfQuery, pageOfFilter } from '#device/services/cards/card-filter.ts';
-import { type StudyCard, shownWords } from '#device/services/cards/study-card.ts';
+import { CRAM_BATCH_SIZE, type CramState, countFinishedCramCards, hasCramBatches } from '#study/scheduling/cram.ts';
+import { parseCardFilter, getFilterReturnPage } from '#device/services/cards/card-filter.ts';
+import { type StudyCard, getCardWording } from '#device/services/cards/study-card.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
-import { type Bead, Beads } from '#view/ui/drawing/progress-dots.tsx';
+import { type ProgressDot, ProgressDots } from '#view/ui/drawing/progress-dots.tsx';
 import { EmptyState } from '#view/ui/layout/empty-state.tsx';
-import { Foot } from '#view/ui/layout/footer.tsx';
+import { Footer } from '#view/ui/layout/footer.tsx';
 import { CardFace } from '#view/features/cards/card-face.tsx';
 import { CardOrigin } from '#view/features/cards/card-origin.tsx';
 import { CardSurface } from '#view/features/cards/card-surface.tsx';
 import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { useWatched } from '#view/features/page/screen-model.ts';
+import { useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { announceUndo } from '#view/features/cards/card-shortcuts.ts';
@@ -26,7 +26,7 @@ import { RecallButtons } from '#view/features/cards/recall-buttons.tsx';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import styles from './cards-screen.module.css';
-import { CramOutlook, CramRest, OptionalOffer } from './cram-batches.tsx';
+import { CramOutlook, CramBreak, AddOptionalCardsButton } from './cram-batches.tsx';
 import { type CramModel, createCramModel } from './cram-model.ts';
 import type { CramRound } from './saved-rounds.ts';
 
@@ -40,11 +40,11 @@ export const cramScreen: Screen<TrackIndex> = {
 
 function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
   const { navigation } = useServices();
-  const model = useWatched(createCramModel);
+  const model = useScreenModel(createCramModel);
   const { round, past, isResting, error } = model.state.value;
   const card = model.card.value;
   // The prerendered page has no round, and must not depend on the address.
-  const origin = pageOfFilter(filterOfQuery(round ? navigation.address().query : ''));
+  const origin = getFilterReturnPage(parseCardFilter(round ? navigation.address().query : ''));
   useEffect(() => (card ? navigation.holdUpdates() : undefined), [card !== undefined]);
   const undo = () => {
     if (past.length > 0) announceUndo();
@@ -59,20 +59,20 @@ function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
         <>
           <h1 class="hidden-text">Cram</h1>
           <PageHeader
-            title={round && card ? `${doneCount(round.cram)} of ${round.cram.size} known` : 'Cram'}
+            title={round && card ? `${countFinishedCramCards(round.cram)} of ${round.cram.size} known` : 'Cram'}
             isHeading={false}
             back={origin}
             end={round && <IconButton icon="undo" label="Undo" isOff={past.length === 0} onClick={undo} />}
           />
         </>
       }
-      progress={round && card && <Beads beads={batchBeads(round.cram)} />}
+      progress={round && card && <ProgressDots beads={batchBeads(round.cram)} />}
     >
       <StorageNotice error={error} onRetry={() => void model.retry()} />
       {round && card && (past.length === 0 || round.cram.answered === 0) && (
         <CramOutlook cram={round.cram} model={model} />
       )}
-      {round && isResting && <CramRest cram={round.cram} model={model} />}
+      {round && isResting && <CramBreak cram={round.cram} model={model} />}
       {round && card && !isResting && <OpenCard key={`${card.id} ${round.cram.answered}`} card={card} model={model} />}
       {round && !card && <CramOver round={round} backTo={origin.path} model={model} />}
     </StudyFrame>
@@ -80,10 +80,10 @@ function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
 }
 
 /** One bead for each card of the open batch, of which as many are lit as are known. */
-function batchBeads(cram: Cram): readonly Bead[] {
-  const done = doneCount(cram);
-  const first = hasBatches(cram.size) ? done - (done % BATCH_CARDS) : 0;
-  const length = hasBatches(cram.size) ? Math.min(BATCH_CARDS, cram.size - first) : cram.size;
+function batchBeads(cram: CramState): readonly ProgressDot[] {
+  const done = countFinishedCramCards(cram);
+  const first = hasCramBatches(cram.size) ? done - (done % CRAM_BATCH_SIZE) : 0;
+  const length = hasCramBatches(cram.size) ? Math.min(CRAM_BATCH_SIZE, cram.size - first) : cram.size;
   return Array.from({ length }, (_, index) => ({ isLit: first + index < done }));
 }
 
@@ -97,7 +97,7 @@ function OpenCard({ card, model }: { readonly card: StudyCard; readonly model: C
   return (
     <>
       <CardSurface kicker={concept ?? (isRetry ? 'Retry' : 'Question')}>
-        <CardFace card={shownWords(card, row)} isShown={isShown} takesFocus />
+        <CardFace card={getCardWording(card, row)} isShown={isShown} takesFocus />
         <CardOrigin card={card} row={row} isShown={isShown} sources={collection?.deck.sources ?? []} />
         {isShown && (
           <div class={styles.cardActions}>
@@ -113,11 +113,11 @@ function OpenCard({ card, model }: { readonly card: StudyCard; readonly model: C
         )}
       </CardSurface>
       {dialog}
-      <Foot hint="Cramming doesn’t affect your schedule" keys={past.length > 0 && 'Z: undo'}>
+      <Footer hint="Cramming doesn’t affect your schedule" keys={past.length > 0 && 'Z: undo'}>
         <div class="buttons even" data-whole>
           <RecallButtons isShown={isShown} isFirst={past.length === 0} show={model.show} answer={model.answer} />
         </div>
-      </Foot>
+      </Footer>
     </>
   );
 }
@@ -133,7 +133,7 @@ interface CramOverProps {
 
 function CramOver({ round, model, backTo }: CramOverProps) {
   const { size, missed } = round.cram;
-  const known = `${size - missed.length} of ${counted(size, 'card')}`;
+  const known = `${size - missed.length} of ${formatCount(size, 'card')}`;
   // A round with a fixed list of cards may be repeating an earlier round's misses, so it can't speak of a first try.
   const score = round.followsFilter
     ? `You knew ${known} on the first try`
@@ -154,17 +154,17 @@ function CramOver({ round, model, backTo }: CramOverProps) {
           </Milestone>
         </div>
       )}
-      <Foot>
+      <Footer>
         {missed.length > 0 && (
           <Button variant="go" onClick={model.repeatMissed}>
-            Cram the {counted(missed.length, 'missed card')} again
+            Cram the {formatCount(missed.length, 'missed card')} again
           </Button>
         )}
-        <OptionalOffer model={model} />
+        <AddOptionalCardsButton model={model} />
         <Button variant={missed.length > 0 ? 'plain' : 'go'} href={href(backTo)} returns>
           Done
         </Button>
-      </Foot>
+      </Footer>
     </>
   );
 }

@@ -1,15 +1,15 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { type CardFilter, queryOfFilter } from '#device/services/cards/card-filter.ts';
+import { type CardFilter, serialiseCardFilter } from '#device/services/cards/card-filter.ts';
 import type { CardList } from '#device/services/cards/card-list.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
-import { ExportChosen } from './cards-footer.tsx';
+import { ExportSelectionDialog } from './cards-footer.tsx';
 import type { CardsModel } from './cards-model.ts';
-import { RenameDialog } from './deck-renaming.tsx';
-import { RemoveDialog, SplitDialog } from './import-dialogs.tsx';
+import { RenameDeckDialog } from './deck-renaming.tsx';
+import { RemoveDeckDialog, SplitDeckDialog } from './import-dialogs.tsx';
 import { deeperDeck, type NamedDeck } from './named-decks.ts';
 import { toggleSelecting } from './selection-bar.tsx';
 
@@ -21,16 +21,16 @@ interface DeckMenuProps {
   readonly onClose: () => void;
 }
 
-const importDialogs = { remove: RemoveDialog, split: SplitDialog };
+const importDialogs = { remove: RemoveDeckDialog, split: SplitDeckDialog };
 
 /** What else can be done with a deck. */
 export function DeckMenu({ model, list, deck, onNewCard, onClose }: DeckMenuProps): VNode {
   const { navigation } = useServices();
   const [asked, ask] = useState<'export' | 'rename' | keyof typeof importDialogs>();
   const { imported } = deck;
-  if (asked === 'export') return <ExportChosen {...{ model, onClose }} />;
+  if (asked === 'export') return <ExportSelectionDialog {...{ model, onClose }} />;
   if (asked && imported) {
-    if (asked === 'rename') return <RenameDialog {...{ model, imported, onClose }} name={deck.name} />;
+    if (asked === 'rename') return <RenameDeckDialog {...{ model, imported, onClose }} name={deck.name} />;
     const ImportDialog = importDialogs[asked];
     return (
       <ImportDialog
@@ -52,7 +52,7 @@ export function DeckMenu({ model, list, deck, onNewCard, onClose }: DeckMenuProp
     <Dialog title="Deck options" isOpen closesBeside onClose={onClose}>
       <Button onClick={closeAnd(onNewCard)}>New card</Button>
       {!model.ticked.value && <Button onClick={closeAnd(() => toggleSelecting(model))}>Select cards</Button>}
-      <Button href={href(`/cards/${queryOfFilter(browseFilterOf(deck))}`)}>Search and filter</Button>
+      <Button href={href(`/cards/${serialiseCardFilter(browseFilterOf(deck))}`)}>Search and filter</Button>
       <Button onClick={() => ask('export')}>Export for Anki</Button>
       {imported && <Button onClick={() => ask('rename')}>Rename deck</Button>}
       {imported?.isJoined && <Button onClick={() => ask('split')}>Split deck</Button>}

@@ -1,26 +1,26 @@
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { counted, nounFor } from '#base/plural.ts';
-import { conceptAction, cramAction, reviewAction } from '#view/features/cards/study-actions.ts';
-import { Rows } from '#view/features/page/collapsible-row.tsx';
+import { formatCount, pluralise } from '#base/plural.ts';
+import { getConceptAction, getCramAction, getReviewAction } from '#view/features/cards/study-actions.ts';
+import { RowList } from '#view/features/page/collapsible-row.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { isoDateWords } from '#view/features/formatting/format-date.ts';
-import { type Import, nameInLabel, timeInLabel } from '#study/progress/decks/imports.ts';
+import { formatIsoAsFullDate } from '#view/features/formatting/format-date.ts';
+import { type DeckImport, parseImportLabelName, parseImportLabelTime } from '#study/progress/decks/imports.ts';
 import type { CardList } from '#device/services/cards/card-list.ts';
-import { countDecks, emptyDeck } from '#device/services/cards/decks.ts';
+import { countCardsByDeck, emptyDeckCounts } from '#device/services/cards/decks.ts';
 import { href } from '#device/services/device/navigation-service.ts';
-import { askedCards } from '#study/planner/day-plan.ts';
+import { getPlannedReviewCards } from '#study/planner/day-plan.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { EmptyState } from '#view/ui/layout/empty-state.tsx';
 import { CardRows } from './card-rows.tsx';
-import { CardsFoot } from './cards-footer.tsx';
+import { CardsFooter } from './cards-footer.tsx';
 import type { CardsModel } from './cards-model.ts';
 import { DeckMenu } from './deck-menu.tsx';
-import { NameChoice } from './deck-renaming.tsx';
+import { DeckNameConflictNotice } from './deck-renaming.tsx';
 import styles from './decks.module.css';
 import type { CardsData, NamedDeck } from './named-decks.ts';
 import { SelectionBar } from './selection-bar.tsx';
@@ -41,7 +41,7 @@ export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageP
   const ticked = model.ticked.value;
   const [isMenuOpen, setMenuOpen] = useState(false);
   const todayFirst = useMemo(() => {
-    const asked = new Set(list ? askedCards(list.collection).map(({ card }) => card) : []);
+    const asked = new Set(list ? getPlannedReviewCards(list.collection).map(({ card }) => card) : []);
     return [...found.filter(({ card }) => asked.has(card.id)), ...found.filter(({ card }) => !asked.has(card.id))];
   }, [found]);
   return (
@@ -52,7 +52,7 @@ export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageP
         end={deck && <IconButton icon="more" label="Deck options" isOff={!list} onClick={() => setMenuOpen(true)} />}
       />
       <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />
-      {deck?.imported && <NameChoice model={model} imported={deck.imported} />}
+      {deck?.imported && <DeckNameConflictNotice model={model} imported={deck.imported} />}
       {!list && model.first.value && <p class="quiet">Loading this deck…</p>}
       {list && deck && found.length > 0 && (
         <div class={styles.deck}>
@@ -78,9 +78,9 @@ export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageP
           {!deck && 'It may have been removed, or imported on another device that hasn’t synced yet.'}
         </EmptyState>
       )}
-      <CardsFoot model={model}>
+      <CardsFooter model={model}>
         {list && deck && found.length > 0 && <DeckActions {...{ model, list, deck }} />}
-      </CardsFoot>
+      </CardsFooter>
       {list && deck && isMenuOpen && (
         <DeckMenu {...{ model, list, deck, onNewCard }} onClose={() => setMenuOpen(false)} />
       )}
@@ -95,7 +95,7 @@ interface DeckProps {
 
 /** `listed` is more than the deck's own count if it shares cards with an older import. */
 function DeckSummary({ deck, list, listed }: DeckProps & { readonly listed: number }): VNode {
-  const { today, started, cards } = useMemo(() => countDecks(list), [list]).get(deck.id) ?? emptyDeck;
+  const { today, started, cards } = useMemo(() => countCardsByDeck(list), [list]).get(deck.id) ?? emptyDeckCounts;
   const { concept, imported } = deck;
   const shared = listed - cards;
   return (
@@ -105,9 +105,9 @@ function DeckSummary({ deck, list, listed }: DeckProps & { readonly listed: numb
           <DrawingView drawing={concept.drawing} />
         </div>
       )}
-      <Rows>
+      <RowList>
         <ul class={styles.counts} aria-label="Counts">
-          {Object.entries({ today, started, [nounFor(cards, 'card')]: cards }).map(([name, count]) => (
+          {Object.entries({ today, started, [pluralise(cards, 'card')]: cards }).map(([name, count]) => (
             <li key={name}>
               <b>{count}</b> <span class="quiet">{name}</span>
             </li>
@@ -115,24 +115,24 @@ function DeckSummary({ deck, list, listed }: DeckProps & { readonly listed: numb
         </ul>
         {shared > 0 && (
           <p class={`quiet ${styles.shared}`}>
-            Plus {counted(shared, 'card')} that an older deck also has. Shared cards are counted and reviewed there.
+            Plus {formatCount(shared, 'card')} that an older deck also has. Shared cards are counted and reviewed there.
           </p>
         )}
         {concept && <LinkRow href={href(`/concepts/${concept.id}/`)}>See the concept card</LinkRow>}
         {imported && <UpdateRow imported={imported} />}
-      </Rows>
+      </RowList>
     </div>
   );
 }
 
-function UpdateRow({ imported: { id, label } }: { readonly imported: Import }): VNode {
-  const date = timeInLabel(label).slice(0, 10);
+function UpdateRow({ imported: { id, label } }: { readonly imported: DeckImport }): VNode {
+  const date = parseImportLabelTime(label).slice(0, 10);
   return (
     <LinkRow href={href(`/cards/import/?update=${id}`)}>
       Update from a file{' '}
       <span class={`quiet ${styles.file}`}>
-        <bdi>{nameInLabel(label)}</bdi>
-        {date && `, imported ${isoDateWords(date)}`}
+        <bdi>{parseImportLabelName(label)}</bdi>
+        {date && `, imported ${formatIsoAsFullDate(date)}`}
       </span>
     </LinkRow>
   );
@@ -142,8 +142,11 @@ function DeckActions({ model, list, deck: { concept } }: DeckProps & { readonly 
   const filter = model.filter.value;
   const found = model.found.value;
   const [primary, cram] = useMemo(() => {
-    const cramming = cramAction(list, filter, found);
-    return [concept ? conceptAction(concept, list, filter) : (reviewAction(list, filter, found) ?? cramming), cramming];
+    const cramming = getCramAction(list, filter, found);
+    return [
+      concept ? getConceptAction(concept, list, filter) : (getReviewAction(list, filter, found) ?? cramming),
+      cramming,
+    ];
   }, [found]);
   if (!primary) return null;
   return (

@@ -1,18 +1,18 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { DeckNameField, isNameTooLong } from '#view/features/cards/deck-name-field.tsx';
-import { storedNameOf, tidiedName } from '#study/progress/decks/deck-naming.ts';
-import type { Import } from '#study/progress/decks/imports.ts';
+import { DeckNameField, isDeckNameTooLong } from '#view/features/cards/deck-name-field.tsx';
+import { getStoredDeckName, normaliseDeckName } from '#study/progress/decks/deck-naming.ts';
+import type { DeckImport } from '#study/progress/decks/imports.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import type { CardsModel } from './cards-model.ts';
-import { renamingOf } from './import-changes.ts';
+import { buildRenameChange } from './import-changes.ts';
 
 interface RenamingProps {
   readonly model: CardsModel;
-  readonly imported: Import;
+  readonly imported: DeckImport;
 }
 
 interface RenameDialogProps extends RenamingProps {
@@ -22,9 +22,9 @@ interface RenameDialogProps extends RenamingProps {
 
 const NAME_MISSING = 'Enter a name for the deck.';
 
-export function RenameDialog({ model, imported, name, onClose }: RenameDialogProps): VNode {
+export function RenameDeckDialog({ model, imported, name, onClose }: RenameDialogProps): VNode {
   // A name that sync brings in while the learner is typing hasn't been seen, so saving must not replace it.
-  const [seen] = useState({ imported, name: storedNameOf(imported) ?? name });
+  const [seen] = useState({ imported, name: getStoredDeckName(imported) ?? name });
   const [typed, setTyped] = useState(seen.name);
   const [wasSubmitted, setSubmitted] = useState(false);
   const field = useRef<HTMLInputElement>(null);
@@ -32,13 +32,13 @@ export function RenameDialog({ model, imported, name, onClose }: RenameDialogPro
     field.current?.focus();
     field.current?.select();
   }, []);
-  const wanted = tidiedName(typed);
-  const change = renamingOf(seen.imported, wanted);
+  const wanted = normaliseDeckName(typed);
+  const change = buildRenameChange(seen.imported, wanted);
   const save = (event: Event): void => {
     event.preventDefault();
     setSubmitted(true);
     if (wanted === '') return announce(NAME_MISSING);
-    if (isNameTooLong(wanted)) return;
+    if (isDeckNameTooLong(wanted)) return;
     onClose();
     if (wanted !== seen.name) void model.apply(change);
   };
@@ -53,7 +53,7 @@ export function RenameDialog({ model, imported, name, onClose }: RenameDialogPro
         )}
         <div class="buttons even">
           <Button onClick={onClose}>Cancel</Button>
-          <Button variant="go" type="submit" isOff={isNameTooLong(wanted)}>
+          <Button variant="go" type="submit" isOff={isDeckNameTooLong(wanted)}>
             {change.label}
           </Button>
         </div>
@@ -63,14 +63,14 @@ export function RenameDialog({ model, imported, name, onClose }: RenameDialogPro
 }
 
 /** Shown only if devices gave the deck different names before they synced. */
-export function NameChoice({ model, imported }: RenamingProps): VNode | null {
+export function DeckNameConflictNotice({ model, imported }: RenamingProps): VNode | null {
   const names = [...new Set(imported.names.map(({ name }) => name).toReversed())];
   if (names.length < 2) return null;
   const buttons = names.map((name) => (
     <Button
       key={name}
       isOff={model.isWriting.value}
-      onClick={() => void model.apply(renamingOf(imported, name))}
+      onClick={() => void model.apply(buildRenameChange(imported, name))}
     >{`Keep “${name}”`}</Button>
   ));
   return (

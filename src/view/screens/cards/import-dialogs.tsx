@@ -1,42 +1,43 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
-import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
-import type { Import } from '#study/progress/decks/imports.ts';
+import { formatCount } from '#base/plural.ts';
+import { getOwnCardKey } from '#content/own-cards/own-card-id.ts';
+import type { DeckImport } from '#study/progress/decks/imports.ts';
 import type { CardList } from '#device/services/cards/card-list.ts';
 import { readEditedKeys } from '#device/services/cards/edited-texts.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import type { CardChange } from './card-changes.ts';
-import { cardsOf, importsByFile, removalOf, splitOf } from './import-changes.ts';
-import { importName } from './named-decks.ts';
+import { listImportCards, splitImportByFile, buildRemovalChange, buildSplitChange } from './import-changes.ts';
+import { getImportDeckName } from './named-decks.ts';
 
 interface ImportDialogProps {
-  readonly chosen: Import;
+  readonly chosen: DeckImport;
   readonly list: CardList;
   readonly onApply: (change: CardChange) => void;
   readonly onClose: () => void;
 }
 
-export function RemoveDialog({ chosen, list, onApply, onClose }: ImportDialogProps) {
+export function RemoveDeckDialog({ chosen, list, onApply, onClose }: ImportDialogProps) {
   const { progress } = useServices();
-  const removal = useMemo(() => removalOf(chosen, list), [chosen]);
+  const removal = useMemo(() => buildRemovalChange(chosen, list), [chosen]);
   const [edited, setEdited] = useState<ReadonlySet<string> | 'unknown'>();
   useEffect(() => void readEditedKeys(progress).then((read) => setEdited(read.ok ? read.value : 'unknown')), []);
   if (edited === undefined) return null;
   const { deleted, spared } = removal;
   const reviewed = deleted.filter(({ card }) => list.collection.rows.get(card.id)?.memory).length;
-  const edits = edited === 'unknown' ? '' : editWords(deleted.filter(({ card }) => edited.has(keyOfOwnCard(card.id))));
+  const edits = edited === 'unknown' ? '' : editWords(deleted.filter(({ card }) => edited.has(getOwnCardKey(card.id))));
   const sentences = [
     deleted.length === 0 && 'No cards will be deleted.',
-    deleted.length > 0 && `This deletes ${counted(deleted.length, 'card')}, of which ${reviewWords(reviewed)}${edits}.`,
+    deleted.length > 0 &&
+      `This deletes ${formatCount(deleted.length, 'card')}, of which ${reviewWords(reviewed)}${edits}.`,
     spared > 0 &&
-      `${counted(spared, 'card stays', 'cards stay')}, because another import has ${spared === 1 ? 'it' : 'them'} too.`,
+      `${formatCount(spared, 'card stays', 'cards stay')}, because another import has ${spared === 1 ? 'it' : 'them'} too.`,
     deleted.length > 0 && 'If you import the file again, its cards return with their schedules and your edits.',
   ];
   return (
     <Dialog
-      title={`Remove “${importName(chosen, list)}”?`}
+      title={`Remove “${getImportDeckName(chosen, list)}”?`}
       isOpen
       onClose={onClose}
       actions={<Actions change={removal} {...{ onApply, onClose }} />}
@@ -49,20 +50,20 @@ export function RemoveDialog({ chosen, list, onApply, onClose }: ImportDialogPro
 const reviewWords = (count: number): string => `you’ve reviewed ${count === 0 ? 'none' : count}`;
 const editWords = ({ length }: readonly unknown[]): string => ` and edited ${length === 0 ? 'none' : length}`;
 
-export function SplitDialog({ chosen, list, onApply, onClose }: ImportDialogProps) {
-  const parts = useMemo(() => importsByFile(chosen, list), [chosen]);
+export function SplitDeckDialog({ chosen, list, onApply, onClose }: ImportDialogProps) {
+  const parts = useMemo(() => splitImportByFile(chosen, list), [chosen]);
   return (
     <Dialog
-      title={`Split “${importName(chosen, list)}”?`}
+      title={`Split “${getImportDeckName(chosen, list)}”?`}
       isOpen
       onClose={onClose}
-      actions={<Actions change={splitOf(chosen, list)} {...{ onApply, onClose }} />}
+      actions={<Actions change={buildSplitChange(chosen, list)} {...{ onApply, onClose }} />}
     >
       <p>These files share a deck because they have the same name. Splitting gives each file its own deck.</p>
       <ul class="stack tight">
         {parts.map((part) => (
           <li key={part.id}>
-            {part.label} <span class="quiet">· {counted(cardsOf(part, list).length, 'card')}</span>
+            {part.label} <span class="quiet">· {formatCount(listImportCards(part, list).length, 'card')}</span>
           </li>
         ))}
       </ul>

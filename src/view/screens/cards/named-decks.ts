@@ -2,11 +2,11 @@
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import { DEEPER_DECK_NAME, WRITTEN_DECK_NAME } from '#view/features/cards/deck-names.ts';
-import { deckNameOf } from '#study/progress/decks/deck-naming.ts';
-import type { Import } from '#study/progress/decks/imports.ts';
-import { queryOfFilter } from '#device/services/cards/card-filter.ts';
+import { resolveDeckName } from '#study/progress/decks/deck-naming.ts';
+import type { DeckImport } from '#study/progress/decks/imports.ts';
+import { serialiseCardFilter } from '#device/services/cards/card-filter.ts';
 import type { CardList } from '#device/services/cards/card-list.ts';
-import { conceptDeck, DEEPER_DECK, importDeck, WRITTEN_DECK } from '#device/services/cards/decks.ts';
+import { conceptDeckId, DEEPER_DECK_ID, importDeckId, WRITTEN_DECK_ID } from '#device/services/cards/decks.ts';
 import type { Hue } from '#view/ui/styles/hue.ts';
 
 export interface CardsData {
@@ -19,23 +19,24 @@ export interface NamedDeck {
   readonly name: string;
   readonly concept?: Concept;
   readonly hue?: Hue | undefined;
-  readonly imported?: Import;
+  readonly imported?: DeckImport;
 }
 
-export const deeperDeck: NamedDeck = { id: DEEPER_DECK, name: DEEPER_DECK_NAME };
-export const writtenDeck: NamedDeck = { id: WRITTEN_DECK, name: WRITTEN_DECK_NAME };
+export const deeperDeck: NamedDeck = { id: DEEPER_DECK_ID, name: DEEPER_DECK_NAME };
+export const writtenDeck: NamedDeck = { id: WRITTEN_DECK_ID, name: WRITTEN_DECK_NAME };
 
-export const pathOfDeck = ({ id }: NamedDeck): string => `/cards/${queryOfFilter({ deck: id })}`;
+export const getDeckPath = ({ id }: NamedDeck): string => `/cards/${serialiseCardFilter({ deck: id })}`;
 
-export const conceptDecks = ({ keyConcepts, modules }: CardsData): readonly NamedDeck[] =>
+export const listConceptDecks = ({ keyConcepts, modules }: CardsData): readonly NamedDeck[] =>
   keyConcepts.map((concept) => ({
-    id: conceptDeck(concept.id),
+    id: conceptDeckId(concept.id),
     name: concept.name,
     concept,
     hue: modules.find(({ id }) => id === concept.module)?.hue,
   }));
 
-export const importDecks = ({ importedDecks }: CardList): readonly NamedDeck[] =>
-  importedDecks.map((imported) => ({ id: importDeck(imported), name: imported.name, imported }));
+export const toNamedImportDecks = ({ importedDecks }: CardList): readonly NamedDeck[] =>
+  importedDecks.map((imported) => ({ id: importDeckId(imported), name: imported.name, imported }));
 
-export const importName = (imported: Import, list: CardList): string => deckNameOf(imported, list.importedDecks);
+export const getImportDeckName = (imported: DeckImport, list: CardList): string =>
+  resolveDeckName(imported, list.importedDecks);

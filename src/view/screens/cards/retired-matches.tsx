@@ -1,7 +1,7 @@
 /** A search of the cards also finds the learner's wording of a retired card, which isn't in the list any more. */
 import type { VNode } from 'preact';
-import { counted } from '#base/plural.ts';
-import { Rows } from '#view/features/page/collapsible-row.tsx';
+import { formatCount } from '#base/plural.ts';
+import { RowList } from '#view/features/page/collapsible-row.tsx';
 import type { CardList } from '#device/services/cards/card-list.ts';
 import { hasAllTerms } from '#device/services/cards/card-query.ts';
 import { findRetiredWordings, type RetiredWording } from '#device/services/cards/retired-cards.ts';
@@ -19,14 +19,14 @@ export function findRetiredMatches(list: CardList | null, query: string): readon
 export function RetiredMatches({ matches }: { readonly matches: readonly RetiredWording[] }): VNode {
   return (
     <section class={`stack ${styles.retired}`} data-print="no">
-      <h2 class="quiet">{counted(matches.length, 'retired card')} with your wording</h2>
-      <Rows>
+      <h2 class="quiet">{formatCount(matches.length, 'retired card')} with your wording</h2>
+      <RowList>
         {matches.map(({ path, prompt }) => (
           <LinkRow key={path} href={href(path)}>
             {prompt}
           </LinkRow>
         ))}
-      </Rows>
+      </RowList>
     </section>
   );
 }

@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import type { CardsModel } from './cards-model.ts';
@@ -20,7 +20,7 @@ export function SelectionBar({ model, children }: SelectionBarProps): VNode {
       <h2>
         {ticked.value
           ? `${chosen.value.length} of ${found.value.length} selected`
-          : counted(found.value.length, 'card')}
+          : formatCount(found.value.length, 'card')}
       </h2>
       {!ticked.value && children}
       {ticked.value && (

@@ -1,14 +1,14 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { useAddress } from '#view/features/page/use-url-sync.ts';
-import { filterOfQuery, queryOfFilter } from '#device/services/cards/card-filter.ts';
+import { useUrlSync } from '#view/features/page/use-url-sync.ts';
+import { parseCardFilter, serialiseCardFilter } from '#device/services/cards/card-filter.ts';
 import { findRetiredCards, getRetiredCardPath } from '#device/services/cards/retired-cards.ts';
-import type { Address } from '#device/services/device/navigation-service.ts';
+import type { UrlParts } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import type { CardsModel } from './cards-model.ts';
-import { TICKED_CARDS } from './cram-round.ts';
+import { SELECTED_CARDS_KEY } from './cram-round.ts';
 
 /** The list without a filter needs a query too, because the address without one shows the decks. */
-export const ALL_QUERY = '?all';
+export const ALL_CARDS_QUERY = '?all';
 
 interface CardsAddress {
   readonly view: 'decks' | 'deck' | 'browser';
@@ -20,13 +20,13 @@ interface CardsAddress {
 }
 
 /** Keeps the filter and the open card in the address, and the ticked cards in its entry, so that going back finds them. */
-export function useCardsAddress(model: CardsModel): CardsAddress {
+export function useCardsUrl(model: CardsModel): CardsAddress {
   const { navigation } = useServices();
   const [openId, setOpenId] = useState<string>();
   const [hasQuery, setHasQuery] = useState(false);
-  const follow = ({ query }: Address): void => {
-    const ticked = navigation.entryState(TICKED_CARDS);
-    model.filter.value = filterOfQuery(query);
+  const follow = ({ query }: UrlParts): void => {
+    const ticked = navigation.entryState(SELECTED_CARDS_KEY);
+    model.filter.value = parseCardFilter(query);
     model.outcome.value = null;
     setHasQuery(query !== '');
     model.ticked.value = ticked ? new Set(ticked) : null;
@@ -36,10 +36,10 @@ export function useCardsAddress(model: CardsModel): CardsAddress {
   const isRead = openId !== undefined;
   const ticked = model.ticked.value;
   const named = { ...model.filter.value, card: openId ?? '' };
-  const query = queryOfFilter(named) || (hasQuery || ticked ? ALL_QUERY : '');
-  useAddress({ query: isRead ? query : undefined, onChange: follow });
+  const query = serialiseCardFilter(named) || (hasQuery || ticked ? ALL_CARDS_QUERY : '');
+  useUrlSync({ query: isRead ? query : undefined, onChange: follow });
   useLayoutEffect(() => {
-    if (isRead) navigation.setEntryState(TICKED_CARDS, ticked ? [...ticked] : undefined);
+    if (isRead) navigation.setEntryState(SELECTED_CARDS_KEY, ticked ? [...ticked] : undefined);
   }, [ticked]);
   useRetiredCardRedirect(model, named.card);
   const view = named.deck === '' ? 'browser' : 'deck';

@@ -1,12 +1,12 @@
 import type { VNode } from 'preact';
-import { counted } from '#base/plural.ts';
-import { nameOfQuestion } from '#content/questions/question-text.ts';
+import { formatCount } from '#base/plural.ts';
+import { getQuestionLabel } from '#content/questions/question-text.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { WORD_GAP } from '#view/ui/text/word-separator.ts';
+import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
 import type { CheckModel } from './check-model.ts';
-import { missingQuestionWords } from './missing-question.ts';
+import { describeMissingQuestion } from './missing-question.ts';
 
 interface AnswerListProps {
   readonly model: CheckModel;
@@ -28,7 +28,7 @@ export function AnswerList(props: AnswerListProps): VNode {
         </div>
       )}
       {right > 0 && (
-        <Disclosure summary={counted(right, 'correct answer')}>
+        <Disclosure summary={formatCount(right, 'correct answer')}>
           <Answers {...props} areRight />
         </Disclosure>
       )}
@@ -50,9 +50,9 @@ function Answers({ model, attempt, areRight }: AnswerListProps & { readonly areR
               <span>
                 <b>
                   {item && bank.keyConceptNames[item.card]}
-                  {WORD_GAP}
+                  {WORD_SEPARATOR}
                 </b>
-                {item ? nameOfQuestion(item) : `${missingQuestionWords(id, bank)}.`}
+                {item ? getQuestionLabel(item) : `${describeMissingQuestion(id, bank)}.`}
               </span>
               <Icon name="chevron" />
             </a>

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { resultOf } from '#study/assessment/check-attempt.ts';
-import { counted } from '#base/plural.ts';
+import { getAttemptResult } from '#study/assessment/check-attempt.ts';
+import { formatCount } from '#base/plural.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
@@ -12,19 +12,19 @@ import { useDay } from '#view/features/day/use-day.ts';
 import { AnswerList } from './answer-list.tsx';
 import styles from './check-screen.module.css';
 import { findModuleFailedToday } from './failed-today.ts';
-import { resultWords, testedOutWords } from './result-messages.ts';
-import { readingListOf, ResultWays, type ResultProps } from './result-actions.tsx';
+import { describeCheckResult, describeTestedOut } from './result-messages.ts';
+import { getResultReadingList, CheckResultActions, type CheckResultProps } from './result-actions.tsx';
 
 /** The result of an attempt: the score, each missed idea, and the ways on. */
-export function AttemptResult(props: ResultProps): VNode {
+export function AttemptResult(props: CheckResultProps): VNode {
   const { unread, model, attempt } = props;
   const heading = useRef<HTMLHeadingElement>(null);
-  const { right, of, passed } = resultOf(attempt);
+  const { right, of, passed } = getAttemptResult(attempt);
   const verdict = right === of ? 'A perfect score' : 'Passed';
   const isAfterPass = !passed && followsPass(attempt, model.state.value.attempts ?? []);
   const failure = isAfterPass ? 'Below the pass mark' : 'Not passed yet';
-  const words = resultWords(attempt.answers, passed) + (isAfterPass ? ' Your earlier pass still counts.' : '');
-  const list = readingListOf(props);
+  const words = describeCheckResult(attempt.answers, passed) + (isAfterPass ? ' Your earlier pass still counts.' : '');
+  const list = getResultReadingList(props);
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
     // Whoever comes back from a miss goes on at that place in the list.
@@ -42,14 +42,14 @@ export function AttemptResult(props: ResultProps): VNode {
           title={`${passed ? verdict : failure}: ${right} of ${of}`}
           headingRef={heading}
         >
-          {passed && unread.length > 0 ? testedOutWords(attempt.module, unread) : words}
+          {passed && unread.length > 0 ? describeTestedOut(attempt.module, unread) : words}
           {!passed && <RetakeNotice attempt={attempt} />}
         </Milestone>
       </div>
       <div class={`box lines ${styles.answers}`}>
         <AnswerList model={model} attempt={attempt} />
         {list.toRead.length > 0 && (
-          <Disclosure summary={`Your reading list: ${counted(list.toRead.length, 'section')}`}>
+          <Disclosure summary={`Your reading list: ${formatCount(list.toRead.length, 'section')}`}>
             <div class="lines">
               {list.toRead.map(({ id, title, missed }) => (
                 <LinkRow
@@ -64,7 +64,7 @@ export function AttemptResult(props: ResultProps): VNode {
           </Disclosure>
         )}
       </div>
-      <ResultWays {...props} />
+      <CheckResultActions {...props} />
     </>
   );
 }

@@ -1,16 +1,16 @@
 import { useMemo } from 'preact/hooks';
-import { asksTheSame } from '#study/assessment/check-draw.ts';
+import { testsSameFact } from '#study/assessment/check-draw.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
-import { focusHowSure, HowSure } from '#view/features/item/confidence-buttons.tsx';
-import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
-import { AskedItem } from '#view/features/item/item-question.tsx';
+import { focusConfidenceButtons, ConfidenceButtons } from '#view/features/item/confidence-buttons.tsx';
+import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
+import { ItemQuestion } from '#view/features/item/item-question.tsx';
 import { useCollection } from '#view/features/memory/use-collection.ts';
-import { whenAskedAgain, whenMissReturns } from '#study/planner/return-days.ts';
-import { nextItem } from '#study/assessment/check-attempt.ts';
+import { describeCardReturn, describeMissedQuestionReturn } from '#study/planner/return-days.ts';
+import { findNextItem } from '#study/assessment/check-attempt.ts';
 import type { OpenCheckItem } from './check-item.ts';
 import type { CheckModel } from './check-model.ts';
 
@@ -23,19 +23,19 @@ interface ItemViewProps {
 }
 
 /** One question of the check. When it has been answered, it shows the verdict and the reasons. */
-export function ItemView({ bank, model, open, onNext }: ItemViewProps) {
+export function CheckItemView({ bank, model, open, onNext }: ItemViewProps) {
   const { given, isVariant } = open;
   const items = model.state.value.attempt?.items ?? [];
   const position = `Question ${items.indexOf(open.item.id) + 1} of ${items.length}`;
   const submit = () => {
     if (isVariant) model.answerVariant();
-    else if (model.response.value !== undefined) focusHowSure();
+    else if (model.response.value !== undefined) focusConfidenceButtons();
   };
   useShortcuts(given || isVariant ? { ' ': given ? onNext : submit } : {});
   const comesBack = useComesBack(open);
   return (
     <>
-      <AskedItem
+      <ItemQuestion
         open={open}
         comesBack={comesBack}
         kicker={isVariant ? 'Extra question · not scored' : undefined}
@@ -57,7 +57,7 @@ function useComesBack({ item, given, isVariant }: OpenCheckItem): string | null 
   const collection = useCollection();
   const wasAnswered = useMemo(() => given !== null, [item.id]);
   if (!collection || isVariant || given?.isRight !== false) return null;
-  return wasAnswered ? whenAskedAgain(collection, item.card) : whenMissReturns(collection, item.card);
+  return wasAnswered ? describeCardReturn(collection, item.card) : describeMissedQuestionReturn(collection, item.card);
 }
 
 /**
@@ -68,14 +68,14 @@ function Answering({ model, isVariant }: { readonly model: CheckModel; readonly 
   const isOff = model.response.value === undefined;
   if (isVariant) {
     return (
-      <StudyFoot canScroll>
+      <StudyFooter canScroll>
         <Button variant="go" isOff={isOff} onClick={model.answerVariant}>
           Submit
         </Button>
-      </StudyFoot>
+      </StudyFooter>
     );
   }
-  return <HowSure isOff={isOff} onChoose={model.answer} />;
+  return <ConfidenceButtons isOff={isOff} onChoose={model.answer} />;
 }
 
 /**
@@ -86,22 +86,24 @@ function Afterwards({ bank, model, open: { item }, onNext }: ItemViewProps) {
   const { attempt } = model.state.value;
   // This may generate a drill, which is too slow to repeat whenever the log is written.
   const variant = useMemo(model.variant, [item.id]);
-  const isLast = attempt !== null && nextItem(attempt, bank) === undefined;
+  const isLast = attempt !== null && findNextItem(attempt, bank) === undefined;
   return (
     <>
       {variant && (
         <Button onClick={() => model.askVariant(variant)}>
-          {asksTheSame(item, variant) ? 'Try another like it' : `Try another on “${bank.concepts[item.concept]}”`}
+          {testsSameFact(item, variant) ? 'Try another like it' : `Try another on “${bank.concepts[item.concept]}”`}
         </Button>
       )}
-      <StudyFoot
+      <StudyFooter
         canScroll
-        secondary={<FootAction href={href(pathOfParagraph(item.teaches, bank.module.id))}>See the lesson</FootAction>}
+        secondary={
+          <FooterAction href={href(getParagraphPath(item.teaches, bank.module.id))}>See the lesson</FooterAction>
+        }
       >
         <Button variant="go" onClick={onNext}>
           {isLast ? 'See results' : 'Next'}
         </Button>
-      </StudyFoot>
+      </StudyFooter>
     </>
   );
 }

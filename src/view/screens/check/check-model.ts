@@ -5,51 +5,51 @@ import type { CheckBank, SectionSummary } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { loadDrills } from '#device/services/content/load-drills.ts';
-import { visitRecord } from '#device/services/device/visits.ts';
+import { openVisitRecord } from '#device/services/device/visits.ts';
 import type { Services } from '#device/services/services.ts';
 import type { AnswerDraft } from '#view/features/item/answer-draft.ts';
-import { firstHalvesEnded } from '#view/features/modules/split-section-events.ts';
+import { buildSplitSectionEvents } from '#view/features/modules/split-section-events.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
-import { keepLoading, stateOf } from '#view/features/page/screen-model.ts';
-import { nextItem, openAttempt, startAttempt, withSubstitutes } from '#study/assessment/check-attempt.ts';
+import { loadAndWatch, createModelState } from '#view/features/page/screen-model.ts';
+import { findNextItem, findOpenAttempt, startAttempt, replaceRemovedItems } from '#study/assessment/check-attempt.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';
 import {
-  answerItem,
+  submitCheckAnswer,
   answerVariant,
-  askNext,
+  askNextItem,
   askVariant,
-  beginAttempt,
-  changeDraft,
-  draftResponse,
-  fragmentOfCheck,
-  itemWithId,
-  offeredVariant,
-  openFragment,
-  unloadedCheck,
-  usableBank,
+  enterAttempt,
+  updateAnswerDraft,
+  getDraftResponse,
+  getCheckFragment,
+  findCheckItem,
+  findOfferedVariant,
+  openCheckFragment,
+  createInitialCheckState,
+  getUsableBank,
   withAttempt,
-  type CheckChange,
+  type CheckTransition,
   type CheckState,
 } from './check-state.ts';
-import { isVisitTo, restoreVisit, visitOf, type CheckVisit } from './check-visit.ts';
+import { isVisitForAttempt, restoreCheckVisit, toCheckVisit, type CheckVisit } from './check-visit.ts';
 
 export type CheckModel = ReturnType<typeof createCheckModel>;
 
 export function createCheckModel(services: Services, bank: CheckBank, sections: readonly SectionSummary[] = []) {
   const { progress, clock } = services;
   const module = bank.module.id;
-  const { state, set } = stateOf(unloadedCheck(bank));
+  const { state, set } = createModelState(createInitialCheckState(bank));
   const queue = createWriteQueue(services, (error) => set({ error }));
 
   // Only the open question matters, and the visit has a digest of that.
-  const record = visitRecord<CheckVisit>(services.navigation, `check ${module}`, null);
+  const record = openVisitRecord<CheckVisit>(services.navigation, `check ${module}`, null);
   state.subscribe((now) => {
-    const visit = visitOf(now);
+    const visit = toCheckVisit(now);
     if (visit) record.keep(visit);
   });
 
   /** The write counts towards `unkept` until it has succeeded. */
-  const apply = ([next, ...events]: CheckChange) => {
+  const apply = ([next, ...events]: CheckTransition) => {
     if (events.length === 0) return set(next);
     set({ ...next, unkept: next.unkept + 1 });
     void queue.write(events, (written) => {
@@ -75,7 +75,7 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
     // The learner can take a check even if the log cannot be read. A notice explains the error.
     if (!standing.ok) return set({ attempts: [], error: standing.error });
     const { sections: rows, checks, passed } = standing.value;
-    const attempts = checks.filter((row) => row.module === module).map((row) => withSubstitutes(row, bank));
+    const attempts = checks.filter((row) => row.module === module).map((row) => replaceRemovedItems(row, bank));
     set({
       attempts: attempts.toReversed(),
       history: { checks, days: days.ok ? days.value : [] },
@@ -86,31 +86,31 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
     });
   };
 
-  const follow = (fragment: string) => set(openFragment(state.value, fragment));
+  const follow = (fragment: string) => set(openCheckFragment(state.value, fragment));
 
   /** False if the next item of the attempt is a drill, and the drills could not be loaded. */
   const canResume = (attempt: CheckRow) =>
-    nextItem(attempt, usableBank(state.value))?.id === nextItem(attempt, bank)?.id;
+    findNextItem(attempt, getUsableBank(state.value))?.id === findNextItem(attempt, bank)?.id;
   const resume = () => {
-    const attempt = openAttempt(state.value.attempts ?? []);
+    const attempt = findOpenAttempt(state.value.attempts ?? []);
     if (!attempt || !canResume(attempt)) return;
-    const [next, ...events] = askNext({ ...state.value, attempt, unkept: 0 }, clock.now().at);
-    apply([restoreVisit(next, record.read()), ...events]);
+    const [next, ...events] = askNextItem({ ...state.value, attempt, unkept: 0 }, clock.now().at);
+    apply([restoreCheckVisit(next, record.read()), ...events]);
   };
 
   /** After Back or a reload, the address names the last answer, or nothing while a question is open. */
   const arrive = (fragment: string) => {
     const visit = record.isReturn() ? record.read() : undefined;
-    const wasAsking = fragment === '' && isVisitTo(openAttempt(state.value.attempts ?? []), visit);
+    const wasAsking = fragment === '' && isVisitForAttempt(findOpenAttempt(state.value.attempts ?? []), visit);
     if (fragment === 'continue' || wasAsking) return resume();
-    const named = openFragment(state.value, fragment);
-    set(named.attempt?.answers.at(-1)?.item === fragment ? restoreVisit(named, visit) : named);
+    const named = openCheckFragment(state.value, fragment);
+    set(named.attempt?.answers.at(-1)?.item === fragment ? restoreCheckVisit(named, visit) : named);
   };
 
   return {
     state,
-    fragment: computed(() => fragmentOfCheck(state.value)),
-    response: computed(() => draftResponse(state.value)),
+    fragment: computed(() => getCheckFragment(state.value)),
+    response: computed(() => getDraftResponse(state.value)),
     /** Loads the drills and reads the log, then shows what the fragment of the address names. */
     load: async (fragment: string) => {
       const [drillOf] = await Promise.all([bank.drills.length > 0 ? loadDrills() : null, queue.leftoversWritten]);
@@ -119,36 +119,36 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
       arrive(fragment);
     },
     /** Follows the log until the function that it returns is called. */
-    watch: () => keepLoading(progress, followLog, ['check']),
+    watch: () => loadAndWatch(progress, followLog, ['check']),
     openFragment: follow,
-    itemWithId: (id: string) => itemWithId(state.value, id),
+    itemWithId: (id: string) => findCheckItem(state.value, id),
     missedItems: ({ answers }: CheckRow): readonly Item[] =>
-      answers.flatMap(({ item, isRight }) => (isRight ? [] : (itemWithId(state.value, item) ?? []))),
+      answers.flatMap(({ item, isRight }) => (isRight ? [] : (findCheckItem(state.value, item) ?? []))),
     answerAgain: ({ id, card }: Item, isRight: boolean) =>
       void queue.write([{ kind: 'questionAnswered', item: id, module, card, isRight }]),
     markKnown: (known: readonly string[]) =>
       void queue.write([
         ...known.map((section) => ({ kind: 'sectionMarked', section, module, isKnown: true }) as const),
-        ...firstHalvesEnded(sections, known),
+        ...buildSplitSectionEvents(sections, known),
       ]),
     /** Starts a new attempt with newly drawn items, and shows the first one. */
     begin: () => {
       const { attempts } = state.value;
       if (attempts === null) return;
       const { drillOf } = state.value;
-      const attempt = startAttempt(usableBank(state.value), attempts, services.newSeed(), clock.now().at, drillOf);
+      const attempt = startAttempt(getUsableBank(state.value), attempts, services.newSeed(), clock.now().at, drillOf);
       void queue.write([{ kind: 'checkStarted', attempt: attempt.attempt, module, items: attempt.items }]);
-      apply(beginAttempt(state.value, attempt, clock.now().at));
+      apply(enterAttempt(state.value, attempt, clock.now().at));
     },
     canResume,
     resume,
-    change: (part: Partial<AnswerDraft>) => set(changeDraft(state.value, part)),
-    answer: (confidence: Confidence) => apply(answerItem(state.value, confidence, clock.now().at)),
-    variant: () => offeredVariant(state.value),
+    change: (part: Partial<AnswerDraft>) => set(updateAnswerDraft(state.value, part)),
+    answer: (confidence: Confidence) => apply(submitCheckAnswer(state.value, confidence, clock.now().at)),
+    variant: () => findOfferedVariant(state.value),
     askVariant: (item: Item) => set(askVariant(state.value, item)),
     answerVariant: () => set(answerVariant(state.value)),
     next: () => {
-      if (state.value.open?.given) apply(askNext(state.value, clock.now().at));
+      if (state.value.open?.given) apply(askNextItem(state.value, clock.now().at));
     },
     retry: async () => {
       await queue.flush();
@@ -162,7 +162,7 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
  * The answers on the screen stay, so that a device whose events arrive late cannot spoil an attempt that goes well.
  * Call this only while every answer on the screen is saved.
  */
-function followStoredAttempt(state: CheckState, stored: CheckRow, nowMs: number): CheckChange {
+function followStoredAttempt(state: CheckState, stored: CheckRow, nowMs: number): CheckTransition {
   const { attempt, open, bank } = state;
   if (attempt?.attempt !== stored.attempt) return [state];
   if (stored.result !== null) {
@@ -170,15 +170,15 @@ function followStoredAttempt(state: CheckState, stored: CheckRow, nowMs: number)
   }
   const added = stored.answers.filter(({ item }) => !attempt.answers.some((answer) => answer.item === item));
   if (attempt.result !== null || added.length === 0) return [state];
-  const next = withAttempt(state, withSubstitutes({ ...attempt, answers: [...attempt.answers, ...added] }, bank));
+  const next = withAttempt(state, replaceRemovedItems({ ...attempt, answers: [...attempt.answers, ...added] }, bank));
   const isOpenItemAnswered = added.some(({ item }) => item === open?.item.id);
-  return isOpenItemAnswered ? askNext({ ...next, isContinuedElsewhere: true }, nowMs) : [next];
+  return isOpenItemAnswered ? askNextItem({ ...next, isContinuedElsewhere: true }, nowMs) : [next];
 }
 
 /** Shows the attempt as the log has it: its result, or else its first unanswered item. */
-function takeOverStoredAttempt(state: CheckState, stored: CheckRow, nowMs: number): CheckChange {
-  const next = { ...withAttempt(state, withSubstitutes(stored, state.bank)), isContinuedElsewhere: true };
-  return stored.result === null ? askNext(next, nowMs) : [{ ...next, open: null }];
+function takeOverStoredAttempt(state: CheckState, stored: CheckRow, nowMs: number): CheckTransition {
+  const next = { ...withAttempt(state, replaceRemovedItems(stored, state.bank)), isContinuedElsewhere: true };
+  return stored.result === null ? askNextItem(next, nowMs) : [{ ...next, open: null }];
 }
 
 function hasSameResult({ result: one }: CheckRow, { result: other }: CheckRow): boolean {

@@ -1,6 +1,6 @@
 import { useEffect } from 'preact/hooks';
-import { PASS_RIGHT } from '#study/assessment/check-result.ts';
-import { CHECK_ITEMS } from '#study/assessment/check-size.ts';
+import { MIN_CORRECT_TO_PASS } from '#study/assessment/check-result.ts';
+import { ITEMS_PER_CHECK } from '#study/assessment/check-size.ts';
 import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
 import { useServices } from '#device/services/services.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
@@ -8,11 +8,11 @@ import { Notice } from '#view/ui/layout/notice.tsx';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { QuestionBeads } from '#view/features/item/question-round.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { useAddress } from '#view/features/page/use-url-sync.ts';
-import { useWatched } from '#view/features/page/screen-model.ts';
+import { useUrlSync } from '#view/features/page/use-url-sync.ts';
+import { useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { ItemView } from './check-item-view.tsx';
+import { CheckItemView } from './check-item-view.tsx';
 import type { OpenCheckItem } from './check-item.ts';
 import { createCheckModel, type CheckModel } from './check-model.ts';
 import { isFirstPassSaved } from './check-state.ts';
@@ -51,7 +51,7 @@ export const checkScreen: Screen<CheckData> = {
 
 function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, others } }: { readonly data: CheckData }) {
   const services = useServices();
-  const model = useWatched(() => createCheckModel(services, bank, [...sections, ...deeper]));
+  const model = useScreenModel(() => createCheckModel(services, bank, [...sections, ...deeper]));
   const { open, attempt, unkept, page, passedModules, readSections, error } = model.state.value;
   const isLastCheck = others.every(({ id }) => passedModules.has(id));
   const unread = sections.filter(({ id }) => readSections?.has(id) === false);
@@ -73,14 +73,20 @@ function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, others } 
           title={`Check ${bank.module.id}`}
           isHeading={!open && !isInAttempt}
           back={{ path: `/learn/${bank.module.id}/`, name: bank.module.title }}
-          end={finished ? undefined : `pass mark ${PASS_RIGHT} of ${CHECK_ITEMS}`}
+          end={finished ? undefined : `pass mark ${MIN_CORRECT_TO_PASS} of ${ITEMS_PER_CHECK}`}
         />
       }
       progress={open && <Progress model={model} open={open} />}
     >
       <ContinuedElsewhere model={model} />
       {open && (
-        <ItemView key={`${attempt?.attempt} ${open.item.id}`} bank={bank} model={model} open={open} onNext={goOn} />
+        <CheckItemView
+          key={`${attempt?.attempt} ${open.item.id}`}
+          bank={bank}
+          model={model}
+          open={open}
+          onNext={goOn}
+        />
       )}
       {/*
         The result appears when it has been saved. If saving fails, it appears together with a notice that says so.
@@ -137,7 +143,7 @@ function usePageInAddress(model: CheckModel) {
   const { navigation } = useServices();
   const isLoaded = model.state.value.attempts !== null;
   useEffect(() => void model.load(navigation.address().fragment), []);
-  useAddress({
+  useUrlSync({
     fragment: isLoaded ? model.fragment.value : undefined,
     onChange: ({ fragment }) => model.openFragment(fragment),
   });

@@ -1,24 +1,24 @@
-import { counted } from '#base/plural.ts';
-import { CHECK_ITEMS } from '#study/assessment/check-size.ts';
-import { itemsOnMainSteps } from '#study/assessment/main-items.ts';
-import { situationsOf } from '#study/assessment/twins.ts';
-import { canStillPass, PASS_RIGHT } from '#study/assessment/check-result.ts';
+import { formatCount } from '#base/plural.ts';
+import { ITEMS_PER_CHECK } from '#study/assessment/check-size.ts';
+import { selectMainStepItems } from '#study/assessment/main-items.ts';
+import { dedupeTwins } from '#study/assessment/twins.ts';
+import { canStillPass, MIN_CORRECT_TO_PASS } from '#study/assessment/check-result.ts';
 import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { attemptDay, type CheckHistory } from '#study/progress/course/attempt-day.ts';
+import { getAttemptDay, type CheckHistory } from '#study/progress/course/attempt-day.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { CAME_FROM, href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { Foot } from '#view/ui/layout/footer.tsx';
+import { Footer } from '#view/ui/layout/footer.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { DrillsUnavailable } from '#view/features/item/drills-unavailable.tsx';
 import { ConceptTile } from '#view/features/modules/concept-tile.tsx';
 import grid from '#view/features/page/tile-grid.module.css';
-import { openAttempt } from '#study/assessment/check-attempt.ts';
-import { datedWords } from '#view/features/formatting/format-date.ts';
+import { findOpenAttempt } from '#study/assessment/check-attempt.ts';
+import { formatFullDate } from '#view/features/formatting/format-date.ts';
 import type { CheckModel } from './check-model.ts';
 
 interface CheckStartProps {
@@ -33,7 +33,7 @@ interface CheckStartProps {
 export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStartProps) {
   const { attempts, history } = model.state.value;
   const all = attempts ?? [];
-  const drawn = openAttempt(all);
+  const drawn = findOpenAttempt(all);
   // An attempt without an answer is not mentioned, but its questions stay, with anything that was typed into the first.
   const open = drawn?.answers.length ? drawn : undefined;
   const finished = all.filter(({ result }) => result !== null);
@@ -41,7 +41,7 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
   const passed = finished.some(({ result }) => result?.passed);
   const isLost = open !== undefined && !canStillPass(open);
   const isStuck = open !== undefined && !model.canResume(open);
-  const count = Math.min(CHECK_ITEMS, situationsOf(itemsOnMainSteps(bank)).length);
+  const count = Math.min(ITEMS_PER_CHECK, dedupeTwins(selectMainStepItems(bank)).length);
   const { navigation } = useServices();
   return (
     <>
@@ -51,8 +51,9 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
         <p>
           {open
             ? `Check in progress: ${open.answers.length} of ${open.items.length} answered.`
-            : `Get ${PASS_RIGHT} of ${count} right to pass. There’s no time limit.`}
-          {isLost && ` You can no longer reach ${PASS_RIGHT} correct answers, but you can start a new attempt.`}
+            : `Get ${MIN_CORRECT_TO_PASS} of ${count} right to pass. There’s no time limit.`}
+          {isLost &&
+            ` You can no longer reach ${MIN_CORRECT_TO_PASS} correct answers, but you can start a new attempt.`}
         </p>
       </div>
       <ul class={grid.beside} aria-label="Key concepts">
@@ -71,7 +72,7 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
         )}
         <Objectives bank={bank} />
         {!open && !passed && unread[0] && (
-          <Disclosure summary={`It covers ${counted(unread.length, 'unread section')}`}>
+          <Disclosure summary={`It covers ${formatCount(unread.length, 'unread section')}`}>
             <p>
               If you pass, you can skip {unread.length === 1 ? 'it' : 'them'}, and a near miss gives you a short reading
               list.
@@ -81,7 +82,7 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
         )}
       </Sheet>
       {finished.length > 0 && <History attempts={finished} history={history} />}
-      <Foot isOneRow hint="You can stop and continue later">
+      <Footer isOneRow hint="You can stop and continue later">
         <div class="buttons even">
           {open && (
             <Button variant={isLost ? 'go' : 'plain'} onClick={model.begin}>
@@ -96,7 +97,7 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
             {open ? 'Continue' : startLabel}
           </Button>
         </div>
-      </Foot>
+      </Footer>
     </>
   );
 }
@@ -128,7 +129,7 @@ function History({ attempts, history }: { readonly attempts: readonly CheckRow[]
       <h3>Your attempts</h3>
       <Sheet tone="list">
         {attempts.map((row) => (
-          <LinkRow key={row.attempt} href={`#${row.attempt}`} end={datedWords(attemptDay(row, history, offset))}>
+          <LinkRow key={row.attempt} href={`#${row.attempt}`} end={formatFullDate(getAttemptDay(row, history, offset))}>
             {row.result?.right} of {row.result?.of} · {row.result?.passed ? 'passed' : 'not passed yet'}
           </LinkRow>
         ))}

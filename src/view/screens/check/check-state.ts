@@ -1,32 +1,32 @@
 /** The state of the screen of a check and its transitions. They are pure, so the model does all reading and writing. */
-import { mark } from '#study/assessment/mark.ts';
-import type { Response } from '#study/assessment/item-kinds.ts';
+import { markResponse } from '#study/assessment/mark.ts';
+import type { ItemResponse } from '#study/assessment/item-kinds.ts';
 import { listAnswersBySection } from '#study/assessment/reading-list.ts';
 import type { Confidence } from '#study/assessment/response.ts';
 import type { CheckBank } from '#content/compiled.ts';
-import type { Item, ItemHead } from '#content/questions/item.ts';
+import type { Item, ItemMetadata } from '#content/questions/item.ts';
 import type { CheckHistory } from '#study/progress/course/attempt-day.ts';
 import {
-  headOf,
-  nextItem,
-  openAttempt,
-  resultOf,
-  variantAfter,
-  withAnswer,
+  findItemMetadata,
+  findNextItem,
+  findOpenAttempt,
+  getAttemptResult,
+  findFollowUpItem,
+  addCheckAnswer,
   type CheckAnswer,
 } from '#study/assessment/check-attempt.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import type { PendingEvent } from '#device/services/journal/pending-event.ts';
-import type { DrillOf, DrillOptions } from '#study/assessment/drill-metadata.ts';
+import type { DrillFactory, DrillOptions } from '#study/assessment/drill-metadata.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { AnswerDraft } from '#view/features/item/answer-draft.ts';
-import { responseOf } from '#view/features/item/renderers.ts';
-import { answeredItem, askedItem, type OpenCheckItem } from './check-item.ts';
+import { draftToResponse } from '#view/features/item/renderers.ts';
+import { restoreAnsweredItem, createOpenCheckItem, type OpenCheckItem } from './check-item.ts';
 
 export interface CheckState {
   readonly bank: CheckBank;
   /** `null` until the code of the drills has been loaded. */
-  readonly drillOf: DrillOf | null;
+  readonly drillOf: DrillFactory | null;
   /** All attempts at the check of this module, newest first. `null` until the log has been read. */
   readonly attempts: readonly CheckRow[] | null;
   /** The attempt on the screen. It has every answer that the learner has given, even if the answer is not saved yet. */
@@ -54,9 +54,9 @@ export interface CheckState {
 }
 
 /** The next state, and the events of the attempt that are to be written in one transaction. */
-export type CheckChange = readonly [state: CheckState, ...events: PendingEvent[]];
+export type CheckTransition = readonly [state: CheckState, ...events: PendingEvent[]];
 
-export const unloadedCheck = (bank: CheckBank): CheckState => ({
+export const createInitialCheckState = (bank: CheckBank): CheckState => ({
   bank,
   drillOf: null,
   attempts: null,
@@ -75,31 +75,35 @@ export const unloadedCheck = (bank: CheckBank): CheckState => ({
 });
 
 /** If the drills could not be loaded, new questions are drawn from the written ones alone. */
-export const usableBank = ({ bank, drillOf }: CheckState): CheckBank => (drillOf ? bank : { ...bank, drills: [] });
+export const getUsableBank = ({ bank, drillOf }: CheckState): CheckBank => (drillOf ? bank : { ...bank, drills: [] });
 
-const itemOf = ({ bank, drillOf }: CheckState, head: ItemHead | undefined, options?: DrillOptions): Item | undefined =>
-  head && (bank.items.find(({ id }) => id === head.id) ?? drillOf?.(head, options));
+const itemOf = (
+  { bank, drillOf }: CheckState,
+  head: ItemMetadata | undefined,
+  options?: DrillOptions,
+): Item | undefined => head && (bank.items.find(({ id }) => id === head.id) ?? drillOf?.(head, options));
 
-export const itemWithId = (state: CheckState, id: string): Item | undefined => itemOf(state, headOf(id, state.bank));
+export const findCheckItem = (state: CheckState, id: string): Item | undefined =>
+  itemOf(state, findItemMetadata(id, state.bank));
 
 /** The answer that the learner is about to give, or `undefined` while something is missing. */
-export const draftResponse = ({ open }: CheckState): Response | undefined =>
-  open && !open.given ? responseOf(open.item, open.draft) : undefined;
+export const getDraftResponse = ({ open }: CheckState): ItemResponse | undefined =>
+  open && !open.given ? draftToResponse(open.item, open.draft) : undefined;
 
 /** `passedModules` was read before the attempt, so this is false for a later pass, and after a return to this one. */
 export const isFirstPassSaved = ({ attempt, passedModules, unkept }: CheckState): boolean =>
   attempt?.result?.passed === true && !passedModules.has(attempt.module) && unkept === 0;
 
 /** An extra question about what the learner has just missed, or `null` if there is none. */
-export function offeredVariant(state: CheckState): Item | null {
+export function findOfferedVariant(state: CheckState): Item | null {
   const { open, attempt, variantsSeen } = state;
   if (!open || !attempt || open.given?.isRight !== false) return null;
-  const head = variantAfter(open.item, attempt, usableBank(state), variantsSeen);
+  const head = findFollowUpItem(open.item, attempt, getUsableBank(state), variantsSeen);
   return itemOf(state, head, { isFresh: true }) ?? null;
 }
 
 /** What the address should name: an answered item, or a page of a finished attempt. Empty if there is neither. */
-export function fragmentOfCheck({ open, attempt, page }: CheckState): string {
+export function getCheckFragment({ open, attempt, page }: CheckState): string {
   if (open === null) return attempt ? fragmentOfPage(attempt.attempt, page) : '';
   if (open.isVariant) return attempt?.answers.at(-1)?.item ?? '';
   return open.given ? open.item.id : '';
@@ -109,7 +113,7 @@ export function fragmentOfCheck({ open, attempt, page }: CheckState): string {
  * Shows what a fragment names. An empty one leads from a result back to the start. Any other is ignored, so that it
  * cannot take the learner away from an open question.
  */
-export function openFragment(state: CheckState, fragment: string): CheckState {
+export function openCheckFragment(state: CheckState, fragment: string): CheckState {
   const { attempts, open } = state;
   const [id, page] = fragment.split('/');
   const finished = attempts?.find(({ attempt, result }) => attempt === id && result !== null);
@@ -126,25 +130,25 @@ export function openFragment(state: CheckState, fragment: string): CheckState {
     };
   }
   const attempt = attempts
-    ?.filter((each) => each.result !== null || each === openAttempt(attempts))
+    ?.filter((each) => each.result !== null || each === findOpenAttempt(attempts))
     .find(({ answers }) => answers.some(({ item }) => item === fragment));
   const answer = attempt?.answers.find(({ item }) => item === fragment);
-  const item = itemWithId(state, fragment);
-  const answered = attempt && answer && item && answeredItem(attempt, item, answer);
+  const item = findCheckItem(state, fragment);
+  const answered = attempt && answer && item && restoreAnsweredItem(attempt, item, answer);
   if (answered && open?.item.id !== fragment) return { ...state, attempt, unkept: 0, open: answered };
   return fragment === '' && state.attempt?.result && open === null ? { ...state, attempt: null } : state;
 }
 
-export const beginAttempt = (state: CheckState, attempt: CheckRow, nowMs: number): CheckChange =>
-  askNext({ ...withAttempt(state, attempt), unkept: 0, variantsSeen: new Set() }, nowMs);
+export const enterAttempt = (state: CheckState, attempt: CheckRow, nowMs: number): CheckTransition =>
+  askNextItem({ ...withAttempt(state, attempt), unkept: 0, variantsSeen: new Set() }, nowMs);
 
 /** Shows the next item of the attempt, or the result if there are no more items. */
-export function askNext(state: CheckState, nowMs: number): CheckChange {
+export function askNextItem(state: CheckState, nowMs: number): CheckTransition {
   const { attempt, bank } = state;
   if (!attempt) return [state];
-  const head = nextItem(attempt, bank);
+  const head = findNextItem(attempt, bank);
   const item = itemOf(state, head);
-  if (item) return [{ ...state, open: askedItem(attempt, item, false) }];
+  if (item) return [{ ...state, open: createOpenCheckItem(attempt, item, false) }];
   // The attempt stays open until its drills can be loaded, which the first page explains.
   if (head) return [{ ...state, attempt: null, open: null }];
   // If the bank has no substitutes for items that were removed, only the answers that were given count.
@@ -152,18 +156,18 @@ export function askNext(state: CheckState, nowMs: number): CheckChange {
 }
 
 /** Changes parts of the answer. This has no effect once the answer has been given. */
-export function changeDraft(state: CheckState, part: Partial<AnswerDraft>): CheckState {
+export function updateAnswerDraft(state: CheckState, part: Partial<AnswerDraft>): CheckState {
   const { open } = state;
   return open && !open.given ? { ...state, open: { ...open, draft: { ...open.draft, ...part } } } : state;
 }
 
 /** Gives the answer. The learner does this by saying how sure they are, and cannot change the answer afterwards. */
-export function answerItem(state: CheckState, confidence: Confidence, nowMs: number): CheckChange {
+export function submitCheckAnswer(state: CheckState, confidence: Confidence, nowMs: number): CheckTransition {
   const { open, attempt, bank } = state;
-  const response = draftResponse(state);
+  const response = getDraftResponse(state);
   if (!open || open.isVariant || !attempt || !response) return [state];
   const { id: item, objective, card } = open.item;
-  const answer: CheckAnswer = { item, objective, response, ...mark(open.item, response), confidence };
+  const answer: CheckAnswer = { item, objective, response, ...markResponse(open.item, response), confidence };
   const { attempt: id, module } = attempt;
   const event = {
     kind: 'itemAnswered',
@@ -174,8 +178,8 @@ export function answerItem(state: CheckState, confidence: Confidence, nowMs: num
     major: bank.cardMajors[card] ?? 1,
   } as const;
   const shown = { ...state, open: { ...open, given: answer } };
-  const answered = withAnswer(attempt, answer);
-  if (nextItem(answered, bank)) return [withAttempt(shown, answered), event];
+  const answered = addCheckAnswer(attempt, answer);
+  if (findNextItem(answered, bank)) return [withAttempt(shown, answered), event];
   // The result is written with the last answer, so the log never has an attempt with all its answers but no result.
   const [finished, ...ending] = finish(shown, answered, nowMs);
   return [finished, event, ...ending];
@@ -185,21 +189,21 @@ export function askVariant(state: CheckState, item: Item): CheckState {
   if (!state.attempt) return state;
   return {
     ...state,
-    open: askedItem(state.attempt, item, true),
+    open: createOpenCheckItem(state.attempt, item, true),
     variantsSeen: new Set(state.variantsSeen).add(item.id),
   };
 }
 
 export function answerVariant(state: CheckState): CheckState {
   const { open } = state;
-  const response = draftResponse(state);
+  const response = getDraftResponse(state);
   if (!open?.isVariant || !response) return state;
-  return { ...state, open: { ...open, given: { response, ...mark(open.item, response), confidence: null } } };
+  return { ...state, open: { ...open, given: { response, ...markResponse(open.item, response), confidence: null } } };
 }
 
-function finish(state: CheckState, attempt: CheckRow, nowMs: number): CheckChange {
+function finish(state: CheckState, attempt: CheckRow, nowMs: number): CheckTransition {
   const { module } = attempt;
-  const { right, of, passed } = resultOf(attempt);
+  const { right, of, passed } = getAttemptResult(attempt);
   const unskipped = passed ? [] : findSectionsToUnskip(state, attempt);
   const without = (ids: ReadonlySet<string>): ReadonlySet<string> =>
     new Set([...ids].filter((id) => !unskipped.includes(id)));

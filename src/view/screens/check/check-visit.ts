@@ -1,9 +1,9 @@
 /** What the device keeps of a visit to a check: the question on the screen, with what the learner has entered there. */
 import type { CheckRow } from '#study/progress/projections/rows.ts';
-import { digestOf } from '#device/services/device/visits.ts';
-import { emptyDraft } from '#view/features/item/answer-draft.ts';
-import { answeredItem, askedItem, type OpenCheckItem } from './check-item.ts';
-import { itemWithId, type CheckState } from './check-state.ts';
+import { computeContentDigest } from '#device/services/device/visits.ts';
+import { emptyAnswerDraft } from '#view/features/item/answer-draft.ts';
+import { restoreAnsweredItem, createOpenCheckItem, type OpenCheckItem } from './check-item.ts';
+import { findCheckItem, type CheckState } from './check-state.ts';
 
 export interface CheckVisit extends Pick<OpenCheckItem, 'isVariant' | 'draft' | 'given'> {
   readonly attempt: string;
@@ -16,7 +16,7 @@ export interface CheckVisit extends Pick<OpenCheckItem, 'isVariant' | 'draft' | 
 }
 
 /** `undefined` while there is no question, or while the learner only looks at an earlier answer. */
-export function visitOf({ attempt, attempts, open, variantsSeen }: CheckState): CheckVisit | undefined {
+export function toCheckVisit({ attempt, attempts, open, variantsSeen }: CheckState): CheckVisit | undefined {
   if (!attempt || !open || attempt.attempt !== attempts?.[0]?.attempt) return undefined;
   const { item, isVariant, draft, given } = open;
   if (given && !isVariant && attempt.answers.at(-1)?.item !== item.id) return undefined;
@@ -24,7 +24,7 @@ export function visitOf({ attempt, attempts, open, variantsSeen }: CheckState): 
     attempt: attempt.attempt,
     answered: attempt.answers.length,
     item: item.id,
-    digest: digestOf(item),
+    digest: computeContentDigest(item),
     isVariant,
     draft,
     given,
@@ -32,20 +32,26 @@ export function visitOf({ attempt, attempts, open, variantsSeen }: CheckState): 
   };
 }
 
-export const isVisitTo = (attempt: CheckRow | null | undefined, visit: CheckVisit | undefined): visit is CheckVisit =>
+export const isVisitForAttempt = (
+  attempt: CheckRow | null | undefined,
+  visit: CheckVisit | undefined,
+): visit is CheckVisit =>
   visit !== undefined && attempt?.attempt === visit.attempt && attempt.answers.length === visit.answered;
 
 /** Goes back to the question of the visit. Of a question that has changed, only a typed number is left. */
-export function restoreVisit(state: CheckState, visit: CheckVisit | undefined): CheckState {
+export function restoreCheckVisit(state: CheckState, visit: CheckVisit | undefined): CheckState {
   const { attempt, open } = state;
-  if (!attempt || !open || !isVisitTo(attempt, visit)) return state;
-  const item = itemWithId(state, visit.item);
+  if (!attempt || !open || !isVisitForAttempt(attempt, visit)) return state;
+  const item = findCheckItem(state, visit.item);
   if (!item) return state;
   const { isVariant, draft, given } = visit;
   const restored = { ...state, variantsSeen: new Set(visit.variantsSeen) };
   const answer = attempt.answers.find((each) => each.item === item.id);
-  if (answer && !isVariant) return { ...restored, open: answeredItem(attempt, item, answer) ?? open };
+  if (answer && !isVariant) return { ...restored, open: restoreAnsweredItem(attempt, item, answer) ?? open };
   if (!isVariant && item.id !== open.item.id) return state;
-  const work = digestOf(item) === visit.digest ? { draft, given } : { draft: { ...emptyDraft, typed: draft.typed } };
-  return { ...restored, open: { ...askedItem(attempt, item, isVariant), ...work } };
+  const work =
+    computeContentDigest(item) === visit.digest
+      ? { draft, given }
+      : { draft: { ...emptyAnswerDraft, typed: draft.typed } };
+  return { ...restored, open: { ...createOpenCheckItem(attempt, item, isVariant), ...work } };
 }

@@ -2,6 +2,6 @@ import type { CheckBank } from '#content/compiled.ts';
 import { parseDrillId } from '#study/assessment/drill-metadata.ts';
 
 /** Why a stored attempt cannot show one of its questions: an update has retired it, or its drill did not load. */
-export function missingQuestionWords(id: string, bank: CheckBank): string {
+export function describeMissingQuestion(id: string, bank: CheckBank): string {
   return parseDrillId(id, bank.drills) ? 'Couldn’t load this question' : 'This question has been replaced';
 }

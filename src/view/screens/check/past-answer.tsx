@@ -1,13 +1,13 @@
 import type { CheckBank } from '#content/compiled.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
-import { AskedItem } from '#view/features/item/item-question.tsx';
-import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
+import { ItemQuestion } from '#view/features/item/item-question.tsx';
+import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
-import { answeredItem } from './check-item.ts';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
+import { restoreAnsweredItem } from './check-item.ts';
 import type { CheckModel } from './check-model.ts';
-import { missingQuestionWords } from './missing-question.ts';
+import { describeMissingQuestion } from './missing-question.ts';
 
 interface PastAnswerProps {
   readonly bank: CheckBank;
@@ -21,29 +21,36 @@ interface PastAnswerProps {
 export function PastAnswer({ bank, model, attempt, number }: PastAnswerProps) {
   const answer = attempt.answers[number - 1];
   const item = answer && model.itemWithId(answer.item);
-  const open = item && answeredItem(attempt, item, answer);
+  const open = item && restoreAnsweredItem(attempt, item, answer);
   const [words, place] = onward(attempt, number, model.missedItems(attempt).length);
   return (
     <>
       {open ? (
-        <AskedItem open={open} kicker={`Question ${number} of ${attempt.answers.length}`} isPast onChange={() => {}} />
+        <ItemQuestion
+          open={open}
+          kicker={`Question ${number} of ${attempt.answers.length}`}
+          isPast
+          onChange={() => {}}
+        />
       ) : (
         <>
-          <h1>{missingQuestionWords(answer?.item ?? '', bank)}</h1>
+          <h1>{describeMissingQuestion(answer?.item ?? '', bank)}</h1>
           <p>Your score is unchanged.</p>
         </>
       )}
       {place !== '' && <Button href={`#${attempt.attempt}`}>Back to results</Button>}
-      <StudyFoot
+      <StudyFooter
         canScroll
         secondary={
-          item && <FootAction href={href(pathOfParagraph(item.teaches, bank.module.id))}>See the lesson</FootAction>
+          item && (
+            <FooterAction href={href(getParagraphPath(item.teaches, bank.module.id))}>See the lesson</FooterAction>
+          )
         }
       >
         <Button variant="go" href={`#${attempt.attempt}${place}`}>
           {words}
         </Button>
-      </StudyFoot>
+      </StudyFooter>
     </>
   );
 }

@@ -1,26 +1,26 @@
 import type { VNode } from 'preact';
-import { readingListAfter, type ReadingList } from '#study/assessment/reading-list.ts';
-import { counted } from '#base/plural.ts';
+import { buildReadingList, type ReadingList } from '#study/assessment/reading-list.ts';
+import { formatCount } from '#base/plural.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { Day } from '#study/planner/day-overview.ts';
+import type { DayOverview } from '#study/planner/day-overview.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
-import type { Way } from '#view/features/day/task-labels.ts';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
+import type { ActionLink } from '#view/features/day/task-labels.ts';
 import { useDay } from '#view/features/day/use-day.ts';
 import {
-  shortLabel,
-  StopButton,
-  wayThroughCourse,
-  wayThroughDay,
-  type WayOn,
+  getShortActionLabel,
+  StopStudyingButton,
+  getNextCourseAction,
+  getNextDayAction,
+  type NextAction,
 } from '#view/features/day/next-action.tsx';
 import type { CheckModel } from './check-model.ts';
 import { findModuleFailedToday } from './failed-today.ts';
-import { retryWords } from './result-messages.ts';
+import { formatRetryLabel } from './result-messages.ts';
 
-export interface ResultProps {
+export interface CheckResultProps {
   /** The sections of the module that the learner has not read. */
   readonly unread: ModuleSummary['sections'];
   readonly model: CheckModel;
@@ -35,10 +35,10 @@ interface ResultWay {
 }
 
 /** The ways on from a result. They are the same after its misses have been retried, except for that retry. */
-export function ResultWays({
+export function CheckResultActions({
   isRetried = false,
   ...props
-}: ResultProps & { readonly isRetried?: boolean }): VNode | null {
+}: CheckResultProps & { readonly isRetried?: boolean }): VNode | null {
   const day = useDay();
   const { attempt, model } = props;
   const isPass = attempt.result?.passed;
@@ -47,7 +47,7 @@ export function ResultWays({
   if (day === undefined || (day && !isSaved && model.state.value.error === null)) return null;
   const failedModule = day && findModuleFailedToday(attempt, day);
   const onward = isPass ? wayAfterPass(day) : undefined;
-  const hasReadingList = readingListOf(props).toRead.length > 0;
+  const hasReadingList = getResultReadingList(props).toRead.length > 0;
   const afterFailure = failedModule && !hasReadingList ? findWayAfterFailure(day, failedModule) : undefined;
   const [main, other, third] = [
     ...(onward ? waysOnward(onward, props.unread.length > 0) : []),
@@ -57,14 +57,14 @@ export function ResultWays({
   // A phone has room for three actions.
   const quiet = (onward?.ahead ?? afterFailure) && third;
   const secondary = quiet ? (
-    <FootAction href={quiet.href} onClick={quiet.onClick}>
+    <FooterAction href={quiet.href} onClick={quiet.onClick}>
       {quiet.label}
-    </FootAction>
+    </FooterAction>
   ) : (
-    <StopButton day={day} way={afterFailure} />
+    <StopStudyingButton day={day} way={afterFailure} />
   );
   return (
-    <StudyFoot canScroll secondary={secondary} hint={main?.hint ?? other?.hint ?? quiet?.hint}>
+    <StudyFooter canScroll secondary={secondary} hint={main?.hint ?? other?.hint ?? quiet?.hint}>
       {[other, main].map(
         (way) =>
           way && (
@@ -73,29 +73,29 @@ export function ResultWays({
             </Button>
           ),
       )}
-    </StudyFoot>
+    </StudyFooter>
   );
 }
 
-export const readingListOf = ({ attempt, unread, model }: ResultProps): ReadingList =>
-  readingListAfter(attempt, model.state.value.bank, unread, hasPassedModule(model));
+export const getResultReadingList = ({ attempt, unread, model }: CheckResultProps): ReadingList =>
+  buildReadingList(attempt, model.state.value.bank, unread, hasPassedModule(model));
 
 const hasPassedModule = ({ state }: CheckModel): boolean =>
   state.value.attempts?.some(({ result }) => result?.passed) ?? false;
 
-const wayAfterPass = (day: Day | null): WayOn =>
-  day?.rows.isCoursePassed ? { label: 'See where you stand', path: '/you/finished/' } : wayThroughCourse(day);
+const wayAfterPass = (day: DayOverview | null): NextAction =>
+  day?.rows.isCoursePassed ? { label: 'See where you stand', path: '/you/finished/' } : getNextCourseAction(day);
 
 /** Follows Today, which never asks for the same check again on that day. */
-function findWayAfterFailure(day: Day, module: ModuleSummary): ResultWay & Way {
-  const through = wayThroughCourse(day);
+function findWayAfterFailure(day: DayOverview, module: ModuleSummary): ResultWay & ActionLink {
+  const through = getNextCourseAction(day);
   const isSameCheck = through.step?.kind === 'check' && through.step.module.id === module.id;
-  const way = isSameCheck ? wayThroughDay(day) : through;
-  return { label: shortLabel(way), path: way.path, href: href(way.path) };
+  const way = isSameCheck ? getNextDayAction(day) : through;
+  return { label: getShortActionLabel(way), path: way.path, href: href(way.path) };
 }
 
 /** Somebody who has passed without reading may want to do the same with the next module. */
-function waysOnward({ label, path, step, ahead }: WayOn, hasTestedOut: boolean): readonly ResultWay[] {
+function waysOnward({ label, path, step, ahead }: NextAction, hasTestedOut: boolean): readonly ResultWay[] {
   if (ahead) return [{ label, href: href(path) }, ...waysOnward(ahead, hasTestedOut)];
   if (step?.kind !== 'section') return [{ label, href: href(path) }];
   const { id, items } = step.module;
@@ -104,16 +104,16 @@ function waysOnward({ label, path, step, ahead }: WayOn, hasTestedOut: boolean):
 }
 
 /** What the learner can do about this attempt, the best first. */
-function waysToImprove(props: ResultProps, isRetried: boolean): readonly ResultWay[] {
+function waysToImprove(props: CheckResultProps, isRetried: boolean): readonly ResultWay[] {
   const { attempt, model } = props;
-  const { toRead, toSkip } = readingListOf(props);
+  const { toRead, toSkip } = getResultReadingList(props);
   const retries = isRetried ? 0 : model.missedItems(attempt).length;
   const ways: ResultWay[] = [];
   // Retrying can't teach a section that the learner has never read.
   if (toRead[0] && !attempt.result?.passed && (isRetried || !hasPassedModule(model))) {
-    const skips = `The reading list skips the ${counted(toSkip.length, 'section')} you got right.`;
+    const skips = `The reading list skips the ${formatCount(toSkip.length, 'section')} you got right.`;
     ways.push({
-      label: `Read ${counted(toRead.length, 'section')}`,
+      label: `Read ${formatCount(toRead.length, 'section')}`,
       href: href(`/learn/${attempt.module}/${toRead[0].id}/`),
       ...(toSkip.length > 0 && {
         onClick: () => model.markKnown(toSkip),
@@ -123,7 +123,7 @@ function waysToImprove(props: ResultProps, isRetried: boolean): readonly ResultW
   }
   if (retries > 0) {
     ways.push({
-      label: retryWords(retries),
+      label: formatRetryLabel(retries),
       href: `#${attempt.attempt}/retry`,
       hint: 'Retrying is practice, so your score won’t change.',
     });

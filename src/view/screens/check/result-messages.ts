@@ -1,25 +1,25 @@
-import { counted } from '#base/plural.ts';
-import { PASS_RIGHT } from '#study/assessment/check-result.ts';
+import { formatCount } from '#base/plural.ts';
+import { MIN_CORRECT_TO_PASS } from '#study/assessment/check-result.ts';
 import type { CheckAnswer } from '#study/assessment/check-attempt.ts';
 
 type JudgedAnswer = Pick<CheckAnswer, 'isRight' | 'confidence'>;
 
 /** The sentence below the score. */
-export function resultWords(answers: readonly JudgedAnswer[], isPassed: boolean): string {
+export function describeCheckResult(answers: readonly JudgedAnswer[], isPassed: boolean): string {
   const missed = answers.filter(({ isRight }) => !isRight);
   if (isPassed && missed.length === 0) return perfectWords(answers);
   if (isPassed) return 'Well done, you passed! Your reviews will bring back what you missed.';
-  const lacking = PASS_RIGHT - (answers.length - missed.length);
+  const lacking = MIN_CORRECT_TO_PASS - (answers.length - missed.length);
   if (lacking > 0) return `You needed ${lacking === 1 ? 'one' : lacking} more to pass.${sureWords(missed)}`;
-  return `When you took this check, you also needed a correct answer for each objective. In a new attempt, any ${PASS_RIGHT} correct answers will do.`;
+  return `When you took this check, you also needed a correct answer for each objective. In a new attempt, any ${MIN_CORRECT_TO_PASS} correct answers will do.`;
 }
 
-export const retryWords = (missed: number): string => (missed === 1 ? 'Retry this one' : `Retry these ${missed}`);
+export const formatRetryLabel = (missed: number): string => (missed === 1 ? 'Retry this one' : `Retry these ${missed}`);
 
 /** What a pass means for somebody who has not read these sections. */
-export function testedOutWords(module: string, unread: readonly { readonly cards: number }[]): string {
+export function describeTestedOut(module: string, unread: readonly { readonly cards: number }[]): string {
   const cards = unread.reduce((sum, section) => sum + section.cards, 0);
-  return `Module ${module} counts as done, so you can skip ${unread.length === 1 ? 'its last unread section' : `its ${unread.length} unread sections`}. Your reviews will offer ${counted(cards, 'more card')}, up to your new-card limit.`;
+  return `Module ${module} counts as done, so you can skip ${unread.length === 1 ? 'its last unread section' : `its ${unread.length} unread sections`}. Your reviews will offer ${formatCount(cards, 'more card')}, up to your new-card limit.`;
 }
 
 function sureWords(missed: readonly JudgedAnswer[]): string {

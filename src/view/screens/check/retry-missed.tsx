@@ -1,15 +1,15 @@
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Item } from '#content/questions/item.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
-import { visitRecord } from '#device/services/device/visits.ts';
+import { openVisitRecord } from '#device/services/device/visits.ts';
 import { useServices } from '#device/services/services.ts';
-import type { QuestionWork } from '#view/features/item/open-item.ts';
-import { stateOf } from '#view/features/page/screen-model.ts';
-import { ReturningQuestion } from '#view/features/item/repeat-on-miss-question.tsx';
+import type { QuestionProgress } from '#view/features/item/open-item.ts';
+import { createModelState } from '#view/features/page/screen-model.ts';
+import { RepeatOnMissQuestion } from '#view/features/item/repeat-on-miss-question.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
-import { ResultWays, type ResultProps } from './result-actions.tsx';
+import { CheckResultActions, type CheckResultProps } from './result-actions.tsx';
 
 interface Round {
   readonly number: number;
@@ -18,11 +18,11 @@ interface Round {
   readonly at: number;
   /** Whether each answer so far was right. */
   readonly done: readonly boolean[];
-  readonly work?: QuestionWork | undefined;
+  readonly work?: QuestionProgress | undefined;
 }
 
 /** Asks the missed questions of an attempt again, and then those that are still wrong. The score stays as it is. */
-export function RetryMissed(props: ResultProps) {
+export function RetryMissed(props: CheckResultProps) {
   const { model, attempt } = props;
   const missed = useMemo(() => model.missedItems(attempt), []);
   const [{ number, items, at, done, work }, change] = useRound(attempt, missed);
@@ -37,7 +37,7 @@ export function RetryMissed(props: ResultProps) {
     change({ done: [...done, isRight] });
   };
   return (
-    <ReturningQuestion
+    <RepeatOnMissQuestion
       key={`${number} ${item.id}`}
       item={item}
       module={attempt.module}
@@ -56,10 +56,10 @@ function useRound(attempt: CheckRow, missed: readonly Item[]): readonly [Round, 
   const { navigation } = useServices();
   const first: Round = { number: 1, items: missed.map(({ id }) => id), at: 0, done: [] };
   const record = useMemo(
-    () => visitRecord<Round>(navigation, `retry ${attempt.module}`, [attempt.attempt, missed]),
+    () => openVisitRecord<Round>(navigation, `retry ${attempt.module}`, [attempt.attempt, missed]),
     [],
   );
-  const { state, set } = useMemo(() => stateOf(record.read() ?? first), []);
+  const { state, set } = useMemo(() => createModelState(record.read() ?? first), []);
   useLayoutEffect(() => {
     const stop = state.subscribe(record.keep);
     return () => {
@@ -71,7 +71,7 @@ function useRound(attempt: CheckRow, missed: readonly Item[]): readonly [Round, 
   return [state.value, set];
 }
 
-interface RoundOverProps extends ResultProps {
+interface RoundOverProps extends CheckResultProps {
   readonly done: readonly boolean[];
   readonly left: number;
   readonly onAgain: () => void;
@@ -101,17 +101,17 @@ function RoundOver({ done, left, onAgain, ...result }: RoundOverProps) {
         {left > 0 ? 'Try the others again while the explanation is fresh.' : `You’ve corrected every mistake.${advice}`}
       </Milestone>
       {left > 0 ? (
-        <StudyFoot secondary={<FootAction href={`#${attempt.attempt}`}>Back to results</FootAction>}>
+        <StudyFooter secondary={<FooterAction href={`#${attempt.attempt}`}>Back to results</FooterAction>}>
           <Button variant="go" onClick={onAgain}>
             {left === 1 ? 'Retry the last one' : `Retry the other ${left}`}
           </Button>
-        </StudyFoot>
+        </StudyFooter>
       ) : (
         <>
           <Button variant="quiet" href={`#${attempt.attempt}`}>
             Back to results
           </Button>
-          <ResultWays {...result} isRetried />
+          <CheckResultActions {...result} isRetried />
         </>
       )}
     </>

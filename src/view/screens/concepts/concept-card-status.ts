@@ -1,12 +1,12 @@
 /** The cards of a concept as its page shows them. */
 import type { DeckCard } from '#content/compiled.ts';
-import { majorOf } from '#content/revision.ts';
+import { getMajorRevision } from '#content/revision.ts';
 import type { Collection } from '#study/planner/collection.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import type { CardHistory } from '#study/scheduling/card-history.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import { type CardStatus, statusOf } from '#device/services/cards/card-status.ts';
-import { dueWords } from '#study/planner/return-days.ts';
+import { type CardStatus, getCardStatus } from '#device/services/cards/card-status.ts';
+import { describeDueStatus } from '#study/planner/return-days.ts';
 
 export interface CardWithStatus {
   readonly card: DeckCard;
@@ -16,18 +16,23 @@ export interface CardWithStatus {
   readonly history: CardHistory;
 }
 
-export function withStatus(
+export function toCardWithStatus(
   card: DeckCard,
   row: CardRow | undefined,
   today: StudyDay,
   history: CardHistory = [],
 ): CardWithStatus {
-  return { card, row, status: statusOf(card, row, today), history: row && row.major >= majorOf(card) ? history : [] };
+  return {
+    card,
+    row,
+    status: getCardStatus(card, row, today),
+    history: row && row.major >= getMajorRevision(card) ? history : [],
+  };
 }
 
-export const percent = (share: number): string => `${Math.round(share * 100)}\u00a0%`;
+export const formatRecallPercent = (share: number): string => `${Math.round(share * 100)}\u00a0%`;
 
-export function statusWords(
+export function formatConceptCardStatus(
   { status, row }: Pick<CardWithStatus, 'status' | 'row'>,
   collection: Collection | null,
 ): string {
@@ -37,12 +42,12 @@ export function statusWords(
     case 'suspended':
       return 'suspended';
     case 'learning':
-      return `${collection && row ? `${dueWords(collection, row)} · ` : ''}estimated recall ${percent(status.recall)}`;
+      return `${collection && row ? `${describeDueStatus(collection, row)} · ` : ''}estimated recall ${formatRecallPercent(status.recall)}`;
   }
 }
 
 /** "2 new, 1 begun, 1 put away" */
-export function statusCounts(cards: readonly CardWithStatus[]): string {
+export function formatStatusCounts(cards: readonly CardWithStatus[]): string {
   const names = { new: 'new', learning: 'started', suspended: 'suspended' } as const;
   return (['new', 'learning', 'suspended'] as const)
     .map((kind) => ({ kind, count: cards.filter(({ status }) => status.kind === kind).length }))

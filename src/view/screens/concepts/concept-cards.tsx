@@ -1,12 +1,12 @@
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { CardLine } from '#view/features/cards/card-line.tsx';
-import { statusCounts, statusWords } from './concept-card-status.ts';
+import { formatStatusCounts, formatConceptCardStatus } from './concept-card-status.ts';
 import type { ConceptModel } from './concept-model.ts';
-import { KeepConcept } from './concept-review-toggle.tsx';
-import { YourMemory } from './concept-memory.tsx';
+import { ConceptReviewToggle } from './concept-review-toggle.tsx';
+import { ConceptMemory } from './concept-memory.tsx';
 
 /** The learner's memory of a concept, and its flashcards with their status. Shows nothing until the log has been read. */
 export function ConceptCards({ concept, model }: { readonly concept: Concept; readonly model: ConceptModel }) {
@@ -15,18 +15,18 @@ export function ConceptCards({ concept, model }: { readonly concept: Concept; re
   const { cards, collection } = state;
   return (
     <>
-      <YourMemory state={state} />
-      <KeepConcept model={model} />
+      <ConceptMemory state={state} />
+      <ConceptReviewToggle model={model} />
       <section class="stack tight">
-        <h3>{counted(cards.length, 'course card')}</h3>
-        <p class="quiet">{statusCounts(cards)}</p>
+        <h3>{formatCount(cards.length, 'course card')}</h3>
+        <p class="quiet">{formatStatusCounts(cards)}</p>
         <ul class="lines">
           {cards.map(({ card, row, status }) => (
             <li key={card.id} class="entry">
               <a href={href(`/cards/?concept=${concept.id}&card=${card.id}`)}>
                 <CardLine card={card} row={row} />
               </a>
-              <p class="quiet">{statusWords({ status, row }, collection)}</p>
+              <p class="quiet">{formatConceptCardStatus({ status, row }, collection)}</p>
             </li>
           ))}
         </ul>

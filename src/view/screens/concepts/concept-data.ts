@@ -1,9 +1,9 @@
-import type { FamilySummary, ModuleSummary, QuestionSummary, RecordSummary } from '#content/compiled.ts';
+import type { DrillFamilySummary, ModuleSummary, QuestionSummary, RecordSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import type { Source } from '#content/reference/source.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
-import type { Params } from '#view/features/page/screen.ts';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
+import type { RouteParams } from '#view/features/page/screen.ts';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
 
 export interface ConceptData {
   readonly concept: Concept;
@@ -27,10 +27,13 @@ export interface ConceptData {
   /** Whether the concept has cards that the learner could add to the reviews. */
   readonly hasCards: boolean;
   /** The families that practise the concept, one of its cards, or a concept below it. */
-  readonly drills: readonly FamilySummary[];
+  readonly drills: readonly DrillFamilySummary[];
 }
 
-export async function loadConcept({ concept: id }: Params, content: ContentService): Promise<ConceptData | undefined> {
+export async function loadConcept(
+  { concept: id }: RouteParams,
+  content: ContentService,
+): Promise<ConceptData | undefined> {
   const [{ concepts, questions, sources, records, introducedIn }, { modules }, { cards, drills }] = await Promise.all([
     content.concepts(),
     content.track(),
@@ -38,7 +41,7 @@ export async function loadConcept({ concept: id }: Params, content: ContentServi
   ]);
   const concept = concepts.find((each) => each.id === id);
   const own = cards.filter((card) => card.concept === id || card.keyConcept === id);
-  const isPractisedBy = (family: FamilySummary) =>
+  const isPractisedBy = (family: DrillFamilySummary) =>
     family.concept === id ||
     cards.some((card) => card.concept === id && family.cards.includes(card.id)) ||
     concepts.some((each) => each.id === family.concept && each.below === id);
@@ -53,7 +56,7 @@ export async function loadConcept({ concept: id }: Params, content: ContentServi
       questions,
       below: concepts.filter((each) => each.below === id),
       names: Object.fromEntries(concepts.map((each) => [each.id, each.name])),
-      sources: citedOrder([concept.summary, concept.explanation, concept.lookAlikes, concept.sources], sources),
+      sources: listCitedSources([concept.summary, concept.explanation, concept.lookAlikes, concept.sources], sources),
       records: records.filter(({ id: record }) => concept.records?.includes(record)),
       drills: drills.filter(isPractisedBy),
       hasCards: own.length > 0,

@@ -1,13 +1,13 @@
 import type { ComponentChildren } from 'preact';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
-import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
+import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import { Paragraphs } from '#view/features/reading/paragraphs.tsx';
 import { PuzzleRows } from './puzzle-rows.tsx';
-import { referenceRow, useReferencePagesOf } from '#view/features/reading/reference-links.tsx';
+import { renderReferenceRow, useReferencePages } from '#view/features/reading/reference-links.tsx';
 import { ConceptCards } from './concept-cards.tsx';
 import type { ConceptData } from './concept-data.ts';
 import type { ConceptModel } from './concept-model.ts';
@@ -19,7 +19,7 @@ export interface ConceptProps {
 }
 
 /** All that a page says below the card or the definition. Without three sentences above it, the explanation is the page's own text. */
-export function ConceptFolds({ data, model }: ConceptProps) {
+export function ConceptDetails({ data, model }: ConceptProps) {
   const { concept, below, sources, hasCards } = data;
   const hasDetail = [concept.aliases, concept.explanation, concept.lookAlikes, below, sources].some(
     ({ length }) => length > 0,
@@ -32,25 +32,25 @@ export function ConceptFolds({ data, model }: ConceptProps) {
           <Detail {...data} />
         </>
       )}
-      <Rows>
+      <RowList>
         {lessonsOf(data, [data.lesson]).map(({ path, title, minutes }) =>
           row(path, `Lesson: ${title}`, `${minutes} min`),
         )}
         {hasDetail && concept.summary && (
-          <FoldRow title="In more detail">
+          <CollapsibleRow title="In more detail">
             <Detail {...data} />
-          </FoldRow>
+          </CollapsibleRow>
         )}
         {hasCards && (
-          <FoldRow title="Your flashcards">
+          <CollapsibleRow title="Your flashcards">
             <div id="your-memory" class={`stack loose ${styles.memory}`} tabIndex={-1}>
               <ConceptCards concept={concept} model={model} />
             </div>
-          </FoldRow>
+          </CollapsibleRow>
         )}
         <Practice data={data} model={model} />
         <PuzzleRows {...data} />
-      </Rows>
+      </RowList>
     </>
   );
 }
@@ -109,21 +109,21 @@ function Practice({ data, model }: ConceptProps) {
     ),
     Quiz: drills.map(({ id, title }) => row(`/practise/drills/${id}/`, title)),
     'In the check':
-      items > 0 ? [row(`/check/${concept.module}/`, `Check ${concept.module}`, counted(items, 'question'))] : [],
-    'Look it up': useReferencePagesOf({ concept: concept.id }).map(referenceRow),
+      items > 0 ? [row(`/check/${concept.module}/`, `Check ${concept.module}`, formatCount(items, 'question'))] : [],
+    'Look it up': useReferencePages({ concept: concept.id }).map(renderReferenceRow),
     ...(!import.meta.env.WITHOUT_LAB && {
       'Recorded on real servers': records.map(({ id, title, system }) => row(`/learn/records/${id}/`, title, system)),
     }),
   }).filter(([, rows]) => rows.length > 0);
   if (groups.length === 0) return null;
   return (
-    <FoldRow title="Lessons and practice">
+    <CollapsibleRow title="Lessons and practice">
       {groups.map(([title, rows]) => (
         <Part key={title} title={title}>
           <div class="lines">{rows}</div>
         </Part>
       ))}
-    </FoldRow>
+    </CollapsibleRow>
   );
 }
 

@@ -1,13 +1,13 @@
-import { recallCurve, type RecallCurve, type RecallPoint } from '#study/scheduling/recall-curve.ts';
+import { buildRecallCurve, type RecallCurve, type RecallPoint } from '#study/scheduling/recall-curve.ts';
 import chart from '#view/ui/charts/chart.module.css';
-import { dateWords } from '#view/features/formatting/format-date.ts';
-import { levelWords } from '#view/features/memory/memory-labels.ts';
-import { percent } from './concept-card-status.ts';
+import { formatRelativeDate } from '#view/features/formatting/format-date.ts';
+import { formatConceptLevel } from '#view/features/memory/memory-labels.ts';
+import { formatRecallPercent } from './concept-card-status.ts';
 import type { ConceptState } from './concept-model.ts';
 import { LevelExplanation } from './level-explanation.tsx';
 
 /** How the cards of a concept have faded and been refreshed, and how they would fade from now on. */
-export function YourMemory({
+export function ConceptMemory({
   state: {
     cards,
     level,
@@ -17,10 +17,10 @@ export function YourMemory({
   readonly state: ConceptState;
 }) {
   const histories = cards.filter(({ status }) => status.kind === 'learning').map(({ history }) => history);
-  const curve = recallCurve(histories, today);
+  const curve = buildRecallCurve(histories, today);
   return (
     <section class="stack">
-      <h3>Your memory{level && `: ${levelWords(level)}`}</h3>
+      <h3>Your memory{level && `: ${formatConceptLevel(level)}`}</h3>
       {level && <LevelExplanation level={level} />}
       {curve ? (
         <>
@@ -52,7 +52,7 @@ function CurveChart({ curve: { past, ahead, reviews, first, now, last } }: { rea
       <svg
         viewBox="0 0 320 140"
         role="img"
-        aria-label={`About ${percent(now.recall)} today, and ${percent(last.recall)} in ${last.day - now.day} days without a review`}
+        aria-label={`About ${formatRecallPercent(now.recall)} today, and ${formatRecallPercent(last.recall)} in ${last.day - now.day} days without a review`}
       >
         <path class={chart.grid} d={`M${LEFT} ${TOP}H${RIGHT}M${xOf(now)} ${TOP - 8}V${BASE}`} />
         <path class={chart.axis} d={`M${LEFT} ${BASE}H${RIGHT}`} />
@@ -66,16 +66,16 @@ function CurveChart({ curve: { past, ahead, reviews, first, now, last } }: { rea
         </text>
         <g class={chart.tick} text-anchor="end">
           <text x={LEFT - 6} y={TOP + 4}>
-            {percent(1)}
+            {formatRecallPercent(1)}
           </text>
           <text x={LEFT - 6} y={BASE + 4}>
-            {percent(lowest)}
+            {formatRecallPercent(lowest)}
           </text>
           <text x={LEFT} y={BASE + 16} text-anchor="start">
-            {first.day < now.day && dateWords(first.day, now.day)}
+            {first.day < now.day && formatRelativeDate(first.day, now.day)}
           </text>
           <text x={RIGHT} y={BASE + 16}>
-            {dateWords(last.day, now.day)}
+            {formatRelativeDate(last.day, now.day)}
           </text>
         </g>
       </svg>

@@ -1,19 +1,19 @@
 import { signal } from '@preact/signals';
-import { itemsOnMainSteps } from '#study/assessment/main-items.ts';
-import { situationsOf } from '#study/assessment/twins.ts';
+import { selectMainStepItems } from '#study/assessment/main-items.ts';
+import { dedupeTwins } from '#study/assessment/twins.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import type { Collection } from '#study/planner/collection.ts';
 import { isTaught } from '#study/progress/course/played-steps.ts';
-import { conceptLevels, type ConceptLevel } from '#study/progress/memory/concept-level.ts';
+import { computeConceptLevels, type ConceptLevel } from '#study/progress/memory/concept-level.ts';
 import { readCardList } from '#device/services/cards/card-list.ts';
-import { cardsOfConcept } from '#study/planner/concept-cards.ts';
+import { getConceptCards } from '#study/planner/concept-cards.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { Services } from '#device/services/services.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
-import { withStatus, type CardWithStatus } from './concept-card-status.ts';
-import { conceptAction, type StudyAction } from '#view/features/cards/study-actions.ts';
-import { noFilter } from '#device/services/cards/card-filter.ts';
-import { keepLoading, latestLoad } from '#view/features/page/screen-model.ts';
+import { toCardWithStatus, type CardWithStatus } from './concept-card-status.ts';
+import { getConceptAction, type StudyAction } from '#view/features/cards/study-actions.ts';
+import { emptyCardFilter } from '#device/services/cards/card-filter.ts';
+import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-model.ts';
 
 export interface ConceptState {
   readonly isKept: boolean;
@@ -43,7 +43,7 @@ export function createConceptModel(services: Services, concept: Concept) {
     error.value = found;
   });
 
-  const load = latestLoad(async (isLatest) => {
+  const load = createLatestLoader(async (isLatest) => {
     // The learner's own cards are not listed here, so their texts are not read.
     const list = await readCardList(services, []);
     if (!list.ok) {
@@ -52,7 +52,7 @@ export function createConceptModel(services: Services, concept: Concept) {
     }
     const { collection } = list.value;
     const { deck, rows, today, studyRows } = collection;
-    const own = cardsOfConcept(deck, concept.id);
+    const own = getConceptCards(deck, concept.id);
     const histories = await progress.cardHistories(own.map(({ id }) => id).filter((id) => rows.has(id)));
     if (!isLatest()) return;
     if (!histories.ok) error.value = histories.error;
@@ -61,20 +61,22 @@ export function createConceptModel(services: Services, concept: Concept) {
     state.value = {
       isKept: studyRows.concepts.some((row) => row.concept === concept.id && row.isKept),
       collection,
-      level: conceptLevels(collection).get(concept.id),
-      action: conceptAction(concept, list.value, { ...noFilter, from: `concept:${concept.id}` }),
+      level: computeConceptLevels(collection).get(concept.id),
+      action: getConceptAction(concept, list.value, { ...emptyCardFilter, from: `concept:${concept.id}` }),
       cards: own.map((card) =>
-        withStatus(card, rows.get(card.id), today, histories.ok ? histories.value.get(card.id) : []),
+        toCardWithStatus(card, rows.get(card.id), today, histories.ok ? histories.value.get(card.id) : []),
       ),
       waiting: own
-        .filter((card) => withStatus(card, rows.get(card.id), today).status.kind === 'new')
+        .filter((card) => toCardWithStatus(card, rows.get(card.id), today).status.kind === 'new')
         .filter((card) => !isTaught(card, read, studyRows.played) && !cardsFromPuzzles.has(card.id)).length,
     };
   });
 
   const loadItems = async () => {
     const bank = await content.check(concept.module);
-    items.value = situationsOf(bank ? itemsOnMainSteps(bank) : []).filter((item) => item.concept === concept.id).length;
+    items.value = dedupeTwins(bank ? selectMainStepItems(bank) : []).filter(
+      (item) => item.concept === concept.id,
+    ).length;
   };
 
   return {
@@ -83,7 +85,7 @@ export function createConceptModel(services: Services, concept: Concept) {
     items,
     watch: () => {
       void loadItems();
-      return keepLoading(progress, load);
+      return loadAndWatch(progress, load);
     },
     /** Resolves to whether the change has been written. */
     keep: () => writeQueue.write([{ kind: 'conceptKept', concept: concept.id }]),

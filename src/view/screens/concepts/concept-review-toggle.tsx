@@ -1,11 +1,11 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import type { ConceptModel } from './concept-model.ts';
 
 /** Adds the concept's cards to the reviews, or removes them again. */
-export function KeepConcept({ model }: { readonly model: ConceptModel }) {
+export function ConceptReviewToggle({ model }: { readonly model: ConceptModel }) {
   const state = model.state.value;
   const isKept = state?.isKept === true;
   const { button, toggled } = useFocusKept(isKept);
@@ -32,7 +32,7 @@ export function KeepConcept({ model }: { readonly model: ConceptModel }) {
   return (
     <div class="stack roomy">
       <p class="quiet">
-        You can add {counted(state.waiting, 'card')} from lessons you haven’t done, up to your new-card limit.
+        You can add {formatCount(state.waiting, 'card')} from lessons you haven’t done, up to your new-card limit.
       </p>
       <Button onClick={() => void toggle()} elementRef={button}>
         Add to my reviews

@@ -5,18 +5,18 @@ import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
-import { Foot } from '#view/ui/layout/footer.tsx';
+import { Footer } from '#view/ui/layout/footer.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { useWatched } from '#view/features/page/screen-model.ts';
+import { useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
-import { References } from '#view/features/reading/references-provider.tsx';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { loadConcept, type ConceptData } from './concept-data.ts';
-import { ConceptFolds, type ConceptProps } from './concept-details.tsx';
+import { ConceptDetails, type ConceptProps } from './concept-details.tsx';
 import { createConceptModel } from './concept-model.ts';
 import styles from './concept-screen.module.css';
-import { Definition } from './glossary-definition.tsx';
-import { KeyCard } from '#view/features/reading/key-concept-card.tsx';
+import { GlossaryDefinition } from './glossary-definition.tsx';
+import { KeyConceptCard } from '#view/features/reading/key-concept-card.tsx';
 import { useSwipe } from './use-swipe.ts';
 
 const BACK = { path: '/concepts/', name: 'Key concepts' };
@@ -31,9 +31,9 @@ export const conceptScreen: Screen<ConceptData> = {
 function ConceptView({ data }: { readonly data: ConceptData }) {
   const { concept, module, questions, sources } = data;
   const turning = useTurning(data);
-  const model = useWatched((services) => createConceptModel(services, concept));
+  const model = useScreenModel((services) => createConceptModel(services, concept));
   return (
-    <References sources={sources}>
+    <ReferencesProvider sources={sources}>
       <StudyFrame
         class={styles.page}
         hue={module?.hue}
@@ -48,16 +48,20 @@ function ConceptView({ data }: { readonly data: ConceptData }) {
       >
         {concept.isKey ? (
           <div {...turning.swipe}>
-            <KeyCard concept={concept} questions={questions.filter(({ id }) => id === concept.question)} heading="h1" />
+            <KeyConceptCard
+              concept={concept}
+              questions={questions.filter(({ id }) => id === concept.question)}
+              heading="h1"
+            />
           </div>
         ) : (
-          <Definition {...data} />
+          <GlossaryDefinition {...data} />
         )}
-        <ConceptFolds data={data} model={model} />
+        <ConceptDetails data={data} model={model} />
         <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />
         <MainButton model={model} />
       </StudyFrame>
-    </References>
+    </ReferencesProvider>
   );
 }
 
@@ -94,10 +98,10 @@ function MainButton({ model }: Pick<ConceptProps, 'model'>) {
   // A review and a cram find the way back by their filter.
   const offerReturn = action.kind === 'section' ? () => navigation.handOver(CAME_FROM, 'concept') : undefined;
   return (
-    <Foot isOneRow>
+    <Footer isOneRow>
       <Button variant="go" href={href(action.path)} onClick={offerReturn}>
         {action.label}
       </Button>
-    </Foot>
+    </Footer>
   );
 }

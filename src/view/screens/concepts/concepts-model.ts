@@ -1,8 +1,8 @@
 import { signal } from '@preact/signals';
-import { conceptLevels, type ConceptLevels } from '#study/progress/memory/concept-level.ts';
+import { computeConceptLevels, type ConceptLevels } from '#study/progress/memory/concept-level.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { Services } from '#device/services/services.ts';
-import { keepLoading } from '#view/features/page/screen-model.ts';
+import { loadAndWatch } from '#view/features/page/screen-model.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 
 export interface ConceptsState {
@@ -20,13 +20,13 @@ export function createConceptsModel(services: Services) {
     if (!collection?.ok) return;
     const { concepts } = collection.value.studyRows;
     state.value = {
-      levels: conceptLevels(collection.value),
+      levels: computeConceptLevels(collection.value),
       kept: new Set(concepts.filter(({ isKept }) => isKept).map(({ concept }) => concept)),
     };
   };
 
   return {
     state,
-    watch: () => keepLoading(services.progress, load),
+    watch: () => loadAndWatch(services.progress, load),
   };
 }

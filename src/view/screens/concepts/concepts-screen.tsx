@@ -1,27 +1,27 @@
 import { useMemo } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { EmptyState } from '#view/ui/layout/empty-state.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { FindField } from '#view/features/page/filter-field.tsx';
-import { useFindWords } from '#view/features/page/list-state.ts';
+import { FilterField } from '#view/features/page/filter-field.tsx';
+import { useFilterText } from '#view/features/page/list-state.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
 import { LevelMeter } from '#view/features/memory/level-meter.tsx';
 import { ConceptTile } from '#view/features/modules/concept-tile.tsx';
-import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
-import { OnPaper } from '#view/features/print/print-only.tsx';
+import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
+import { PrintOnly } from '#view/features/print/print-only.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
-import { WORD_GAP } from '#view/ui/text/word-separator.ts';
+import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
 import type { ConceptsData } from './printed-cards.tsx';
 import { createConceptsModel, type ConceptsState } from './concepts-model.ts';
 import styles from './concepts-screen.module.css';
-import { byLetter, matching } from './glossary.ts';
-import { useWatched } from '#view/features/page/screen-model.ts';
+import { groupByFirstLetter, filterConcepts } from './glossary.ts';
+import { useScreenModel } from '#view/features/page/screen-model.ts';
 
 const loadPrintedCards = async () => (await import('./printed-cards.tsx')).PrintedCards;
 
@@ -36,12 +36,12 @@ export const conceptsScreen: Screen<ConceptsData> = {
 
 function ConceptsView({ data }: { readonly data: ConceptsData }) {
   const { concepts, modules } = data;
-  const model = useWatched(createConceptsModel);
-  const [query, setQuery] = useFindWords();
-  const found = useMemo(() => matching(concepts, query), [concepts, query]);
+  const model = useScreenModel(createConceptsModel);
+  const [query, setQuery] = useFilterText();
+  const found = useMemo(() => filterConcepts(concepts, query), [concepts, query]);
   const find = (words: string) => {
     setQuery(words);
-    announce(counted(matching(concepts, words).length, 'concept'));
+    announce(formatCount(filterConcepts(concepts, words).length, 'concept'));
   };
   const isFiltered = query.trim() !== '';
   const hasQuestions = data.questions.length > 0;
@@ -58,24 +58,24 @@ function ConceptsView({ data }: { readonly data: ConceptsData }) {
             </Button>
           }
         />
-        <FindField
+        <FilterField
           label="Find a concept"
           value={query}
           onInput={find}
           count={isFiltered ? `${found.length} of ${concepts.length}` : undefined}
         />
         <KeyConcepts found={found} modules={modules} state={model.state.value} />
-        <Rows>
+        <RowList>
           {!isFiltered && hasQuestions && <LinkRow href={href('/questions/')}>Questions to ask</LinkRow>}
           {terms.length > 0 && (
-            <FoldRow title="Glossary" end={counted(terms.length, 'term')} isOpen={isFiltered}>
+            <CollapsibleRow title="Glossary" end={formatCount(terms.length, 'term')} isOpen={isFiltered}>
               <Glossary found={terms} all={concepts} modules={modules} state={model.state.value} />
-            </FoldRow>
+            </CollapsibleRow>
           )}
-        </Rows>
+        </RowList>
         {found.length === 0 && <NothingFound query={query} />}
       </div>
-      <OnPaper load={loadPrintedCards} props={data} />
+      <PrintOnly load={loadPrintedCards} props={data} />
     </>
   );
 }
@@ -114,7 +114,7 @@ function Glossary({ found, all, modules, state }: GlossaryProps) {
   const hues = new Map(modules.map(({ id, hue }) => [id, hue]));
   return (
     <div id="glossary" class={styles.glossary} tabIndex={-1}>
-      {byLetter(found).map(({ letter, concepts }) => (
+      {groupByFirstLetter(found).map(({ letter, concepts }) => (
         <section key={letter} class={styles.letter}>
           <h3>{letter}</h3>
           <ul class="lines">
@@ -127,7 +127,7 @@ function Glossary({ found, all, modules, state }: GlossaryProps) {
                 <p class="quiet">
                   <Prose text={meaning} />
                   <span class={styles.below}>
-                    <span class="hidden-text">. Listed under{WORD_GAP}</span>
+                    <span class="hidden-text">. Listed under{WORD_SEPARATOR}</span>
                     {names.get(below)}
                   </span>
                 </p>

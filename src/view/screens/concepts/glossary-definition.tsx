@@ -5,7 +5,7 @@ import type { ConceptData } from './concept-data.ts';
 import styles from './concept-screen.module.css';
 
 /** The top of a glossary term's page. It has no picture, because its lesson's drawing may show the opposite idea. */
-export function Definition({ concept, module, names }: ConceptData): VNode {
+export function GlossaryDefinition({ concept, module, names }: ConceptData): VNode {
   const { name, meaning, below = '' } = concept;
   return (
     <header class={`stack ${styles.head}`}>

@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
-import { counted } from '#base/plural.ts';
-import { strengthWords } from '#view/features/memory/memory-labels.ts';
+import { formatCount } from '#base/plural.ts';
+import { strengthLabels } from '#view/features/memory/memory-labels.ts';
 import {
   type ConceptLevel,
   type LevelRequirement,
-  MISS_STREAK,
+  MISS_STREAK_THRESHOLD,
   strengths,
 } from '#study/progress/memory/concept-level.ts';
 
@@ -24,7 +24,7 @@ export function LevelExplanation({ level }: { readonly level: ConceptLevel }): V
       <p>{formatReason(level)}</p>
       {next ? (
         <div class="stack tight">
-          <p>To reach {strengthWords[next.strength]}:</p>
+          <p>To reach {strengthLabels[next.strength]}:</p>
           <ul class="bullets">
             {listUnmetRequirements(level, next).map((text) => (
               <li key={text}>{text}</li>
@@ -40,23 +40,23 @@ export function LevelExplanation({ level }: { readonly level: ConceptLevel }): V
 
 function formatReason({ strength, hasCardAnswers, recent, requirements, cardCount }: ConceptLevel): string {
   if (!hasCardAnswers) return 'You haven’t reviewed any of its cards yet.';
-  const recall = `You recalled ${recent.recalled} of the last ${counted(recent.total, 'different card')} you were asked.`;
+  const recall = `You recalled ${recent.recalled} of the last ${formatCount(recent.total, 'different card')} you were asked.`;
   const earned = requirements.find((requirement) => requirement.strength === strength);
   if (!earned) return recall;
-  const cards = `${earned.heldCards} of its ${counted(cardCount, 'main card')}`;
+  const cards = `${earned.heldCards} of its ${formatCount(cardCount, 'main card')}`;
   return `${recall} You’ve remembered ${cards} for at least ${earned.heldDays} days without a miss.`;
 }
 
 function listUnmetRequirements(level: ConceptLevel, next: LevelRequirement): readonly string[] {
   const { heldDays, heldCards, minHeldCards, minRecalled } = next;
-  const cards = `${minHeldCards} of its ${counted(level.cardCount, 'main card')}`;
+  const cards = `${minHeldCards} of its ${formatCount(level.cardCount, 'main card')}`;
   return [
     level.hasMissStreak &&
       next.strength !== 'familiar' &&
-      `Recall any of its cards at the first try. Your last ${MISS_STREAK} first tries were all misses.`,
+      `Recall any of its cards at the first try. Your last ${MISS_STREAK_THRESHOLD} first tries were all misses.`,
     level.hasCardAnswers &&
       level.recent.recalled < minRecalled &&
-      `Recall at least ${minRecalled} of the last ${counted(level.recent.total, 'card')}. A missed card counts again once you recall it on a later day.`,
+      `Recall at least ${minRecalled} of the last ${formatCount(level.recent.total, 'card')}. A missed card counts again once you recall it on a later day.`,
     heldCards < minHeldCards &&
       `Remember ${cards} for ${heldDays} days without a miss. So far, your reviews have shown that for ${heldCards || 'none'}.`,
   ].filter((text) => text !== false);

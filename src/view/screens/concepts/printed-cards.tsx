@@ -1,7 +1,7 @@
 import type { ConceptPages, ModuleSummary } from '#content/compiled.ts';
 import { QuestionsTable } from '#view/features/questions/questions-table.tsx';
 import styles from '#view/features/reading/key-concept-card.module.css';
-import { KeyCard } from '#view/features/reading/key-concept-card.tsx';
+import { KeyConceptCard } from '#view/features/reading/key-concept-card.tsx';
 
 export interface ConceptsData extends Pick<ConceptPages, 'concepts' | 'questions'> {
   readonly modules: readonly ModuleSummary[];
@@ -16,7 +16,11 @@ export function PrintedCards({ concepts, questions, modules }: ConceptsData) {
         .filter(({ isKey }) => isKey)
         .map((concept) => (
           <div key={concept.id} data-hue={modules.find(({ id }) => id === concept.module)?.hue}>
-            <KeyCard concept={concept} questions={questions.filter(({ id }) => id === concept.question)} heading="h2" />
+            <KeyConceptCard
+              concept={concept}
+              questions={questions.filter(({ id }) => id === concept.question)}
+              heading="h2"
+            />
           </div>
         ))}
       {questions.length > 0 && <QuestionsTable questions={questions} />}

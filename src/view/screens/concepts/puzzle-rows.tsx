@@ -1,14 +1,14 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { PuzzleSummary } from '#content/compiled.ts';
 import { listCorePuzzles, listExtraPuzzles } from '#study/progress/course/core-puzzles.ts';
-import { puzzleProgress, type PuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
+import { computePuzzleProgress, type PuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
-import { FoldRow } from '#view/features/page/collapsible-row.tsx';
+import { CollapsibleRow } from '#view/features/page/collapsible-row.tsx';
 import type { ConceptData } from './concept-data.ts';
 
 type PlayedPuzzle = Pick<PuzzleSummary, 'id' | 'title' | 'isExtra'> & PuzzleProgress;
@@ -28,20 +28,20 @@ export function PuzzleRows({ concept, below }: ConceptData): VNode | null {
       );
       const listed = [...listCorePuzzles(own), ...listExtraPuzzles(own)];
       const played = rows.ok ? rows.value : [];
-      setPuzzles(listed.map((puzzle) => ({ ...puzzle, ...puzzleProgress(puzzle, played) })));
+      setPuzzles(listed.map((puzzle) => ({ ...puzzle, ...computePuzzleProgress(puzzle, played) })));
     };
     void load();
   }, []);
   if (puzzles.length === 0) return null;
   const links = puzzles.map(({ id, title, isExtra, rounds, isSolved }) => (
-    <LinkRow key={id} href={href(`/puzzles/${id}/`)} end={isSolved ? 'solved' : counted(rounds.length, 'round')}>
+    <LinkRow key={id} href={href(`/puzzles/${id}/`)} end={isSolved ? 'solved' : formatCount(rounds.length, 'round')}>
       {title}
       {isExtra && <span class="quiet"> (extra)</span>}
     </LinkRow>
   ));
   return (
-    <FoldRow title="Puzzles">
+    <CollapsibleRow title="Puzzles">
       <div class="lines">{links}</div>
-    </FoldRow>
+    </CollapsibleRow>
   );
 }

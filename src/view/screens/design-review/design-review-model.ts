@@ -1,12 +1,12 @@
-import { deletionOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
-import { blankWriting, isPresent, type WritingRow } from '#study/progress/writing/writing.ts';
+import { buildDeleteEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
+import { createEmptyWriting, hasWritingContent, type WritingRow } from '#study/progress/writing/writing.ts';
 import { designReviewQuery } from '#device/services/design-review/review-fields.ts';
-import { newVersion } from '#device/services/study/version-id.ts';
+import { createVersionId } from '#device/services/study/version-id.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { Services } from '#device/services/services.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
-import { keepLoading, stateOf } from '#view/features/page/screen-model.ts';
-import { withUnwritten } from '#view/features/writing/writing-model.ts';
+import { loadAndWatch, createModelState } from '#view/features/page/screen-model.ts';
+import { applyJournalEdits } from '#view/features/writing/writing-model.ts';
 
 interface DesignReviewState {
   /**
@@ -23,9 +23,9 @@ export type DesignReviewModel = ReturnType<typeof createDesignReviewModel>;
 /** The list of the learner's reviews. Each is a writing with the field `system` and a field for each question. */
 export function createDesignReviewModel(services: Services, exampleIds: readonly string[]) {
   const { progress, journal, navigation } = services;
-  const { state, set } = stateOf<DesignReviewState>({ kept: null, opened: null, error: null });
+  const { state, set } = createModelState<DesignReviewState>({ kept: null, opened: null, error: null });
   const queue = createWriteQueue(services, (error) => set({ error }));
-  const newReview = () => blankWriting(newVersion(services));
+  const newReview = () => createEmptyWriting(createVersionId(services));
 
   /** Worked examples are shown with the list, so a link to one doesn't open a review. */
   const namesExample = (): boolean => exampleIds.includes(navigation.address().fragment);
@@ -44,8 +44,8 @@ export function createDesignReviewModel(services: Services, exampleIds: readonly
       });
       return;
     }
-    const kept = [...withUnwritten('designReview', rows.value, journal.entries()).values()]
-      .filter(isPresent)
+    const kept = [...applyJournalEdits('designReview', rows.value, journal.entries()).values()]
+      .filter(hasWritingContent)
       .sort((one, other) => other.changedAt - one.changedAt);
     const isFirst = state.value.kept === null;
     set({ kept });
@@ -66,7 +66,7 @@ export function createDesignReviewModel(services: Services, exampleIds: readonly
 
   return {
     state,
-    watch: () => keepLoading(progress, load, ['designReview']),
+    watch: () => loadAndWatch(progress, load, ['designReview']),
     begin: () => open(newReview()),
     open,
     /** An example that's opened while the reviews are still loading must not be replaced by a review. */
@@ -78,7 +78,7 @@ export function createDesignReviewModel(services: Services, exampleIds: readonly
       if (opened?.key !== namedKey()) set({ opened: kept?.find(({ key }) => key === namedKey()) ?? null });
     },
     remove: (review: WritingRow) =>
-      queue.write(textsWritten('designReview', [deletionOf(review)], newVersion(services))),
+      queue.write(buildTextsWrittenEvents('designReview', [buildDeleteEdit(review)], createVersionId(services))),
     retry: async () => {
       await queue.flush();
       await load();

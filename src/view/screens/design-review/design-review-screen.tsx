@@ -5,11 +5,11 @@ import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import type { Hue } from '#view/ui/styles/hue.ts';
 import { createDesignReviewModel } from './design-review-model.ts';
-import { KeptReviews } from './saved-reviews.tsx';
+import { SavedReviews } from './saved-reviews.tsx';
 import { ReviewForm } from './review-form.tsx';
 import { WorkedExamples } from './worked-examples.tsx';
-import { useWatched } from '#view/features/page/screen-model.ts';
-import { useAddress } from '#view/features/page/use-url-sync.ts';
+import { useScreenModel } from '#view/features/page/screen-model.ts';
+import { useUrlSync } from '#view/features/page/use-url-sync.ts';
 
 interface DesignReviewData {
   readonly pages: QuestionPages;
@@ -29,11 +29,11 @@ export const designReviewScreen: Screen<DesignReviewData> = {
 function DesignReviewView({ data: { pages, hue } }: { readonly data: DesignReviewData }) {
   const { questions } = pages;
   const exampleIds = pages.workedExamples.map(({ id }) => id);
-  const model = useWatched((services) => createDesignReviewModel(services, exampleIds));
+  const model = useScreenModel((services) => createDesignReviewModel(services, exampleIds));
   const { kept, opened, error } = model.state.value;
   const shown = opened?.key ?? (kept === null ? null : 'list');
   useFocusOnChange(shown);
-  useAddress({ onChange: model.followAddress });
+  useUrlSync({ onChange: model.followAddress });
   const back =
     opened && kept?.length
       ? { path: '/questions/review/', name: 'Your design reviews' }
@@ -47,7 +47,7 @@ function DesignReviewView({ data: { pages, hue } }: { readonly data: DesignRevie
         <p class="read">Pick a system you run or have to approve, and work through the course’s questions.</p>
       )}
       {opened && <ReviewForm key={opened.key} opened={opened} model={model} questions={questions} />}
-      {kept !== null && !opened && <KeptReviews reviews={kept} model={model} questions={questions} />}
+      {kept !== null && !opened && <SavedReviews reviews={kept} model={model} questions={questions} />}
     </div>
   );
 }

@@ -6,10 +6,10 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { CopyButton } from '#view/ui/controls/copy-button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { saveFile } from '#view/features/files/save-file.ts';
-import type { Writing } from '#view/features/writing/use-writing.ts';
+import type { WritingEditor } from '#view/features/writing/use-writing.ts';
 
 interface ExportButtonsProps {
-  readonly review: Writing;
+  readonly review: WritingEditor;
   readonly questions: readonly Question[];
   readonly isOff: boolean;
 }

@@ -1,35 +1,42 @@
 /** One question of a design review: the learner's answer, links to the related risks, and the question's traps. */
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
-import { plainText } from '#content/text/markup.ts';
-import type { Question, Trap } from '#content/track.ts';
+import { formatCount } from '#base/plural.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import type { Question, QuestionTrap } from '#content/track.ts';
 import { LengthNotice } from '#view/features/writing/length-notice.tsx';
-import { tooLongWords } from '#view/features/writing/text-length.ts';
-import type { Writing } from '#view/features/writing/use-writing.ts';
+import { checkTextLength } from '#view/features/writing/text-length.ts';
+import type { WritingEditor } from '#view/features/writing/use-writing.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { TRAP_APPLIES, TRAP_RULED_OUT, trapField } from '#device/services/design-review/review-fields.ts';
-import type { QuestionSummary, Risk } from '#device/services/design-review/review-summary.ts';
+import type { QuestionSummary, ReviewRisk } from '#device/services/design-review/review-summary.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import type { AnswerOption } from '#view/ui/answers/option-row.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
-import { useHeldPlace } from '#view/ui/layout/use-scroll-anchor.ts';
-import { showWholeField } from '#view/ui/controls/scroll-field-into-view.ts';
+import { useScrollAnchor } from '#view/ui/layout/use-scroll-anchor.ts';
+import { scrollFieldIntoView } from '#view/ui/controls/scroll-field-into-view.ts';
 import styles from './design-review-screen.module.css';
-import { Bullets, FoldTitle, RelatedRisks } from './review-components.tsx';
+import { Bullets, DisclosureTitle, RelatedRisks } from './review-components.tsx';
 
 interface QuestionPartProps {
   readonly question: Question;
   readonly number: number;
   readonly summary: QuestionSummary;
-  readonly risks: readonly Risk[];
-  readonly review: Writing;
+  readonly risks: readonly ReviewRisk[];
+  readonly review: WritingEditor;
   readonly startsOpen: boolean;
 }
 
 const answerFieldId = (question: string): string => `answer-${question}`;
 
-export function QuestionPart({ question, number, summary, risks, review, startsOpen }: QuestionPartProps): VNode {
+export function ReviewQuestionSection({
+  question,
+  number,
+  summary,
+  risks,
+  review,
+  startsOpen,
+}: QuestionPartProps): VNode {
   const { id, text, traps, examples } = question;
   const [isOpen] = useState(startsOpen);
   const related = risks.filter((risk) => risk.finding && risk.question === id);
@@ -37,7 +44,7 @@ export function QuestionPart({ question, number, summary, risks, review, startsO
   return (
     <Disclosure
       isOpen={isOpen}
-      summary={<FoldTitle id={`${answerFieldId(id)}-label`} title={`${number}. ${text}`} note={status} />}
+      summary={<DisclosureTitle id={`${answerFieldId(id)}-label`} title={`${number}. ${text}`} note={status} />}
     >
       <AnswerField question={question} review={review} />
       <RelatedRisks numbers={related.map((risk) => risk.number)} />
@@ -48,7 +55,7 @@ export function QuestionPart({ question, number, summary, risks, review, startsO
       {examples.length > 0 && (
         <div class={styles.small} data-print="no">
           <Disclosure summary="Examples">
-            <Bullets texts={examples.map((example) => plainText(example))} />
+            <Bullets texts={examples.map((example) => markupToPlainText(example))} />
           </Disclosure>
         </div>
       )}
@@ -57,10 +64,10 @@ export function QuestionPart({ question, number, summary, risks, review, startsO
 }
 
 function statusWords({ isAnswered, traps: { applying, unchecked } }: QuestionSummary, answer: string): string {
-  if (tooLongWords(answer) !== null) return 'Too long to save';
+  if (checkTextLength(answer) !== null) return 'Too long to save';
   const parts = [isAnswered ? 'Answered' : 'Not answered'];
   if (applying.length > 0) parts.push(applying.length > 1 ? `${applying.length} traps apply` : '1 trap applies');
-  if (unchecked.length > 0) parts.push(`${counted(unchecked.length, 'trap')} to check`);
+  if (unchecked.length > 0) parts.push(`${formatCount(unchecked.length, 'trap')} to check`);
   return parts.join(' · ');
 }
 
@@ -79,7 +86,7 @@ function AnswerField({ question: { id, why }, review }: Pick<QuestionPartProps, 
         aria-describedby={`${field}-help`}
         value={review.text(id)}
         onInput={(event) => review.type(id, event.currentTarget.value)}
-        onFocus={showWholeField}
+        onFocus={scrollFieldIntoView}
         onBlur={() => void review.save()}
       />
       <LengthNotice text={review.text(id)} />
@@ -89,10 +96,10 @@ function AnswerField({ question: { id, why }, review }: Pick<QuestionPartProps, 
 
 const trapOptions: readonly AnswerOption[] = [TRAP_APPLIES, TRAP_RULED_OUT].map((text) => ({ id: text, text }));
 
-function TrapChoice({ trap, review }: { readonly trap: Trap; readonly review: Writing }): VNode {
+function TrapChoice({ trap, review }: { readonly trap: QuestionTrap; readonly review: WritingEditor }): VNode {
   const field = trapField(trap);
   const element = useRef<HTMLDivElement>(null);
-  const holdInPlace = useHeldPlace();
+  const holdInPlace = useScrollAnchor();
   const choose = (mark: string): void => {
     // A trap that applies joins the risks further up the page.
     holdInPlace(element.current);
@@ -101,7 +108,12 @@ function TrapChoice({ trap, review }: { readonly trap: Trap; readonly review: Wr
   };
   return (
     <div class={styles.trap} ref={element}>
-      <OptionList legend={plainText(trap.text)} options={trapOptions} chosen={review.text(field)} onChoose={choose} />
+      <OptionList
+        legend={markupToPlainText(trap.text)}
+        options={trapOptions}
+        chosen={review.text(field)}
+        onChoose={choose}
+      />
     </div>
   );
 }

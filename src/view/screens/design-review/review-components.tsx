@@ -1,14 +1,14 @@
 /** Small components that several sections of a review use. */
 import type { VNode } from 'preact';
-import { WithCode } from '#view/ui/text/text-with-code.tsx';
-import { WORD_GAP } from '#view/ui/text/word-separator.ts';
+import { TextWithCode } from '#view/ui/text/text-with-code.tsx';
+import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
 import styles from './design-review-screen.module.css';
 
 export const Bullets = ({ texts }: { readonly texts: readonly string[] }): VNode => (
   <ul class="bullets">
     {texts.map((text) => (
       <li key={text}>
-        <WithCode text={text} />
+        <TextWithCode text={text} />
       </li>
     ))}
   </ul>
@@ -20,11 +20,11 @@ interface FoldTitleProps {
   readonly note: string;
 }
 
-export const FoldTitle = ({ id, title, note }: FoldTitleProps): VNode => (
+export const DisclosureTitle = ({ id, title, note }: FoldTitleProps): VNode => (
   <span class={styles.foldTitle}>
     <span id={id}>
-      <WithCode text={title} />
-      {WORD_GAP}
+      <TextWithCode text={title} />
+      {WORD_SEPARATOR}
     </span>
     <span class="quiet">{note}</span>
   </span>
@@ -35,9 +35,14 @@ export function RelatedRisks({ numbers }: { readonly numbers: readonly number[] 
   return (
     <p class={`quiet ${styles.crossLinks}`}>
       Related risks
-      {WORD_GAP}
+      {WORD_SEPARATOR}
       {numbers.map((number) => (
-        <a key={number} href={`#risk-${number}`} aria-label={`risk ${number}`} onClick={() => unfold(`risk-${number}`)}>
+        <a
+          key={number}
+          href={`#risk-${number}`}
+          aria-label={`risk ${number}`}
+          onClick={() => openDisclosureById(`risk-${number}`)}
+        >
           <span>{number}</span>
         </a>
       ))}
@@ -45,6 +50,6 @@ export function RelatedRisks({ numbers }: { readonly numbers: readonly number[] 
   );
 }
 
-export function unfold(id: string): void {
+export function openDisclosureById(id: string): void {
   document.getElementById(id)?.querySelector('details')?.toggleAttribute('open', true);
 }

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
-import type { Writing } from '#view/features/writing/use-writing.ts';
-import type { ReviewSetUp } from '#device/services/design-review/review-options.ts';
-import { warningsAbout } from '#device/services/design-review/review-text.ts';
+import type { WritingEditor } from '#view/features/writing/use-writing.ts';
+import type { ReviewConfig } from '#device/services/design-review/review-options.ts';
+import { listConfigWarnings } from '#device/services/design-review/review-text.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
@@ -11,14 +11,14 @@ import { Sheet } from '#view/ui/layout/sheet.tsx';
 import styles from './design-review-screen.module.css';
 import { Bullets } from './review-components.tsx';
 
-export function ReviewSetUps({
+export function ReviewConfigs({
   setUps,
   review,
 }: {
-  readonly setUps: readonly ReviewSetUp[];
-  readonly review: Writing;
+  readonly setUps: readonly ReviewConfig[];
+  readonly review: WritingEditor;
 }): VNode {
-  const remove = (setUp: ReviewSetUp): void => {
+  const remove = (setUp: ReviewConfig): void => {
     review.type(setUp.field, '');
     void review.save();
     announce(`Removed ${setUp.name} and its findings.`);
@@ -53,8 +53,8 @@ export function ReviewSetUps({
   );
 }
 
-export function SetUpWarning({ setUp }: { readonly setUp: ReviewSetUp }): VNode | null {
-  const warnings = warningsAbout(setUp);
+export function ReviewConfigWarning({ setUp }: { readonly setUp: ReviewConfig }): VNode | null {
+  const warnings = listConfigWarnings(setUp);
   if (warnings.length === 0) return null;
   return (
     <Notice tone="bad" actions={<Button href={href(setUp.path)}>Test it again</Button>}>

@@ -3,22 +3,22 @@ import type { Question } from '#content/track.ts';
 import type { WritingRow } from '#study/progress/writing/writing.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { LengthNotice } from '#view/features/writing/length-notice.tsx';
-import { TextChoice } from '#view/features/writing/conflict-resolver.tsx';
-import { useWriting, type Writing } from '#view/features/writing/use-writing.ts';
-import { fieldLabels, retiredQuestionsOf } from '#device/services/design-review/review-fields.ts';
-import { summaryOfReview } from '#device/services/design-review/review-summary.ts';
-import { Ring } from '#view/ui/drawing/progress-ring.tsx';
-import { Foot } from '#view/ui/layout/footer.tsx';
+import { ConflictResolver } from '#view/features/writing/conflict-resolver.tsx';
+import { useWriting, type WritingEditor } from '#view/features/writing/use-writing.ts';
+import { buildReviewFieldLabels, findRetiredQuestionIds } from '#device/services/design-review/review-fields.ts';
+import { summariseDesignReview } from '#device/services/design-review/review-summary.ts';
+import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
+import { Footer } from '#view/ui/layout/footer.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
-import { focusNextText, onEnter } from '#view/ui/controls/enter-key.ts';
-import { showWholeField } from '#view/ui/controls/scroll-field-into-view.ts';
+import { focusNextTextarea, enterKeyProps } from '#view/ui/controls/enter-key.ts';
+import { scrollFieldIntoView } from '#view/ui/controls/scroll-field-into-view.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import type { DesignReviewModel } from './design-review-model.ts';
 import styles from './design-review-screen.module.css';
-import { QuestionPart } from './question-section.tsx';
+import { ReviewQuestionSection } from './question-section.tsx';
 import { ReviewOptions } from './review-options.tsx';
 import { ReviewRisks } from './review-risks.tsx';
-import { ReviewSetUps, SetUpWarning } from './review-configs.tsx';
+import { ReviewConfigs, ReviewConfigWarning } from './review-configs.tsx';
 import { ExportButtons } from './export-buttons.tsx';
 
 interface ReviewFormProps {
@@ -29,7 +29,7 @@ interface ReviewFormProps {
 
 export function ReviewForm({ opened, model, questions }: ReviewFormProps) {
   const review = useWriting('designReview', opened.key, opened);
-  const summary = summaryOfReview(review.row ?? opened, questions, review.text);
+  const summary = summariseDesignReview(review.row ?? opened, questions, review.text);
   const { setUps, risks } = summary;
   const hasFindings = setUps.length + risks.length > 0;
   const isBlank = !hasFindings && !summary.questions.some(({ isAnswered }) => isAnswered);
@@ -44,24 +44,24 @@ export function ReviewForm({ opened, model, questions }: ReviewFormProps) {
     >
       <h2 tabIndex={-1}>{review.text('system').trim() || 'New review'}</h2>
       <StorageNotice error={review.error} onRetry={() => void review.retry().then(model.retry)} />
-      <TextChoice
+      <ConflictResolver
         kind="designReview"
         row={review.row}
-        labels={{ ...fieldLabels(questions), ...labels, system: 'The name' }}
+        labels={{ ...buildReviewFieldLabels(questions), ...labels, system: 'The name' }}
       />
       <div class={styles.cover} data-print="no">
-        <Ring nodes={summary.questions.map(({ isAnswered }) => ({ isLit: isAnswered }))} />
+        <ProgressRing nodes={summary.questions.map(({ isAnswered }) => ({ isLit: isAnswered }))} />
         <NameField review={review} />
       </div>
-      {!import.meta.env.WITHOUT_LAB && setUps.map((setUp) => <SetUpWarning key={setUp.field} setUp={setUp} />)}
+      {!import.meta.env.WITHOUT_LAB && setUps.map((setUp) => <ReviewConfigWarning key={setUp.field} setUp={setUp} />)}
       {hasFindings && <ReviewRisks summary={summary} review={review} />}
       <ReviewOptions summary={summary} />
-      {!import.meta.env.WITHOUT_LAB && <ReviewSetUps setUps={setUps} review={review} />}
+      {!import.meta.env.WITHOUT_LAB && <ReviewConfigs setUps={setUps} review={review} />}
       <section class="stack">
         <h3>Questions</h3>
         <Sheet tone="list">
           {summary.questions.map((part, index) => (
-            <QuestionPart
+            <ReviewQuestionSection
               key={part.question.id}
               question={questions[index] as Question}
               number={index + 1}
@@ -72,23 +72,23 @@ export function ReviewForm({ opened, model, questions }: ReviewFormProps) {
             />
           ))}
         </Sheet>
-        {retiredQuestionsOf(opened, questions).map((id) => (
+        {findRetiredQuestionIds(opened, questions).map((id) => (
           <p key={id} class="quiet">
             Your answer to a question that the course no longer asks: <q>{review.text(id)}</q>
           </p>
         ))}
       </section>
-      <Foot isOneRow>
+      <Footer isOneRow>
         <div class={styles.exports}>
           <p class="quiet">{savingWords(review)}</p>
           <ExportButtons review={review} questions={questions} isOff={isBlank} />
         </div>
-      </Foot>
+      </Footer>
     </form>
   );
 }
 
-const NameField = ({ review }: { readonly review: Writing }): VNode => (
+const NameField = ({ review }: { readonly review: WritingEditor }): VNode => (
   <div class="stack">
     <label class={`field ${styles.name}`}>
       <span class="kicker">Which system?</span>
@@ -98,8 +98,8 @@ const NameField = ({ review }: { readonly review: Writing }): VNode => (
         placeholder="One you run or approve"
         value={review.text('system')}
         onInput={(event) => review.type('system', event.currentTarget.value)}
-        {...onEnter('next', focusFirstAnswer)}
-        onFocus={showWholeField}
+        {...enterKeyProps('next', focusFirstAnswer)}
+        onFocus={scrollFieldIntoView}
         onBlur={() => void review.save()}
       />
     </label>
@@ -109,10 +109,10 @@ const NameField = ({ review }: { readonly review: Writing }): VNode => (
 
 function focusFirstAnswer(name: HTMLElement): void {
   name.closest('form')?.querySelector('textarea')?.closest('details')?.toggleAttribute('open', true);
-  focusNextText(name);
+  focusNextTextarea(name);
 }
 
-function savingWords({ isTooLong, isSaved }: Writing): string {
+function savingWords({ isTooLong, isSaved }: WritingEditor): string {
   if (isTooLong) return 'Some text is too long to save';
   return isSaved ? 'Saved on this device' : 'Saves when you leave the field';
 }

@@ -1,24 +1,24 @@
 import type { VNode } from 'preact';
 import {
   CHANGE_LABEL,
-  hostOf,
-  optionParts,
+  getUrlHost,
+  groupOptionDetails,
   PITFALL_LABEL,
-  SOURCE_URL,
-  type OptionPart,
+  SOURCE_URL_PATTERN,
+  type OptionSection,
 } from '#device/services/design-review/review-options.ts';
-import type { ReviewSummary } from '#device/services/design-review/review-summary.ts';
-import { OPTIONS_NOTE, optionScope } from '#device/services/design-review/review-text.ts';
+import type { DesignReviewSummary } from '#device/services/design-review/review-summary.ts';
+import { OPTIONS_NOTE, describeOptionScope } from '#device/services/design-review/review-text.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
-import { WithCode } from '#view/ui/text/text-with-code.tsx';
+import { TextWithCode } from '#view/ui/text/text-with-code.tsx';
 import styles from './design-review-screen.module.css';
-import { FoldTitle } from './review-components.tsx';
+import { DisclosureTitle } from './review-components.tsx';
 
 /** An option's gains, costs and pitfalls always open together. */
-export function ReviewOptions({ summary }: { readonly summary: ReviewSummary }): VNode | null {
+export function ReviewOptions({ summary }: { readonly summary: DesignReviewSummary }): VNode | null {
   const options = summary.setUps.flatMap((setUp) =>
-    setUp.options.map((option) => ({ ...option, scope: optionScope(option, setUp, summary) })),
+    setUp.options.map((option) => ({ ...option, scope: describeOptionScope(option, setUp, summary) })),
   );
   if (options.length === 0) return null;
   return (
@@ -28,8 +28,8 @@ export function ReviewOptions({ summary }: { readonly summary: ReviewSummary }):
       <Sheet tone="list">
         {options.map(({ letter, title, scope, details }) => (
           <div key={letter} id={`option-${letter}`} tabIndex={-1}>
-            <Disclosure summary={<FoldTitle title={`${letter}. ${title}`} note={scope} />}>
-              {optionParts(details).map((part) => (
+            <Disclosure summary={<DisclosureTitle title={`${letter}. ${title}`} note={scope} />}>
+              {groupOptionDetails(details).map((part) => (
                 <Part key={part.label} {...part} />
               ))}
             </Disclosure>
@@ -42,7 +42,7 @@ export function ReviewOptions({ summary }: { readonly summary: ReviewSummary }):
 
 const hues: Readonly<Record<string, string>> = { [CHANGE_LABEL]: 'teal', [PITFALL_LABEL]: 'amber' };
 
-const Part = ({ label, paragraphs }: OptionPart): VNode => (
+const Part = ({ label, paragraphs }: OptionSection): VNode => (
   <div class={`stack tight ${styles.optionPart}`} data-hue={hues[label]}>
     {label && <h4 class="kicker">{label}</h4>}
     {(label === CHANGE_LABEL ? paragraphs.flatMap(linePerSetting) : paragraphs).map((text, index) => (
@@ -59,12 +59,12 @@ function linePerSetting(text: string): readonly string[] {
 
 const Paragraph = ({ text }: { readonly text: string }): VNode => (
   <p>
-    {text.split(SOURCE_URL).map((part, index) =>
+    {text.split(SOURCE_URL_PATTERN).map((part, index) =>
       index % 2 === 0 ? (
-        <WithCode key={index} text={part} />
+        <TextWithCode key={index} text={part} />
       ) : (
         <a key={index} href={part}>
-          {hostOf(part)}
+          {getUrlHost(part)}
         </a>
       ),
     )}

@@ -1,28 +1,34 @@
 import type { VNode } from 'preact';
-import { counted } from '#base/plural.ts';
-import type { Writing } from '#view/features/writing/use-writing.ts';
-import { ACCEPTED, acceptedField } from '#device/services/design-review/review-fields.ts';
-import type { ReviewSummary, Risk } from '#device/services/design-review/review-summary.ts';
+import { formatCount } from '#base/plural.ts';
+import type { WritingEditor } from '#view/features/writing/use-writing.ts';
+import { RISK_ACCEPTED, acceptedField } from '#device/services/design-review/review-fields.ts';
+import type { DesignReviewSummary, ReviewRisk } from '#device/services/design-review/review-summary.ts';
 import {
-  countCaveat,
-  riskCount,
-  riskLabel,
-  searchNotes,
-  uncountedRisks,
+  describeRiskCountCaveat,
+  formatRiskCount,
+  formatRiskLabel,
+  listSearchNotes,
+  listUncountedRisks,
 } from '#device/services/design-review/review-text.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
-import { WithCode } from '#view/ui/text/text-with-code.tsx';
-import { Bullets, unfold } from './review-components.tsx';
+import { TextWithCode } from '#view/ui/text/text-with-code.tsx';
+import { Bullets, openDisclosureById } from './review-components.tsx';
 import styles from './review-risks.module.css';
 
 /** Lists each risk once. Caveats and the risks outside the model are never collapsed. */
-export function ReviewRisks({ summary, review }: { readonly summary: ReviewSummary; readonly review: Writing }): VNode {
+export function ReviewRisks({
+  summary,
+  review,
+}: {
+  readonly summary: DesignReviewSummary;
+  readonly review: WritingEditor;
+}): VNode {
   return (
     <section class="stack roomy" aria-label="Risks">
       <div>
-        <h3>{riskCount(summary)}</h3>
-        <p class={styles.text}>{countCaveat(summary)}</p>
+        <h3>{formatRiskCount(summary)}</h3>
+        <p class={styles.text}>{describeRiskCountCaveat(summary)}</p>
       </div>
       {summary.risks.length > 0 && (
         <ol class="box lines">
@@ -33,10 +39,10 @@ export function ReviewRisks({ summary, review }: { readonly summary: ReviewSumma
       )}
       {summary.setUps.length > 0 && (
         <p class="quiet">
-          <WithCode text={searchNotes(summary).join(' ')} />
+          <TextWithCode text={listSearchNotes(summary).join(' ')} />
         </p>
       )}
-      {uncountedRisks(summary).map(({ heading, lines }) => (
+      {listUncountedRisks(summary).map(({ heading, lines }) => (
         <div key={heading} class={`stack ${styles.text}`}>
           <h3>{heading}</h3>
           <Bullets texts={lines} />
@@ -46,25 +52,25 @@ export function ReviewRisks({ summary, review }: { readonly summary: ReviewSumma
   );
 }
 
-function RiskRow({ risk, review }: { readonly risk: Risk; readonly review: Writing }): VNode {
+function RiskRow({ risk, review }: { readonly risk: ReviewRisk; readonly review: WritingEditor }): VNode {
   const { number, kind, text, caveat, finding, isAccepted } = risk;
   const id = `risk-${number}`;
   const toggle = (path: string): void => {
-    review.type(acceptedField(path), isAccepted ? '' : ACCEPTED);
+    review.type(acceptedField(path), isAccepted ? '' : RISK_ACCEPTED);
     void review.save();
   };
   return (
     <li id={id} tabIndex={-1} class={styles.risk} data-kind={kind}>
       <div id={`${id}-title`}>
         <p class="kicker">
-          {number}. {riskLabel(risk)}
+          {number}. {formatRiskLabel(risk)}
         </p>
         <h4>
-          <WithCode text={finding?.title || text} />
+          <TextWithCode text={finding?.title || text} />
         </h4>
       </div>
       <p id={`${id}-caveat`} class={styles.text}>
-        <WithCode text={finding?.title ? finding.headline : caveat} />
+        <TextWithCode text={finding?.title ? finding.headline : caveat} />
       </p>
       {finding && (
         <label class={`quiet ${styles.accept}`}>
@@ -82,29 +88,34 @@ function RiskRow({ risk, review }: { readonly risk: Risk; readonly review: Writi
   );
 }
 
-function RiskDetails({ risk: { number, finding, options } }: { readonly risk: Risk }): VNode | null {
+function RiskDetails({ risk: { number, finding, options } }: { readonly risk: ReviewRisk }): VNode | null {
   if (!finding) return null;
   return (
     <div class={`${styles.details} ${styles.text}`}>
       <Disclosure
         summary={
           <span>
-            Details{options.length > 0 && ` and ${counted(options.length, 'option')}`}
+            Details{options.length > 0 && ` and ${formatCount(options.length, 'option')}`}
             <span class="hidden-text"> for risk {number}</span>
           </span>
         }
       >
         {finding.details.map((detail) => (
           <p key={detail}>
-            <WithCode text={detail} />
+            <TextWithCode text={detail} />
           </p>
         ))}
         <a class={styles.link} href={href(finding.path)} aria-describedby={`risk-${number}-title`} data-print="no">
           Watch it happen
         </a>
         {options.map(({ letter, title }) => (
-          <a key={letter} class={styles.link} href={`#option-${letter}`} onClick={() => unfold(`option-${letter}`)}>
-            Option {letter}: <WithCode text={title} />
+          <a
+            key={letter}
+            class={styles.link}
+            href={`#option-${letter}`}
+            onClick={() => openDisclosureById(`option-${letter}`)}
+          >
+            Option {letter}: <TextWithCode text={title} />
           </a>
         ))}
       </Disclosure>

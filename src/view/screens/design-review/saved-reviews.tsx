@@ -1,14 +1,14 @@
 import { useState } from 'preact/hooks';
 import type { Question } from '#content/track.ts';
-import { needsChoice, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
-import { systemName } from '#device/services/design-review/review-fields.ts';
-import { summaryOfReview } from '#device/services/design-review/review-summary.ts';
-import { riskCount } from '#device/services/design-review/review-text.ts';
+import { hasWritingConflict, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
+import { formatSystemName } from '#device/services/design-review/review-fields.ts';
+import { summariseDesignReview } from '#device/services/design-review/review-summary.ts';
+import { formatRiskCount } from '#device/services/design-review/review-text.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
-import { Ring } from '#view/ui/drawing/progress-ring.tsx';
+import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
 import { EmptyState } from '#view/ui/layout/empty-state.tsx';
-import { Foot } from '#view/ui/layout/footer.tsx';
+import { Footer } from '#view/ui/layout/footer.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
@@ -22,9 +22,9 @@ interface KeptReviewsProps {
   readonly questions: readonly Question[];
 }
 
-const nameOf = (review: WritingRow): string => systemName(textOf(review, 'system'));
+const nameOf = (review: WritingRow): string => formatSystemName(getFieldText(review, 'system'));
 
-export function KeptReviews({ reviews, model, questions }: KeptReviewsProps) {
+export function SavedReviews({ reviews, model, questions }: KeptReviewsProps) {
   const [leaving, setLeaving] = useState<WritingRow | null>(null);
   return (
     <>
@@ -39,13 +39,13 @@ export function KeptReviews({ reviews, model, questions }: KeptReviewsProps) {
         <Sheet tone="list">
           {reviews.map((review) => (
             <div key={review.key} class={styles.kept}>
-              <Ring nodes={questions.map(({ id }) => ({ isLit: textOf(review, id).trim() !== '' }))} />
+              <ProgressRing nodes={questions.map(({ id }) => ({ isLit: getFieldText(review, id).trim() !== '' }))} />
               <button type="button" data-print="yes" onClick={() => model.open(review)}>
                 <span>{nameOf(review)}</span>
                 <span class="quiet">
-                  {questions.filter(({ id }) => textOf(review, id).trim()).length} of {questions.length} answered ·{' '}
-                  {riskCount(summaryOfReview(review, questions))}
-                  {needsChoice(review) && ' · has conflicting versions'}
+                  {questions.filter(({ id }) => getFieldText(review, id).trim()).length} of {questions.length} answered
+                  · {formatRiskCount(summariseDesignReview(review, questions))}
+                  {hasWritingConflict(review) && ' · has conflicting versions'}
                 </span>
               </button>
               <IconButton icon="cross" label={`Delete ${nameOf(review)}`} onClick={() => setLeaving(review)} />
@@ -53,11 +53,11 @@ export function KeptReviews({ reviews, model, questions }: KeptReviewsProps) {
           ))}
         </Sheet>
       )}
-      <Foot>
+      <Footer>
         <Button variant="go" onClick={model.begin}>
           New review
         </Button>
-      </Foot>
+      </Footer>
       <DeleteDialog review={leaving} model={model} onClose={() => setLeaving(null)} />
     </>
   );

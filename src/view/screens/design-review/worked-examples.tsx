@@ -7,9 +7,9 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import { useAddress } from '#view/features/page/use-url-sync.ts';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
-import { References } from '#view/features/reading/references-provider.tsx';
+import { useUrlSync } from '#view/features/page/use-url-sync.ts';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import styles from './design-review-screen.module.css';
 
 /**
@@ -26,7 +26,7 @@ export function WorkedExamples({
   const [named, setNamed] = useState('');
   const { navigation } = useServices();
   useEffect(() => setNamed(navigation.address().fragment), []);
-  useAddress({
+  useUrlSync({
     onChange: ({ fragment }) => pages.workedExamples.some(({ id }) => id === fragment) && setNamed(fragment),
   });
   return (
@@ -57,9 +57,9 @@ interface ExampleProps {
 }
 
 function Example({ example: { system, answers }, pages: { questions, sources, meanings } }: ExampleProps) {
-  const cited = citedOrder([system, answers], sources);
+  const cited = listCitedSources([system, answers], sources);
   return (
-    <References sources={cited} meanings={meanings}>
+    <ReferencesProvider sources={cited} meanings={meanings}>
       <Prose as="p" class="read" text={system} />
       {questions.map(({ id, text }, index) => {
         // An example may skip a question, and the others keep the numbers that they have in the table.
@@ -76,6 +76,6 @@ function Example({ example: { system, answers }, pages: { questions, sources, me
         );
       })}
       {cited.length > 0 && <SourceList sources={cited} />}
-    </References>
+    </ReferencesProvider>
   );
 }

@@ -1,33 +1,37 @@
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
-import type { SetUp } from '#simulation/design/model.ts';
-import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
-import { isPresent, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
-import { filedSetUpOf } from './build-saved-config.ts';
-import type { Design } from './load-design.ts';
+import { formatCount } from '#base/plural.ts';
+import type { DesignConfig } from '#simulation/design/model.ts';
+import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
+import { hasWritingContent, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
+import { buildSavedDesignConfig } from './build-saved-config.ts';
+import type { LoadedDesign } from './load-design.ts';
 import type { DesignReport } from './use-design-report.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
-import { reopenedCount, textsForAdding, type FiledSetUp } from '#device/services/design-review/saved-config.ts';
-import { designReviewPath, systemName } from '#device/services/design-review/review-fields.ts';
+import {
+  countReopenedRisks,
+  buildAddConfigFields,
+  type SavedDesignConfig,
+} from '#device/services/design-review/saved-config.ts';
+import { designReviewPath, formatSystemName } from '#device/services/design-review/review-fields.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
-import { newVersion } from '#device/services/study/version-id.ts';
+import { createVersionId } from '#device/services/study/version-id.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 
 interface AddToReviewProps {
-  readonly design: Design;
-  readonly setUp: SetUp;
+  readonly design: LoadedDesign;
+  readonly setUp: DesignConfig;
   readonly report: DesignReport;
 }
 
 export function AddToReview({ design, setUp, report }: AddToReviewProps) {
   const [isOpen, setOpen] = useState(false);
-  const filed = isOpen ? filedSetUpOf(design, setUp, report) : null;
+  const filed = isOpen ? buildSavedDesignConfig(design, setUp, report) : null;
   return (
     <>
       <Button onClick={() => setOpen(true)}>Add to a review</Button>
@@ -42,7 +46,7 @@ export function AddToReview({ design, setUp, report }: AddToReviewProps) {
   );
 }
 
-function ReviewChoice({ filed }: { readonly filed: FiledSetUp }) {
+function ReviewChoice({ filed }: { readonly filed: SavedDesignConfig }) {
   const services = useServices();
   const [reviews, setReviews] = useState<readonly WritingRow[] | null>(null);
   const [error, setError] = useState<StorageError | null>(null);
@@ -52,16 +56,20 @@ function ReviewChoice({ filed }: { readonly filed: FiledSetUp }) {
   useEffect(() => {
     void queue.add(async () => {
       const rows = await services.progress.rows('designReview');
-      if (rows.ok) setReviews(rows.value.filter(isPresent).sort((one, other) => other.changedAt - one.changedAt));
+      if (rows.ok)
+        setReviews(rows.value.filter(hasWritingContent).sort((one, other) => other.changedAt - one.changedAt));
       return rows;
     });
   }, []);
   const addTo = async (review?: WritingRow): Promise<void> => {
     if (chosen) return;
-    const key = review?.key ?? newVersion(services);
+    const key = review?.key ?? createVersionId(services);
     setChosen({ key, isSaved: false });
-    const edit = editOf(key, review, textsForAdding(filed, review));
-    setChosen({ key, isSaved: await queue.write(textsWritten('designReview', [edit], newVersion(services))) });
+    const edit = buildWritingEdit(key, review, buildAddConfigFields(filed, review));
+    setChosen({
+      key,
+      isSaved: await queue.write(buildTextsWrittenEvents('designReview', [edit], createVersionId(services))),
+    });
   };
   const retry = async (): Promise<void> => {
     await queue.flush();
@@ -85,7 +93,7 @@ function ReviewChoice({ filed }: { readonly filed: FiledSetUp }) {
             {reviews.map((review) => (
               <ReviewButton key={review.key} review={review} filed={filed} onClick={() => void addTo(review)} />
             ))}
-            {reviews.some((review) => reopenedCount(filed, review) > 0) && (
+            {reviews.some((review) => countReopenedRisks(filed, review) > 0) && (
               <p class="quiet">This replaces the earlier findings, so you’ll need to accept any changed risks again.</p>
             )}
             <Button variant="go" onClick={() => void addTo()}>
@@ -100,17 +108,17 @@ function ReviewChoice({ filed }: { readonly filed: FiledSetUp }) {
 
 interface ReviewButtonProps {
   readonly review: WritingRow;
-  readonly filed: FiledSetUp;
+  readonly filed: SavedDesignConfig;
   readonly onClick: () => void;
 }
 
 function ReviewButton({ review, filed, onClick }: ReviewButtonProps): VNode {
-  const reopened = reopenedCount(filed, review);
+  const reopened = countReopenedRisks(filed, review);
   return (
     <Button onClick={onClick}>
       <span>
-        <bdi>{systemName(textOf(review, 'system'))}</bdi>
-        {reopened > 0 && ` (reopens ${counted(reopened, 'accepted risk')})`}
+        <bdi>{formatSystemName(getFieldText(review, 'system'))}</bdi>
+        {reopened > 0 && ` (reopens ${formatCount(reopened, 'accepted risk')})`}
       </span>
     </Button>
   );

@@ -1,52 +1,52 @@
 /** One alternative. Its settings, pitfall, gains and cost are always shown together. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useId } from 'preact/hooks';
-import { capitalized } from '#base/capitalise.ts';
-import { listed } from '#base/format-list.ts';
+import { capitalise } from '#base/capitalise.ts';
+import { formatList } from '#base/format-list.ts';
 import type { Alternative } from '#simulation/design/alternatives.ts';
-import type { SettingValues, SetUp } from '#simulation/design/model.ts';
+import type { SettingValues, DesignConfig } from '#simulation/design/model.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
-import { WithCode } from '#view/ui/text/text-with-code.tsx';
+import { TextWithCode } from '#view/ui/text/text-with-code.tsx';
 import styles from './alternative-disclosure.module.css';
 import {
-  alternativeTitle,
-  assumedWords,
-  changesOf,
-  differencesOf,
-  gainTexts,
-  newUnseenLosses,
-  setbackWords,
+  formatAlternativeTitle,
+  describeAssumedSettings,
+  getAlternativeChanges,
+  listSettingDifferences,
+  buildGainTexts,
+  findNewUnseenLosses,
+  describeSetbacks,
 } from './alternative-text.ts';
-import { CHANGE_LABELS, readingFor } from './change-sections.ts';
-import { ruledOutWords } from './finding-text.ts';
-import type { Design } from './load-design.ts';
+import { CHANGE_SECTION_LABELS, getReadingLinks } from './change-sections.ts';
+import { describeExcludedFaults } from './finding-text.ts';
+import type { LoadedDesign } from './load-design.ts';
 import { ChangedTopology } from './topology.tsx';
-import { useFold } from './use-disclosure.ts';
+import { usePersistedDisclosure } from './use-disclosure.ts';
 
-export interface ComparedProps {
-  readonly design: Design;
-  readonly setUp: SetUp;
+export interface AlternativeBaseProps {
+  readonly design: LoadedDesign;
+  readonly setUp: DesignConfig;
   readonly onTry: (title: string, settings: SettingValues) => void;
 }
 
-interface AlternativeFoldProps extends ComparedProps {
+interface AlternativeFoldProps extends AlternativeBaseProps {
   readonly alternative: Alternative;
   /** Identifies the fold in the history entry. */
   readonly name: string;
   readonly startsOpen: boolean;
 }
 
-export function AlternativeFold(props: AlternativeFoldProps): JSX.Element {
+export function AlternativeDisclosure(props: AlternativeFoldProps): JSX.Element {
   const { design, alternative, name, startsOpen, onTry } = props;
-  const fold = useFold(name, startsOpen);
+  const fold = usePersistedDisclosure(name, startsOpen);
   const titleId = useId();
-  const title = alternativeTitle(design.page, alternative);
+  const title = formatAlternativeTitle(design.page, alternative);
   const risks = [...new Set(alternative.gains.map(({ before }) => `“${before.question.title}”`))];
   const summary = (
     <span class={styles.title}>
-      <span id={titleId}>{title}</span> <span class="quiet">Aimed at {listed(risks)}</span>
+      <span id={titleId}>{title}</span> <span class="quiet">Aimed at {formatList(risks)}</span>
     </span>
   );
   return (
@@ -65,8 +65,8 @@ export function AlternativeFold(props: AlternativeFoldProps): JSX.Element {
 }
 
 function Differences({ design, setUp, alternative }: AlternativeFoldProps): JSX.Element {
-  const differences = differencesOf(design, setUp.settings, alternative);
-  const assumed = assumedWords(differences);
+  const differences = listSettingDifferences(design, setUp.settings, alternative);
+  const assumed = describeAssumedSettings(differences);
   return (
     <div class={`stack tight ${styles.differences}`}>
       <ChangedTopology design={design} settings={alternative.settings} yours={setUp.settings} />
@@ -92,7 +92,7 @@ function Differences({ design, setUp, alternative }: AlternativeFoldProps): JSX.
       </ul>
       {assumed && (
         <p class="quiet">
-          <WithCode text={assumed} />
+          <TextWithCode text={assumed} />
         </p>
       )}
     </div>
@@ -100,13 +100,13 @@ function Differences({ design, setUp, alternative }: AlternativeFoldProps): JSX.
 }
 
 function Pitfalls({ design: { page, allSources }, alternative }: AlternativeFoldProps): JSX.Element {
-  const changes = changesOf(page, alternative);
+  const changes = getAlternativeChanges(page, alternative);
   const links = changes
-    .flatMap((change) => readingFor(change, allSources).links)
+    .flatMap((change) => getReadingLinks(change, allSources).links)
     .filter(({ name }, index, all) => all.findIndex((link) => link.name === name) === index);
   return (
     <div class={`stack tight ${styles.pitfall}`} data-hue="amber">
-      <p class="kicker">{CHANGE_LABELS.trap}</p>
+      <p class="kicker">{CHANGE_SECTION_LABELS.trap}</p>
       {changes.map(({ id, trap }) => trap && <Prose key={id} as="p" text={trap} />)}
       <p class={styles.reading}>
         {links.map(({ name, author, title, url }, index) => {
@@ -129,21 +129,23 @@ function Pitfalls({ design: { page, allSources }, alternative }: AlternativeFold
 
 function Effects({ design: { page }, setUp, alternative }: AlternativeFoldProps): JSX.Element {
   const written = (part: 'why' | 'price' | 'requires'): ComponentChildren[] =>
-    changesOf(page, alternative).map(({ id, [part]: text }) => text && <Prose key={id} text={text} />);
-  const gains = gainTexts(page, alternative).map(({ result, limits }) => (
+    getAlternativeChanges(page, alternative).map(({ id, [part]: text }) => text && <Prose key={id} text={text} />);
+  const gains = buildGainTexts(page, alternative).map(({ result, limits }) => (
     <span key={result}>
-      <strong>{capitalized(result)}</strong>
-      <WithCode text={limits} />
+      <strong>{capitalise(result)}</strong>
+      <TextWithCode text={limits} />
     </span>
   ));
-  const unseen = newUnseenLosses(setUp, alternative.settings).map((loss) => <WithCode key={loss} text={loss} />);
+  const unseen = findNewUnseenLosses(setUp, alternative.settings).map((loss) => (
+    <TextWithCode key={loss} text={loss} />
+  ));
   return (
     <>
       <Part title="How it works" paragraphs={written('why')} />
-      <Part title="Gain in the model" paragraphs={[...gains, ruledOutWords(setUp)]} />
+      <Part title="Gain in the model" paragraphs={[...gains, describeExcludedFaults(setUp)]} />
       <Part title="New risks outside the model" paragraphs={unseen} />
-      <Part title={CHANGE_LABELS.price} paragraphs={[...written('price'), setbackWords(alternative)]} />
-      <Part title={CHANGE_LABELS.requires} paragraphs={written('requires')} />
+      <Part title={CHANGE_SECTION_LABELS.price} paragraphs={[...written('price'), describeSetbacks(alternative)]} />
+      <Part title={CHANGE_SECTION_LABELS.requires} paragraphs={written('requires')} />
     </>
   );
 }

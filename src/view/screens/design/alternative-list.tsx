@@ -2,21 +2,27 @@
 import type { JSX } from 'preact';
 import type { Alternative } from '#simulation/design/alternatives.ts';
 import type { DesignAnswer } from '#simulation/design/answers.ts';
-import { References } from '#view/features/reading/references-provider.tsx';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import styles from './alternative-disclosure.module.css';
-import { AlternativeFold, type ComparedProps } from './alternative-disclosure.tsx';
-import type { Design } from './load-design.ts';
-import { noAlternativeWords, operationsWords } from './no-alternative-text.ts';
-import { allAlternatives, alternativesUnder, isComparing, openedAlternative, type Risk } from './risk-alternatives.ts';
-import { COMPARE_ID } from './jump-to-section.ts';
-import { SEARCH_FAILED, type DesignReport } from './use-design-report.ts';
+import { AlternativeDisclosure, type AlternativeBaseProps } from './alternative-disclosure.tsx';
+import type { LoadedDesign } from './load-design.ts';
+import { explainNoAlternative, describeOperationsCaveat } from './no-alternative-text.ts';
+import {
+  listAllAlternatives,
+  listAlternativesForRisk,
+  isComparing,
+  findAlternativeToExpand,
+  type RiskRef,
+} from './risk-alternatives.ts';
+import { COMPARE_SECTION_ID } from './jump-to-section.ts';
+import { SEARCH_FAILED_MESSAGE, type DesignReport } from './use-design-report.ts';
 
-interface ReportProps extends ComparedProps {
+interface ReportProps extends AlternativeBaseProps {
   readonly report: DesignReport;
   readonly answer: DesignAnswer;
 }
 
-const noSources: Design['sources'] = [];
+const noSources: LoadedDesign['sources'] = [];
 const idOf = ({ changes }: Alternative): string => changes.join();
 
 /** The alternatives against one risk. The one that's open in the verdict is open here too, or else the first. */
@@ -25,42 +31,42 @@ export function AlternativeList({
   answer,
   risk,
   ...props
-}: ReportProps & { readonly risk: Risk }): JSX.Element {
-  const alternatives = alternativesUnder(report, risk);
+}: ReportProps & { readonly risk: RiskRef }): JSX.Element {
+  const alternatives = listAlternativesForRisk(report, risk);
   if (alternatives.length === 0) {
-    return <p class={styles.none}>{noAlternativeWords(props.design.page, report, risk)}</p>;
+    return <p class={styles.none}>{explainNoAlternative(props.design.page, report, risk)}</p>;
   }
-  const inVerdict = openedAlternative(report, answer);
+  const inVerdict = findAlternativeToExpand(report, answer);
   const fallback = isComparing(report) ? undefined : alternatives[0];
   const opened = alternatives.find((each) => inVerdict && idOf(each) === idOf(inVerdict)) ?? fallback;
   return <Folds {...props} {...{ alternatives, opened }} />;
 }
 
 /** Every alternative, starting with an open one against the harm in the verdict's headline. */
-export function Comparison({ report, answer, ...props }: ReportProps): JSX.Element {
+export function AlternativesSection({ report, answer, ...props }: ReportProps): JSX.Element {
   const { model, page } = props.design;
-  const opened = openedAlternative(report, answer);
-  const operations = operationsWords(model, props.setUp.settings);
-  const all = allAlternatives(report);
+  const opened = findAlternativeToExpand(report, answer);
+  const operations = describeOperationsCaveat(model, props.setUp.settings);
+  const all = listAllAlternatives(report);
   const others = all.filter((each) => (opened ? idOf(each) !== idOf(opened) : !isComparing(report)));
   const alternatives = opened ? [opened, ...others] : others;
   return (
     <section class="stack">
-      <h3 id={COMPARE_ID}>Compare</h3>
+      <h3 id={COMPARE_SECTION_ID}>Compare</h3>
       {!opened && (
         <p class={styles.none}>
           {report.combinations && <span class="kicker quiet">Risk: {answer.question.title}. </span>}
-          {noAlternativeWords(page, report, { question: answer.question.id })}
+          {explainNoAlternative(page, report, { question: answer.question.id })}
         </p>
       )}
       {alternatives.length > 0 && <Folds {...props} {...{ alternatives, opened }} />}
-      {opened && report.hasFailed && <p class={styles.none}>{SEARCH_FAILED}</p>}
+      {opened && report.hasFailed && <p class={styles.none}>{SEARCH_FAILED_MESSAGE}</p>}
       {operations && <p class="quiet">{operations}</p>}
     </section>
   );
 }
 
-interface FoldsProps extends ComparedProps {
+interface FoldsProps extends AlternativeBaseProps {
   readonly alternatives: readonly Alternative[];
   readonly opened?: Alternative | undefined;
 }
@@ -68,14 +74,14 @@ interface FoldsProps extends ComparedProps {
 function Folds({ alternatives, opened, ...props }: FoldsProps): JSX.Element {
   return (
     // Each change names its own sources, so its citations get no numbers.
-    <References sources={noSources} meanings={props.design.meanings}>
+    <ReferencesProvider sources={noSources} meanings={props.design.meanings}>
       <div class={`box lines ${styles.list}`}>
         {alternatives.map((alternative) => {
           const startsOpen = alternative === opened;
           const name = `${idOf(alternative)} ${startsOpen}`;
-          return <AlternativeFold key={name} {...props} {...{ name, alternative, startsOpen }} />;
+          return <AlternativeDisclosure key={name} {...props} {...{ name, alternative, startsOpen }} />;
         })}
       </div>
-    </References>
+    </ReferencesProvider>
   );
 }

@@ -2,9 +2,9 @@
 import type { DesignPage } from '#content/compiled.ts';
 import type { Assumption } from '#content/simulations/design.ts';
 import type { DesignAnswer } from '#simulation/design/answers.ts';
-import { holds } from '#simulation/design/condition.ts';
+import { matchesCondition } from '#simulation/design/condition.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
-import { countOf } from '#simulation/design/risks.ts';
+import { countFindingFaults } from '#simulation/design/risks.ts';
 
 /** A harm that takes fewer faults outside the model than in it. */
 export interface OutsideRisk {
@@ -12,17 +12,17 @@ export interface OutsideRisk {
   readonly faults: number;
 }
 
-export const fittingAssumption = (
+export const findMatchingAssumption = (
   { assumes }: DesignPage,
   settings: SettingValues,
   question: string,
-): Assumption | undefined => assumes?.[question]?.find(({ when = {} }) => holds(when, settings));
+): Assumption | undefined => assumes?.[question]?.find(({ when = {} }) => matchesCondition(when, settings));
 
 /** One fault of a server counts as less than a lost zone here. */
-export function outsideRiskOf(page: DesignPage, settings: SettingValues, answer: DesignAnswer): OutsideRisk | null {
-  const faults = fittingAssumption(page, settings, answer.question.id)?.fewestFaults;
-  return faults !== undefined && faults < countOf(answer.servers) ? { answer, faults } : null;
+export function findOutsideRisk(page: DesignPage, settings: SettingValues, answer: DesignAnswer): OutsideRisk | null {
+  const faults = findMatchingAssumption(page, settings, answer.question.id)?.fewestFaults;
+  return faults !== undefined && faults < countFindingFaults(answer.servers) ? { answer, faults } : null;
 }
 
 /** A harm that takes several faults or a whole zone sounds reassuring, so its row states its own exception. */
-export const isReassuring = ({ servers }: DesignAnswer): boolean => countOf(servers) > 1;
+export const survivesOneServerFault = ({ servers }: DesignAnswer): boolean => countFindingFaults(servers) > 1;

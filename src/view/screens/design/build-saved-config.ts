@@ -1,89 +1,93 @@
 /** Puts a set-up, its answers and its alternatives into the words that a design review keeps. */
 import type { DesignPage } from '#content/compiled.ts';
-import type { Change } from '#content/simulations/design.ts';
+import type { DesignAdvice } from '#content/simulations/design.ts';
 import type { Alternative } from '#simulation/design/alternatives.ts';
 import type { DesignAnswer, Finding, FindingId } from '#simulation/design/answers.ts';
-import type { SetUp } from '#simulation/design/model.ts';
-import { findingPath, setUpPath } from '#simulation/design/paths.ts';
+import type { DesignConfig } from '#simulation/design/model.ts';
+import { findingPath, designConfigPath } from '#simulation/design/paths.ts';
 import { modelRevisions } from '#simulation/design/revisions.ts';
-import { easiestFinding, ranked } from '#simulation/design/risks.ts';
-import type { FiledAlternative, FiledFinding, FiledSetUp } from '#device/services/design-review/saved-config.ts';
+import { getEasiestFinding, rankAnswers } from '#simulation/design/risks.ts';
+import type { SavedAlternative, SavedFinding, SavedDesignConfig } from '#device/services/design-review/saved-config.ts';
 import { CHANGE_LABEL } from '#device/services/design-review/review-options.ts';
 import {
-  alternativeTitle,
-  changesOf,
-  costClause,
-  differencesOf,
-  differenceWords,
-  gainWords,
-  newUnseenLosses,
-  setbackWords,
+  formatAlternativeTitle,
+  getAlternativeChanges,
+  formatCostClause,
+  listSettingDifferences,
+  describeSettingDifferences,
+  describeGains,
+  findNewUnseenLosses,
+  describeSetbacks,
 } from './alternative-text.ts';
-import { CHANGE_LABELS, readingFor } from './change-sections.ts';
+import { CHANGE_SECTION_LABELS, getReadingLinks } from './change-sections.ts';
 import {
-  answerHeadline,
-  anyOf,
-  assumptionOf,
-  faultSentences,
-  faultList,
-  findingClause,
-  asSentence,
-  outsideClause,
-  outsideWords,
-  ruledOutWords,
-  sentences,
-  SEARCH_SCOPE,
-  settingLines,
-  sufficientFaults,
+  formatAnswerHeadline,
+  formatAnyOfFaults,
+  getAssumptionText,
+  describeFaultSteps,
+  formatFaultList,
+  formatFindingClause,
+  clauseToSentence,
+  formatOutsideRiskClause,
+  describeOutsideRisk,
+  describeExcludedFaults,
+  joinSentences,
+  SEARCH_SCOPE_NOTE,
+  formatSettingLines,
+  listSufficientFaults,
 } from './finding-text.ts';
-import type { Design } from './load-design.ts';
-import { basisWords } from './model-notes.tsx';
-import { noAlternativeWords, operationsWords } from './no-alternative-text.ts';
-import { outsideRiskOf } from './assumptions.ts';
-import { allAlternatives, alternativesUnder } from './risk-alternatives.ts';
+import type { LoadedDesign } from './load-design.ts';
+import { describeModelBasis } from './model-notes.tsx';
+import { explainNoAlternative, describeOperationsCaveat } from './no-alternative-text.ts';
+import { findOutsideRisk } from './assumptions.ts';
+import { listAllAlternatives, listAlternativesForRisk } from './risk-alternatives.ts';
 import type { DesignReport } from './use-design-report.ts';
-import { withCodeOnly } from './strip-markup.ts';
+import { stripMarkupExceptCode } from './strip-markup.ts';
 
 /** `null` until the search has all answers and has compared the alternatives. */
-export function filedSetUpOf(design: Design, setUp: SetUp, report: DesignReport): FiledSetUp | null {
+export function buildSavedDesignConfig(
+  design: LoadedDesign,
+  setUp: DesignConfig,
+  report: DesignReport,
+): SavedDesignConfig | null {
   const { model, page } = design;
   if (!report.answers || !report.combinations) return null;
   return {
     title: page.title,
-    path: setUpPath(model, setUp),
+    path: designConfigPath(model, setUp),
     revision: modelRevisions[model.id] ?? 1,
-    settings: settingLines(model, setUp),
+    settings: formatSettingLines(model, setUp),
     limits: [
-      basisWords(page),
-      SEARCH_SCOPE,
-      operationsWords(model, setUp.settings),
-      ruledOutWords(setUp),
-      ...page.leavesOut.map(withCodeOnly),
+      describeModelBasis(page),
+      SEARCH_SCOPE_NOTE,
+      describeOperationsCaveat(model, setUp.settings),
+      describeExcludedFaults(setUp),
+      ...page.leavesOut.map(stripMarkupExceptCode),
     ].filter(Boolean),
-    findings: ranked(report.answers.answers).flatMap((answer) => filedFindings(design, setUp, answer, report)),
-    advice: allAlternatives(report).map((alternative) => filedAlternative(design, setUp, alternative)),
+    findings: rankAnswers(report.answers.answers).flatMap((answer) => filedFindings(design, setUp, answer, report)),
+    advice: listAllAlternatives(report).map((alternative) => filedAlternative(design, setUp, alternative)),
   };
 }
 
 function filedFindings(
-  { model, page }: Design,
-  setUp: SetUp,
+  { model, page }: LoadedDesign,
+  setUp: DesignConfig,
   answer: DesignAnswer,
   report: DesignReport,
-): readonly FiledFinding[] {
+): readonly SavedFinding[] {
   const { question } = answer;
   const topics = [`${setUp.model}/${question.id}`, question.harm];
   // It is part of the headline, so that no list and no older release shows a count without it.
-  const caveat = withCodeOnly(assumptionOf(page, setUp.settings, answer));
-  const outside = outsideRiskOf(page, setUp.settings, answer);
-  const shortCaveat = outsideWords(outside, question);
+  const caveat = stripMarkupExceptCode(getAssumptionText(page, setUp.settings, answer));
+  const outside = findOutsideRisk(page, setUp.settings, answer);
+  const shortCaveat = describeOutsideRisk(outside, question);
   // People accept a risk by its title, so a reassuring count can't wait for the caveat to correct it.
   const qualified = (count: string): string =>
-    outside ? `${count.slice(0, -1)} in the model, but in practice ${outsideClause(outside.faults)}.` : count;
+    outside ? `${count.slice(0, -1)} in the model, but in practice ${formatOutsideRiskClause(outside.faults)}.` : count;
   if (!answer.servers && !answer.zone) {
     return [
       {
-        headline: sentences(qualified(answerHeadline(answer)), caveat, ruledOutWords(setUp)),
+        headline: joinSentences(qualified(formatAnswerHeadline(answer)), caveat, describeExcludedFaults(setUp)),
         topics,
         path: '',
         details: [],
@@ -96,14 +100,14 @@ function filedFindings(
     if (finding === null) return [];
     const id = { question: question.id, scope };
     const isCountOfAnswer = scope === 'servers' || !answer.servers;
-    const pairs = scope === 'servers' ? answer.pairs.map(faultList) : [];
+    const pairs = scope === 'servers' ? answer.pairs.map(formatFaultList) : [];
     const count = countSentence(answer, finding);
     const isUnderstated = finding.faults.length > 1;
     return {
-      headline: sentences(
+      headline: joinSentences(
         isUnderstated ? qualified(count) : count,
         isCountOfAnswer || isUnderstated ? caveat : shortCaveat,
-        ruledOutWords(setUp),
+        describeExcludedFaults(setUp),
       ),
       topics: [...causeTopics(finding), ...topics],
       path: findingPath(model, setUp, id),
@@ -111,8 +115,8 @@ function filedFindings(
       rank: question.severity,
       faults: finding.faults.length,
       details: [
-        sentences(...finding.steps.map(({ sentence }) => `${sentence}.`), finding.outcome),
-        ...(scope === 'servers' ? answer.others.map((other) => `Another way: ${faultSentences(other)}`) : []),
+        joinSentences(...finding.steps.map(({ sentence }) => `${sentence}.`), finding.outcome),
+        ...(scope === 'servers' ? answer.others.map((other) => `Another way: ${describeFaultSteps(other)}`) : []),
         ...(pairs.length > 1 ? [`Each of these is enough: ${pairs.join('; ')}.`] : []),
         comparedWords(page, report, id),
       ],
@@ -122,23 +126,23 @@ function filedFindings(
 
 function countSentence(answer: DesignAnswer, finding: Finding): string {
   const { question, servers } = answer;
-  const [ordinary] = sufficientFaults(answer);
+  const [ordinary] = listSufficientFaults(answer);
   // The stored link opens this finding's run, which may not have the most ordinary fault.
   if (finding === servers && finding.faults.length === 1 && ordinary) {
-    return `One fault, such as ${anyOf([...new Set([ordinary, ...finding.faults])])}, can ${question.effect}.`;
+    return `One fault, such as ${formatAnyOfFaults([...new Set([ordinary, ...finding.faults])])}, can ${question.effect}.`;
   }
   // Beside the finding about a lost zone, this one must not read like the whole answer.
-  const condition = finding === servers && easiestFinding(answer) !== finding ? 'even if no zone is lost, ' : '';
-  return asSentence(condition + findingClause(question, finding));
+  const condition = finding === servers && getEasiestFinding(answer) !== finding ? 'even if no zone is lost, ' : '';
+  return clauseToSentence(condition + formatFindingClause(question, finding));
 }
 
 /** Which alternatives do better against a finding, or why none does. `namesOption` relies on this wording. */
 function comparedWords(page: DesignPage, report: DesignReport, id: FindingId): string {
-  const titles = alternativesUnder(report, id).map((alternative) => {
-    const cost = costClause(alternative);
-    return `“${alternativeTitle(page, alternative)}”${cost && ` (but ${cost})`}`;
+  const titles = listAlternativesForRisk(report, id).map((alternative) => {
+    const cost = formatCostClause(alternative);
+    return `“${formatAlternativeTitle(page, alternative)}”${cost && ` (but ${cost})`}`;
   });
-  if (titles.length === 0) return noAlternativeWords(page, report, id);
+  if (titles.length === 0) return explainNoAlternative(page, report, id);
   return `In the model, the verdict is better with ${titles.join(', or ')}. The costs are listed with the configuration.`;
 }
 
@@ -148,31 +152,31 @@ function causeTopics({ faults }: Finding): readonly string[] {
   return faults.length === 1 ? faults : [];
 }
 
-function filedAlternative(design: Design, setUp: SetUp, alternative: Alternative): FiledAlternative {
+function filedAlternative(design: LoadedDesign, setUp: DesignConfig, alternative: Alternative): SavedAlternative {
   const { page } = design;
-  const setbacks = setbackWords(alternative);
+  const setbacks = describeSetbacks(alternative);
   return {
-    title: alternativeTitle(page, alternative),
+    title: formatAlternativeTitle(page, alternative),
     details: [
-      `${CHANGE_LABEL}: ${differenceWords(differencesOf(design, setUp.settings, alternative))}`,
-      sentences('Gain:', gainWords(page, alternative), ruledOutWords(setUp)),
-      ...newUnseenLosses(setUp, alternative.settings).map((loss) => `New risk outside the model: ${loss}`),
-      ...changesOf(page, alternative).flatMap((change) => changeLines(design, change)),
-      ...(setbacks ? [`${CHANGE_LABELS.price}: ${setbacks}`] : []),
+      `${CHANGE_LABEL}: ${describeSettingDifferences(listSettingDifferences(design, setUp.settings, alternative))}`,
+      joinSentences('Gain:', describeGains(page, alternative), describeExcludedFaults(setUp)),
+      ...findNewUnseenLosses(setUp, alternative.settings).map((loss) => `New risk outside the model: ${loss}`),
+      ...getAlternativeChanges(page, alternative).flatMap((change) => changeLines(design, change)),
+      ...(setbacks ? [`${CHANGE_SECTION_LABELS.price}: ${setbacks}`] : []),
     ],
     steps: [],
   };
 }
 
-function changeLines({ allSources }: Design, change: Change): readonly string[] {
-  const { label, links } = readingFor(change, allSources);
+function changeLines({ allSources }: LoadedDesign, change: DesignAdvice): readonly string[] {
+  const { label, links } = getReadingLinks(change, allSources);
   const reading = links.map(({ name, url }) => (url ? `${name} (${url})` : name));
   const { why, trap = '', price, requires } = change;
-  const pitfall = [withCodeOnly(trap), `${label}: ${reading.join('; ')}.`];
+  const pitfall = [stripMarkupExceptCode(trap), `${label}: ${reading.join('; ')}.`];
   return [
-    `${CHANGE_LABELS.trap}: ${pitfall.filter(Boolean).join('\n')}`,
-    `How it works: ${withCodeOnly(why)}`,
-    `${CHANGE_LABELS.price}: ${withCodeOnly(price)}`,
-    ...(requires ? [`${CHANGE_LABELS.requires}: ${withCodeOnly(requires)}`] : []),
+    `${CHANGE_SECTION_LABELS.trap}: ${pitfall.filter(Boolean).join('\n')}`,
+    `How it works: ${stripMarkupExceptCode(why)}`,
+    `${CHANGE_SECTION_LABELS.price}: ${stripMarkupExceptCode(price)}`,
+    ...(requires ? [`${CHANGE_SECTION_LABELS.requires}: ${stripMarkupExceptCode(requires)}`] : []),
   ];
 }

@@ -1,10 +1,10 @@
 /** The parts of a written change, which the page and the export name alike. */
-import type { Change } from '#content/simulations/design.ts';
+import type { DesignAdvice } from '#content/simulations/design.ts';
 import type { Source } from '#content/reference/source.ts';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
 import { PITFALL_LABEL } from '#device/services/design-review/review-options.ts';
 
-export const CHANGE_LABELS = {
+export const CHANGE_SECTION_LABELS = {
   price: 'Cost',
   requires: 'Requirements',
   trap: PITFALL_LABEL,
@@ -30,9 +30,9 @@ const linkTo = (author: string, title: string, url: string | undefined): Reading
 });
 
 /** The vendor's procedure, or the sources of a change that has none. */
-export function readingFor(change: Change, sources: readonly Source[]): Reading {
+export function getReadingLinks(change: DesignAdvice, sources: readonly Source[]): Reading {
   if (!change.procedure) {
-    const links = citedOrder(change, sources).map(({ author, title, url }) => linkTo(author, title, url));
+    const links = listCitedSources(change, sources).map(({ author, title, url }) => linkTo(author, title, url));
     return { label: 'Read first', links };
   }
   const links = change.procedure.flatMap(({ source: id, heading, anchor }) => {

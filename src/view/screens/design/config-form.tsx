@@ -1,22 +1,22 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { capitalized } from '#base/capitalise.ts';
+import { capitalise } from '#base/capitalise.ts';
 import { faultKinds, faultNames, type FaultKind } from '#simulation/design/faults.ts';
-import type { Setting, SetUp } from '#simulation/design/model.ts';
+import type { DesignSetting, DesignConfig } from '#simulation/design/model.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
-import { WithCode } from '#view/ui/text/text-with-code.tsx';
+import { TextWithCode } from '#view/ui/text/text-with-code.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import styles from './design-screen.module.css';
-import type { Design } from './load-design.ts';
+import type { LoadedDesign } from './load-design.ts';
 
 interface SetUpFormProps {
-  readonly design: Design;
-  readonly setUp: SetUp;
-  readonly onChange: (setUp: SetUp) => void;
+  readonly design: LoadedDesign;
+  readonly setUp: DesignConfig;
+  readonly onChange: (setUp: DesignConfig) => void;
 }
 
 /** The settings under the product's own names, and the kinds of fault that the search may use. */
-export function SetUpForm({ design: { model, page }, setUp, onChange }: SetUpFormProps) {
+export function DesignConfigForm({ design: { model, page }, setUp, onChange }: SetUpFormProps) {
   const { settings, ruledOut } = setUp;
   const form = useRef<HTMLFormElement>(null);
   const read = (): void => {
@@ -58,7 +58,7 @@ export function SetUpForm({ design: { model, page }, setUp, onChange }: SetUpFor
           {model.faults.map((kind) => (
             <label key={kind} class={styles.tick}>
               <input type="checkbox" name={`fault-${kind}`} checked={allowed.includes(kind)} />
-              {capitalized(faultNames[kind])}
+              {capitalise(faultNames[kind])}
             </label>
           ))}
         </fieldset>
@@ -71,8 +71,8 @@ const inOrder = (kinds: readonly FaultKind[]): readonly FaultKind[] =>
   faultKinds.filter((kind) => kinds.includes(kind));
 
 interface SettingRowProps {
-  readonly setting: Setting;
-  readonly setUp: SetUp;
+  readonly setting: DesignSetting;
+  readonly setUp: DesignConfig;
   readonly lookUp: string | undefined;
 }
 
@@ -92,7 +92,7 @@ function SettingRow({ setting, setUp: { settings }, lookUp }: SettingRowProps) {
       <div class="quiet" id={`${field}-help`}>
         {help && (
           <p>
-            <WithCode text={help} />
+            <TextWithCode text={help} />
           </p>
         )}
         {lookUp && <Prose as="p" class={styles.lookUp} text={lookUp} />}

@@ -1,42 +1,45 @@
 import type { VNode } from 'preact';
 import { Button } from '#view/ui/controls/button.tsx';
-import { Foot } from '#view/ui/layout/footer.tsx';
+import { Footer } from '#view/ui/layout/footer.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
-import { StudyFoot } from '#view/ui/layout/study-footer.tsx';
-import { WithCode } from '#view/ui/text/text-with-code.tsx';
-import { COMPARE_ID, showPart } from './jump-to-section.ts';
+import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
+import { TextWithCode } from '#view/ui/text/text-with-code.tsx';
+import { COMPARE_SECTION_ID, jumpToVerdictSection } from './jump-to-section.ts';
 import { VerdictSummary, type VerdictPanelProps } from './verdict-panel.tsx';
-import type { Visit } from './design-visit.ts';
+import type { DesignVisit } from './design-visit.ts';
 
-interface FormFootProps extends Pick<VerdictPanelProps, 'words' | 'headline'>, Pick<Visit, 'view'> {
+interface FormFootProps extends Pick<VerdictPanelProps, 'words' | 'headline'>, Pick<DesignVisit, 'view'> {
   /** Why the model can't judge these settings. */
   readonly refusal: string | null;
   readonly isSplit: boolean;
   readonly onShow: () => void;
 }
 
-export const Refusal = ({ refusal, headline }: Pick<FormFootProps, 'refusal' | 'headline'>): VNode | null =>
+export const InvalidSettingsNotice = ({
+  refusal,
+  headline,
+}: Pick<FormFootProps, 'refusal' | 'headline'>): VNode | null =>
   refusal === null ? null : (
     <Notice tone="bad">
       <p>
-        <strong>{headline}</strong> <WithCode text={refusal} />
+        <strong>{headline}</strong> <TextWithCode text={refusal} />
       </p>
     </Notice>
   );
 
 /** In a single column, the result stays in view with the button, so that a changed setting shows its effect at once. */
-export function FormFoot({ view, isSplit, onShow, ...result }: FormFootProps): VNode {
+export function DesignFormFooter({ view, isSplit, onShow, ...result }: FormFootProps): VNode {
   const isRefused = result.refusal !== null;
   const hasResult = !isSplit && (isRefused || view === 'form');
   return (
-    <Foot>
+    <Footer>
       <div class="stack" data-whole={hasResult || undefined}>
-        {hasResult && (isRefused ? <Refusal {...result} /> : <VerdictSummary {...result} />)}
+        {hasResult && (isRefused ? <InvalidSettingsNotice {...result} /> : <VerdictSummary {...result} />)}
         <Button variant="go" isOff={isRefused} onClick={onShow}>
           Show the answers
         </Button>
       </div>
-    </Foot>
+    </Footer>
   );
 }
 
@@ -46,11 +49,11 @@ interface VerdictFootProps {
   readonly onEdit: () => void;
 }
 
-export const VerdictFoot = ({ isOff, isSplit, onEdit }: VerdictFootProps): VNode => (
-  <StudyFoot>
+export const VerdictFooter = ({ isOff, isSplit, onEdit }: VerdictFootProps): VNode => (
+  <StudyFooter>
     {!isSplit && <Button onClick={onEdit}>Change settings</Button>}
-    <Button variant="go" isOff={isOff} onClick={(event) => showPart(COMPARE_ID, event)}>
+    <Button variant="go" isOff={isOff} onClick={(event) => jumpToVerdictSection(COMPARE_SECTION_ID, event)}>
       Compare
     </Button>
-  </StudyFoot>
+  </StudyFooter>
 );

@@ -1,32 +1,32 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { setUpPath } from '#simulation/design/paths.ts';
+import { designConfigPath } from '#simulation/design/paths.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { References } from '#view/features/reading/references-provider.tsx';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { useIsSplit } from '#view/ui/layout/use-media-query.ts';
-import { withoutBackticks } from '#view/ui/text/text-with-code.tsx';
-import { causingSettings } from './relevant-settings.ts';
-import { FormFoot, Refusal, VerdictFoot } from './design-footer.tsx';
+import { stripBackticks } from '#view/ui/text/text-with-code.tsx';
+import { describeRelevantSettings } from './relevant-settings.ts';
+import { DesignFormFooter, InvalidSettingsNotice, VerdictFooter } from './design-footer.tsx';
 import styles from './design-screen.module.css';
-import { sentences } from './finding-text.ts';
-import { Guess, spokenGuess } from './fault-count-guess.tsx';
-import { LinkRefusal } from './invalid-link-notice.tsx';
-import { loadDesign, type Design } from './load-design.ts';
+import { joinSentences } from './finding-text.ts';
+import { FaultCountGuess, buildGuessAnnouncement } from './fault-count-guess.tsx';
+import { InvalidLinkNotice } from './invalid-link-notice.tsx';
+import { loadDesign, type LoadedDesign } from './load-design.ts';
 import { ModelNotes } from './model-notes.tsx';
-import { SettingsPart } from './settings-panel.tsx';
-import { ShareSetUp } from './share-config.tsx';
-import { SEARCH_FAILED, useDesignReport, type DesignReport } from './use-design-report.ts';
-import { useVisit } from './use-design-visit.ts';
+import { DesignSettingsPanel } from './settings-panel.tsx';
+import { ShareConfigButton } from './share-config.tsx';
+import { SEARCH_FAILED_MESSAGE, useDesignReport, type DesignReport } from './use-design-report.ts';
+import { useDesignVisit } from './use-design-visit.ts';
 import type { VerdictPanelProps } from './verdict-panel.tsx';
-import { verdictDetails, verdictWords } from './verdict-text.ts';
-import { Verdict } from './design-verdict.tsx';
-import { afterEdit, firstVisit, type Visit } from './design-visit.ts';
+import { formatVerdictDetails, buildVerdictText } from './verdict-text.ts';
+import { DesignVerdict } from './design-verdict.tsx';
+import { editVisitConfig, createDesignVisit, type DesignVisit } from './design-visit.ts';
 
-export const designScreen: Screen<Design> = {
+export const designScreen: Screen<LoadedDesign> = {
   isFocused: true,
   load: ({ model = '' }, content) => loadDesign(model, content),
   title: ({ page }) => `${page.title} · Test your design`,
@@ -34,9 +34,9 @@ export const designScreen: Screen<Design> = {
 };
 
 /** A phone shows either the form or the verdict. A wide screen shows both. */
-function DesignView({ design }: { readonly design: Design }) {
+function DesignView({ design }: { readonly design: LoadedDesign }) {
   const { model, page, sources, meanings } = design;
-  const { visit, linkError, isAddressRead, setVisit } = useVisit(model);
+  const { visit, linkError, isAddressRead, setVisit } = useDesignVisit(model);
   const { setUp, view } = visit;
   const isSplit = useIsSplit();
   // Either part may be in use when the window narrows, so both stay until the learner asks for one.
@@ -46,31 +46,31 @@ function DesignView({ design }: { readonly design: Design }) {
   const isUsable = linkError === null && refusal === null;
   const report = useDesignReport(isAddressRead && isUsable ? setUp : null, page.advice);
   const { words, result, kicker, cause, details } = panelContent(design, visit, report);
-  const path = setUpPath(model, setUp);
+  const path = designConfigPath(model, setUp);
   const hasVerdict = view !== 'first' && (showsBoth.current || (view === 'verdict' && refusal === null));
   const { heading, requestFocus } = useHeading({
-    news: refusal ?? (view === 'first' ? null : result && sentences(kicker, result)),
+    news: refusal ?? (view === 'first' ? null : result && joinSentences(kicker, result)),
     details,
     path: isAddressRead ? path : null,
     hasVerdict,
   });
-  const show = (next: Visit): void => {
+  const show = (next: DesignVisit): void => {
     showsBoth.current = isSplit;
     setVisit(next);
     requestFocus();
   };
   const hasForm = !hasVerdict || showsBoth.current;
   const headline = headlineOf(refusal, result);
-  const share = isUsable && <ShareSetUp path={path} title={page.title} />;
+  const share = isUsable && <ShareConfigButton path={path} title={page.title} />;
   const header = <PageHeader title={page.title} back={{ path: '/design/', name: 'All models' }} end={share} />;
   return (
-    <References sources={sources} meanings={meanings}>
+    <ReferencesProvider sources={sources} meanings={meanings}>
       {/* Orca jumps to any `select` that appears, unless it shares a block of text with the focus, which `main` is not. */}
       <StudyFrame isLong role="article" class={styles.design} hue={page.hue} header={header}>
         {linkError === null ? (
           <>
             {hasVerdict && (
-              <Verdict
+              <DesignVerdict
                 key="verdict"
                 {...{ design, visit, report, words, headline, kicker }}
                 cause={refusal ?? cause}
@@ -79,38 +79,38 @@ function DesignView({ design }: { readonly design: Design }) {
               />
             )}
             {hasForm && (
-              <SettingsPart
+              <DesignSettingsPanel
                 key="settings"
                 {...{ design, setUp }}
                 headingRef={hasVerdict ? null : heading}
-                onChange={(next) => setVisit(afterEdit(visit, next))}
+                onChange={(next) => setVisit(editVisitConfig(visit, next))}
               />
             )}
             {view === 'first' && (
-              <Guess
+              <FaultCountGuess
                 model={model}
                 settings={setUp.settings}
                 onGuess={(guess) => show({ ...visit, view: 'verdict', guess })}
               />
             )}
-            {!hasVerdict && isSplit && <Refusal {...{ refusal, headline }} />}
+            {!hasVerdict && isSplit && <InvalidSettingsNotice {...{ refusal, headline }} />}
             {(!hasVerdict || words) && <ModelNotes key="notes" design={design} />}
             {hasVerdict ? (
-              <VerdictFoot isOff={!words} isSplit={isSplit} onEdit={() => show({ ...visit, view: 'form' })} />
+              <VerdictFooter isOff={!words} isSplit={isSplit} onEdit={() => show({ ...visit, view: 'form' })} />
             ) : (
-              <FormFoot
+              <DesignFormFooter
                 {...{ view, refusal, words, headline, isSplit }}
                 onShow={() => show({ ...visit, view: 'verdict' })}
               />
             )}
           </>
         ) : (
-          <LinkRefusal reason={linkError}>
-            <Button onClick={() => show(firstVisit(model))}>Start from the defaults</Button>
-          </LinkRefusal>
+          <InvalidLinkNotice reason={linkError}>
+            <Button onClick={() => show(createDesignVisit(model))}>Start from the defaults</Button>
+          </InvalidLinkNotice>
         )}
       </StudyFrame>
-    </References>
+    </ReferencesProvider>
   );
 }
 
@@ -122,16 +122,21 @@ interface PanelContent extends Pick<VerdictPanelProps, 'words' | 'kicker' | 'cau
   readonly result: string | null;
 }
 
-function panelContent(design: Design, visit: Visit, report: DesignReport): PanelContent {
+function panelContent(design: LoadedDesign, visit: DesignVisit, report: DesignReport): PanelContent {
   const change = visit.tried.at(-1)?.title;
   const kicker = change ? `With the change “${change}”:` : '';
   if (!report.answers) {
-    return { words: null, result: report.hasFailed ? SEARCH_FAILED : null, kicker, cause: '', details: '' };
+    return { words: null, result: report.hasFailed ? SEARCH_FAILED_MESSAGE : null, kicker, cause: '', details: '' };
   }
   const { answers } = report.answers;
-  const words = verdictWords(design.page, visit.setUp, answers);
-  const cause = words.tone === 'red' ? causingSettings(design, visit.setUp.settings, report, words.answer) : '';
-  const details = sentences(cause ?? '', verdictDetails(words), spokenGuess({ model: design.model, visit, answers }));
+  const words = buildVerdictText(design.page, visit.setUp, answers);
+  const cause =
+    words.tone === 'red' ? describeRelevantSettings(design, visit.setUp.settings, report, words.answer) : '';
+  const details = joinSentences(
+    cause ?? '',
+    formatVerdictDetails(words),
+    buildGuessAnnouncement({ model: design.model, visit, answers }),
+  );
   return { words, result: words.headline, kicker, cause, details };
 }
 
@@ -158,12 +163,12 @@ function useHeading({ news, details, path, hasVerdict }: Announcement) {
     const isNews = news !== null && hasArrived.current;
     hasArrived.current = path !== null;
     if (served.current === requests) {
-      if (isNews) announce(withoutBackticks(sentences(news, details)));
+      if (isNews) announce(stripBackticks(joinSentences(news, details)));
       return;
     }
     served.current = requests;
     moveFocus(heading.current);
-    if (hasVerdict && details) announce(withoutBackticks(details));
+    if (hasVerdict && details) announce(stripBackticks(details));
     window.scrollTo(0, 0);
   }, [requests, news, path]);
   return { heading, requestFocus: (): void => setRequests((count) => count + 1) };

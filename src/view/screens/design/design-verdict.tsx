@@ -3,42 +3,42 @@ import type { JSX } from 'preact';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { AddToReview } from './add-to-review.tsx';
-import { Comparison } from './alternative-list.tsx';
+import { AlternativesSection } from './alternative-list.tsx';
 import { GuessFeedback } from './fault-count-guess.tsx';
 import { HarmRows } from './harm-rows.tsx';
-import type { Design } from './load-design.ts';
+import type { LoadedDesign } from './load-design.ts';
 import { OutsideRisks } from './outside-risks.tsx';
 import type { DesignReport } from './use-design-report.ts';
 import { VerdictPanel, type VerdictPanelProps } from './verdict-panel.tsx';
 import styles from './design-verdict.module.css';
-import { afterTrying, afterUndo, type Visit } from './design-visit.ts';
+import { tryAlternative, undoTriedAlternative, type DesignVisit } from './design-visit.ts';
 
 interface VerdictProps extends VerdictPanelProps {
-  readonly design: Design;
-  readonly visit: Visit;
+  readonly design: LoadedDesign;
+  readonly visit: DesignVisit;
   readonly report: DesignReport;
-  readonly onShow: (visit: Visit) => void;
+  readonly onShow: (visit: DesignVisit) => void;
 }
 
-export function Verdict({ design, visit, report, onShow, ...panel }: VerdictProps): JSX.Element {
+export function DesignVerdict({ design, visit, report, onShow, ...panel }: VerdictProps): JSX.Element {
   const { setUp, tried } = visit;
   const { words } = panel;
   const answers = report.answers?.answers ?? [];
-  const onTry = (title: string, settings: SettingValues): void => onShow(afterTrying(visit, title, settings));
+  const onTry = (title: string, settings: SettingValues): void => onShow(tryAlternative(visit, title, settings));
   return (
     <div class={styles.verdict}>
       <GuessFeedback model={design.model} {...{ visit, answers }} />
       <VerdictPanel {...panel} />
       {tried.length > 0 && (
         <div class="buttons">
-          <Button onClick={() => onShow(afterUndo(visit))}>Undo the change</Button>
+          <Button onClick={() => onShow(undoTriedAlternative(visit))}>Undo the change</Button>
         </div>
       )}
       {words && (
         <>
           <HarmRows {...{ design, setUp, answers }} />
           <OutsideRisks {...{ design, setUp, answers }} />
-          <Comparison {...{ design, setUp, report, onTry }} answer={words.answer} />
+          <AlternativesSection {...{ design, setUp, report, onTry }} answer={words.answer} />
           <AddToReview {...{ design, setUp, report }} />
         </>
       )}

@@ -1,23 +1,23 @@
 /** Before the first verdict, the learner can guess how many faults it takes to lose data. The guess ignores lost zones. */
 import type { JSX } from 'preact';
-import { capitalized } from '#base/capitalise.ts';
+import { capitalise } from '#base/capitalise.ts';
 import type { DesignAnswer } from '#simulation/design/answers.ts';
-import { MOST_FAULTS } from '#simulation/design/faults.ts';
+import { MAX_SEARCH_FAULTS } from '#simulation/design/faults.ts';
 import type { DesignModel, DesignQuestion, SettingValues } from '#simulation/design/model.ts';
-import { countOf } from '#simulation/design/risks.ts';
+import { countFindingFaults } from '#simulation/design/risks.ts';
 import { AnsweredOptions } from '#view/ui/answers/answered-options.tsx';
-import { TryList } from '#view/ui/answers/answer-buttons.tsx';
-import { faultCount } from './finding-text.ts';
-import type { Visit } from './design-visit.ts';
+import { AnswerButtons } from '#view/ui/answers/answer-buttons.tsx';
+import { formatFaultCount } from './finding-text.ts';
+import type { DesignVisit } from './design-visit.ts';
 
-const MORE = MOST_FAULTS + 1;
+const MORE = MAX_SEARCH_FAULTS + 1;
 const guessWords = (faults: number): string =>
-  faults === MORE ? `more than ${faultCount(MOST_FAULTS)}` : faultCount(faults);
+  faults === MORE ? `more than ${formatFaultCount(MAX_SEARCH_FAULTS)}` : formatFaultCount(faults);
 
 /** Zero comes last, so that the key 1 means one fault. */
 const options = [...Array.from({ length: MORE }, (_, index) => index + 1), 0].map((faults) => ({
   id: String(faults),
-  text: faults === 0 ? 'No fault at all' : capitalized(guessWords(faults)),
+  text: faults === 0 ? 'No fault at all' : capitalise(guessWords(faults)),
 }));
 
 const zoneClause = ({ faults }: DesignModel): string => (faults.includes('lostZone') ? ', if no zone is lost' : '');
@@ -28,7 +28,7 @@ interface GuessProps {
   readonly onGuess: (faults: number) => void;
 }
 
-export function Guess({ model, settings, onGuess }: GuessProps): JSX.Element | null {
+export function FaultCountGuess({ model, settings, onGuess }: GuessProps): JSX.Element | null {
   const question = guessedQuestion(model, settings);
   if (!question) return null;
   return (
@@ -38,14 +38,14 @@ export function Guess({ model, settings, onGuess }: GuessProps): JSX.Element | n
         How many faults does it take to {question.effect}
         {zoneClause(model)}?
       </p>
-      <TryList options={options} onTap={(id) => onGuess(Number(id))} />
+      <AnswerButtons options={options} onTap={(id) => onGuess(Number(id))} />
     </div>
   );
 }
 
 interface Guessed {
   readonly model: DesignModel;
-  readonly visit: Visit;
+  readonly visit: DesignVisit;
   readonly answers: readonly DesignAnswer[];
 }
 
@@ -56,7 +56,7 @@ export function GuessFeedback(props: Guessed): JSX.Element | null {
   return <AnsweredOptions options={[{ id: text, text, why }]} chosen={[text]} right={isRight ? [text] : []} />;
 }
 
-export function spokenGuess(props: Guessed): string {
+export function buildGuessAnnouncement(props: Guessed): string {
   const result = guessResult(props);
   return result ? `${result.isRight ? 'Correct' : 'Wrong'}: ${result.text} ${result.why}` : '';
 }
@@ -70,10 +70,10 @@ function guessResult({
   const asked = guessedQuestion(model, setUp.settings);
   const answer = answers.find(({ question }) => question.id === asked?.id);
   if (!answer) return null;
-  const count = countOf(answer.servers);
+  const count = countFindingFaults(answer.servers);
   const found = answer.servers
     ? `In the model, it takes ${guessWords(count)}`
-    : `With up to ${faultCount(MOST_FAULTS)}, the search found no way`;
+    : `With up to ${formatFaultCount(MAX_SEARCH_FAULTS)}, the search found no way`;
   const why = `${found} to ${answer.question.effect}${answer.zone ? zoneClause(model) : ''}.`;
   return { text: `You guessed ${guessWords(guess)}.`, why, isRight: guess === count };
 }

@@ -1,15 +1,20 @@
 import type { CardText } from '#content/own-cards/own-card.ts';
 import type { DesignAnswer, Finding } from '#simulation/design/answers.ts';
-import type { SetUp } from '#simulation/design/model.ts';
-import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
-import { assumptionOf, findingVerdict, ruledOutWords, settingLines } from './finding-text.ts';
-import type { Design } from './load-design.ts';
-import { withCodeOnly } from './strip-markup.ts';
+import type { DesignConfig } from '#simulation/design/model.ts';
+import { listUnseenLosses } from '#simulation/design/unseen-losses.ts';
+import {
+  getAssumptionText,
+  describeFindingVerdict,
+  describeExcludedFaults,
+  formatSettingLines,
+} from './finding-text.ts';
+import type { LoadedDesign } from './load-design.ts';
+import { stripMarkupExceptCode } from './strip-markup.ts';
 
 /** The start of an own card about a finding. It names the whole set-up, because a review shows nothing else. */
-export function cardOfFinding(
-  { model, page }: Design,
-  setUp: SetUp,
+export function buildFindingCard(
+  { model, page }: LoadedDesign,
+  setUp: DesignConfig,
   answer: DesignAnswer,
   finding: Finding,
 ): Partial<CardText> {
@@ -18,15 +23,15 @@ export function cardOfFinding(
   const paragraphs = (...texts: readonly string[]): string => texts.filter(Boolean).join('\n\n');
   return {
     prompt: paragraphs(
-      [page.title, ...settingLines(model, setUp)].join('\n'),
-      ruledOutWords(setUp),
+      [page.title, ...formatSettingLines(model, setUp)].join('\n'),
+      describeExcludedFaults(setUp),
       zoneHint,
       `${question.text} If so, how?`,
     ),
     answer: paragraphs(
-      `${findingVerdict(finding)} ${finding.outcome}`,
-      withCodeOnly(assumptionOf(page, setUp.settings, answer)),
-      ...(question.severity === 'loss' ? unseenLossesOf(model.id, setUp.settings) : []),
+      `${describeFindingVerdict(finding)} ${finding.outcome}`,
+      stripMarkupExceptCode(getAssumptionText(page, setUp.settings, answer)),
+      ...(question.severity === 'loss' ? listUnseenLosses(model.id, setUp.settings) : []),
     ),
     tags: ['design', model.id],
     place: page.lessons[question.id]?.path ?? '',

@@ -1,25 +1,25 @@
 import type { ComponentChildren } from 'preact';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { Finding } from '#simulation/design/answers.ts';
 import page from '#view/features/page/board-page.module.css';
 import { StepList } from '#view/figures/player/step-list.tsx';
 import type { RunPlayer } from '#view/figures/player/use-run-player.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
-import { Beads } from '#view/ui/drawing/progress-dots.tsx';
+import { ProgressDots } from '#view/ui/drawing/progress-dots.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import styles from './design-run.module.css';
 import { FindingTimeline } from './finding-timeline.tsx';
-import { faultCount } from './finding-text.ts';
-import { WithCode, withoutBackticks } from '#view/ui/text/text-with-code.tsx';
+import { formatFaultCount } from './finding-text.ts';
+import { TextWithCode, stripBackticks } from '#view/ui/text/text-with-code.tsx';
 
-export interface Playback {
+export interface FindingPlayback {
   readonly finding: Finding;
   readonly player: RunPlayer;
 }
 
-interface FindingPlayerProps extends Playback {
+interface FindingPlayerProps extends FindingPlayback {
   /** What has gone wrong by the end of the run, in a few words. */
   readonly harm: string;
   /** Stands between the step's sentence and the buttons. */
@@ -43,7 +43,7 @@ export function FindingPlayer({ harm, children, atEnd, onMakeCard, ...playback }
   return (
     <>
       <div data-progress>
-        <Beads beads={moments.map((each) => ({ isLit: each <= step }))} at={step} />
+        <ProgressDots beads={moments.map((each) => ({ isLit: each <= step }))} at={step} />
       </div>
       <div class={page.board} data-diagram="board">
         <FindingTimeline {...{ finding, step, harm }} />{' '}
@@ -54,9 +54,9 @@ export function FindingPlayer({ harm, children, atEnd, onMakeCard, ...playback }
           <div class={styles.sentences}>
             <p>
               <strong>
-                <WithCode text={stepSentence(finding, step)} />
+                <TextWithCode text={stepSentence(finding, step)} />
               </strong>{' '}
-              {isOver && <WithCode text={finding.outcome} />}
+              {isOver && <TextWithCode text={finding.outcome} />}
             </p>
             {moments.map((each) => (
               <span key={each} data-sentence={stepSentence(finding, each)} />
@@ -64,32 +64,32 @@ export function FindingPlayer({ harm, children, atEnd, onMakeCard, ...playback }
           </div>
         </div>
         {children}
-        <StudyFoot
+        <StudyFooter
           secondary={
             <>
-              <FootAction isOff={step === 0} onClick={back} shortcut="ArrowLeft">
+              <FooterAction isOff={step === 0} onClick={back} shortcut="ArrowLeft">
                 Back
-              </FootAction>
-              <FootAction onClick={onMakeCard}>Make a card</FootAction>
+              </FooterAction>
+              <FooterAction onClick={onMakeCard}>Make a card</FooterAction>
             </>
           }
         >
           <Button variant="go" onClick={main.onClick}>
             {main.label}
           </Button>
-        </StudyFoot>
+        </StudyFooter>
       </div>
     </>
   );
 }
 
 /** All steps of a finding as sentences, each of which leads to its moment. */
-export function FindingSteps(playback: Playback) {
+export function FindingSteps(playback: FindingPlayback) {
   const { until } = playback.player;
   const steps = playback.finding.steps.map(({ sentence, fault }, index) => (
     <span key={index}>
       {fault && <strong class={styles.harm}>Fault: </strong>}
-      <WithCode text={`${sentence}.`} />
+      <TextWithCode text={`${sentence}.`} />
     </span>
   ));
   return (
@@ -102,15 +102,15 @@ export function FindingSteps(playback: Playback) {
 }
 
 /** `atEnd` is said after the last step. */
-function goToStep({ finding, player }: Playback, step: number, atEnd = ''): void {
+function goToStep({ finding, player }: FindingPlayback, step: number, atEnd = ''): void {
   if (step < 0 || step > finding.steps.length) return;
   player.seek(step);
-  announce(spokenStep(finding, step) + (step === finding.steps.length ? atEnd : ''));
+  announce(buildStepAnnouncement(finding, step) + (step === finding.steps.length ? atEnd : ''));
 }
 
-export function spokenStep(finding: Finding, step: number): string {
+export function buildStepAnnouncement(finding: Finding, step: number): string {
   const end = step === finding.steps.length ? ` ${finding.outcome}` : '';
-  return withoutBackticks(`${countWords(finding, step)}: ${stepSentence(finding, step)}${end}`);
+  return stripBackticks(`${countWords(finding, step)}: ${stepSentence(finding, step)}${end}`);
 }
 
 function countWords({ steps, faults }: Finding, step: number): string {
@@ -120,6 +120,6 @@ function countWords({ steps, faults }: Finding, step: number): string {
 }
 
 function stepSentence({ steps, faults }: Finding, step: number): string {
-  const length = counted(steps.length, 'step');
-  return `${steps[step - 1]?.sentence ?? `The shortest run has ${length} and ${faultCount(faults.length)}`}.`;
+  const length = formatCount(steps.length, 'step');
+  return `${steps[step - 1]?.sentence ?? `The shortest run has ${length} and ${formatFaultCount(faults.length)}`}.`;
 }

@@ -1,43 +1,43 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { DesignAnswer, Finding, FindingId } from '#simulation/design/answers.ts';
-import type { SettingValues, SetUp } from '#simulation/design/model.ts';
+import type { SettingValues, DesignConfig } from '#simulation/design/model.ts';
 import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
 import { useRunPlayer, type RunPlayer } from '#view/figures/player/use-run-player.ts';
-import { setUpPath } from '#simulation/design/paths.ts';
+import { designConfigPath } from '#simulation/design/paths.ts';
 import styles from './design-run.module.css';
-import { cardOfFinding } from './finding-card.ts';
-import { FindingPlayer, FindingSteps, spokenStep } from './finding-player.tsx';
+import { buildFindingCard } from './finding-card.ts';
+import { FindingPlayer, FindingSteps, buildStepAnnouncement } from './finding-player.tsx';
 import {
-  assumptionOf,
-  findingHeadline,
-  practiceWords,
-  ruledOutWords,
-  sentences,
-  settingLines,
+  getAssumptionText,
+  formatFindingHeadline,
+  describeRiskInPractice,
+  describeExcludedFaults,
+  joinSentences,
+  formatSettingLines,
 } from './finding-text.ts';
-import type { Design } from './load-design.ts';
-import { outsideRiskOf } from './assumptions.ts';
-import { OtherRuns, otherRunsOf } from './other-runs.tsx';
+import type { LoadedDesign } from './load-design.ts';
+import { findOutsideRisk } from './assumptions.ts';
+import { OtherRuns, listOtherRuns } from './other-runs.tsx';
 import { RecordLink } from './record-link.tsx';
 import type { DesignReport } from './use-design-report.ts';
-import { WithCode, withoutBackticks } from '#view/ui/text/text-with-code.tsx';
+import { TextWithCode, stripBackticks } from '#view/ui/text/text-with-code.tsx';
 import layout from '#view/features/page/board-page.module.css';
-import { href, type EntryKey } from '#device/services/device/navigation-service.ts';
+import { href, type HistoryStateKey } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import { useIsSplit } from '#view/ui/layout/use-media-query.ts';
 import { AlternativeList } from './alternative-list.tsx';
-import { noAlternativeWords } from './no-alternative-text.ts';
-import { alternativesUnder } from './risk-alternatives.ts';
-import { afterTrying, VISIT } from './design-visit.ts';
-import { withCodeOnly } from './strip-markup.ts';
+import { explainNoAlternative } from './no-alternative-text.ts';
+import { listAlternativesForRisk } from './risk-alternatives.ts';
+import { tryAlternative, DESIGN_VISIT_KEY } from './design-visit.ts';
+import { stripMarkupExceptCode } from './strip-markup.ts';
 
 interface WatchedFindingProps {
-  readonly design: Design;
-  readonly setUp: SetUp;
+  readonly design: LoadedDesign;
+  readonly setUp: DesignConfig;
   readonly report: DesignReport;
   readonly answer: DesignAnswer;
   readonly finding: Finding;
@@ -45,7 +45,7 @@ interface WatchedFindingProps {
 }
 
 /** A finding's run, and the configurations that do better against it. */
-export function WatchedFinding({ design, setUp, report, answer, finding, id }: WatchedFindingProps) {
+export function FindingRun({ design, setUp, report, answer, finding, id }: WatchedFindingProps) {
   const { navigation } = useServices();
   const isSplit = useIsSplit();
   const kept = useKeptPlayer(finding);
@@ -65,42 +65,45 @@ export function WatchedFinding({ design, setUp, report, answer, finding, id }: W
     setSaved(words);
     announce(words);
   });
-  const outside = outsideRiskOf(design.page, setUp.settings, answer);
-  const headline = sentences(findingHeadline(answer.question, finding), outside ? practiceWords(outside) : '');
+  const outside = findOutsideRisk(design.page, setUp.settings, answer);
+  const headline = joinSentences(
+    formatFindingHeadline(answer.question, finding),
+    outside ? describeRiskInPractice(outside) : '',
+  );
   useEffect(() => {
     // The opening words must not replace those of a step that the learner has already made.
-    if (!hasStepped.current) announce(`${headline} ${spokenStep(finding, player.until)}`);
+    if (!hasStepped.current) announce(`${headline} ${buildStepAnnouncement(finding, player.until)}`);
   }, []);
   // The dialog gives the focus to these words when it opens, so they are only announced if they change later.
-  const count = alternativesUnder(report, id).length;
+  const count = listAlternativesForRisk(report, id).length;
   const news =
     count > 0
-      ? `In the model, ${counted(count, 'other configuration does', 'other configurations do')} better against this risk.`
-      : noAlternativeWords(design.page, report, id);
+      ? `In the model, ${formatCount(count, 'other configuration does', 'other configurations do')} better against this risk.`
+      : explainNoAlternative(design.page, report, id);
   useEffect(() => {
-    if (open === 'alternatives') announce(withoutBackticks(news));
+    if (open === 'alternatives') announce(stripBackticks(news));
   }, [news]);
   const tryChange = (title: string, settings: SettingValues): void => {
-    const visit = afterTrying({ setUp, tried: [] }, title, settings);
-    navigation.handOver(VISIT, visit);
-    navigation.go(setUpPath(design.model, visit.setUp));
+    const visit = tryAlternative({ setUp, tried: [] }, title, settings);
+    navigation.handOver(DESIGN_VISIT_KEY, visit);
+    navigation.go(designConfigPath(design.model, visit.setUp));
   };
-  const makeCard = (): void => card.open({ kind: 'new', start: cardOfFinding(design, setUp, answer, finding) });
+  const makeCard = (): void => card.open({ kind: 'new', start: buildFindingCard(design, setUp, answer, finding) });
   const lesson = design.page.lessons[id.question];
-  const runs = otherRunsOf(answer, finding);
-  const caveat = assumptionOf(design.page, setUp.settings, answer);
+  const runs = listOtherRuns(answer, finding);
+  const caveat = getAssumptionText(design.page, setUp.settings, answer);
   const steps = <FindingSteps {...{ finding, player }} />;
   const overview = (
     <>
       {caveat && (
         <p>
-          <WithCode text={withCodeOnly(caveat)} />
+          <TextWithCode text={stripMarkupExceptCode(caveat)} />
         </p>
       )}
       {!isSplit && steps}
       <p class="quiet">
-        <WithCode text={[design.page.title, ...settingLines(design.model, setUp)].join(' · ')} />.{' '}
-        {ruledOutWords(setUp)}
+        <TextWithCode text={[design.page.title, ...formatSettingLines(design.model, setUp)].join(' · ')} />.{' '}
+        {describeExcludedFaults(setUp)}
       </p>
       <p class={styles.links}>
         <RecordLink {...{ design, setUp, id, finding }} />
@@ -153,7 +156,7 @@ export function WatchedFinding({ design, setUp, report, answer, finding, id }: W
   );
 }
 
-const STEP: EntryKey<number> = { name: 'step' };
+const STEP: HistoryStateKey<number> = { name: 'step' };
 
 /** The step is kept in the history entry, so that it survives a lesson and a reload. */
 function useKeptPlayer({ steps }: Finding): RunPlayer {

@@ -1,11 +1,11 @@
 /** Turns the events that a design model has stated for each step of a run into the story of a timeline. */
-import { groupedBy } from '#base/group-by.ts';
+import { groupBy } from '#base/group-by.ts';
 import type { Finding } from '#simulation/design/answers.ts';
 import { mark, type MarkKind, type StepEvent } from '#simulation/design/step-events.ts';
 import { isCutBetween } from '#view/figures/board/describe-messages.ts';
-import { lanesOf, type Story, type StoryEvent } from '#view/figures/timeline/story.ts';
+import { orderLanes, type Story, type StoryEvent } from '#view/figures/timeline/story.ts';
 import type { BoardMessage, BoardNode, BoardState } from '#simulation/simulator/board.ts';
-import { withoutBackticks } from '#view/ui/text/text-with-code.tsx';
+import { stripBackticks } from '#view/ui/text/text-with-code.tsx';
 
 interface Context {
   readonly move: number;
@@ -18,7 +18,7 @@ interface Context {
 const APART = 3;
 
 /** The story of the first `until` steps. That of the whole run ends with the name of the `harm`. */
-export function storyOfFinding(finding: Finding, until: number, harm: string): Story {
+export function buildFindingStory(finding: Finding, until: number, harm: string): Story {
   const { start, steps } = finding;
   const { nodes } = start;
   const played = steps.slice(0, until);
@@ -44,7 +44,7 @@ export function storyOfFinding(finding: Finding, until: number, harm: string): S
     lanes: lanesOfRun(finding),
     crowned: nodes.map((_, node) => isInCharge(boards.at(-1)?.nodes[node])),
     events,
-    moves: played.map(({ sentence }) => withoutBackticks(sentence)),
+    moves: played.map(({ sentence }) => stripBackticks(sentence)),
     highlightsLastMove: true,
   };
 }
@@ -54,8 +54,8 @@ function lanesOfRun({ start: { nodes }, steps }: Finding): readonly number[] {
   const splits = steps.filter(({ events }) => events.some(({ kind }) => kind === 'network'));
   const cutsOf = (node: number): readonly boolean[] =>
     splits.flatMap(({ board }) => nodes.map((_, other) => other !== node && isCutBetween(board, node, other)));
-  const byZone = groupedBy(lanesOf(nodes, {}), (node) => nodes[node]?.zone ?? node);
-  const bySide = groupedBy([...byZone.values()].flat(), (node) =>
+  const byZone = groupBy(orderLanes(nodes, {}), (node) => nodes[node]?.zone ?? node);
+  const bySide = groupBy([...byZone.values()].flat(), (node) =>
     cutsOf(node).includes(true) ? cutsOf(node).join() : node,
   );
   return [...bySide.values()].flat();

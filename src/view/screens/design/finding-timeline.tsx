@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Finding } from '#simulation/design/answers.ts';
-import { Present, PresentInRows } from '#view/figures/timeline/state-strip.tsx';
-import type { StripSetting } from '#view/figures/timeline/strip-lines.ts';
+import { StateStrip, StateStripRows } from '#view/figures/timeline/state-strip.tsx';
+import type { StripConfig } from '#view/figures/timeline/strip-lines.ts';
 import { Timeline } from '#view/figures/timeline/timeline.tsx';
-import { storyOfFinding } from './finding-story.ts';
+import { buildFindingStory } from './finding-story.ts';
 
 interface FindingTimelineProps {
   readonly finding: Finding;
@@ -13,16 +13,16 @@ interface FindingTimelineProps {
   readonly harm: string;
 }
 
-const STRIP: StripSetting = { telling: {}, showsDisk: true };
+const STRIP: StripConfig = { telling: {}, showsDisk: true };
 
 /** On a phone, more columns would be too narrow for their words. */
 const MOST_COLUMNS = 5;
 
 /** The steps so far, above what each node holds now. */
 export function FindingTimeline({ finding, step, harm }: FindingTimelineProps): VNode {
-  const story = useMemo(() => storyOfFinding(finding, step, harm), [finding, step, harm]);
+  const story = useMemo(() => buildFindingStory(finding, step, harm), [finding, step, harm]);
   const boards = [finding.start, ...finding.steps.map(({ board }) => board)];
-  const Strip = story.lanes.length > MOST_COLUMNS ? PresentInRows : Present;
+  const Strip = story.lanes.length > MOST_COLUMNS ? StateStripRows : StateStrip;
   return (
     <Timeline story={story} title="The run so far" scrolls>
       <Strip state={boards[step] ?? finding.start} before={boards[step - 1]} lanes={story.lanes} setting={STRIP} />

@@ -1,16 +1,22 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { WithCode, withoutBackticks } from '#view/ui/text/text-with-code.tsx';
+import { TextWithCode, stripBackticks } from '#view/ui/text/text-with-code.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
 /** Takes the place of the whole screen, so that nobody mistakes other answers for those of the link. */
-export function LinkRefusal({ reason, children }: { readonly reason: string; readonly children: ComponentChildren }) {
-  useEffect(() => announce(`This link can’t be opened. ${withoutBackticks(reason)}`), [reason]);
+export function InvalidLinkNotice({
+  reason,
+  children,
+}: {
+  readonly reason: string;
+  readonly children: ComponentChildren;
+}) {
+  useEffect(() => announce(`This link can’t be opened. ${stripBackticks(reason)}`), [reason]);
   return (
     <Notice tone="bad" actions={children}>
       <p>
-        <strong>This link can’t be opened.</strong> <WithCode text={reason} />
+        <strong>This link can’t be opened.</strong> <TextWithCode text={reason} />
       </p>
     </Notice>
   );

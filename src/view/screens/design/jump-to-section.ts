@@ -2,12 +2,12 @@ import type { DesignAnswer } from '#simulation/design/answers.ts';
 import { bringIntoView } from '#view/ui/layout/bring-into-view.ts';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 
-export const COMPARE_ID = 'compare';
+export const COMPARE_SECTION_ID = 'compare';
 export const OUTSIDE_RISKS_ID = 'outside-risks';
-export const rowId = ({ question }: DesignAnswer): string => `risk-${question.id}`;
+export const harmRowId = ({ question }: DesignAnswer): string => `risk-${question.id}`;
 
 /** Jumps to a part of the verdict without changing the URL, whose fragment contains the settings. */
-export function showPart(id: string, event: Event): void {
+export function jumpToVerdictSection(id: string, event: Event): void {
   event.preventDefault();
   const part = document.getElementById(id);
   moveFocus(part);

@@ -2,11 +2,11 @@ import type { DesignPage, DesignPages } from '#content/compiled.ts';
 import type { Source } from '#content/reference/source.ts';
 import { designModels } from '#simulation/design/catalog.ts';
 import type { DesignModel } from '#simulation/design/model.ts';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 
 /** A model with its prose. */
-export interface Design {
+export interface LoadedDesign {
   readonly model: DesignModel;
   readonly page: DesignPage;
   readonly meanings: DesignPages['meanings'];
@@ -17,10 +17,16 @@ export interface Design {
 }
 
 /** `undefined` unless both the catalog and the course have a model of this id. */
-export async function loadDesign(id: string, content: ContentService): Promise<Design | undefined> {
+export async function loadDesign(id: string, content: ContentService): Promise<LoadedDesign | undefined> {
   if (!Object.hasOwn(designModels, id)) return undefined;
   const [model, { designs, meanings, sources }] = await Promise.all([designModels[id]?.(), content.designs()]);
   const page = designs.find((each) => each.id === id);
   if (!model || !page) return undefined;
-  return { model, page, meanings, sources: citedOrder([page.leavesOut, page.rules], sources), allSources: sources };
+  return {
+    model,
+    page,
+    meanings,
+    sources: listCitedSources([page.leavesOut, page.rules], sources),
+    allSources: sources,
+  };
 }

@@ -7,7 +7,7 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import styles from './design-screen.module.css';
-import type { Design } from './load-design.ts';
+import type { LoadedDesign } from './load-design.ts';
 
 const Bullets = ({ texts }: { readonly texts: readonly string[] }) => (
   <ul class="bullets">
@@ -18,7 +18,7 @@ const Bullets = ({ texts }: { readonly texts: readonly string[] }) => (
 );
 
 /** The folds at the end of a model's page. */
-export function ModelNotes({ design: { page, sources } }: { readonly design: Design }) {
+export function ModelNotes({ design: { page, sources } }: { readonly design: LoadedDesign }) {
   const { outages = [] } = page;
   return (
     <div class={`stack ${styles.notes}`}>
@@ -43,7 +43,7 @@ export function ModelNotes({ design: { page, sources } }: { readonly design: Des
           </Disclosure>
         )}
       </Sheet>
-      <p class="quiet">{basisWords(page)}</p>
+      <p class="quiet">{describeModelBasis(page)}</p>
     </div>
   );
 }
@@ -52,7 +52,7 @@ export const wasComparedWithServers = ({ restsOn, records }: DesignPage): boolea
   restsOn !== 'protocols' && records.length > 0;
 
 /** Says which version the model follows, and whether anybody has compared it with real servers. */
-export function basisWords(page: DesignPage): string {
+export function describeModelBasis(page: DesignPage): string {
   const check = wasComparedWithServers(page)
     ? 'some of its runs were reproduced on real servers'
     : 'wasn’t compared with real servers';

@@ -1,11 +1,11 @@
 import type { JSX } from 'preact';
-import { ranked } from '#simulation/design/risks.ts';
-import { unseenLossesOf, unseenQuestionOf } from '#simulation/design/unseen-losses.ts';
+import { rankAnswers } from '#simulation/design/risks.ts';
+import { listUnseenLosses, getUnseenLossQuestionId } from '#simulation/design/unseen-losses.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { WithCode } from '#view/ui/text/text-with-code.tsx';
-import { assumptionOf } from './finding-text.ts';
-import type { AnswersProps } from './harm-rows.tsx';
-import { isReassuring, outsideRiskOf } from './assumptions.ts';
+import { TextWithCode } from '#view/ui/text/text-with-code.tsx';
+import { getAssumptionText } from './finding-text.ts';
+import type { DesignAnswersProps } from './harm-rows.tsx';
+import { survivesOneServerFault, findOutsideRisk } from './assumptions.ts';
 import { OUTSIDE_RISKS_ID } from './jump-to-section.ts';
 import styles from './design-verdict.module.css';
 
@@ -14,18 +14,20 @@ export function OutsideRisks({
   design: { page },
   setUp: { model, settings },
   answers,
-}: AnswersProps): JSX.Element | null {
-  const withUnseen = answers.find(({ question }) => question.id === unseenQuestionOf(model)) ?? answers[0];
-  const risks = ranked(answers)
+}: DesignAnswersProps): JSX.Element | null {
+  const withUnseen = answers.find(({ question }) => question.id === getUnseenLossQuestionId(model)) ?? answers[0];
+  const risks = rankAnswers(answers)
     .map((answer) => ({
       question: answer.question,
-      assumption: isReassuring(answer) ? '' : assumptionOf(page, settings, answer),
-      needsNoFault: outsideRiskOf(page, settings, answer)?.faults === 0,
-      unseen: answer === withUnseen ? unseenLossesOf(model, settings) : [],
+      assumption: survivesOneServerFault(answer) ? '' : getAssumptionText(page, settings, answer),
+      needsNoFault: findOutsideRisk(page, settings, answer)?.faults === 0,
+      unseen: answer === withUnseen ? listUnseenLosses(model, settings) : [],
     }))
     .filter(({ assumption, unseen }) => assumption || unseen.length > 0);
   if (risks.length === 0) return null;
-  const hasExceptions = answers.some((answer) => isReassuring(answer) && assumptionOf(page, settings, answer));
+  const hasExceptions = answers.some(
+    (answer) => survivesOneServerFault(answer) && getAssumptionText(page, settings, answer),
+  );
   return (
     <section class="stack">
       <h3 id={OUTSIDE_RISKS_ID}>{hasExceptions ? 'More risks' : 'Risks'} outside the model</h3>
@@ -39,7 +41,7 @@ export function OutsideRisks({
             {assumption && <Prose as="p" text={assumption} />}
             {unseen.map((loss) => (
               <p key={loss}>
-                <WithCode text={loss} />
+                <TextWithCode text={loss} />
               </p>
             ))}
           </div>

@@ -1,14 +1,14 @@
 import type { DesignPage } from '#content/compiled.ts';
 import type { Finding, FindingId } from '#simulation/design/answers.ts';
-import type { SetUp } from '#simulation/design/model.ts';
+import type { DesignConfig } from '#simulation/design/model.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
-import { seenOn } from '#view/figures/transcript/seen-on.ts';
+import { formatSeenOn } from '#view/figures/transcript/seen-on.ts';
 import { href } from '#device/services/device/navigation-service.ts';
-import type { Design } from './load-design.ts';
+import type { LoadedDesign } from './load-design.ts';
 
 interface RecordLinkProps {
-  readonly design: Pick<Design, 'model' | 'page'>;
-  readonly setUp: SetUp;
+  readonly design: Pick<LoadedDesign, 'model' | 'page'>;
+  readonly setUp: DesignConfig;
   readonly id: FindingId;
   readonly finding: Finding;
 }
@@ -32,7 +32,7 @@ export function RecordLink({ design: { model, page }, setUp, id, finding }: Reco
   if (!record) return null;
   return (
     <a href={href(`/learn/records/${record.id}/`)}>
-      {differences(record) === 0 ? seenOn(record) : `A similar run on ${record.system} ${record.version}`}
+      {differences(record) === 0 ? formatSeenOn(record) : `A similar run on ${record.system} ${record.version}`}
     </a>
   );
 }

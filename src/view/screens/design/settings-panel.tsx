@@ -1,24 +1,24 @@
 import type { Ref, VNode } from 'preact';
-import type { SetUp } from '#simulation/design/model.ts';
+import type { DesignConfig } from '#simulation/design/model.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import styles from './design-screen.module.css';
-import { settingLines } from './finding-text.ts';
-import type { Design } from './load-design.ts';
-import { SetUpForm } from './config-form.tsx';
+import { formatSettingLines } from './finding-text.ts';
+import type { LoadedDesign } from './load-design.ts';
+import { DesignConfigForm } from './config-form.tsx';
 import { Topology } from './topology.tsx';
-import { firstVisit } from './design-visit.ts';
+import { createDesignVisit } from './design-visit.ts';
 
 interface SettingsPartProps {
-  readonly design: Design;
-  readonly setUp: SetUp;
+  readonly design: LoadedDesign;
+  readonly setUp: DesignConfig;
   readonly headingRef: Ref<HTMLHeadingElement>;
-  readonly onChange: (setUp: SetUp) => void;
+  readonly onChange: (setUp: DesignConfig) => void;
 }
 
 /** The learner's system, as a drawing and a form. */
-export function SettingsPart({ design, setUp, headingRef, onChange }: SettingsPartProps): VNode {
-  const defaults = firstVisit(design.model).setUp;
+export function DesignSettingsPanel({ design, setUp, headingRef, onChange }: SettingsPartProps): VNode {
+  const defaults = createDesignVisit(design.model).setUp;
   const reset = (): void => {
     onChange(defaults);
     announce('Settings reset to the defaults.');
@@ -28,13 +28,13 @@ export function SettingsPart({ design, setUp, headingRef, onChange }: SettingsPa
       <Topology design={design} settings={setUp.settings} />
       <div class={styles.settingsHead}>
         <h2 ref={headingRef}>
-          Your settings <span class="quiet">({settingLines(design.model, setUp).length})</span>
+          Your settings <span class="quiet">({formatSettingLines(design.model, setUp).length})</span>
         </h2>
         <Button variant="quiet" isOff={JSON.stringify(setUp) === JSON.stringify(defaults)} onClick={reset}>
           Reset
         </Button>
       </div>
-      <SetUpForm {...{ design, setUp, onChange }} />
+      <DesignConfigForm {...{ design, setUp, onChange }} />
     </div>
   );
 }

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import page from '#view/features/page/board-page.module.css';
 import { ShareDialog } from '#view/features/page/share-dialog.tsx';
 
-export function ShareSetUp({ path, title }: { readonly path: string; readonly title: string }) {
+export function ShareConfigButton({ path, title }: { readonly path: string; readonly title: string }) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>

@@ -1,7 +1,7 @@
 import { parseMarkup, type MarkupNode } from '#content/text/markup.ts';
 
 /** A text of the course without its citations and links, for places that know no markup but code. */
-export const withCodeOnly = (markup: string): string => textOf(parseMarkup(markup));
+export const stripMarkupExceptCode = (markup: string): string => textOf(parseMarkup(markup));
 
 function textOf(nodes: readonly MarkupNode[]): string {
   const texts = nodes.map((node, index) => {

@@ -1,17 +1,17 @@
 import type { VNode } from 'preact';
-import { groupedBy } from '#base/group-by.ts';
+import { groupBy } from '#base/group-by.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
-import { canvas } from '#view/ui/drawing/canvas.ts';
+import { svgCanvasClass } from '#view/ui/drawing/canvas.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import { Node, Note } from '#view/ui/drawing/shapes.tsx';
+import { NodeShape, TextShape } from '#view/ui/drawing/shapes.tsx';
 import styles from './design-screen.module.css';
-import type { Design } from './load-design.ts';
+import type { LoadedDesign } from './load-design.ts';
 
 type Zone = readonly BoardNode[];
 
 interface TopologyProps {
-  readonly design: Design;
+  readonly design: LoadedDesign;
   readonly settings: SettingValues;
 }
 
@@ -37,10 +37,10 @@ export function ChangedTopology({
   ) : null;
 }
 
-function zonesOf(model: Design['model'], settings: SettingValues): readonly Zone[] {
+function zonesOf(model: LoadedDesign['model'], settings: SettingValues): readonly Zone[] {
   const [search] = model.refusal?.(settings) ? [] : Object.values(model.searches(settings));
   const servers = search?.system.board(search.system.init()).nodes.filter(({ zone }) => zone) ?? [];
-  return [...groupedBy(servers, ({ zone }) => zone).values()];
+  return [...groupBy(servers, ({ zone }) => zone).values()];
 }
 
 const describe = (zones: readonly Zone[]): string =>
@@ -57,7 +57,7 @@ function Zones({ zones, title }: { readonly zones: readonly Zone[]; readonly tit
   const centre = (index: number): number => (index + 0.5) * width;
   return (
     <svg
-      class={canvas}
+      class={svgCanvasClass}
       viewBox={`0 0 ${servers.length * width} 100`}
       role="img"
       aria-label={`${title}: ${describe(zones)}`}
@@ -65,7 +65,7 @@ function Zones({ zones, title }: { readonly zones: readonly Zone[]; readonly tit
       {zones.map((members, index) => (
         <g key={index} transform={`translate(${zones.slice(0, index).flat().length * width})`}>
           <rect class={styles.zone} x={3} y={2} width={members.length * width - 6} height={80} rx={14} />
-          <Note at={[(members.length * width) / 2, 93]} text={members[0]?.zone ?? ''} />
+          <TextShape at={[(members.length * width) / 2, 93]} text={members[0]?.zone ?? ''} />
         </g>
       ))}
       {followers.map(({ name }, index) => (
@@ -76,7 +76,7 @@ function Zones({ zones, title }: { readonly zones: readonly Zone[]; readonly tit
         />
       ))}
       {servers.map(({ name, role, summary }, index) => (
-        <Node
+        <NodeShape
           key={name}
           at={[centre(index), 44]}
           label={name}

@@ -4,7 +4,7 @@ import type { Alternative } from '#simulation/design/alternatives.ts';
 import type { DesignAnswers } from '#simulation/design/answers.ts';
 import type { ChangeRule } from '#simulation/design/change-rules.ts';
 import type { Combinations } from '#simulation/design/combinations.ts';
-import type { SetUp } from '#simulation/design/model.ts';
+import type { DesignConfig } from '#simulation/design/model.ts';
 import type { DesignReply } from '#simulation/design/replies.ts';
 import { searchDesign } from '#device/services/design/search-design.ts';
 
@@ -17,14 +17,14 @@ export interface DesignReport {
   readonly hasFailed: boolean;
 }
 
-export const SEARCH_FAILED = 'The search failed on this device. Reload the page to try again.';
+export const SEARCH_FAILED_MESSAGE = 'The search failed on this device. Reload the page to try again.';
 
 const MOST_REPORTS = 20;
 const nothingYet: DesignReport = { answers: null, singles: null, combinations: null, hasFailed: false };
 const reports = new Map<string, DesignReport>();
 
 /** The report is looked up by the set-up at every render, so it never belongs to an earlier one. `null` searches nothing. */
-export function useDesignReport(setUp: SetUp | null, changes: readonly ChangeRule[] = []): DesignReport {
+export function useDesignReport(setUp: DesignConfig | null, changes: readonly ChangeRule[] = []): DesignReport {
   const key = JSON.stringify([setUp, changes.length]);
   const [, setLatest] = useState(nothingYet);
   const [failedKey, setFailedKey] = useState<string | null>(null);

@@ -1,16 +1,16 @@
 import { useState } from 'preact/hooks';
-import type { EntryKey } from '#device/services/device/navigation-service.ts';
+import type { HistoryStateKey } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 
-const TOGGLED_FOLDS: EntryKey<readonly string[]> = { name: 'toggledFolds' };
+const TOGGLED_FOLDS: HistoryStateKey<readonly string[]> = { name: 'toggledFolds' };
 
-export interface Fold {
+export interface DisclosureState {
   readonly isOpen: boolean;
   readonly onToggle: (isOpen: boolean) => void;
 }
 
 /** A fold that keeps its state when the learner comes back from a link inside it. It must not be prerendered. */
-export function useFold(name: string, startsOpen: boolean): Fold {
+export function usePersistedDisclosure(name: string, startsOpen: boolean): DisclosureState {
   const { navigation } = useServices();
   const toggled = (): readonly string[] => navigation.entryState(TOGGLED_FOLDS) ?? [];
   const [isOpen, setOpen] = useState(() => toggled().includes(name) !== startsOpen);

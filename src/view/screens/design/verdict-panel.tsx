@@ -1,13 +1,13 @@
 import type { JSX, Ref } from 'preact';
-import { WithCode } from '#view/ui/text/text-with-code.tsx';
-import { isReassuring } from './assumptions.ts';
-import { OUTSIDE_RISKS_ID, rowId, showPart } from './jump-to-section.ts';
-import { verdictSummary, type VerdictWords } from './verdict-text.ts';
+import { TextWithCode } from '#view/ui/text/text-with-code.tsx';
+import { survivesOneServerFault } from './assumptions.ts';
+import { OUTSIDE_RISKS_ID, harmRowId, jumpToVerdictSection } from './jump-to-section.ts';
+import { formatVerdictSummary, type VerdictText } from './verdict-text.ts';
 import styles from './design-verdict.module.css';
 
 export interface VerdictPanelProps {
   /** `null` until the search has answered. */
-  readonly words: VerdictWords | null;
+  readonly words: VerdictText | null;
   /** The verdict's headline, or why there isn't one. */
   readonly headline: string;
   /** Names the change that the learner is trying, if any. */
@@ -27,7 +27,7 @@ export function VerdictPanel({ words, headline, kicker, cause, headingRef }: Ver
       {words && <Caveats {...words} />}
       {cause !== '' && (
         <p class={`${styles.divided} ${styles.cause}`}>
-          <WithCode text={cause ?? 'Looking for the relevant settings…'} />
+          <TextWithCode text={cause ?? 'Looking for the relevant settings…'} />
         </p>
       )}
       {words?.otherHarms && <p class={styles.divided}>{words.otherHarms}</p>}
@@ -38,17 +38,18 @@ export function VerdictPanel({ words, headline, kicker, cause, headingRef }: Ver
 
 export const VerdictSummary = ({ words, headline }: Pick<VerdictPanelProps, 'words' | 'headline'>): JSX.Element => (
   <p class={styles.summary} data-verdict={words?.tone ?? 'none'}>
-    {words ? verdictSummary(words) : headline}
+    {words ? formatVerdictSummary(words) : headline}
   </p>
 );
 
-function Caveats({ conditions, outsideRisk, outside, unseen }: VerdictWords): JSX.Element {
-  const explanation = outsideRisk && isReassuring(outsideRisk.answer) ? rowId(outsideRisk.answer) : OUTSIDE_RISKS_ID;
+function Caveats({ conditions, outsideRisk, outside, unseen }: VerdictText): JSX.Element {
+  const explanation =
+    outsideRisk && survivesOneServerFault(outsideRisk.answer) ? harmRowId(outsideRisk.answer) : OUTSIDE_RISKS_ID;
   return (
     <>
       {conditions && (
         <p class={styles.conditions}>
-          <WithCode text={conditions} />
+          <TextWithCode text={conditions} />
         </p>
       )}
       {(outside || unseen) && (
@@ -64,7 +65,7 @@ function Caveats({ conditions, outsideRisk, outside, unseen }: VerdictWords): JS
 const Warning = ({ text, target, link }: Readonly<Record<'text' | 'target' | 'link', string>>): JSX.Element => (
   <>
     {text}{' '}
-    <a class="unbroken" href={`#${target}`} onClick={(event) => showPart(target, event)}>
+    <a class="unbroken" href={`#${target}`} onClick={(event) => jumpToVerdictSection(target, event)}>
       {link}
     </a>
     .

@@ -3,15 +3,22 @@ import { assert } from '#base/assert.ts';
 import type { DesignPage } from '#content/compiled.ts';
 import type { DesignAnswer } from '#simulation/design/answers.ts';
 import { faultNames } from '#simulation/design/faults.ts';
-import type { SetUp } from '#simulation/design/model.ts';
-import { countOf, easiestFinding, ranked } from '#simulation/design/risks.ts';
-import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
-import { asSentence, outsideWords, ruledOutWords, SEARCH_SCOPE, sentences, sufficientFaults } from './finding-text.ts';
-import { fittingAssumption, outsideRiskOf, type OutsideRisk } from './assumptions.ts';
-import { withCodeOnly } from './strip-markup.ts';
+import type { DesignConfig } from '#simulation/design/model.ts';
+import { countFindingFaults, getEasiestFinding, rankAnswers } from '#simulation/design/risks.ts';
+import { listUnseenLosses } from '#simulation/design/unseen-losses.ts';
+import {
+  clauseToSentence,
+  describeOutsideRisk,
+  describeExcludedFaults,
+  SEARCH_SCOPE_NOTE,
+  joinSentences,
+  listSufficientFaults,
+} from './finding-text.ts';
+import { findMatchingAssumption, findOutsideRisk, type OutsideRisk } from './assumptions.ts';
+import { stripMarkupExceptCode } from './strip-markup.ts';
 
 /** Backticks mark code, and a part that doesn't apply is empty. */
-export interface VerdictWords {
+export interface VerdictText {
   /** The harm that the headline is about. */
   readonly answer: DesignAnswer;
   readonly tone: 'red' | 'amber' | 'indigo' | 'grey';
@@ -27,17 +34,18 @@ export interface VerdictWords {
   readonly scope: string;
 }
 
-export const UNSEEN = 'There are also ways to lose or corrupt data that the model can’t see.';
+export const UNSEEN_LOSSES_WARNING = 'There are also ways to lose or corrupt data that the model can’t see.';
 
-export const takesAtMostOneFault = (answer: DesignAnswer): boolean => countOf(easiestFinding(answer)) <= 1;
+export const takesAtMostOneFault = (answer: DesignAnswer): boolean =>
+  countFindingFaults(getEasiestFinding(answer)) <= 1;
 
-export function verdictWords(page: DesignPage, setUp: SetUp, answers: readonly DesignAnswer[]): VerdictWords {
-  const [answer] = ranked(answers);
+export function buildVerdictText(page: DesignPage, setUp: DesignConfig, answers: readonly DesignAnswer[]): VerdictText {
+  const [answer] = rankAnswers(answers);
   assert(answer !== undefined, 'every configuration has a question');
   const isBad = takesAtMostOneFault(answer);
   const outside = outsideLosses(page, setUp, answers);
   const [outsideRisk] = outside;
-  const hasUnseen = unseenLossesOf(setUp.model, setUp.settings).length > 0;
+  const hasUnseen = listUnseenLosses(setUp.model, setUp.settings).length > 0;
   const outage = nearestOutage(answers);
   const hasWarning = outsideRisk || hasUnseen || !hasOutsideCounts(page) || (outage && !outage.question.isTradeOff);
   const hasExclusions = setUp.ruledOut.length > 0;
@@ -45,39 +53,39 @@ export function verdictWords(page: DesignPage, setUp: SetUp, answers: readonly D
   return {
     answer,
     tone: isBad ? 'red' : goodNewsTone(Boolean(hasWarning), hasExclusions),
-    headline: asSentence(hasExclusions ? `apart from the faults that you excluded, ${clause}` : clause),
+    headline: clauseToSentence(hasExclusions ? `apart from the faults that you excluded, ${clause}` : clause),
     conditions: isBad ? '' : conditionWords(page, setUp, [answer, ...outside.map((risk) => risk.answer)]),
     outsideRisk,
     outside: outsideRisk ? outsideWarning(outsideRisk, answer) : '',
-    unseen: hasUnseen && !(isBad && outsideRisk) ? UNSEEN : '',
-    otherHarms: sentences(otherLossWords(answer, answers), outage ? outageWords(outage, isBad) : ''),
-    scope: sentences(ruledOutWords(setUp), isBad ? '' : SEARCH_SCOPE),
+    unseen: hasUnseen && !(isBad && outsideRisk) ? UNSEEN_LOSSES_WARNING : '',
+    otherHarms: joinSentences(otherLossWords(answer, answers), outage ? outageWords(outage, isBad) : ''),
+    scope: joinSentences(describeExcludedFaults(setUp), isBad ? '' : SEARCH_SCOPE_NOTE),
   };
 }
 
 /** Everything that follows the headline, for screen readers. */
-export const verdictDetails = ({ conditions, outside, unseen, otherHarms, scope }: VerdictWords): string =>
-  sentences(conditions, outside, unseen, otherHarms, scope);
+export const formatVerdictDetails = ({ conditions, outside, unseen, otherHarms, scope }: VerdictText): string =>
+  joinSentences(conditions, outside, unseen, otherHarms, scope);
 
 /** The verdict in brief, for the footer of the form. */
-export const verdictSummary = ({ tone, headline, outside, unseen, otherHarms }: VerdictWords): string =>
+export const formatVerdictSummary = ({ tone, headline, outside, unseen, otherHarms }: VerdictText): string =>
   tone === 'red'
-    ? sentences(headline, outside)
-    : sentences(headline, outside || unseen || 'That holds only under certain conditions.', otherHarms);
+    ? joinSentences(headline, outside)
+    : joinSentences(headline, outside || unseen || 'That holds only under certain conditions.', otherHarms);
 
-function goodNewsTone(hasWarning: boolean, hasExclusions: boolean): VerdictWords['tone'] {
+function goodNewsTone(hasWarning: boolean, hasExclusions: boolean): VerdictText['tone'] {
   if (hasWarning) return 'amber';
   return hasExclusions ? 'grey' : 'indigo';
 }
 
 const outsideLosses = (
   page: DesignPage,
-  { settings }: SetUp,
+  { settings }: DesignConfig,
   answers: readonly DesignAnswer[],
 ): readonly OutsideRisk[] =>
-  ranked(answers)
+  rankAnswers(answers)
     .filter(({ question }) => question.severity === 'loss')
-    .flatMap((answer) => outsideRiskOf(page, settings, answer) ?? [])
+    .flatMap((answer) => findOutsideRisk(page, settings, answer) ?? [])
     .toSorted((one, other) => one.faults - other.faults);
 
 /** An older course never says how few faults are enough outside the model, so its silence isn't good news. */
@@ -85,7 +93,7 @@ const hasOutsideCounts = ({ assumes = {} }: DesignPage): boolean =>
   Object.values(assumes).some((list) => list.some(({ fewestFaults }) => fewestFaults !== undefined));
 
 function nearestOutage(answers: readonly DesignAnswer[]): DesignAnswer | undefined {
-  const outages = ranked(answers).filter(
+  const outages = rankAnswers(answers).filter(
     (answer) => answer.question.severity === 'outage' && takesAtMostOneFault(answer),
   );
   return outages.find(({ question }) => !question.isTradeOff) ?? outages[0];
@@ -93,7 +101,7 @@ function nearestOutage(answers: readonly DesignAnswer[]): DesignAnswer | undefin
 
 function harmClause(answer: DesignAnswer): string {
   const { effect } = answer.question;
-  const [fault] = sufficientFaults(answer);
+  const [fault] = listSufficientFaults(answer);
   return fault
     ? `${faultNames[fault].replace(/^an? /, 'one ')} can ${effect}`
     : `this design can ${effect} without any fault`;
@@ -101,34 +109,34 @@ function harmClause(answer: DesignAnswer): string {
 
 /** A headline about a lost disk must not suggest that the data survives a crash, if a crash causes another kind of loss. */
 function otherLossWords(headline: DesignAnswer, answers: readonly DesignAnswer[]): string {
-  const other = ranked(answers).find((answer) => {
-    const [fault] = sufficientFaults(answer);
-    return answer.question.severity === 'loss' && fault && !sufficientFaults(headline).includes(fault);
+  const other = rankAnswers(answers).find((answer) => {
+    const [fault] = listSufficientFaults(answer);
+    return answer.question.severity === 'loss' && fault && !listSufficientFaults(headline).includes(fault);
   });
-  return other ? asSentence(harmClause(other)) : '';
+  return other ? clauseToSentence(harmClause(other)) : '';
 }
 
 const outageWords = (outage: DesignAnswer, isBad: boolean): string =>
-  asSentence(
+  clauseToSentence(
     harmClause(outage) + (outage.question.isTradeOff && !isBad ? ', which is the price of protecting your data' : ''),
   );
 
-function conditionWords(page: DesignPage, { settings }: SetUp, losses: readonly DesignAnswer[]): string {
-  const assumptions = losses.flatMap(({ question }) => fittingAssumption(page, settings, question.id) ?? []);
+function conditionWords(page: DesignPage, { settings }: DesignConfig, losses: readonly DesignAnswer[]): string {
+  const assumptions = losses.flatMap(({ question }) => findMatchingAssumption(page, settings, question.id) ?? []);
   const all = [...new Set(assumptions.flatMap(({ asLongAs }) => (asLongAs ? `as long as ${asLongAs}` : [])))];
   const clauses = all.filter((clause) => !all.some((other) => other.startsWith(`${clause} and `)));
   const texts = new Set(assumptions.flatMap(({ asLongAs, text }) => (asLongAs ? [] : text)));
-  return withCodeOnly(
-    sentences(`That holds only ${clauses.join(', and ') || 'within the limits of this model'}.`, ...texts),
+  return stripMarkupExceptCode(
+    joinSentences(`That holds only ${clauses.join(', and ') || 'within the limits of this model'}.`, ...texts),
   );
 }
 
 function outsideWarning(risk: OutsideRisk, headline: DesignAnswer): string {
-  if (risk.faults === 0 && countOf(headline.servers) > 0) {
+  if (risk.faults === 0 && countFindingFaults(headline.servers) > 0) {
     return 'Outside the model, your data is at risk even when nothing fails.';
   }
   if (risk.answer === headline && takesAtMostOneFault(headline)) {
     return 'Outside the model, one fault can be enough even if no zone is lost.';
   }
-  return outsideWords(risk, headline.question);
+  return describeOutsideRisk(risk, headline.question);
 }

@@ -1,9 +1,9 @@
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { activeFaults, type ActiveFault } from '#simulation/lab/active-faults.ts';
+import { listActiveFaults, type ActiveFault } from '#simulation/lab/active-faults.ts';
 import styles from './lab-screen.module.css';
 import type { LabModel } from './lab-model.ts';
-import { narrationOf } from './narration.tsx';
+import { getLabNarration } from './narration.tsx';
 import type { RunProgress } from './lab-state.ts';
 
 interface FaultsPartProps {
@@ -14,11 +14,11 @@ interface FaultsPartProps {
 }
 
 /** Everything that is wrong with the cluster at the moment. A tap on a fault repairs it. */
-export function FaultsPart({ model, progress: { setUp, run }, onRepaired }: FaultsPartProps) {
+export function ActiveFaultList({ model, progress: { setUp, run }, onRepaired }: FaultsPartProps) {
   const world = run.kept()[model.cursor.value]?.world ?? run.before();
   // A question needs the room. It explains its answer itself, and the odd lost message plays no part in it.
   const isAsked = model.asked.value !== null;
-  const faults = activeFaults(setUp, world, model.pastHere()).filter(({ ends }) => !isAsked || ends === undefined);
+  const faults = listActiveFaults(setUp, world, model.pastHere()).filter(({ ends }) => !isAsked || ends === undefined);
   // The hint takes the same room, so that the cluster stays where it is when the first fault comes.
   if (faults.length === 0 && isAsked) return <div class={styles.hint} />;
   if (faults.length === 0 && run.hasEnded() && model.cursor.value === run.kept().length - 1) {
@@ -34,7 +34,7 @@ export function FaultsPart({ model, progress: { setUp, run }, onRepaired }: Faul
   if (faults.length === 0) return <p class={styles.hint}>Tap a node to cause a fault. Rings are timers.</p>;
   const repair = (fault: ActiveFault) => {
     model.act(fault);
-    announce(fault.moves.length > 0 ? narrationOf(model) : `${fault.repair}.`);
+    announce(fault.moves.length > 0 ? getLabNarration(model) : `${fault.repair}.`);
     onRepaired();
   };
   return (

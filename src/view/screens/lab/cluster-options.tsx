@@ -1,11 +1,16 @@
 import { useState } from 'preact/hooks';
-import { assessmentOf, optionsOf, refusalOf, sizeOf } from '#simulation/lab/assessment.ts';
+import {
+  assessLabSettings,
+  resolveProtocolOptions,
+  validateLabSettings,
+  resolveClusterSize,
+} from '#simulation/lab/assessment.ts';
 import type { LabSettings } from '#simulation/lab/lab-settings.ts';
-import { timeLabel } from '#simulation/lab/lab-text.ts';
+import { formatTimeFieldLabel } from '#simulation/lab/lab-text.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import type { LabModel } from './lab-model.ts';
-import { LabNumber } from './lab-number-field.tsx';
+import { LabNumberField } from './lab-number-field.tsx';
 import form from './lab-fields.module.css';
 import styles from './lab-screen.module.css';
 import { LabSelect } from './lab-select.tsx';
@@ -28,13 +33,13 @@ export function ClusterOptions({ model, entry, onRunShown }: ClusterOptionsProps
   const settings = { ...model.settings.value, ...refused };
   const change = (part: Pick<LabSettings, 'size' | 'options'>): void => {
     const next = { ...settings, ...part };
-    const isRefused = refusalOf(entry, next) !== null;
+    const isRefused = validateLabSettings(entry, next) !== null;
     setRefused(isRefused ? { size: next.size, options: next.options } : null);
     if (!isRefused) model.change(next);
   };
   const set = (name: string, value: unknown) => change({ options: { ...settings.options, [name]: value } });
-  const values = optionsOf(entry, settings);
-  const assessment = assessmentOf(entry, settings);
+  const values = resolveProtocolOptions(entry, settings);
+  const assessment = assessLabSettings(entry, settings);
   const { sizes = [], optionFields = {}, sizeLabel = 'Servers' } = entry;
   return (
     <>
@@ -43,16 +48,16 @@ export function ClusterOptions({ model, entry, onRunShown }: ClusterOptionsProps
           <LabSelect
             label={sizeLabel}
             options={sizes.toSorted((one, other) => one - other).map((size) => [String(size), String(size)])}
-            value={String(sizeOf(entry, settings))}
+            value={String(resolveClusterSize(entry, settings))}
             onChange={(size) => change({ size: Number(size) })}
           />
         )}
         {Object.entries(optionFields).map(([name, { label, range = USUAL_RANGE, isTime }]) => {
           const value = values[name];
           return typeof value === 'number' ? (
-            <LabNumber
+            <LabNumberField
               key={name}
-              label={isTime ? timeLabel(label, entry) : label}
+              label={isTime ? formatTimeFieldLabel(label, entry) : label}
               value={value}
               range={range}
               isWhole

@@ -7,13 +7,13 @@ import { ReferenceLinks } from '#view/features/reading/reference-links.tsx';
 import { ClusterOptions } from './cluster-options.tsx';
 import type { LabModel } from './lab-model.ts';
 import type { RunProgress } from './lab-state.ts';
-import { labSetUp } from '#simulation/lab/lab-config.ts';
-import { LabNumber } from './lab-number-field.tsx';
+import { buildLabConfig } from '#simulation/lab/lab-config.ts';
+import { LabNumberField } from './lab-number-field.tsx';
 import styles from './lab-fields.module.css';
 import { LabSelect } from './lab-select.tsx';
-import { defaultSettings, healthyNetwork, limits, type LabSettings } from '#simulation/lab/lab-settings.ts';
-import { SavedSetUps } from './saved-configs.tsx';
-import { SurroundingsPart } from './environment-section.tsx';
+import { getDefaultLabSettings, healthyNetwork, labLimits, type LabSettings } from '#simulation/lab/lab-settings.ts';
+import { SavedLabConfigs } from './saved-configs.tsx';
+import { EnvironmentSection } from './environment-section.tsx';
 
 interface SetUpDialogProps {
   readonly model: LabModel;
@@ -23,7 +23,7 @@ interface SetUpDialogProps {
 }
 
 /** Everything that one can choose before a run. Each change starts a new one. */
-export function SetUpDialog({ model, progress, isOpen, onClose }: SetUpDialogProps) {
+export function LabConfigDialog({ model, progress, isOpen, onClose }: SetUpDialogProps) {
   return (
     <Dialog
       title="Configuration"
@@ -36,9 +36,9 @@ export function SetUpDialog({ model, progress, isOpen, onClose }: SetUpDialogPro
       }
     >
       <Cluster model={model} onClose={onClose} />
-      <SurroundingsPart model={model} setUp={progress.setUp} />
+      <EnvironmentSection model={model} setUp={progress.setUp} />
       <Disclosure summary="Saved configurations">
-        <SavedSetUps model={model} />
+        <SavedLabConfigs model={model} />
       </Disclosure>
     </Dialog>
   );
@@ -58,10 +58,10 @@ function Cluster({ model, onClose }: Pick<SetUpDialogProps, 'model' | 'onClose'>
         <ClusterOptions key={entry.id} model={model} entry={entry} onRunShown={onClose} />
       )}
       <div class={styles.fields}>
-        <LabNumber
+        <LabNumberField
           label="Seed"
           value={settings.seed}
-          range={limits.seed}
+          range={labLimits.seed}
           isWhole
           onChange={(seed) => model.change({ ...settings, seed })}
         />
@@ -99,7 +99,7 @@ function Rules({ model, entry }: { readonly model: LabModel; readonly entry: Cat
 
 /** A rule that is missing shows best in the cluster of the example, so that is the one to begin with. */
 const withRule = ({ protocol, seed }: LabSettings, rule: string): LabSettings =>
-  rule === SOUND ? { ...defaultSettings(protocol), seed } : { protocol, seed, broken: rule, ...healthyNetwork };
+  rule === SOUND ? { ...getDefaultLabSettings(protocol), seed } : { protocol, seed, broken: rule, ...healthyNetwork };
 
 /**
  * Switching a rule off can change which nodes the cluster has, and that would look like a mistake if we did not say so.
@@ -107,7 +107,7 @@ const withRule = ({ protocol, seed }: LabSettings, rule: string): LabSettings =>
  */
 function otherNodes(entry: CatalogEntry, settings: LabSettings): string | null {
   const [now, usual] = [settings, withRule(settings, SOUND)].map((each) => {
-    const made = labSetUp(entry, each);
+    const made = buildLabConfig(entry, each);
     return made.ok ? made.value.order.map((node) => made.value.names[node]).join(', ') : '';
   });
   return now === usual || now === undefined ? null : now;

@@ -1,16 +1,16 @@
 /** The stretch of a run that is drawn when it stands still, and which event of the picture is which instant of the run. */
 import type { Run, RunEvent } from '#content/figures/figure.ts';
-import { runOfTrace } from '#view/figures/runs/trace-to-run.ts';
-import { kindOf, messageLabelOf } from '#simulation/lab/guides/guide.ts';
-import type { Kept } from '#simulation/lab/lab-run.ts';
-import type { LabSetUp } from '#simulation/lab/lab-config.ts';
-import type { Moment } from '#simulation/lab/moment.ts';
+import { traceToRun } from '#view/figures/runs/trace-to-run.ts';
+import { classifyMessage, getMessageLabel } from '#simulation/lab/guides/guide.ts';
+import type { RunHistoryEntry } from '#simulation/lab/lab-run.ts';
+import type { LabConfig } from '#simulation/lab/lab-config.ts';
+import type { LabMoment } from '#simulation/lab/moment.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
-import type { Happening } from '#simulation/simulator/schedule.ts';
+import type { TimedMove } from '#simulation/simulator/schedule.ts';
 import { nodeName } from '#simulation/simulator/node-name.ts';
 import type { RunConfig, World } from '#simulation/simulator/world.ts';
 
-type AnyHappening = Happening<AnyProtocol>;
+type AnyHappening = TimedMove<AnyProtocol>;
 
 /** So many moves are drawn at once, and they are looked for among so many. */
 const SHOWN = 16;
@@ -18,7 +18,7 @@ const SEARCHED = 400;
 /** Units of the picture for each of them. */
 const UNITS = 4;
 
-export interface LabWindow {
+export interface DiagramWindow {
   readonly run: Run;
   /** The event that the last happening of the stretch brought, where it brought one. */
   readonly latest: number | null;
@@ -30,16 +30,18 @@ export interface LabWindow {
  * What led up to the moment. Routine messages and repeated losses are left out, unless they were told or came last. The moves that remain
  * stand equally far apart, so the picture shows their order and not their times.
  */
-export function labWindow({ setUp, run: labRun, cursor }: Moment): LabWindow {
+export function buildDiagramWindow({ setUp, run: labRun, cursor }: LabMoment): DiagramWindow {
   const config = inWordsOfBoard(setUp);
   const kept = labRun.kept();
   const worldBefore = (index: number) => kept[index - 1]?.world ?? labRun.before();
   const isDrawn = (index: number): boolean => {
-    const { move, event } = kept[index] as Kept;
+    const { move, event } = kept[index] as RunHistoryEntry;
     return (
       index === cursor ||
       event !== null ||
-      ('packet' in move && move.kind !== 'drop' && kindOf(setUp, worldBefore(index), move.packet) !== 'routine')
+      ('packet' in move &&
+        move.kind !== 'drop' &&
+        classifyMessage(setUp, worldBefore(index), move.packet) !== 'routine')
     );
   };
   let first = cursor + 1;
@@ -50,7 +52,7 @@ export function labWindow({ setUp, run: labRun, cursor }: Moment): LabWindow {
   const at = drawn.map((isCounted) => (isCounted ? ++rank : rank + 0.5) * UNITS);
   const start = worldBefore(first);
   const ranked = shown.map((happening, index) => ({ ...happening, at: at[index] ?? 0 }));
-  const run = runOfTrace(config, start, ranked, {
+  const run = traceToRun(config, start, ranked, {
     scale: 1,
     showsClocks: false,
     showsTimers: timersOf(
@@ -73,10 +75,10 @@ export function labWindow({ setUp, run: labRun, cursor }: Moment): LabWindow {
 }
 
 /** The board and the picture call a message by the same name, such as "vote?" instead of "RequestVote(term 2)". */
-function inWordsOfBoard({ config, guide }: LabSetUp): RunConfig<AnyProtocol> {
+function inWordsOfBoard({ config, guide }: LabConfig): RunConfig<AnyProtocol> {
   const { change } = guide;
   const { labels } = config.protocol;
-  const message: typeof labels.message = (each) => messageLabelOf({ config, guide }, each);
+  const message: typeof labels.message = (each) => getMessageLabel({ config, guide }, each);
   return { ...config, protocol: { ...config.protocol, labels: { ...labels, message, ...(change && { change }) } } };
 }
 

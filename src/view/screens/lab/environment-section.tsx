@@ -2,28 +2,28 @@ import { useState } from 'preact/hooks';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
-import { LabNumber, LabSpan } from './lab-number-field.tsx';
+import { LabNumberField, LabRangeField } from './lab-number-field.tsx';
 import { LabSelect } from './lab-select.tsx';
 import form from './lab-fields.module.css';
 import styles from './lab-screen.module.css';
 import type { LabModel } from './lab-model.ts';
-import { FEW_ROUNDS, type LabSetUp } from '#simulation/lab/lab-config.ts';
+import { DEFAULT_REQUEST_ROUNDS, type LabConfig } from '#simulation/lab/lab-config.ts';
 import {
   labFaultKinds,
-  limits,
-  MOST_LAB_FAULTS,
+  labLimits,
+  MAX_LAB_FAULTS,
   type LabFault,
   type LabFaultKind,
 } from '#simulation/lab/lab-settings.ts';
-import { faultText, faultWords, timeLabel } from '#simulation/lab/lab-text.ts';
+import { describeLabFault, labFaultVerbs, formatTimeFieldLabel } from '#simulation/lab/lab-text.ts';
 
 interface SurroundingsPartProps {
   readonly model: LabModel;
-  readonly setUp: LabSetUp;
+  readonly setUp: LabConfig;
 }
 
 /** What the cluster lives in: its network, its clients, its clocks, and what goes wrong. */
-export function SurroundingsPart({ model, setUp }: SurroundingsPartProps) {
+export function EnvironmentSection({ model, setUp }: SurroundingsPartProps) {
   return (
     <section class={styles.stack} aria-label="Environment">
       <Disclosure summary="Network">
@@ -49,23 +49,23 @@ function Network({ model, setUp }: SurroundingsPartProps) {
   const { latency, loss, duplication } = setUp.timed.link;
   return (
     <div class={styles.stack}>
-      <LabSpan
-        legend={timeLabel('Message latency', setUp.entry)}
+      <LabRangeField
+        legend={formatTimeFieldLabel('Message latency', setUp.entry)}
         value={latency}
-        range={limits.latency}
+        range={labLimits.latency}
         onChange={(next) => model.change({ ...settings, latency: next })}
       />
       <div class={form.fields}>
-        <LabNumber
+        <LabNumberField
           label="Loss rate, 0 to 0.9"
           value={loss}
-          range={limits.share}
+          range={labLimits.share}
           onChange={(next) => model.change({ ...settings, loss: next })}
         />
-        <LabNumber
+        <LabNumberField
           label="Duplication rate, 0 to 0.9"
           value={duplication}
-          range={limits.share}
+          range={labLimits.share}
           onChange={(next) => model.change({ ...settings, duplication: next })}
         />
       </div>
@@ -78,25 +78,25 @@ function Clients({ model, setUp }: SurroundingsPartProps) {
   return (
     <div class={styles.stack}>
       <div class={form.fields}>
-        <LabNumber
+        <LabNumberField
           label="Active clients"
           value={Math.min(settings.clients ?? setUp.askers.length, setUp.askers.length)}
           range={[0, setUp.askers.length]}
           isWhole
           onChange={(clients) => model.change({ ...settings, clients })}
         />
-        <LabNumber
+        <LabNumberField
           label="Rounds of requests"
-          value={settings.rounds ?? FEW_ROUNDS}
-          range={limits.rounds}
+          value={settings.rounds ?? DEFAULT_REQUEST_ROUNDS}
+          range={labLimits.rounds}
           isWhole
           onChange={(rounds) => model.change({ ...settings, rounds })}
         />
       </div>
-      <LabSpan
-        legend={timeLabel('How long a client waits before its next request', setUp.entry)}
+      <LabRangeField
+        legend={formatTimeFieldLabel('How long a client waits before its next request', setUp.entry)}
         value={setUp.timed.thinkTime ?? [0, 0]}
-        range={limits.thinkTime}
+        range={labLimits.thinkTime}
         onChange={(thinkTime) => model.change({ ...settings, thinkTime })}
       />
     </div>
@@ -113,11 +113,11 @@ function Clocks({ model, setUp }: SurroundingsPartProps) {
       </p>
       <div class={form.fields}>
         {setUp.names.map((name, node) => (
-          <LabNumber
+          <LabNumberField
             key={node}
             label={name}
             value={rates[node] ?? 1}
-            range={limits.clockRate}
+            range={labLimits.clockRate}
             onChange={(rate) =>
               model.change({ ...settings, clockRates: rates.map((own, each) => (each === node ? rate : own)) })
             }
@@ -142,17 +142,22 @@ function Faults({ model, setUp }: SurroundingsPartProps) {
           .toSorted((one, other) => one.at - other.at)
           .map((fault) => (
             <li key={JSON.stringify(fault)}>
-              <span>{faultText(fault, setUp)}</span>
+              <span>{describeLabFault(fault, setUp)}</span>
               <IconButton
                 icon="cross"
-                label={`Remove: ${faultText(fault, setUp)}`}
+                label={`Remove: ${describeLabFault(fault, setUp)}`}
                 onClick={() => set(setUp.faults.filter((other) => other !== fault))}
               />
             </li>
           ))}
       </ul>
       <div class={form.fields}>
-        <LabNumber label={timeLabel('Time', setUp.entry)} value={at} range={limits.at} onChange={setAt} />
+        <LabNumberField
+          label={formatTimeFieldLabel('Time', setUp.entry)}
+          value={at}
+          range={labLimits.at}
+          onChange={setAt}
+        />
         <LabSelect
           label="Node"
           options={setUp.names.map((name, each) => [String(each), name])}
@@ -161,14 +166,14 @@ function Faults({ model, setUp }: SurroundingsPartProps) {
         />
         <LabSelect
           label="What happens"
-          options={labFaultKinds.map((each) => [each, faultWords[each]])}
+          options={labFaultKinds.map((each) => [each, labFaultVerbs[each]])}
           value={kind}
           onChange={(each) => setKind(each as LabFaultKind)}
         />
       </div>
       <div class={form.buttons}>
         <Button
-          isOff={setUp.faults.length >= MOST_LAB_FAULTS}
+          isOff={setUp.faults.length >= MAX_LAB_FAULTS}
           onClick={() => set([...setUp.faults, { at, kind, node }])}
         >
           Add this fault

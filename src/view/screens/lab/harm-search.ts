@@ -1,7 +1,7 @@
 import { batch, signal } from '@preact/signals';
-import type { LabSetUp } from '#simulation/lab/lab-config.ts';
+import type { LabConfig } from '#simulation/lab/lab-config.ts';
 import { healthyNetwork, type LabSettings } from '#simulation/lab/lab-settings.ts';
-import { harmfulRun } from '#simulation/lab/fuzz-run.ts';
+import { fuzzForViolation } from '#simulation/lab/fuzz-run.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { LabState } from './lab-state.ts';
@@ -41,7 +41,7 @@ export function createHarmSearch(state: LabState) {
   };
 
   /** Shows the run that breaks a set-up: in the reader's own cluster, or in that of the example if a rule is broken. */
-  const showUnsafeRun = (unsafe: LabSetUp | undefined = progress.peek()?.setUp): void => {
+  const showUnsafeRun = (unsafe: LabConfig | undefined = progress.peek()?.setUp): void => {
     if (unsafe === undefined) return;
     const { protocol, broken, size, options, seed, latency, loss = 0 } = unsafe.settings;
     if (broken !== undefined) {
@@ -68,7 +68,7 @@ export function createHarmSearch(state: LabState) {
     let found: readonly Move<AnyProtocol>[] | null = null;
     let { seed } = from;
     while (found === null && seed < last) {
-      found = harmfulRun(example, ++seed);
+      found = fuzzForViolation(example, ++seed);
       if (found !== null || !isLate()) continue;
       await rest();
       if (settings.peek() !== from) break;

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { siteOrigin } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
@@ -8,14 +8,14 @@ import { RunDiagram } from '#view/figures/player/run-diagram.tsx';
 import { StepList } from '#view/figures/player/step-list.tsx';
 import type { LabModel } from './lab-model.ts';
 import type { RunProgress } from './lab-state.ts';
-import type { Kept } from '#simulation/lab/lab-run.ts';
-import { momentOf } from '#simulation/lab/moment.ts';
+import type { RunHistoryEntry } from '#simulation/lab/lab-run.ts';
+import { getLabMoment } from '#simulation/lab/moment.ts';
 import past from './history.module.css';
 import styles from './lab-screen.module.css';
-import { labWindow } from './diagram-window.ts';
+import { buildDiagramWindow } from './diagram-window.ts';
 import { labHref } from './settings-link.ts';
-import { linkText } from '#simulation/lab/settings-params.ts';
-import { operationLines, timeText } from '#simulation/lab/lab-text.ts';
+import { serialiseLabSettings } from '#simulation/lab/settings-params.ts';
+import { listOperationLines, formatVirtualTime } from '#simulation/lab/lab-text.ts';
 import { CopyLink } from '#view/features/page/copy-link.tsx';
 
 interface HistoryPartProps {
@@ -48,7 +48,7 @@ function HistoryPart({ model, progress }: HistoryPartProps) {
         <PausedDiagram model={model} progress={progress} />
       </div>
       <div class={styles.stack}>
-        <Events model={model} progress={progress} />
+        <RecentLabEvents model={model} progress={progress} />
         <Operations model={model} progress={progress} />
         {/* A link that was made for another moment must not stay on the screen. */}
         <LinkToMoment key={`${progress.count} ${model.cursor.value}`} model={model} />
@@ -58,7 +58,7 @@ function HistoryPart({ model, progress }: HistoryPartProps) {
 }
 
 /** The latest events up to the moment that is looked at. A tap on one goes back to it. */
-export function Events({ model, progress: { setUp, run } }: HistoryPartProps) {
+export function RecentLabEvents({ model, progress: { setUp, run } }: HistoryPartProps) {
   const cursor = model.cursor.value;
   const events = run
     .kept()
@@ -70,7 +70,7 @@ export function Events({ model, progress: { setUp, run } }: HistoryPartProps) {
       {events.map(({ kind, text, at, index }) => (
         <li key={index} data-kind={kind}>
           <button type="button" data-print="yes" onClick={() => (model.seek(index), announce(text))}>
-            {at > 0 && <span class="quiet">{timeText(at, setUp.entry)} </span>}
+            {at > 0 && <span class="quiet">{formatVirtualTime(at, setUp.entry)} </span>}
             {text}
           </button>
         </li>
@@ -83,7 +83,7 @@ function PausedDiagram({ model, progress: { setUp, run, count } }: HistoryPartPr
   const [isText, setText] = useState(false);
   const cursor = model.cursor.value;
   const kept = run.kept();
-  const picture = useMemo(() => labWindow(momentOf({ setUp, run }, cursor)), [run, count, cursor]);
+  const picture = useMemo(() => buildDiagramWindow(getLabMoment({ setUp, run }, cursor)), [run, count, cursor]);
   const happening = kept[cursor];
   if (kept.length === 0) return <p class="quiet">Nothing has happened yet.</p>;
   const choose = (event: number) => model.seek(picture.indexOf(event));
@@ -97,7 +97,7 @@ function PausedDiagram({ model, progress: { setUp, run, count } }: HistoryPartPr
       <p class="quiet">The diagram leaves out routine messages, such as heartbeats, and repeated losses.</p>
       {isText && (
         <StepList
-          steps={picture.run.events.map(({ text }) => plainText(text))}
+          steps={picture.run.events.map(({ text }) => markupToPlainText(text))}
           current={picture.latest}
           onChoose={choose}
         />
@@ -124,7 +124,7 @@ function PausedDiagram({ model, progress: { setUp, run, count } }: HistoryPartPr
 }
 
 /** Marks above the slider: the tall ones are changes of who is in charge, and the dashed ones are faults. */
-function Marks({ kept }: { readonly kept: readonly Kept[] }) {
+function Marks({ kept }: { readonly kept: readonly RunHistoryEntry[] }) {
   return (
     <svg
       class={past.marks}
@@ -153,7 +153,7 @@ function Marks({ kept }: { readonly kept: readonly Kept[] }) {
 /** What clients asked for and were told, the latest first. */
 function Operations({ model, progress: { setUp, run } }: HistoryPartProps) {
   const world = run.kept()[model.cursor.value]?.world ?? run.before();
-  const lines = operationLines(setUp.config, setUp.names, world, RECENT);
+  const lines = listOperationLines(setUp.config, setUp.names, world, RECENT);
   if (lines.length === 0) return null;
   return (
     <table class={past.operations}>
@@ -178,6 +178,6 @@ function Operations({ model, progress: { setUp, run } }: HistoryPartProps) {
 }
 
 function LinkToMoment({ model }: Pick<HistoryPartProps, 'model'>) {
-  const makeLink = () => new URL(labHref(linkText(model.settingsHere())), siteOrigin()).href;
+  const makeLink = () => new URL(labHref(serialiseLabSettings(model.settingsHere())), siteOrigin()).href;
   return <CopyLink makeLink={makeLink}>Copy a link to this moment</CopyLink>;
 }

@@ -7,11 +7,11 @@ import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import type { LabModel } from './lab-model.ts';
 import styles from './lab-screen.module.css';
-import { narrationOf } from './narration.tsx';
+import { getLabNarration } from './narration.tsx';
 import layout from './workspace.module.css';
 
 /** The result is announced, because a screen reader does not reliably say that the label of a button has changed. */
-export function runOrPause(model: LabModel): void {
+export function toggleLabPlayback(model: LabModel): void {
   (model.isPlaying.peek() ? model.pause : model.play)();
   announce(model.isPlaying.peek() ? 'Running.' : 'Paused.');
 }
@@ -20,7 +20,7 @@ export function runOrPause(model: LabModel): void {
 function lastMoveOf(model: LabModel): string {
   const moment = model.moment();
   const last = moment?.run.kept()[moment.cursor];
-  if (!moment || !last) return narrationOf(model);
+  if (!moment || !last) return getLabNarration(model);
   const before = moment.run.kept()[moment.cursor - 1]?.world ?? moment.run.before();
   return last.event?.text ?? `${moveSentence(moment.setUp.config, before, last.move)}.`;
 }
@@ -33,7 +33,7 @@ interface ControlsProps {
 }
 
 /** What moves the run. A paused run is in the reader’s hands, and continues from wherever they leave it. */
-export function Controls(props: ControlsProps): VNode {
+export function LabControls(props: ControlsProps): VNode {
   const { model, hasMotion } = props;
   const isPlaying = model.isPlaying.value;
   const isIntro = model.isIntro.value;
@@ -43,7 +43,7 @@ export function Controls(props: ControlsProps): VNode {
   // The primary button and Space would give away the answer.
   const isGuessing = model.asked.value?.guess === null && !isPlaying;
   const announced =
-    (command: () => void, textOf = narrationOf) =>
+    (command: () => void, textOf = getLabNarration) =>
     (): void => {
       model.isIntro.value = false;
       command();
@@ -52,7 +52,7 @@ export function Controls(props: ControlsProps): VNode {
   const back = announced(model.previousEvent);
   const next = announced(model.nextEvent);
   const start = announced(() => model.change(model.settings.peek()));
-  const toggle = (): void => runOrPause(model);
+  const toggle = (): void => toggleLabPlayback(model);
   useShortcuts({
     ...(hasMotion && !isGuessing && { ' ': toggle }),
     ArrowLeft: back,

@@ -2,25 +2,30 @@
 import { batch } from '@preact/signals';
 import type { WhatIf } from '#content/simulations/what-if.ts';
 import type { ActiveFault } from '#simulation/lab/active-faults.ts';
-import { lasting } from '#simulation/lab/comparison/lab-changes.ts';
-import type { Comparison } from '#simulation/lab/comparison/compare.ts';
-import { comparisonSettings } from '#simulation/lab/comparison/comparison-link.ts';
-import type { Side } from '#simulation/lab/comparison/divergence.ts';
-import type { Mark } from '#simulation/lab/comparison/timeline.ts';
-import { createLabRun, nothingYet } from '#simulation/lab/lab-run.ts';
-import { defaultSettings, firstSettings, type LabSettings, type Past } from '#simulation/lab/lab-settings.ts';
-import { placeOf, takeTo } from '#simulation/lab/start-run.ts';
+import { getBaseLabSettings } from '#simulation/lab/comparison/lab-changes.ts';
+import type { RunComparison } from '#simulation/lab/comparison/compare.ts';
+import { toComparisonSettings } from '#simulation/lab/comparison/comparison-link.ts';
+import type { ComparisonSide } from '#simulation/lab/comparison/divergence.ts';
+import type { TimelineMark } from '#simulation/lab/comparison/timeline.ts';
+import { createLabRun, emptyRunPath } from '#simulation/lab/lab-run.ts';
+import {
+  getDefaultLabSettings,
+  initialLabSettings,
+  type LabSettings,
+  type RunPath,
+} from '#simulation/lab/lab-settings.ts';
+import { getRunLocation, advanceRunTo } from '#simulation/lab/start-run.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { createHarmSearch } from './harm-search.ts';
 import { createLabState, type LabState } from './lab-state.ts';
-import { createPlayback } from './playback.ts';
+import { createLabPlayback } from './playback.ts';
 
 export type LabModel = ReturnType<typeof createLabModel>;
 
 type Act = Pick<ActiveFault, 'moves' | 'ends'>;
 
 /** By this time, Raft has a leader and some log entries, so there's something to look at. */
-const introSettings: LabSettings = { ...firstSettings, time: 900 };
+const introSettings: LabSettings = { ...initialLabSettings, time: 900 };
 
 /** Without settings, the lab opens with its introduction. */
 export function createLabModel(entries: readonly CatalogEntry[], first?: LabSettings) {
@@ -41,7 +46,7 @@ export function createLabModel(entries: readonly CatalogEntry[], first?: LabSett
     comparison: state.comparison,
     isComparisonLinked: state.isComparisonLinked,
     moment,
-    ...createPlayback(state),
+    ...createLabPlayback(state),
     ...createHarmSearch(state),
     change: state.begin,
     chooseProtocol: (protocol: string) => chooseProtocol(state, protocol),
@@ -49,7 +54,8 @@ export function createLabModel(entries: readonly CatalogEntry[], first?: LabSett
     settingsHere: () => settingsHere(state),
     act: (made: Act) => act(state, made),
     ask: (whatIf: WhatIf) => ask(state, whatIf),
-    watch: (comparison: Comparison, side: Side, mark: Mark) => watch(state, comparison, side, mark),
+    watch: (comparison: RunComparison, side: ComparisonSide, mark: TimelineMark) =>
+      watch(state, comparison, side, mark),
     closeComparison: () => closeComparison(state),
     guess: (option: string, hasMotion: boolean) => guess(state, option, hasMotion),
   };
@@ -59,16 +65,16 @@ export function createLabModel(entries: readonly CatalogEntry[], first?: LabSett
 function chooseProtocol(state: LabState, protocol: string): void {
   const isIntro = state.isIntro.peek();
   batch(() => {
-    state.begin(defaultSettings(protocol));
+    state.begin(getDefaultLabSettings(protocol));
     state.isIntro.value = isIntro;
   });
 }
 
 /** What led to the moment that is looked at. */
-function pastHere({ progress, looked }: LabState): Past {
+function pastHere({ progress, looked }: LabState): RunPath {
   const run = progress.peek()?.run;
   const index = looked.peek();
-  return (index === null ? run?.past() : run?.kept()[index]?.past) ?? nothingYet;
+  return (index === null ? run?.past() : run?.kept()[index]?.past) ?? emptyRunPath;
 }
 
 /** The settings for a link to the moment that is looked at. */
@@ -77,9 +83,9 @@ function settingsHere(state: LabState): LabSettings {
   if (shown === null) return state.settings.peek();
   const question = state.asked.peek()?.whatIf;
   if (question) return { protocol: question.protocol, seed: question.seed, ask: question.id };
-  const place = placeOf(shown, state.looked.peek());
+  const place = getRunLocation(shown, state.looked.peek());
   const comparison = state.comparison.peek();
-  if (comparison?.setUp === shown.setUp) return { ...comparisonSettings(comparison), changed: place };
+  if (comparison?.setUp === shown.setUp) return { ...toComparisonSettings(comparison), changed: place };
   return { ...state.settings.peek(), ...place };
 }
 
@@ -110,11 +116,11 @@ function ask(state: LabState, whatIf: WhatIf): void {
 }
 
 /** Puts one of the two runs on the board, at a moment of its timeline. */
-function watch(state: LabState, comparison: Comparison, side: Side, { steps }: Mark): void {
+function watch(state: LabState, comparison: RunComparison, side: ComparisonSide, { steps }: TimelineMark): void {
   const { original } = comparison;
   const setUp = side === 'own' ? original.setUp : comparison.setUp;
   // The reader's own run is played to its end and then looked back on, so that the later moves are not forgotten.
-  const { made, steps: taken } = side === 'own' ? original.past : nothingYet;
+  const { made, steps: taken } = side === 'own' ? original.past : emptyRunPath;
   let run = createLabRun(setUp, { made, steps: Math.max(steps, taken) });
   const indexOfMark = (): number => run.kept().findLastIndex(({ past }) => past.steps <= steps);
   if (indexOfMark() < 0 && run.kept().length < run.count()) {
@@ -125,7 +131,7 @@ function watch(state: LabState, comparison: Comparison, side: Side, { steps }: M
     state.asked.value = null;
     state.error.value = null;
     state.looked.value = null;
-    state.settings.value = lasting(setUp);
+    state.settings.value = getBaseLabSettings(setUp);
     state.comparison.value = comparison;
     state.isComparisonLinked.value = false;
     state.show({ setUp, run });
@@ -148,6 +154,6 @@ function guess(state: LabState, option: string, hasMotion: boolean): void {
   state.asked.value = { whatIf, guess: option, isAnswered: !hasMotion };
   state.isPlaying.value = hasMotion;
   const run = state.progress.peek()?.run;
-  if (run && !hasMotion) takeTo(run, whatIf.until);
+  if (run && !hasMotion) advanceRunTo(run, whatIf.until);
   state.show();
 }

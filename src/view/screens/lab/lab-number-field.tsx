@@ -1,23 +1,23 @@
 import { useId, useState } from 'preact/hooks';
-import { ambiguityWords, numberText, numberTyped } from '#view/ui/controls/number-input.ts';
+import { describeAmbiguousNumber, formatNumberInput, parseNumberInput } from '#view/ui/controls/number-input.ts';
 import styles from './lab-fields.module.css';
-import type { Span } from '#simulation/lab/lab-settings.ts';
+import type { NumericRange } from '#simulation/lab/lab-settings.ts';
 
 interface LabNumberProps {
   readonly label: string;
   readonly value: number;
-  readonly range: Span;
+  readonly range: NumericRange;
   readonly isWhole?: boolean;
   readonly onChange: (value: number) => void;
 }
 
 /** A number between two others, taken when the field is left or Enter is pressed. */
-export function LabNumber({ label, value, range: [least, most], isWhole = false, onChange }: LabNumberProps) {
+export function LabNumberField({ label, value, range: [least, most], isWhole = false, onChange }: LabNumberProps) {
   const id = useId();
   const [draft, setDraft] = useState<{ readonly of: number; readonly text: string } | null>(null);
-  const text = draft?.of === value ? draft.text : numberText(value);
-  const number = numberTyped(text) ?? Number.NaN;
-  const ambiguity = ambiguityWords(text);
+  const text = draft?.of === value ? draft.text : formatNumberInput(value);
+  const number = parseNumberInput(text) ?? Number.NaN;
+  const ambiguity = describeAmbiguousNumber(text);
   const isFine = number >= least && number <= most && (!isWhole || Number.isInteger(number));
   return (
     <div class={styles.field}>
@@ -49,23 +49,23 @@ export function LabNumber({ label, value, range: [least, most], isWhole = false,
 
 interface LabSpanProps {
   readonly legend: string;
-  readonly value: Span;
-  readonly range: Span;
-  readonly onChange: (value: Span) => void;
+  readonly value: NumericRange;
+  readonly range: NumericRange;
+  readonly onChange: (value: NumericRange) => void;
 }
 
 /** The least and the most of something; whichever is changed, the other makes room. */
-export function LabSpan({ legend, value: [least, most], range, onChange }: LabSpanProps) {
+export function LabRangeField({ legend, value: [least, most], range, onChange }: LabSpanProps) {
   return (
     <fieldset class={styles.span}>
       <legend class={styles.label}>{legend}</legend>
-      <LabNumber
+      <LabNumberField
         label="Minimum"
         value={least}
         range={range}
         onChange={(next) => onChange([next, Math.max(next, most)])}
       />
-      <LabNumber
+      <LabNumberField
         label="Maximum"
         value={most}
         range={range}

@@ -4,10 +4,10 @@
  */
 import { batch, signal } from '@preact/signals';
 import type { WhatIf } from '#content/simulations/what-if.ts';
-import type { Comparison } from '#simulation/lab/comparison/compare.ts';
-import { startCompared } from '#simulation/lab/comparison/comparison-link.ts';
+import type { RunComparison } from '#simulation/lab/comparison/compare.ts';
+import { startRunWithComparison } from '#simulation/lab/comparison/comparison-link.ts';
 import type { LabSettings } from '#simulation/lab/lab-settings.ts';
-import { momentOf, type Moment } from '#simulation/lab/moment.ts';
+import { getLabMoment, type LabMoment } from '#simulation/lab/moment.ts';
 import type { StartedRun } from '#simulation/lab/start-run.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 
@@ -18,7 +18,7 @@ export interface RunProgress extends StartedRun {
 }
 
 /** A question about the cluster, from the guess to the answer. */
-export interface Asked {
+export interface ActiveWhatIf {
   readonly whatIf: WhatIf;
   /** The option that the reader has chosen. */
   readonly guess: string | null;
@@ -33,7 +33,7 @@ export function createLabState(entries: readonly CatalogEntry[], first: LabSetti
   const error = signal<string | null>(null);
   const progress = signal<RunProgress | null>(null);
   const isPlaying = signal(false);
-  const asked = signal<Asked | null>(null);
+  const asked = signal<ActiveWhatIf | null>(null);
   /** The place among the kept happenings that is looked at, or `null` for the latest. */
   const looked = signal<number | null>(null);
   /** The virtual time that is drawn. It changes in every frame, so only what moves may read it. */
@@ -46,14 +46,14 @@ export function createLabState(entries: readonly CatalogEntry[], first: LabSetti
   const isIntro = signal(false);
 
   /** The comparison that the run on the board belongs to. */
-  const comparison = signal<Comparison | null>(null);
+  const comparison = signal<RunComparison | null>(null);
   /** Whether a link has led to the comparison itself, and the reader has not closed it yet. */
   const isComparisonLinked = signal(false);
 
   /** The moment that is looked at. Reading it subscribes to nothing. */
-  const moment = (): Moment | null => {
+  const moment = (): LabMoment | null => {
     const shown = progress.peek();
-    return shown && momentOf(shown, looked.peek(), time.peek());
+    return shown && getLabMoment(shown, looked.peek(), time.peek());
   };
 
   /** Draws a run as it stands now. Without an argument, that is the run that was shown last. */
@@ -79,7 +79,7 @@ export function createLabState(entries: readonly CatalogEntry[], first: LabSetti
     own.value = null;
     isIntro.value = false;
     looked.value = null;
-    const start = startCompared(entries, next);
+    const start = startRunWithComparison(entries, next);
     comparison.value = start.comparison;
     isComparisonLinked.value = start.comparison !== null && next.changed === undefined;
     error.value = start.error;

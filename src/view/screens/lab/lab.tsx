@@ -1,16 +1,16 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import type { WhatIf } from '#content/simulations/what-if.ts';
-import { useAddress } from '#view/features/page/use-url-sync.ts';
-import { catalog } from '#simulation/protocols/catalog.ts';
+import { useUrlSync } from '#view/features/page/use-url-sync.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { useServices } from '#device/services/services.ts';
-import { useMedia } from '#view/ui/layout/use-media-query.ts';
-import { Workspace } from './workspace.tsx';
-import { settingsOnArrival, useKeptRun } from './saved-run.ts';
+import { useMediaQuery } from '#view/ui/layout/use-media-query.ts';
+import { LabWorkspace } from './workspace.tsx';
+import { readInitialLabSettings, useSaveRunOnLeave } from './saved-run.ts';
 import { createLabModel, type LabModel } from './lab-model.ts';
 import { ProtocolDialog } from './protocol-dialog.tsx';
-import { settingsIn } from './settings-link.ts';
-import { guideOf } from '#simulation/lab/guides/guides.ts';
-import { linkText } from '#simulation/lab/settings-params.ts';
+import { parseLabFragment } from './settings-link.ts';
+import { getLabGuide } from '#simulation/lab/guides/guides.ts';
+import { serialiseLabSettings } from '#simulation/lab/settings-params.ts';
 
 interface LabProps {
   /** Tells the page which protocol is on the board, by its name. */
@@ -25,14 +25,14 @@ export function Lab({ onProtocol, isChoosing, onChosen }: LabProps) {
   const { content, navigation } = useServices();
   const [loaded, setLoaded] = useState<{ readonly model: LabModel; readonly whatIfs: readonly WhatIf[] } | null>(null);
   const [isUnavailable, setUnavailable] = useState(false);
-  const hasMotion = !useMedia('(prefers-reduced-motion: reduce)');
+  const hasMotion = !useMediaQuery('(prefers-reduced-motion: reduce)');
   useEffect(() => {
     const load = async () => {
       const [entries, { whatIfs }] = await Promise.all([
-        Promise.all(Object.values(catalog).map((entry) => entry())),
+        Promise.all(Object.values(protocolCatalog).map((entry) => entry())),
         content.whatIfs(),
       ]);
-      const given = settingsOnArrival(navigation);
+      const given = readInitialLabSettings(navigation);
       const model = createLabModel(entries, given);
       const question = whatIfs.find(({ id }) => id === given?.ask);
       if (question) model.ask(question);
@@ -43,7 +43,7 @@ export function Lab({ onProtocol, isChoosing, onChosen }: LabProps) {
     load().catch(() => setUnavailable(true));
   }, []);
   useSettingsInAddress(loaded?.model);
-  useKeptRun(loaded?.model);
+  useSaveRunOnLeave(loaded?.model);
   const name = loaded ? nameOf(loaded.model) : undefined;
   useEffect(() => onProtocol(name), [name]);
   if (isUnavailable) {
@@ -52,7 +52,7 @@ export function Lab({ onProtocol, isChoosing, onChosen }: LabProps) {
   return (
     loaded && (
       <>
-        <Workspace {...loaded} hasMotion={hasMotion} />
+        <LabWorkspace {...loaded} hasMotion={hasMotion} />
         {isChoosing && <ProtocolDialog model={loaded.model} onClose={onChosen} />}
       </>
     )
@@ -63,7 +63,7 @@ export function Lab({ onProtocol, isChoosing, onChosen }: LabProps) {
 function nameOf({ entries, settings }: LabModel): string {
   const { protocol, options } = settings.value;
   const entry = entries.find(({ id }) => id === protocol);
-  const switched = Object.keys(guideOf(protocol).switches ?? {}).filter((option) => options?.[option] === true);
+  const switched = Object.keys(getLabGuide(protocol).switches ?? {}).filter((option) => options?.[option] === true);
   if (entry === undefined) return 'Choose one';
   return [entry.name, ...switched.map((option) => entry.optionFields?.[option]?.label)].join(' + ');
 }
@@ -71,12 +71,13 @@ function nameOf({ entries, settings }: LabModel): string {
 /** The address names the set-up, so that going back and bookmarks lead to it again. The introduction has none. */
 function useSettingsInAddress(model: LabModel | undefined): void {
   const settings = model?.isIntro.value ? undefined : model?.settings.value;
-  useAddress({
-    fragment: settings && linkText(settings),
+  useUrlSync({
+    fragment: settings && serialiseLabSettings(settings),
     onChange: ({ fragment }) => {
-      const named = settingsIn(fragment);
+      const named = parseLabFragment(fragment);
       if (!model || !named) return;
-      if (model.isIntro.peek() || linkText(named) !== linkText(model.settings.peek())) model.change(named);
+      if (model.isIntro.peek() || serialiseLabSettings(named) !== serialiseLabSettings(model.settings.peek()))
+        model.change(named);
     },
   });
   useLayoutEffect(() => () => model?.pause(), [model]);

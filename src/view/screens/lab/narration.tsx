@@ -5,7 +5,7 @@ import type { LabModel } from './lab-model.ts';
 import styles from './lab-screen.module.css';
 
 /** The last event that mattered up to the moment that is looked at, with its cause. */
-export function narrationOf(model: LabModel): string {
+export function getLabNarration(model: LabModel): string {
   const moment = model.moment();
   if (moment === null) return '';
   const { setUp, run, cursor } = moment;
@@ -19,19 +19,25 @@ export function narrationOf(model: LabModel): string {
 }
 
 /** Whether the run stands where a question has been answered. */
-export function isAtAnswer(model: LabModel): boolean {
+export function isAtWhatIfAnswer(model: LabModel): boolean {
   const asked = model.asked.peek();
   return asked?.isAnswered === true && model.moment()?.at === asked.whatIf.until;
 }
 
 /** While the run plays, screen readers hear each event, and the run waits for as long as it takes to read it. */
-export function Narration({ model, words }: { readonly model: LabModel; readonly words: Ref<HTMLParagraphElement> }) {
+export function LabNarration({
+  model,
+  words,
+}: {
+  readonly model: LabModel;
+  readonly words: Ref<HTMLParagraphElement>;
+}) {
   const isQuiet = model.isQuiet.value;
-  const text = model.progress.value && narrationOf(model);
+  const text = model.progress.value && getLabNarration(model);
   const asked = model.asked.value;
   // A question and its answer need the room, and say more than the last event does.
   const isCovered =
-    asked !== null && (asked.guess === null ? model.moment()?.at === asked.whatIf.from : isAtAnswer(model));
+    asked !== null && (asked.guess === null ? model.moment()?.at === asked.whatIf.from : isAtWhatIfAnswer(model));
   useEffect(() => {
     if (text && model.isPlaying.peek()) announce(text);
   }, [text]);
@@ -57,6 +63,6 @@ function useSpokenViolation(model: LabModel): void {
   const violation = run?.violation();
   const isSeen = run && violation && run.count() - run.kept().length + model.cursor.value + 1 >= violation.step;
   useEffect(() => {
-    if (isSeen) announce(`${narrationOf(model)} ${violation.invariant} is violated: ${violation.why}`);
+    if (isSeen) announce(`${getLabNarration(model)} ${violation.invariant} is violated: ${violation.why}`);
   }, [isSeen && violation]);
 }

@@ -1,6 +1,6 @@
 import { computed, signal } from '@preact/signals';
-import type { Moment } from '#simulation/lab/moment.ts';
-import { paceAt, readingMs } from '#simulation/lab/playback-rate.ts';
+import type { LabMoment } from '#simulation/lab/moment.ts';
+import { computePlaybackRate, estimateEventReadingMs } from '#simulation/lab/playback-rate.ts';
 import type { LabState } from './lab-state.ts';
 
 /** What stands still is drawn this often while the run plays, and at every event. */
@@ -12,7 +12,7 @@ const QUIET_MOVES = 400;
 const SPEEDS = [1, 3, 0.5] as const;
 
 /** The controls of the player: play, pause, step, seek, speed, and from one event to the next. */
-export function createPlayback(state: LabState) {
+export function createLabPlayback(state: LabState) {
   const { progress, isPlaying, looked, lookAt, show } = state;
   const speed = signal<number>(SPEEDS[0]);
   const player = framePlayer(state, () => speed.peek());
@@ -88,15 +88,15 @@ function framePlayer(state: LabState, speed: () => number) {
   const frame = (elapsedMs: number, isLate: () => boolean): void => {
     const moment = state.moment();
     if (moment === null || !state.isPlaying.peek()) return;
-    if (lastMove() !== seen) holdMs = readingMs(lastMove()?.event);
+    if (lastMove() !== seen) holdMs = estimateEventReadingMs(lastMove()?.event);
     const playedMs = Math.min(elapsedMs, LONGEST_FRAME_MS) * speed();
     holdMs -= playedMs;
     sinceDrawnMs += elapsedMs;
-    const until = moment.at + playedMs * paceAt(moment, holdMs > 0);
+    const until = moment.at + playedMs * computePlaybackRate(moment, holdMs > 0);
     const play = state.looked.peek() === null ? playOn : replay;
     const isEvent = play(state, moment, { until, isHeld: holdMs > 0, isLate });
     seen = lastMove();
-    if (isEvent) holdMs = readingMs(lastMove()?.event);
+    if (isEvent) holdMs = estimateEventReadingMs(lastMove()?.event);
     if (!isEvent && state.isPlaying.peek() && sinceDrawnMs < DRAW_EVERY_MS) return;
     sinceDrawnMs = 0;
     state.show();
@@ -116,7 +116,7 @@ interface Stretch {
 }
 
 /** Plays the run itself, or the answer to the open question. Returns whether it has come to an event. */
-function playOn(state: LabState, { run }: Moment, { until, isHeld, isLate }: Stretch): boolean {
+function playOn(state: LabState, { run }: LabMoment, { until, isHeld, isLate }: Stretch): boolean {
   const end = Math.min(until, endOfQuestion(state));
   if (isHeld && run.isDue(end)) return false;
   const isAsked = endOfQuestion(state) < Infinity;
@@ -128,7 +128,7 @@ function playOn(state: LabState, { run }: Moment, { until, isHeld, isLate }: Str
   return isEvent;
 }
 
-function replay(state: LabState, { run, cursor }: Moment, { until, isHeld }: Stretch): boolean {
+function replay(state: LabState, { run, cursor }: LabMoment, { until, isHeld }: Stretch): boolean {
   const next = run.kept()[cursor + 1];
   if (next && next.at > until) state.time.value = until;
   if (next === undefined || next.at > until || isHeld) return false;

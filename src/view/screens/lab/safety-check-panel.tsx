@@ -7,7 +7,7 @@ import type { RunProgress } from './lab-state.ts';
 import styles from './lab-screen.module.css';
 import type { StartedRun } from '#simulation/lab/start-run.ts';
 import type { HistoryViolation } from '#simulation/lab/violations.ts';
-import { operationLabel, sentenceOf } from '#simulation/lab/lab-text.ts';
+import { formatOperationLabel, formatViolationReason } from '#simulation/lab/lab-text.ts';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 
 /** How many worlds the search for a broken rule may look at, and how long the search for another run keeps the page busy. */
@@ -20,7 +20,7 @@ interface VerdictPartProps {
 }
 
 /** What went wrong, if something did. If a rule is missing or the set-up is unsafe, it also offers a run in which that does harm. */
-export function VerdictPart({ model, progress: { setUp, run } }: VerdictPartProps) {
+export function SafetyCheckPanel({ model, progress: { setUp, run } }: VerdictPartProps) {
   const words = useRef<HTMLParagraphElement>(null);
   /** A button that has put a run on the board disappears, so the focus goes to the sentence about that run. */
   const focusWords = () => void setTimeout(() => moveFocus(words.current));
@@ -42,7 +42,7 @@ export function VerdictPart({ model, progress: { setUp, run } }: VerdictPartProp
       {isSeen ? (
         <>
           <p>
-            <b>{sentenceOf(violation.why)}</b> That violates “{violation.invariant}”.
+            <b>{formatViolationReason(violation.why)}</b> That violates “{violation.invariant}”.
           </p>
           {violation.history && (
             <Disclosure summary="What the clients saw">
@@ -173,7 +173,7 @@ function History({ violation, names }: { readonly violation: HistoryViolation; r
               <line x1={x(operation.invokedAt)} x2={x(operation.returnedAt ?? last + 1)} y1={y + 3} y2={y + 3} />
               <text x={x(operation.invokedAt)} y={y - 4}>
                 {position !== undefined && `${position}. `}
-                {operationLabel(operation)}
+                {formatOperationLabel(operation)}
               </text>
             </g>
           );

@@ -1,61 +1,62 @@
 import { useId, useState } from 'preact/hooks';
 import type { WritingEdit } from '#study/progress/log/event.ts';
-import { LONGEST_NAME_CHARACTERS } from '#study/progress/log/log-limits.ts';
-import { deletionOf, editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
-import { isPresent, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
-import { newVersion } from '#device/services/study/version-id.ts';
+import { MAX_IDENTIFIER_CHARACTERS } from '#study/progress/log/log-limits.ts';
+import { buildDeleteEdit, buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
+import { hasWritingContent, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
+import { createVersionId } from '#device/services/study/version-id.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { Services } from '#device/services/services.ts';
-import { keepLoading, stateOf, useWatched } from '#view/features/page/screen-model.ts';
+import { loadAndWatch, createModelState, useScreenModel } from '#view/features/page/screen-model.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import { LengthNotice } from '#view/features/writing/length-notice.tsx';
-import { TextChoice } from '#view/features/writing/conflict-resolver.tsx';
-import { tooLongWords } from '#view/features/writing/text-length.ts';
-import { linkText } from '#simulation/lab/settings-params.ts';
+import { ConflictResolver } from '#view/features/writing/conflict-resolver.tsx';
+import { checkTextLength } from '#view/features/writing/text-length.ts';
+import { serialiseLabSettings } from '#simulation/lab/settings-params.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import type { LabModel } from './lab-model.ts';
 import styles from './lab-fields.module.css';
-import { labHref, settingsIn } from './settings-link.ts';
+import { labHref, parseLabFragment } from './settings-link.ts';
 
 /** A set-up is a writing whose key is its name, and whose only field is the text of its link. */
 function createSetUpsModel(services: Services) {
-  const { state, set } = stateOf({ rows: [] as readonly WritingRow[], error: null as StorageError | null });
+  const { state, set } = createModelState({ rows: [] as readonly WritingRow[], error: null as StorageError | null });
   const queue = createWriteQueue(services, (error) => set({ error }));
   const load = async () => {
     const rows = await services.progress.rows('labSetUp');
     if (rows.ok) set({ rows: rows.value.toSorted((one, other) => one.key.localeCompare(other.key)) });
   };
   const write = async (edit: WritingEdit | null) =>
-    edit === null || queue.write(textsWritten('labSetUp', [edit], newVersion(services)));
+    edit === null || queue.write(buildTextsWrittenEvents('labSetUp', [edit], createVersionId(services)));
   return {
     state,
-    watch: () => keepLoading(services.progress, load, ['labSetUp']),
+    watch: () => loadAndWatch(services.progress, load, ['labSetUp']),
     /** Replaces a set-up of the same name. */
     save: (name: string, link: string) =>
       write(
-        editOf(
+        buildWritingEdit(
           name,
           state.value.rows.find(({ key }) => key === name),
           { link },
         ),
       ),
-    remove: (row: WritingRow) => write(deletionOf(row)),
+    remove: (row: WritingRow) => write(buildDeleteEdit(row)),
     retry: queue.flush,
   };
 }
 
-export function SavedSetUps({ model }: { readonly model: LabModel }) {
-  const setUps = useWatched(createSetUpsModel);
+export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
+  const setUps = useScreenModel(createSetUpsModel);
   const { rows, error } = setUps.state.value;
   const [name, setName] = useState('');
   const id = useId();
-  const canSave = name.trim() !== '' && tooLongWords(name.trim(), LONGEST_NAME_CHARACTERS) === null;
+  const canSave = name.trim() !== '' && checkTextLength(name.trim(), MAX_IDENTIFIER_CHARACTERS) === null;
   const save = async () => {
     setName('');
-    if (await setUps.save(name.trim(), linkText(model.settings.peek()))) announce(`Saved “${name.trim()}”.`);
+    if (await setUps.save(name.trim(), serialiseLabSettings(model.settings.peek())))
+      announce(`Saved “${name.trim()}”.`);
   };
   const remove = async (row: WritingRow) => {
     document.getElementById(id)?.focus();
@@ -87,16 +88,16 @@ export function SavedSetUps({ model }: { readonly model: LabModel }) {
           Save
         </Button>
       </form>
-      <LengthNotice text={name.trim()} limit={LONGEST_NAME_CHARACTERS} />
+      <LengthNotice text={name.trim()} limit={MAX_IDENTIFIER_CHARACTERS} />
       <StorageNotice error={error} onRetry={() => void setUps.retry()} />
       <ul class={styles.faults} aria-label="Saved configurations">
-        {rows.filter(isPresent).map((row) => (
+        {rows.filter(hasWritingContent).map((row) => (
           <li key={row.key}>
             <a
-              href={labHref(textOf(row, 'link'))}
+              href={labHref(getFieldText(row, 'link'))}
               onClick={(event) => {
                 event.preventDefault();
-                const settings = settingsIn(textOf(row, 'link'));
+                const settings = parseLabFragment(getFieldText(row, 'link'));
                 if (settings) model.change(settings);
               }}
             >
@@ -107,7 +108,7 @@ export function SavedSetUps({ model }: { readonly model: LabModel }) {
         ))}
       </ul>
       {rows.map((row) => (
-        <TextChoice key={row.key} kind="labSetUp" row={row} labels={{ link: `“${row.key}”` }} />
+        <ConflictResolver key={row.key} kind="labSetUp" row={row} labels={{ link: `“${row.key}”` }} />
       ))}
     </>
   );

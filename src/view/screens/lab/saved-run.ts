@@ -4,26 +4,26 @@
  */
 import { useLayoutEffect } from 'preact/hooks';
 import type { LabSettings } from '#simulation/lab/lab-settings.ts';
-import { linkText } from '#simulation/lab/settings-params.ts';
-import { keepText, keptText } from '#device/services/device/web-storage.ts';
-import type { EntryKey, NavigationService } from '#device/services/device/navigation-service.ts';
+import { serialiseLabSettings } from '#simulation/lab/settings-params.ts';
+import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
+import type { HistoryStateKey, NavigationService } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import type { LabModel } from './lab-model.ts';
-import { settingsIn } from './settings-link.ts';
+import { parseLabFragment } from './settings-link.ts';
 
 /** A link opens a new entry of the history, which does not have this mark, so it always gives its own run. */
-const HAS_RUN: EntryKey<boolean> = { name: 'hasLabRun' };
+const HAS_RUN: HistoryStateKey<boolean> = { name: 'hasLabRun' };
 
 /** The run that the reader has left in this entry of the history, or else the one that the address names. */
-export function settingsOnArrival(navigation: NavigationService): LabSettings | undefined {
+export function readInitialLabSettings(navigation: NavigationService): LabSettings | undefined {
   const { fragment } = navigation.address();
-  const [setUp, moment = ''] = (keptText('sessionStorage', 'labRun') ?? '').split(' ');
+  const [setUp, moment = ''] = (readWebStorage('sessionStorage', 'labRun') ?? '').split(' ');
   const isReturn = navigation.entryState(HAS_RUN) === true && setUp === fragment;
-  return settingsIn(isReturn ? moment : fragment);
+  return parseLabFragment(isReturn ? moment : fragment);
 }
 
-export function useKeptRun(model: LabModel | undefined): void {
+export function useSaveRunOnLeave(model: LabModel | undefined): void {
   const { navigation } = useServices();
   const settings = model?.settings.value;
   useLayoutEffect(() => {
@@ -32,7 +32,11 @@ export function useKeptRun(model: LabModel | undefined): void {
   useLayoutEffect(() => {
     if (!model) return undefined;
     const keep = (): void =>
-      void keepText('sessionStorage', 'labRun', `${linkText(model.settings.peek())} ${linkText(model.settingsHere())}`);
+      void writeWebStorage(
+        'sessionStorage',
+        'labRun',
+        `${serialiseLabSettings(model.settings.peek())} ${serialiseLabSettings(model.settingsHere())}`,
+      );
     const stop = onWindowEvents({ pagehide: keep });
     // A phone may discard a hidden tab without any further event.
     document.addEventListener('visibilitychange', keep);

@@ -1,12 +1,12 @@
 import { useLayoutEffect } from 'preact/hooks';
-import type { Moment } from '#simulation/lab/moment.ts';
+import type { LabMoment } from '#simulation/lab/moment.ts';
 import type { LabModel } from './lab-model.ts';
 
 /** The simulation’s share of a frame. The rest is for drawing and for the finger. */
 const SHARE_MS = 4;
 
 /** The moment that is looked at, for a component that is drawn anew in every frame. */
-export function useMovingMoment(model: LabModel): Moment | null {
+export function useAnimatedMoment(model: LabModel): LabMoment | null {
   const at = model.time.value;
   // A move that is made by hand takes no time, so the time alone does not tell that something has changed.
   const moment = model.progress.value && model.moment();
@@ -14,7 +14,7 @@ export function useMovingMoment(model: LabModel): Moment | null {
 }
 
 /** Lets time pass in every frame while the run plays. */
-export function useFrames(model: LabModel): void {
+export function usePlaybackLoop(model: LabModel): void {
   const isPlaying = model.isPlaying.value;
   useLayoutEffect(() => {
     if (!isPlaying) return;

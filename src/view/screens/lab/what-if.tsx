@@ -2,13 +2,13 @@ import type { ComponentChildren, VNode } from 'preact';
 import type { WhatIf } from '#content/simulations/what-if.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { AnsweredOptions } from '#view/ui/answers/answered-options.tsx';
-import { TryList } from '#view/ui/answers/answer-buttons.tsx';
+import { AnswerButtons } from '#view/ui/answers/answer-buttons.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import type { LabModel } from './lab-model.ts';
-import type { Asked } from './lab-state.ts';
-import { isAtAnswer } from './narration.tsx';
+import type { ActiveWhatIf } from './lab-state.ts';
+import { isAtWhatIfAnswer } from './narration.tsx';
 import styles from './lab-screen.module.css';
 import { useFocus } from '#view/ui/layout/focus.ts';
 
@@ -66,10 +66,10 @@ interface WhatIfPartProps {
 }
 
 /** The question that is being asked. Its answer makes way for the narration when the reader takes the run further. */
-export function WhatIfPart({ model, hasMotion, onLeft }: WhatIfPartProps) {
+export function WhatIfPanel({ model, hasMotion, onLeft }: WhatIfPartProps) {
   const asked = model.asked.value;
   const own = model.own.value;
-  if (model.progress.value === null || asked === null || (asked.isAnswered && !isAtAnswer(model))) return null;
+  if (model.progress.value === null || asked === null || (asked.isAnswered && !isAtWhatIfAnswer(model))) return null;
   const guess = (option: string, isAtOnce = false) => model.guess(option, hasMotion && !isAtOnce);
   return (
     <Question key={asked.whatIf.id} asked={asked} onGuess={guess}>
@@ -89,7 +89,7 @@ function goBack(model: LabModel): void {
 }
 
 interface QuestionProps {
-  readonly asked: Asked;
+  readonly asked: ActiveWhatIf;
   readonly onGuess: (option: string, isAtOnce?: boolean) => void;
   readonly children: ComponentChildren;
 }
@@ -138,7 +138,7 @@ function Question({ asked, onGuess, children }: QuestionProps) {
     <div class={styles.asked}>
       {questionOrVerdict()}
       {isAnswered && children}
-      {guess === null && <TryList options={whatIf.options} onTap={onGuess} />}
+      {guess === null && <AnswerButtons options={whatIf.options} onTap={onGuess} />}
     </div>
   );
 }

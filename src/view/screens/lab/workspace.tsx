@@ -3,23 +3,23 @@ import type { WhatIf } from '#content/simulations/what-if.ts';
 import type { LabMove } from '#simulation/lab/lab-moves.ts';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { useMedia } from '#view/ui/layout/use-media-query.ts';
+import { useMediaQuery } from '#view/ui/layout/use-media-query.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import { AgainDialog } from './comparison/compare-dialog.tsx';
-import { Controls, runOrPause } from './lab-controls.tsx';
-import { FaultsPart } from './active-fault-list.tsx';
-import { Events, HistoryDialog } from './history-dialog.tsx';
+import { CompareDialog } from './comparison/compare-dialog.tsx';
+import { LabControls, toggleLabPlayback } from './lab-controls.tsx';
+import { ActiveFaultList } from './active-fault-list.tsx';
+import { RecentLabEvents, HistoryDialog } from './history-dialog.tsx';
 import type { LabModel } from './lab-model.ts';
 import styles from './lab-screen.module.css';
-import { Narration, narrationOf } from './narration.tsx';
-import { FamilyPicture } from './pictures/node-state-picture.tsx';
-import { SetUpDialog } from './config-dialog.tsx';
+import { LabNarration, getLabNarration } from './narration.tsx';
+import { NodeStatePicture } from './pictures/node-state-picture.tsx';
+import { LabConfigDialog } from './config-dialog.tsx';
 import { LabStage } from './stage/lab-stage.tsx';
 import { MessagesDialog } from './stage/messages-dialog.tsx';
 import { NodeDialog } from './stage/node-dialog.tsx';
-import { useFrames } from './use-frames.ts';
-import { VerdictPart } from './safety-check-panel.tsx';
-import { WhatIfDialog, WhatIfPart, WhatIfSection } from './what-if.tsx';
+import { usePlaybackLoop } from './use-frames.ts';
+import { SafetyCheckPanel } from './safety-check-panel.tsx';
+import { WhatIfDialog, WhatIfPanel, WhatIfSection } from './what-if.tsx';
 import layout from './workspace.module.css';
 
 const PURPOSE = 'Crash nodes and cut links to see how a protocol copes. Pick a question, or start your own run.';
@@ -41,14 +41,14 @@ type Opened =
   | { readonly message: string | null };
 
 /** The cluster, the picture of what it holds, the sentence about what has just happened, and the controls. */
-export function Workspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
+export function LabWorkspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
   const progress = model.progress.value;
-  const isWide = useMedia('(min-width: 900px) and (min-height: 561px) and (orientation: landscape)');
-  const isTall = useMedia('(min-width: 600px) and (min-height: 1000px)');
+  const isWide = useMediaQuery('(min-width: 900px) and (min-height: 561px) and (orientation: landscape)');
+  const isTall = useMediaQuery('(min-width: 600px) and (min-height: 1000px)');
   const hasRoom = isWide || isTall;
   const words = useRef<HTMLParagraphElement>(null);
   const { opened, open, close } = useDialogs(model);
-  useFrames(model);
+  usePlaybackLoop(model);
   const questions = whatIfs.filter(({ protocol }) => protocol === model.settings.value.protocol);
   const isIntro = model.isIntro.value;
   // Until a run has a history, the questions take its place.
@@ -56,7 +56,7 @@ export function Workspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
   const make = (move: LabMove): void => {
     model.act(move);
     close();
-    announce(narrationOf(model));
+    announce(getLabNarration(model));
   };
   const thing = typeof opened === 'object' ? opened : null;
   const moment = model.moment();
@@ -73,7 +73,7 @@ export function Workspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
               onNode={(node) => open({ node })}
               onMessage={(message) => open({ message })}
             />,
-            <FamilyPicture key="picture" model={model} moment={moment} />,
+            <NodeStatePicture key="picture" model={model} moment={moment} />,
           ],
     [progress, moment?.cursor],
   );
@@ -81,7 +81,7 @@ export function Workspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
     <div class={layout.workspace}>
       {/* The controls come after all nodes, which is too far for somebody who wants the narration to stop. */}
       {hasMotion && (
-        <button type="button" class={classNames('hidden-text', styles.tool)} onClick={() => runOrPause(model)}>
+        <button type="button" class={classNames('hidden-text', styles.tool)} onClick={() => toggleLabPlayback(model)}>
           {model.isPlaying.value ? 'Pause the cluster' : 'Resume the cluster'}
         </button>
       )}
@@ -90,23 +90,23 @@ export function Workspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
         <>
           <div class={layout.panel} data-diagram="board" data-intro={isIntro}>
             {stage}
-            <FaultsPart model={model} progress={progress} onRepaired={() => moveFocus(words.current)} />
+            <ActiveFaultList model={model} progress={progress} onRepaired={() => moveFocus(words.current)} />
             {picture}
           </div>
           <div class={layout.text}>
-            {isIntro ? <p class={layout.purpose}>{PURPOSE}</p> : <Narration model={model} words={words} />}
+            {isIntro ? <p class={layout.purpose}>{PURPOSE}</p> : <LabNarration model={model} words={words} />}
             {/* The dialog has to close before the question that it has asked can take the focus. */}
             <WhatIfDialog model={model} whatIfs={questions} isOpen={opened === 'whatIf'} onClose={close} />
-            <WhatIfPart model={model} hasMotion={hasMotion} onLeft={() => moveFocus(words.current)} />
-            <VerdictPart model={model} progress={progress} />
+            <WhatIfPanel model={model} hasMotion={hasMotion} onLeft={() => moveFocus(words.current)} />
+            <SafetyCheckPanel model={model} progress={progress} />
             {showsQuestions && <WhatIfSection whatIfs={questions} onAsk={model.ask} />}
             {hasRoom && !showsQuestions && (
               <aside class={layout.history} aria-label="Recent history">
-                <Events model={model} progress={progress} />
+                <RecentLabEvents model={model} progress={progress} />
               </aside>
             )}
           </div>
-          <Controls model={model} hasMotion={hasMotion} hasQuestions={questions.length > 0} onOpen={open} />
+          <LabControls model={model} hasMotion={hasMotion} hasQuestions={questions.length > 0} onOpen={open} />
           {/* A new child of the workspace would make the browser style all of it again. */}
           <div class={layout.sheets}>
             {thing && 'node' in thing && <NodeDialog moment={moment} node={thing.node} onMove={make} onClose={close} />}
@@ -115,10 +115,10 @@ export function Workspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
             )}
           </div>
           {(opened === 'again' || model.isComparisonLinked.value) && (
-            <AgainDialog model={model} started={progress} onClose={close} />
+            <CompareDialog model={model} started={progress} onClose={close} />
           )}
           <HistoryDialog model={model} progress={progress} isOpen={opened === 'history'} onClose={close} />
-          <SetUpDialog model={model} progress={progress} isOpen={opened === 'setUp'} onClose={close} />
+          <LabConfigDialog model={model} progress={progress} isOpen={opened === 'setUp'} onClose={close} />
         </>
       )}
     </div>

@@ -1,16 +1,16 @@
 import type { ComponentChildren } from 'preact';
-import { counted } from '#base/plural.ts';
-import type { TrackFront, TrackIndex } from '#content/compiled.ts';
+import { formatCount } from '#base/plural.ts';
+import type { TrackFrontPage, TrackIndex } from '#content/compiled.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FurtherReading } from '#view/features/reading/further-reading.tsx';
-import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
+import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import styles from './learn-screen.module.css';
 
 interface PartProps {
   readonly index: TrackIndex;
-  readonly front: TrackFront;
+  readonly front: TrackFrontPage;
 }
 
 /** The background of the course, in one fold. */
@@ -18,14 +18,14 @@ export function AboutCourse({ index, front }: PartProps) {
   const { track } = front;
   const leadsOn = track.leadsTo.length > 0;
   return (
-    <Rows>
-      <FoldRow
+    <RowList>
+      <CollapsibleRow
         title="About this course"
         end={track.books.length > 0 && track.papers.length > 0 ? 'books, papers' : undefined}
       >
         <p class="quiet">
           {track.subtitle && `${track.subtitle} · `}
-          {counted(index.modules.length, 'module')} · about {lengthWords(index.minutes)}
+          {formatCount(index.modules.length, 'module')} · about {lengthWords(index.minutes)}
         </p>
         <Paragraphs texts={track.opening} />
         {track.quote && (
@@ -69,8 +69,8 @@ export function AboutCourse({ index, front }: PartProps) {
         {!import.meta.env.WITHOUT_LAB && front.records > 0 && (
           <Button href={href('/learn/records/')}>Recorded on real servers</Button>
         )}
-      </FoldRow>
-    </Rows>
+      </CollapsibleRow>
+    </RowList>
   );
 }
 
@@ -83,7 +83,7 @@ const Part = ({ title, children }: { readonly title: string; readonly children: 
 
 /** Minutes for a short course, and otherwise hours, to the nearest half. */
 const lengthWords = (minutes: number): string =>
-  minutes < 60 ? counted(minutes, 'minute') : counted(Math.round(minutes / 30) / 2, 'hour');
+  minutes < 60 ? formatCount(minutes, 'minute') : formatCount(Math.round(minutes / 30) / 2, 'hour');
 
 const Paragraphs = ({ texts }: { readonly texts: readonly string[] }) => (
   <>
@@ -118,7 +118,7 @@ function Named({ entries }: { readonly entries: readonly NamedEntry[] }) {
 interface ReadingsProps {
   readonly title: string;
   readonly readings: readonly { source: string; text: string }[];
-  readonly front: TrackFront;
+  readonly front: TrackFrontPage;
 }
 
 function Readings({ title, readings, front }: ReadingsProps) {

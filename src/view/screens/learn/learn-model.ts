@@ -1,19 +1,19 @@
 import { signal } from '@preact/signals';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
-import { dayOf } from '#study/planner/day-overview.ts';
-import { moduleState, type ModuleState } from '#study/progress/course/module-state.ts';
+import { buildDayOverview } from '#study/planner/day-overview.ts';
+import { computeModuleState, type ModuleState } from '#study/progress/course/module-state.ts';
 import type { Services } from '#device/services/services.ts';
-import { loadExtraOffers, type ExtraOffers } from '#view/features/modules/extra-step-offers.ts';
-import { sectionMarks, type SectionMarks } from '#view/features/modules/section-status.ts';
-import { keepLoading, latestLoad } from '#view/features/page/screen-model.ts';
+import { loadExtraStepOffers, type ExtraStepOffers } from '#view/features/modules/extra-step-offers.ts';
+import { getSectionStatuses, type SectionStatuses } from '#view/features/modules/section-status.ts';
+import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-model.ts';
 import { readStudyRows } from '#device/services/study/read-collection.ts';
 
 interface LearnState {
   readonly isLoaded: boolean;
   readonly isCoursePassed: boolean;
   readonly states: ReadonlyMap<string, ModuleState>;
-  readonly marks: SectionMarks;
-  readonly extras: ExtraOffers;
+  readonly marks: SectionStatuses;
+  readonly extras: ExtraStepOffers;
   /** The module whose sections are listed. `undefined` once nothing is left to do. */
   readonly open: ModuleSummary | undefined;
 }
@@ -21,7 +21,7 @@ interface LearnState {
 /** How much of each module the learner has done. It is updated whenever the log changes. */
 export function createLearnModel({ progress, content, clock }: Services, { modules }: TrackIndex) {
   const open = modules.find(({ status }) => status === 'complete');
-  let extras: ExtraOffers = new Map();
+  let extras: ExtraStepOffers = new Map();
   const state = signal<LearnState>({
     isLoaded: false,
     isCoursePassed: false,
@@ -31,7 +31,7 @@ export function createLearnModel({ progress, content, clock }: Services, { modul
     open,
   });
 
-  const load = latestLoad(async (isLatest) => {
+  const load = createLatestLoader(async (isLatest) => {
     const rows = await readStudyRows({ progress, content, clock });
     if (!isLatest()) return;
     if (!rows.ok) {
@@ -39,12 +39,12 @@ export function createLearnModel({ progress, content, clock }: Services, { modul
       return;
     }
     const standing = rows.value;
-    const { step } = dayOf({ modules, rows: standing, deck: null, index: null, now: clock.now() }).plan;
-    const marks = sectionMarks(modules, standing);
+    const { step } = buildDayOverview({ modules, rows: standing, deck: null, index: null, now: clock.now() }).plan;
+    const marks = getSectionStatuses(modules, standing);
     const show = () => {
       state.value = {
         isLoaded: true,
-        states: new Map(modules.map((each) => [each.id, moduleState(each, standing)])),
+        states: new Map(modules.map((each) => [each.id, computeModuleState(each, standing)])),
         marks,
         extras,
         isCoursePassed: standing.isCoursePassed,
@@ -53,11 +53,11 @@ export function createLearnModel({ progress, content, clock }: Services, { modul
     };
     // The extra steps are known only after the whole deck has been loaded. Until then, the model shows what it knew before.
     show();
-    const offers = await loadExtraOffers(content, standing);
+    const offers = await loadExtraStepOffers(content, standing);
     if (!isLatest()) return;
     extras = offers;
     show();
   });
 
-  return { state, watch: () => keepLoading(progress, load) };
+  return { state, watch: () => loadAndWatch(progress, load) };
 }

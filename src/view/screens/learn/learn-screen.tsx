@@ -1,13 +1,13 @@
-import { counted } from '#base/plural.ts';
-import type { Drawings, TrackFront, TrackIndex } from '#content/compiled.ts';
+import { formatCount } from '#base/plural.ts';
+import type { Drawings, TrackFrontPage, TrackIndex } from '#content/compiled.ts';
 import { href } from '#device/services/device/navigation-service.ts';
-import { Ring } from '#view/ui/drawing/progress-ring.tsx';
+import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { ModuleCover } from '#view/features/modules/module-cover.tsx';
 import { CoreSections } from '#view/features/modules/section-list.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { useWatched } from '#view/features/page/screen-model.ts';
+import { useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { AboutCourse } from './about-course.tsx';
 import { createLearnModel } from './learn-model.ts';
@@ -15,7 +15,7 @@ import styles from './learn-screen.module.css';
 
 interface LearnData {
   readonly index: TrackIndex;
-  readonly front: TrackFront;
+  readonly front: TrackFrontPage;
   readonly drawings: Drawings;
 }
 
@@ -32,7 +32,7 @@ export const learnScreen: Screen<LearnData> = {
 };
 
 function LearnView({ data: { index, front, drawings } }: { readonly data: LearnData }) {
-  const model = useWatched((services) => createLearnModel(services, index));
+  const model = useScreenModel((services) => createLearnModel(services, index));
   const { isLoaded, isCoursePassed, states, marks, extras, open } = model.state.value;
   const { title, path } = front.track;
   const passed = index.modules.filter(({ id }) => states.get(id)?.isPassed).length;
@@ -64,7 +64,7 @@ function LearnView({ data: { index, front, drawings } }: { readonly data: LearnD
                 </a>
                 {module.deeper.length > 0 && (
                   <a class={styles.deeper} href={href(`/learn/${module.id}/`)}>
-                    Go deeper: {counted(module.deeper.length, 'optional section')}
+                    Go deeper: {formatCount(module.deeper.length, 'optional section')}
                   </a>
                 )}
               </div>
@@ -75,7 +75,9 @@ function LearnView({ data: { index, front, drawings } }: { readonly data: LearnD
       {isCoursePassed && (
         <Tile
           href={href('/you/finished/')}
-          picture={<Ring nodes={index.modules.map(({ hue }) => ({ hue, isLit: true }))} centre={{ seal: true }} />}
+          picture={
+            <ProgressRing nodes={index.modules.map(({ hue }) => ({ hue, isLit: true }))} centre={{ seal: true }} />
+          }
           title={path.end}
           note="You’ve passed every check. See where you stand."
         />

@@ -1,7 +1,7 @@
 import type { Lesson } from '#content/lessons/lesson.ts';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
-import { notesOn, type Bookmarks } from './bookmarks.tsx';
+import { findBlockNotes, type Bookmarks } from './bookmarks.tsx';
 import type { LessonModel } from './lesson-model.ts';
 import { isInArticle } from './lesson-state.ts';
 import styles from './lesson-screen.module.css';
@@ -20,7 +20,7 @@ export function BookmarkButton({ section, model, bookmarks }: BookmarkButtonProp
   const isOnePage = model.state.value.onePageAt !== null || isInArticle(model.state.value);
   const step = model.step.value;
   if (step && !isOnePage) {
-    const kept = notesOn(notes, section, { ...step, kind: 'step' });
+    const kept = findBlockNotes(notes, section, { ...step, kind: 'step' });
     return (
       <span class={styles.bookmark} data-kept={kept.length > 0}>
         <IconButton

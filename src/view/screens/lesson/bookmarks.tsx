@@ -1,15 +1,15 @@
-import type { Note } from '#view/features/notes/note.ts';
+import type { LearnerNote } from '#view/features/notes/note.ts';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import type { Block } from '#content/lessons/section.ts';
 import { useNotes } from '#view/features/notes/use-notes.ts';
-import { textsOfBlock } from '#view/features/reading/load-paragraph.ts';
+import { getQuotableTexts } from '#view/features/reading/load-paragraph.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
-import { useHeldPlace } from '#view/ui/layout/use-scroll-anchor.ts';
+import { useScrollAnchor } from '#view/ui/layout/use-scroll-anchor.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import type { Place } from './lesson-state.ts';
+import type { LessonPosition } from './lesson-state.ts';
 import styles from './lesson-screen.module.css';
 
 export const loadBookmarkNote = async () => (await import('#view/features/notes/bookmark-note.tsx')).BookmarkNote;
@@ -17,10 +17,10 @@ export const loadBookmarkNote = async () => (await import('#view/features/notes/
 export type Bookmarks = ReturnType<typeof useBookmarks>;
 
 /** The learner's notes, and whether a paragraph of the step `at` is being chosen for a new one. */
-export function useBookmarks(at: Place) {
+export function useBookmarks(at: LessonPosition) {
   const { notes, error } = useNotes();
   const [isChoosing, setIsChoosing] = useState(false);
-  const hold = useHeldPlace();
+  const hold = useScrollAnchor();
   useLayoutEffect(() => setIsChoosing(false), [at]);
   useLayoutEffect(() => {
     if (isChoosing) firstInView('[data-bookmark] button')?.focus();
@@ -39,10 +39,10 @@ function firstInView(selector: string): HTMLElement | null {
   return all.find((element) => element.getBoundingClientRect().bottom > innerHeight / 4) ?? all.at(-1) ?? null;
 }
 
-const canBookmark = (block: Block): boolean => textsOfBlock(block).length > 0;
+const canBookmark = (block: Block): boolean => getQuotableTexts(block).length > 0;
 
 /** The notes on a block, also from before a split. The first block of a step has those of the paragraphs that the step has replaced. */
-export function notesOn(notes: Bookmarks['notes'], section: Lesson, block: Block): readonly Note[] {
+export function findBlockNotes(notes: Bookmarks['notes'], section: Lesson, block: Block): readonly LearnerNote[] {
   const step = section.steps.find(({ id, page }) => (page ? page.blocks.find(canBookmark)?.id : id) === block.id);
   const ids = [block.id, ...(step?.replaces ?? [])];
   const owners = section.splitFrom === undefined ? [section.id] : [section.id, section.splitFrom];
@@ -58,13 +58,13 @@ interface BookmarkProps {
 
 /** What stands below a paragraph: its notes, the offer to bookmark it, or usually nothing. */
 export function Bookmark({ section, block, bookmarks: { notes, isChoosing, setChoosing } }: BookmarkProps) {
-  const kept = notesOn(notes, section, block);
+  const kept = findBlockNotes(notes, section, block);
   // A note stays on the screen once it has been shown, so that its removal can be undone.
   const shown = useRef(new Set<string>()).current;
   for (const { key } of kept) shown.add(key);
   if (shown.size > 0) {
     const { module, title } = section;
-    const quote = textsOfBlock(block).map(plainText).join(' ');
+    const quote = getQuotableTexts(block).map(markupToPlainText).join(' ');
     const notesShown = [...shown].map((key) => {
       const note = kept.find((each) => each.key === key);
       return <Deferred key={key} load={loadBookmarkNote} props={{ place: { key, module, title, quote }, note }} />;

@@ -2,7 +2,7 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
-import type { CardTask } from '#view/features/cards/card-dialog.tsx';
+import type { CardDialogRequest } from '#view/features/cards/card-dialog.tsx';
 import styles from './lesson-screen.module.css';
 import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
 
@@ -58,7 +58,7 @@ function selectedRange(): Range | null {
   return range && paragraphOf(range) && range.toString().trim() !== '' ? range.cloneRange() : null;
 }
 
-function taskOf(range: Range, module: string, section: string): CardTask {
+function taskOf(range: Range, module: string, section: string): CardDialogRequest {
   const paragraph = paragraphOf(range) ?? document.body;
   const before = new Range();
   const after = new Range();

@@ -1,13 +1,13 @@
 import { useMemo, useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { PracticeLink } from '#content/compiled.ts';
 import { isArticle } from '#content/lessons/lesson.ts';
-import { plainText } from '#content/text/markup.ts';
-import { useAddress } from '#view/features/page/use-url-sync.ts';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
-import { referenceRow, useReferencePagesOf } from '#view/features/reading/reference-links.tsx';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { useUrlSync } from '#view/features/page/use-url-sync.ts';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
+import { renderReferenceRow, useReferencePages } from '#view/features/reading/reference-links.tsx';
 import { FurtherReading } from '#view/features/reading/further-reading.tsx';
-import { References } from '#view/features/reading/references-provider.tsx';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { CAME_FROM, href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
@@ -15,30 +15,37 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
-import { WORD_GAP } from '#view/ui/text/word-separator.ts';
+import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
 import { TextBlock } from './text-block.tsx';
 import styles from './lesson-end.module.css';
 import type { LessonModel } from './lesson-model.ts';
-import { missedSteps, stepsToRepeat } from './lesson-navigation.ts';
-import { ASK_ID, conceptsEnding, ONE_PAGE_ID, pathOf, unplayedSteps, type LessonData } from './lesson-positions.ts';
+import { listMissedSteps, listStepsToRepeat } from './lesson-navigation.ts';
+import {
+  YOUR_SYSTEM_ID,
+  listEndingConcepts,
+  ONE_PAGE_ID,
+  getLessonPath,
+  listUnplayedExtraSteps,
+  type LessonData,
+} from './lesson-positions.ts';
 import { buildPuzzlePath, findOfferedPuzzle, isSolvedPuzzle, type LoadedDay } from './puzzle-offer.tsx';
 
-const loadYourAnswer = async () => (await import('./your-answer-field.tsx')).YourAnswer;
+const loadYourAnswer = async () => (await import('./your-answer-field.tsx')).YourAnswerField;
 
-export interface EndProps extends LessonData {
+export interface LessonEndProps extends LessonData {
   readonly model: LessonModel;
   readonly day: LoadedDay;
 }
 
 /** What else a learner can do with a section. Only the missed steps are in sight. */
-export function EndOffers(props: EndProps) {
+export function LessonEndOffers(props: LessonEndProps) {
   const { model } = props;
   const state = model.state.value;
-  const toRepeat = stepsToRepeat(state).length;
-  const repeatTitle = missedSteps(state).length === toRepeat ? 'Retry what you missed' : 'Try again on your own';
+  const toRepeat = listStepsToRepeat(state).length;
+  const repeatTitle = listMissedSteps(state).length === toRepeat ? 'Retry what you missed' : 'Try again on your own';
   return (
     <div class={`box lines ${styles.offers}`}>
-      {toRepeat > 0 && offer(repeatTitle, counted(toRepeat, 'step'), model.repeatMissed)}
+      {toRepeat > 0 && offer(repeatTitle, formatCount(toRepeat, 'step'), model.repeatMissed)}
       {isArticle(state.section) && offer('Back to the article', '', () => model.goTo(0))}
       <GoDeeper {...props} />
     </div>
@@ -49,13 +56,13 @@ const offer = (title: string, amount: string, onClick: () => void) => (
   <button type="button" class={styles.offer} onClick={onClick}>
     <span>{title}</span>
     <span class="quiet">
-      {WORD_GAP}
+      {WORD_SEPARATOR}
       {amount}
     </span>
   </button>
 );
 
-function practiceRow(link: PracticeLink, { model, day }: EndProps) {
+function practiceRow(link: PracticeLink, { model, day }: LessonEndProps) {
   const { kind, id, title } = link;
   const path = kind === 'puzzle' ? buildPuzzlePath(link, model) : `/outages/${id}/`;
   return (
@@ -66,34 +73,34 @@ function practiceRow(link: PracticeLink, { model, day }: EndProps) {
 }
 
 /** It is only rendered while its fold is open, because a recorded run has to be loaded. */
-function AtWork({ content, section: { atWork = [] } }: EndProps) {
-  const sources = useMemo(() => citedOrder(atWork, content.sources), []);
+function AtWork({ content, section: { atWork = [] } }: LessonEndProps) {
+  const sources = useMemo(() => listCitedSources(atWork, content.sources), []);
   return (
-    <References sources={sources} meanings={content.meanings}>
+    <ReferencesProvider sources={sources} meanings={content.meanings}>
       <h2>At work</h2>
       {atWork.map((block) => (
         <TextBlock key={block.id} block={block} content={content} />
       ))}
       {sources.length > 0 && <SourceList sources={sources} />}
-    </References>
+    </ReferencesProvider>
   );
 }
 
 /** It is unfolded if the address names the question about the learner's own system, as the link of a note does. */
-function GoDeeper(props: EndProps) {
+function GoDeeper(props: LessonEndProps) {
   const { content, section, model } = props;
   const { navigation } = useServices();
-  const [isNamed, setNamed] = useState(() => navigation.address().fragment === ASK_ID);
-  useAddress({ onChange: ({ fragment }) => setNamed((wasNamed) => wasNamed || fragment === ASK_ID) });
+  const [isNamed, setNamed] = useState(() => navigation.address().fragment === YOUR_SYSTEM_ID);
+  useUrlSync({ onChange: ({ fragment }) => setNamed((wasNamed) => wasNamed || fragment === YOUR_SYSTEM_ID) });
   const isOpen = isNamed || model.state.value.unfolded.includes(section.id);
   const toggle = (isNowOpen: boolean): void => {
     model.unfold(section.id, isNowOpen);
     setNamed(false);
   };
-  const unplayed = unplayedSteps(model.state.value).length;
-  const more = unplayed > 0 ? counted(unplayed, 'more step') : null;
+  const unplayed = listUnplayedExtraSteps(model.state.value).length;
+  const more = unplayed > 0 ? formatCount(unplayed, 'more step') : null;
   const { id, module, title, ask, furtherReading } = section;
-  const place = { key: `${id}#${ASK_ID}`, module, title, quote: plainText(ask?.text ?? '') };
+  const place = { key: `${id}#${YOUR_SYSTEM_ID}`, module, title, quote: markupToPlainText(ask?.text ?? '') };
   return (
     <Disclosure
       summary={<>Go deeper {!isOpen && <span class="quiet">{more}</span>}</>}
@@ -106,10 +113,10 @@ function GoDeeper(props: EndProps) {
       </div>
       {isOpen && section.atWork && <AtWork {...props} />}
       {ask && (
-        <section id={ASK_ID} class="stack">
+        <section id={YOUR_SYSTEM_ID} class="stack">
           <h2>Ask this about your system</h2>
-          <Prose as="p" class="read" id={`${ASK_ID}-question`} text={ask.text} />
-          <Deferred load={loadYourAnswer} props={{ place, describedBy: `${ASK_ID}-question` }} />
+          <Prose as="p" class="read" id={`${YOUR_SYSTEM_ID}-question`} text={ask.text} />
+          <Deferred load={loadYourAnswer} props={{ place, describedBy: `${YOUR_SYSTEM_ID}-question` }} />
         </section>
       )}
       {furtherReading && <h2>Further reading</h2>}
@@ -118,18 +125,18 @@ function GoDeeper(props: EndProps) {
   );
 }
 
-function DeeperLinks(lesson: EndProps) {
+function DeeperLinks(lesson: LessonEndProps) {
   const { content, section, day } = lesson;
   const offered = findOfferedPuzzle(lesson, day);
   const { id, ask } = section;
   const { navigation } = useServices();
-  const pages = useReferencePagesOf({ section: id });
+  const pages = useReferencePages({ section: id });
   return (
     <>
       {content.practice
         .filter((link) => link.section === id && link !== offered)
         .map((link) => practiceRow(link, lesson))}
-      {conceptsEnding(lesson).map((concept) => (
+      {listEndingConcepts(lesson).map((concept) => (
         <LinkRow
           key={concept.id}
           href={href(`/concepts/${concept.id}/`)}
@@ -139,7 +146,7 @@ function DeeperLinks(lesson: EndProps) {
         </LinkRow>
       ))}
       {!isArticle(section) && (
-        <LinkRow href={href(`${pathOf(section)}#${ONE_PAGE_ID}`)}>
+        <LinkRow href={href(`${getLessonPath(section)}#${ONE_PAGE_ID}`)}>
           Read as one page{content.sources.length > 0 && ', with its sources'}
         </LinkRow>
       )}
@@ -152,7 +159,7 @@ function DeeperLinks(lesson: EndProps) {
             Try it: {link.title}
           </LinkRow>
         ))}
-      {pages.map(referenceRow)}
+      {pages.map(renderReferenceRow)}
     </>
   );
 }

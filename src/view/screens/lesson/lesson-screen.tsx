@@ -3,33 +3,39 @@ import { isArticle } from '#content/lessons/lesson.ts';
 import { SUMMARY_ID } from '#content/lessons/summary.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { useAddress } from '#view/features/page/use-url-sync.ts';
-import { OnPaper } from '#view/features/print/print-only.tsx';
+import { useUrlSync } from '#view/features/page/use-url-sync.ts';
+import { PrintOnly } from '#view/features/print/print-only.tsx';
 import { QuestionBanner } from '#view/features/questions/question-banner.tsx';
-import { References } from '#view/features/reading/references-provider.tsx';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { useServices } from '#device/services/services.ts';
-import { Deferred, loadAhead } from '#view/ui/layout/deferred.tsx';
+import { Deferred, preloadComponent } from '#view/ui/layout/deferred.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
-import { onTimePassed } from '#device/services/device/return-or-day-change.ts';
+import { onReturnOrDayChange } from '#device/services/device/return-or-day-change.ts';
 import { loadFigures } from './article/load-figures.ts';
 import { BookmarkButton } from './bookmark-button.tsx';
 import { useBookmarks } from './bookmarks.tsx';
 import { CardFromSelection } from './card-from-selection.tsx';
 import { LessonEnd } from './lesson-end.tsx';
 import { createLessonModel, type LessonModel } from './lesson-model.ts';
-import { loadLesson, pathOfMovedBlock, placeNamed, summaryPathOf, type LessonData } from './lesson-positions.ts';
+import {
+  loadLesson,
+  findMovedBlockPath,
+  findFragmentPosition,
+  getSummaryPath,
+  type LessonData,
+} from './lesson-positions.ts';
 import styles from './lesson-screen.module.css';
-import { hasEnded, isExtra, isInArticle } from './lesson-state.ts';
+import { hasLessonEnded, isExtraStep, isInArticle } from './lesson-state.ts';
 import { OnePageButton } from './one-page-button.tsx';
 import { RecallPrompts } from './recall-prompts.tsx';
 import { StepBar } from './step-bar.tsx';
-import type { Exits } from './step/step-frame.tsx';
+import type { StepNavigation } from './step/step-frame.tsx';
 import { prepareStep, StepView } from './step/step-view.tsx';
-import { ShareSummary } from './summary-screen.tsx';
-import { useExits } from './use-step-navigation.ts';
-import { useShownStep } from './use-step-focus.ts';
+import { ShareSummaryButton } from './summary-screen.tsx';
+import { useStepNavigation } from './use-step-navigation.ts';
+import { useStepFocus } from './use-step-focus.ts';
 
 const loadQuestions = async () => (await import('./section-questions.tsx')).SectionQuestions;
 const loadArticle = async () => (await import('./article/article.tsx')).Article;
@@ -43,7 +49,7 @@ export const lessonScreen: Screen<LessonData> = {
   load: async (params, content) => {
     const data = await loadLesson(params, content);
     if (!data || !isArticle(data.section)) return data;
-    const [withFigures] = await Promise.all([loadFigures(data, content), loadAhead(loadArticle)]);
+    const [withFigures] = await Promise.all([loadFigures(data, content), preloadComponent(loadArticle)]);
     return withFigures;
   },
   title: ({ section }) => section.title,
@@ -60,10 +66,10 @@ function LessonView({ data }: { readonly data: LessonData }) {
   const isOnePage = onePageAt !== null;
   const isReading = isInArticle(model.state.value);
   const page = useRef<HTMLDivElement>(null);
-  useShownStep(model, page);
+  useStepFocus(model, page);
   useLessonAddress(model);
   usePreparedSteps(model);
-  useEffect(() => onTimePassed(model.hideOldAnswer), []);
+  useEffect(() => onReturnOrDayChange(model.hideOldAnswer), []);
   // We do not ask the learner to reload in the middle of a card, or while something cannot be saved.
   const isHeld = error !== null || at === 'cards';
   useEffect(() => (isHeld ? navigation.holdUpdates() : undefined), [isHeld]);
@@ -73,7 +79,7 @@ function LessonView({ data }: { readonly data: LessonData }) {
     navigation.rewriteAddress({ fragment: '' });
     move();
   };
-  const exits = useExits(model, turnPage);
+  const exits = useStepNavigation(model, turnPage);
 
   const title = useTitle(model);
   const bookmarks = useBookmarks(isReading ? 0 : at);
@@ -98,7 +104,11 @@ function LessonView({ data }: { readonly data: LessonData }) {
             end={
               <>
                 {step && !isOnePage && !isReading && <OnePageButton model={model} />}
-                {isAtEnd ? <ShareSummary section={section} /> : <BookmarkButton {...{ section, model, bookmarks }} />}
+                {isAtEnd ? (
+                  <ShareSummaryButton section={section} />
+                ) : (
+                  <BookmarkButton {...{ section, model, bookmarks }} />
+                )}
               </>
             }
           />
@@ -120,7 +130,7 @@ function LessonView({ data }: { readonly data: LessonData }) {
         {(step || isOnePage) && <CardFromSelection module={content.module.id} section={section.id} />}
         <StorageNotice error={error} onRetry={() => void model.retry()} />
       </StudyFrame>
-      <OnPaper load={loadPrintedSection} props={{ content, section }} />
+      <PrintOnly load={loadPrintedSection} props={{ content, section }} />
     </>
   );
 }
@@ -132,12 +142,12 @@ function useLessonAddress(model: LessonModel): void {
   useEffect(() => {
     const { fragment } = navigation.address();
     void model.load(fragment);
-    void pathOfMovedBlock(content, section, fragment).then((path) => {
+    void findMovedBlockPath(content, section, fragment).then((path) => {
       if (path !== null && navigation.address().fragment === fragment) navigation.replace(path);
     });
     return model.followLog();
   }, []);
-  useAddress({
+  useUrlSync({
     onChange: ({ fragment }) => {
       // The browser cannot scroll to a block that is still folded.
       if (!document.getElementById(fragment)) {
@@ -149,9 +159,9 @@ function useLessonAddress(model: LessonModel): void {
   useLayoutEffect(() => {
     if (!isLoaded || onePageAt !== null) return;
     const { fragment } = navigation.address();
-    if (at === 'end' && !hasEnded(model.state.value)) navigation.replace(summaryPathOf(section));
+    if (at === 'end' && !hasLessonEnded(model.state.value)) navigation.replace(getSummaryPath(section));
     else if (at === 'end' && fragment === '') navigation.rewriteAddress({ fragment: SUMMARY_ID });
-    else if (at !== 'end' && placeNamed(model.state.value, fragment) === 'end') {
+    else if (at !== 'end' && findFragmentPosition(model.state.value, fragment) === 'end') {
       navigation.rewriteAddress({ fragment: '' });
     }
   }, [at, isLoaded, onePageAt]);
@@ -163,7 +173,9 @@ function useTitle({ state }: LessonModel): string {
   const inRound = onePageAt === null ? repeated.findIndex((index) => index === at) : -1;
   const roundTitle = inRound < 0 ? undefined : `Retry: ${inRound + 1} of ${repeated.length}`;
   useEffect(() => void (roundTitle && announce(roundTitle)), [roundTitle]);
-  return roundTitle ?? (isExtra(section, at) && onePageAt === null ? section.extraTitle : undefined) ?? section.title;
+  return (
+    roundTitle ?? (isExtraStep(section, at) && onePageAt === null ? section.extraTitle : undefined) ?? section.title
+  );
 }
 
 /** While the reader is at one place, loads and works out what the next one needs. */
@@ -175,13 +187,13 @@ function usePreparedSteps({ state }: LessonModel): void {
     // If something cannot be loaded now, its step tries again when it is shown.
     if (typeof at === 'number') {
       for (const step of section.steps.slice(at, at + 2)) prepareStep(section, step).catch(() => {});
-    } else if (hasQuestions) loadAhead(loadQuestions).catch(() => {});
+    } else if (hasQuestions) preloadComponent(loadQuestions).catch(() => {});
   }, [at, isLoaded]);
 }
 
 interface OpenPlaceProps extends LessonData {
   readonly model: LessonModel;
-  readonly exits: Exits;
+  readonly exits: StepNavigation;
 }
 
 function OpenPlace(props: OpenPlaceProps) {
@@ -191,15 +203,15 @@ function OpenPlace(props: OpenPlaceProps) {
   if (step) {
     return (
       // A step has no room for the numbers of its sources, which the one page shows.
-      <References sources={NO_SOURCES} meanings={content.meanings}>
+      <ReferencesProvider sources={NO_SOURCES} meanings={content.meanings}>
         <h1 class="hidden-text">{section.title}</h1>
         <StepView key={step.id} step={step} model={model} exits={exits} />
-      </References>
+      </ReferencesProvider>
     );
   }
   if (at === 'cards') return <RecallPrompts section={section} model={model} />;
   if (at === 'questions' && content.bank) {
     return <Deferred load={loadQuestions} props={{ bank: content.bank, model }} />;
   }
-  return hasEnded(model.state.value) && <LessonEnd {...props} />;
+  return hasLessonEnded(model.state.value) && <LessonEnd {...props} />;
 }

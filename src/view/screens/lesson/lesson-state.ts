@@ -5,7 +5,7 @@ import type { EventBody } from '#study/progress/log/event.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
 import type { PendingEvent } from '#device/services/journal/pending-event.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
-import type { QuestionWork } from '#view/features/item/open-item.ts';
+import type { QuestionProgress } from '#view/features/item/open-item.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 
 interface Recalled {
@@ -16,17 +16,17 @@ interface Recalled {
 }
 
 /** How far the reader is with a question in their own words. What they type is a writing, and so not in here. */
-export interface OwnWordsWork {
+export interface OwnWordsProgress {
   readonly stage: 'write' | 'compare' | 'done';
   readonly ticked: readonly string[];
 }
 
 /** How far the reader is with the questions of a deeper section. */
-export interface QuestionsWork {
+export interface SectionQuizProgress {
   /** Decides which of two twins is asked. */
   readonly seed: number;
   readonly at: number;
-  readonly work?: QuestionWork | undefined;
+  readonly work?: QuestionProgress | undefined;
   /** The extra drill that is offered after a miss. */
   readonly drill?: Item;
   readonly isDrillOpen?: boolean;
@@ -39,7 +39,7 @@ export interface StepAnswer {
   readonly isRight: boolean | null;
 }
 
-export const SHOWN: StepAnswer = { choice: '', isRight: null };
+export const REVEALED_ANSWER: StepAnswer = { choice: '', isRight: null };
 
 /** What the reader has done in one step, or in one block that asks something. */
 export interface StepRecord {
@@ -61,20 +61,20 @@ export interface StepRecord {
 export type StepRecords = Readonly<Record<string, StepRecord>>;
 
 /** The index of a step, or a part of the ending. Only a deeper section has questions. */
-export type Place = number | 'cards' | 'questions' | 'end';
+export type LessonPosition = number | 'cards' | 'questions' | 'end';
 
 export interface LessonState {
   readonly section: Lesson;
-  readonly at: Place;
+  readonly at: LessonPosition;
   /** Where the log has the reader, as far as this visit knows. */
-  readonly savedAt: Place | null;
+  readonly savedAt: LessonPosition | null;
   readonly records: StepRecords;
   /** The indexes of the missed steps while the reader goes through them again, and otherwise none. */
   readonly repeated: readonly number[];
-  readonly ownWords: Readonly<Record<string, OwnWordsWork | undefined>>;
+  readonly ownWords: Readonly<Record<string, OwnWordsProgress | undefined>>;
   /** Whether the section has questions that this visit has not finished. */
   readonly hasQuestions: boolean;
-  readonly questions: QuestionsWork | null;
+  readonly questions: SectionQuizProgress | null;
   /** The day on which the answer of the open recall prompt was shown, or `null` while it is hidden. */
   readonly cardShownOn: StudyDay | null;
   /** While the steps are shown as one page, the id of what is at the top of the window, or an empty text. */
@@ -101,9 +101,9 @@ export interface LessonState {
 }
 
 /** The next state, and the events that are to be written for it. */
-export type LessonChange = readonly [state: LessonState, ...events: PendingEvent[]];
+export type LessonTransition = readonly [state: LessonState, ...events: PendingEvent[]];
 
-export const unloadedLesson = (section: Lesson, hasQuestions = false): LessonState => ({
+export const createInitialLessonState = (section: Lesson, hasQuestions = false): LessonState => ({
   section,
   at: 0,
   savedAt: null,
@@ -127,32 +127,33 @@ export const unloadedLesson = (section: Lesson, hasQuestions = false): LessonSta
 
 const UNTOUCHED: StepRecord = {};
 
-export const recordOf = ({ records }: LessonState, id: string): StepRecord => records[id] ?? UNTOUCHED;
+export const getStepRecord = ({ records }: LessonState, id: string): StepRecord => records[id] ?? UNTOUCHED;
 
-export const withRecord = (state: LessonState, id: string, change: StepRecord): LessonState => ({
+export const updateStepRecord = (state: LessonState, id: string, change: StepRecord): LessonState => ({
   ...state,
   records: { ...state.records, [id]: { ...state.records[id], ...change } },
 });
 
-export const openStep = ({ section, at }: LessonState): LessonStep | undefined =>
+export const getCurrentLessonStep = ({ section, at }: LessonState): LessonStep | undefined =>
   typeof at === 'number' ? section.steps[at] : undefined;
 
-export const isExtra = ({ mainSteps }: Lesson, place: Place): boolean =>
+export const isExtraStep = ({ mainSteps }: Lesson, place: LessonPosition): boolean =>
   typeof place === 'number' && place >= mainSteps;
 
 /** Whether the reader has finished or skipped the section, now or earlier. Only then does it have an ending for them. */
-export const hasEnded = ({ section: { id }, isFinished, readBefore, markedKnown }: LessonState): boolean =>
+export const hasLessonEnded = ({ section: { id }, isFinished, readBefore, markedKnown }: LessonState): boolean =>
   isFinished || readBefore.includes(id) || markedKnown.includes(id);
 
-export const idsOf = ({ section }: LessonState): { readonly section: string; readonly module: string } => ({
+export const getLessonIds = ({ section }: LessonState): { readonly section: string; readonly module: string } => ({
   section: section.id,
   module: section.module,
 });
-export const without = (ids: readonly string[], id: string): readonly string[] => ids.filter((each) => each !== id);
+export const withoutId = (ids: readonly string[], id: string): readonly string[] => ids.filter((each) => each !== id);
 
 /** In an article, `at` is the part that the reader has scrolled to. */
 export const isInArticle = ({ section, at }: LessonState): boolean => typeof at === 'number' && isArticle(section);
 
 /** Whether leaving the step now would skip a question. */
 export const hasOpenQuestion = (state: LessonState, { id, ask }: LessonStep): boolean =>
-  ask !== undefined && (recordOf(state, id).answer === undefined || (state.ownWords[id]?.stage ?? 'done') !== 'done');
+  ask !== undefined &&
+  (getStepRecord(state, id).answer === undefined || (state.ownWords[id]?.stage ?? 'done') !== 'done');

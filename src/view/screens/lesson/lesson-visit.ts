@@ -1,9 +1,9 @@
 /** What the device keeps of a visit to a section, and when that is restored. The log stays the truth about what was submitted. */
-import { isArticle, stepWithBlock } from '#content/lessons/lesson.ts';
+import { isArticle, findStepByBlockId } from '#content/lessons/lesson.ts';
 import { SUMMARY_ID } from '#content/lessons/summary.ts';
-import { EXTRA_ID } from '#study/progress/course/played-steps.ts';
-import { ONE_PAGE_ID, placeNamed } from './lesson-positions.ts';
-import { isExtra, recordOf, type LessonState, type StepRecord, type StepRecords } from './lesson-state.ts';
+import { EXTRA_STEPS_FRAGMENT } from '#study/progress/course/played-steps.ts';
+import { ONE_PAGE_ID, findFragmentPosition } from './lesson-positions.ts';
+import { isExtraStep, getStepRecord, type LessonState, type StepRecord, type StepRecords } from './lesson-state.ts';
 
 type Whereabouts = 'at' | 'savedAt' | 'repeated' | 'onePageAt';
 type Ending = 'recalled' | 'cardShownOn' | 'hasQuestions' | 'questions' | 'isFinished';
@@ -26,7 +26,7 @@ export interface LessonVisit extends Pick<LessonState, Whereabouts> {
   readonly isRead: boolean;
 }
 
-export interface Arrival {
+export interface LessonArrival {
   readonly fragment: string;
   /** Whether the reader has come by Back or by a reload, and not by opening the section anew. */
   readonly isReturn: boolean;
@@ -35,7 +35,7 @@ export interface Arrival {
 }
 
 /** It has neither Undo, nor an answer that only a link has shown. */
-export function visitOf(state: LessonState): LessonVisit {
+export function toLessonVisit(state: LessonState): LessonVisit {
   const { section, at, savedAt, repeated, onePageAt, ownWords, unfolded } = state;
   const { cardShownOn, hasQuestions, questions, isFinished } = state;
   const wasRead = state.readBefore.includes(section.id);
@@ -64,14 +64,18 @@ function storedRecords(records: StepRecords): StoredRecords {
 }
 
 /** Lays a visit over the section as the log and the address have opened it, unless that visit is over. */
-export function restoreVisit(opened: LessonState, visit: LessonVisit | undefined, arrival: Arrival): LessonState {
+export function restoreLessonVisit(
+  opened: LessonState,
+  visit: LessonVisit | undefined,
+  arrival: LessonArrival,
+): LessonState {
   if (!visit || !isGoingOn(opened, visit, arrival)) return opened;
   const { at, repeated, onePageAt, wasRead } = visit;
   const { answers, misses, drafts, firstTries, mended, ...work } = visit.work;
-  const linked = stepWithBlock(opened.section, arrival.fragment)?.id;
+  const linked = findStepByBlockId(opened.section, arrival.fragment)?.id;
   const records = { ...opened.records };
   for (const id of Object.keys({ ...firstTries, ...drafts })) {
-    const logged = recordOf(opened, id);
+    const logged = getStepRecord(opened, id);
     records[id] = {
       ...logged,
       // A step that the visit has left open stays open although the log has an answer, unless a link asks for that.
@@ -93,29 +97,31 @@ export function restoreVisit(opened: LessonState, visit: LessonVisit | undefined
   if (isArticle(opened.section)) {
     // Earlier releases also had a one-page view of prose, and a round that retried its opening question.
     const place = repeated.length > 0 ? 'end' : at;
-    return { ...restored, at: onePageAt === null ? place : (placeNamed(opened, onePageAt) ?? 0) };
+    return { ...restored, at: onePageAt === null ? place : (findFragmentPosition(opened, onePageAt) ?? 0) };
   }
   return { ...restored, at, repeated, onePageAt: onePageAt ?? opened.onePageAt };
 }
 
-function isGoingOn(opened: LessonState, visit: LessonVisit, { fragment, isReturn, knowsLog }: Arrival): boolean {
+function isGoingOn(opened: LessonState, visit: LessonVisit, { fragment, isReturn, knowsLog }: LessonArrival): boolean {
   // Another device has finished the section, or the log has lost that it was read.
   if (knowsLog && opened.isRead !== visit.isRead) return false;
-  return isReturn || !visit.isRead || [SUMMARY_ID, EXTRA_ID].includes(fragment) || isInTheMiddle(opened, visit);
+  return (
+    isReturn || !visit.isRead || [SUMMARY_ID, EXTRA_STEPS_FRAGMENT].includes(fragment) || isInTheMiddle(opened, visit)
+  );
 }
 
 /** Whether the reader was in the middle of something for which the log has no place. */
 function isInTheMiddle({ section }: LessonState, { at, repeated, onePageAt, work, isRead }: LessonVisit): boolean {
   if (repeated.length > 0 || at === 'questions') return true;
   if (at === 'cards') return work.recalled.length > 0;
-  return isRead ? isExtra(section, at) : onePageAt !== null;
+  return isRead ? isExtraStep(section, at) : onePageAt !== null;
 }
 
-function takesPlace(opened: LessonState, visit: LessonVisit, { fragment, isReturn, knowsLog }: Arrival): boolean {
+function takesPlace(opened: LessonState, visit: LessonVisit, { fragment, isReturn, knowsLog }: LessonArrival): boolean {
   if (opened.isMoved) return false;
-  if (fragment === EXTRA_ID) return isExtra(opened.section, visit.at);
+  if (fragment === EXTRA_STEPS_FRAGMENT) return isExtraStep(opened.section, visit.at);
   if (fragment === ONE_PAGE_ID) return visit.onePageAt !== null;
-  if (placeNamed(opened, fragment) !== null) return isReturn && visit.onePageAt !== null;
+  if (findFragmentPosition(opened, fragment) !== null) return isReturn && visit.onePageAt !== null;
   const hasGoneOnElsewhere = knowsLog && !opened.isRead && opened.savedAt !== visit.savedAt;
   return !hasGoneOnElsewhere && (isReturn || isInTheMiddle(opened, visit));
 }

@@ -1,16 +1,16 @@
 import { Fragment } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { Block } from '#content/lessons/section.ts';
-import { SUMMARY_ID, textsOfSummary } from '#content/lessons/summary.ts';
+import { SUMMARY_ID, getSummaryTexts } from '#content/lessons/summary.ts';
 import { PrintedSteps } from '#view/features/print/printed-steps.tsx';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
-import { References } from '#view/features/reading/references-provider.tsx';
-import { WholeIdea } from '#view/features/reading/section-recap.tsx';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
+import { SectionRecap } from '#view/features/reading/section-recap.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { Bookmark, type Bookmarks } from './bookmarks.tsx';
@@ -29,7 +29,7 @@ export interface OnePageProps extends LessonData {
 export function OnePage({ content, section, model, bookmarks, turnPage }: OnePageProps) {
   const { navigation } = useServices();
   const { title, steps, atWork, takeaway, summary } = section;
-  const sources = useMemo(() => citedOrder([textsOfSummary(section), steps, atWork], content.sources), []);
+  const sources = useMemo(() => listCitedSources([getSummaryTexts(section), steps, atWork], content.sources), []);
   useLayoutEffect(() => {
     const left = document.getElementById(model.state.value.onePageAt ?? '');
     const named = document.getElementById(navigation.address().fragment);
@@ -42,10 +42,10 @@ export function OnePage({ content, section, model, bookmarks, turnPage }: OnePag
   const bookmarkOf = (block: Block) => <Bookmark section={section} block={block} bookmarks={bookmarks} />;
   return (
     <>
-      <References sources={sources} meanings={content.meanings}>
+      <ReferencesProvider sources={sources} meanings={content.meanings}>
         <article class={`prose stack loose ${styles.text}`}>
           <h1>{title}</h1>
-          <WholeIdea section={section} heading="h2" id={SUMMARY_ID} />
+          <SectionRecap section={section} heading="h2" id={SUMMARY_ID} />
           <div class="stack loose" data-lesson-text>
             <PrintedSteps section={section} content={content} heading="h2" below={bookmarkOf} />
             {takeaway && !summary && <Prose as="p" class="ask" text={takeaway} />}
@@ -60,14 +60,14 @@ export function OnePage({ content, section, model, bookmarks, turnPage }: OnePag
           {sources.length > 0 && <h2 class="subhead">Sources</h2>}
           {sources.length > 0 && <SourceList sources={sources} />}
         </article>
-      </References>
-      <StudyFoot
-        secondary={<FootAction onClick={() => turnPage(() => model.showOnePage(null))}>Step by step</FootAction>}
+      </ReferencesProvider>
+      <StudyFooter
+        secondary={<FooterAction onClick={() => turnPage(() => model.showOnePage(null))}>Step by step</FooterAction>}
       >
         <Button variant="go" onClick={() => turnPage(model.goToCards)}>
           {model.state.value.isFinished ? 'Done' : 'Go to flashcards'}
         </Button>
-      </StudyFoot>
+      </StudyFooter>
     </>
   );
 }

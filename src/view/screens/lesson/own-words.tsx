@@ -1,18 +1,18 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { OwnWords } from '#content/lessons/own-words.ts';
-import { storedName } from '#content/lessons/section-log-key.ts';
+import { toSectionLogKey } from '#content/lessons/section-log-key.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { LengthNotice } from '#view/features/writing/length-notice.tsx';
-import { TextChoice } from '#view/features/writing/conflict-resolver.tsx';
+import { ConflictResolver } from '#view/features/writing/conflict-resolver.tsx';
 import { useWriting } from '#view/features/writing/use-writing.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { toggled } from '#view/ui/answers/checkbox-list.tsx';
-import { Choices } from '#view/ui/answers/option-list.tsx';
+import { toggleOptionId } from '#view/ui/answers/checkbox-list.tsx';
+import { ChoiceGroup } from '#view/ui/answers/option-list.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import type { LessonModel } from './lesson-model.ts';
-import type { OwnWordsWork } from './lesson-state.ts';
+import type { OwnWordsProgress } from './lesson-state.ts';
 
 interface OwnWordsProps {
   readonly block: OwnWords;
@@ -27,7 +27,7 @@ export function OwnWordsQuestion({ block, model }: OwnWordsProps) {
   const { pageAgeMs } = useServices();
   const { prompt, points } = block;
   const { section, records } = model.state.value;
-  const place = storedName(section, block.id);
+  const place = toSectionLogKey(section, block.id);
   /** How many points the learner had when the question was last answered. */
   const had = records[block.id]?.answer?.choice;
   const id = useId();
@@ -35,7 +35,7 @@ export function OwnWordsQuestion({ block, model }: OwnWordsProps) {
   const answer = useWriting('answer', place);
   const words = answer.text('text');
   const [askedAtMs, setAskedAtMs] = useState(pageAgeMs);
-  const unbegun: OwnWordsWork = { stage: had === undefined ? 'write' : 'done', ticked: [] };
+  const unbegun: OwnWordsProgress = { stage: had === undefined ? 'write' : 'done', ticked: [] };
   const { stage: step, ticked } = model.state.value.ownWords[block.id] ?? unbegun;
   const hasMoved = useRef(false);
   // The button that was pressed has disappeared, so the focus goes to what has taken its place.
@@ -67,7 +67,7 @@ export function OwnWordsQuestion({ block, model }: OwnWordsProps) {
         <Prose as="p" text={prompt} />
       </div>
       <StorageNotice error={answer.error} onRetry={() => void answer.retry()} />
-      <TextChoice kind="answer" row={answer.row} labels={{ text: 'Your answer' }} />
+      <ConflictResolver kind="answer" row={answer.row} labels={{ text: 'Your answer' }} />
       {step === 'write' ? (
         <label class="field">
           <span class="quiet">
@@ -88,12 +88,12 @@ export function OwnWordsQuestion({ block, model }: OwnWordsProps) {
         {step === 'write' && <Button onClick={() => goTo('compare')}>Show a model answer</Button>}
         {step === 'compare' && (
           <>
-            <Choices
+            <ChoiceGroup
               type="checkbox"
               legend="A good answer makes these points. Which did you cover?"
               options={points.map((point) => ({ id: point.id, text: <Prose text={point.text} /> }))}
               chosen={ticked}
-              onChoose={(point) => model.workInOwnWords(block, { stage: step, ticked: toggled(ticked, point) })}
+              onChoose={(point) => model.workInOwnWords(block, { stage: step, ticked: toggleOptionId(ticked, point) })}
               onSubmit={ticked.length > 0 ? finish : undefined}
               hasKeys
             />

@@ -1,8 +1,8 @@
 /** The core puzzle that a section's ending offers by name and goal, until it's solved. */
 import type { VNode } from 'preact';
 import type { PracticeLink } from '#content/compiled.ts';
-import type { Day } from '#study/planner/day-overview.ts';
-import { findOpenGoal, puzzleProgress } from '#study/progress/course/puzzle-progress.ts';
+import type { DayOverview } from '#study/planner/day-overview.ts';
+import { findOpenGoal, computePuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
@@ -11,11 +11,11 @@ import type { LessonModel } from './lesson-model.ts';
 import type { LessonData } from './lesson-positions.ts';
 
 /** `undefined` while the log loads, and `null` if it can't be read. */
-export type LoadedDay = Day | null | undefined;
+export type LoadedDay = DayOverview | null | undefined;
 
 export function isSolvedPuzzle({ kind, id }: PracticeLink, day: LoadedDay): boolean {
   const puzzle = day?.puzzles.find((each) => kind === 'puzzle' && each.id === id);
-  return puzzle !== undefined && puzzleProgress(puzzle, day?.rows.puzzles ?? []).isSolved;
+  return puzzle !== undefined && computePuzzleProgress(puzzle, day?.rows.puzzles ?? []).isSolved;
 }
 
 export const findOfferedPuzzle = ({ content, section }: LessonData, day: LoadedDay): PracticeLink | undefined =>

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Card } from '#content/questions/card.ts';
-import { majorOf } from '#content/revision.ts';
+import { getMajorRevision } from '#content/revision.ts';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
-import { StudyFoot } from '#view/ui/layout/study-footer.tsx';
+import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { CardFace } from '#view/features/cards/card-face.tsx';
 import { CardSurface } from '#view/features/cards/card-surface.tsx';
 import { isDoubleTap } from '#view/features/cards/double-tap.ts';
@@ -49,7 +49,7 @@ function RecallPrompt({ card, kicker, title, model }: RecallPromptProps) {
   const grade = (given: Grade) => {
     const nowMs = pageAgeMs();
     if (!isShown || isDoubleTap(answerShownAtMs, nowMs)) return;
-    void model.recall(card.id, majorOf(card), given, Math.round(nowMs - askedAtMs));
+    void model.recall(card.id, getMajorRevision(card), given, Math.round(nowMs - askedAtMs));
   };
   const isFirst = model.state.value.recalled.length === 0;
 
@@ -61,9 +61,9 @@ function RecallPrompt({ card, kicker, title, model }: RecallPromptProps) {
           <CardFace card={card} isShown={isShown} takesFocus />
         </CardSurface>
       </article>
-      <StudyFoot onBack={model.back} secondary={<UndoRecall model={model} isIcon />}>
+      <StudyFooter onBack={model.back} secondary={<UndoRecall model={model} isIcon />}>
         <RecallButtons {...{ isShown, isFirst, show }} answer={(isKnown) => grade(isKnown ? 'good' : 'again')} />
-      </StudyFoot>
+      </StudyFooter>
     </>
   );
 }

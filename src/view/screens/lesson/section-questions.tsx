@@ -1,17 +1,17 @@
 import { useMemo, useState } from 'preact/hooks';
-import { oneOfEachTwin } from '#study/assessment/twins.ts';
-import { randomFrom } from '#base/random.ts';
+import { pickOnePerTwinPair } from '#study/assessment/twins.ts';
+import { createRandom } from '#base/random.ts';
 import type { CheckBank } from '#content/compiled.ts';
-import { drillAfterMiss } from '#study/assessment/drill-metadata.ts';
-import type { QuestionWork } from '#view/features/item/open-item.ts';
-import { ReturningQuestion } from '#view/features/item/repeat-on-miss-question.tsx';
+import { findDrillAfterMiss } from '#study/assessment/drill-metadata.ts';
+import type { QuestionProgress } from '#view/features/item/open-item.ts';
+import { RepeatOnMissQuestion } from '#view/features/item/repeat-on-miss-question.tsx';
 import { UnscoredQuestion } from '#view/features/item/unscored-question.tsx';
 import { loadDrills } from '#device/services/content/load-drills.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import type { LessonModel } from './lesson-model.ts';
-import type { QuestionsWork } from './lesson-state.ts';
+import type { SectionQuizProgress } from './lesson-state.ts';
 
 interface SectionQuestionsProps {
   readonly bank: CheckBank;
@@ -21,11 +21,11 @@ interface SectionQuestionsProps {
 /** The questions at the end of a deeper section, one after the other. They are not scored, and a miss may offer a drill. */
 export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
   const { content, newSeed } = useServices();
-  const [unbegun] = useState<QuestionsWork>(() => ({ seed: newSeed(), at: 0 }));
+  const [unbegun] = useState<SectionQuizProgress>(() => ({ seed: newSeed(), at: 0 }));
   const now = () => model.state.value.questions ?? unbegun;
-  const change = (part: Partial<QuestionsWork>) => model.workOnQuestions({ ...now(), ...part });
+  const change = (part: Partial<SectionQuizProgress>) => model.workOnQuestions({ ...now(), ...part });
   const { seed, at, work, drill, isDrillOpen } = now();
-  const items = useMemo(() => oneOfEachTwin(model.items, randomFrom(seed)), [seed]);
+  const items = useMemo(() => pickOnePerTwinPair(model.items, createRandom(seed)), [seed]);
   const item = items[at];
   if (item === undefined) return null;
   const next = () => {
@@ -36,14 +36,14 @@ export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
   const miss = async (elapsedMs: number) => {
     model.missed(item, bank.cardMajors[item.card] ?? 1, elapsedMs);
     const core = await content.check(bank.module.id).catch(nullIfUnavailable);
-    const head = drillAfterMiss(item, core?.drills ?? [], newSeed() >>> 0);
+    const head = findDrillAfterMiss(item, core?.drills ?? [], newSeed() >>> 0);
     const made = head && (await loadDrills())?.(head, { isFresh: true });
     if (made && model.state.value.questions?.at === at) change({ drill: made });
   };
   const shared = {
     module: bank.module.id,
     restored: work,
-    onWork: (done: QuestionWork) => change({ work: done }),
+    onWork: (done: QuestionProgress) => change({ work: done }),
     onNext: next,
     onBack: model.back,
   };
@@ -51,7 +51,7 @@ export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
     return <UnscoredQuestion key={drill.id} item={drill} kicker="Quiz · not scored" {...shared} />;
   }
   return (
-    <ReturningQuestion
+    <RepeatOnMissQuestion
       key={item.id}
       item={item}
       kicker={`Question ${at + 1} of ${items.length} · not scored`}
@@ -59,6 +59,6 @@ export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
       {...shared}
     >
       {drill && <Button onClick={() => change({ isDrillOpen: true, work: undefined })}>Try a similar question</Button>}
-    </ReturningQuestion>
+    </RepeatOnMissQuestion>
   );
 }

@@ -1,11 +1,11 @@
 import { useId } from 'preact/hooks';
-import { Beads, type Bead } from '#view/ui/drawing/progress-dots.tsx';
+import { ProgressDots, type ProgressDot } from '#view/ui/drawing/progress-dots.tsx';
 import type { LessonModel } from './lesson-model.ts';
-import { missedSteps } from './lesson-navigation.ts';
+import { listMissedSteps } from './lesson-navigation.ts';
 import styles from './lesson-screen.module.css';
-import { hasEnded, isExtra } from './lesson-state.ts';
+import { hasLessonEnded, isExtraStep } from './lesson-state.ts';
 
-interface Stop extends Bead {
+interface Stop extends ProgressDot {
   readonly name: string;
   readonly isOpen: boolean;
   readonly go: () => void;
@@ -22,11 +22,11 @@ export function StepBar({ model, turnPage }: StepBarProps) {
   const state = model.state.value;
   const { section, at, repeated } = state;
   const missedId = useId();
-  const isInExtra = isExtra(section, at);
+  const isInExtra = isExtraStep(section, at);
   const lastLit = typeof at === 'number' && repeated.length === 0 ? at : section.steps.length;
-  const missed = missedSteps(state);
+  const missed = listMissedSteps(state);
   const stops = section.steps.map((_, index): Stop => {
-    const number = isExtra(section, index) ? `optional step ${index - section.mainSteps + 1}` : `step ${index + 1}`;
+    const number = isExtraStep(section, index) ? `optional step ${index - section.mainSteps + 1}` : `step ${index + 1}`;
     return {
       name: `Go to ${number}`,
       isLit: index <= lastLit,
@@ -38,7 +38,7 @@ export function StepBar({ model, turnPage }: StepBarProps) {
   const main = stops.slice(0, section.mainSteps);
   const extra = stops.slice(section.mainSteps);
   const isOpen = typeof at !== 'number';
-  const end: Stop = { name: 'Go to wrap-up', isSquare: true, isLit: hasEnded(state), isOpen, go: model.goToEnd };
+  const end: Stop = { name: 'Go to wrap-up', isSquare: true, isLit: hasLessonEnded(state), isOpen, go: model.goToEnd };
   const row = isInExtra ? [end, ...extra] : [...main, end];
   const open = row.findIndex((stop) => stop.isOpen);
   const label = isInExtra ? `Optional step ${open} of ${extra.length}` : `Step ${open + 1} of ${main.length}`;
@@ -53,7 +53,7 @@ export function StepBar({ model, turnPage }: StepBarProps) {
     <nav class={styles.bar} aria-label="Steps in this section" data-step-bar>
       {isInExtra && dots('Go to main steps', main.length, () => model.goTo(0))}
       <div class={styles.steps}>
-        <Beads beads={row} at={open} label={isOpen ? 'Wrap-up' : label} />
+        <ProgressDots beads={row} at={open} label={isOpen ? 'Wrap-up' : label} />
         <span hidden id={missedId}>
           Missed on the first try
         </span>

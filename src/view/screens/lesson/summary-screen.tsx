@@ -2,30 +2,37 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { isArticle, type Lesson } from '#content/lessons/lesson.ts';
-import { plainText } from '#content/text/markup.ts';
-import { pointsBesideCard, textsOfSummary } from '#content/lessons/summary.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { omitPointsRepeatingCard, getSummaryTexts } from '#content/lessons/summary.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
 import { ShareDialog } from '#view/features/page/share-dialog.tsx';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
-import { References } from '#view/features/reading/references-provider.tsx';
-import { WholeIdea } from '#view/features/reading/section-recap.tsx';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
+import { SectionRecap } from '#view/features/reading/section-recap.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import css from './lesson-end.module.css';
-import { conceptsEnding, loadLesson, ONE_PAGE_ID, pathOf, summaryPathOf, type LessonData } from './lesson-positions.ts';
+import {
+  listEndingConcepts,
+  loadLesson,
+  ONE_PAGE_ID,
+  getLessonPath,
+  getSummaryPath,
+  type LessonData,
+} from './lesson-positions.ts';
 import styles from './lesson-screen.module.css';
 
 export const summaryScreen: Screen<LessonData> = {
   isFocused: true,
   load: loadLesson,
   title: ({ section }) => `${section.title}: summary`,
-  description: ({ section }) => plainText(section.takeaway ?? section.title),
+  description: ({ section }) => markupToPlainText(section.takeaway ?? section.title),
   View: ({ data: { content, section } }) => (
     <StudyFrame
       class={styles.lesson}
@@ -35,22 +42,22 @@ export const summaryScreen: Screen<LessonData> = {
           isHeading={false}
           title={section.title}
           back={{ path: `/learn/${content.module.id}/`, name: content.module.title }}
-          end={<ShareSummary section={section} />}
+          end={<ShareSummaryButton section={section} />}
         />
       }
     >
-      <Summary content={content} section={section} />
-      <StudyFoot
+      <LessonSummary content={content} section={section} />
+      <StudyFooter
         secondary={
           !isArticle(section) && (
-            <FootAction href={href(`${pathOf(section)}#${ONE_PAGE_ID}`)}>Read as one page</FootAction>
+            <FooterAction href={href(`${getLessonPath(section)}#${ONE_PAGE_ID}`)}>Read as one page</FooterAction>
           )
         }
       >
-        <Button variant="go" href={href(pathOf(section))}>
+        <Button variant="go" href={href(getLessonPath(section))}>
           Open the lesson
         </Button>
-      </StudyFoot>
+      </StudyFooter>
     </StudyFrame>
   ),
 };
@@ -64,13 +71,15 @@ interface SummaryProps extends LessonData {
 }
 
 /** A section that has no summary shows its drawing and its takeaway. */
-export function Summary({ content, section, card, handedOver, children }: SummaryProps) {
-  const onCards = card ? conceptsEnding({ content, section }).map(({ summary }) => summary) : [];
+export function LessonSummary({ content, section, card, handedOver, children }: SummaryProps) {
+  const onCards = card ? listEndingConcepts({ content, section }).map(({ summary }) => summary) : [];
   const Heading = card ? 'h2' : 'h1';
   const isOnCard = onCards.length > 0;
   const texts =
-    isOnCard && section.summary ? pointsBesideCard(section.summary) : [section.takeaway, textsOfSummary(section)];
-  const sources = useMemo(() => citedOrder([onCards, texts], content.sources), []);
+    isOnCard && section.summary
+      ? omitPointsRepeatingCard(section.summary)
+      : [section.takeaway, getSummaryTexts(section)];
+  const sources = useMemo(() => listCitedSources([onCards, texts], content.sources), []);
   const below = (
     <div class={`stack ${css.below}`}>
       {!section.summary && handedOver}
@@ -79,12 +88,12 @@ export function Summary({ content, section, card, handedOver, children }: Summar
     </div>
   );
   return (
-    <References sources={sources} meanings={content.meanings}>
+    <ReferencesProvider sources={sources} meanings={content.meanings}>
       <article class={`stack loose ${css.summary}`} data-beside data-summary>
         {section.summary ? (
-          <WholeIdea section={section} heading={Heading} {...{ card, isOnCard, below }}>
+          <SectionRecap section={section} heading={Heading} {...{ card, isOnCard, below }}>
             {handedOver}
-          </WholeIdea>
+          </SectionRecap>
         ) : (
           <div class={css.plain}>
             <div
@@ -98,11 +107,11 @@ export function Summary({ content, section, card, handedOver, children }: Summar
         )}
         {!section.summary && below}
       </article>
-    </References>
+    </ReferencesProvider>
   );
 }
 
-export function ShareSummary({ section }: { readonly section: Lesson }) {
+export function ShareSummaryButton({ section }: { readonly section: Lesson }) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
@@ -112,7 +121,7 @@ export function ShareSummary({ section }: { readonly section: Lesson }) {
       <span class={styles.share}>
         <ShareDialog
           heading="Send this to a colleague"
-          path={summaryPathOf(section)}
+          path={getSummaryPath(section)}
           title={section.title}
           isOpen={isOpen}
           onClose={() => setOpen(false)}

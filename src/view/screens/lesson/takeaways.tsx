@@ -1,11 +1,11 @@
 import type { VNode } from 'preact';
 import { QuestionBanner } from '#view/features/questions/question-banner.tsx';
 import { QuestionsTable } from '#view/features/questions/questions-table.tsx';
-import { KeyCard } from '#view/features/reading/key-concept-card.tsx';
-import { conceptsEnding, type LessonData } from './lesson-positions.ts';
+import { KeyConceptCard } from '#view/features/reading/key-concept-card.tsx';
+import { listEndingConcepts, type LessonData } from './lesson-positions.ts';
 
 /** The questions to ask that a section hands over, or all of them at the close of the course. */
-export function HandedOver({ content: { questions, summary }, section }: LessonData): VNode {
+export function TakeawayQuestions({ content: { questions, summary }, section }: LessonData): VNode {
   if (summary.deeper.some(({ id, isClosing }) => isClosing && id === section.id)) {
     return <QuestionsTable questions={questions} />;
   }
@@ -21,12 +21,12 @@ export function HandedOver({ content: { questions, summary }, section }: LessonD
 }
 
 /** The first card carries the question that the section hands over in place of its own, so that each question appears once. */
-export function EndingCards(lesson: LessonData): VNode {
+export function EndingConceptCards(lesson: LessonData): VNode {
   const questions = lesson.content.questions.filter(({ section }) => section === lesson.section.id);
   return (
     <>
-      {conceptsEnding(lesson).map((concept, index) => (
-        <KeyCard
+      {listEndingConcepts(lesson).map((concept, index) => (
+        <KeyConceptCard
           key={concept.id}
           concept={concept}
           questions={index === 0 ? questions : []}

@@ -7,7 +7,7 @@ import type { LessonModel } from './lesson-model.ts';
 import { isInArticle } from './lesson-state.ts';
 
 /** After a step forward or back, scrolls to the top and moves the focus there, before the step is painted. */
-export function useShownStep(model: LessonModel, page: RefObject<HTMLElement | null>): void {
+export function useStepFocus(model: LessonModel, page: RefObject<HTMLElement | null>): void {
   const { navigation } = useServices();
   const { at, isLoaded, onePageAt } = model.state.value;
   const isOnePage = onePageAt !== null || isInArticle(model.state.value);

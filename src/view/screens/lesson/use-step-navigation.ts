@@ -1,10 +1,10 @@
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import type { LessonModel } from './lesson-model.ts';
 import { hasOpenQuestion, isInArticle } from './lesson-state.ts';
-import type { Exits } from './step/step-frame.tsx';
+import type { StepNavigation } from './step/step-frame.tsx';
 
 /** The ways out of a step, with their keys. A page that scrolls leaves Space and the arrow keys to the browser. */
-export function useExits(model: LessonModel, turnPage: (move: () => void) => void): Exits {
+export function useStepNavigation(model: LessonModel, turnPage: (move: () => void) => void): StepNavigation {
   const { at, isRead, onePageAt, repeated } = model.state.value;
   const step = model.step.value;
   const goOn = () => turnPage(model.forward);

@@ -1,10 +1,10 @@
 import { href } from '#device/services/device/navigation-service.ts';
 import { useWriting } from '#view/features/writing/use-writing.ts';
-import type { NotePlace } from '#view/features/notes/note.ts';
-import { NoteField, typeNote } from '#view/features/notes/note-field.tsx';
+import type { NoteTarget } from '#view/features/notes/note.ts';
+import { NoteField, updateNoteFields } from '#view/features/notes/note-field.tsx';
 
 /** The learner's answer to the question at the end of a section, which is kept as a note. */
-export function YourAnswer({ place, describedBy }: { readonly place: NotePlace; readonly describedBy: string }) {
+export function YourAnswerField({ place, describedBy }: { readonly place: NoteTarget; readonly describedBy: string }) {
   const writing = useWriting('note', place.key);
   return (
     <>
@@ -12,7 +12,7 @@ export function YourAnswer({ place, describedBy }: { readonly place: NotePlace; 
         writing={writing}
         label="Your answer (optional)"
         describedBy={describedBy}
-        onInput={(text) => typeNote(writing, text === '' ? null : place, text)}
+        onInput={(text) => updateNoteFields(writing, text === '' ? null : place, text)}
       />
       {writing.text('text') !== '' && (
         <p class="quiet">

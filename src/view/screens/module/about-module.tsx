@@ -4,9 +4,9 @@ import type { Module } from '#content/track.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import { SourceList } from '#view/ui/text/source-list.tsx';
-import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
+import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import { FurtherReading } from '#view/features/reading/further-reading.tsx';
-import { CaseText } from '#view/features/reading/case-study-text.tsx';
+import { CaseStudyText } from '#view/features/reading/case-study-text.tsx';
 import styles from './module-screen.module.css';
 
 interface AboutModuleProps {
@@ -25,9 +25,9 @@ export function AboutModule({ content, sources, conceptNames }: AboutModuleProps
   const toRemember = [...(summary.hasRevisionSheet ? [] : takeaways), ...mistakes, ...didYouKnow];
   const hasReading = isComplete && Boolean(module.furtherReading?.length);
   return (
-    <Rows>
+    <RowList>
       {(module.objectives.length + summary.keyConcepts.length > 0 || openingCase) && (
-        <FoldRow title="Overview">
+        <CollapsibleRow title="Overview">
           <Texts title="What you’ll learn" texts={module.objectives} />
           <ul class="chips" aria-label="Key concepts" data-print="no">
             {summary.keyConcepts.map((concept) => (
@@ -40,20 +40,20 @@ export function AboutModule({ content, sources, conceptNames }: AboutModuleProps
             // A text prints a case in frames as its first screen.
             <div class="stack loose" data-print={openingCase.frames && summary.sections[0]?.isText ? 'no' : undefined}>
               <h3>Case study: {openingCase.title}</h3>
-              <CaseText openingCase={openingCase} />
+              <CaseStudyText openingCase={openingCase} />
             </div>
           )}
-        </FoldRow>
+        </CollapsibleRow>
       )}
       {isComplete && toRemember.length > 0 && (
-        <FoldRow title={summary.hasRevisionSheet ? 'Myths and surprises' : 'What to remember'}>
+        <CollapsibleRow title={summary.hasRevisionSheet ? 'Myths and surprises' : 'What to remember'}>
           {!summary.hasRevisionSheet && <Texts title="Key takeaways" texts={takeaways} />}
           <Mistakes mistakes={mistakes} />
           <Texts title="Did you know?" texts={didYouKnow} />
-        </FoldRow>
+        </CollapsibleRow>
       )}
       {(hasReading || sources.length > 0) && (
-        <FoldRow title="Further reading and sources">
+        <CollapsibleRow title="Further reading and sources">
           {hasReading && <FurtherReading readings={module.furtherReading ?? []} sources={content.sources} />}
           {sources.length > 0 && (
             <>
@@ -61,9 +61,9 @@ export function AboutModule({ content, sources, conceptNames }: AboutModuleProps
               <SourceList sources={sources} />
             </>
           )}
-        </FoldRow>
+        </CollapsibleRow>
       )}
-    </Rows>
+    </RowList>
   );
 }
 

@@ -1,14 +1,14 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import { moduleState, type ModuleState } from '#study/progress/course/module-state.ts';
+import { computeModuleState, type ModuleState } from '#study/progress/course/module-state.ts';
 import type { Services } from '#device/services/services.ts';
-import { loadExtraOffers, type ExtraOffers } from '#view/features/modules/extra-step-offers.ts';
-import { sectionMarks, type SectionMarks } from '#view/features/modules/section-status.ts';
-import { keepLoading, latestLoad, stateOf } from '#view/features/page/screen-model.ts';
+import { loadExtraStepOffers, type ExtraStepOffers } from '#view/features/modules/extra-step-offers.ts';
+import { getSectionStatuses, type SectionStatuses } from '#view/features/modules/section-status.ts';
+import { loadAndWatch, createLatestLoader, createModelState } from '#view/features/page/screen-model.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';
 
 interface ModulePageState {
-  readonly marks: SectionMarks;
-  readonly extras: ExtraOffers;
+  readonly marks: SectionStatuses;
+  readonly extras: ExtraStepOffers;
   /** `undefined` until the log has been read. */
   readonly state: ModuleState | undefined;
 }
@@ -18,13 +18,13 @@ export function createModuleModel(
   { progress, content }: Pick<Services, 'progress' | 'content'>,
   module: ModuleSummary,
 ) {
-  const { state, set } = stateOf<ModulePageState>({ marks: new Map(), extras: new Map(), state: undefined });
-  const load = latestLoad(async (isLatest) => {
+  const { state, set } = createModelState<ModulePageState>({ marks: new Map(), extras: new Map(), state: undefined });
+  const load = createLatestLoader(async (isLatest) => {
     const standing = await readStanding({ progress, content });
     if (!standing.ok || !isLatest()) return;
-    set({ marks: sectionMarks([module], standing.value), state: moduleState(module, standing.value) });
-    const extras = await loadExtraOffers(content, standing.value);
+    set({ marks: getSectionStatuses([module], standing.value), state: computeModuleState(module, standing.value) });
+    const extras = await loadExtraStepOffers(content, standing.value);
     if (isLatest()) set({ extras });
   });
-  return { state, watch: () => keepLoading(progress, load, ['section', 'check', 'prompt']) };
+  return { state, watch: () => loadAndWatch(progress, load, ['section', 'check', 'prompt']) };
 }

@@ -1,28 +1,28 @@
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { Drawings, ModuleContent, ModuleSummary } from '#content/compiled.ts';
 import type { Source } from '#content/reference/source.ts';
 import type { Module } from '#content/track.ts';
-import { moduleState, type ModuleState } from '#study/progress/course/module-state.ts';
+import { computeModuleState, type ModuleState } from '#study/progress/course/module-state.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
-import { Foot } from '#view/ui/layout/footer.tsx';
+import { Footer } from '#view/ui/layout/footer.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { ModuleCover } from '#view/features/modules/module-cover.tsx';
 import { CoreSections, DeeperSections } from '#view/features/modules/section-list.tsx';
-import type { SectionMarks } from '#view/features/modules/section-status.ts';
-import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
+import type { SectionStatuses } from '#view/features/modules/section-status.ts';
+import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { useWatched } from '#view/features/page/screen-model.ts';
+import { useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
-import { OnPaper } from '#view/features/print/print-only.tsx';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
-import { References } from '#view/features/reading/references-provider.tsx';
-import { WORD_GAP } from '#view/ui/text/word-separator.ts';
-import { pathOfStep } from '#study/progress/course/next-step.ts';
-import { noStanding } from '#study/progress/course/standing.ts';
+import { PrintOnly } from '#view/features/print/print-only.tsx';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
+import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
+import { getCourseStepPath } from '#study/progress/course/next-step.ts';
+import { emptyStanding } from '#study/progress/course/standing.ts';
 import { AboutModule } from './about-module.tsx';
 import { createModuleModel } from './module-model.ts';
 import styles from './module-screen.module.css';
@@ -48,7 +48,7 @@ export const moduleScreen: Screen<ModuleData> = {
       content: found,
       drawings,
       conceptNames: Object.fromEntries(track.keyConcepts.map(({ id, name }) => [id, name])),
-      sources: citedOrder(
+      sources: listCitedSources(
         textsOf(found.summary.hasRevisionSheet ? { ...found.module, takeaways: [] } : found.module),
         found.sources,
       ),
@@ -70,11 +70,11 @@ function textsOf({ status, summary, objectives, ...around }: Module) {
 function ModuleView({ data }: { readonly data: ModuleData }) {
   const { content, sources, drawings } = data;
   const { summary: module } = content;
-  const { marks, extras, state } = useWatched((services) => createModuleModel(services, module)).state.value;
-  const { next } = state ?? moduleState(module, noStanding);
+  const { marks, extras, state } = useScreenModel((services) => createModuleModel(services, module)).state.value;
+  const { next } = state ?? computeModuleState(module, emptyStanding);
   const isReadable = module.status === 'complete';
   return (
-    <References sources={sources} meanings={content.meanings}>
+    <ReferencesProvider sources={sources} meanings={content.meanings}>
       <div class={classNames('page', styles.page)} data-hue={module.hue} data-columns>
         <PageHeader title="Learn" isHeading={false} back={{ path: '/learn/', name: 'Learn' }} />
         <div class={styles.cover}>
@@ -82,7 +82,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
             <h1 tabIndex={-1}>
               <span class="hidden-text">
                 {module.id}
-                {WORD_GAP}
+                {WORD_SEPARATOR}
               </span>
               {module.title}
             </h1>
@@ -104,23 +104,23 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
             <CoreSections {...{ module, state, marks, extras, drawings }} />
             {module.hasRevisionSheet && (
               <div class={styles.revise} data-print="no">
-                <Rows>
+                <RowList>
                   <LinkRow href={href(`/revise/${module.id}/`)} end="before the check">
                     Revision sheet
                   </LinkRow>
-                </Rows>
+                </RowList>
               </div>
             )}
           </section>
         )}
         {isReadable && module.deeper.length > 0 && (
           <div class={styles.deeper}>
-            <Rows>
-              <FoldRow title="Go deeper" end={counted(module.deeper.length, 'section')}>
+            <RowList>
+              <CollapsibleRow title="Go deeper" end={formatCount(module.deeper.length, 'section')}>
                 <p class="quiet">For people who build or run these systems. Not covered in the check.</p>
                 <DeeperSections {...{ module, marks, extras, drawings }} />
-              </FoldRow>
-            </Rows>
+              </CollapsibleRow>
+            </RowList>
           </div>
         )}
         <div class={styles.more}>
@@ -129,20 +129,20 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
         </div>
         {isReadable && (
           <div class={styles.foot}>
-            <Foot>
-              <Button variant="go" href={href(next ? pathOfStep(next) : '/')}>
+            <Footer>
+              <Button variant="go" href={href(next ? getCourseStepPath(next) : '/')}>
                 {nextWords(next, marks)}
               </Button>
-            </Foot>
+            </Footer>
           </div>
         )}
       </div>
-      {isReadable && <OnPaper load={loadPrintedSections} props={{ content }} isAdded />}
-    </References>
+      {isReadable && <PrintOnly load={loadPrintedSections} props={{ content }} isAdded />}
+    </ReferencesProvider>
   );
 }
 
-function nextWords(next: ModuleState['next'], marks: SectionMarks): string {
+function nextWords(next: ModuleState['next'], marks: SectionStatuses): string {
   if (!next) return 'See what’s next';
   if (next.kind === 'check') return next.open ? 'Finish your check' : 'Take the check';
   return `${marks.get(next.section.id) === 'open' ? 'Continue' : 'Start'}: ${next.section.title}`;
@@ -179,16 +179,16 @@ function testOutWords(check: string, state: ModuleState | undefined) {
 function Tools({ module: { id, status } }: { readonly module: ModuleSummary }) {
   return (
     <div data-print="no">
-      <Rows>
-        <FoldRow title="Cards and printing">
+      <RowList>
+        <CollapsibleRow title="Cards and printing">
           <div class="lines">
             <LinkRow href={href(`/cards/?module=${id}`)}>This module’s cards</LinkRow>
             <LinkRow href={href(`/cards/cram/?module=${id}`)}>Cram this module</LinkRow>
             <LinkRow href={href('/you/settings/#deadline')}>Set a deadline</LinkRow>
           </div>
           {status === 'complete' && <Button onClick={() => print()}>Print this module</Button>}
-        </FoldRow>
-      </Rows>
+        </CollapsibleRow>
+      </RowList>
     </div>
   );
 }

@@ -1,18 +1,18 @@
 import type { ModuleContent } from '#content/compiled.ts';
-import { textsOfSummary } from '#content/lessons/summary.ts';
+import { getSummaryTexts } from '#content/lessons/summary.ts';
 import type { Source } from '#content/reference/source.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
-import { References } from '#view/features/reading/references-provider.tsx';
-import { WholeIdea } from '#view/features/reading/section-recap.tsx';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
+import { SectionRecap } from '#view/features/reading/section-recap.tsx';
 import styles from './revision-screen.module.css';
 
 interface RevisionData {
@@ -26,8 +26,8 @@ export const revisionScreen: Screen<RevisionData> = {
   load: async ({ module = '' }, files) => {
     const content = await files.module(module);
     if (content?.module.status !== 'complete') return undefined;
-    const texts = content.sections.map((section) => [section.takeaway, textsOfSummary(section)]);
-    return { content, sources: citedOrder(texts, content.sources) };
+    const texts = content.sections.map((section) => [section.takeaway, getSummaryTexts(section)]);
+    return { content, sources: listCitedSources(texts, content.sources) };
   },
   title: ({ content: { module } }) => `Revision sheet ${module.id}: ${module.title}`,
   View: RevisionView,
@@ -36,7 +36,7 @@ export const revisionScreen: Screen<RevisionData> = {
 function RevisionView({ data: { content, sources } }: { readonly data: RevisionData }) {
   const { id, title, hue, items } = content.summary;
   return (
-    <References sources={sources} meanings={content.meanings}>
+    <ReferencesProvider sources={sources} meanings={content.meanings}>
       <StudyFrame
         isLong
         hue={hue}
@@ -49,7 +49,7 @@ function RevisionView({ data: { content, sources } }: { readonly data: RevisionD
                 {index + 1}. {section.title}
               </LinkRow>
             </h2>
-            <WholeIdea section={section} heading="h3" />
+            <SectionRecap section={section} heading="h3" />
             {!section.summary && section.takeaway && <Prose as="p" class="read" text={section.takeaway} />}
           </section>
         ))}
@@ -59,14 +59,14 @@ function RevisionView({ data: { content, sources } }: { readonly data: RevisionD
             <SourceList sources={sources} />
           </section>
         )}
-        <StudyFoot secondary={<FootAction onClick={() => print()}>Print</FootAction>}>
+        <StudyFooter secondary={<FooterAction onClick={() => print()}>Print</FooterAction>}>
           {items > 0 && (
             <Button variant="go" href={href(`/check/${id}/`)}>
               Take the check
             </Button>
           )}
-        </StudyFoot>
+        </StudyFooter>
       </StudyFrame>
-    </References>
+    </ReferencesProvider>
   );
 }

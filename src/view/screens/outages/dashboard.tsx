@@ -1,22 +1,29 @@
-import type { OutagePage, PlayedMoment } from '#content/compiled.ts';
-import { plainText } from '#content/text/markup.ts';
+import type { OutagePage, CompiledOutageMoment } from '#content/compiled.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { Diagram } from './diagram.tsx';
-import { evidenceOf, lookOf, momentOf, nameOfPart, openEvidence, openOption } from './outage-play.ts';
+import { OutageDiagramView } from './diagram.tsx';
+import {
+  getAvailableEvidence,
+  computeDiagramAppearance,
+  getCurrentMoment,
+  getDiagramPartName,
+  findOpenEvidence,
+  findOpenOption,
+} from './outage-play.ts';
 import styles from './dashboard.module.css';
 import type { OutageModel } from './use-outage.ts';
 
 /** The clock, the graph and the diagram, which stay in their places from the first moment to the last. */
-export function Dashboard({ model: { outage, play, lookAt } }: { readonly model: OutageModel }) {
-  const moment = momentOf(outage, play);
-  const evidence = evidenceOf(outage, play);
+export function OutageDashboard({ model: { outage, play, lookAt } }: { readonly model: OutageModel }) {
+  const moment = getCurrentMoment(outage, play);
+  const evidence = getAvailableEvidence(outage, play);
   const tap = (part: string): void => {
     const found = evidence.find((each) => each.part === part)?.text ?? '';
     // A tap during the alert also brings up the question.
     const asked = moment.stage === 'alert' ? outage.moments[play.step + 1]?.question?.prompt : undefined;
     lookAt(part);
-    announce(plainText(`${nameOfPart(outage, part)}: ${found} ${asked ?? ''}`));
+    announce(markupToPlainText(`${getDiagramPartName(outage, part)}: ${found} ${asked ?? ''}`));
   };
   if (!outage.diagram) {
     return (
@@ -33,13 +40,13 @@ export function Dashboard({ model: { outage, play, lookAt } }: { readonly model:
         </p>
         {outage.graph && <Graph graph={outage.graph} moment={moment} />}
       </div>
-      <Diagram
+      <OutageDiagramView
         diagram={outage.diagram}
-        look={lookOf(outage, play)}
+        look={computeDiagramAppearance(outage, play)}
         meaning={moment.meaning ?? ''}
         tappable={evidence.map(({ part }) => part)}
         seen={play.seen}
-        marked={openEvidence(outage, play)?.part ?? openOption(outage, play)?.seenAt}
+        marked={findOpenEvidence(outage, play)?.part ?? findOpenOption(outage, play)?.seenAt}
         onTap={tap}
       />
     </div>
@@ -48,7 +55,7 @@ export function Dashboard({ model: { outage, play, lookAt } }: { readonly model:
 
 interface GraphProps {
   readonly graph: NonNullable<OutagePage['graph']>;
-  readonly moment: PlayedMoment;
+  readonly moment: CompiledOutageMoment;
 }
 
 /** It is drawn up to the present moment only, so that it gives nothing away. */

@@ -1,15 +1,15 @@
 import type { Drawing, Point } from '#content/figures/drawing.ts';
-import { DIAGRAM_SIZE, wireName } from '#content/outages/outage-diagram.ts';
-import type { DiagramLook, OutageDiagram } from '#content/outages/outage.ts';
-import { canvas } from '#view/ui/drawing/canvas.ts';
-import { nodeBox } from '#view/ui/drawing/geometry.ts';
-import { Note } from '#view/ui/drawing/shapes.tsx';
+import { DIAGRAM_SIZE, getOutageWireKey } from '#content/outages/outage-diagram.ts';
+import type { DiagramOverrides, OutageDiagram } from '#content/outages/outage.ts';
+import { svgCanvasClass } from '#view/ui/drawing/canvas.ts';
+import { getNodeHalfSize } from '#view/ui/drawing/geometry.ts';
+import { TextShape } from '#view/ui/drawing/shapes.tsx';
 import { DrawingParts } from '#view/ui/drawing/drawing-view.tsx';
 import styles from './diagram.module.css';
 
 interface DiagramProps {
   readonly diagram: OutageDiagram;
-  readonly look: DiagramLook;
+  readonly look: DiagramOverrides;
   readonly meaning: string;
   /** The parts that have evidence, and those among them that the reader has looked at. */
   readonly tappable?: readonly string[];
@@ -22,13 +22,18 @@ interface DiagramProps {
 const { width, height } = DIAGRAM_SIZE;
 
 /** The diagram of an outage. A button lies over each part that has evidence. */
-export function Diagram({ diagram, look, meaning, tappable = [], seen = [], marked, onTap }: DiagramProps) {
+export function OutageDiagramView({ diagram, look, meaning, tappable = [], seen = [], marked, onTap }: DiagramProps) {
   const parts = diagram.parts.map((part) => ({ ...part, ...look.parts?.[part.id] }));
   const notes = parts.flatMap(({ name, note }) => (note ? [`${name}: ${note}.`] : []));
   const withEvidence = parts.filter(({ id }) => tappable.includes(id));
   return (
     <div class={styles.diagram}>
-      <svg class={canvas} viewBox={`0 0 ${width} ${height}`} role="img" aria-label={[meaning, ...notes].join(' ')}>
+      <svg
+        class={svgCanvasClass}
+        viewBox={`0 0 ${width} ${height}`}
+        role="img"
+        aria-label={[meaning, ...notes].join(' ')}
+      >
         {diagram.areas?.map((area) => (
           <Area key={area.name} {...area} />
         ))}
@@ -36,7 +41,7 @@ export function Diagram({ diagram, look, meaning, tappable = [], seen = [], mark
         <DrawingParts {...drawnWith(diagram, look)} />
         <g class={styles.notes} data-notes>
           {parts.map(
-            ({ id, at, note, hasCrown }) => note && <Note key={id} at={placeOfNote(at, hasCrown)} text={note} />,
+            ({ id, at, note, hasCrown }) => note && <TextShape key={id} at={placeOfNote(at, hasCrown)} text={note} />,
           )}
         </g>
         {withEvidence.map(({ id, name, at }) => !seen.includes(id) && <Unseen key={id} name={name} at={at} />)}
@@ -67,16 +72,16 @@ function layOver(button: HTMLElement | null, { name, at: [x, y] }: AtPart): void
 const placeOfNote = ([x, y]: Point, hasCrown = false): Point => [x, y < 0.4 * height && !hasCrown ? y - 23 : y + 23];
 
 const share = (part: number, whole: number): string => `${(100 * part) / whole}%`;
-const halfWidth = (name: string): number => nodeBox({ label: name })[0];
+const halfWidth = (name: string): number => getNodeHalfSize({ label: name })[0];
 
-function drawnWith({ parts, wires }: OutageDiagram, look: DiagramLook): Pick<Drawing, 'nodes' | 'wires'> {
+function drawnWith({ parts, wires }: OutageDiagram, look: DiagramOverrides): Pick<Drawing, 'nodes' | 'wires'> {
   return {
     nodes: parts.map(({ id, name, at }) => {
       const { state, hasCrown } = look.parts?.[id] ?? {};
       return { id, at, label: name, state, hasCrown };
     }),
     wires: wires.map((wire) => {
-      const state = look.wires?.[wireName(wire)];
+      const state = look.wires?.[getOutageWireKey(wire)];
       return state === 'busy' ? { ...wire, hasArrow: true, message: {} } : { ...wire, hasArrow: true, state };
     }),
   };

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { nounFor } from '#base/plural.ts';
+import { pluralise } from '#base/plural.ts';
 import type { Source } from '#content/reference/source.ts';
 import { outagePath } from '#study/progress/course/outages.ts';
 import { Prose } from '#view/figures/prose.tsx';
@@ -8,11 +8,11 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { ShareDialog } from '#view/features/page/share-dialog.tsx';
 import { useDay } from '#view/features/day/use-day.ts';
-import { WayOnButton, wayThroughDay } from '#view/features/day/next-action.tsx';
+import { NextActionButton, getNextDayAction } from '#view/features/day/next-action.tsx';
 import styles from './outage-screen.module.css';
 import type { OutageModel } from './use-outage.ts';
 
@@ -22,7 +22,7 @@ interface EndingProps {
 }
 
 /** Where the reader can go from an outage. The sources stand only here, because their titles may give the cause away. */
-export function Ending({ model: { outage, focusKey, play, goTo }, sources }: EndingProps) {
+export function OutageEnding({ model: { outage, focusKey, play, goTo }, sources }: EndingProps) {
   const heading = useFocus<HTMLHeadingElement>(focusKey);
   const [isSharing, setSharing] = useState(false);
   const day = useDay();
@@ -49,16 +49,16 @@ export function Ending({ model: { outage, focusKey, play, goTo }, sources }: End
             <Button href={href(outage.model.path)}>Open this configuration in the model</Button>
           </Disclosure>
         )}
-        <Disclosure summary={nounFor(sources.length, 'Source')}>
+        <Disclosure summary={pluralise(sources.length, 'Source')}>
           <SourceList sources={sources} />
         </Disclosure>
       </Sheet>
-      <StudyFoot
+      <StudyFooter
         onBack={() => goTo(play.step - 1)}
-        secondary={<FootAction href={href('/outages/')}>All outages</FootAction>}
+        secondary={<FooterAction href={href('/outages/')}>All outages</FooterAction>}
       >
-        {day !== undefined && <WayOnButton way={wayThroughDay(day)} />}
-      </StudyFoot>
+        {day !== undefined && <NextActionButton way={getNextDayAction(day)} />}
+      </StudyFooter>
     </>
   );
 }

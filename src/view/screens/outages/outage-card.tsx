@@ -3,7 +3,7 @@ import type { CompiledCard } from '#content/compiled.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
 import { useServices } from '#device/services/services.ts';
 import { useFocus } from '#view/ui/layout/focus.ts';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { CardFace } from '#view/features/cards/card-face.tsx';
 import { CardSurface } from '#view/features/cards/card-surface.tsx';
 import { isDoubleTap } from '#view/features/cards/double-tap.ts';
@@ -51,9 +51,9 @@ export function OutageCard({ card, isShown, grade, focusKey, onShow, onGrade, on
         </CardSurface>
         {grade && <p ref={gradedNote}>This card will come back in your reviews.</p>}
       </section>
-      <StudyFoot onBack={onBack} secondary={!grade && <FootAction onClick={onNext}>Skip the card</FootAction>}>
+      <StudyFooter onBack={onBack} secondary={!grade && <FooterAction onClick={onNext}>Skip the card</FooterAction>}>
         {grade ? <NextButton onNext={onNext} /> : <RecallButtons {...{ isShown, show, answer }} isFirst={false} />}
-      </StudyFoot>
+      </StudyFooter>
     </>
   );
 }

@@ -1,24 +1,24 @@
 import type { OutagePage, OutagePages } from '#content/compiled.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
-import { StudyFoot } from '#view/ui/layout/study-footer.tsx';
-import { Beads } from '#view/ui/drawing/progress-dots.tsx';
+import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
+import { ProgressDots } from '#view/ui/drawing/progress-dots.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { OnPaper } from '#view/features/print/print-only.tsx';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
-import { References } from '#view/features/reading/references-provider.tsx';
+import { PrintOnly } from '#view/features/print/print-only.tsx';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { Ending } from './ending.tsx';
+import { OutageEnding } from './ending.tsx';
 import { NextButton } from './next-button.tsx';
 import { OutageCard } from './outage-card.tsx';
-import { evidenceOf, stepsOf, type OutagePart } from './outage-play.ts';
+import { getAvailableEvidence, listOutageSteps, type OutageStep } from './outage-play.ts';
 import styles from './outage-screen.module.css';
-import { Question } from './outage-question.tsx';
-import { Dashboard } from './dashboard.tsx';
+import { OutageQuestion } from './outage-question.tsx';
+import { OutageDashboard } from './dashboard.tsx';
 import { useOutage, type OutageModel } from './use-outage.ts';
-import { LESSON } from './use-play-state.ts';
+import { LESSON_FRAGMENT } from './use-play-state.ts';
 
 interface OutageData extends Omit<OutagePages, 'outages'> {
   readonly outage: OutagePage;
@@ -29,7 +29,7 @@ export const outageScreen: Screen<OutageData> = {
   load: async ({ id }, content) => {
     const pages = await content.outages();
     const outage = pages?.outages.find((each) => each.id === id);
-    return pages && outage && { outage, meanings: pages.meanings, sources: citedOrder(outage, pages.sources) };
+    return pages && outage && { outage, meanings: pages.meanings, sources: listCitedSources(outage, pages.sources) };
   },
   title: ({ outage }) => `${outage.title} · Real outages`,
   View: ({ data }) => <OutageView key={data.outage.id} {...data} />,
@@ -45,43 +45,43 @@ const loadPrinted = async () => (await import('./printed-outage.tsx')).PrintedOu
 
 function OutageView({ outage, sources, meanings }: OutageData) {
   const model = useOutage(outage);
-  const steps = stepsOf(outage, model.play);
+  const steps = listOutageSteps(outage, model.play);
   const step = steps[model.play.step] ?? { stage: 'end' };
   return (
     // The moments have no footnotes, because the list that they would lead to is part of the ending.
-    <References sources={[]} meanings={meanings}>
+    <ReferencesProvider sources={[]} meanings={meanings}>
       <StudyFrame
         class={styles.outage}
         hue={outage.hue}
         header={<PageHeader title={outage.title} back={{ path: '/outages/', name: 'Real outages' }} />}
         progress={
-          <Beads
+          <ProgressDots
             beads={steps.map((_, index) => ({ isLit: index <= model.play.step }))}
             at={model.play.step}
             label={`Step ${model.play.step + 1} of ${steps.length}`}
           />
         }
       >
-        <Dashboard model={model} />
+        <OutageDashboard model={model} />
         <div class={styles.step} key={model.play.step}>
           <StorageNotice error={model.error} onRetry={model.retry} />
-          {step.stage === 'end' ? <Ending {...{ model, sources }} /> : <StepWords {...{ model, step }} />}
+          {step.stage === 'end' ? <OutageEnding {...{ model, sources }} /> : <StepWords {...{ model, step }} />}
           {step.stage !== 'end' && step.stage !== 'card' && <Onward model={model} step={step} />}
         </div>
-        <OnPaper load={loadPrinted} props={{ outage, sources }} />
+        <PrintOnly load={loadPrinted} props={{ outage, sources }} />
       </StudyFrame>
-    </References>
+    </ReferencesProvider>
   );
 }
 
 interface StepProps {
   readonly model: OutageModel;
-  readonly step: OutagePart;
+  readonly step: OutageStep;
 }
 
 function StepWords({ model, step }: StepProps) {
   const { outage, play, focusKey, showCard, gradeCard } = model;
-  if ('texts' in step && step.question) return <Question model={model} moment={step} question={step.question} />;
+  if ('texts' in step && step.question) return <OutageQuestion model={model} moment={step} question={step.question} />;
   if (step.stage === 'card' && outage.card) {
     return (
       <OutageCard
@@ -105,13 +105,13 @@ function Told({ model: { outage, play, focusKey }, step }: StepProps) {
   const moment = 'texts' in step ? step : undefined;
   const heading = step.stage === 'alert' ? 'You are on call' : 'What really happened';
   return (
-    <div ref={words} class={styles.words} id={moment ? undefined : LESSON}>
+    <div ref={words} class={styles.words} id={moment ? undefined : LESSON_FRAGMENT}>
       <h2 class="kicker">{moment ? heading : 'What to take from it'} </h2>
       {moment?.time && <span class="hidden-text">{moment.time}. </span>}
       {(moment?.texts ?? [outage.lesson ?? '']).map((text) => (
         <Prose key={text} as="p" class="read" text={`${text} `} />
       ))}
-      {evidenceOf(outage, play).length > 0 && (
+      {getAvailableEvidence(outage, play).length > 0 && (
         <p class={styles.prompt}>Look at the parts with a question mark, and then answer.</p>
       )}
     </div>
@@ -120,10 +120,10 @@ function Told({ model: { outage, play, focusKey }, step }: StepProps) {
 
 function Onward({ model: { outage, play, goTo }, step }: StepProps) {
   const isOpen = 'texts' in step && step.question && play.answers[step.question.id] === undefined;
-  const looksAround = step.stage === 'alert' && evidenceOf(outage, play).length > 0;
+  const looksAround = step.stage === 'alert' && getAvailableEvidence(outage, play).length > 0;
   return (
-    <StudyFoot onBack={play.step > 0 ? () => goTo(play.step - 1) : undefined}>
+    <StudyFooter onBack={play.step > 0 ? () => goTo(play.step - 1) : undefined}>
       {!isOpen && <NextButton label={looksAround ? 'Look around' : 'Next'} onNext={() => goTo(play.step + 1)} />}
-    </StudyFoot>
+    </StudyFooter>
   );
 }

@@ -1,14 +1,14 @@
-import { capitalized } from '#base/capitalise.ts';
+import { capitalise } from '#base/capitalise.ts';
 import type { Drawings, OutageSummary, ModuleSummary } from '#content/compiled.ts';
-import { plainText } from '#content/text/markup.ts';
-import { outagesOf } from '#study/progress/course/outages.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { listOutages } from '#study/progress/course/outages.ts';
 import type { PromptRow } from '#study/progress/projections/rows.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import type { Services } from '#device/services/services.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { keepLoading, stateOf, useWatched } from '#view/features/page/screen-model.ts';
+import { loadAndWatch, createModelState, useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import styles from './outages-screen.module.css';
 
@@ -35,7 +35,7 @@ export const outagesScreen: Screen<OutagesData> = {
 export const incidentsScreen: Screen<OutagesData> = { ...outagesScreen, title: () => 'Incidents' };
 
 function OutagesView({ data: { incidents, modules, drawings } }: { readonly data: OutagesData }) {
-  const { prompts } = useWatched(watchPrompts).state.value;
+  const { prompts } = useScreenModel(watchPrompts).state.value;
   return (
     <div class={`page ${styles.page}`} data-columns>
       <PageHeader title="Real outages" back={{ path: '/practise/', name: 'Practise' }} />
@@ -45,7 +45,7 @@ function OutagesView({ data: { incidents, modules, drawings } }: { readonly data
           : 'This course has no outages.'}
       </p>
       <ul class={styles.outages}>
-        {outagesOf(incidents, prompts ?? []).map(({ id, path, title, summary, module, isDone }) => {
+        {listOutages(incidents, prompts ?? []).map(({ id, path, title, summary, module, isDone }) => {
           const { who, what } = partsOfTitle(title);
           return (
             <li key={id}>
@@ -56,7 +56,7 @@ function OutagesView({ data: { incidents, modules, drawings } }: { readonly data
                 picture={<DrawingView drawing={drawings[`incident:${id}`]} isDecorative />}
                 kicker={[who, isDone && '✓ finished'].filter(Boolean).join(' · ')}
                 title={what}
-                note={plainText(summary)}
+                note={markupToPlainText(summary)}
               />
             </li>
           );
@@ -69,15 +69,15 @@ function OutagesView({ data: { incidents, modules, drawings } }: { readonly data
 /** A title such as "Acme, 2020: a full disk" says who and when before its colon. */
 function partsOfTitle(title: string): { readonly who: string | undefined; readonly what: string } {
   const [, who, what = title] = /^(.+?): (.+)$/.exec(title) ?? [];
-  return { who, what: capitalized(what) };
+  return { who, what: capitalise(what) };
 }
 
 /** The learner's guesses, which tell the outages that they have seen. `null` until they have been read. */
 function watchPrompts({ progress }: Services) {
-  const { state, set } = stateOf<{ readonly prompts: readonly PromptRow[] | null }>({ prompts: null });
+  const { state, set } = createModelState<{ readonly prompts: readonly PromptRow[] | null }>({ prompts: null });
   const load = async () => {
     const rows = await progress.rows('prompt');
     if (rows.ok) set({ prompts: rows.value });
   };
-  return { state, watch: () => keepLoading(progress, load, ['prompt']) };
+  return { state, watch: () => loadAndWatch(progress, load, ['prompt']) };
 }

@@ -1,19 +1,19 @@
-import { nounFor } from '#base/plural.ts';
-import type { OutagePage, OutagePages, PlayedMoment } from '#content/compiled.ts';
+import { pluralise } from '#base/plural.ts';
+import type { OutagePage, OutagePages, CompiledOutageMoment } from '#content/compiled.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { AnsweredOptions } from '#view/ui/answers/answered-options.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
-import { References } from '#view/features/reading/references-provider.tsx';
-import { Diagram } from './diagram.tsx';
-import { lookOf, nameOfPart, notBegun } from './outage-play.ts';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
+import { OutageDiagramView } from './diagram.tsx';
+import { computeDiagramAppearance, getDiagramPartName, initialPlayState } from './outage-play.ts';
 import styles from './printed-outage.module.css';
 
 /** All moments of an outage on paper, with their evidence and their answers. */
 export function PrintedOutage({ outage, sources }: { readonly outage: OutagePage } & Pick<OutagePages, 'sources'>) {
   const { title, moments, lesson, card, model } = outage;
   return (
-    <References sources={sources}>
+    <ReferencesProvider sources={sources}>
       <article class="stack loose">
         <h1>{title}</h1>
         {moments.map((moment, step) => (
@@ -23,26 +23,30 @@ export function PrintedOutage({ outage, sources }: { readonly outage: OutagePage
         {[lesson, card?.prompt, card?.answer, model?.note].map(
           (text) => text && <Prose key={text} as="p" text={text} />,
         )}
-        <h2>{nounFor(sources.length, 'Source')}</h2>
+        <h2>{pluralise(sources.length, 'Source')}</h2>
         <SourceList sources={sources} />
       </article>
-    </References>
+    </ReferencesProvider>
   );
 }
 
 interface PrintedMomentProps {
   readonly outage: OutagePage;
-  readonly moment: PlayedMoment;
+  readonly moment: CompiledOutageMoment;
   readonly step: number;
 }
 
 function PrintedMoment({ outage, moment, step }: PrintedMomentProps) {
   const { time, date, texts, meaning = '', drawing, question } = moment;
   const evidence = question?.evidence ?? [];
-  const look = lookOf(outage, { ...notBegun, step, seen: evidence.map(({ part }) => part) });
+  const look = computeDiagramAppearance(outage, { ...initialPlayState, step, seen: evidence.map(({ part }) => part) });
   return (
     <section class={styles.moment}>
-      {outage.diagram ? <Diagram diagram={outage.diagram} {...{ look, meaning }} /> : <DrawingView drawing={drawing} />}
+      {outage.diagram ? (
+        <OutageDiagramView diagram={outage.diagram} {...{ look, meaning }} />
+      ) : (
+        <DrawingView drawing={drawing} />
+      )}
       <div class="stack">
         {time && (
           <h2 class="kicker">
@@ -54,7 +58,7 @@ function PrintedMoment({ outage, moment, step }: PrintedMomentProps) {
         ))}
         {evidence.map(({ part, text }) => (
           <p key={part}>
-            <b>{nameOfPart(outage, part)}:</b> <Prose text={text} />
+            <b>{getDiagramPartName(outage, part)}:</b> <Prose text={text} />
           </p>
         ))}
         {question && (

@@ -1,18 +1,18 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { OutagePage } from '#content/compiled.ts';
-import { majorOf } from '#content/revision.ts';
-import { outageAnswered, outageFinished } from '#study/progress/course/outages.ts';
+import { getMajorRevision } from '#content/revision.ts';
+import { buildOutageAnswerEvent, buildOutageFinishEvents } from '#study/progress/course/outages.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { useServices } from '#device/services/services.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
-import { chosen, lookedAt, type Play } from './outage-play.ts';
-import { usePlay } from './use-play-state.ts';
+import { chooseOutageOption, inspectPart, type OutagePlayState } from './outage-play.ts';
+import { useOutagePlayState } from './use-play-state.ts';
 
 export interface OutageModel {
   readonly outage: OutagePage;
-  readonly play: Play;
+  readonly play: OutagePlayState;
   /** Changes whenever the words on the page should take the focus. It is `false` until the reader acts. */
   readonly focusKey: number | false;
   readonly error: StorageError | null;
@@ -30,7 +30,7 @@ export function useOutage(outage: OutagePage): OutageModel {
   const { clock } = services;
   const [error, setError] = useState<StorageError | null>(null);
   const queue = useMemo(() => createWriteQueue(services, setError), []);
-  const [play, update] = usePlay(outage);
+  const [play, update] = useOutagePlayState(outage);
   const [turns, setTurns] = useState(0);
   return {
     outage,
@@ -40,26 +40,27 @@ export function useOutage(outage: OutagePage): OutageModel {
     retry: () => void queue.flush(),
     goTo: (step) => {
       const finishes = step === outage.moments.length && step > play.step && !play.isFinished;
-      if (finishes) void queue.write(outageFinished(outage.id, studyDayOf(clock.now())));
+      if (finishes) void queue.write(buildOutageFinishEvents(outage.id, toStudyDay(clock.now())));
       update({ ...play, step, open: undefined, ...(finishes && { isFinished: true }) });
       setTurns(turns + 1);
     },
-    lookAt: (part) => update(lookedAt(outage, play, part)),
+    lookAt: (part) => update(inspectPart(outage, play, part)),
     choose: (choice) => {
       const question = outage.moments[play.step]?.question;
       if (!question) return;
       if (play.answers[question.id] === undefined) {
         const isRight = question.options.some((option) => option.id === choice && option.isRight);
-        void queue.write([outageAnswered(outage.id, question.id, { choice, isRight })]);
+        void queue.write([buildOutageAnswerEvent(outage.id, question.id, { choice, isRight })]);
         setTurns(turns + 1);
       }
-      update(chosen(play, question, choice));
+      update(chooseOutageOption(play, question, choice));
     },
-    isCardShown: play.cardShownOn !== undefined && play.cardShownOn === studyDayOf(clock.now()),
-    showCard: () => update({ ...play, cardShownOn: studyDayOf(clock.now()) }),
+    isCardShown: play.cardShownOn !== undefined && play.cardShownOn === toStudyDay(clock.now()),
+    showCard: () => update({ ...play, cardShownOn: toStudyDay(clock.now()) }),
     gradeCard: (grade, elapsedMs) => {
       const { card } = outage;
-      if (card) void queue.write([{ kind: 'recallAnswered', card: card.id, major: majorOf(card), grade, elapsedMs }]);
+      if (card)
+        void queue.write([{ kind: 'recallAnswered', card: card.id, major: getMajorRevision(card), grade, elapsedMs }]);
       update({ ...play, grade });
     },
   };

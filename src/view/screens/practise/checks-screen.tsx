@@ -1,23 +1,23 @@
-import type { FamilySummary, ModuleSummary } from '#content/compiled.ts';
-import { moduleState } from '#study/progress/course/module-state.ts';
+import type { DrillFamilySummary, ModuleSummary } from '#content/compiled.ts';
+import { computeModuleState } from '#study/progress/course/module-state.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import type { Services } from '#device/services/services.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
-import { Ring } from '#view/ui/drawing/progress-ring.tsx';
+import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
-import { CheckRing, checkWords } from '#view/features/modules/check-ring.tsx';
-import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
+import { CheckRing, formatCheckStatus } from '#view/features/modules/check-ring.tsx';
+import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { keepLoading, stateOf, useWatched } from '#view/features/page/screen-model.ts';
+import { loadAndWatch, createModelState, useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';
-import { noStanding, type Standing } from '#study/progress/course/standing.ts';
+import { emptyStanding, type Standing } from '#study/progress/course/standing.ts';
 import styles from './checks-screen.module.css';
 
 interface ChecksData {
   readonly modules: readonly ModuleSummary[];
-  readonly drills: readonly FamilySummary[];
+  readonly drills: readonly DrillFamilySummary[];
 }
 
 /** Every way to answer questions: five mixed ones, the check of a module, or the drills of one rule. */
@@ -31,23 +31,23 @@ export const checksScreen: Screen<ChecksData> = {
 };
 
 function createChecksModel(services: Services) {
-  const { state, set } = stateOf<{ readonly standing: Standing }>({ standing: noStanding });
+  const { state, set } = createModelState<{ readonly standing: Standing }>({ standing: emptyStanding });
   const load = async () => {
     const standing = await readStanding(services);
     if (standing.ok) set({ standing: standing.value });
   };
-  return { state, watch: () => keepLoading(services.progress, load, ['check']) };
+  return { state, watch: () => loadAndWatch(services.progress, load, ['check']) };
 }
 
 function ChecksView({ data: { modules, drills } }: { readonly data: ChecksData }) {
-  const { standing } = useWatched(createChecksModel).state.value;
+  const { standing } = useScreenModel(createChecksModel).state.value;
   const five = Array.from({ length: 5 }, (_, index) => ({ isLit: true, hue: modules[index % modules.length]?.hue }));
   return (
     <div class={`page ${styles.page}`} data-columns>
       <PageHeader title="Quiz and checks" back={{ path: '/practise/', name: 'Practise' }} />
       <Tile
         href={href('/practise/mixed/')}
-        picture={<Ring nodes={five} />}
+        picture={<ProgressRing nodes={five} />}
         title="Quiz"
         note="Five questions on what you’ve read."
       />
@@ -64,7 +64,7 @@ function ChecksView({ data: { modules, drills } }: { readonly data: ChecksData }
 }
 
 function CheckTile({ module, standing }: { readonly module: ModuleSummary; readonly standing: Standing }) {
-  const state = moduleState(module, standing);
+  const state = computeModuleState(module, standing);
   const open = standing.open.get(module.id);
   return (
     <Tile
@@ -72,16 +72,16 @@ function CheckTile({ module, standing }: { readonly module: ModuleSummary; reado
       picture={<CheckRing state={state} />}
       kicker={`Check ${module.id}`}
       title={module.title}
-      note={open ? `${open.answers.length} of ${open.items.length} answered` : checkWords(state)}
+      note={open ? `${open.answers.length} of ${open.items.length} answered` : formatCheckStatus(state)}
     />
   );
 }
 
-function Drills({ drills, module }: { readonly drills: readonly FamilySummary[]; readonly module: string }) {
+function Drills({ drills, module }: { readonly drills: readonly DrillFamilySummary[]; readonly module: string }) {
   if (drills.length === 0) return null;
   return (
-    <Rows>
-      <FoldRow title={`Practise one topic from ${module}`} end={drills.length}>
+    <RowList>
+      <CollapsibleRow title={`Practise one topic from ${module}`} end={drills.length}>
         <p class="quiet">You get new examples every time.</p>
         <div class="lines">
           {drills.map(({ id, title }) => (
@@ -90,7 +90,7 @@ function Drills({ drills, module }: { readonly drills: readonly FamilySummary[];
             </LinkRow>
           ))}
         </div>
-      </FoldRow>
-    </Rows>
+      </CollapsibleRow>
+    </RowList>
   );
 }

@@ -1,25 +1,25 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import type { CheckBank, FamilySummary } from '#content/compiled.ts';
-import { levels } from '#study/assessment/drill-metadata.ts';
+import type { CheckBank, DrillFamilySummary } from '#content/compiled.ts';
+import { drillLevels } from '#study/assessment/drill-metadata.ts';
 import type { DrillAnswer } from '#study/drills/next-level.ts';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { DrillsUnavailable } from '#view/features/item/drills-unavailable.tsx';
 import { UnscoredQuestion } from '#view/features/item/unscored-question.tsx';
 import { useCollection } from '#view/features/memory/use-collection.ts';
-import { whenAskedAgain } from '#study/planner/return-days.ts';
+import { describeCardReturn } from '#study/planner/return-days.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
-import { QuestionBeads, RoundHead } from '#view/features/item/question-round.tsx';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
+import { QuestionBeads, RoundHeader } from '#view/features/item/question-round.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
+import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { createDrillModel, DRILLS_PER_SET, type DrillModel } from './drill-model.ts';
 
 interface DrillData {
-  readonly family: FamilySummary;
+  readonly family: DrillFamilySummary;
   readonly bank: CheckBank;
 }
 
@@ -44,7 +44,7 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
   const isOpen = open !== null;
   const collection = useCollection();
   const hasMissed = answers.some(({ isRight }) => !isRight);
-  const comesBack = collection && hasMissed && !isOpen ? whenAskedAgain(collection, family.cards[0]) : null;
+  const comesBack = collection && hasMissed && !isOpen ? describeCardReturn(collection, family.cards[0]) : null;
   useEffect(() => void model.load(), []);
   useEffect(() => (isOpen ? services.navigation.holdUpdates() : undefined), [isOpen]);
   return (
@@ -69,7 +69,7 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
           key={`${open.number} ${open.item.id}`}
           item={open.item}
           module={bank.module.id}
-          kicker={`Level ${open.level} of ${levels.length}`}
+          kicker={`Level ${open.level} of ${drillLevels.length}`}
           restored={work}
           onWork={model.keepWork}
           onRight={model.right}
@@ -107,7 +107,7 @@ function BetweenSets({ family, bank, model, comesBack }: BetweenSetsProps) {
   const done = { children: 'Done', href: href('/practise/') };
   return (
     <>
-      <RoundHead
+      <RoundHeader
         ring={{
           nodes: Array.from({ length: DRILLS_PER_SET }, (_, index) => ({ isLit: set[index]?.isRight === true })),
           centre: hasBegun
@@ -121,28 +121,28 @@ function BetweenSets({ family, bank, model, comesBack }: BetweenSetsProps) {
       >
         {advice(answers, model.level())}
         {comesBack && ` The card for this topic will come back ${comesBack}.`}
-      </RoundHead>
+      </RoundHeader>
       {drillOf === null && <DrillsUnavailable />}
-      <StudyFoot
+      <StudyFooter
         secondary={
           <>
-            <FootAction href={href(pathOfParagraph(family.teaches, family.module))}>See the lesson</FootAction>
-            {hasBegun && <FootAction {...(isDone ? more : done)} />}
+            <FooterAction href={href(getParagraphPath(family.teaches, family.module))}>See the lesson</FooterAction>
+            {hasBegun && <FooterAction {...(isDone ? more : done)} />}
           </>
         }
       >
         <Button variant="go" {...(isDone ? done : more)} />
-      </StudyFoot>
+      </StudyFooter>
     </>
   );
 }
 
 const endsOnTop = (answers: readonly DrillAnswer[]): boolean =>
-  answers.slice(-1).some(({ level, isRight }) => isRight && level === levels.length);
+  answers.slice(-1).some(({ level, isRight }) => isRight && level === drillLevels.length);
 
 function advice(answers: readonly DrillAnswer[], level: number): string {
   if (answers.length === 0 && level > 1) {
-    return `You’ll continue at level ${level} of ${levels.length}, where you left off. Each set has five new questions.`;
+    return `You’ll continue at level ${level} of ${drillLevels.length}, where you left off. Each set has five new questions.`;
   }
   if (answers.length === 0) {
     return 'Each set has five new questions. They get harder after two correct answers in a row and easier after a miss.';

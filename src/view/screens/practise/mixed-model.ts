@@ -1,19 +1,24 @@
-import { headOf } from '#study/assessment/check-attempt.ts';
-import { drawMixed, sectionOfItem } from '#study/assessment/mixed-draw.ts';
+import { findItemMetadata } from '#study/assessment/check-attempt.ts';
+import { drawMixedItems, getItemSectionId } from '#study/assessment/mixed-draw.ts';
 import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
 import { isTaught } from '#study/progress/course/played-steps.ts';
-import { drillAfterMiss, drillHead, parseDrillId, type DrillOf } from '#study/assessment/drill-metadata.ts';
+import {
+  findDrillAfterMiss,
+  buildDrillMetadata,
+  parseDrillId,
+  type DrillFactory,
+} from '#study/assessment/drill-metadata.ts';
 import { loadDrills } from '#device/services/content/load-drills.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
-import { digestOf, visitRecord } from '#device/services/device/visits.ts';
+import { computeContentDigest, openVisitRecord } from '#device/services/device/visits.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { Services } from '#device/services/services.ts';
-import type { QuestionWork } from '#view/features/item/open-item.ts';
-import { stateOf } from '#view/features/page/screen-model.ts';
+import type { QuestionProgress } from '#view/features/item/open-item.ts';
+import { createModelState } from '#view/features/page/screen-model.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
-import { wholeQuestion } from '#content/questions/question-text.ts';
-import { withoutTwinsOf } from '#study/assessment/twins.ts';
+import { getFullQuestionText } from '#content/questions/question-text.ts';
+import { excludeTwinsOf } from '#study/assessment/twins.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';
 
 export interface MixedQuestion {
@@ -31,7 +36,7 @@ interface MixedState {
   /** The drill that is offered because the learner has missed the open question. It does not count as one of the five. */
   readonly extra: { readonly item: Item; readonly isOpen: boolean } | null;
   /** What the learner has done in the question or the drill on the screen. */
-  readonly work: QuestionWork | undefined;
+  readonly work: QuestionProgress | undefined;
   readonly error: StorageError | null;
 }
 
@@ -45,7 +50,8 @@ interface MixedVisit extends Pick<MixedState, 'at' | 'extra' | 'work'> {
 }
 
 const idsOf = (questions: readonly MixedQuestion[]): readonly string[] => questions.map(({ item }) => item.id);
-const digestOfRound = (questions: readonly MixedQuestion[]): string => digestOf(questions.map(({ item }) => item));
+const digestOfRound = (questions: readonly MixedQuestion[]): string =>
+  computeContentDigest(questions.map(({ item }) => item));
 
 const answerEvent = ({ item, bank }: MixedQuestion, isRight: boolean) =>
   ({ kind: 'questionAnswered', item: item.id, module: bank.module.id, card: item.card, isRight }) as const;
@@ -54,7 +60,7 @@ export type MixedModel = ReturnType<typeof createMixedModel>;
 
 export function createMixedModel(services: Services, modules: readonly ModuleSummary[]) {
   const { content, progress, newSeed } = services;
-  const { state, set } = stateOf<MixedState>({
+  const { state, set } = createModelState<MixedState>({
     questions: null,
     at: 0,
     missed: [],
@@ -67,9 +73,9 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
   /** These banks only keep the questions and drills about what the learner has read or played. */
   const missedIds: string[] = [];
   let banks: readonly CheckBank[] = [];
-  let drillOf: DrillOf | null = null;
+  let drillOf: DrillFactory | null = null;
 
-  const record = visitRecord<MixedVisit>(services.navigation, 'mixed five', null);
+  const record = openVisitRecord<MixedVisit>(services.navigation, 'mixed five', null);
   state.subscribe(({ questions, at, missed, extra, work }) => {
     if (!questions?.length) return;
     const round = { questions: idsOf(questions), digest: digestOfRound(questions), missed: idsOf(missed) };
@@ -88,7 +94,7 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
     return whole.flatMap((bank) => {
       if (!bank) return [];
       const isFair = (asked: Pick<Item, 'teaches'>): boolean =>
-        isTaught({ section: sectionOfItem(asked), extraStep: bank.extraSteps[asked.teaches] }, read, played);
+        isTaught({ section: getItemSectionId(asked), extraStep: bank.extraSteps[asked.teaches] }, read, played);
       return { ...bank, items: bank.items.filter(isFair), drills: bank.drills.filter(isFair) };
     });
   };
@@ -96,9 +102,11 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
   const begin = () => {
     const seed = newSeed();
     const written = banks.flatMap((bank) => bank.items.map((item) => ({ item, bank })));
-    const drills = banks.flatMap((bank) => bank.drills.map((family) => ({ item: drillHead(family, 2, seed), bank })));
-    const drawn = drawMixed(
-      withoutTwinsOf(
+    const drills = banks.flatMap((bank) =>
+      bank.drills.map((family) => ({ item: buildDrillMetadata(family, 2, seed), bank })),
+    );
+    const drawn = drawMixedItems(
+      excludeTwinsOf(
         missedIds,
         written.map(({ item }) => item),
       ),
@@ -106,7 +114,7 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
       seen,
       drillOf ? drills.map(({ item }) => item) : [],
       (head) =>
-        wholeQuestion(
+        getFullQuestionText(
           written.find(({ item }) => item === head)?.item ?? drillOf?.(head, { isFresh: true }) ?? { prompt: head.id },
         ),
     );
@@ -122,7 +130,7 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
 
   const questionsWithId = (id: string): readonly MixedQuestion[] =>
     banks.flatMap((bank) => {
-      const head = headOf(id, bank);
+      const head = findItemMetadata(id, bank);
       const item = head && (bank.items.find((each) => each === head) ?? drillOf?.(head));
       return item ? { item, bank } : [];
     });
@@ -157,7 +165,7 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
 
     next: () => set({ at: state.value.at + 1, extra: null, work: undefined }),
 
-    keepWork: (work: QuestionWork) => set({ work }),
+    keepWork: (work: QuestionProgress) => set({ work }),
 
     moduleOfDrill: ({ id }: Item): string => banks.find(({ drills }) => parseDrillId(id, drills))?.module.id ?? '',
 
@@ -169,7 +177,7 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
     missed: (question: MixedQuestion, elapsedMs: number) => {
       const { id, card } = question.item;
       missedIds.push(id);
-      const head = drillAfterMiss(
+      const head = findDrillAfterMiss(
         question.item,
         banks.flatMap(({ drills }) => drills),
         newSeed(),

@@ -1,21 +1,21 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { TrackIndex } from '#content/compiled.ts';
 import type { Collection } from '#study/planner/collection.ts';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
-import { ReturningQuestion } from '#view/features/item/repeat-on-miss-question.tsx';
+import { RepeatOnMissQuestion } from '#view/features/item/repeat-on-miss-question.tsx';
 import { UnscoredQuestion } from '#view/features/item/unscored-question.tsx';
 import { useCollection } from '#view/features/memory/use-collection.ts';
-import { whenAllAskedAgain } from '#study/planner/return-days.ts';
+import { describeAllCardsReturn } from '#study/planner/return-days.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
-import { QuestionBeads, RoundHead } from '#view/features/item/question-round.tsx';
+import { QuestionBeads, RoundHeader } from '#view/features/item/question-round.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
+import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { createMixedModel, type MixedModel } from './mixed-model.ts';
@@ -69,7 +69,7 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
         />
       )}
       {open && !extra?.isOpen && (
-        <ReturningQuestion
+        <RepeatOnMissQuestion
           key={open.item.id}
           item={open.item}
           module={open.bank.module.id}
@@ -79,7 +79,7 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
           {...shared}
         >
           {extra && <Button onClick={() => model.askExtra(extra.item)}>Try a similar question</Button>}
-        </ReturningQuestion>
+        </RepeatOnMissQuestion>
       )}
       {questions === null && <p class="read">Five questions from the sections you’ve read.</p>}
       {questions?.length === 0 && <NothingRead />}
@@ -92,17 +92,17 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
 function NothingRead() {
   return (
     <>
-      <RoundHead
+      <RoundHeader
         ring={{ nodes: Array.from({ length: 5 }, () => ({ isLit: false })), centre: { count: '5', unit: 'questions' } }}
         title="No questions yet"
       >
         Read a section first, then come back for five questions on what you’ve read.
-      </RoundHead>
-      <StudyFoot isCentred>
+      </RoundHeader>
+      <StudyFooter isCentred>
         <Button variant="go" href={href('/learn/')}>
           Choose a section
         </Button>
-      </StudyFoot>
+      </StudyFooter>
     </>
   );
 }
@@ -119,14 +119,14 @@ function Afterwards({ model, collection }: { readonly model: MixedModel; readonl
   const right = nodes.length - missed.length;
   const when =
     collection &&
-    whenAllAskedAgain(
+    describeAllCardsReturn(
       collection,
       missed.map(({ item }) => item.card),
     );
-  const returning = when ? `${counted(missed.length, 'question')} will come back ${when}. ` : '';
+  const returning = when ? `${formatCount(missed.length, 'question')} will come back ${when}. ` : '';
   return (
     <>
-      <RoundHead
+      <RoundHeader
         ring={{
           nodes,
           centre: missed.length === 0 ? { seal: true } : { count: String(right), unit: `of ${nodes.length}` },
@@ -137,21 +137,21 @@ function Afterwards({ model, collection }: { readonly model: MixedModel; readonl
         {missed.length === 0
           ? 'You got them all, even with the topics mixed.'
           : `${returning}Read up on what you missed:`}
-      </RoundHead>
+      </RoundHeader>
       {missed.length > 0 && (
         <Sheet tone="list">
           {missed.map(({ item, bank }) => (
-            <LinkRow key={item.id} href={href(pathOfParagraph(item.teaches, bank.module.id))}>
+            <LinkRow key={item.id} href={href(getParagraphPath(item.teaches, bank.module.id))}>
               {item.idea ? `${item.idea}.` : `${bank.places[item.teaches]} · ${bank.concepts[item.concept]}`}
             </LinkRow>
           ))}
         </Sheet>
       )}
-      <StudyFoot secondary={<FootAction href={href('/practise/')}>Done</FootAction>}>
+      <StudyFooter secondary={<FooterAction href={href('/practise/')}>Done</FooterAction>}>
         <Button variant="go" onClick={model.begin}>
           Five more
         </Button>
-      </StudyFoot>
+      </StudyFooter>
     </>
   );
 }

@@ -1,12 +1,12 @@
 import type { Collection } from '#study/planner/collection.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
-import { isPresent } from '#study/progress/writing/writing.ts';
+import { hasWritingContent } from '#study/progress/writing/writing.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { Services } from '#device/services/services.ts';
-import { keepLoading, latestLoad, stateOf } from '#view/features/page/screen-model.ts';
+import { loadAndWatch, createLatestLoader, createModelState } from '#view/features/page/screen-model.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';
-import { noStanding, type Standing } from '#study/progress/course/standing.ts';
+import { emptyStanding, type Standing } from '#study/progress/course/standing.ts';
 
 /** The page works without the log, and then looks as it does on the first day. */
 export interface PractiseState {
@@ -19,8 +19,13 @@ export interface PractiseState {
 
 export function createPractiseModel(services: Services) {
   const { progress } = services;
-  const { state, set } = stateOf<PractiseState>({ collection: null, standing: noStanding, puzzles: [], reviews: 0 });
-  const load = latestLoad(async (isLatest) => {
+  const { state, set } = createModelState<PractiseState>({
+    collection: null,
+    standing: emptyStanding,
+    puzzles: [],
+    reviews: 0,
+  });
+  const load = createLatestLoader(async (isLatest) => {
     const [collection, standing, puzzles, reviews] = await Promise.all([
       readCollection(services).catch(nullIfUnavailable),
       readStanding(services),
@@ -30,10 +35,10 @@ export function createPractiseModel(services: Services) {
     if (!isLatest()) return;
     set({
       collection: collection?.ok ? collection.value : null,
-      standing: standing.ok ? standing.value : noStanding,
+      standing: standing.ok ? standing.value : emptyStanding,
       puzzles: puzzles.ok ? puzzles.value : [],
-      reviews: reviews.ok ? reviews.value.filter(isPresent).length : 0,
+      reviews: reviews.ok ? reviews.value.filter(hasWritingContent).length : 0,
     });
   });
-  return { state, watch: () => keepLoading(progress, load) };
+  return { state, watch: () => loadAndWatch(progress, load) };
 }

@@ -1,19 +1,19 @@
 /** The pictures of the tiles on Practise. They belong to the app, so they hold no words of a course. */
 import type { ComponentChildren } from 'preact';
-import { canvas } from '#view/ui/drawing/canvas.ts';
-import { pointsAround } from '#view/ui/drawing/geometry.ts';
-import { Node } from '#view/ui/drawing/shapes.tsx';
+import { svgCanvasClass } from '#view/ui/drawing/canvas.ts';
+import { pointsOnCircle } from '#view/ui/drawing/geometry.ts';
+import { NodeShape } from '#view/ui/drawing/shapes.tsx';
 import type { Hue } from '#view/ui/styles/hue.ts';
 import styles from './practise-screen.module.css';
 
 const Canvas = ({ children }: { readonly children: ComponentChildren }) => (
-  <svg class={`${canvas} ${styles.picture}`} viewBox="0 0 160 100">
+  <svg class={`${svgCanvasClass} ${styles.picture}`} viewBox="0 0 160 100">
     {children}
   </svg>
 );
 
 /** A stack whose top card says how many cards today has. */
-export const CardsPicture = ({ today }: { readonly today: number }) => (
+export const CardsIllustration = ({ today }: { readonly today: number }) => (
   <Canvas>
     {[-14, -6, 3].map((degrees) => (
       <rect key={degrees} x="42" y="21" width="80" height="56" rx="9" transform={`rotate(${degrees} 70 90)`} />
@@ -38,13 +38,13 @@ interface CheckLine {
 }
 
 /** A line for each check, which grows with the best score, behind a node that a pass fills. */
-export function ChecksPicture({ checks }: { readonly checks: readonly CheckLine[] }) {
+export function ChecksIllustration({ checks }: { readonly checks: readonly CheckLine[] }) {
   const gap = Math.min(27, 72 / Math.max(1, checks.length - 1));
   return (
     <Canvas>
       {checks.map(({ hue, share, isPassed }, index) => (
         <g key={index} data-hue={hue} transform={`translate(0 ${50 + gap * (index - (checks.length - 1) / 2)})`}>
-          <Node at={[36, 0]} size="small" state={isPassed ? 'filled' : undefined} />
+          <NodeShape at={[36, 0]} size="small" state={isPassed ? 'filled' : undefined} />
           <path class={styles.track} d="M56 0h72" />
           {share > 0 && <path class={styles.score} d={`M56 0h${72 * share}`} />}
         </g>
@@ -53,12 +53,12 @@ export function ChecksPicture({ checks }: { readonly checks: readonly CheckLine[
   );
 }
 
-export const PuzzlesPicture = () => (
+export const PuzzlesIllustration = () => (
   <Canvas>
     <path d="M34 70L80 26l46 44" />
-    <Node at={[80, 26]} />
-    <Node at={[34, 70]} state="filled" hasCrown />
-    <Node at={[126, 70]} state="filled" hasCrown />
+    <NodeShape at={[80, 26]} />
+    <NodeShape at={[34, 70]} state="filled" hasCrown />
+    <NodeShape at={[126, 70]} state="filled" hasCrown />
   </Canvas>
 );
 
@@ -68,7 +68,7 @@ interface ConceptRow {
 }
 
 /** A row for each module, with a node for each key concept, which fills once it is begun. */
-export const ConceptsPicture = ({ rows }: { readonly rows: readonly ConceptRow[] }) => (
+export const ConceptsIllustration = ({ rows }: { readonly rows: readonly ConceptRow[] }) => (
   <Canvas>
     {rows.map(({ hue, areBegun }, row) => {
       const y = (100 * (row + 0.5)) / rows.length;
@@ -77,7 +77,7 @@ export const ConceptsPicture = ({ rows }: { readonly rows: readonly ConceptRow[]
         <g key={row} data-hue={hue}>
           {areBegun.length > 1 && <path class={styles.lines} d={`M${xOf(0)} ${y}H${xOf(areBegun.length - 1)}`} />}
           {areBegun.map((isBegun, index) => (
-            <Node key={index} at={[xOf(index), y]} size="small" state={isBegun ? 'filled' : undefined} />
+            <NodeShape key={index} at={[xOf(index), y]} size="small" state={isBegun ? 'filled' : undefined} />
           ))}
         </g>
       );
@@ -86,14 +86,14 @@ export const ConceptsPicture = ({ rows }: { readonly rows: readonly ConceptRow[]
 );
 
 /** The course's questions, all put to one system. It fills once the learner has reviewed one. */
-export function QuestionsPicture({
+export function QuestionsIllustration({
   questions,
   isReviewed,
 }: {
   readonly questions: number;
   readonly isReviewed: boolean;
 }) {
-  const points = pointsAround(Math.min(questions, 8), 36).map(([x, y]): [number, number] => [
+  const points = pointsOnCircle(Math.min(questions, 8), 36).map(([x, y]): [number, number] => [
     80 - 1.5 * y,
     50 + 1.08 * x,
   ]);
@@ -101,9 +101,9 @@ export function QuestionsPicture({
     <Canvas>
       <path d={points.map(([x, y]) => `M80 50L${x} ${y}`).join('')} />
       {points.map((at, index) => (
-        <Node key={index} at={at} size="small" state={isReviewed ? 'filled' : undefined} />
+        <NodeShape key={index} at={at} size="small" state={isReviewed ? 'filled' : undefined} />
       ))}
-      <Node at={[80, 50]} size="large" state="filled" label="?" />
+      <NodeShape at={[80, 50]} size="large" state="filled" label="?" />
     </Canvas>
   );
 }

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { Drawings, SectionSummary, TrackIndex } from '#content/compiled.ts';
 import type { Track } from '#content/track.ts';
 import { isAddedSince } from '#study/progress/course/familiarity.ts';
-import { finishingPass } from '#study/progress/course/standing.ts';
+import { findCourseFinishingPass } from '#study/progress/course/standing.ts';
 import type { CheckRow, SectionRow } from '#study/progress/projections/rows.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -10,17 +10,17 @@ import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { Rows } from '#view/features/page/collapsible-row.tsx';
+import { RowList } from '#view/features/page/collapsible-row.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { useWatched } from '#view/features/page/screen-model.ts';
+import { useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { useDay } from '#view/features/day/use-day.ts';
-import { WayOnFoot, wayThroughCourse } from '#view/features/day/next-action.tsx';
+import { NextActionFooter, getNextCourseAction } from '#view/features/day/next-action.tsx';
 import { CourseRecord } from './course-record.tsx';
-import { unreadSections } from './unread-sections.ts';
-import { createYouModel } from './progress-model.ts';
-import { FINISHED, readingWords } from './progress-text.ts';
+import { listUnreadSections } from './unread-sections.ts';
+import { createProgressModel } from './progress-model.ts';
+import { COURSE_FINISHED_TITLE, describeSectionsRead } from './progress-text.ts';
 
 interface RecordData {
   readonly index: TrackIndex;
@@ -46,10 +46,10 @@ export const courseRecordScreen: Screen<RecordData> = {
 export const courseEndScreen: Screen<RecordData> = { ...courseRecordScreen, title: () => 'Course complete' };
 
 function CourseRecordView({ data }: { readonly data: RecordData }) {
-  const model = useWatched(createYouModel);
+  const model = useScreenModel(createProgressModel);
   const [name, setName] = useState('');
   const state = model.state.value;
-  const pass = state && finishingPass(state);
+  const pass = state && findCourseFinishingPass(state);
   const day = useDay();
   return (
     <div class="page" data-columns>
@@ -70,7 +70,7 @@ function CourseRecordView({ data }: { readonly data: RecordData }) {
           </section>
         </CourseRecord>
       )}
-      {pass && day && <WayOnFoot day={day} way={wayThroughCourse(day)} />}
+      {pass && day && <NextActionFooter day={day} way={getNextCourseAction(day)} />}
     </div>
   );
 }
@@ -84,9 +84,9 @@ interface OffersProps extends RecordData {
 function Offers({ index: { modules }, drawings, sections, pass }: OffersProps) {
   const finishedAt = pass.result?.at ?? 0;
   const score = `${pass.result?.right} of ${pass.result?.of}`;
-  const reading = readingWords(modules, sections);
-  useEffect(() => announce(`${FINISHED}. ${reading} You passed check ${pass.module} with ${score}.`), []);
-  const offers = unreadSections(modules, sections, finishedAt).filter(
+  const reading = describeSectionsRead(modules, sections);
+  useEffect(() => announce(`${COURSE_FINISHED_TITLE}. ${reading} You passed check ${pass.module} with ${score}.`), []);
+  const offers = listUnreadSections(modules, sections, finishedAt).filter(
     ({ section }, index) => index < USUAL_OFFERS || isAddedSince(section, finishedAt),
   );
   const noteOn = (section: SectionSummary): string | undefined => {
@@ -108,9 +108,9 @@ function Offers({ index: { modules }, drawings, sections, pass }: OffersProps) {
         />
       ))}
       {offers.length === 0 && (
-        <Rows>
+        <RowList>
           <LinkRow href={href('/practise/')}>Practise what you know</LinkRow>
-        </Rows>
+        </RowList>
       )}
     </section>
   );

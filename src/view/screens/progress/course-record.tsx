@@ -1,30 +1,37 @@
 import type { ComponentChildren } from 'preact';
-import { counted } from '#base/plural.ts';
-import { PASS_RIGHT } from '#study/assessment/check-result.ts';
+import { formatCount } from '#base/plural.ts';
+import { MIN_CORRECT_TO_PASS } from '#study/assessment/check-result.ts';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
 import type { Track } from '#content/track.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { attemptDay } from '#study/progress/course/attempt-day.ts';
-import { moduleState } from '#study/progress/course/module-state.ts';
-import { finishingPass, isListed } from '#study/progress/course/standing.ts';
-import { activeDays } from '#study/planner/recent-days.ts';
+import { getAttemptDay } from '#study/progress/course/attempt-day.ts';
+import { computeModuleState } from '#study/progress/course/module-state.ts';
+import { findCourseFinishingPass, isAttemptListed } from '#study/progress/course/standing.ts';
+import { listActiveDays } from '#study/planner/recent-days.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
-import { confidenceWords } from '#view/features/item/confidence-labels.ts';
+import { confidenceLabels } from '#view/features/item/confidence-labels.ts';
 import { CheckRing } from '#view/features/modules/check-ring.tsx';
-import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
-import { datedWords } from '#view/features/formatting/format-date.ts';
+import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
+import { formatFullDate } from '#view/features/formatting/format-date.ts';
 import styles from './course-record.module.css';
 import { ModuleCards } from './module-cards.tsx';
-import type { YouState } from './progress-model.ts';
-import { calibrationVerdict, courseWords, FINISHED, levelsNote, readingWords, shareWords } from './progress-text.ts';
+import type { ProgressScreenState } from './progress-model.ts';
+import {
+  describeCalibration,
+  describeCourseProgress,
+  COURSE_FINISHED_TITLE,
+  explainConceptLevels,
+  describeSectionsRead,
+  formatAccuracy,
+} from './progress-text.ts';
 
 interface CourseRecordProps {
   readonly index: TrackIndex;
   readonly track: Track;
-  readonly state: YouState;
+  readonly state: ProgressScreenState;
   /** The learner's name, which may be empty. */
   readonly name: string;
   /** What only the screen offers. */
@@ -35,11 +42,13 @@ interface CourseRecordProps {
 export function CourseRecord({ index, track, state, name, children }: CourseRecordProps) {
   const { modules } = index;
   const { sections, today, isCoursePassed } = state;
-  const [title, words] = isCoursePassed ? [FINISHED, readingWords(modules, sections)] : courseWords(modules, state);
-  const pass = finishingPass(state);
+  const [title, words] = isCoursePassed
+    ? [COURSE_FINISHED_TITLE, describeSectionsRead(modules, sections)]
+    : describeCourseProgress(modules, state);
+  const pass = findCourseFinishingPass(state);
   const now = useServices().clock.now();
-  const date = pass ? attemptDay(pass, state, now.offset) : today;
-  const days = activeDays(state.days, date).map(({ day }) => day);
+  const date = pass ? getAttemptDay(pass, state, now.offset) : today;
+  const days = listActiveDays(state.days, date).map(({ day }) => day);
   return (
     <article class={styles.record}>
       <div class={styles.head}>
@@ -48,7 +57,7 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
             .filter(({ items }) => items > 0)
             .map((module) => (
               <span key={module.id} data-hue={module.hue}>
-                <CheckRing state={moduleState(module, state)} />
+                <CheckRing state={computeModuleState(module, state)} />
               </span>
             ))}
         </div>
@@ -57,8 +66,9 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
         <p class="read">{words}</p>
         <p class="quiet">
           {name.trim() && <strong dir="auto">{name}</strong>}
-          {datedWords(date)}
-          {days.length > 1 && `, after ${counted(days.length, 'day')} of study since ${datedWords(Math.min(...days))}`}
+          {formatFullDate(date)}
+          {days.length > 1 &&
+            `, after ${formatCount(days.length, 'day')} of study since ${formatFullDate(Math.min(...days))}`}
         </p>
         {pass && (
           <a class="quiet" href={href(`/check/${pass.module}/#${pass.attempt}`)} data-print="no">
@@ -68,7 +78,7 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
       </div>
       <div class={`stack loose ${styles.whole}`}>
         <ModuleCards index={index} standing={state} levels={state.levels} />
-        <p class="quiet">{levelsNote(state.levels)}</p>
+        <p class="quiet">{explainConceptLevels(state.levels)}</p>
         <Checks state={state} modules={modules} />
       </div>
       {children}
@@ -76,22 +86,28 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
       <p class={`quiet ${styles.whole}`}>
         This record is self-assessed. The checks were taken on the learner’s own device, without supervision and with as
         many attempts as the learner liked, and nobody has verified the name or the results.
-        {date !== today && ` Sections and levels are shown as of ${datedWords(today)}.`}
+        {date !== today && ` Sections and levels are shown as of ${formatFullDate(today)}.`}
       </p>
     </article>
   );
 }
 
 /** Every attempt, the latest first, and how often the learner was right at each confidence. */
-function Checks({ state, modules }: { readonly state: YouState; readonly modules: readonly ModuleSummary[] }) {
+function Checks({
+  state,
+  modules,
+}: {
+  readonly state: ProgressScreenState;
+  readonly modules: readonly ModuleSummary[];
+}) {
   const now = useServices().clock.now();
-  const attempts = state.checks.filter(isListed).reverse();
+  const attempts = state.checks.filter(isAttemptListed).reverse();
   const printed = attemptsOnPaper(attempts, modules);
   const answered = state.calibration.filter(({ of }) => of > 0);
   return (
-    <Rows>
+    <RowList>
       {attempts.length > 0 && (
-        <FoldRow title="Checks" end={counted(attempts.length, 'attempt')}>
+        <CollapsibleRow title="Checks" end={formatCount(attempts.length, 'attempt')}>
           <div class={`lines ${styles.attempts}`}>
             {attempts.map((check) => (
               <div key={check.attempt} data-print={printed.includes(check) ? undefined : 'no'}>
@@ -99,7 +115,7 @@ function Checks({ state, modules }: { readonly state: YouState; readonly modules
                   <span>{modules.find(({ id }) => id === check.module)?.title ?? check.module} </span>
                   <span class="quiet">
                     {resultWords(check, state.open.get(check.module) === check)} ·{' '}
-                    {datedWords(attemptDay(check, state, now.offset))}
+                    {formatFullDate(getAttemptDay(check, state, now.offset))}
                   </span>
                 </LinkRow>
               </div>
@@ -110,23 +126,23 @@ function Checks({ state, modules }: { readonly state: YouState; readonly modules
               Shows your first passing attempt at each check, or your latest if you haven’t passed.
             </p>
           )}
-        </FoldRow>
+        </CollapsibleRow>
       )}
       {answered.length > 0 && (
-        <FoldRow title="Confidence and accuracy">
+        <CollapsibleRow title="Confidence and accuracy">
           <div class={`stack ${styles.confidence}`}>
             {answered.map((each) => (
               <p key={each.confidence}>
-                {confidenceWords[each.confidence]}: {shareWords(each)}.{' '}
+                {confidenceLabels[each.confidence]}: {formatAccuracy(each)}.{' '}
                 <span class="quiet" data-print="no">
-                  {calibrationVerdict(each)}
+                  {describeCalibration(each)}
                 </span>
               </p>
             ))}
           </div>
-        </FoldRow>
+        </CollapsibleRow>
       )}
-    </Rows>
+    </RowList>
   );
 }
 
@@ -145,7 +161,7 @@ function resultWords({ result, answers, items }: CheckRow, isOpen: boolean): str
   if (result === null) return `${isOpen ? 'open' : 'left'}, ${answers.length} of ${items.length} answered`;
   const score = `${result.right} of ${result.of}`;
   if (result.passed) return `${score}, passed`;
-  return `${score}, not passed yet${result.right >= PASS_RIGHT ? ': one objective had no correct answer' : ''}`;
+  return `${score}, not passed yet${result.right >= MIN_CORRECT_TO_PASS ? ': one objective had no correct answer' : ''}`;
 }
 
 function Closing({ track: { quote, leadsTo } }: { readonly track: Track }) {

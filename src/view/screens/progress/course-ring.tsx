@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { moduleProgress } from '#study/progress/course/module-progress.ts';
+import { computeModuleProgress } from '#study/progress/course/module-progress.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
 import styles from './course-ring.module.css';
 
@@ -21,7 +21,8 @@ export function CourseRing({
     .map((module) => ({
       hue: module.hue,
       all: module.sections.length + Number(module.items > 0),
-      done: moduleProgress(module, standing.known).done + Number(module.items > 0 && standing.passed.has(module.id)),
+      done:
+        computeModuleProgress(module, standing.known).done + Number(module.items > 0 && standing.passed.has(module.id)),
     }));
   const sum = (key: 'all' | 'done', end?: number): number =>
     parts.slice(0, end).reduce((total, part) => total + part[key], 0);

@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { TrackIndex } from '#content/compiled.ts';
 import { type ConceptLevel, type ConceptLevels, isRecallLow } from '#study/progress/memory/concept-level.ts';
-import { moduleState, type ModuleState } from '#study/progress/course/module-state.ts';
-import { pathOfStep, type CourseStep } from '#study/progress/course/next-step.ts';
-import { type Standing, lastResult } from '#study/progress/course/standing.ts';
+import { computeModuleState, type ModuleState } from '#study/progress/course/module-state.ts';
+import { getCourseStepPath, type CourseStep } from '#study/progress/course/next-step.ts';
+import { type Standing, findLastCheckResult } from '#study/progress/course/standing.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { LevelMeter } from '#view/features/memory/level-meter.tsx';
@@ -25,7 +25,7 @@ export function ModuleCards({ index: { modules, keyConcepts }, standing, levels,
   return (
     <ul class={styles.modules} aria-label="Modules">
       {modules.map((module) => {
-        const state = moduleState(module, standing);
+        const state = computeModuleState(module, standing);
         const concepts = keyConcepts.filter((concept) => concept.module === module.id);
         const isUntouched =
           state.state === 'new' &&
@@ -83,7 +83,7 @@ type Mark = 'read' | 'skipped' | 'covered' | 'new';
 /** It leads to whatever comes next in the module. */
 function ModuleHead({ state, standing, isUntouched, isCurrent }: HeadProps): VNode {
   const { module, isPassed, next } = state;
-  const last = lastResult(module.id, standing);
+  const last = findLastCheckResult(module.id, standing);
   const marks = module.sections.map(({ id }): Mark => {
     const row = standing.sections.find(({ section }) => section === id);
     if (row?.isRead) return row.isSkipped ? 'skipped' : 'read';
@@ -93,7 +93,7 @@ function ModuleHead({ state, standing, isUntouched, isCurrent }: HeadProps): VNo
     marks.includes(mark) ? [`${marks.filter((each) => each === mark).length} ${words}`] : [];
   const unread = [...count('skipped', 'skipped'), ...count('covered', 'covered by the check')];
   return (
-    <a class={styles.head} href={href(next ? pathOfStep(next) : `/learn/${module.id}/`)}>
+    <a class={styles.head} href={href(next ? getCourseStepPath(next) : `/learn/${module.id}/`)}>
       <h3>
         <span>{module.id}</span> {module.title}{' '}
       </h3>
@@ -121,7 +121,7 @@ function ModuleHead({ state, standing, isUntouched, isCurrent }: HeadProps): VNo
 
 function sectionWords({ module, done, minutesLeft }: ModuleState): string {
   if (module.status === 'outline') return 'Concepts and cards only';
-  const all = counted(module.sections.length, 'section');
+  const all = formatCount(module.sections.length, 'section');
   return done > 0 ? `${done} of ${all}` : `${all} · ${minutesLeft} min`;
 }
 

@@ -1,13 +1,13 @@
 import { useRef } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
-import { rivalsOf } from '#study/progress/writing/writing.ts';
-import { harmlessMarkdown, harmlessPhrase } from '#device/services/backup/sanitise-markdown.ts';
+import { listConflictingVersions } from '#study/progress/writing/writing.ts';
+import { sanitiseMarkdown, sanitiseInlineMarkdown } from '#device/services/backup/sanitise-markdown.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { saveFile } from '#view/features/files/save-file.ts';
 import { BookmarkNote } from '#view/features/notes/bookmark-note.tsx';
-import { notesIn, type Note } from '#view/features/notes/note.ts';
+import { rowsToNotes, type LearnerNote } from '#view/features/notes/note.ts';
 import { useNotes } from '#view/features/notes/use-notes.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
@@ -30,15 +30,15 @@ function NotesView({ data: { title, modules } }: { readonly data: TrackIndex }) 
   const services = useServices();
   const { notes, error, retry } = useNotes();
   // A note that is removed here stays on the screen, so that the learner can undo that.
-  const seen = useRef(new Map<string, Note>()).current;
+  const seen = useRef(new Map<string, LearnerNote>()).current;
   for (const note of notes ?? []) seen.set(note.key, note);
   const save = async () => {
     // The tap has only just ended the typing in a field, whose text belongs in the file.
     await moveJournalToLog(services);
     const rows = await services.progress.rows('note');
-    const latest = inCourseOrder(rows.ok ? notesIn(rows.value) : (notes ?? []), modules);
+    const latest = inCourseOrder(rows.ok ? rowsToNotes(rows.value) : (notes ?? []), modules);
     const isSaved = await saveFile(services.device, FILE_NAME, 'text/markdown', notesMarkdown(title, latest));
-    if (isSaved) announce(`Saved ${counted(latest.length, 'note')} as ${FILE_NAME}.`);
+    if (isSaved) announce(`Saved ${formatCount(latest.length, 'note')} as ${FILE_NAME}.`);
   };
   return (
     <div class="page">
@@ -51,7 +51,7 @@ function NotesView({ data: { title, modules } }: { readonly data: TrackIndex }) 
       )}
       {notes && notes.length > 0 && (
         <div class={styles.notesHead}>
-          <p class="quiet">{counted(notes.length, 'note')}</p>
+          <p class="quiet">{formatCount(notes.length, 'note')}</p>
           <Button onClick={() => void save()}>Export as Markdown</Button>
         </div>
       )}
@@ -75,19 +75,19 @@ function NotesView({ data: { title, modules } }: { readonly data: TrackIndex }) 
 }
 
 /** Notes on a section that has left the course come first. Within a section, the oldest note comes first. */
-function inCourseOrder(notes: readonly Note[], modules: readonly ModuleSummary[]): readonly Note[] {
+function inCourseOrder(notes: readonly LearnerNote[], modules: readonly ModuleSummary[]): readonly LearnerNote[] {
   const sections = modules.flatMap((module) => [...module.sections, ...module.deeper].map(({ id }) => id));
-  const indexOf = ({ key }: Note) => sections.indexOf(key.split('#')[0] ?? '');
+  const indexOf = ({ key }: LearnerNote) => sections.indexOf(key.split('#')[0] ?? '');
   return notes.toSorted((one, other) => indexOf(one) - indexOf(other) || one.row.createdAt - other.row.createdAt);
 }
 
 /** The notes under the titles of their sections, each below the words that it is about. */
-function notesMarkdown(course: string, notes: readonly Note[]): string {
+function notesMarkdown(course: string, notes: readonly LearnerNote[]): string {
   const parts = notes.flatMap(({ module, title, quote, row }, index) => [
-    ...(notes[index - 1]?.title === title ? [] : [`## ${harmlessPhrase(`${module} ${title}`)}`]),
-    `> ${harmlessPhrase(quote)}`,
-    rivalsOf(row, 'text')
-      .map(({ text }) => harmlessMarkdown(text))
+    ...(notes[index - 1]?.title === title ? [] : [`## ${sanitiseInlineMarkdown(`${module} ${title}`)}`]),
+    `> ${sanitiseInlineMarkdown(quote)}`,
+    listConflictingVersions(row, 'text')
+      .map(({ text }) => sanitiseMarkdown(text))
       .filter((text) => text !== '')
       .join('\n\n*Another version, from a different device:*\n\n'),
   ]);

@@ -1,43 +1,43 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { PuzzleSummary, TrackIndex } from '#content/compiled.ts';
 import type { Track } from '#content/track.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
-import { Rail } from '#view/ui/charts/progress-bar.tsx';
+import { ProgressBar } from '#view/ui/charts/progress-bar.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { useNotes } from '#view/features/notes/use-notes.ts';
-import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
-import { useWatched } from '#view/features/page/screen-model.ts';
+import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
+import { useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
-import { YouPage } from '#view/features/page/progress-tab-page.tsx';
-import { OnPaper } from '#view/features/print/print-only.tsx';
+import { ProgressTabPage } from '#view/features/page/progress-tab-page.tsx';
+import { PrintOnly } from '#view/features/print/print-only.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { begunRows } from '#study/progress/memory/concept-level.ts';
-import { nextStep } from '#study/progress/course/next-step.ts';
+import { listStartedCardRows } from '#study/progress/memory/concept-level.ts';
+import { findNextCourseStep } from '#study/progress/course/next-step.ts';
 import { formatPuzzleCount } from '#view/features/formatting/puzzle-count.ts';
-import { noStanding } from '#study/progress/course/standing.ts';
+import { emptyStanding } from '#study/progress/course/standing.ts';
 import { CourseRing } from './course-ring.tsx';
 import { ModuleCards } from './module-cards.tsx';
 import { ReviewsRow } from './reviews-row.tsx';
 import { StudyCalendar } from './study-calendar.tsx';
 import { SuggestionCard } from './suggestion-card.tsx';
-import { stepSuggestion, suggestionOf } from './suggestion.ts';
-import { createYouModel, type YouState } from './progress-model.ts';
+import { suggestCourseStep, getDaySuggestion } from './suggestion.ts';
+import { createProgressModel, type ProgressScreenState } from './progress-model.ts';
 import styles from './progress-screen.module.css';
 import {
-  courseWords,
-  type Headline,
-  finishedWords,
-  levelsNote,
-  ownCardsBegun,
-  ownCardsWords,
+  describeCourseProgress,
+  type ProgressHeadline,
+  describeFinishedCourse,
+  explainConceptLevels,
+  countStartedOwnCards,
+  describeOwnCardProgress,
 } from './progress-text.ts';
 
-const loadOpenChoices = async () => (await import('#view/features/writing/conflict-list.tsx')).OpenChoices;
+const loadOpenChoices = async () => (await import('#view/features/writing/conflict-list.tsx')).ConflictList;
 const loadCourseRecord = async () => (await import('./course-record.tsx')).CourseRecord;
 
 interface YouData {
@@ -46,7 +46,7 @@ interface YouData {
   readonly puzzles: readonly PuzzleSummary[];
 }
 
-export const youScreen: Screen<YouData> = {
+export const progressScreen: Screen<YouData> = {
   load: async (_params, content) => {
     const [index, { track }, list] = await Promise.all([
       content.track(),
@@ -62,7 +62,7 @@ export const youScreen: Screen<YouData> = {
 /** The learner's progress. The prerendered page has the empty modules and no personal data. */
 function YouView({ data }: { readonly data: YouData }) {
   const services = useServices();
-  const model = useWatched(createYouModel);
+  const model = useScreenModel(createProgressModel);
   const state = model.state.value;
   const { notes } = useNotes();
   useEffect(() => {
@@ -75,7 +75,10 @@ function YouView({ data }: { readonly data: YouData }) {
   }, [state === null]);
   return (
     <>
-      <YouPage title="Progress" notice={<StorageNotice error={model.error.value} onRetry={() => void model.load()} />}>
+      <ProgressTabPage
+        title="Progress"
+        notice={<StorageNotice error={model.error.value} onRetry={() => void model.load()} />}
+      >
         {state ? (
           <Progress {...data} state={state} notes={notes?.length ?? 0} />
         ) : (
@@ -83,24 +86,32 @@ function YouView({ data }: { readonly data: YouData }) {
             <CourseProgress index={data.index} />
           </div>
         )}
-      </YouPage>
-      {state && <OnPaper load={loadCourseRecord} props={{ ...data, state, name: '' }} />}
+      </ProgressTabPage>
+      {state && <PrintOnly load={loadCourseRecord} props={{ ...data, state, name: '' }} />}
     </>
   );
 }
 
 /** A learner with only their own cards sees those instead of the course. */
-function Progress({ index, puzzles, state, notes }: YouData & { readonly state: YouState; readonly notes: number }) {
+function Progress({
+  index,
+  puzzles,
+  state,
+  notes,
+}: YouData & { readonly state: ProgressScreenState; readonly notes: number }) {
   const { collection, sections, checks, isCoursePassed, today } = state;
   const hasCourse =
-    sections.length + checks.length + (collection ? begunRows(collection.deck.cards, collection.rows).length : 0) > 0;
+    sections.length +
+      checks.length +
+      (collection ? listStartedCardRows(collection.deck.cards, collection.rows).length : 0) >
+    0;
   const own = !hasCourse && collection !== null && collection.ownCards.length > 0 ? collection : null;
   return (
     <div class={styles.progress}>
       {own ? (
         <div id="remembered" class={`stack loose ${styles.own}`} data-hue={index.modules[0]?.hue}>
-          <Lead words={ownCardsWords(own)} />
-          <Rail value={ownCardsBegun(own) / own.ownCards.length} />
+          <Lead words={describeOwnCardProgress(own)} />
+          <ProgressBar value={countStartedOwnCards(own) / own.ownCards.length} />
         </div>
       ) : (
         <CourseProgress index={index} state={state} />
@@ -109,7 +120,7 @@ function Progress({ index, puzzles, state, notes }: YouData & { readonly state: 
       <Deferred load={loadOpenChoices} props={{}} />
       <div class={`${styles.pair} ${styles.records}`}>
         <StudyCalendar days={state.days} today={today} />
-        <Rows>
+        <RowList>
           {!import.meta.env.WITHOUT_LAB && puzzles.length > 0 && (
             <LinkRow href={href('/puzzles/')} end={formatPuzzleCount(puzzles, state.puzzles)}>
               Puzzles
@@ -124,26 +135,30 @@ function Progress({ index, puzzles, state, notes }: YouData & { readonly state: 
               Your notes and bookmarks
             </LinkRow>
           )}
-        </Rows>
+        </RowList>
       </div>
     </div>
   );
 }
 
 /** Without a state, it shows what a new learner sees, so nothing moves when their empty log arrives. */
-function CourseProgress({ index, state }: { readonly index: TrackIndex; readonly state?: YouState }) {
+function CourseProgress({ index, state }: { readonly index: TrackIndex; readonly state?: ProgressScreenState }) {
   const { modules } = index;
-  const standing = state ?? noStanding;
+  const standing = state ?? emptyStanding;
   const levels = state ? state.levels : new Map<string, never>();
-  const step = state ? state.day.plan.step : nextStep(modules, standing);
+  const step = state ? state.day.plan.step : findNextCourseStep(modules, standing);
   const fading = [...(levels?.values() ?? [])].filter(({ isFading }) => isFading).length;
-  const suggestion = state ? suggestionOf(state.day, fading) : step && stepSuggestion(step, standing);
+  const suggestion = state ? getDaySuggestion(state.day, fading) : step && suggestCourseStep(step, standing);
   const upNext = suggestion?.step?.module.id === step?.module.id ? null : step;
   return (
     <>
       <div class={`${styles.pair} ${styles.top}`}>
         <Lead
-          words={standing.isCoursePassed ? finishedWords(levels, index, step !== null) : courseWords(modules, standing)}
+          words={
+            standing.isCoursePassed
+              ? describeFinishedCourse(levels, index, step !== null)
+              : describeCourseProgress(modules, standing)
+          }
         >
           <CourseRing modules={modules} standing={standing} />
         </Lead>
@@ -152,7 +167,7 @@ function CourseProgress({ index, state }: { readonly index: TrackIndex; readonly
       <section id="remembered">
         <h2 class="hidden-text">Modules and concepts</h2>
         <ModuleCards {...{ index, standing, levels, upNext }} />
-        {index.keyConcepts.length > 0 && <p class={`quiet ${styles.levels}`}>{levelsNote(levels)}</p>}
+        {index.keyConcepts.length > 0 && <p class={`quiet ${styles.levels}`}>{explainConceptLevels(levels)}</p>}
       </section>
     </>
   );
@@ -162,7 +177,7 @@ function Lead({
   words: [first, second],
   children,
 }: {
-  readonly words: Headline;
+  readonly words: ProgressHeadline;
   readonly children?: ComponentChildren;
 }) {
   return (
@@ -176,23 +191,23 @@ function Lead({
   );
 }
 
-function AnotherLook({ looks, trouble }: Pick<YouState, 'looks' | 'trouble'>) {
+function AnotherLook({ looks, trouble }: Pick<ProgressScreenState, 'looks' | 'trouble'>) {
   const part = looks.length < trouble.length ? `${looks.length} of ` : '';
   if (looks.length === 0) return null;
   return (
-    <Rows>
-      <FoldRow title="Worth another look" end={part + counted(trouble.length, 'question')}>
+    <RowList>
+      <CollapsibleRow title="Worth another look" end={part + formatCount(trouble.length, 'question')}>
         <div class={styles.looks}>
-          <Rows>
+          <RowList>
             {looks.map(({ name, reason, path }) => (
               <LinkRow key={name} href={href(path)}>
                 <span class={styles.question}>{name} </span>
                 <span class="quiet">{reason}</span>
               </LinkRow>
             ))}
-          </Rows>
+          </RowList>
         </div>
-      </FoldRow>
-    </Rows>
+      </CollapsibleRow>
+    </RowList>
   );
 }

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { dateWords, dayWords } from '#view/features/formatting/format-date.ts';
+import { formatRelativeDate, formatWeekdayAndDate } from '#view/features/formatting/format-date.ts';
 import type { ReviewedDay } from '#study/progress/memory/review-history.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import chart from '#view/ui/charts/chart.module.css';
@@ -42,7 +42,9 @@ export function ReviewChart({ days, today }: ReviewChartProps): VNode {
         {days
           .filter((each) => each.recalled + each.missed > 0)
           .map((each) => (
-            <li key={each.day}>{`${dayWords(each.day)}: ${each.recalled} recalled, ${each.missed} missed`}</li>
+            <li
+              key={each.day}
+            >{`${formatWeekdayAndDate(each.day)}: ${each.recalled} recalled, ${each.missed} missed`}</li>
           ))}
       </ul>
     </div>
@@ -75,7 +77,7 @@ function Bars({ days, today }: ReviewChartProps): VNode {
           {most}
         </text>
         <text x={LEFT} y={BASE + 16}>
-          {dateWords(today - days.length + 1, today)}
+          {formatRelativeDate(today - days.length + 1, today)}
         </text>
         <text x={RIGHT} y={BASE + 16} text-anchor="end">
           today

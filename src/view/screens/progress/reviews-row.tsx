@@ -1,13 +1,13 @@
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
-import { plainText } from '#content/text/markup.ts';
+import { formatCount } from '#base/plural.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import type { Collection } from '#study/planner/collection.ts';
-import { reviewHistory } from '#study/progress/memory/review-history.ts';
+import { buildReviewHistory } from '#study/progress/memory/review-history.ts';
 import { describeDue } from '#study/scheduling/study-day.ts';
-import { askedCards } from '#study/planner/day-plan.ts';
-import { upcomingReview } from '#study/planner/return-days.ts';
-import { upcomingWords } from '#view/features/day/upcoming-review-text.ts';
-import { FoldRow } from '#view/features/page/collapsible-row.tsx';
+import { getPlannedReviewCards } from '#study/planner/day-plan.ts';
+import { findUpcomingReview } from '#study/planner/return-days.ts';
+import { describeUpcomingReview } from '#view/features/day/upcoming-review-text.ts';
+import { CollapsibleRow } from '#view/features/page/collapsible-row.tsx';
 import { findRetiredCards, getRetiredCardAnchor, RETIRED_CARDS_ID } from '#device/services/cards/retired-cards.ts';
 import { useServices } from '#device/services/services.ts';
 import { moveFocus } from '#view/ui/layout/focus.ts';
@@ -15,26 +15,26 @@ import { ReviewChart } from './review-chart.tsx';
 
 /** How the recent reviews went, when the next one is, and which cards an update has taken out of the reviews. */
 export function ReviewsRow({ collection }: { readonly collection: Collection }) {
-  const next = useMemo(() => upcomingReview(collection), [collection]);
+  const next = useMemo(() => findUpcomingReview(collection), [collection]);
   const retired = findRetiredCards(collection);
   const isLinked = useLinkToRetiredCards();
-  const days = useMemo(() => reviewHistory(collection.studyRows.cardRows, collection.today), [collection]);
+  const days = useMemo(() => buildReviewHistory(collection.studyRows.cardRows, collection.today), [collection]);
   const hasAnswers = days.some(({ recalled, missed }) => recalled + missed > 0);
   if (!next && !hasAnswers && retired.length === 0) return null;
   return (
-    <FoldRow
+    <CollapsibleRow
       title="Your reviews"
       isOpen={isLinked}
-      end={next && `${askedCards(next).length} ${describeDue(next.today, collection.today)}`}
+      end={next && `${getPlannedReviewCards(next).length} ${describeDue(next.today, collection.today)}`}
     >
       {hasAnswers && <ReviewChart days={days} today={collection.today} />}
-      {next && <p>{upcomingWords(collection, next)}</p>}
+      {next && <p>{describeUpcomingReview(collection, next)}</p>}
       {retired.length > 0 && (
-        <h3 id={RETIRED_CARDS_ID}>An update has removed {counted(retired.length, 'card')} from your reviews</h3>
+        <h3 id={RETIRED_CARDS_ID}>An update has removed {formatCount(retired.length, 'card')} from your reviews</h3>
       )}
       {retired.map(({ id, prompt, reason, reworded }) => (
         <div key={id} id={getRetiredCardAnchor(id)} class="stack tight">
-          <strong>{prompt === undefined ? id.replaceAll('-', ' ') : plainText(prompt)}</strong>
+          <strong>{prompt === undefined ? id.replaceAll('-', ' ') : markupToPlainText(prompt)}</strong>
           <p class="quiet">{reason}</p>
           {reworded && (
             <p>
@@ -43,7 +43,7 @@ export function ReviewsRow({ collection }: { readonly collection: Collection }) 
           )}
         </div>
       ))}
-    </FoldRow>
+    </CollapsibleRow>
   );
 }
 

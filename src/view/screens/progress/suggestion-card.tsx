@@ -1,18 +1,18 @@
 import type { VNode } from 'preact';
-import { counted } from '#base/plural.ts';
-import type { Day } from '#study/planner/day-overview.ts';
+import { formatCount } from '#base/plural.ts';
+import type { DayOverview } from '#study/planner/day-overview.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { comingWords, moreDueWords } from '#view/features/day/outlook-text.ts';
+import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/outlook-text.ts';
 import styles from './suggestion-card.module.css';
 import type { Suggestion } from './suggestion.ts';
 
 interface SuggestionCardProps {
   readonly suggestion: Suggestion | null;
   /** `undefined` until the log has been read. */
-  readonly day: Day | undefined;
+  readonly day: DayOverview | undefined;
   /** How many concepts are fading. */
   readonly fading: number;
 }
@@ -26,8 +26,8 @@ export function SuggestionCard({ suggestion, day, fading }: SuggestionCardProps)
         <div class={styles.done}>
           <Icon name="check" />
           <b>Done for today </b>
-          {day.left.due > 0 && <p class="quiet">{moreDueWords(day.left.due)}</p>}
-          {!suggestion?.step && day.collection && <p class="quiet">{comingWords(day.collection)}</p>}
+          {day.left.due > 0 && <p class="quiet">{describeMoreDueCards(day.left.due)}</p>}
+          {!suggestion?.step && day.collection && <p class="quiet">{describeUpcomingPlan(day.collection)}</p>}
         </div>
       )}
       {suggestion && (
@@ -44,12 +44,12 @@ export function SuggestionCard({ suggestion, day, fading }: SuggestionCardProps)
       )}
       {fading > 0 && !suggestion?.isWarning && (
         <p class={`quiet ${styles.fading}`}>
-          {counted(fading, 'concept is', 'concepts are')} still fading, and will recover as you recall the cards.
+          {formatCount(fading, 'concept is', 'concepts are')} still fading, and will recover as you recall the cards.
         </p>
       )}
     </section>
   );
 }
 
-const moduleOf = (suggestion: Suggestion | null, day: Day | undefined): ModuleSummary | undefined =>
+const moduleOf = (suggestion: Suggestion | null, day: DayOverview | undefined): ModuleSummary | undefined =>
   suggestion?.redoIn ?? (suggestion?.step ?? day?.plan.step)?.module ?? day?.modules.at(-1);

@@ -1,5 +1,5 @@
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
-import { familiarityOf, isAddedSince } from '#study/progress/course/familiarity.ts';
+import { rankSectionFamiliarity, isAddedSince } from '#study/progress/course/familiarity.ts';
 import type { SectionRow } from '#study/progress/projections/rows.ts';
 
 export interface UnreadSection {
@@ -13,13 +13,13 @@ export interface UnreadSection {
  * equals, a deeper section comes before one that a pass has covered, and the modules take turns, except that
  * added sections keep the order of the course. The closing section is left out, because it has the main button.
  */
-export function unreadSections(
+export function listUnreadSections(
   modules: readonly ModuleSummary[],
   rows: readonly SectionRow[],
   finishedAt: number,
 ): readonly UnreadSection[] {
   const read = new Set(rows.filter(({ isRead }) => isRead).map(({ section }) => section));
-  const familiarity = (section: SectionSummary): number => familiarityOf(section, finishedAt);
+  const familiarity = (section: SectionSummary): number => rankSectionFamiliarity(section, finishedAt);
   const unreadIn = (module: ModuleSummary, isDeeper: boolean) => {
     const unread = (isDeeper ? module.deeper : module.sections).filter(
       ({ id, isClosing }) => !read.has(id) && !isClosing,

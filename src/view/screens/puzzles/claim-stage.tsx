@@ -2,31 +2,31 @@ import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Claim } from '#content/puzzles/puzzle.ts';
 import page from '#view/features/page/board-page.module.css';
-import { claimBoard } from '#view/figures/play/claim-board.ts';
+import { buildClaimBoard } from '#view/figures/play/claim-board.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { Board } from '#view/figures/stage/board.tsx';
-import { PointingContext, Target, type Pointing } from '#view/figures/stage/target.tsx';
-import { blockedRun } from '#simulation/puzzles/attempt.ts';
-import { isClaimRight, reasonFor } from '#simulation/puzzles/judge.ts';
-import { TryList } from '#view/ui/answers/answer-buttons.tsx';
+import { PointingContext, BoardTarget, type PointingState } from '#view/figures/stage/target.tsx';
+import { findBlockedRun } from '#simulation/puzzles/attempt.ts';
+import { isRoundImpossible, judgeClaimAnswer } from '#simulation/puzzles/judge.ts';
+import { AnswerButtons } from '#view/ui/answers/answer-buttons.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { KeyHint } from '#view/ui/controls/key-hint.tsx';
-import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { createDigitShortcuts, useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { useIsSplit } from '#view/ui/layout/use-media-query.ts';
-import { BoardFoot } from './board-footer.tsx';
+import { BoardFooter } from './board-footer.tsx';
 import css from './claim-stage.module.css';
-import { Feedback } from './feedback-box.tsx';
-import { Goal } from './round-goal.tsx';
+import { FeedbackBox } from './feedback-box.tsx';
+import { RoundGoal } from './round-goal.tsx';
 import styles from './puzzle-screen.module.css';
-import type { StageProps } from './stage-props.ts';
+import type { PuzzleStageProps } from './stage-props.ts';
 import { RunHistory } from './run-history.tsx';
-import { roundTelling } from './timeline-options.ts';
-import { Present } from '#view/figures/timeline/state-strip.tsx';
-import { hasTimeline, lanesOf } from '#view/figures/timeline/story.ts';
-import { TimelineOfRun } from '#view/figures/timeline/replay-timeline.tsx';
+import { getRoundTimelineOptions } from './timeline-options.ts';
+import { StateStrip } from '#view/figures/timeline/state-strip.tsx';
+import { hasTimeline, orderLanes } from '#view/figures/timeline/story.ts';
+import { ReplayTimeline } from '#view/figures/timeline/replay-timeline.tsx';
 
-interface ClaimingProps extends StageProps {
+interface ClaimingProps extends PuzzleStageProps {
   readonly claim: Claim;
   readonly onWatch: () => void;
   /** Returns to the player’s own position, either after a wrong answer or without any. */
@@ -43,45 +43,51 @@ interface Miss {
  * Shows where the player's attempt or the example ends, and asks what stands in its way. Until the player has answered,
  * nothing here depends on whether the round can be solved.
  */
-export function Claiming({ model, roundInPlay, attempt, claim, onWatch, onEnd }: ClaimingProps) {
+export function ClaimStage({ model, roundInPlay, attempt, claim, onWatch, onEnd }: ClaimingProps) {
   const { game, round } = roundInPlay;
-  const telling = roundTelling(model.puzzle, round);
+  const telling = getRoundTimelineOptions(model.puzzle, round);
   const hasFacts = claim.facts !== undefined;
   // The answers for facts are written for the example's last position.
-  const own = hasFacts ? undefined : blockedRun(roundInPlay, attempt);
-  const { replay, state, scenery } = useMemo(() => claimBoard(game, round, telling.hides, own), [game]);
+  const own = hasFacts ? undefined : findBlockedRun(roundInPlay, attempt);
+  const { replay, state, scenery } = useMemo(() => buildClaimBoard(game, round, telling.hides, own), [game]);
   const isOnStage = hasFacts || !hasTimeline(game);
   const [miss, setMiss] = useState<Miss | null>(null);
   const isSplit = useIsSplit();
   const answer = (words: string): void => {
-    const reason = reasonFor(claim, words);
+    const reason = judgeClaimAnswer(claim, words);
     model.apply({ kind: 'claim', reason });
     if (reason.why !== undefined) setMiss({ words, why: reason.why });
   };
-  useShortcuts({ Escape: onEnd, ...(hasFacts && !miss && digitKeys(claim.rules, ({ text }) => answer(text))) });
-  const pointing: Pointing = { missed: miss?.words, onPoint: answer };
-  const isRefuted = miss !== null && !isClaimRight(round);
+  useShortcuts({
+    Escape: onEnd,
+    ...(hasFacts && !miss && createDigitShortcuts(claim.rules, ({ text }) => answer(text))),
+  });
+  const pointing: PointingState = { missed: miss?.words, onPoint: answer };
+  const isRefuted = miss !== null && !isRoundImpossible(round);
   return (
     <>
-      <Goal round={round} note={own ? 'Your own attempt got stuck here.' : 'This example attempt gets stuck here.'} />
+      <RoundGoal
+        round={round}
+        note={own ? 'Your own attempt got stuck here.' : 'This example attempt gets stuck here.'}
+      />
       <div class={page.board} data-diagram="board" data-table={isOnStage ? 'stage' : 'timeline'}>
         {isOnStage ? (
           <PointingContext.Provider value={hasFacts ? pointing : null}>
             <Board state={state} scenery={scenery} />
           </PointingContext.Provider>
         ) : (
-          <TimelineOfRun
+          <ReplayTimeline
             {...{ game, replay, telling }}
             ending={{ state, marks: { pieces: [], meaning: 'safe' } }}
             title={own ? 'Your attempt' : 'Example attempt'}
             scrolls
           >
-            <Present
+            <StateStrip
               state={state}
-              lanes={lanesOf(state.nodes, telling)}
+              lanes={orderLanes(state.nodes, telling)}
               setting={{ telling: { ...telling, hides: scenery.hides }, showsDisk: scenery.showsDisk }}
             />
-          </TimelineOfRun>
+          </ReplayTimeline>
         )}
       </div>
       <Question {...{ claim, miss, pointing, isRefuted, isSplit }} isOwn={Boolean(own)} />
@@ -90,7 +96,7 @@ export function Claiming({ model, roundInPlay, attempt, claim, onWatch, onEnd }:
           <RunHistory game={game} replay={replay} telling={telling} title="Example attempt" />
         </aside>
       )}
-      <BoardFoot>
+      <BoardFooter>
         {!miss && (
           <Button variant="quiet" onClick={onWatch}>
             {own ? 'Watch an example' : 'Watch the attempt'}
@@ -99,7 +105,7 @@ export function Claiming({ model, roundInPlay, attempt, claim, onWatch, onEnd }:
         <Button variant={miss ? 'go' : 'plain'} onClick={onEnd}>
           {miss && !isRefuted ? 'Back to the board' : 'Keep trying'}
         </Button>
-      </BoardFoot>
+      </BoardFooter>
     </>
   );
 }
@@ -107,7 +113,7 @@ export function Claiming({ model, roundInPlay, attempt, claim, onWatch, onEnd }:
 interface QuestionProps {
   readonly claim: Claim;
   readonly miss: Miss | null;
-  readonly pointing: Pointing;
+  readonly pointing: PointingState;
   /** Whether the board shows the player's own attempt. */
   readonly isOwn: boolean;
   readonly isRefuted: boolean;
@@ -131,7 +137,7 @@ function Question({ claim, miss, pointing, isOwn, isRefuted, isSplit }: Question
     <>
       {miss && hasFacts && (
         <div class={css.said} data-verdict="false">
-          <Feedback isRight={false}>{verdict}</Feedback>
+          <FeedbackBox isRight={false}>{verdict}</FeedbackBox>
         </div>
       )}
       {(!miss || (isSplit && !hasFacts)) && (
@@ -145,16 +151,16 @@ function Question({ claim, miss, pointing, isOwn, isRefuted, isSplit }: Question
         <PointingContext.Provider value={pointing}>
           <div class={css.rules} role="group" aria-label="The rules">
             {claim.rules.map(({ text }, index) => (
-              <Target key={text} words={text}>
+              <BoardTarget key={text} words={text}>
                 {text}
                 <KeyHint name={index + 1} />
-              </Target>
+              </BoardTarget>
             ))}
           </div>
         </PointingContext.Provider>
       ) : (
         <div class={css.options}>
-          <TryList options={options} onTap={miss ? undefined : pointing.onPoint} />
+          <AnswerButtons options={options} onTap={miss ? undefined : pointing.onPoint} />
         </div>
       )}
     </>

@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import page from '#view/features/page/board-page.module.css';
-import { boardOfReplay } from '#view/figures/play/replay-board.ts';
+import { buildReplayBoard } from '#view/figures/play/replay-board.ts';
 import { Board } from '#view/figures/stage/board.tsx';
 import { describeNextChoice } from '#view/figures/stage/stage-buttons.ts';
-import { isAtStart } from '#simulation/puzzles/attempt.ts';
+import { isAtRoundStart } from '#simulation/puzzles/attempt.ts';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { RoundBoardProps } from './round-timeline.tsx';
 import { useScenery } from './use-scenery.ts';
@@ -16,7 +16,7 @@ const REST: BoardMove = {
 };
 
 /** The board of a game that is written by hand. */
-export function RoundStage({
+export function CustomGameBoard({
   board,
   caption,
   isPreview = false,
@@ -27,8 +27,8 @@ export function RoundStage({
   const { moves, shown, onMove, deliverRest } = board;
   const { replay } = attempt.play;
   const scenery = useScenery(stage);
-  const now = useMemo(() => boardOfReplay(roundInPlay.game, replay), [replay]);
-  const before = isAtStart(roundInPlay, attempt) ? undefined : now.before;
+  const now = useMemo(() => buildReplayBoard(roundInPlay.game, replay), [replay]);
+  const before = isAtRoundStart(roundInPlay, attempt) ? undefined : now.before;
   const prompt = now.state.distances && before && shown === undefined && describeNextChoice(moves);
   const played = {
     shown,

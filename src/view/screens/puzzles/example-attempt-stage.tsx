@@ -1,26 +1,26 @@
-import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
+import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { useFocus } from '#view/ui/layout/focus.ts';
-import { BoardFoot } from './board-footer.tsx';
+import { BoardFooter } from './board-footer.tsx';
 import styles from './claim-stage.module.css';
-import { Goal } from './round-goal.tsx';
-import type { StageProps } from './stage-props.ts';
-import { PlayedRun } from './run-playback.tsx';
-import { roundTelling } from './timeline-options.ts';
+import { RoundGoal } from './round-goal.tsx';
+import type { PuzzleStageProps } from './stage-props.ts';
+import { RunPlayback } from './run-playback.tsx';
+import { getRoundTimelineOptions } from './timeline-options.ts';
 
-interface GoodTryProps extends StageProps {
+interface GoodTryProps extends PuzzleStageProps {
   /** Goes on to the question, which happens by itself when the try has played to its end. */
   readonly onWatched: () => void;
 }
 
 /** Plays the round's good try in place of the player's board. */
-export function GoodTry({ model, roundInPlay: { game, round, start }, onWatched }: GoodTryProps) {
+export function ExampleAttemptStage({ model, roundInPlay: { game, round, start }, onWatched }: GoodTryProps) {
   const run = useFocus<HTMLDivElement>(true);
   useShortcuts({ Escape: onWatched });
   return (
     <>
-      <Goal round={round} note="Here’s an example attempt." />
+      <RoundGoal round={round} note="Here’s an example attempt." />
       <div
         class={styles.played}
         data-diagram="board"
@@ -28,20 +28,20 @@ export function GoodTry({ model, roundInPlay: { game, round, start }, onWatched 
         role="group"
         aria-label="Example attempt, followed by a question"
       >
-        <PlayedRun
+        <RunPlayback
           game={game}
-          path={nearMissOf(game, round)}
+          path={resolveNearMissPath(game, round)}
           given={start.length}
           title="Moves in this attempt"
           marks={undefined}
           evidence={round.claim?.evidence}
-          telling={roundTelling(model.puzzle, round)}
+          telling={getRoundTimelineOptions(model.puzzle, round)}
           onPlayedOut={onWatched}
         />
       </div>
-      <BoardFoot>
+      <BoardFooter>
         <Button onClick={onWatched}>Go to the question</Button>
-      </BoardFoot>
+      </BoardFooter>
     </>
   );
 }

@@ -2,9 +2,9 @@
 import type { ProvenRound } from '#content/compiled.ts';
 import type { MovePath } from '#simulation/puzzles/play.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { liveText, testOf } from '#simulation/puzzles/game-condition.ts';
+import { interpolateObservations, compileCondition } from '#simulation/puzzles/game-condition.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
-import { solutionPathOf } from '#simulation/puzzles/attempt.ts';
+import { getSolutionPath } from '#simulation/puzzles/attempt.ts';
 
 export interface ExplainedStep {
   /** The move as a sentence without its full stop. */
@@ -21,8 +21,8 @@ interface ExplainedPaths {
   readonly stored: readonly ExplainedStep[];
 }
 
-export function explainedPaths(game: Game, round: ProvenRound, ownPath: MovePath): ExplainedPaths {
-  const stored = movesOf(game, round, solutionPathOf(round));
+export function explainSolutionPaths(game: Game, round: ProvenRound, ownPath: MovePath): ExplainedPaths {
+  const stored = movesOf(game, round, getSolutionPath(round));
   const explained = storedPath(game, round);
   const whys = explained.map(({ why }) => why);
   if (ownPath.length === 0 || ownPath.length > stored.length) return { own: [], stored: explained };
@@ -36,7 +36,7 @@ export function explainedPaths(game: Game, round: ProvenRound, ownPath: MovePath
 }
 
 const storedPath = (game: Game, round: ProvenRound): readonly ExplainedStep[] =>
-  movesOf(game, round, solutionPathOf(round)).map(({ step }) => ({
+  movesOf(game, round, getSolutionPath(round)).map(({ step }) => ({
     ...step,
     why: round.why?.find(({ of }) => of === step.move)?.text,
   }));
@@ -47,11 +47,13 @@ function movesOf(game: Game, { parts }: ProvenRound, path: MovePath) {
   return moves.map((move, index) => {
     const before = states[index];
     const after = states[index + 1];
-    const reached = parts.filter(({ when }) => testOf(when, game)(after) && !testOf(when, game)(before));
+    const reached = parts.filter(
+      ({ when }) => compileCondition(when, game)(after) && !compileCondition(when, game)(before),
+    );
     const step: ExplainedStep = {
       move: game.say(before, move),
       why: undefined,
-      reached: reached.map(({ text }) => liveText(text, game, after)),
+      reached: reached.map(({ text }) => interpolateObservations(text, game, after)),
     };
     return { step, position: game.system.key(before) };
   });

@@ -10,7 +10,7 @@ interface FeedbackProps {
 }
 
 /** A result that belongs to no option, in the box of a judged option. */
-export const Feedback = ({ isRight, children }: FeedbackProps): VNode => (
+export const FeedbackBox = ({ isRight, children }: FeedbackProps): VNode => (
   <div class={`${row.box} ${row.row} ${styles.feedback}`} data-right={isRight}>
     <div>
       {isRight !== undefined && <Icon name={isRight ? 'check' : 'cross'} />}

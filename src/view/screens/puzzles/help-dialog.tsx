@@ -1,17 +1,17 @@
 import { useState } from 'preact/hooks';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import type { MovePath } from '#simulation/puzzles/play.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { outlookWords, WayBack, type OutlookQuestion } from './reachability.tsx';
-import type { StageProps } from './stage-props.ts';
+import { describeReachability, RewindToSolvableButton, type SolverQuestion } from './reachability.tsx';
+import type { PuzzleStageProps } from './stage-props.ts';
 import styles from './puzzle-screen.module.css';
-import { StartAgain } from './restart-round-button.tsx';
+import { RestartRoundButton } from './restart-round-button.tsx';
 import { usePathToGoal } from './use-path-to-goal.ts';
 
-interface HelpDialogProps extends StageProps {
+interface HelpDialogProps extends PuzzleStageProps {
   readonly isOpen: boolean;
   readonly onClose: () => void;
   /** Points at the first tap along this path, which the player then makes. */
@@ -23,15 +23,15 @@ export function HelpDialog({ isOpen, onClose, onShowMove, ...stage }: HelpDialog
   const { model, roundInPlay, attempt } = stage;
   const { round } = roundInPlay;
   const { answer, isSearching, findPath } = usePathToGoal(stage);
-  const [asked, setAsked] = useState<OutlookQuestion>('reach');
+  const [asked, setAsked] = useState<SolverQuestion>('reach');
   const hint = () => {
     const next = round.hints[attempt.hints];
     model.apply({ kind: 'readHint' });
-    if (next !== undefined) announce(plainText(next));
+    if (next !== undefined) announce(markupToPlainText(next));
   };
-  const ask = async (question: OutlookQuestion) => {
+  const ask = async (question: SolverQuestion) => {
     setAsked(question);
-    const outlook = await findPath((found) => outlookWords(stage, found, question));
+    const outlook = await findPath((found) => describeReachability(stage, found, question));
     if (outlook && ['open', 'lost', 'never'].includes(outlook.kind)) model.apply({ kind: 'useHelp' });
     return outlook;
   };
@@ -64,11 +64,11 @@ export function HelpDialog({ isOpen, onClose, onShowMove, ...stage }: HelpDialog
       </Button>
       {answer && (
         <div class={styles.answer}>
-          <p>{outlookWords(stage, answer, asked)}</p>
-          <WayBack {...stage} outlook={answer} onClose={onClose} />
+          <p>{describeReachability(stage, answer, asked)}</p>
+          <RewindToSolvableButton {...stage} outlook={answer} onClose={onClose} />
         </div>
       )}
-      <StartAgain {...stage} onClose={onClose} />
+      <RestartRoundButton {...stage} onClose={onClose} />
     </Dialog>
   );
 }

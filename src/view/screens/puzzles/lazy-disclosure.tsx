@@ -9,7 +9,7 @@ interface FoldProps {
   readonly children: (wasOpened: boolean) => ComponentChildren;
 }
 
-export function Fold({ summary, children }: FoldProps) {
+export function LazyDisclosure({ summary, children }: FoldProps) {
   const [wasOpened, setOpened] = useState(false);
   const [isOpen, setOpen] = useState(false);
   const toggle = (next: boolean) => {

@@ -1,24 +1,24 @@
 import type { VNode } from 'preact';
-import { capitalized } from '#base/capitalise.ts';
-import { OtherPaths } from '#view/figures/play/other-attempts.tsx';
-import { budgetIn, faultsOf } from '#view/figures/timeline/budgets.ts';
-import { FAULTS } from '#view/figures/timeline/faults.ts';
-import { Present } from '#view/figures/timeline/state-strip.tsx';
-import { hasTimeline, lanesOf } from '#view/figures/timeline/story.ts';
-import { lossIn } from '#simulation/puzzles/attempt.ts';
+import { capitalise } from '#base/capitalise.ts';
+import { OtherAttempts } from '#view/figures/play/other-attempts.tsx';
+import { getWorldBudget, listBudgetedFaults } from '#view/figures/timeline/budgets.ts';
+import { FAULT_BUTTONS } from '#view/figures/timeline/faults.ts';
+import { StateStrip } from '#view/figures/timeline/state-strip.tsx';
+import { hasTimeline, orderLanes } from '#view/figures/timeline/story.ts';
+import { findLosingTap } from '#simulation/puzzles/attempt.ts';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import styles from './play-stage.module.css';
-import { countWords } from './round-footer.tsx';
+import { formatPlayerMoveCount } from './round-footer.tsx';
 import { RunHistory } from './run-history.tsx';
-import { ShareLink } from './share-link.tsx';
-import type { StageProps } from './stage-props.ts';
-import { StartAgain } from './restart-round-button.tsx';
-import { roundTelling } from './timeline-options.ts';
+import { PuzzleShareLink } from './share-link.tsx';
+import type { PuzzleStageProps } from './stage-props.ts';
+import { RestartRoundButton } from './restart-round-button.tsx';
+import { getRoundTimelineOptions } from './timeline-options.ts';
 
-interface MoreDialogProps extends StageProps {
+interface MoreDialogProps extends PuzzleStageProps {
   readonly allMoves: readonly BoardMove[];
   readonly onClose: () => void;
 }
@@ -28,26 +28,30 @@ export function MoreDialog({ allMoves, onClose, ...stage }: MoreDialogProps): VN
   const { model, roundInPlay, attempt } = stage;
   return (
     <Dialog title="More" isOpen onClose={onClose}>
-      <StartAgain {...stage} onClose={onClose} />
+      <RestartRoundButton {...stage} onClose={onClose} />
       <UndoAfterMistake {...stage} onClose={onClose} />
       {hasTimeline(roundInPlay.game) && <SingleMoves {...stage} {...{ allMoves, onClose }} />}
-      <OtherPaths
+      <OtherAttempts
         play={attempt.play}
         onFollow={(path) => {
           model.apply({ kind: 'follow', path });
           onClose();
         }}
       />
-      <ShareLink {...stage} />
-      <h3>Everything so far ({countWords(stage)})</h3>
+      <PuzzleShareLink {...stage} />
+      <h3>Everything so far ({formatPlayerMoveCount(stage)})</h3>
       <RunSoFar {...stage} />
     </Dialog>
   );
 }
 
 /** After a mistake, the footer's button goes all the way back to it, which is too far for a player who has kept playing. */
-function UndoAfterMistake({ model, attempt, onClose }: StageProps & Pick<MoreDialogProps, 'onClose'>): VNode | null {
-  const loss = lossIn(attempt);
+function UndoAfterMistake({
+  model,
+  attempt,
+  onClose,
+}: PuzzleStageProps & Pick<MoreDialogProps, 'onClose'>): VNode | null {
+  const loss = findLosingTap(attempt);
   const last = attempt.taps.at(-1);
   if (!loss || !last || last.from <= loss.from) return null;
   const undo = (): void => {
@@ -59,9 +63,9 @@ function UndoAfterMistake({ model, attempt, onClose }: StageProps & Pick<MoreDia
 
 function SingleMoves({ model, roundInPlay: { game }, attempt, allMoves, onClose }: MoreDialogProps): VNode {
   const state = lastState(attempt.play.replay);
-  const spent = faultsOf(game).filter((fault) => budgetIn(state)[FAULTS[fault].budget] === 0);
+  const spent = listBudgetedFaults(game).filter((fault) => getWorldBudget(state)[FAULT_BUTTONS[fault].budget] === 0);
   const rules = new Set([
-    ...spent.map((fault) => `You can’t ${FAULTS[fault].label.toLowerCase()} again in this round.`),
+    ...spent.map((fault) => `You can’t ${FAULT_BUTTONS[fault].label.toLowerCase()} again in this round.`),
     ...(game.forbidden?.(state) ?? []).map(({ rule }) => rule),
   ]);
   const make = (index: number): void => {
@@ -74,7 +78,7 @@ function SingleMoves({ model, roundInPlay: { game }, attempt, allMoves, onClose 
       {allMoves.length === 0 && <p class="quiet">No move is possible.</p>}
       {allMoves.map(({ index, sentence }) => (
         <Button key={index} onClick={() => make(index)}>
-          {capitalized(sentence)}
+          {capitalise(sentence)}
         </Button>
       ))}
       {[...rules].map((rule) => (
@@ -86,16 +90,16 @@ function SingleMoves({ model, roundInPlay: { game }, attempt, allMoves, onClose 
   );
 }
 
-export function RunSoFar({ model, roundInPlay: { game, round }, attempt }: StageProps): VNode {
+export function RunSoFar({ model, roundInPlay: { game, round }, attempt }: PuzzleStageProps): VNode {
   const { replay } = attempt.play;
-  const { strip: _chosen, ...telling } = roundTelling(model.puzzle, round);
+  const { strip: _chosen, ...telling } = getRoundTimelineOptions(model.puzzle, round);
   const state = game.board(lastState(replay));
   return (
     <RunHistory {...{ game, replay, telling }} title="The run so far">
-      <Present
+      <StateStrip
         state={state}
-        lanes={lanesOf(state.nodes, telling)}
-        setting={{ telling, showsDisk: faultsOf(game).includes('crash') }}
+        lanes={orderLanes(state.nodes, telling)}
+        setting={{ telling, showsDisk: listBudgetedFaults(game).includes('crash') }}
       />
     </RunHistory>
   );

@@ -1,34 +1,41 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { focusMove } from '#view/figures/board/move-list.tsx';
-import { WhatToTap } from '#view/figures/timeline/caption.tsx';
+import { TapHint } from '#view/figures/timeline/caption.tsx';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
-import { isAtStart, playedOut } from '#simulation/puzzles/attempt.ts';
-import { hintAlong } from '#simulation/puzzles/guide/hint.ts';
-import type { Choice } from '#simulation/puzzles/guide/taps.ts';
-import { goalParts } from '#simulation/puzzles/judge.ts';
+import { isAtRoundStart, playOutMistake } from '#simulation/puzzles/attempt.ts';
+import { chooseHintTap } from '#simulation/puzzles/guide/hint.ts';
+import type { TapChoice } from '#simulation/puzzles/guide/taps.ts';
+import { evaluateGoalParts } from '#simulation/puzzles/judge.ts';
 import type { MovePath } from '#simulation/puzzles/play.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { StudyFoot } from '#view/ui/layout/study-footer.tsx';
+import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { useIsSplit } from '#view/ui/layout/use-media-query.ts';
 import { ClaimDialog } from './claim-dialog.tsx';
-import { Claiming } from './claim-stage.tsx';
-import { Feedback } from './feedback-box.tsx';
-import { Goal } from './round-goal.tsx';
-import { GoodTry } from './example-attempt-stage.tsx';
-import { GuessDialog, GuessLine } from './round-guess.tsx';
+import { ClaimStage } from './claim-stage.tsx';
+import { FeedbackBox } from './feedback-box.tsx';
+import { RoundGoal } from './round-goal.tsx';
+import { ExampleAttemptStage } from './example-attempt-stage.tsx';
+import { GuessDialog, GuessPrompt } from './round-guess.tsx';
 import { HelpDialog } from './help-dialog.tsx';
 import { MoreDialog, RunSoFar } from './more-dialog.tsx';
 import styles from './puzzle-screen.module.css';
-import { RoundFoot } from './round-footer.tsx';
-import { RoundStage } from './custom-game-board.tsx';
+import { RoundFooter } from './round-footer.tsx';
+import { CustomGameBoard } from './custom-game-board.tsx';
 import { RoundTimeline } from './round-timeline.tsx';
-import { counterWords, DEAD_END, MAY_BE_IMPOSSIBLE, tapWords, useSpokenTaps, whyLost } from './round-messages.ts';
-import { Situation, useSpokenOpening } from './round-situation.tsx';
-import type { StageProps } from './stage-props.ts';
+import {
+  formatRoundCounter,
+  DEAD_END_MESSAGE,
+  MAY_BE_IMPOSSIBLE_MESSAGE,
+  describeLastTap,
+  useTapAnnouncements,
+  getDeadEndReason,
+} from './round-messages.ts';
+import { RoundSituation, useOpeningAnnouncement } from './round-situation.tsx';
+import type { PuzzleStageProps } from './stage-props.ts';
 import { useClaim } from './use-claim.ts';
 import { useRefutation } from './use-refutation.ts';
 import { useRoundBoard, type RoundBoard } from './use-round-board.ts';
@@ -39,11 +46,11 @@ type OpenDialog = 'more' | 'help' | 'claim' | 'guess' | null;
 /** A tap that the player asked to be shown, and the moves that had been made by then. */
 interface Hint {
   readonly after: MovePath;
-  readonly choice: Choice;
+  readonly choice: TapChoice;
 }
 
 /** A round from its opening to its last move. The situation and the goal are above the board, and the buttons below it. */
-export function Playing(stage: StageProps): VNode {
+export function PlayStage(stage: PuzzleStageProps): VNode {
   const { model, roundInPlay, attempt } = stage;
   const { game, round } = roundInPlay;
   const { replay } = attempt.play;
@@ -52,62 +59,62 @@ export function Playing(stage: StageProps): VNode {
   // Once another move has been made or taken back, the hint no longer applies.
   const board = useRoundBoard(stage, hint?.after === replay.indexes ? hint.choice : undefined);
   const [accepted, setAccepted] = useState<MovePath>();
-  const why = accepted === replay.indexes ? undefined : whyLost(stage);
+  const why = accepted === replay.indexes ? undefined : getDeadEndReason(stage);
   const { claim, refutation } = useRefutation(stage);
   const { asked, isWatching, watch, button: claimButton, open: openClaim, end: endClaim } = useClaim(stage);
-  const parts = goalParts(game, round, replay);
+  const parts = evaluateGoalParts(game, round, replay);
   const isSplit = useIsSplit();
   const { place, start } = useSituation(stage, { isDeadEnd: why !== undefined, isClaiming: asked !== undefined });
-  useSpokenOpening(stage);
-  useSpokenTaps(stage, board, parts);
+  useOpeningAnnouncement(stage);
+  useTapAnnouncements(stage, board, parts);
   // This waits until the dialog has closed, which returns the focus to its own button.
   useEffect(() => {
     if (board.shown === undefined) return;
     announce(hintWords(board));
     focusMove(board.shown);
   }, [hint]);
-  if (isWatching) return <GoodTry {...stage} onWatched={() => watch(false)} />;
-  if (asked) return <Claiming {...stage} claim={asked} onWatch={() => watch(true)} onEnd={endClaim} />;
+  if (isWatching) return <ExampleAttemptStage {...stage} onWatched={() => watch(false)} />;
+  if (asked) return <ClaimStage {...stage} claim={asked} onWatch={() => watch(true)} onEnd={endClaim} />;
   const isOnStage = !hasTimeline(game);
-  const Board = isOnStage ? RoundStage : RoundTimeline;
+  const Board = isOnStage ? CustomGameBoard : RoundTimeline;
   const close = (): void => setDialog(null);
   const offerGuess = model.state.value.hasBegun ? undefined : () => setDialog('guess');
   const hasGuessLine = place === 'first' || place === 'pinned';
   const guess = (
     <>
-      {hasGuessLine && offerGuess && <GuessLine round={round} onOpen={offerGuess} />}
+      {hasGuessLine && offerGuess && <GuessPrompt round={round} onOpen={offerGuess} />}
       {offerGuess && <GuessDialog {...stage} isOpen={dialog === 'guess'} onClose={close} />}
     </>
   );
   if (place === 'first') {
     return (
       <>
-        <Situation model={model} />
-        <Goal round={round} />
+        <RoundSituation model={model} />
+        <RoundGoal round={round} />
         {guess}
         <Board {...stage} board={board} caption={openingWords(roundInPlay.start.length)} isPreview />
-        <StudyFoot>
+        <StudyFooter>
           <Button variant="go" onClick={start}>
             Start
           </Button>
-        </StudyFoot>
+        </StudyFooter>
       </>
     );
   }
   // At a dead end, a timeline shows how the mistake plays out, and the goal has to describe that same moment.
-  const shown = why === undefined || isOnStage ? replay : playedOut(roundInPlay, attempt);
+  const shown = why === undefined || isOnStage ? replay : playOutMistake(roundInPlay, attempt);
   const keepPlaying = (): void => {
     setAccepted(replay.indexes);
-    announce(tapWords(stage, board));
+    announce(describeLastTap(stage, board));
   };
   return (
     <>
-      {place !== 'folded' && <Situation model={model} />}
-      <Goal
+      {place !== 'folded' && <RoundSituation model={model} />}
+      <RoundGoal
         round={round}
-        parts={shown === replay ? parts : goalParts(game, round, shown)}
-        counter={counterWords(stage, board, shown)}
-        canFold={isOnStage && !isAtStart(roundInPlay, attempt)}
+        parts={shown === replay ? parts : evaluateGoalParts(game, round, shown)}
+        counter={formatRoundCounter(stage, board, shown)}
+        canFold={isOnStage && !isAtRoundStart(roundInPlay, attempt)}
       />
       {guess}
       <Board
@@ -121,7 +128,7 @@ export function Playing(stage: StageProps): VNode {
           <RunSoFar {...stage} />
         </aside>
       )}
-      <RoundFoot
+      <RoundFooter
         {...stage}
         claimButton={claimButton}
         onMore={() => setDialog('more')}
@@ -135,7 +142,7 @@ export function Playing(stage: StageProps): VNode {
         {...stage}
         isOpen={dialog === 'help'}
         onClose={close}
-        onShowMove={(path) => setHint({ after: replay.indexes, choice: hintAlong(roundInPlay, replay, path) })}
+        onShowMove={(path) => setHint({ after: replay.indexes, choice: chooseHintTap(roundInPlay, replay, path) })}
       />
       {round.reasons && (
         <ClaimDialog reasons={round.reasons} isOpen={dialog === 'claim'} onClose={close} onClaim={claim} />
@@ -144,37 +151,37 @@ export function Playing(stage: StageProps): VNode {
   );
 }
 
-function captionOf(stage: StageProps, board: RoundBoard, refutation: string | null): ComponentChildren {
+function captionOf(stage: PuzzleStageProps, board: RoundBoard, refutation: string | null): ComponentChildren {
   const { roundInPlay, attempt } = stage;
   const { round } = roundInPlay;
   if (board.shown !== undefined) return hintWords(board);
   if (refutation !== null) {
     return (
-      <Feedback isRight={false}>
+      <FeedbackBox isRight={false}>
         <Prose as="p" text={refutation} />
-      </Feedback>
+      </FeedbackBox>
     );
   }
-  if (!isAtStart(roundInPlay, attempt)) return tapWords(stage, board);
+  if (!isAtRoundStart(roundInPlay, attempt)) return describeLastTap(stage, board);
   return (
     <p>
       {round.rule !== undefined && `In this round, ${round.rule}. `}
-      {board.moves.length === 0 ? tapWords(stage, board) : <WhatToTap {...board} />} {MAY_BE_IMPOSSIBLE}
+      {board.moves.length === 0 ? describeLastTap(stage, board) : <TapHint {...board} />} {MAY_BE_IMPOSSIBLE_MESSAGE}
     </p>
   );
 }
 
 /** It's neutral, because in an impossible round the failure is the lesson. */
 const Mistake = ({ why }: { readonly why: string }): VNode => (
-  <Feedback isRight={undefined}>
+  <FeedbackBox isRight={undefined}>
     <p data-lost>
-      <strong>{DEAD_END}</strong> {why}
+      <strong>{DEAD_END_MESSAGE}</strong> {why}
     </p>
-  </Feedback>
+  </FeedbackBox>
 );
 
 const hintWords = ({ moves, shown }: RoundBoard): string =>
   `A good next move: ${moves.find(({ index }) => index === shown)?.sentence}.`;
 
 const openingWords = (given: number): string =>
-  given === 0 ? '' : `The round starts with ${counted(given, 'move')} already made.`;
+  given === 0 ? '' : `The round starts with ${formatCount(given, 'move')} already made.`;

@@ -1,13 +1,13 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { ProvenRound } from '#content/compiled.ts';
 import { StopButton } from '#view/figures/proof/proof-panel.tsx';
-import { formattedCount } from '#view/figures/proof/proof-text.ts';
+import { formatLargeCount } from '#view/figures/proof/proof-text.ts';
 import { useProof } from '#view/figures/proof/use-proof.ts';
-import { MOST_STATES } from '#simulation/puzzles/prove.ts';
+import { MAX_PROOF_STATES } from '#simulation/puzzles/prove.ts';
 import type { ProofOutcome } from '#device/services/simulation/search-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { caveat, proofWords } from './puzzle-messages.ts';
+import { SIMULATOR_CAVEAT, describeProofOutcome } from './puzzle-messages.ts';
 import styles from './round-details.module.css';
 
 interface ProofProps {
@@ -19,12 +19,12 @@ interface ProofProps {
 }
 
 /** The proof as it was written down, and the same search again on this device. */
-export function Proof({ round, sought = 'the goal', isStarted }: ProofProps) {
+export function ProofSection({ round, sought = 'the goal', isStarted }: ProofProps) {
   const { truth, system, goal } = round;
   const { searches } = useServices();
   const { proof, start, stop } = useProof<ProofOutcome>(
-    (options) => searches.prove({ system, goal, limit: MOST_STATES }, options),
-    (outcome, seen) => proofWords(outcome, seen, sought),
+    (options) => searches.prove({ system, goal, limit: MAX_PROOF_STATES }, options),
+    (outcome, seen) => describeProofOutcome(outcome, seen, sought),
   );
   const startButton = useRef<HTMLElement>(null);
   const isRunning = proof.kind === 'running';
@@ -39,14 +39,14 @@ export function Proof({ round, sought = 'the goal', isStarted }: ProofProps) {
         <>
           <progress class={styles.progress} max={truth.states} value={proof.states} aria-label="States searched" />
           <p class="quiet">
-            Rechecking on this device: {formattedCount(proof.states, 'position')} so far, up to{' '}
-            {formattedCount(proof.depth, 'move')} from the start.
+            Rechecking on this device: {formatLargeCount(proof.states, 'position')} so far, up to{' '}
+            {formatLargeCount(proof.depth, 'move')} from the start.
           </p>
         </>
       )}
       {proof.kind === 'ended' && (
         <p class={styles.verdict}>
-          {proofWords(proof.outcome, proof.seen, sought)}
+          {describeProofOutcome(proof.outcome, proof.seen, sought)}
           {proof.outcome.kind === 'impossible' &&
             truth.kind === 'impossible' &&
             proof.outcome.digest !== truth.digest &&
@@ -59,7 +59,7 @@ export function Proof({ round, sought = 'the goal', isStarted }: ProofProps) {
         </Button>
         {isRunning && <StopButton onClick={stop} next={startButton} />}
       </div>
-      <p class="quiet">{caveat}</p>
+      <p class="quiet">{SIMULATOR_CAVEAT}</p>
     </section>
   );
 }
@@ -69,7 +69,7 @@ function Certificate({ truth, sought }: { readonly truth: ProvenRound['truth']; 
     return (
       <p>
         The solver tried every one-move sequence, then every two-move sequence, and so on. After{' '}
-        {formattedCount(truth.states, 'position')} it reached {sought} in {formattedCount(truth.par, 'move')}, so
+        {formatLargeCount(truth.states, 'position')} it reached {sought} in {formatLargeCount(truth.par, 'move')}, so
         there’s no shorter solution.
       </p>
     );
@@ -77,8 +77,8 @@ function Certificate({ truth, sought }: { readonly truth: ProvenRound['truth']; 
   return (
     <>
       <p>
-        The solver tried every move in every position. It found {formattedCount(truth.states, 'position')}, up to{' '}
-        {formattedCount(truth.depth, 'move')} from the start, and {sought} isn’t among them.
+        The solver tried every move in every position. It found {formatLargeCount(truth.states, 'position')}, up to{' '}
+        {formatLargeCount(truth.depth, 'move')} from the start, and {sought} isn’t among them.
       </p>
       <p class="quiet">Search limits: {truth.bounds.join(', ')}.</p>
     </>

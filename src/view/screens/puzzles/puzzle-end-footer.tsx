@@ -1,41 +1,41 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { StudyFoot } from '#view/ui/layout/study-footer.tsx';
-import { AheadButton, StopButton } from '#view/features/day/next-action.tsx';
-import type { PuzzleWay } from './puzzle-next-action.ts';
+import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
+import { StudyAheadButton, StopStudyingButton } from '#view/features/day/next-action.tsx';
+import type { PuzzleNextAction } from './puzzle-next-action.ts';
 
 interface LastFootProps {
-  readonly way: PuzzleWay;
+  readonly way: PuzzleNextAction;
   /** A `FootAction` that stays in the puzzle. */
   readonly more: ComponentChildren;
 }
 
 /** The footer of a finished puzzle. It waits for the log, because every button's place depends on the plan. */
-export function LastFoot({ way, more }: LastFootProps): VNode {
+export function PuzzleEndFooter({ way, more }: LastFootProps): VNode {
   const { day, planned } = way;
   if (day === undefined) {
     return (
-      <StudyFoot>
+      <StudyFooter>
         <Button variant="go" isOff>
           Continue
         </Button>
-      </StudyFoot>
+      </StudyFooter>
     );
   }
   // A phone has room for three actions.
   const secondary = (
     <>
-      {day && !(planned && more) && <StopButton day={day} way={planned} />}
+      {day && !(planned && more) && <StopStudyingButton day={day} way={planned} />}
       {more}
     </>
   );
   return (
-    <StudyFoot secondary={secondary}>
-      {planned && <AheadButton way={planned} />}
+    <StudyFooter secondary={secondary}>
+      {planned && <StudyAheadButton way={planned} />}
       <Button variant="go" href={planned ? href(planned.path) : way.href}>
         {(planned ?? way).label}
       </Button>
-    </StudyFoot>
+    </StudyFooter>
   );
 }

@@ -1,22 +1,22 @@
 /** What the puzzle screen says in more than one place. */
-import { formattedCount } from '#view/figures/proof/proof-text.ts';
+import { formatLargeCount } from '#view/figures/proof/proof-text.ts';
 import type { ProofOutcome } from '#device/services/simulation/search-service.ts';
 
 /** What our simulator never does, whatever the puzzle. */
-export const caveat =
+export const SIMULATOR_CAVEAT =
   'This is a model of the real system. Its network never corrupts a message, a machine never stops in the middle of a step, and disks keep what was saved unless the round says otherwise.';
 
 /** `sought` names what the search looks for, such as "the goal". */
-export function proofWords(outcome: ProofOutcome, seen: number, sought: string): string {
+export function describeProofOutcome(outcome: ProofOutcome, seen: number, sought: string): string {
   switch (outcome.kind) {
     case 'impossible':
-      return `Your device checked all ${formattedCount(outcome.states, 'position')}, and ${sought} isn’t among them.`;
+      return `Your device checked all ${formatLargeCount(outcome.states, 'position')}, and ${sought} isn’t among them.`;
     case 'possible':
-      return `Your device also found a shortest solution. It takes ${formattedCount(outcome.moves.length, 'move')}.`;
+      return `Your device also found a shortest solution. It takes ${formatLargeCount(outcome.moves.length, 'move')}.`;
     case 'unknown':
-      return `Your device gave up after ${formattedCount(outcome.states, 'position')}.`;
+      return `Your device gave up after ${formatLargeCount(outcome.states, 'position')}.`;
     case 'stopped':
-      return `You stopped the solver after ${formattedCount(seen, 'position')}.`;
+      return `You stopped the solver after ${formatLargeCount(seen, 'position')}.`;
     case 'failed':
       return outcome.why;
   }

@@ -7,21 +7,21 @@ import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import { useDay } from '#view/features/day/use-day.ts';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { References } from '#view/features/reading/references-provider.tsx';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { useAddress } from '#view/features/page/use-url-sync.ts';
+import { useUrlSync } from '#view/features/page/use-url-sync.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { focusGoal, Goal } from './round-goal.tsx';
-import { Playing } from './play-stage.tsx';
+import { focusGoal, RoundGoal } from './round-goal.tsx';
+import { PlayStage } from './play-stage.tsx';
 import { PuzzleEnd } from './puzzle-end.tsx';
-import { createPuzzleModel, type LinkError, type PuzzleModel } from './puzzle-model.ts';
+import { createPuzzleModel, type PuzzleLinkError, type PuzzleModel } from './puzzle-model.ts';
 import styles from './puzzle-screen.module.css';
 import { RepairRound } from './repair-round.tsx';
-import { Situation } from './round-situation.tsx';
-import { Story } from './puzzle-story.tsx';
-import { wayAfterPuzzle } from './puzzle-next-action.ts';
+import { RoundSituation } from './round-situation.tsx';
+import { PuzzleStory } from './puzzle-story.tsx';
+import { getActionAfterPuzzle } from './puzzle-next-action.ts';
 import page from '#view/features/page/board-page.module.css';
 
 export interface PuzzleData {
@@ -54,14 +54,14 @@ function PuzzleView({ data }: { readonly data: PuzzleData }) {
   const back = useWayBack(puzzle);
   // Only the end has room for a list of sources, so only there do the texts show the numbers of their sources.
   const sources = useMemo(
-    () => (attempt?.isSolved ? citedOrder([puzzle.story, round], pages.sources) : []),
+    () => (attempt?.isSolved ? listCitedSources([puzzle.story, round], pages.sources) : []),
     [attempt?.isSolved, round],
   );
   // The update prompt would cover the situation or the verdict. A game that fails to load may need that update, though.
   const isLoaded = roundInPlay !== null;
   useEffect(() => (isLoaded ? services.navigation.holdUpdates() : undefined), [isLoaded]);
   return (
-    <References sources={sources} meanings={pages.meanings}>
+    <ReferencesProvider sources={sources} meanings={pages.meanings}>
       <StudyFrame
         class={classNames(page.page, styles.page, (isRepairing || attempt?.isSolved) && styles.solved)}
         hue={module?.hue}
@@ -69,7 +69,7 @@ function PuzzleView({ data }: { readonly data: PuzzleData }) {
           <PageHeader
             title={puzzle.title}
             back={back}
-            end={attempt && <Story model={model} bounds={roundInPlay?.game.bounds ?? []} />}
+            end={attempt && <PuzzleStory model={model} bounds={roundInPlay?.game.bounds ?? []} />}
           />
         }
       >
@@ -77,7 +77,7 @@ function PuzzleView({ data }: { readonly data: PuzzleData }) {
         <Stage data={data} model={model} sources={sources} />
         <StorageNotice error={error} onRetry={() => void model.retry()} />
       </StudyFrame>
-    </References>
+    </ReferencesProvider>
   );
 }
 
@@ -90,7 +90,7 @@ function useWayBack({ module, section }: ProvenPuzzle): { readonly path: string;
   return { path: '/puzzles/', name: 'Puzzles' };
 }
 
-const linkWords: Readonly<Record<LinkError, string>> = {
+const linkWords: Readonly<Record<PuzzleLinkError, string>> = {
   stale:
     'This puzzle has changed since the link was made, so its moves no longer lead where they did. They weren’t loaded.',
   broken: 'This link is invalid or incomplete, so its moves weren’t loaded.',
@@ -108,15 +108,15 @@ function Stage({ data, model, sources }: StageProps) {
   const { repair } = data.puzzle;
   const { navigation } = useServices();
   const day = useDay();
-  const way = () => wayAfterPuzzle(model, day, data.puzzles, navigation.address().query);
+  const way = () => getActionAfterPuzzle(model, day, data.puzzles, navigation.address().query);
   if (isRepairing && repair) return <RepairRound model={model} repair={repair} way={way()} />;
   if (gameError !== null) return <p>Couldn’t load this puzzle: {gameError}.</p>;
   // Until the log has been read, there's no board to show. Its place is kept, so that nothing moves.
   if (rows === null || !roundInPlay || !attempt) {
     return (
       <>
-        <Situation model={model} />
-        <Goal round={round} />
+        <RoundSituation model={model} />
+        <RoundGoal round={round} />
         <div data-diagram="board" />
         <div data-foot="words" />
       </>
@@ -124,7 +124,7 @@ function Stage({ data, model, sources }: StageProps) {
   }
   const stage = { model, roundInPlay, attempt };
   if (attempt.isSolved) return <PuzzleEnd {...stage} {...data} sources={sources} way={way()} />;
-  return <Playing key={round.id} {...stage} />;
+  return <PlayStage key={round.id} {...stage} />;
 }
 
 /** Another stage is another page: it begins at its top, and the sentence of its goal gets the focus. */
@@ -147,7 +147,7 @@ function useSharedPosition(model: PuzzleModel) {
     void model.load(fragment);
   };
   // A citation leads to its source on this page.
-  useAddress({ onChange: ({ fragment }) => fragment && !document.getElementById(fragment) && open(fragment) });
+  useUrlSync({ onChange: ({ fragment }) => fragment && !document.getElementById(fragment) && open(fragment) });
   useEffect(() => {
     open(navigation.address().fragment);
     const leave = () => document.visibilityState === 'hidden' && model.savePosition();

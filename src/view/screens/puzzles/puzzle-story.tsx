@@ -1,13 +1,13 @@
 import { useId, useState } from 'preact/hooks';
-import { labLinkOfPuzzle } from '#view/figures/player/lab-link.ts';
-import { scriptOf } from '#view/figures/play/game-to-run.ts';
+import { buildPuzzleLabLink } from '#view/figures/player/lab-link.ts';
+import { replayToScript } from '#view/figures/play/game-to-run.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import type { PuzzleModel } from './puzzle-model.ts';
-import { caveat } from './puzzle-messages.ts';
+import { SIMULATOR_CAVEAT } from './puzzle-messages.ts';
 import styles from './puzzle-screen.module.css';
-import { mainRounds, standInOf } from './round-to-open.ts';
+import { listMainRounds, resolveReplacementRound } from './round-to-open.ts';
 import page from '#view/features/page/board-page.module.css';
 
 interface StoryProps {
@@ -16,7 +16,7 @@ interface StoryProps {
 }
 
 /** The story and the rules, which open with a tap, and the way to the other rounds. */
-export function Story({ model, bounds }: StoryProps) {
+export function PuzzleStory({ model, bounds }: StoryProps) {
   const { round, roundInPlay, attempt, isShared, isRepairing } = model.state.value;
   // Whoever follows a link to a position has not read what the round is about.
   const [isOpen, setOpen] = useState(isShared);
@@ -24,9 +24,9 @@ export function Story({ model, bounds }: StoryProps) {
   const rules = round.rules ?? round.change;
   const paragraphs = isRepairing && repair ? [repair.problem] : [...story, ...(rules === undefined ? [] : [rules])];
   const placeId = useId();
-  const main = mainRounds(rounds);
+  const main = listMainRounds(rounds);
   const count = main.length + (repair ? 1 : 0);
-  const listed = standInOf(rounds, round);
+  const listed = resolveReplacementRound(rounds, round);
   const placeOfRound = listed.isExtra ? 'Extra round' : `Round ${main.indexOf(listed) + 1} of ${count}`;
   const place = isRepairing ? `Round ${count} of ${count}` : placeOfRound;
   const close = () => setOpen(false);
@@ -51,7 +51,7 @@ export function Story({ model, bounds }: StoryProps) {
         )}
         <div class={page.actions} role="group" aria-label="Rounds">
           {rounds
-            .filter((each) => standInOf(rounds, each) === each)
+            .filter((each) => resolveReplacementRound(rounds, each) === each)
             .map((each) => (
               <Button
                 key={each.id}
@@ -73,9 +73,12 @@ export function Story({ model, bounds }: StoryProps) {
           )}
         </div>
         {!isRepairing && <p class="quiet">Round limits: {bounds.join(', ')}.</p>}
-        <p class="quiet">{caveat}</p>
+        <p class="quiet">{SIMULATOR_CAVEAT}</p>
         {!isRepairing && roundInPlay?.game.picture.kind === 'worlds' && attempt && (
-          <Button variant="quiet" href={labLinkOfPuzzle(round.system, scriptOf(roundInPlay.game, attempt.play.replay))}>
+          <Button
+            variant="quiet"
+            href={buildPuzzleLabLink(round.system, replayToScript(roundInPlay.game, attempt.play.replay))}
+          >
             Open this position in the lab
           </Button>
         )}

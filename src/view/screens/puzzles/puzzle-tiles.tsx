@@ -1,16 +1,16 @@
 import type { VNode } from 'preact';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { Deck, Drawings, ModuleSummary, PuzzleSummary } from '#content/compiled.ts';
-import { findOpenGoal, puzzleProgress, type PuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
+import { findOpenGoal, computePuzzleProgress, type PuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 import { href } from '#device/services/device/navigation-service.ts';
-import { Beads } from '#view/ui/drawing/progress-dots.tsx';
+import { ProgressDots } from '#view/ui/drawing/progress-dots.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import grid from '#view/features/page/tile-grid.module.css';
 import styles from './puzzles-screen.module.css';
 
-export interface TilesProps {
+export interface PuzzleListProps {
   readonly puzzles: readonly PuzzleSummary[];
   readonly modules: readonly ModuleSummary[];
   readonly concepts: Deck['concepts'];
@@ -18,7 +18,7 @@ export interface TilesProps {
   readonly rows: readonly PuzzleRow[];
 }
 
-interface PuzzleTilesProps extends TilesProps {
+interface PuzzleTilesProps extends PuzzleListProps {
   /** A tile whose picture is beside its words has room for the key concept and the first goal. */
   readonly layout: 'beside' | 'above';
   readonly mark?: { readonly puzzle: PuzzleSummary; readonly label: string } | undefined;
@@ -43,7 +43,7 @@ export function PuzzleTiles({ puzzles, modules, concepts, drawings, rows, layout
               note={
                 <>
                   {isWide ? findOpenGoal(puzzle, []) : concept?.name}{' '}
-                  <Rounds puzzle={puzzle} {...puzzleProgress(puzzle, rows)} />
+                  <Rounds puzzle={puzzle} {...computePuzzleProgress(puzzle, rows)} />
                   {mark?.puzzle === puzzle && <strong class={styles.mark}> {mark.label}</strong>}
                 </>
               }
@@ -56,13 +56,13 @@ export function PuzzleTiles({ puzzles, modules, concepts, drawings, rows, layout
 }
 
 function Rounds({ puzzle, rounds, isTried, isSolved }: PuzzleProgress & { readonly puzzle: PuzzleSummary }): VNode {
-  const untried = `${counted(puzzle.rounds.length, 'round')}${puzzle.hasRepair ? ' and a fix' : ''}`;
+  const untried = `${formatCount(puzzle.rounds.length, 'round')}${puzzle.hasRepair ? ' and a fix' : ''}`;
   const solved = rounds.filter(Boolean).length;
   const begun = solved === 0 ? 'tried' : `${solved} of ${rounds.length} solved`;
   const unsolved = isTried ? begun : untried;
   return (
     <span class={styles.rounds}>
-      <Beads beads={rounds.map((isLit) => ({ isLit }))} />
+      <ProgressDots beads={rounds.map((isLit) => ({ isLit }))} />
       <span>{isSolved ? 'solved' : unsolved}</span>
     </span>
   );

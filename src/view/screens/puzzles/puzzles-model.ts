@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals';
 import type { PuzzleSummary } from '#content/compiled.ts';
-import { puzzleProgress } from '#study/progress/course/puzzle-progress.ts';
+import { computePuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { Services } from '#device/services/services.ts';
-import { keepLoading } from '#view/features/page/screen-model.ts';
+import { loadAndWatch } from '#view/features/page/screen-model.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';
-import { nextPuzzle } from './next-puzzle.ts';
+import { findNextPuzzle } from './next-puzzle.ts';
 
 /** How each puzzle stands, kept in step with the log. */
 export function createPuzzlesModel({ progress, content }: Services) {
@@ -23,14 +23,14 @@ export function createPuzzlesModel({ progress, content }: Services) {
     rows,
     error,
     load,
-    watch: () => keepLoading(progress, load, ['puzzle', 'section', 'check']),
+    watch: () => loadAndWatch(progress, load, ['puzzle', 'section', 'check']),
     /** Among the puzzles of known sections, the one that was played last if it is not solved, or else the next. */
     upNext: (puzzles: readonly PuzzleSummary[]): PuzzleSummary | undefined => {
       const taught = puzzles.filter(({ section }) => known.value.has(section));
       const [latest] = rows.value.toSorted((one, other) => other.lastAt - one.lastAt);
       const last = taught.find(({ id }) => id === latest?.puzzle);
-      if (last && !last.isExtra && !puzzleProgress(last, rows.value).isSolved) return last;
-      return nextPuzzle(taught, rows.value, last?.id ?? '');
+      if (last && !last.isExtra && !computePuzzleProgress(last, rows.value).isSolved) return last;
+      return findNextPuzzle(taught, rows.value, last?.id ?? '');
     },
   };
 }

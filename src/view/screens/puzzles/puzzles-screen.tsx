@@ -1,18 +1,18 @@
 import type { VNode } from 'preact';
 import type { PuzzleSummary } from '#content/compiled.ts';
-import { countSolved, listCorePuzzles, listExtraPuzzles } from '#study/progress/course/core-puzzles.ts';
-import { puzzleProgress } from '#study/progress/course/puzzle-progress.ts';
+import { countSolvedPuzzles, listCorePuzzles, listExtraPuzzles } from '#study/progress/course/core-puzzles.ts';
+import { computePuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { useWatched } from '#view/features/page/screen-model.ts';
+import { useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { formatPuzzleCount } from '#view/features/formatting/puzzle-count.ts';
-import { PuzzleTiles, type TilesProps } from './puzzle-tiles.tsx';
+import { PuzzleTiles, type PuzzleListProps } from './puzzle-tiles.tsx';
 import { createPuzzlesModel } from './puzzles-model.ts';
 import styles from './puzzles-screen.module.css';
 
-type PuzzlesData = Omit<TilesProps, 'rows'>;
+type PuzzlesData = Omit<PuzzleListProps, 'rows'>;
 
 export const puzzlesScreen: Screen<PuzzlesData> = {
   load: async (_params, content) => {
@@ -30,7 +30,7 @@ export const puzzlesScreen: Screen<PuzzlesData> = {
 
 function PuzzlesView({ data }: { readonly data: PuzzlesData }) {
   const { puzzles } = data;
-  const model = useWatched(createPuzzlesModel);
+  const model = useScreenModel(createPuzzlesModel);
   const list = { ...data, rows: model.rows.value };
   const core = listCorePuzzles(puzzles);
   const next = model.upNext(puzzles);
@@ -44,14 +44,14 @@ function PuzzlesView({ data }: { readonly data: PuzzlesData }) {
           ? 'There are no puzzles yet.'
           : 'You control the network, the clocks and the failures. Reach each round’s goal, or show why it’s impossible.'}
       </p>
-      <Core {...list} puzzles={core} next={next} hasSolved={countSolved(puzzles, list.rows) > 0} />
+      <Core {...list} puzzles={core} next={next} hasSolved={countSolvedPuzzles(puzzles, list.rows) > 0} />
       <Extras {...list} puzzles={listExtraPuzzles(puzzles)} isAlone={core.length === 0} />
       <StorageNotice error={model.error.value} onRetry={() => void model.load()} />
     </div>
   );
 }
 
-interface CoreProps extends TilesProps {
+interface CoreProps extends PuzzleListProps {
   readonly next: PuzzleSummary | undefined;
   readonly hasSolved: boolean;
 }
@@ -92,10 +92,10 @@ function CoreByModule({ next, hasSolved, ...list }: CoreProps): VNode {
 }
 
 /** They're unfolded for a learner who has played one, so that their progress stays in sight. */
-function Extras({ isAlone, ...list }: TilesProps & { readonly isAlone: boolean }): VNode | null {
+function Extras({ isAlone, ...list }: PuzzleListProps & { readonly isAlone: boolean }): VNode | null {
   const { puzzles, rows } = list;
   if (puzzles.length === 0) return null;
-  const solved = countSolved(puzzles, rows);
+  const solved = countSolvedPuzzles(puzzles, rows);
   const count = solved > 0 ? `${solved} of ${puzzles.length} solved` : `${puzzles.length} optional`;
   return (
     <Disclosure
@@ -104,7 +104,7 @@ function Extras({ isAlone, ...list }: TilesProps & { readonly isAlone: boolean }
           <h2>Extra puzzles</h2> <span class={`quiet ${styles.count}`}>{count}</span>
         </>
       }
-      isOpen={isAlone || puzzles.some((puzzle) => puzzleProgress(puzzle, rows).isTried)}
+      isOpen={isAlone || puzzles.some((puzzle) => computePuzzleProgress(puzzle, rows).isTried)}
     >
       <div class="stack loose">
         <Modules {...list} heading="h3" />
@@ -113,7 +113,7 @@ function Extras({ isAlone, ...list }: TilesProps & { readonly isAlone: boolean }
   );
 }
 
-function Modules({ heading: Heading, ...list }: TilesProps & { readonly heading: 'h2' | 'h3' }): VNode {
+function Modules({ heading: Heading, ...list }: PuzzleListProps & { readonly heading: 'h2' | 'h3' }): VNode {
   return (
     <>
       {list.modules.map(({ id, title }) => {

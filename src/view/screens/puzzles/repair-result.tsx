@@ -1,57 +1,59 @@
 import { useId } from 'preact/hooks';
 import type { Repair, RepairChoice, RepairSwitch } from '#content/puzzles/puzzle.ts';
-import { costOf, leastCost, repairedSystem, verdictOfRepair } from '#content/puzzles/repair.ts';
-import { formattedCount } from '#view/figures/proof/proof-text.ts';
+import { sumSwitchCosts, findMinRepairCost, applyRepairChoice, getRepairVerdict } from '#content/puzzles/repair.ts';
+import { formatLargeCount } from '#view/figures/proof/proof-text.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { Fold } from './lazy-disclosure.tsx';
-import { Proof } from './proof-section.tsx';
+import { LazyDisclosure } from './lazy-disclosure.tsx';
+import { ProofSection } from './proof-section.tsx';
 import styles from './repair.module.css';
-import { StoredRun } from './run-playback.tsx';
-import { Verdict } from './round-verdict.tsx';
-import type { PuzzleTelling } from './timeline-options.ts';
+import { StoredRunPlayback } from './run-playback.tsx';
+import { RoundVerdict } from './round-verdict.tsx';
+import type { PuzzleTimelineOptions } from './timeline-options.ts';
 
 interface RepairResultProps {
   readonly repair: Repair;
   readonly choice: RepairChoice;
   /** The switches that are on, if the repair was built from a kit. */
   readonly on: readonly RepairSwitch[];
-  readonly telling: PuzzleTelling;
+  readonly telling: PuzzleTimelineOptions;
 }
 
 /** What the search made of a repair: the run that breaks it, or the limits within which it holds and its price. */
 export function RepairResult({ repair, choice, on, telling }: RepairResultProps) {
   const { truth, goodTruth, explanation, price } = choice;
   const { harm, good, kit, marks } = repair;
-  const system = repairedSystem(repair, choice);
-  const verdict = verdictOfRepair(choice);
+  const system = applyRepairChoice(repair, choice);
+  const verdict = getRepairVerdict(choice);
   const whyId = useId();
   const prices = price === undefined ? on : [{ ...choice, price }];
   return (
     <>
       {truth?.kind === 'possible' && (
-        <Verdict
-          title={`The solver breaks it in ${formattedCount(truth.par, 'move')}`}
+        <RoundVerdict
+          title={`The solver breaks it in ${formatLargeCount(truth.par, 'move')}`}
           isRight={false}
           describedBy={whyId}
         >
           This can still happen: <Prose text={harm.text} />.
-        </Verdict>
+        </RoundVerdict>
       )}
       {verdict === 'stalls' && (
-        <Verdict title="Safe, but too restrictive" isRight={false} describedBy={whyId}>
+        <RoundVerdict title="Safe, but too restrictive" isRight={false} describedBy={whyId}>
           This is no longer possible: <Prose text={good.text} />.
-        </Verdict>
+        </RoundVerdict>
       )}
       {verdict === 'holds' && (
-        <Verdict title="This fix works" describedBy={whyId}>
-          {kit && costWords(costOf(on), leastCost(repair, kit))} The solver checked all{' '}
-          {formattedCount(truth?.states ?? 0, 'position')}.
-        </Verdict>
+        <RoundVerdict title="This fix works" describedBy={whyId}>
+          {kit && costWords(sumSwitchCosts(on), findMinRepairCost(repair, kit))} The solver checked all{' '}
+          {formatLargeCount(truth?.states ?? 0, 'position')}.
+        </RoundVerdict>
       )}
       <p class={verdict === 'breaks' ? styles.why : 'read'} id={whyId}>
         <Prose text={explanation} />
       </p>
-      {truth?.kind === 'possible' && <StoredRun system={system} path={truth.path} marks={marks} telling={telling} />}
+      {truth?.kind === 'possible' && (
+        <StoredRunPlayback system={system} path={truth.path} marks={marks} telling={telling} />
+      )}
       {verdict === 'holds' && (
         <section class={styles.prices}>
           <h2>What it costs</h2>
@@ -65,17 +67,17 @@ export function RepairResult({ repair, choice, on, telling }: RepairResultProps)
           ))}
         </section>
       )}
-      <Fold summary="Proof and its limits">
+      <LazyDisclosure summary="Proof and its limits">
         {(wasOpened) =>
           verdict === 'stalls' && goodTruth ? (
-            <Proof
+            <ProofSection
               round={{ system, goal: good.when, truth: goodTruth }}
               sought="the good outcome"
               isStarted={wasOpened}
             />
           ) : (
             truth && (
-              <Proof
+              <ProofSection
                 round={{ system, goal: harm.when, truth }}
                 sought="the failure"
                 isStarted={wasOpened && verdict === 'holds'}
@@ -83,7 +85,7 @@ export function RepairResult({ repair, choice, on, telling }: RepairResultProps)
             )
           )
         }
-      </Fold>
+      </LazyDisclosure>
     </>
   );
 }

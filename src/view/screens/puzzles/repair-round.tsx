@@ -1,22 +1,28 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Repair, RepairChoice, RepairSwitch } from '#content/puzzles/puzzle.ts';
-import { builtRepair, costOf, leastCost, verdictOfRepair, type RepairVerdict } from '#content/puzzles/repair.ts';
+import {
+  buildRepairChoice,
+  sumSwitchCosts,
+  findMinRepairCost,
+  getRepairVerdict,
+  type RepairVerdict,
+} from '#content/puzzles/repair.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
-import { LastFoot } from './puzzle-end-footer.tsx';
-import type { PuzzleWay } from './puzzle-next-action.ts';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
+import { PuzzleEndFooter } from './puzzle-end-footer.tsx';
+import type { PuzzleNextAction } from './puzzle-next-action.ts';
 import type { PuzzleModel } from './puzzle-model.ts';
 import styles from './puzzle-screen.module.css';
 import { RepairResult } from './repair-result.tsx';
 import { RepairSwitches } from './repair-switches.tsx';
-import { tellingOf } from './timeline-options.ts';
+import { getPuzzleTimelineOptions } from './timeline-options.ts';
 
 interface RepairRoundProps {
   readonly model: PuzzleModel;
   readonly repair: Repair;
-  readonly way: PuzzleWay;
+  readonly way: PuzzleNextAction;
 }
 
 const marks: Readonly<Record<RepairVerdict, string>> = {
@@ -25,7 +31,7 @@ const marks: Readonly<Record<RepairVerdict, string>> = {
   holds: 'It works.',
 };
 
-const holds = (choice: RepairChoice): boolean => verdictOfRepair(choice) === 'holds';
+const holds = (choice: RepairChoice): boolean => getRepairVerdict(choice) === 'holds';
 
 /** The roles are swapped: the player builds or chooses a repair, and the search is the network that attacks it. */
 export function RepairRound({ model, repair, way }: RepairRoundProps) {
@@ -34,7 +40,7 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
   const [picked, setPicked] = useState<RepairChoice | null>(null);
   const [attacked, setAttacked] = useState<RepairChoice | null>(null);
   const [tried, setTried] = useState<readonly RepairChoice[]>([]);
-  const built = kit && costOf(on) <= kit.budget ? builtRepair(repair, kit, on) : null;
+  const built = kit && sumSwitchCosts(on) <= kit.budget ? buildRepairChoice(repair, kit, on) : null;
   const chosen = kit ? built : picked;
   const task = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
@@ -51,21 +57,26 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
   };
   if (attacked !== null) {
     const isSolved = tried.some(holds);
-    const hasCheaper = kit !== undefined && holds(attacked) && costOf(on) > leastCost(repair, kit);
+    const hasCheaper = kit !== undefined && holds(attacked) && sumSwitchCosts(on) > findMinRepairCost(repair, kit);
     const rebuild = hasCheaper ? 'Find a cheaper fix' : 'Change your fix';
     const change = kit ? rebuild : 'Try another fix';
     const retry = (): void => setAttacked(null);
     return (
       <>
-        <RepairResult repair={repair} choice={attacked} on={on} telling={tellingOf(model.puzzle, repair)} />
+        <RepairResult
+          repair={repair}
+          choice={attacked}
+          on={on}
+          telling={getPuzzleTimelineOptions(model.puzzle, repair)}
+        />
         {isSolved ? (
-          <LastFoot way={way} more={<FootAction onClick={retry}>{change}</FootAction>} />
+          <PuzzleEndFooter way={way} more={<FooterAction onClick={retry}>{change}</FooterAction>} />
         ) : (
-          <StudyFoot secondary={way.isCourse && <FootAction href={way.href}>{way.label}</FootAction>}>
+          <StudyFooter secondary={way.isCourse && <FooterAction href={way.href}>{way.label}</FooterAction>}>
             <Button variant="go" onClick={retry}>
               {change}
             </Button>
-          </StudyFoot>
+          </StudyFooter>
         )}
       </>
     );
@@ -74,7 +85,7 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
     id: choice.id,
     text: (
       <>
-        <Prose text={choice.text} /> {wasTried(choice) && <strong>{marks[verdictOfRepair(choice)]}</strong>}
+        <Prose text={choice.text} /> {wasTried(choice) && <strong>{marks[getRepairVerdict(choice)]}</strong>}
       </>
     ),
   });
@@ -102,11 +113,11 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
           hasKeys
         />
       )}
-      <StudyFoot>
+      <StudyFooter>
         <Button variant="go" isOff={chosen === null} onClick={attack}>
           {kit && on.length === 0 ? 'Watch it fail without a fix' : 'Test my fix'}
         </Button>
-      </StudyFoot>
+      </StudyFooter>
     </>
   );
 }

@@ -1,8 +1,8 @@
 import type { RepairKit, RepairSwitch } from '#content/puzzles/puzzle.ts';
-import { costOf } from '#content/puzzles/repair.ts';
+import { sumSwitchCosts } from '#content/puzzles/repair.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { KeyHint } from '#view/ui/controls/key-hint.tsx';
-import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { createDigitShortcuts, useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import styles from './repair.module.css';
 
@@ -15,13 +15,13 @@ interface RepairSwitchesProps {
 
 /** The parts from which a repair is built, and how much of the budget they take. */
 export function RepairSwitches({ kit: { switches, budget }, on, onChange }: RepairSwitchesProps) {
-  const spent = costOf(on);
+  const spent = sumSwitchCosts(on);
   const toggle = (part: RepairSwitch) => {
     const next = switches.filter((each) => on.includes(each) !== (each === part));
     onChange(next);
-    announce(`${spendingWords(costOf(next), budget)}.`);
+    announce(`${spendingWords(sumSwitchCosts(next), budget)}.`);
   };
-  useShortcuts(digitKeys(switches, toggle));
+  useShortcuts(createDigitShortcuts(switches, toggle));
   return (
     <fieldset class={styles.switches}>
       <legend class="hidden-text">Build your fix</legend>

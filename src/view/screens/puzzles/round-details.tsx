@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { DeckCard, ModuleSummary, ProvenPuzzle } from '#content/compiled.ts';
 import type { Source } from '#content/reference/source.ts';
-import { runOfGame } from '#view/figures/play/game-to-run.ts';
-import { formattedCount } from '#view/figures/proof/proof-text.ts';
+import { gameToRun } from '#view/figures/play/game-to-run.ts';
+import { formatLargeCount } from '#view/figures/proof/proof-text.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { RunView } from '#view/figures/player/run-view.tsx';
 import { useRunPlayer } from '#view/figures/player/use-run-player.ts';
@@ -12,23 +12,23 @@ import { useServices } from '#device/services/services.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { replayAll, type Replay } from '#simulation/simulator/replay.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { hiddenBlank } from '#view/ui/text/markup.tsx';
+import { renderHiddenBlank } from '#view/ui/text/markup.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { ReferenceLinks } from '#view/features/reading/reference-links.tsx';
 import page from '#view/features/page/board-page.module.css';
-import { solutionPathOf } from '#simulation/puzzles/attempt.ts';
+import { getSolutionPath } from '#simulation/puzzles/attempt.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
-import { explainedPaths, type ExplainedStep } from './explain-paths.ts';
-import { Fold } from './lazy-disclosure.tsx';
-import { Proof } from './proof-section.tsx';
+import { explainSolutionPaths, type ExplainedStep } from './explain-paths.ts';
+import { LazyDisclosure } from './lazy-disclosure.tsx';
+import { ProofSection } from './proof-section.tsx';
 import details from './round-details.module.css';
 import styles from './puzzle-screen.module.css';
-import { ShareLink } from './share-link.tsx';
-import type { StageProps } from './stage-props.ts';
-import { PlayedRun } from './run-playback.tsx';
-import { roundTelling } from './timeline-options.ts';
+import { PuzzleShareLink } from './share-link.tsx';
+import type { PuzzleStageProps } from './stage-props.ts';
+import { RunPlayback } from './run-playback.tsx';
+import { getRoundTimelineOptions } from './timeline-options.ts';
 
-export interface RoundDetailsProps extends StageProps {
+export interface RoundDetailsProps extends PuzzleStageProps {
   readonly puzzle: ProvenPuzzle;
   readonly module: ModuleSummary | undefined;
   readonly sources: readonly Source[];
@@ -39,7 +39,7 @@ export function RoundDetails({ puzzle, module, sources, ...stage }: RoundDetails
   const { model, roundInPlay, attempt } = stage;
   const { round } = roundInPlay;
   return (
-    <Fold summary="Replay and proof">
+    <LazyDisclosure summary="Replay and proof">
       {(wasOpened) => (
         <>
           {round.explanation.slice(round.lesson === undefined ? 1 : 0).map((text) => (
@@ -47,14 +47,14 @@ export function RoundDetails({ puzzle, module, sources, ...stage }: RoundDetails
           ))}
           {roundInPlay.start.length > 0 && (
             <p class="quiet">
-              The runs and the proof below include the {formattedCount(roundInPlay.start.length, 'move')} that the round
-              opens with.
+              The runs and the proof below include the {formatLargeCount(roundInPlay.start.length, 'move')} that the
+              round opens with.
             </p>
           )}
           {wasOpened && <Replays {...stage} />}
           <Whys roundInPlay={roundInPlay} attempt={attempt} />
           <Traps roundInPlay={roundInPlay} />
-          <Proof round={round} isStarted={wasOpened && attempt.isClaimed} />
+          <ProofSection round={round} isStarted={wasOpened && attempt.isClaimed} />
           <Cards ids={puzzle.cards} />
           <p class="quiet">
             Read more in <a href={href(`/learn/${puzzle.module}/${puzzle.section}/`)}>the section of {module?.id}</a>{' '}
@@ -62,18 +62,18 @@ export function RoundDetails({ puzzle, module, sources, ...stage }: RoundDetails
           </p>
           <ReferenceLinks of={{ section: puzzle.section }} />
           {sources.length > 0 && <SourceList sources={sources} />}
-          <ShareLink {...stage} />
+          <PuzzleShareLink {...stage} />
           <Button onClick={() => void model.playAgain()}>Play it again</Button>
         </>
       )}
-    </Fold>
+    </LazyDisclosure>
   );
 }
 
 /** The player’s own path, and a shortest one if that is shorter. */
-function Replays({ model, roundInPlay: { round, game }, attempt }: StageProps) {
+function Replays({ model, roundInPlay: { round, game }, attempt }: PuzzleStageProps) {
   const own = attempt.play.replay;
-  const shortest = useMemo(() => replayAll(game.system, solutionPathOf(round)).replay, [game, round]);
+  const shortest = useMemo(() => replayAll(game.system, getSolutionPath(round)).replay, [game, round]);
   const [isOwn, setOwn] = useState(!attempt.isClaimed);
   if (own.moves.length === 0 && shortest.moves.length === 0) return null;
   const isOther = !attempt.isClaimed && shortest.moves.length < own.moves.length;
@@ -92,14 +92,14 @@ function Replays({ model, roundInPlay: { round, game }, attempt }: StageProps) {
         </div>
       )}
       {hasTimeline(game) ? (
-        <PlayedRun
+        <RunPlayback
           key={isOwn}
           {...{ game, title }}
           path={replay.indexes}
           given={replay.moves.length}
           marks={undefined}
           evidence={round.evidence}
-          telling={roundTelling(model.puzzle, round)}
+          telling={getRoundTimelineOptions(model.puzzle, round)}
         />
       ) : (
         <Replayed key={isOwn} game={game} replay={replay} title={title} />
@@ -114,7 +114,7 @@ interface ReplayedProps extends Pick<RoundInPlay, 'game'> {
 }
 
 function Replayed({ game, replay, title }: ReplayedProps) {
-  const run = useMemo(() => runOfGame(game, replay), [game, replay]);
+  const run = useMemo(() => gameToRun(game, replay), [game, replay]);
   const player = useRunPlayer(run.events.length, run.events.length);
   return run.events.length === 0 ? null : <RunView run={run} title={title} player={player} isPlayable />;
 }
@@ -123,10 +123,10 @@ function Replayed({ game, replay, title }: ReplayedProps) {
  * What each move was for. The player’s own path is explained if it is as short as the stored one. But what was written
  * about a move is only true in the position in which the stored path makes it, so the rest is told about that other path.
  */
-function Whys({ roundInPlay: { round, game }, attempt }: Pick<StageProps, 'roundInPlay' | 'attempt'>) {
+function Whys({ roundInPlay: { round, game }, attempt }: Pick<PuzzleStageProps, 'roundInPlay' | 'attempt'>) {
   const { own, stored } = useMemo(() => {
     const ownPath = attempt.isClaimed ? [] : attempt.play.replay.indexes;
-    return explainedPaths(game, round, ownPath);
+    return explainSolutionPaths(game, round, ownPath);
   }, [game, round]);
   return (
     <>
@@ -191,11 +191,11 @@ function Cards({ ids }: { readonly ids: readonly string[] }) {
   if (cards.length === 0) return null;
   return (
     <section class="stack">
-      <h2>{formattedCount(cards.length, 'card')} added to your reviews</h2>
+      <h2>{formatLargeCount(cards.length, 'card')} added to your reviews</h2>
       <ul class={styles.whys}>
         {cards.map(({ id, prompt }) => (
           <li key={id}>
-            <Prose text={prompt} blank={hiddenBlank} />
+            <Prose text={prompt} blank={renderHiddenBlank} />
           </li>
         ))}
       </ul>

@@ -1,13 +1,13 @@
 import type { Ref, VNode } from 'preact';
-import { counted } from '#base/plural.ts';
-import { givenMoves, lossIn } from '#simulation/puzzles/attempt.ts';
-import { guideAfter } from '#simulation/puzzles/guide/taps.ts';
+import { formatCount } from '#base/plural.ts';
+import { countOpeningMoves, findLosingTap } from '#simulation/puzzles/attempt.ts';
+import { getActiveGuide } from '#simulation/puzzles/guide/taps.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
-import { BoardFoot } from './board-footer.tsx';
-import type { StageProps } from './stage-props.ts';
+import { BoardFooter } from './board-footer.tsx';
+import type { PuzzleStageProps } from './stage-props.ts';
 
-interface RoundFootProps extends StageProps {
+interface RoundFootProps extends PuzzleStageProps {
   readonly onMore: () => void;
   readonly onHint: () => void;
   /** Present while a mistake is being explained. */
@@ -19,20 +19,20 @@ interface RoundFootProps extends StageProps {
 }
 
 /** The buttons below the board. Once an attempt is lost, Undo goes back to before its mistake. */
-export function RoundFoot(props: RoundFootProps): VNode {
+export function RoundFooter(props: RoundFootProps): VNode {
   const { onMore, onHint, onKeepPlaying, onGuess, onClaim, claimButton, ...stage } = props;
   const { model, roundInPlay, attempt } = stage;
-  const loss = lossIn(attempt);
+  const loss = findLosingTap(attempt);
   const last = loss ?? attempt.taps.at(-1);
   // A guide only works from the opening on.
-  const earliest = guideAfter(roundInPlay, attempt.play.replay.indexes) ? roundInPlay.start.length : 0;
+  const earliest = getActiveGuide(roundInPlay, attempt.play.replay.indexes) ? roundInPlay.start.length : 0;
   const canUndo = last !== undefined && last.from >= earliest;
   const undo = (): void => {
     if (canUndo) model.apply({ kind: 'goBack', length: last.from });
   };
   useShortcuts({ u: undo, z: undo, h: onHint });
   return (
-    <BoardFoot>
+    <BoardFooter>
       <Button variant="quiet" onClick={onMore}>
         More
       </Button>
@@ -50,14 +50,14 @@ export function RoundFoot(props: RoundFootProps): VNode {
         Impossible
       </Button>
       <p class="hidden-text">
-        <span>{countWords(stage)}</span> made
+        <span>{formatPlayerMoveCount(stage)}</span> made
       </p>
-    </BoardFoot>
+    </BoardFooter>
   );
 }
 
 /** A bundle counts as one move, and the opening doesn't count. */
-export function countWords({ roundInPlay, attempt }: StageProps): string {
-  const given = givenMoves(roundInPlay, attempt);
-  return counted(attempt.taps.filter(({ from }) => from >= given).length, 'move');
+export function formatPlayerMoveCount({ roundInPlay, attempt }: PuzzleStageProps): string {
+  const given = countOpeningMoves(roundInPlay, attempt);
+  return formatCount(attempt.taps.filter(({ from }) => from >= given).length, 'move');
 }

@@ -1,14 +1,14 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ProvenRound } from '#content/compiled.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import type { GoalPart } from '#simulation/puzzles/judge.ts';
+import type { GoalPartStatus } from '#simulation/puzzles/judge.ts';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import styles from './puzzle-screen.module.css';
 
 interface GoalProps {
   readonly round: Pick<ProvenRound, 'ask'>;
-  readonly parts?: readonly GoalPart[];
+  readonly parts?: readonly GoalPartStatus[];
   /** The limit that decides the round, beside the parts. */
   readonly counter?: string;
   /** Whether the goal may fold if the board below it has too little room. */
@@ -21,7 +21,7 @@ interface GoalProps {
  * What has to be reached, with a tick for each part that is. If the goal has to make room for the board, it folds to the
  * parts that are still missing, and a tap shows all of it again.
  */
-export function Goal({ round, parts = [], counter = '', canFold = false, note }: GoalProps) {
+export function RoundGoal({ round, parts = [], counter = '', canFold = false, note }: GoalProps) {
   const section = useRef<HTMLElement>(null);
   const isFolded = useIsFolded(section, canFold && parts.length > 0);
   const [isOpen, setOpen] = useState(false);
@@ -38,7 +38,7 @@ export function Goal({ round, parts = [], counter = '', canFold = false, note }:
       <p>
         <Prose text={round.ask} />
       </p>
-      <GoalParts parts={parts} counter={counter} />
+      <GoalChecklist parts={parts} counter={counter} />
       {note !== undefined && <p class={styles.parts}>{note}</p>}
     </section>
   );
@@ -46,7 +46,7 @@ export function Goal({ round, parts = [], counter = '', canFold = false, note }:
 
 export const focusGoal = (): void => moveFocus(document.querySelector<HTMLElement>('[data-goal] > p'));
 
-export const GoalParts = ({ parts = [], counter = '' }: Pick<GoalProps, 'parts' | 'counter'>) =>
+export const GoalChecklist = ({ parts = [], counter = '' }: Pick<GoalProps, 'parts' | 'counter'>) =>
   parts.length === 0 && counter === '' ? null : (
     <ul class={styles.parts}>
       {parts.map(({ text, isReached }, index) => (

@@ -2,16 +2,16 @@ import type { VNode } from 'preact';
 import type { ProvenRound } from '#content/compiled.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { AnsweredOptions } from '#view/ui/answers/answered-options.tsx';
-import { TryList } from '#view/ui/answers/answer-buttons.tsx';
+import { AnswerButtons } from '#view/ui/answers/answer-buttons.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { useCollection } from '#view/features/memory/use-collection.ts';
-import { whenAskedAgain } from '#study/planner/return-days.ts';
+import { describeCardReturn } from '#study/planner/return-days.ts';
 import { focusGoal } from './round-goal.tsx';
 import styles from './round-guess.module.css';
-import type { StageProps } from './stage-props.ts';
+import type { PuzzleStageProps } from './stage-props.ts';
 
 interface GuessLineProps {
   readonly round: ProvenRound;
@@ -19,16 +19,16 @@ interface GuessLineProps {
 }
 
 /** Offers a guess below the goal, with its whole question. */
-export const GuessLine = ({ round, onOpen }: GuessLineProps): VNode => (
+export const GuessPrompt = ({ round, onOpen }: GuessLineProps): VNode => (
   <button type="button" class={styles.guessLine} onClick={onOpen}>
     <span>
-      <b>Guess first</b> {plainText(round.prediction.prompt)}
+      <b>Guess first</b> {markupToPlainText(round.prediction.prompt)}
     </span>
     <Icon name="chevron" />
   </button>
 );
 
-interface GuessDialogProps extends StageProps {
+interface GuessDialogProps extends PuzzleStageProps {
   readonly isOpen: boolean;
   readonly onClose: () => void;
 }
@@ -47,14 +47,14 @@ export function GuessDialog({ model, roundInPlay: { round }, isOpen, onClose }: 
         {round.change !== undefined && <Prose text={`${round.change} `} />}
         <Prose as="strong" text={prompt} />
       </p>
-      <TryList options={options.map(({ id, text }) => ({ id, text: <Prose text={text} /> }))} onTap={keep} />
+      <AnswerButtons options={options.map(({ id, text }) => ({ id, text: <Prose text={text} /> }))} onTap={keep} />
       <p class="quiet">You’ll find out at the end of the round.</p>
     </Dialog>
   );
 }
 
 /** What became of the guess, if the player made one. */
-export function GuessVerdict({ model }: Pick<StageProps, 'model'>) {
+export function GuessVerdict({ model }: Pick<PuzzleStageProps, 'model'>) {
   const { round, prediction } = model.state.value;
   const option = round.prediction.options.find(({ id }) => id === prediction?.choice);
   if (!prediction || !option) return null;
@@ -75,6 +75,6 @@ export function GuessVerdict({ model }: Pick<StageProps, 'model'>) {
 
 function CardReturn({ card }: { readonly card: string }) {
   const collection = useCollection();
-  const when = collection && whenAskedAgain(collection, card);
+  const when = collection && describeCardReturn(collection, card);
   return when ? <> A card about this comes back {when}.</> : null;
 }

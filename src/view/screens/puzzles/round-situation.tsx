@@ -1,21 +1,21 @@
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { isAtStart } from '#simulation/puzzles/attempt.ts';
+import { isAtRoundStart } from '#simulation/puzzles/attempt.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import css from './play-stage.module.css';
 import type { PuzzleModel } from './puzzle-model.ts';
 import styles from './puzzle-screen.module.css';
-import { mainRounds } from './round-to-open.ts';
-import { MAY_BE_IMPOSSIBLE } from './round-messages.ts';
-import type { StageProps } from './stage-props.ts';
+import { listMainRounds } from './round-to-open.ts';
+import { MAY_BE_IMPOSSIBLE_MESSAGE } from './round-messages.ts';
+import type { PuzzleStageProps } from './stage-props.ts';
 
 /** What a player needs to know before the goal makes sense. */
-export function Situation({ model }: Pick<StageProps, 'model'>): VNode {
+export function RoundSituation({ model }: Pick<PuzzleStageProps, 'model'>): VNode {
   const { round, arrival } = model.state.value;
   return (
     <div class={classNames(styles.told, css.situation)} role="note" aria-label="Situation" data-situation>
@@ -30,11 +30,13 @@ export function Situation({ model }: Pick<StageProps, 'model'>): VNode {
 }
 
 /** A round opens with the focus on the puzzle's title or on the goal, so screen readers are told the rest. */
-export function useSpokenOpening({ model, roundInPlay, attempt }: StageProps): void {
+export function useOpeningAnnouncement({ model, roundInPlay, attempt }: PuzzleStageProps): void {
   useEffect(() => {
-    if (!isAtStart(roundInPlay, attempt)) return;
+    if (!isAtRoundStart(roundInPlay, attempt)) return;
     const goal = document.activeElement?.closest('[data-goal]') ? [] : [`Goal: ${roundInPlay.round.ask}`];
-    announce([...chooseTexts(model), ...goal, MAY_BE_IMPOSSIBLE].map((text) => plainText(text)).join(' '));
+    announce(
+      [...chooseTexts(model), ...goal, MAY_BE_IMPOSSIBLE_MESSAGE].map((text) => markupToPlainText(text)).join(' '),
+    );
   }, []);
 }
 
@@ -47,9 +49,9 @@ function chooseTexts({ puzzle: { intro, story }, state }: PuzzleModel): readonly
 }
 
 function skippedWords({ rounds }: ProvenPuzzle, round: ProvenRound): string {
-  const main = mainRounds(rounds);
+  const main = listMainRounds(rounds);
   const covered = main
     .slice(0, main.indexOf(round))
     .flatMap(({ isInLesson }, index) => (isInLesson ? `${index + 1}` : []));
-  return `The lesson already covered ${covered.length > 1 ? 'rounds' : 'round'} ${listed(covered)}.`;
+  return `The lesson already covered ${covered.length > 1 ? 'rounds' : 'round'} ${formatList(covered)}.`;
 }

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useFocus } from '#view/ui/layout/focus.ts';
-import { Feedback } from './feedback-box.tsx';
+import { FeedbackBox } from './feedback-box.tsx';
 
 interface VerdictProps {
   readonly title: string;
@@ -13,14 +13,14 @@ interface VerdictProps {
 }
 
 /** Takes the place of the goal when a round or an attack is over, and gets the focus. */
-export function Verdict({ title, isRight = true, isPlain = false, describedBy, children }: VerdictProps) {
+export function RoundVerdict({ title, isRight = true, isPlain = false, describedBy, children }: VerdictProps) {
   const heading = useFocus<HTMLHeadingElement>();
   return (
-    <Feedback isRight={isPlain ? undefined : isRight}>
+    <FeedbackBox isRight={isPlain ? undefined : isRight}>
       <h2 ref={heading} tabIndex={-1} aria-describedby={describedBy}>
         {title}
       </h2>
       <p>{children}</p>
-    </Feedback>
+    </FeedbackBox>
   );
 }

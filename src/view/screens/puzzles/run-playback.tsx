@@ -4,27 +4,27 @@ import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { useRunPlayer } from '#view/figures/player/use-run-player.ts';
 import { PlayerButtons } from '#view/figures/player/player-buttons.tsx';
 import type { MovePath } from '#simulation/puzzles/play.ts';
-import { boardOfReplay } from '#view/figures/play/replay-board.ts';
-import type { BoardMarking, Marks } from '#view/figures/play/marks.ts';
+import { buildReplayBoard } from '#view/figures/play/replay-board.ts';
+import type { BoardMarking, MarkPhrases } from '#view/figures/play/marks.ts';
 import { Board } from '#view/figures/stage/board.tsx';
-import { sceneryOfGame } from '#view/figures/stage/scenery.ts';
+import { buildGameScenery } from '#view/figures/stage/scenery.ts';
 import type { Game, GameResult } from '#simulation/puzzles/game.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
 import { replayAll, type Replay } from '#simulation/simulator/replay.ts';
-import { lastMoveWords } from '#view/figures/play/describe-last-move.ts';
+import { describeLastMove } from '#view/figures/play/describe-last-move.ts';
 import styles from './round-details.module.css';
-import { finalBoard } from '#view/figures/play/final-board.ts';
+import { buildFinalBoard } from '#view/figures/play/final-board.ts';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
-import { TimelineOfRun } from '#view/figures/timeline/replay-timeline.tsx';
-import type { PuzzleTelling } from './timeline-options.ts';
+import { ReplayTimeline } from '#view/figures/timeline/replay-timeline.tsx';
+import type { PuzzleTimelineOptions } from './timeline-options.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
 
 interface RunProps {
   readonly path: MovePath;
-  readonly marks: Marks | undefined;
+  readonly marks: MarkPhrases | undefined;
   /** Names the waiting messages that its end still draws. */
   readonly evidence?: readonly string[] | undefined;
-  readonly telling: PuzzleTelling;
+  readonly telling: PuzzleTimelineOptions;
   /** What a screen reader calls the run. */
   readonly title?: string;
   /** How many moves are already made when it begins to play. */
@@ -36,7 +36,7 @@ interface RunProps {
 }
 
 /** Plays a stored run, move by move. */
-export function StoredRun({ system, ...run }: RunProps & { readonly system: PuzzleSystem }) {
+export function StoredRunPlayback({ system, ...run }: RunProps & { readonly system: PuzzleSystem }) {
   const [loaded, setLoaded] = useState<GameResult | null>(null);
   useEffect(() => {
     const lost = () => failed({ path: 'protocol', reason: 'its code couldn’t be loaded' });
@@ -44,13 +44,13 @@ export function StoredRun({ system, ...run }: RunProps & { readonly system: Puzz
   }, []);
   if (loaded === null) return null;
   return loaded.ok ? (
-    <PlayedRun game={loaded.value} {...run} isDiagram />
+    <RunPlayback game={loaded.value} {...run} isDiagram />
   ) : (
     <p>This run can’t be shown: {loaded.error.reason}.</p>
   );
 }
 
-export function PlayedRun({
+export function RunPlayback({
   game,
   path,
   marks = [],
@@ -79,13 +79,13 @@ export function PlayedRun({
       <div class={styles.stepper} role="group" aria-label={title}>
         <p aria-live={isPlaying ? 'off' : 'polite'}>
           <b>{until === 0 ? 'The start' : `Move ${until} of ${path.length}:`}</b>{' '}
-          {until > 0 && `${lastMoveWords(game, replay)}.`}
+          {until > 0 && `${describeLastMove(game, replay)}.`}
         </p>
         <PlayerButtons player={player} />
       </div>
       <div class={styles.attack} data-diagram={isDiagram && 'board'}>
         {hasTimeline(game) ? (
-          <TimelineOfRun
+          <ReplayTimeline
             {...{ game, replay, telling }}
             ending={marking && { state: lastBoard(game, replay, evidence), marks: marking }}
             title="The moves so far"
@@ -100,7 +100,7 @@ export function PlayedRun({
 }
 
 function lastBoard(game: Game, replay: Replay<unknown, unknown>, evidence: RunProps['evidence']): BoardState {
-  const { state } = finalBoard(game, replay, evidence);
+  const { state } = buildFinalBoard(game, replay, evidence);
   return evidence ? state : { ...state, messages: [] };
 }
 
@@ -111,7 +111,7 @@ interface RunOnStageProps extends Pick<RunProps, 'path' | 'telling'> {
 }
 
 function RunOnStage({ game, path, replay, telling, marking }: RunOnStageProps) {
-  const scenery = useMemo(() => sceneryOfGame(game, path, telling.hides), [game]);
-  const board = useMemo(() => boardOfReplay(game, replay), [replay]);
+  const scenery = useMemo(() => buildGameScenery(game, path, telling.hides), [game]);
+  const board = useMemo(() => buildReplayBoard(game, replay), [replay]);
   return <Board {...board} forbidden={[]} scenery={scenery} marks={marking} />;
 }

@@ -1,15 +1,15 @@
-import { sharedText, shareRun } from '#simulation/puzzles/shared-run.ts';
+import { encodeSharedRun, createSharedRun } from '#simulation/puzzles/shared-run.ts';
 import { fullHref } from '#device/services/device/navigation-service.ts';
-import { backTo } from '#simulation/simulator/replay.ts';
+import { truncateReplay } from '#simulation/simulator/replay.ts';
 import { CopyLink } from '#view/features/page/copy-link.tsx';
-import type { StageProps } from './stage-props.ts';
+import type { PuzzleStageProps } from './stage-props.ts';
 
 /** A link to the present position, or to the start of a solved round, so that a friend can still solve it. */
-export function ShareLink({ model, roundInPlay: { round, game }, attempt }: StageProps) {
+export function PuzzleShareLink({ model, roundInPlay: { round, game }, attempt }: PuzzleStageProps) {
   const makeLink = () => {
     const puzzle = model.puzzle.id;
-    const replay = attempt.isSolved ? backTo(attempt.play.replay, 0) : attempt.play.replay;
-    const text = sharedText(shareRun(game.system, { puzzle, round: round.id }, replay));
+    const replay = attempt.isSolved ? truncateReplay(attempt.play.replay, 0) : attempt.play.replay;
+    const text = encodeSharedRun(createSharedRun(game.system, { puzzle, round: round.id }, replay));
     return fullHref(`/puzzles/${puzzle}/#${text}`);
   };
   return (

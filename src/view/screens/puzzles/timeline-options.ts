@@ -3,16 +3,16 @@ import type { RunTimeline } from '#content/simulations/run-timeline.ts';
 
 type Told = Pick<Puzzle, 'timeline' | 'hides'>;
 
-export type PuzzleTelling = RunTimeline & Pick<Puzzle, 'hides'>;
+export type PuzzleTimelineOptions = RunTimeline & Pick<Puzzle, 'hides'>;
 
 /** How the runs of a puzzle are shown, or those of its repair, whose own keys come first. */
-export const tellingOf = (puzzle: Told, repair?: Told): PuzzleTelling => ({
+export const getPuzzleTimelineOptions = (puzzle: Told, repair?: Told): PuzzleTimelineOptions => ({
   ...(repair?.timeline ?? puzzle.timeline),
   hides: repair?.hides ?? puzzle.hides,
 });
 
 /** How the runs of a round are shown. Each key of its timeline replaces the puzzle's. */
-export const roundTelling = (puzzle: Told, round: Pick<Round, 'timeline'>): PuzzleTelling => ({
-  ...tellingOf(puzzle),
+export const getRoundTimelineOptions = (puzzle: Told, round: Pick<Round, 'timeline'>): PuzzleTimelineOptions => ({
+  ...getPuzzleTimelineOptions(puzzle),
   ...round.timeline,
 });

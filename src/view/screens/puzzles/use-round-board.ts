@@ -1,18 +1,18 @@
 /** Works out what a round's board offers in the player's position, and turns a tap on it into an action. */
 import { useMemo } from 'preact/hooks';
 import type { Guide } from '#content/puzzles/puzzle-guide.ts';
-import type { Offer } from '#view/figures/timeline/move-offer.ts';
+import type { MoveOffer } from '#view/figures/timeline/move-offer.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
-import { testOf } from '#simulation/puzzles/game-condition.ts';
-import { hasButton, offerAt } from '#simulation/puzzles/guide/guided-offer.ts';
-import { guideAfter, type Choice } from '#simulation/puzzles/guide/taps.ts';
-import { restOf } from '#simulation/puzzles/remaining-deliveries.ts';
-import type { Handle } from '#simulation/simulator/board.ts';
+import { compileCondition } from '#simulation/puzzles/game-condition.ts';
+import { hasBoardButton, buildGuidedOffer } from '#simulation/puzzles/guide/guided-offer.ts';
+import { getActiveGuide, type TapChoice } from '#simulation/puzzles/guide/taps.ts';
+import { findRemainingDeliveries } from '#simulation/puzzles/remaining-deliveries.ts';
+import type { MoveHandle } from '#simulation/simulator/board.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
-import type { StageProps } from './stage-props.ts';
+import type { PuzzleStageProps } from './stage-props.ts';
 
-export interface RoundOffer extends Offer {
+export interface RoundOffer extends MoveOffer {
   /** All single moves, including those under More. */
   readonly allMoves: readonly BoardMove[];
 }
@@ -29,16 +29,22 @@ export interface RoundBoard extends RoundOffer {
 /** The board numbers the named actions from here, which is beyond the moves of any position. */
 const FIRST_ACTION = 1000;
 
-export function useRoundBoard({ model, roundInPlay, attempt }: StageProps, hint: Choice | undefined): RoundBoard {
+export function useRoundBoard(
+  { model, roundInPlay, attempt }: PuzzleStageProps,
+  hint: TapChoice | undefined,
+): RoundBoard {
   const { game, round } = roundInPlay;
   const { replay } = attempt.play;
   const state = lastState(replay);
-  const guide = guideAfter(roundInPlay, replay.indexes);
+  const guide = getActiveGuide(roundInPlay, replay.indexes);
   const shown = hint && indexOf(hint, guide);
-  const offer = useMemo(() => roundOffer(roundInPlay, guide, state, shown), [replay, shown]);
+  const offer = useMemo(() => buildRoundOffer(roundInPlay, guide, state, shown), [replay, shown]);
   // A guide has its own bundles.
-  const rest = useMemo(() => (guide ? [] : restOf(game, state, testOf(round.goal, game))), [replay]);
-  const choiceAt = (index: number): Choice => {
+  const rest = useMemo(
+    () => (guide ? [] : findRemainingDeliveries(game, state, compileCondition(round.goal, game))),
+    [replay],
+  );
+  const choiceAt = (index: number): TapChoice => {
     const action = guide?.actions?.[index - FIRST_ACTION];
     return action ? { kind: 'action', action } : { kind: 'move', index };
   };
@@ -52,15 +58,20 @@ export function useRoundBoard({ model, roundInPlay, attempt }: StageProps, hint:
   };
 }
 
-function indexOf(choice: Choice, guide: Guide | undefined): number | undefined {
+function indexOf(choice: TapChoice, guide: Guide | undefined): number | undefined {
   if (choice.kind === 'action') return FIRST_ACTION + (guide?.actions?.indexOf(choice.action) ?? 0);
   return choice.kind === 'move' ? choice.index : choice.moves[0];
 }
 
-export function roundOffer(play: RoundInPlay, guide: Guide | undefined, state: unknown, hinted?: number): RoundOffer {
-  const { board, moves, actions, allMoves } = offerAt(play, guide, state, hinted);
+export function buildRoundOffer(
+  play: RoundInPlay,
+  guide: Guide | undefined,
+  state: unknown,
+  hinted?: number,
+): RoundOffer {
+  const { board, moves, actions, allMoves } = buildGuidedOffer(play, guide, state, hinted);
   const named = (guide?.actions ?? []).map((action, place) => {
-    const handle: Handle = { on: 'board', verb: action.label };
+    const handle: MoveHandle = { on: 'board', verb: action.label };
     return { action, handle, index: FIRST_ACTION + place, isPossible: actions.includes(action) };
   });
   return {
@@ -74,7 +85,7 @@ export function roundOffer(play: RoundInPlay, guide: Guide | undefined, state: u
     ],
     forbidden: [
       ...named.flatMap(({ action, handle, isPossible }) => (isPossible ? [] : { handle, rule: action.whyNot })),
-      ...(play.game.forbidden?.(state) ?? []).filter(({ handle }) => hasButton(handle, guide, board)),
+      ...(play.game.forbidden?.(state) ?? []).filter(({ handle }) => hasBoardButton(handle, guide, board)),
     ],
   };
 }

@@ -1,16 +1,16 @@
 import { useMemo } from 'preact/hooks';
-import { sceneryOfGame, type Scenery } from '#view/figures/stage/scenery.ts';
-import { isClaimRight } from '#simulation/puzzles/judge.ts';
-import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
-import { solutionPathOf } from '#simulation/puzzles/attempt.ts';
-import type { StageProps } from './stage-props.ts';
+import { buildGameScenery, type Scenery } from '#view/figures/stage/scenery.ts';
+import { isRoundImpossible } from '#simulation/puzzles/judge.ts';
+import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
+import { getSolutionPath } from '#simulation/puzzles/attempt.ts';
+import type { PuzzleStageProps } from './stage-props.ts';
 
-export const useScenery = ({ model, roundInPlay: { game, round } }: StageProps): Scenery =>
+export const useScenery = ({ model, roundInPlay: { game, round } }: PuzzleStageProps): Scenery =>
   useMemo(
     () =>
-      sceneryOfGame(
+      buildGameScenery(
         game,
-        round.nearMiss && isClaimRight(round) ? nearMissOf(game, round) : solutionPathOf(round),
+        round.nearMiss && isRoundImpossible(round) ? resolveNearMissPath(game, round) : getSolutionPath(round),
         model.puzzle.hides,
         round.start?.length,
       ),

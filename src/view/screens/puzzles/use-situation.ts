@@ -1,18 +1,18 @@
 /** Decides whether a round's situation shares the screen with the live board. */
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
-import { isAtStart } from '#simulation/puzzles/attempt.ts';
+import { isAtRoundStart } from '#simulation/puzzles/attempt.ts';
 import { observeSize } from '#view/ui/layout/observe-size.ts';
-import { useIsSplit, useMedia } from '#view/ui/layout/use-media-query.ts';
+import { useIsSplit, useMediaQuery } from '#view/ui/layout/use-media-query.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import { focusGoal } from './round-goal.tsx';
-import type { StageProps } from './stage-props.ts';
+import type { PuzzleStageProps } from './stage-props.ts';
 
 /**
  * `pinned`: a large screen always shows it. `shared`: it's above the live board for as long as both fit. `first`: they don't
  * fit, so it comes before the board, until the player taps Start. `folded`: the board has taken its room.
  */
-export type SituationPlace = 'pinned' | 'shared' | 'first' | 'folded';
+export type SituationPlacement = 'pinned' | 'shared' | 'first' | 'folded';
 
 interface BoardStatus {
   /** A mistake needs all the room to play out. */
@@ -22,7 +22,7 @@ interface BoardStatus {
 }
 
 interface Situation {
-  readonly place: SituationPlace;
+  readonly place: SituationPlacement;
   /** Goes from the situation to the board. */
   readonly start: () => void;
 }
@@ -31,10 +31,13 @@ interface Situation {
  * A timeline's buttons keep their distance from the bottom of the screen, so folding the situation only makes the timeline
  * taller. The nodes of a custom game's stage would move, so a phone never shows the situation above a live stage.
  */
-export function useSituation({ roundInPlay, attempt }: StageProps, { isDeadEnd, isClaiming }: BoardStatus): Situation {
+export function useSituation(
+  { roundInPlay, attempt }: PuzzleStageProps,
+  { isDeadEnd, isClaiming }: BoardStatus,
+): Situation {
   const isSplit = useIsSplit();
-  const isLarge = useMedia('(min-width: 600px) and (min-height: 1000px)') || isSplit;
-  const isOpening = isAtStart(roundInPlay, attempt);
+  const isLarge = useMediaQuery('(min-width: 600px) and (min-height: 1000px)') || isSplit;
+  const isOpening = isAtRoundStart(roundInPlay, attempt);
   const canShare = hasTimeline(roundInPlay.game);
   const [isCrowded, setCrowded] = useState(false);
   const [hasBegun, setBegun] = useState(!isOpening);
@@ -70,7 +73,7 @@ function choosePlace({
   isLarge,
   canFit,
   isUnread,
-}: Record<'isLarge' | 'canFit' | 'isUnread', boolean>): SituationPlace {
+}: Record<'isLarge' | 'canFit' | 'isUnread', boolean>): SituationPlacement {
   if (isLarge) return 'pinned';
   if (canFit) return 'shared';
   return isUnread ? 'first' : 'folded';

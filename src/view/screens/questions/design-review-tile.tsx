@@ -1,38 +1,39 @@
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { QuestionPages } from '#content/compiled.ts';
-import { isPresent, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
-import { systemName } from '#device/services/design-review/review-fields.ts';
+import { hasWritingContent, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
+import { formatSystemName } from '#device/services/design-review/review-fields.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import type { Services } from '#device/services/services.ts';
-import { Ring } from '#view/ui/drawing/progress-ring.tsx';
+import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
-import { keepLoading, stateOf, useWatched } from '#view/features/page/screen-model.ts';
+import { loadAndWatch, createModelState, useScreenModel } from '#view/features/page/screen-model.ts';
 
 function createReviewsModel({ progress }: Services) {
-  const { state, set } = stateOf<{ readonly reviews: readonly WritingRow[] }>({ reviews: [] });
+  const { state, set } = createModelState<{ readonly reviews: readonly WritingRow[] }>({ reviews: [] });
   const load = async () => {
     const rows = await progress.rows('designReview');
-    if (rows.ok) set({ reviews: rows.value.filter(isPresent).sort((one, other) => other.changedAt - one.changedAt) });
+    if (rows.ok)
+      set({ reviews: rows.value.filter(hasWritingContent).sort((one, other) => other.changedAt - one.changedAt) });
   };
-  return { state, watch: () => keepLoading(progress, load, ['designReview']) };
+  return { state, watch: () => loadAndWatch(progress, load, ['designReview']) };
 }
 
 /** Leads to the learner's design reviews. Its ring has a node for each question, lit if the latest review answers it. */
-export function ReviewTile({ pages: { questions, offersReviews } }: { readonly pages: QuestionPages }) {
-  const { reviews } = useWatched(createReviewsModel).state.value;
+export function DesignReviewTile({ pages: { questions, offersReviews } }: { readonly pages: QuestionPages }) {
+  const { reviews } = useScreenModel(createReviewsModel).state.value;
   const [latest] = reviews;
   if (!offersReviews && !latest) return null;
-  const nodes = questions.map(({ id }) => ({ isLit: latest !== undefined && textOf(latest, id).trim() !== '' }));
+  const nodes = questions.map(({ id }) => ({ isLit: latest !== undefined && getFieldText(latest, id).trim() !== '' }));
   const answered = nodes.filter(({ isLit }) => isLit).length;
   return (
     <Tile
       href={href('/questions/review/')}
-      picture={<Ring nodes={nodes} />}
-      kicker={latest && counted(reviews.length, 'design review')}
+      picture={<ProgressRing nodes={nodes} />}
+      kicker={latest && formatCount(reviews.length, 'design review')}
       title="Review your own system"
       note={
         latest
-          ? `${systemName(textOf(latest, 'system'))}: ${answered}\u00a0of\u00a0${nodes.length} answered`
+          ? `${formatSystemName(getFieldText(latest, 'system'))}: ${answered}\u00a0of\u00a0${nodes.length} answered`
           : 'Answer the questions, and see which risks are open.'
       }
     />

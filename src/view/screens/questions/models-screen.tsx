@@ -3,11 +3,11 @@ import { href } from '#device/services/device/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
-import { Rows } from '#view/features/page/collapsible-row.tsx';
+import { RowList } from '#view/features/page/collapsible-row.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
 import grid from '#view/features/page/tile-grid.module.css';
-import { ReviewTile } from './design-review-tile.tsx';
+import { DesignReviewTile } from './design-review-tile.tsx';
 
 interface ModelsData {
   readonly pages: QuestionPages;
@@ -43,13 +43,13 @@ export const modelsScreen: Screen<ModelsData> = {
           </li>
         ))}
       </ul>
-      {pages.questions.length > 0 && <ReviewTile pages={pages} />}
+      {pages.questions.length > 0 && <DesignReviewTile pages={pages} />}
       {pages.incidents > 0 && (
-        <Rows>
+        <RowList>
           <LinkRow href={href('/outages/')} end={pages.incidents}>
             Real outages
           </LinkRow>
-        </Rows>
+        </RowList>
       )}
     </div>
   ),

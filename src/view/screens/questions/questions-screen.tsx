@@ -1,6 +1,6 @@
 import { useEffect } from 'preact/hooks';
 import type { Drawings, ModuleSummary, QuestionPages } from '#content/compiled.ts';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import type { Question } from '#content/track.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
@@ -12,14 +12,14 @@ import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
-import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
-import { OnPaper } from '#view/features/print/print-only.tsx';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
+import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
+import { PrintOnly } from '#view/features/print/print-only.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { References } from '#view/features/reading/references-provider.tsx';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { linkPath } from './question-link.ts';
-import { ReviewTile } from './design-review-tile.tsx';
+import { resolveQuestionLink } from './question-link.ts';
+import { DesignReviewTile } from './design-review-tile.tsx';
 import styles from './questions-screen.module.css';
 
 const loadTable = async () => (await import('#view/features/questions/questions-table.tsx')).QuestionsTable;
@@ -39,7 +39,7 @@ export const questionsScreen: Screen<QuestionsData> = {
     ]);
     if (pages.questions.length === 0) return undefined;
     const texts = pages.questions.map(({ why, examples, traps }) => [why, examples, traps]);
-    return { pages: { ...pages, sources: citedOrder([pages.intro, texts], pages.sources) }, modules, drawings };
+    return { pages: { ...pages, sources: listCitedSources([pages.intro, texts], pages.sources) }, modules, drawings };
   },
   title: () => 'Questions to ask',
   View: QuestionsView,
@@ -55,7 +55,7 @@ function QuestionsView({ data }: { readonly data: QuestionsData }) {
     if (hasModels && navigation.address().fragment === 'models') navigation.replace('/design/');
   }, []);
   return (
-    <References sources={sources}>
+    <ReferencesProvider sources={sources}>
       <div class={classNames('page', styles.page)} data-columns data-hue={data.modules.at(-1)?.hue}>
         <PageHeader
           title="Questions to ask"
@@ -77,20 +77,20 @@ function QuestionsView({ data }: { readonly data: QuestionsData }) {
         <div class="stack loose">
           <Prose as="p" class="quiet" text={intro} />
           <ClosingTile {...data} />
-          <ReviewTile pages={data.pages} />
-          <Rows>
+          <DesignReviewTile pages={data.pages} />
+          <RowList>
             {hasModels && <LinkRow href={href('/design/')}>Test your design</LinkRow>}
             {workedExamples.length > 0 && <ExampleLinks examples={workedExamples} />}
             {sources.length > 0 && (
-              <FoldRow title="Sources" end={sources.length}>
+              <CollapsibleRow title="Sources" end={sources.length}>
                 <SourceList sources={sources} />
-              </FoldRow>
+              </CollapsibleRow>
             )}
-          </Rows>
+          </RowList>
         </div>
       </div>
-      <OnPaper load={loadTable} props={{ questions, hasRoom: true }} />
-    </References>
+      <PrintOnly load={loadTable} props={{ questions, hasRoom: true }} />
+    </ReferencesProvider>
   );
 }
 
@@ -110,7 +110,7 @@ function ClosingTile({ modules, drawings }: QuestionsData) {
 
 function ExampleLinks({ examples }: { readonly examples: QuestionPages['workedExamples'] }) {
   return (
-    <FoldRow title="Worked examples" end={examples.length}>
+    <CollapsibleRow title="Worked examples" end={examples.length}>
       <ul class={classNames('chips', styles.links)}>
         {examples.map(({ id, title }) => (
           <li key={id}>
@@ -118,7 +118,7 @@ function ExampleLinks({ examples }: { readonly examples: QuestionPages['workedEx
           </li>
         ))}
       </ul>
-    </FoldRow>
+    </CollapsibleRow>
   );
 }
 
@@ -128,7 +128,7 @@ function QuestionRow({ question, data }: { readonly question: Question; readonly
   const more = [...new Set([...links.map(({ to }) => to), ...concepts])].filter((to) => to !== section);
   const row = (
     <div class={styles.row}>
-      <h2 id={id}>{text}</h2> <span class="quiet">{plainText(why)}</span>
+      <h2 id={id}>{text}</h2> <span class="quiet">{markupToPlainText(why)}</span>
     </div>
   );
   if (!section && examples.length + traps.length + more.length === 0) return <div class={styles.plain}>{row}</div>;
@@ -136,14 +136,14 @@ function QuestionRow({ question, data }: { readonly question: Question; readonly
     <Disclosure summary={row}>
       <Texts title="For example" texts={examples} />
       <Texts title="Traps" texts={traps.map((trap) => trap.text)} />
-      {section && <Button href={href(linkPath(section, data.modules))}>Read “{titles[section]}”</Button>}
+      {section && <Button href={href(resolveQuestionLink(section, data.modules))}>Read “{titles[section]}”</Button>}
       {more.length > 0 && (
         <>
           <h3 class="kicker">Learn more</h3>
           <ul class={classNames('chips', styles.links)}>
             {more.map((to) => (
               <li key={to}>
-                <a href={href(linkPath(to, data.modules))}>
+                <a href={href(resolveQuestionLink(to, data.modules))}>
                   {titles[to] ?? links.find((link) => link.to === to)?.text}
                 </a>
               </li>

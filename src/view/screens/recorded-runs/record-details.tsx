@@ -1,21 +1,21 @@
 import { useMemo } from 'preact/hooks';
 import type { RecordPage, RecordPages } from '#content/compiled.ts';
-import { ChangedSince } from '#view/figures/version-changes.tsx';
+import { VersionChanges } from '#view/figures/version-changes.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { ScratchWarning } from '#view/figures/transcript/scratch-warning.tsx';
-import { seenOnAndWhen } from '#view/figures/transcript/seen-on.ts';
+import { formatSeenOnWithDate } from '#view/figures/transcript/seen-on.ts';
 import { Transcript } from '#view/figures/transcript/transcript.tsx';
 import { TryIt } from '#view/figures/transcript/try-it.tsx';
 import { RunFigure } from '#view/figures/player/run-figure.tsx';
-import { runOfRecord } from '#view/figures/transcript/record-to-run.ts';
+import { recordToRun } from '#view/figures/transcript/record-to-run.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { References } from '#view/features/reading/references-provider.tsx';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import styles from './record-details.module.css';
 
 interface RecordDetailsProps {
@@ -27,10 +27,10 @@ interface RecordDetailsProps {
 export function RecordDetails({ record, pages }: RecordDetailsProps) {
   const { summary, steps, since = [] } = record;
   const texts = [summary, ...steps.map(({ says = '' }) => says), ...since.map(({ text }) => text)];
-  const sources = citedOrder(texts, pages.sources);
-  const run = useMemo(() => runOfRecord(record), [record]);
+  const sources = listCitedSources(texts, pages.sources);
+  const run = useMemo(() => recordToRun(record), [record]);
   return (
-    <References sources={sources} meanings={pages.meanings}>
+    <ReferencesProvider sources={sources} meanings={pages.meanings}>
       <div class={classNames('page prose', styles.page)} data-hue="indigo">
         <PageHeader
           title="Recorded on real servers"
@@ -38,12 +38,12 @@ export function RecordDetails({ record, pages }: RecordDetailsProps) {
           back={{ path: '/learn/records/', name: 'Recorded on real servers' }}
         />
         <header class="stack">
-          <p class="kicker">{seenOnAndWhen(record)}</p>
+          <p class="kicker">{formatSeenOnWithDate(record)}</p>
           <h1>{record.title}</h1>
           <p class="read">
             <Prose text={record.summary} />
           </p>
-          <ChangedSince record={record} />
+          <VersionChanges record={record} />
         </header>
         <ScratchWarning record={record} />
         <Transcript steps={record.steps} />
@@ -58,7 +58,7 @@ export function RecordDetails({ record, pages }: RecordDetailsProps) {
           </section>
         )}
       </div>
-    </References>
+    </ReferencesProvider>
   );
 }
 

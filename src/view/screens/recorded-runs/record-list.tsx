@@ -1,14 +1,14 @@
 import { useMemo } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { Drawings, RecordPage } from '#content/compiled.ts';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { href } from '#device/services/device/navigation-service.ts';
-import { hasWordBeginning, normalized, wordsIn } from '#study/text-search/find-words.ts';
+import { hasWordWithPrefix, normaliseForSearch, splitQueryWords } from '#study/text-search/find-words.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { EmptyState } from '#view/ui/layout/empty-state.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { FindField } from '#view/features/page/filter-field.tsx';
-import { useFindWords } from '#view/features/page/list-state.ts';
+import { FilterField } from '#view/features/page/filter-field.tsx';
+import { useFilterText } from '#view/features/page/list-state.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import { SystemRuns } from './system-runs.tsx';
 
@@ -19,13 +19,13 @@ interface RecordListProps {
 
 /** All runs that were recorded on real servers, for people who look something up at work. */
 export function RecordList({ records, drawings }: RecordListProps) {
-  const [query, setQuery] = useFindWords();
+  const [query, setQuery] = useFilterText();
   const found = useMemo(() => matchingRecords(records, query), [records, query]);
   const isFiltered = query.trim() !== '';
   const find = (words: string) => {
     setQuery(words);
     const count = matchingRecords(records, words).length;
-    announce(counted(count, 'run'));
+    announce(formatCount(count, 'run'));
   };
   return (
     <div class="page">
@@ -34,7 +34,7 @@ export function RecordList({ records, drawings }: RecordListProps) {
         We ran small clusters on one machine, cut their links, killed their processes and recorded the responses. Each
         run lists its commands, so you can repeat it on scratch servers.
       </p>
-      <FindField
+      <FilterField
         label="Find an error, command or problem"
         value={query}
         onInput={find}
@@ -63,11 +63,11 @@ export function RecordList({ records, drawings }: RecordListProps) {
 
 /** The records in which each word of the query begins some word, be it in their text, a command or an output. */
 function matchingRecords(records: readonly RecordPage[], query: string): readonly RecordPage[] {
-  const words = wordsIn(query);
+  const words = splitQueryWords(query);
   if (words.length === 0) return records;
   return records.filter((record) => {
-    const text = normalized(textOf(record));
-    return words.every((word) => hasWordBeginning(text, word));
+    const text = normaliseForSearch(textOf(record));
+    return words.every((word) => hasWordWithPrefix(text, word));
   });
 }
 
@@ -76,7 +76,7 @@ function textOf({ title, system, version, summary, words = [], steps }: RecordPa
     command,
     ...output,
     event,
-    plainText(says),
+    markupToPlainText(says),
   ]);
-  return [title, system, version, plainText(summary), ...words, ...typed].join('\n');
+  return [title, system, version, markupToPlainText(summary), ...words, ...typed].join('\n');
 }

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { Drawings, RecordPage } from '#content/compiled.ts';
 import type { Drawing } from '#content/figures/drawing.ts';
 import { Prose } from '#view/figures/prose.tsx';
@@ -36,7 +36,7 @@ export function SystemRuns({ system, runs, drawings, isFiltered }: SystemRunsPro
         </Banner>
       )}
       <hgroup>
-        <p class="kicker">{counted(runs.length, 'run')}</p> <h2>{system}</h2>{' '}
+        <p class="kicker">{formatCount(runs.length, 'run')}</p> <h2>{system}</h2>{' '}
         <p class="quiet">{versions.join(' and ')}</p>
       </hgroup>
     </>

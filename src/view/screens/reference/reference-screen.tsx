@@ -1,20 +1,20 @@
 import type { ReferencePages } from '#content/compiled.ts';
 import type { Drawing } from '#content/figures/drawing.ts';
 import type { Source } from '#content/reference/source.ts';
-import { labLinkOfProtocol } from '#view/figures/player/lab-link.ts';
+import { buildProtocolLabLink } from '#view/figures/player/lab-link.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import type { Hue } from '#view/ui/styles/hue.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Banner } from '#view/ui/drawing/banner.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import { Rows } from '#view/features/page/collapsible-row.tsx';
+import { RowList } from '#view/features/page/collapsible-row.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { References } from '#view/features/reading/references-provider.tsx';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { Messages, Rules, State } from './reference-sections.tsx';
+import { ProtocolMessagesSection, ProtocolRulesSection, ProtocolStateSection } from './reference-sections.tsx';
 import styles from './reference-screen.module.css';
 
 interface ReferenceData {
@@ -44,7 +44,7 @@ export const referenceScreen: Screen<ReferenceData> = {
         others: pages.filter((each) => each !== page),
         meanings,
         drawing: drawings[`section:${page.sections[0]}`],
-        sources: citedOrder(page, sources),
+        sources: listCitedSources(page, sources),
         hue: modules.find(({ sections, deeper }) =>
           [...sections, ...deeper].some(({ id }) => page.sections.includes(id)),
         )?.hue,
@@ -58,7 +58,7 @@ export const referenceScreen: Screen<ReferenceData> = {
 function ReferenceView({ data: { page, others, meanings, sources, hue, drawing } }: { readonly data: ReferenceData }) {
   const { protocol, name, summary, inLab, places } = page;
   return (
-    <References sources={sources} meanings={meanings}>
+    <ReferencesProvider sources={sources} meanings={meanings}>
       <div class="page prose" data-hue={hue}>
         <PageHeader title="Reference" isHeading={false} back={{ path: '/learn/', name: 'Learn' }} />
         <header class="stack">
@@ -79,25 +79,25 @@ function ReferenceView({ data: { page, others, meanings, sources, hue, drawing }
           <a href="#rules">Rules</a>
         </nav>
         <div class={styles.columns}>
-          <State page={page} />
-          <Messages page={page} />
-          <Rules page={page} />
+          <ProtocolStateSection page={page} />
+          <ProtocolMessagesSection page={page} />
+          <ProtocolRulesSection page={page} />
           <section class={styles.after} data-print="no">
             <h2 class="subhead">Try it</h2>
             <Prose as="p" class="read" text={inLab} />
-            <Rows>
-              <LinkRow href={labLinkOfProtocol(protocol)}>{name} in the lab</LinkRow>
-            </Rows>
+            <RowList>
+              <LinkRow href={buildProtocolLabLink(protocol)}>{name} in the lab</LinkRow>
+            </RowList>
           </section>
           <section class={styles.after} data-print="no">
             <h2 class="subhead">Where the course explains it</h2>
-            <Rows>
+            <RowList>
               {places.map(({ path, title }) => (
                 <LinkRow key={path} href={href(path)}>
                   {title}
                 </LinkRow>
               ))}
-            </Rows>
+            </RowList>
           </section>
           <section class={styles.after}>
             <h2 class="subhead">Sources</h2>
@@ -106,7 +106,7 @@ function ReferenceView({ data: { page, others, meanings, sources, hue, drawing }
           </section>
         </div>
       </div>
-    </References>
+    </ReferencesProvider>
   );
 }
 

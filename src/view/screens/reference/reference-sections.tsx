@@ -1,6 +1,6 @@
 /** The three parts of a page to look up a protocol: what a node keeps, what it sends, and what it does. */
 import type { RuleHarm, ReferencePage, ReferenceRule } from '#content/reference/reference-page.ts';
-import { labLinkOfProtocol } from '#view/figures/player/lab-link.ts';
+import { buildProtocolLabLink } from '#view/figures/player/lab-link.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import styles from './reference-screen.module.css';
 
@@ -8,7 +8,7 @@ interface PartProps {
   readonly page: ReferencePage;
 }
 
-export function State({ page: { state, protocol } }: PartProps) {
+export function ProtocolStateSection({ page: { state, protocol } }: PartProps) {
   return (
     <section id="state" class={styles.part}>
       <h2 class="subhead">State</h2>
@@ -39,7 +39,7 @@ export function State({ page: { state, protocol } }: PartProps) {
   );
 }
 
-export function Messages({ page: { messages } }: PartProps) {
+export function ProtocolMessagesSection({ page: { messages } }: PartProps) {
   return (
     <section id="messages" class={styles.part}>
       <h2 class="subhead">Messages</h2>
@@ -63,7 +63,7 @@ export function Messages({ page: { messages } }: PartProps) {
   );
 }
 
-export function Rules({ page: { rules: groups, protocol } }: PartProps) {
+export function ProtocolRulesSection({ page: { rules: groups, protocol } }: PartProps) {
   return (
     <section id="rules" class={styles.part}>
       <h2 class="subhead">Rules</h2>
@@ -113,7 +113,7 @@ function HarmText({ harm: { text, broken }, protocol }: { readonly harm: RuleHar
       {broken !== undefined && (
         <>
           {' '}
-          <a href={labLinkOfProtocol(protocol, broken)}>See it in the lab</a>
+          <a href={buildProtocolLabLink(protocol, broken)}>See it in the lab</a>
         </>
       )}
     </>

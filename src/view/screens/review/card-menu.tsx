@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact';
-import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
+import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
-import { whenAskedAgain } from '#study/planner/return-days.ts';
+import { describeCardReturn } from '#study/planner/return-days.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { MenuDialog } from '#view/ui/controls/menu-dialog.tsx';
@@ -40,9 +40,9 @@ export function CardMenu({ isOpen, onClose, ...props }: CardMenuProps) {
 }
 
 /** Stands below the answer of a card that keeps being missed, because asking it again has not helped. */
-export function MissedOffer({ onLeave, ...props }: CardActionsProps & { readonly onLeave: () => void }) {
+export function OftenMissedNotice({ onLeave, ...props }: CardActionsProps & { readonly onLeave: () => void }) {
   const { card, model } = props;
-  const lesson = 'text' in card ? null : pathOfParagraph(card.paragraph, card.module);
+  const lesson = 'text' in card ? null : getParagraphPath(card.paragraph, card.module);
   const { suspend, edit, dialog } = useCardActions(props);
   const actions = (
     <>
@@ -87,7 +87,7 @@ function useCardActions({ card, model, onSetAside }: CardActionsProps): CardActi
     bury: async () => {
       if (!(await model.bury())) return;
       const collection = await readCollection(services);
-      const when = collection.ok && whenAskedAgain(collection.value, card.id);
+      const when = collection.ok && describeCardReturn(collection.value, card.id);
       onSetAside(when ? `Postponed. It comes back ${when}.` : 'Postponed.');
     },
     suspend: async () => {

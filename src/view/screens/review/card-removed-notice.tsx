@@ -8,6 +8,6 @@ interface SetAsideNoticeProps {
 }
 
 /** Says that a card has left the review, and offers to bring it back. */
-export function SetAsideNotice({ words, onUndo }: SetAsideNoticeProps) {
+export function CardRemovedNotice({ words, onUndo }: SetAsideNoticeProps) {
   return <Notice actions={<Button onClick={onUndo}>Undo</Button>}>{words}</Notice>;
 }

@@ -1,8 +1,8 @@
 /** Finds a review's questions. Each loader also loads the view, so that a question never waits for its code. */
 import { parseDrillId } from '#study/assessment/drill-metadata.ts';
-import { sectionOfItem } from '#study/assessment/mixed-draw.ts';
+import { getItemSectionId } from '#study/assessment/mixed-draw.ts';
 import { chooseCardDrill } from '#study/drills/card-drills.ts';
-import { isCurrent } from '#study/planner/collection.ts';
+import { isCardRowCurrent } from '#study/planner/collection.ts';
 import { findQuizQuestion, isFirstSitting, isReadyForQuiz } from '#study/planner/quiz-question.ts';
 import { isTaught } from '#study/progress/course/played-steps.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
@@ -45,7 +45,7 @@ async function loadDrill(
   const { deck, studyRows } = review.collection;
   if (review.missed.some(({ item }) => parseDrillId(item, deck.drills))) return undefined;
   const families = deck.drills.filter((family) =>
-    isTaught({ ...family, section: sectionOfItem(family) }, studyRows.known, studyRows.played),
+    isTaught({ ...family, section: getItemSectionId(family) }, studyRows.known, studyRows.played),
   );
   const head = chooseCardDrill(findReplaceableRows(review), families, newSeed());
   const drillOf = head && (await loadDrills());
@@ -62,7 +62,7 @@ function findReplaceableRows({ entries, missed, collection }: LoadedReview): rea
   return entries.slice(1).flatMap(({ card }) => {
     const row = collection.rows.get(card);
     const isFree = missed.every((miss) => miss.card !== card);
-    return isFree && row?.reworded === null && isCurrent(collection, row) ? row : [];
+    return isFree && row?.reworded === null && isCardRowCurrent(collection, row) ? row : [];
   });
 }
 

@@ -1,9 +1,9 @@
 /** The transitions of a review that concern its questions. They're pure, like those in `review-state.ts`. */
 import type { EventBody } from '#study/progress/log/event.ts';
-import { firstGrades, sessionCounts } from '#study/scheduling/session.ts';
+import { getFirstGrades, getSessionCounts } from '#study/scheduling/session.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { QuestionAnswer, ReviewQuestion } from './review-question.ts';
-import { askCard, buildUndo, type PendingStep, recordGrade, type ReviewState } from './review-state.ts';
+import { askCard, buildUndo, type PendingReviewStep, recordGrade, type ReviewState } from './review-state.ts';
 
 /** A question in a card's place has to wait for that card's due days, and for the previous answer to be saved. */
 export const canAnswer = ({ question, preview, isWriting }: ReviewState): boolean =>
@@ -13,7 +13,12 @@ export const canAnswer = ({ question, preview, isWriting }: ReviewState): boolea
  * Records the answer, and leaves the question open for its explanation. Only a drill's answer can be undone, because the
  * learner has now seen the solution, and could otherwise turn a miss into a right answer.
  */
-export function answerQuestion(state: ReviewState, isRight: boolean, nowMs: number, now: Instant): PendingStep | null {
+export function answerQuestion(
+  state: ReviewState,
+  isRight: boolean,
+  nowMs: number,
+  now: Instant,
+): PendingReviewStep | null {
   const { question, questions, answers, preview } = state;
   if (!question || answers.has(question) || !canAnswer(state)) return null;
   const withAnswer = (answer: QuestionAnswer): ReviewState => ({
@@ -38,7 +43,7 @@ export function answerQuestion(state: ReviewState, isRight: boolean, nowMs: numb
 
 /** Goes on from an answered question. */
 export const closeQuestion = (state: ReviewState, nowMs: number): ReviewState =>
-  askCard(state.isWriting ? state : { ...state, counts: sessionCounts(state.session) }, nowMs);
+  askCard(state.isWriting ? state : { ...state, counts: getSessionCounts(state.session) }, nowMs);
 
 /** Leaves an unanswered question for its card or, after the last card, for the summary. A missed question stays missed. */
 export function skipQuestion(state: ReviewState, nowMs: number): ReviewState {
@@ -59,5 +64,5 @@ export function findPendingQuiz({
 }: ReviewState): ReviewQuestion | undefined {
   const quiz = questions.find(({ kind }) => kind === 'quiz');
   if (!quiz || answers.has(quiz) || skippedCards.includes(quiz.card)) return undefined;
-  return firstGrades(session).has(quiz.card) ? quiz : undefined;
+  return getFirstGrades(session).has(quiz.card) ? quiz : undefined;
 }

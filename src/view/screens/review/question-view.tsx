@@ -1,11 +1,11 @@
 import type { VNode } from 'preact';
-import { nextReviewDay } from '#study/planner/rhythm.ts';
-import { describeDue, studyDayOf } from '#study/scheduling/study-day.ts';
+import { getNextReviewDay } from '#study/planner/rhythm.ts';
+import { describeDue, toStudyDay } from '#study/scheduling/study-day.ts';
 import { useServices } from '#device/services/services.ts';
-import { returnWords } from '#device/services/study/grading.ts';
+import { describeNextReview } from '#device/services/study/grading.ts';
 import { UnscoredQuestion } from '#view/features/item/unscored-question.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
-import type { QuestionWork } from '#view/features/item/open-item.ts';
+import type { QuestionProgress } from '#view/features/item/open-item.ts';
 import { canAnswer } from './question-transitions.ts';
 import type { QuestionAnswer, ReviewQuestion } from './review-question.ts';
 import type { ReviewState } from './review-state.ts';
@@ -26,14 +26,14 @@ const kickers: Readonly<Record<ReviewQuestion['kind'], string>> = {
 };
 
 /** Keeps what the learner has entered, so that it's still there after a look at the lesson or an undo. */
-const savedWork = new WeakMap<ReviewQuestion, QuestionWork>();
+const savedWork = new WeakMap<ReviewQuestion, QuestionProgress>();
 
 /** One of a review's questions. After the answer, its explanation stays until the learner goes on. */
 export function QuestionView({ question, state, onAnswer, onSkip, onNext, onLookUp }: QuestionViewProps): VNode {
   const { kind, item, module } = question;
   const answer = state.answers.get(question);
-  const today = studyDayOf(useServices().clock.now());
-  const nextReview = state.review && describeDue(nextReviewDay(state.review.collection.settings, today + 1), today);
+  const today = toStudyDay(useServices().clock.now());
+  const nextReview = state.review && describeDue(getNextReviewDay(state.review.collection.settings, today + 1), today);
   return (
     <UnscoredQuestion
       item={item}
@@ -64,6 +64,6 @@ function formatHint({ kind }: ReviewQuestion, answer: QuestionAnswer | undefined
   if (!answer) return 'Your answer rates this card.';
   if (!answer.grading) return 'Another question you missed is next.';
   const { grade, preview } = answer.grading;
-  if (grade === 'good') return `That counts as Good, so the card comes back ${returnWords(preview, 'good')}.`;
+  if (grade === 'good') return `That counts as Good, so the card comes back ${describeNextReview(preview, 'good')}.`;
   return `${answer.isRight ? 'The earlier miss' : 'That'} counts as Again, so the card itself comes back in this review.`;
 }

@@ -2,36 +2,36 @@
 import { computed } from '@preact/signals';
 import { ok, type Result } from '#base/result.ts';
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
-import { majorOf } from '#content/revision.ts';
-import { type Collection, collectionOf } from '#study/planner/collection.ts';
-import { type Review, reviewForMore, reviewOf } from '#study/planner/review.ts';
+import { getMajorRevision } from '#content/revision.ts';
+import { type Collection, buildCollection } from '#study/planner/collection.ts';
+import { type Review, buildStudyMoreReview, buildReview } from '#study/planner/review.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import type { LoadedReview } from '#device/services/cards/read-filtered-review.ts';
 import { readOwnCards } from '#device/services/cards/read-own-cards.ts';
-import { takeCountedCollection } from '#device/services/study/collection-cache.ts';
+import { takeCachedCollection } from '#device/services/study/collection-cache.ts';
 import { previewGrades } from '#device/services/study/grading.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { readStudyRows, readCollection } from '#device/services/study/read-collection.ts';
 import type { Services } from '#device/services/services.ts';
-import { prepareCards } from '#view/features/cards/preload-renderers.ts';
+import { preloadCardRenderers } from '#view/features/cards/preload-renderers.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
-import { stateOf } from '#view/features/page/screen-model.ts';
+import { createModelState } from '#view/features/page/screen-model.ts';
 import { answerQuestion, closeQuestion, findPendingQuiz, skipQuestion } from './question-transitions.ts';
-import { cardsLeftOf } from './review-size.ts';
+import { countPromisedCardsLeft } from './review-size.ts';
 import {
-  beginReview,
-  gradeCard,
-  openCardOf,
-  ownCardsRead,
-  rowInReview,
-  setCardAside,
-  showAnswer,
-  stepSaved,
+  startReview,
+  gradeOpenCard,
+  getOpenCard,
+  applyLoadedOwnCards,
+  getReviewCardRow,
+  suspendOrBuryCard,
+  revealCardAnswer,
+  markStepSaved,
   undoLastStep,
-  unloadedReview,
-  withoutGradedElsewhere,
-  type PendingStep,
+  initialReviewState,
+  dropCardsGradedElsewhere,
+  type PendingReviewStep,
 } from './review-state.ts';
 
 /**
@@ -46,7 +46,9 @@ const loadQuestions = (loader: 'loadMissedQuestions' | 'loadNewQuestion', servic
 
 /** The plan is too large to load before the first card. If it can't be loaded, the review counts as unfinished. */
 const isReviewFinished = (collection: Collection): Promise<boolean> =>
-  import('#study/planner/day-plan.ts').then(({ openReview }) => !openReview(collection)).catch(() => false);
+  import('#study/planner/day-plan.ts')
+    .then(({ findOpenReviewTask }) => !findOpenReviewTask(collection))
+    .catch(() => false);
 
 const readOwn = ({ progress }: Services, { entries, collection }: LoadedReview, count?: number) =>
   readOwnCards(
@@ -59,8 +61,8 @@ export type ReviewModel = ReturnType<typeof createReviewModel>;
 
 export function createReviewModel(services: Services) {
   const { progress, clock, pageAgeMs } = services;
-  const { state, set } = stateOf(unloadedReview);
-  const card = computed(() => openCardOf(state.value));
+  const { state, set } = createModelState(initialReviewState);
+  const card = computed(() => getOpenCard(state.value));
 
   /** All reads and writes of the log go through this queue, so that nothing overtakes a write that has failed. */
   const writeQueue = createWriteQueue(services, (error) => {
@@ -74,14 +76,19 @@ export function createReviewModel(services: Services) {
   const readNext = async () => {
     const openCard = card.peek();
     if (openCard) {
-      const preview = await previewGrades(services, openCard.id, majorOf(openCard), state.value.review?.forgetting);
+      const preview = await previewGrades(
+        services,
+        openCard.id,
+        getMajorRevision(openCard),
+        state.value.review?.forgetting,
+      );
       if (preview.ok && card.peek()?.id === openCard.id) set({ preview: preview.value });
       return preview;
     }
     const read = await readStudyRows(services);
     const { review } = state.value;
     if (!read.ok || !review) return read;
-    const collection = collectionOf(review.collection.deck, read.value, studyDayOf(clock.now()));
+    const collection = buildCollection(review.collection.deck, read.value, toStudyDay(clock.now()));
     const isQuizNext = findPendingQuiz(state.value) && (await isReviewFinished(collection));
     set({ review: { ...review, collection }, isWriting: false });
     if (isQuizNext) set({ question: findPendingQuiz(state.value) });
@@ -91,18 +98,18 @@ export function createReviewModel(services: Services) {
   const dropGradedElsewhere = async () => {
     const rows = await progress.touchedCards();
     if (!rows.ok) return rows;
-    if (!state.value.isWriting) set(withoutGradedElsewhere(state.value, rows.value, pageAgeMs()));
+    if (!state.value.isWriting) set(dropCardsGradedElsewhere(state.value, rows.value, pageAgeMs()));
     return readNext();
   };
 
   /** Shows a step at once and writes its events. Resolves with true if they are saved. */
-  const take = async (step: PendingStep | null) => {
+  const take = async (step: PendingReviewStep | null) => {
     if (!step) return false;
     set(step.state);
     // An answer to a quiz question has nothing to save.
     if (!step.state.isWriting) return true;
     return writeQueue.write(step.events, (written) => {
-      set(stepSaved(state.value, step, written));
+      set(markStepSaved(state.value, step, written));
       void writeQueue.add(readNext);
     });
   };
@@ -112,8 +119,8 @@ export function createReviewModel(services: Services) {
     writeQueue.add(async () => {
       const own = state.value.review ? await readOwn(services, state.value.review) : ok(state.value.own);
       if (!own.ok) return own;
-      void prepareCards(own.value.values());
-      set(ownCardsRead(state.value, own.value));
+      void preloadCardRenderers(own.value.values());
+      set(applyLoadedOwnCards(state.value, own.value));
       return readNext();
     });
 
@@ -132,13 +139,16 @@ export function createReviewModel(services: Services) {
     if (query) {
       return (await import('#device/services/cards/read-filtered-review.ts')).readFilteredReview(services, query);
     }
-    const counted = takeCountedCollection(services);
+    const counted = takeCachedCollection(services);
     const read = counted ? ok(counted) : await readCollection(services);
     return read.ok ? ok({ ...choose(read.value), collection: read.value }) : read;
   };
 
   /** With `mostCards`, the review ends after the first cards of the day's queue. */
-  const load = (mostCards?: number, choose = (collection: Collection) => reviewOf(collection, { most: mostCards })) =>
+  const load = (
+    mostCards?: number,
+    choose = (collection: Collection) => buildReview(collection, { most: mostCards }),
+  ) =>
     writeQueue.add(async () => {
       const read = await readReview(choose);
       if (!read.ok) return read;
@@ -149,11 +159,11 @@ export function createReviewModel(services: Services) {
       const questions = review.missed.length > 0 ? await loadQuestions('loadMissedQuestions', services, review) : [];
       const own = await readOwn(services, review, FIRST_TEXTS);
       if (!own.ok) return own;
-      void prepareCards(own.value.values());
+      void preloadCardRenderers(own.value.values());
       // A formatted card is blank without its parser, but a plain card before it doesn't have to wait.
       const first = own.value.get(review.entries[0]?.card ?? '');
-      if (first) await prepareCards([first]);
-      set(beginReview(state.value, { review, own: own.value, questions, mostCards }, pageAgeMs()));
+      if (first) await preloadCardRenderers([first]);
+      set(startReview(state.value, { review, own: own.value, questions, mostCards }, pageAgeMs()));
       const { waiting } = state.value.session;
       if (waiting.length > 0) void prepareNewQuestion(review);
       if (waiting.some(({ card }) => isOwnCardId(card) && !own.value.has(card))) void refresh();
@@ -169,10 +179,12 @@ export function createReviewModel(services: Services) {
       return load();
     },
     loadPromised: (cards: number) =>
-      load(cards, (collection) => reviewOf(collection, { most: cardsLeftOf(cards, collection, services.navigation) })),
-    loadRetries: () => load(undefined, (collection) => reviewOf(collection, { most: 0, isExtra: true })),
+      load(cards, (collection) =>
+        buildReview(collection, { most: countPromisedCardsLeft(cards, collection, services.navigation) }),
+      ),
+    loadRetries: () => load(undefined, (collection) => buildReview(collection, { most: 0, isExtra: true })),
     /** Asks more of the due cards, even if the day's minutes are used up. */
-    goOn: () => load(undefined, reviewForMore),
+    goOn: () => load(undefined, buildStudyMoreReview),
     refresh,
     /**
      * Catches up when the learner returns. Cards that were graded elsewhere leave the review. On a new study day, an open
@@ -182,10 +194,10 @@ export function createReviewModel(services: Services) {
       const { review, question, isWriting, mostCards } = state.value;
       if (!review || isWriting) return;
       if (card.peek() || (question && question.kind !== 'quiz')) await writeQueue.add(dropGradedElsewhere);
-      else if (review.collection.today !== studyDayOf(clock.now())) await load(mostCards);
+      else if (review.collection.today !== toStudyDay(clock.now())) await load(mostCards);
     },
-    show: () => set(showAnswer(state.value, pageAgeMs())),
-    grade: async (grade: Grade) => void (await take(gradeCard(state.value, grade, pageAgeMs(), clock.now()))),
+    show: () => set(revealCardAnswer(state.value, pageAgeMs())),
+    grade: async (grade: Grade) => void (await take(gradeOpenCard(state.value, grade, pageAgeMs(), clock.now()))),
     answer: async (isRight: boolean) =>
       void (await take(answerQuestion(state.value, isRight, pageAgeMs(), clock.now()))),
     skipQuestion: () => set(skipQuestion(state.value, pageAgeMs())),
@@ -197,11 +209,11 @@ export function createReviewModel(services: Services) {
       }),
     undo: async () => void (await take(undoLastStep(state.value, pageAgeMs()))),
     /** Puts the open card away until the learner brings it back. */
-    suspend: () => take(setCardAside(state.value, pageAgeMs())),
+    suspend: () => take(suspendOrBuryCard(state.value, pageAgeMs())),
     /** Puts the open card off until tomorrow. */
-    bury: () => take(setCardAside(state.value, pageAgeMs(), studyDayOf(clock.now()) + 1)),
+    bury: () => take(suspendOrBuryCard(state.value, pageAgeMs(), toStudyDay(clock.now()) + 1)),
     moduleOf: (id: string) => (state.value.review?.collection.cards.get(id) ?? state.value.own.get(id))?.module,
-    rowOf: (id: string) => rowInReview(state.value, id),
+    rowOf: (id: string) => getReviewCardRow(state.value, id),
     /** Repeats the read or write that failed, then does everything that waits for it. */
     retry: writeQueue.flush,
   };

@@ -1,22 +1,22 @@
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
-import { majorOf } from '#content/revision.ts';
+import { getMajorRevision } from '#content/revision.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
-import { firstGrades, sessionCounts } from '#study/scheduling/session.ts';
+import { getFirstGrades, getSessionCounts } from '#study/scheduling/session.ts';
 import type { LoadedReview } from '#device/services/cards/read-filtered-review.ts';
-import { returnWords } from '#device/services/study/grading.ts';
-import { keepsBeingMissed } from '#device/services/cards/card-status.ts';
-import { deckOf, shownWords } from '#device/services/cards/study-card.ts';
-import type { EntryKey } from '#device/services/device/navigation-service.ts';
-import { onTimePassed } from '#device/services/device/return-or-day-change.ts';
+import { describeNextReview } from '#device/services/study/grading.ts';
+import { isLeech } from '#device/services/cards/card-status.ts';
+import { formatDeckTag, getCardWording } from '#device/services/cards/study-card.ts';
+import type { HistoryStateKey } from '#device/services/device/navigation-service.ts';
+import { onReturnOrDayChange } from '#device/services/device/return-or-day-change.ts';
 import { useServices } from '#device/services/services.ts';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
-import { Foot } from '#view/ui/layout/footer.tsx';
-import { Grades } from '#view/ui/answers/grade-buttons.tsx';
-import { Beads } from '#view/ui/drawing/progress-dots.tsx';
+import { Footer } from '#view/ui/layout/footer.tsx';
+import { GradeButtons } from '#view/ui/answers/grade-buttons.tsx';
+import { ProgressDots } from '#view/ui/drawing/progress-dots.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
@@ -25,11 +25,11 @@ import { CardSurface } from '#view/features/cards/card-surface.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { announceUndo, cardKeys } from '#view/features/cards/card-shortcuts.ts';
+import { announceUndo, createCardShortcuts } from '#view/features/cards/card-shortcuts.ts';
 import type { CardActionsProps } from './card-menu.tsx';
-import { reviewBeads } from './review-beads.ts';
+import { buildReviewBeads } from './review-beads.ts';
 import { createReviewModel, type ReviewModel } from './review-model.ts';
-import { shownSession, type Undo } from './review-state.ts';
+import { getDisplayedSession, type ReviewUndo } from './review-state.ts';
 import styles from './review-screen.module.css';
 
 export const reviewScreen: Screen<TrackIndex> = {
@@ -47,13 +47,13 @@ export const reviewScreen: Screen<TrackIndex> = {
 const loadCardOrigin = async () => (await import('#view/features/cards/card-origin.tsx')).CardOrigin;
 
 const loadCardMenu = async () => (await import('./card-menu.tsx')).CardMenu;
-const loadMissedOffer = async () => (await import('./card-menu.tsx')).MissedOffer;
+const loadMissedOffer = async () => (await import('./card-menu.tsx')).OftenMissedNotice;
 const loadQuestionView = async () => (await import('./question-view.tsx')).QuestionView;
-const loadReviewOver = async () => (await import('./review-end.tsx')).ReviewOver;
-const loadSetAsideNotice = async () => (await import('./card-removed-notice.tsx')).SetAsideNotice;
+const loadReviewOver = async () => (await import('./review-end.tsx')).ReviewEnd;
+const loadSetAsideNotice = async () => (await import('./card-removed-notice.tsx')).CardRemovedNotice;
 
 /** The review waits here while the learner looks something up, so that Back returns to the same card. */
-const PAUSED_REVIEW: EntryKey<ReviewModel> = { name: 'pausedReview', isInMemory: true };
+const PAUSED_REVIEW: HistoryStateKey<ReviewModel> = { name: 'pausedReview', isInMemory: true };
 
 function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
   const services = useServices();
@@ -73,7 +73,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
     else if (fragment === 'retry') void model.loadRetries();
     else void (Number(fragment) > 0 ? model.loadPromised(Number(fragment)) : model.load());
   }, []);
-  useEffect(() => onTimePassed(() => void model.catchUp()), []);
+  useEffect(() => onReturnOrDayChange(() => void model.catchUp()), []);
   useLayoutEffect(model.watchEdits, []);
   const { review, session, error, isWriting, undos, question } = model.state.value;
   const card = question ? review?.collection.cards.get(question.card) : model.card.value;
@@ -83,7 +83,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
   useEffect(() => (isUnfinished ? navigation.holdUpdates() : undefined), [isUnfinished]);
   useReviewKeys(model);
   // The notice remembers the step that it belongs to, so that it disappears with the next one.
-  const [notice, setNotice] = useState<{ readonly words: string; readonly undo: Undo } | null>(null);
+  const [notice, setNotice] = useState<{ readonly words: string; readonly undo: ReviewUndo } | null>(null);
   const showNotice = (words: string) => {
     announce(words);
     const lastUndo = model.state.value.undos.at(-1);
@@ -183,7 +183,7 @@ function useReviewKeys(model: ReviewModel) {
   useShortcuts({
     ...(!question &&
       model.card.value &&
-      cardKeys({ isShown, isFirst: session.answered === 0, show: model.show, answer })),
+      createCardShortcuts({ isShown, isFirst: session.answered === 0, show: model.show, answer })),
     u: () => undo(model),
     z: () => undo(model),
   });
@@ -201,10 +201,12 @@ function undo(model: ReviewModel): void {
 function Progress({ model, modules }: { readonly model: ReviewModel; readonly modules: readonly ModuleSummary[] }) {
   const { review, session } = model.state.value;
   const waiting = new Set(session.waiting.map(({ card }) => card));
-  const graded = firstGrades(session);
+  const graded = getFirstGrades(session);
   const cards = review?.entries.map(({ card }) => card).filter((card) => waiting.has(card) || graded.has(card)) ?? [];
-  const beads = reviewBeads(cards, (card) => !waiting.has(card), model.moduleOf, modules);
-  return <Beads beads={beads} at={cards.indexOf(shownSession(model.state.value).waiting[0]?.card ?? '')} />;
+  const beads = buildReviewBeads(cards, (card) => !waiting.has(card), model.moduleOf, modules);
+  return (
+    <ProgressDots beads={beads} at={cards.indexOf(getDisplayedSession(model.state.value).waiting[0]?.card ?? '')} />
+  );
 }
 
 function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: () => void }) {
@@ -212,15 +214,15 @@ function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: 
   const { isShown, preview, review, session, questions, answers } = model.state.value;
   const row = model.rowOf(card.id);
   const concept = review?.collection.deck.concepts.find(({ id }) => id === card.concept);
-  const isRestarted = preview?.row && preview.row.major > 0 && preview.row.major < majorOf(card);
-  const { at, of, retry } = sessionCounts(session);
+  const isRestarted = preview?.row && preview.row.major > 0 && preview.row.major < getMajorRevision(card);
+  const { at, of, retry } = getSessionCounts(session);
   const hasOpenMiss = questions.some((each) => each.kind === 'missed' && each.card === card.id && !answers.has(each));
   return (
     <>
       {/* The name of the concept is often the answer. */}
-      <CardSurface kicker={isShown ? (concept?.name ?? deckOf(card) ?? 'Your card') : 'Question'}>
+      <CardSurface kicker={isShown ? (concept?.name ?? formatDeckTag(card) ?? 'Your card') : 'Question'}>
         <CardFace
-          card={shownWords(card, row)}
+          card={getCardWording(card, row)}
           isShown={isShown}
           takesFocus
           position={retry ? 'Retry' : `Card ${at} of ${of}`}
@@ -231,7 +233,7 @@ function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: 
         {isShown && hasOpenMiss && (
           <p class="quiet">However you rate this card, the question you missed comes back until you get it right.</p>
         )}
-        {isShown && keepsBeingMissed(row) && <Deferred load={loadMissedOffer} props={{ ...props, onLeave }} />}
+        {isShown && isLeech(row) && <Deferred load={loadMissedOffer} props={{ ...props, onLeave }} />}
         <Deferred
           load={loadCardOrigin}
           props={{ card, row, isShown, sources: review?.collection.deck.sources ?? [], onLeave }}
@@ -247,23 +249,27 @@ function AnswerButtons({ model }: { readonly model: ReviewModel }) {
   const keys = undos.length > 0 && 'Z: undo';
   if (!isShown) {
     return (
-      <Foot keys={keys}>
+      <Footer keys={keys}>
         <div class={styles.show} data-whole>
           <Button variant="go" onClick={model.show}>
             Show answer
           </Button>
         </div>
-      </Foot>
+      </Footer>
     );
   }
   return (
-    <Foot keys={keys}>
-      <Grades due={dueWords(preview)} onGrade={(grade) => void model.grade(grade)} isOff={!preview || isWriting} />
-    </Foot>
+    <Footer keys={keys}>
+      <GradeButtons
+        due={dueWords(preview)}
+        onGrade={(grade) => void model.grade(grade)}
+        isOff={!preview || isWriting}
+      />
+    </Footer>
   );
 }
 
 function dueWords(preview: ReviewModel['state']['value']['preview']): Readonly<Record<Grade, string>> {
-  const words = (grade: Grade) => (preview ? returnWords(preview, grade) : '');
+  const words = (grade: Grade) => (preview ? describeNextReview(preview, grade) : '');
   return { again: preview ? 'soon' : '', hard: words('hard'), good: words('good'), easy: words('easy') };
 }

@@ -5,25 +5,25 @@ import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
 import {
-  currentCard,
-  firstGrades,
-  gradeCurrent,
+  getCurrentCard,
+  getFirstGrades,
+  gradeCurrentCard,
   removeCard,
-  sessionCounts,
+  getSessionCounts,
   startSession,
   type Session,
 } from '#study/scheduling/session.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { LoadedReview } from '#device/services/cards/read-filtered-review.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
-import { cardGraded, previewAt, type GradePreview } from '#device/services/study/grading.ts';
+import { createCardGradedEvent, refreshGradePreview, type GradePreview } from '#device/services/study/grading.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { isDoubleTap } from '#view/features/cards/double-tap.ts';
-import { gradesUndone } from '#view/features/cards/grade-undo-events.ts';
+import { buildGradeUndoEvents } from '#view/features/cards/grade-undo-events.ts';
 import type { QuestionAnswer, ReviewQuestion } from './review-question.ts';
 
 /** What the review showed before a step, and the events that take the step back. */
-export interface Undo extends Pick<ReviewState, 'session' | 'question' | 'skippedCards'> {
+export interface ReviewUndo extends Pick<ReviewState, 'session' | 'question' | 'skippedCards'> {
   readonly events: readonly EventBody[];
 }
 
@@ -47,7 +47,7 @@ export interface ReviewState {
    * The numbers in the header. They change when an answer is saved, which is a little after the next card appears. After
    * a question, they also wait until its explanation is closed.
    */
-  readonly counts: ReturnType<typeof sessionCounts>;
+  readonly counts: ReturnType<typeof getSessionCounts>;
   /**
    * Whether the screen waits for the log: for an answer to be saved or, after the last card, for the next due day.
    * Until then, further answers are ignored.
@@ -55,7 +55,7 @@ export interface ReviewState {
   readonly isWriting: boolean;
   readonly error: StorageError | null;
   /** How to undo each step of this review, oldest first. */
-  readonly undos: readonly Undo[];
+  readonly undos: readonly ReviewUndo[];
   /** All the questions that have been loaded for this review. */
   readonly questions: readonly ReviewQuestion[];
   /** An undo never removes one of these, so a question whose solution has been shown isn't asked again. */
@@ -68,16 +68,16 @@ export interface ReviewState {
 }
 
 /** A step of the learner. Its state is shown at once, and `stepSaved` follows when its events are in the log. */
-export interface PendingStep {
+export interface PendingReviewStep {
   readonly state: ReviewState;
   readonly events: readonly EventBody[];
   /** A grade's undo, whose events are only known once the log has given the grade its ID. */
-  readonly gradeUndo?: Undo;
+  readonly gradeUndo?: ReviewUndo;
 }
 
 const noSession = startSession([]);
 
-export const unloadedReview: ReviewState = {
+export const initialReviewState: ReviewState = {
   review: null,
   own: new Map(),
   rowsAtStart: new Map(),
@@ -85,7 +85,7 @@ export const unloadedReview: ReviewState = {
   preview: null,
   question: undefined,
   isShown: false,
-  counts: sessionCounts(noSession),
+  counts: getSessionCounts(noSession),
   isWriting: false,
   error: null,
   undos: [],
@@ -96,23 +96,23 @@ export const unloadedReview: ReviewState = {
   answerShownAtMs: 0,
 };
 
-export function openCardOf({ session, review, own }: ReviewState): StudyCard | undefined {
-  const queued = currentCard(session);
+export function getOpenCard({ session, review, own }: ReviewState): StudyCard | undefined {
+  const queued = getCurrentCard(session);
   return queued && (review?.collection.cards.get(queued.card) ?? own.get(queued.card));
 }
 
 /** The row in the preview is newer, because the rows in the collection were read at the start. */
-export const rowInReview = ({ preview, review }: ReviewState, card: string): CardRow | undefined =>
+export const getReviewCardRow = ({ preview, review }: ReviewState, card: string): CardRow | undefined =>
   preview?.card === card ? preview.row : review?.collection.rows.get(card);
 
-export function beginReview(
+export function startReview(
   state: ReviewState,
   loaded: Pick<ReviewState, 'own' | 'questions' | 'mostCards'> & { readonly review: LoadedReview },
   nowMs: number,
 ): ReviewState {
   const { entries, leftMs, collection } = loaded.review;
   const session = startSession(entries, leftMs);
-  const counts = sessionCounts(session);
+  const counts = getSessionCounts(session);
   const begun = { ...state, ...loaded, rowsAtStart: collection.rows, session, counts };
   return askCard({ ...begun, undos: [], answers: new Map(), skippedCards: [] }, nowMs);
 }
@@ -126,22 +126,22 @@ export const askCard = (state: ReviewState, nowMs: number): ReviewState => ({
 
 /** A retry always shows the card itself. */
 function findNextQuestion({ session, questions, answers, skippedCards }: ReviewState): ReviewQuestion | undefined {
-  const card = currentCard(session)?.card ?? '';
+  const card = getCurrentCard(session)?.card ?? '';
   const next = questions.find((each) => each.card === card && each.kind !== 'quiz' && !answers.has(each));
-  return next && !skippedCards.includes(card) && !firstGrades(session).has(card) ? next : undefined;
+  return next && !skippedCards.includes(card) && !getFirstGrades(session).has(card) ? next : undefined;
 }
 
 /** The session as the screen shows it, which is one step behind while a question that has graded its card is open. */
-export const shownSession = ({ question, answers, session }: ReviewState): Session =>
+export const getDisplayedSession = ({ question, answers, session }: ReviewState): Session =>
   question && answers.get(question)?.grading && session.past ? session.past.session : session;
 
-export const showAnswer = (state: ReviewState, nowMs: number): ReviewState =>
-  openCardOf(state) && !state.question ? { ...state, isShown: true, answerShownAtMs: nowMs } : state;
+export const revealCardAnswer = (state: ReviewState, nowMs: number): ReviewState =>
+  getOpenCard(state) && !state.question ? { ...state, isShown: true, answerShownAtMs: nowMs } : state;
 
 /** Returns `null` if the card cannot be graded yet, or if this is the second half of a double tap. */
-export function gradeCard(state: ReviewState, grade: Grade, nowMs: number, now: Instant): PendingStep | null {
+export function gradeOpenCard(state: ReviewState, grade: Grade, nowMs: number, now: Instant): PendingReviewStep | null {
   const { preview, isShown, isWriting, answerShownAtMs } = state;
-  if (!preview || !isShown || isDoubleTap(answerShownAtMs, nowMs) || isWriting || !openCardOf(state)) return null;
+  if (!preview || !isShown || isDoubleTap(answerShownAtMs, nowMs) || isWriting || !getOpenCard(state)) return null;
   const step = recordGrade(state, preview, grade, nowMs, now);
   return { ...step, state: askCard(step.state, nowMs) };
 }
@@ -153,18 +153,23 @@ export function recordGrade(
   grade: Grade,
   nowMs: number,
   now: Instant,
-): PendingStep {
-  const graded = cardGraded(previewAt(preview, now), grade, 'review', Math.round(nowMs - state.cardShownAtMs));
+): PendingReviewStep {
+  const graded = createCardGradedEvent(
+    refreshGradePreview(preview, now),
+    grade,
+    'review',
+    Math.round(nowMs - state.cardShownAtMs),
+  );
   const gradeUndo = { ...buildUndo(state), question: undefined };
-  const next = moveOn(state, gradeCurrent(state.session, grade, graded.elapsedMs));
+  const next = moveOn(state, gradeCurrentCard(state.session, grade, graded.elapsedMs));
   return { state: { ...next, undos: [...state.undos, gradeUndo] }, events: [graded], gradeUndo };
 }
 
 /** Takes the card on screen, or the open question's card, out of the review until the given study day or indefinitely. */
-export function setCardAside(state: ReviewState, nowMs: number, until?: number): PendingStep | null {
-  const card = state.question?.card ?? openCardOf(state)?.id;
+export function suspendOrBuryCard(state: ReviewState, nowMs: number, until?: number): PendingReviewStep | null {
+  const card = state.question?.card ?? getOpenCard(state)?.id;
   if (card === undefined || state.isWriting) return null;
-  const buriedUntil = rowInReview(state, card)?.buriedUntil ?? null;
+  const buriedUntil = getReviewCardRow(state, card)?.buriedUntil ?? null;
   // `cardResumed` also ends an earlier burial of the card, so the undo has to bring that back.
   const undoEvents: EventBody[] = [{ kind: 'cardResumed', card }];
   if (buriedUntil !== null) undoEvents.push({ kind: 'cardBuried', card, until: buriedUntil });
@@ -175,12 +180,15 @@ export function setCardAside(state: ReviewState, nowMs: number, until?: number):
   };
 }
 
-export function buildUndo({ session, question, skippedCards }: ReviewState, events: readonly EventBody[] = []): Undo {
+export function buildUndo(
+  { session, question, skippedCards }: ReviewState,
+  events: readonly EventBody[] = [],
+): ReviewUndo {
   return { session, question, skippedCards, events };
 }
 
 /** Undoes the last step of this review, but never an answer from before it, for example in a lesson. */
-export function undoLastStep(state: ReviewState, nowMs: number): PendingStep | null {
+export function undoLastStep(state: ReviewState, nowMs: number): PendingReviewStep | null {
   const undo = state.undos.at(-1);
   if (!undo || state.isWriting) return null;
   const { events, ...before } = undo;
@@ -189,26 +197,28 @@ export function undoLastStep(state: ReviewState, nowMs: number): PendingStep | n
 }
 
 /** The last screen says when the next card is due, so after the last card the review goes on waiting for the log. */
-export function stepSaved(state: ReviewState, step: PendingStep, written: readonly LogEvent[]): ReviewState {
+export function markStepSaved(state: ReviewState, step: PendingReviewStep, written: readonly LogEvent[]): ReviewState {
   const { session } = step.state;
   return {
     ...state,
-    isWriting: !currentCard(session),
-    counts: sessionCounts(shownSession({ ...state, session })),
-    undos: state.undos.map((undo) => (undo === step.gradeUndo ? { ...undo, events: gradesUndone(written) } : undo)),
+    isWriting: !getCurrentCard(session),
+    counts: getSessionCounts(getDisplayedSession({ ...state, session })),
+    undos: state.undos.map((undo) =>
+      undo === step.gradeUndo ? { ...undo, events: buildGradeUndoEvents(written) } : undo,
+    ),
   };
 }
 
 /** Takes over the texts of the own cards. A card whose text or gap is gone leaves the review. */
-export function ownCardsRead(state: ReviewState, own: ReviewState['own']): ReviewState {
+export function applyLoadedOwnCards(state: ReviewState, own: ReviewState['own']): ReviewState {
   const waiting = state.session.waiting.map(({ card }) => card);
   const gone = [...state.own.keys(), ...waiting].filter((id) => isOwnCardId(id) && !own.has(id));
   return withoutCards({ ...state, own }, gone);
 }
 
 /** Leaves out the cards that another tab or device has graded since this review began. `rows` are read just now. */
-export function withoutGradedElsewhere(state: ReviewState, rows: readonly CardRow[], nowMs: number): ReviewState {
-  const gradedHere = firstGrades(state.session);
+export function dropCardsGradedElsewhere(state: ReviewState, rows: readonly CardRow[], nowMs: number): ReviewState {
+  const gradedHere = getFirstGrades(state.session);
   const waiting = new Set(state.session.waiting.map(({ card }) => card));
   const hasNewGrade = ({ card, lastDay, reps }: CardRow): boolean =>
     (lastDay ?? 0) >= (state.review?.collection.today ?? 0) && reps !== (state.rowsAtStart.get(card)?.reps ?? 0);
@@ -216,15 +226,15 @@ export function withoutGradedElsewhere(state: ReviewState, rows: readonly CardRo
   const isDone = (row: CardRow): boolean => (gradedHere.has(row.card) ? !row.isToRetry : hasNewGrade(row));
   const gone = rows.filter((row) => waiting.has(row.card) && isDone(row)).map(({ card }) => card);
   const next = withoutCards(state, gone);
-  return gone.includes(currentCard(state.session)?.card ?? '') ? askCard(next, nowMs) : next;
+  return gone.includes(getCurrentCard(state.session)?.card ?? '') ? askCard(next, nowMs) : next;
 }
 
 function withoutCards(state: ReviewState, gone: readonly string[]): ReviewState {
   if (gone.length === 0) return state;
   const session = { ...gone.reduce(removeCard, state.session), past: state.session.past };
-  const isOpenCardGone = gone.includes(currentCard(state.session)?.card ?? '');
+  const isOpenCardGone = gone.includes(getCurrentCard(state.session)?.card ?? '');
   // Undoing a step would bring a removed card back.
-  const next = { ...state, session, counts: sessionCounts(session), undos: [] };
+  const next = { ...state, session, counts: getSessionCounts(session), undos: [] };
   return isOpenCardGone ? { ...next, question: findNextQuestion(next), isShown: false, preview: null } : next;
 }
 

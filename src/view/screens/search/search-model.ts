@@ -2,15 +2,15 @@ import { signal } from '@preact/signals';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { ContentUnavailable, type ContentService } from '#device/services/content/content-service.ts';
 import type { Services } from '#device/services/services.ts';
-import { indexing, type CourseIndex } from '#study/text-search/course-index.ts';
-import { findablesOf } from '#study/text-search/search-documents.ts';
-import { stateOf } from '#view/features/page/screen-model.ts';
+import { buildSearchIndex, type CourseSearchIndex } from '#study/text-search/course-index.ts';
+import { buildSearchDocuments } from '#study/text-search/search-documents.ts';
+import { createModelState } from '#view/features/page/screen-model.ts';
 
 interface SearchState {
   /** What the results are for, which lags behind the field while the learner types. */
   readonly query: string;
   /** `null` until the index has been built. */
-  readonly index: CourseIndex | null;
+  readonly index: CourseSearchIndex | null;
   /** Whether the index is missing on this device and cannot be fetched. */
   readonly isUnavailable: boolean;
 }
@@ -23,7 +23,7 @@ const DEBOUNCE_MS = 100;
 export type SearchModel = ReturnType<typeof createSearchModel>;
 
 export function createSearchModel({ content }: Pick<Services, 'content'>) {
-  const { state, set } = stateOf<SearchState>({ query: '', index: null, isUnavailable: false });
+  const { state, set } = createModelState<SearchState>({ query: '', index: null, isUnavailable: false });
   const typed = signal('');
   let timer: ReturnType<typeof setTimeout> | undefined;
   return {
@@ -51,7 +51,7 @@ export function createSearchModel({ content }: Pick<Services, 'content'>) {
 }
 
 /** A page whose file is unavailable has no passages, but its entry still finds it. */
-async function builtIndex(content: ContentService): Promise<CourseIndex> {
+async function builtIndex(content: ContentService): Promise<CourseSearchIndex> {
   const track = await content.track().catch(nullIfUnavailable);
   const files = (track?.modules ?? []).flatMap(({ id }) => [content.module(id), content.deeper(id)]);
   const [{ entries, synonyms }, glossary, deck, ...parts] = await Promise.all([
@@ -61,8 +61,8 @@ async function builtIndex(content: ContentService): Promise<CourseIndex> {
     ...files.map((file) => file.catch(nullIfUnavailable)),
   ]);
   const sections = parts.flatMap((part) => part?.sections ?? []);
-  const slices = indexing(
-    findablesOf(entries, { sections, concepts: glossary?.concepts ?? [], cards: deck?.cards ?? [] }),
+  const slices = buildSearchIndex(
+    buildSearchDocuments(entries, { sections, concepts: glossary?.concepts ?? [], cards: deck?.cards ?? [] }),
     synonyms,
   );
   for (let turnEnd = performance.now() + TURN_MS; ;) {

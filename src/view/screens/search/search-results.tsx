@@ -1,17 +1,17 @@
 import type { ComponentChildren } from 'preact';
-import { useShownRows } from '#view/features/page/list-state.ts';
+import { useVisibleRows } from '#view/features/page/list-state.ts';
 import { CAME_FROM, href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import { answeringPassage } from '#study/text-search/best-passage.ts';
-import type { Findable } from '#study/text-search/search-documents.ts';
-import { weightIn } from '#study/text-search/query-terms.ts';
-import type { SearchResults, WeighedTerm } from '#study/text-search/rank.ts';
-import { stemsOf } from '#study/text-search/tokenise.ts';
+import { findBestPassage } from '#study/text-search/best-passage.ts';
+import type { SearchDocument } from '#study/text-search/search-documents.ts';
+import { getTermWeight } from '#study/text-search/query-terms.ts';
+import type { SearchResults, WeightedTerm } from '#study/text-search/rank.ts';
+import { stemText } from '#study/text-search/tokenise.ts';
 import styles from './search-screen.module.css';
 
-const kindNames: Record<Findable['kind'], string> = {
+const kindNames: Record<SearchDocument['kind'], string> = {
   section: 'Section',
   concept: 'Concept',
   reference: 'Reference',
@@ -39,8 +39,8 @@ interface ResultListProps {
   readonly results: SearchResults;
 }
 
-export function ResultList({ query, results: { found, terms } }: ResultListProps) {
-  const { list, count, showMore } = useShownRows<HTMLOListElement>(query.trim(), BATCH);
+export function SearchResultList({ query, results: { found, terms } }: ResultListProps) {
+  const { list, count, showMore } = useVisibleRows<HTMLOListElement>(query.trim(), BATCH);
   const hidden = found.length - count;
   return (
     <section class="stack tight">
@@ -58,11 +58,11 @@ export function ResultList({ query, results: { found, terms } }: ResultListProps
   );
 }
 
-function Result({ findable, terms }: { readonly findable: Findable; readonly terms: readonly WeighedTerm[] }) {
+function Result({ findable, terms }: { readonly findable: SearchDocument; readonly terms: readonly WeightedTerm[] }) {
   const { navigation } = useServices();
   const offerReturn = () => navigation.handOver(CAME_FROM, 'search');
   const { kind, title, path, about } = findable;
-  const passage = answeringPassage(findable, terms);
+  const passage = findBestPassage(findable, terms);
   const place = passage?.id;
   return (
     <li class={classNames('entry', styles.result)}>
@@ -79,13 +79,13 @@ function Result({ findable, terms }: { readonly findable: Findable; readonly ter
 const START_OF_TEXT = /^[^]{330}\S*(?=\s)/;
 
 /** The text between two marks stays in one piece, because a node for each word slows every key down. */
-function marked(whole: string, terms: readonly WeighedTerm[]): ComponentChildren {
+function marked(whole: string, terms: readonly WeightedTerm[]): ComponentChildren {
   const start = START_OF_TEXT.exec(whole)?.[0];
   const text = start === undefined ? whole : `${start} …`;
   const pieces: ComponentChildren[] = [];
   let end = 0;
   for (const { 0: word, index } of text.matchAll(/\w\w? ?\+ ?\w\b|[\p{L}\p{N}]+/gu)) {
-    if (terms.every(({ forms }) => weightIn(stemsOf(word), forms) === 0)) continue;
+    if (terms.every(({ forms }) => getTermWeight(stemText(word), forms) === 0)) continue;
     pieces.push(text.slice(end, index), <mark>{word}</mark>);
     end = index + word.length;
   }

@@ -1,13 +1,13 @@
 import type { RefObject, VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
-import { listed } from '#base/format-list.ts';
-import { MissingPart } from '#view/features/page/download-failure.tsx';
-import { filterCards, noFilter, queryOfFilter } from '#device/services/cards/card-filter.ts';
+import { formatCount } from '#base/plural.ts';
+import { formatList } from '#base/format-list.ts';
+import { DownloadFailureText } from '#view/features/page/download-failure.tsx';
+import { filterCards, emptyCardFilter, serialiseCardFilter } from '#device/services/cards/card-filter.ts';
 import type { CardList } from '#device/services/cards/card-list.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
-import { normalized } from '#study/text-search/find-words.ts';
+import { normaliseForSearch } from '#study/text-search/find-words.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { EmptyState } from '#view/ui/layout/empty-state.tsx';
@@ -18,11 +18,11 @@ import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { searchCourse, type SearchResults } from '#study/text-search/rank.ts';
 import { useNotes } from '#view/features/notes/use-notes.ts';
-import { FindField } from '#view/features/page/filter-field.tsx';
+import { FilterField } from '#view/features/page/filter-field.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { ownTextsOf, useCardList } from './user-text-index.ts';
+import { buildUserTextIndex, useCardList } from './user-text-index.ts';
 import { createSearchModel, type SearchModel } from './search-model.ts';
-import { ResultList } from './search-results.tsx';
+import { SearchResultList } from './search-results.tsx';
 import styles from './search-screen.module.css';
 
 /** Loads the index only after the screen has opened, so that the field can be used at once. */
@@ -50,7 +50,7 @@ function SearchView() {
 
   const { notes } = useNotes();
   const cards = useCardList();
-  const own = useMemo(() => ownTextsOf(notes ?? [], cards), [notes, cards]);
+  const own = useMemo(() => buildUserTextIndex(notes ?? [], cards), [notes, cards]);
   const results = useMemo(
     () => (index === null || query.trim() === '' ? null : searchCourse(index, query, own)),
     [index, query, own],
@@ -59,7 +59,7 @@ function SearchView() {
   // Until the learner's own texts have been read, a word may still turn up in them.
   const missing = results && notes && cards !== undefined ? missingWordsNote(query, results) : '';
   useEffect(() => {
-    if (count !== null) announce(`${missing} ${counted(count, 'result')}`.trim());
+    if (count !== null) announce(`${missing} ${formatCount(count, 'result')}`.trim());
   }, [count, query, missing]);
 
   return (
@@ -82,7 +82,7 @@ function SearchView() {
           <span class={styles.missing}>{missing}</span>
         </Notice>
       )}
-      {results && count !== 0 && <ResultList query={query} results={results} />}
+      {results && count !== 0 && <SearchResultList query={query} results={results} />}
       {results && cards && <AllCardsLink cards={cards} query={query.trim()} />}
     </div>
   );
@@ -103,22 +103,24 @@ function SearchField({ model, count, field }: SearchFieldProps): VNode {
     navigation.rewriteAddress({ query: words.trim() && `?q=${encodeURIComponent(words.trim())}` });
   };
   return (
-    <FindField
+    <FilterField
       label="A word, a symptom or a question"
       value={model.typed.value}
       onInput={type}
-      count={count === null ? undefined : counted(count, 'result')}
+      count={count === null ? undefined : formatCount(count, 'result')}
       elementRef={field}
     />
   );
 }
 
 function AllCardsLink({ cards, query }: { readonly cards: CardList; readonly query: string }) {
-  const count = filterCards(cards, { ...noFilter, q: query }).length;
+  const count = filterCards(cards, { ...emptyCardFilter, q: query }).length;
   if (count === 0) return null;
   return (
     <Sheet tone="list">
-      <LinkRow href={href(`/cards/${queryOfFilter({ q: query })}`)}>{counted(count, 'card')} with these words</LinkRow>
+      <LinkRow href={href(`/cards/${serialiseCardFilter({ q: query })}`)}>
+        {formatCount(count, 'card')} with these words
+      </LinkRow>
     </Sheet>
   );
 }
@@ -145,7 +147,7 @@ function NothingFound({ query }: { readonly query: string }) {
 function Unavailable({ model }: { readonly model: SearchModel }) {
   return (
     <Notice actions={<Button onClick={() => void model.load()}>Try again</Button>}>
-      <MissingPart offlineWords="The search index isn’t on this device yet. Go online to download it." />
+      <DownloadFailureText offlineWords="The search index isn’t on this device yet. Go online to download it." />
     </Notice>
   );
 }
@@ -153,10 +155,10 @@ function Unavailable({ model }: { readonly model: SearchModel }) {
 /** Says which words of the query occur nowhere, and what the results are about instead. Empty if all of them occur. */
 function missingWordsNote(query: string, { found, words }: SearchResults): string {
   const spellings: readonly string[] = query.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
-  const asTyped = (word: string): string => spellings.find((spelling) => normalized(spelling) === word) ?? word;
+  const asTyped = (word: string): string => spellings.find((spelling) => normaliseForSearch(spelling) === word) ?? word;
   const missing = words.filter(({ isMissing }) => isMissing).map(({ word }) => `“${asTyped(word)}”`);
   if (missing.length === 0) return '';
-  const absence = `${listed(missing)} ${missing.length === 1 ? 'was' : 'were'} not found anywhere.`;
+  const absence = `${formatList(missing)} ${missing.length === 1 ? 'was' : 'were'} not found anywhere.`;
   const searched = words.flatMap(({ word, isMissing, replacement }) =>
     isMissing ? (replacement ?? []) : asTyped(word),
   );

@@ -1,20 +1,20 @@
 /** The learner's notes, decks and cards as things that the search can find. */
 import { useEffect, useState } from 'preact/hooks';
-import { plainWordsOf } from '#content/own-cards/card-plain-text.ts';
-import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
-import { queryOfFilter } from '#device/services/cards/card-filter.ts';
+import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
+import { fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
+import { serialiseCardFilter } from '#device/services/cards/card-filter.ts';
 import { type CardList, type ImportedDeck, type ListedCard, readCardList } from '#device/services/cards/card-list.ts';
-import { deckNamesOfCard, importDeck } from '#device/services/cards/decks.ts';
+import { listCardDeckNames, importDeckId } from '#device/services/cards/decks.ts';
 import { findRetiredWordings, type RetiredWording } from '#device/services/cards/retired-cards.ts';
-import { shownWords } from '#device/services/cards/study-card.ts';
+import { getCardWording } from '#device/services/cards/study-card.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { useServices } from '#device/services/services.ts';
-import { normalized } from '#study/text-search/find-words.ts';
-import type { Findable } from '#study/text-search/search-documents.ts';
+import { normaliseForSearch } from '#study/text-search/find-words.ts';
+import type { SearchDocument } from '#study/text-search/search-documents.ts';
 import { hasWord } from '#study/text-search/has-word.ts';
-import type { OwnTexts, WeighedTerm } from '#study/text-search/rank.ts';
-import { promptLine } from '#view/features/cards/card-line.tsx';
-import type { Note } from '#view/features/notes/note.ts';
+import type { OwnTextSearch, WeightedTerm } from '#study/text-search/rank.ts';
+import { formatPromptLine } from '#view/features/cards/card-line.tsx';
+import type { LearnerNote } from '#view/features/notes/note.ts';
 
 /** The list of cards shows the others. */
 const MOST_CARDS = 5;
@@ -32,17 +32,17 @@ export function useCardList(): CardList | null | undefined {
   return list;
 }
 
-export function ownTextsOf(notes: readonly Note[], list: CardList | null | undefined): OwnTexts {
+export function buildUserTextIndex(notes: readonly LearnerNote[], list: CardList | null | undefined): OwnTextSearch {
   const findableNotes = notes.map(findableNote);
   const decks = list?.importedDecks.map(findableDeck) ?? [];
   const cards = list?.cards.filter((listed) => isOwn(listed, list)) ?? [];
   const retired = list ? findRetiredWordings(list.collection) : [];
   const findableRetired = retired.map(toFindableRetiredCard);
   const texts = [
-    ...notes.map(({ title, text, quote }) => normalized([title, text, quote].join(' '))),
-    ...decks.map(({ title }) => normalized(title)),
+    ...notes.map(({ title, text, quote }) => normaliseForSearch([title, text, quote].join(' '))),
+    ...decks.map(({ title }) => normaliseForSearch(title)),
     ...cards.map(({ words }) => words),
-    ...retired.map(({ prompt, answer }) => normalized(`${prompt} ${answer}`)),
+    ...retired.map(({ prompt, answer }) => normaliseForSearch(`${prompt} ${answer}`)),
   ];
   return {
     hasWord: (word) => texts.some((text) => hasWord(text, word)),
@@ -59,7 +59,7 @@ export function ownTextsOf(notes: readonly Note[], list: CardList | null | undef
 const isOwn = ({ card, isDeleted }: ListedCard, { collection }: CardList): boolean =>
   !isDeleted && ('text' in card || Boolean(collection.rows.get(card.id)?.reworded));
 
-const findableNote = ({ title, path, text, quote }: Note): Findable => ({
+const findableNote = ({ title, path, text, quote }: LearnerNote): SearchDocument => ({
   kind: 'note',
   title,
   path,
@@ -68,16 +68,16 @@ const findableNote = ({ title, path, text, quote }: Note): Findable => ({
   passages: [text, quote].filter(Boolean).map((one) => ({ text: one })),
 });
 
-const findableDeck = (deck: ImportedDeck): Findable => ({
+const findableDeck = (deck: ImportedDeck): SearchDocument => ({
   kind: 'ownDeck',
   title: deck.name,
-  path: `/cards/${queryOfFilter({ deck: importDeck(deck) })}`,
+  path: `/cards/${serialiseCardFilter({ deck: importDeckId(deck) })}`,
   about: '',
   words: '',
   passages: [],
 });
 
-const toFindableRetiredCard = ({ path, prompt, answer }: RetiredWording): Findable => ({
+const toFindableRetiredCard = ({ path, prompt, answer }: RetiredWording): SearchDocument => ({
   kind: 'ownCard',
   title: prompt,
   path,
@@ -87,7 +87,7 @@ const toFindableRetiredCard = ({ path, prompt, answer }: RetiredWording): Findab
 });
 
 /** The cards that have the most of the terms. This only looks for substrings, which is fast enough for 20,000. */
-function closestCards(list: CardList, terms: readonly WeighedTerm[]): readonly Findable[] {
+function closestCards(list: CardList, terms: readonly WeightedTerm[]): readonly SearchDocument[] {
   const { cards, collection } = list;
   const wanted = terms.map(({ forms, rarity }) => {
     const likeliest = [...forms].sort(([, one], [, other]) => other - one).slice(0, MOST_FORMS);
@@ -103,19 +103,19 @@ function closestCards(list: CardList, terms: readonly WeighedTerm[]): readonly F
     .slice(0, MOST_CARDS)
     .map(({ card }) => {
       const row = collection.rows.get(card.id);
-      const shown = shownWords(card, row);
+      const shown = getCardWording(card, row);
       const back =
         'text' in shown
           ? [
-              plainWordsOf(shown.text.answer || filledIn(parseClozes(shown.text.prompt)), shown.text.markup),
+              cardSideToPlainText(shown.text.answer || fillClozes(parseClozes(shown.text.prompt)), shown.text.markup),
               ...shown.text.tags,
             ]
           : [shown.answer];
       return {
         kind: 'ownCard',
-        title: promptLine(card, row),
+        title: formatPromptLine(card, row),
         path: `/cards/?card=${encodeURIComponent(card.id)}`,
-        about: deckNamesOfCard(card, list).join(' · '),
+        about: listCardDeckNames(card, list).join(' · '),
         words: '',
         passages: [{ text: back.join(' · ') }],
       };

@@ -5,16 +5,16 @@ import { readFirstPaint } from '#device/services/device/first-paint.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
-import { focusNextText, onEnter } from '#view/ui/controls/enter-key.ts';
+import { focusNextTextarea, enterKeyProps } from '#view/ui/controls/enter-key.ts';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { InstallSteps } from '#view/features/saving/install-steps.tsx';
-import { Part } from '#view/features/page/progress-tab-page.tsx';
+import { PageSection } from '#view/features/page/progress-tab-page.tsx';
 
-export function AboutPart() {
+export function AboutSection() {
   // The steps depend on the device, so the prerendered page has none.
   const [hasProgress, setHasProgress] = useState<boolean | null>(null);
   return (
-    <Part title="About" id="about">
+    <PageSection title="About" id="about">
       <Sheet tone="list">
         <Disclosure summary="Install Quorum" onToggle={() => setHasProgress(readFirstPaint().isReturning === true)}>
           {hasProgress !== null && <InstallSteps hasProgress={hasProgress} />}
@@ -22,7 +22,7 @@ export function AboutPart() {
         <LinkRow href={href('/you/sources/')}>Sources and licence</LinkRow>
         <MistakeReport />
       </Sheet>
-    </Part>
+    </PageSection>
   );
 }
 
@@ -37,7 +37,7 @@ function MistakeReport() {
           type="text"
           value={place.value}
           onInput={(event) => place.change(event.currentTarget.value)}
-          {...onEnter('next', focusNextText)}
+          {...enterKeyProps('next', focusNextTextarea)}
         />
       </label>
       <ReportForm subject="in the app" place={place.value} onPassedOn={place.remove} />

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
-import { AddQuestion } from '#view/features/backup/confirm-restore-dialog.tsx';
+import { ConfirmRestoreDialog } from '#view/features/backup/confirm-restore-dialog.tsx';
 import type { BackupModel } from '#view/features/backup/backup-model.ts';
 import { BackupOutcome } from '#view/features/backup/backup-outcome.tsx';
-import { EarlierCopies } from '#view/features/backup/snapshot-list.tsx';
+import { SnapshotList } from '#view/features/backup/snapshot-list.tsx';
 import { FileButton } from '#view/features/backup/file-button.tsx';
 import { OutcomeNotice } from '#view/features/backup/outcome-notice.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
@@ -11,21 +11,21 @@ import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
-import type { KeepingModel } from './storage-settings-model.ts';
-import { Part } from '#view/features/page/progress-tab-page.tsx';
+import type { StorageSettingsModel } from './storage-settings-model.ts';
+import { PageSection } from '#view/features/page/progress-tab-page.tsx';
 import styles from './settings-screen.module.css';
 
 interface BackupPartProps {
   readonly model: BackupModel;
-  readonly keeping: KeepingModel;
+  readonly keeping: StorageSettingsModel;
 }
 
 /** Lets the learner save progress to a file or send it to another device, and restore it. */
-export function BackupPart({ model, keeping }: BackupPartProps) {
+export function BackupSection({ model, keeping }: BackupPartProps) {
   const { copies, isBusy } = model.state.value;
   useEffect(() => void model.chooseReceived(), []);
   return (
-    <Part title="Backup" id="backup">
+    <PageSection title="Backup" id="backup">
       <Sheet tone="list">
         <div class={`stack roomy ${styles.settings}`}>
           <p>
@@ -44,13 +44,13 @@ export function BackupPart({ model, keeping }: BackupPartProps) {
             <p class="quiet">
               Quorum makes these copies automatically. Restore one if some of your progress is missing.
             </p>
-            <EarlierCopies model={model} />
+            <SnapshotList model={model} />
           </Disclosure>
         )}
         <ForOtherPrograms model={keeping} />
       </Sheet>
-      <AddQuestion model={model} />
-    </Part>
+      <ConfirmRestoreDialog model={model} />
+    </PageSection>
   );
 }
 
@@ -88,7 +88,7 @@ function SaveButton({ model }: { readonly model: BackupModel }) {
 
 const loadExportDialog = async () => (await import('#view/features/cards/export-dialog.tsx')).ExportDialog;
 
-function ForOtherPrograms({ model }: { readonly model: KeepingModel }) {
+function ForOtherPrograms({ model }: { readonly model: StorageSettingsModel }) {
   const { exported, toExport, hasDesignReviews, isBusy } = model.state.value;
   return (
     <Disclosure summary="Export to other apps">

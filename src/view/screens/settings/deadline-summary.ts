@@ -1,16 +1,16 @@
 /** What Settings says below the deadline's fields. */
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import { formatCardsLeft, formatStepsLeft } from '#view/features/day/deadline-text.ts';
-import { dateWords } from '#view/features/formatting/format-date.ts';
+import { formatRelativeDate } from '#view/features/formatting/format-date.ts';
 import { getDailyShare, isChosenDay } from '#study/planner/deadline-pace.ts';
 import type { Deadline } from '#study/planner/deadline.ts';
-import type { StudyPlan } from '#study/planner/outlook.ts';
+import type { OutlookInput } from '#study/planner/outlook.ts';
 import { isWeekly } from '#study/planner/rhythm.ts';
-import { minutesForStep } from '#study/planner/tasks.ts';
-import { minutesForCards } from '#study/scheduling/review-time.ts';
+import { estimateStepMinutes } from '#study/planner/tasks.ts';
+import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 
 /** One paragraph on what a study day takes, and one on what's left. */
-export function describeDeadline(deadline: Deadline, plan: StudyPlan): readonly string[] {
+export function describeDeadline(deadline: Deadline, plan: OutlookInput): readonly string[] {
   const { toLearn, ownToLearn = 0 } = plan;
   const left = [
     formatStepsLeft(deadline),
@@ -22,29 +22,29 @@ export function describeDeadline(deadline: Deadline, plan: StudyPlan): readonly 
 }
 
 /** `module` is empty for the whole course. */
-export function describeNoDeadline(plan: StudyPlan, module: string): string {
+export function describeNoDeadline(plan: OutlookInput, module: string): string {
   const { readyBy, today, toLearn, newCardsPerDay } = plan;
-  const remaining = `the remaining ${counted(toLearn, 'card')}${module && ` of ${module}`}`;
+  const remaining = `the remaining ${formatCount(toLearn, 'card')}${module && ` of ${module}`}`;
   if (toLearn === 0) return `You’ve started every card in ${module || 'the core course'}.`;
   if (readyBy === 0) return `If you have a deadline, set it here to spread ${remaining} over the days until then.`;
-  return `Your date was ${dateWords(readyBy, today)}, so you’re back to ${counted(newCardsPerDay, 'new card')} a ${isWeekly(plan, today) ? 'week' : 'day'}. You can choose another date for ${remaining}.`;
+  return `Your date was ${formatRelativeDate(readyBy, today)}, so you’re back to ${formatCount(newCardsPerDay, 'new card')} a ${isWeekly(plan, today) ? 'week' : 'day'}. You can choose another date for ${remaining}.`;
 }
 
-function describeStudyDay({ steps, perDay }: Deadline, { reviewMinutesPerDay }: StudyPlan): string {
+function describeStudyDay({ steps, perDay }: Deadline, { reviewMinutesPerDay }: OutlookInput): string {
   if (steps.length === 0) return '';
-  const allMinutes = steps.reduce((sum, step) => sum + minutesForStep(step), 0);
+  const allMinutes = steps.reduce((sum, step) => sum + estimateStepMinutes(step), 0);
   const courseMinutes = Math.ceil(allMinutes * Math.min(1, Math.max(1, perDay) / steps.length));
   return `On a study day, allow about ${courseMinutes + reviewMinutesPerDay} minutes: ${courseMinutes} for the course, and up to ${reviewMinutesPerDay} for the review.`;
 }
 
-function describeNewCards({ nextDay }: Deadline, plan: StudyPlan): string {
+function describeNewCards({ nextDay }: Deadline, plan: OutlookInput): string {
   const { today, toLearn, introducedToday, reviewMinutesPerDay } = plan;
   const isDayOff = nextDay !== null && !isChosenDay(plan, today);
   const share = isDayOff
     ? getDailyShare(plan, nextDay, toLearn)
     : getDailyShare(plan, today, toLearn + introducedToday);
-  const minutes = minutesForCards(share);
-  const time = `Starting ${share} a day takes about ${counted(minutes, 'minute')}`;
+  const minutes = estimateReviewMinutes(share);
+  const time = `Starting ${share} a day takes about ${formatCount(minutes, 'minute')}`;
   return minutes > reviewMinutesPerDay
     ? `${time}, which is over your review limit. To start them all, raise the limit, add days or choose a later date.`
     : `${time} of the review, and due cards get the rest.`;

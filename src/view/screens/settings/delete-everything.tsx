@@ -6,13 +6,13 @@ import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
-import type { KeepingModel } from './storage-settings-model.ts';
+import type { StorageSettingsModel } from './storage-settings-model.ts';
 import styles from './settings-screen.module.css';
 
-const loadBeforeLeaving = async () => (await import('#view/features/sync/sync-entry.ts')).loadBeforeLeaving();
+const loadBeforeLeaving = async () => (await import('#view/features/sync/sync-entry.ts')).loadLeaveSyncWarning();
 
 interface DeleteEverythingProps {
-  readonly model: KeepingModel;
+  readonly model: StorageSettingsModel;
   readonly backup: BackupModel;
 }
 

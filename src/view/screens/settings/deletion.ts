@@ -1,15 +1,15 @@
 /** The steps of "Delete everything", and what the learner is told about the result. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { defaultSettings } from '#study/progress/log/settings.ts';
-import { forgetInterruption } from '#device/services/backup/interruptions.ts';
+import { clearInterruption } from '#device/services/backup/interruptions.ts';
 import { removeAllDrafts } from '#device/services/device/drafts.ts';
-import { keepText } from '#device/services/device/web-storage.ts';
+import { writeWebStorage } from '#device/services/device/web-storage.ts';
 import { removeAllVisits } from '#device/services/device/visits.ts';
 import type { Services } from '#device/services/services.ts';
-import { interruptibly, isInterrupted } from '#device/services/study/interruptible.ts';
+import { runInterruptibleAction, isInterrupted } from '#device/services/study/interruptible.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
-import { backupErrorWords } from '#view/features/backup/backup-messages.ts';
-import type { Outcome } from '#view/features/backup/outcome-notice.tsx';
+import { describeBackupError } from '#view/features/backup/backup-messages.ts';
+import type { CommandOutcome } from '#view/features/backup/outcome-notice.tsx';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 
 type DeletionError = StorageError | { readonly kind: 'no-copy' };
@@ -22,14 +22,14 @@ const INTERRUPTED =
   'The deletion was interrupted when you left the page, so your data may still be here. If you still want it deleted, try again.';
 
 /** Makes a last copy before deleting, unless the learner wants the copies deleted too. */
-export async function deleteEverything(services: Services, withCopies: boolean): Promise<Outcome> {
+export async function deleteEverything(services: Services, withCopies: boolean): Promise<CommandOutcome> {
   const wasSyncing = services.sync.isOn();
-  const deleted = await interruptibly(() => runSteps(services, withCopies));
+  const deleted = await runInterruptibleAction(() => runSteps(services, withCopies));
   const syncNote = wasSyncing && !services.sync.isOn() ? COPIES_REMAIN : '';
   if (deleted.ok) return { isGood: true, words: DELETED + syncNote };
   const { error } = deleted;
   if (error.kind === 'interrupted') return { isGood: false, words: INTERRUPTED + syncNote };
-  return { isGood: false, words: error.kind === 'no-copy' ? NO_COPY : backupErrorWords(error) };
+  return { isGood: false, words: error.kind === 'no-copy' ? NO_COPY : describeBackupError(error) };
 }
 
 /** Only the databases reject the writes of an interrupted action, so the steps that change anything else check first. */
@@ -51,10 +51,10 @@ async function runSteps(services: Services, withCopies: boolean): Promise<Result
   if (isInterrupted()) return failed({ kind: 'interrupted' });
   // The settings are deleted too, so the next first paint must use the defaults and show the page of a first visit.
   device.saveFirstPaint({ ...defaultSettings, isReturning: false });
-  keepText('localStorage', 'cramRounds', null);
+  writeWebStorage('localStorage', 'cramRounds', null);
   removeAllDrafts();
   removeAllVisits();
-  await forgetInterruption();
+  await clearInterruption();
   shortcutsEnabled.value = true;
   return ok(null);
 }

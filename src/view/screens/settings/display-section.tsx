@@ -1,8 +1,8 @@
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { ChoiceSetting } from './choice-setting.tsx';
-import { Part } from '#view/features/page/progress-tab-page.tsx';
-import { WORD_GAP } from '#view/ui/text/word-separator.ts';
+import { PageSection } from '#view/features/page/progress-tab-page.tsx';
+import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
 import type { SettingsModel } from './settings-model.ts';
 import styles from './settings-screen.module.css';
 
@@ -23,10 +23,10 @@ const widths = [
 ] as const;
 
 /** How the app looks, and whether single keys work. */
-export function ReadingPart({ model: { field } }: { readonly model: SettingsModel }) {
+export function DisplaySection({ model: { field } }: { readonly model: SettingsModel }) {
   const shortcuts = field('shortcuts');
   return (
-    <Part title="Display and keyboard">
+    <PageSection title="Display and keyboard">
       <Sheet tone="list">
         <div class={`stack loose ${styles.settings}`}>
           <ChoiceSetting legend="Theme" options={themes} {...field('theme')} />
@@ -40,7 +40,7 @@ export function ReadingPart({ model: { field } }: { readonly model: SettingsMode
         <Disclosure summary="Keyboard">
           <label class={styles.switch}>
             <span>
-              Single-key shortcuts{WORD_GAP}
+              Single-key shortcuts{WORD_SEPARATOR}
               <span class={`quiet ${styles.under}`}>Enter to continue, digits to choose, Z to undo, / to search</span>
             </span>
             <input
@@ -52,7 +52,7 @@ export function ReadingPart({ model: { field } }: { readonly model: SettingsMode
           </label>
         </Disclosure>
       </Sheet>
-    </Part>
+    </PageSection>
   );
 }
 

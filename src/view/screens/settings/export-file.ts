@@ -1,8 +1,8 @@
 /** Exports the learner's grades and design reviews to files that other programs can read. */
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import { ok, type Result } from '#base/result.ts';
-import { isPresent } from '#study/progress/writing/writing.ts';
-import { reviewLogCsv } from '#device/services/backup/review-log-csv.ts';
+import { hasWritingContent } from '#study/progress/writing/writing.ts';
+import { buildReviewLogCsv } from '#device/services/backup/review-log-csv.ts';
 import { designReviewMarkdown } from '#device/services/design-review/design-entry.ts';
 import { fullHref } from '#device/services/device/navigation-service.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
@@ -21,25 +21,25 @@ type Dependencies = Pick<Services, 'progress' | 'content'>;
 
 const exports = { reviews: reviewsFile, 'design-reviews': designReviewsFile } as const;
 
-export type Export = keyof typeof exports;
+export type DataExportKind = keyof typeof exports;
 
-export const exportFile = (what: Export, services: Dependencies) => exports[what](services);
+export const buildDataExport = (what: DataExportKind, services: Dependencies) => exports[what](services);
 
 async function reviewsFile({ progress }: Dependencies): Promise<Result<ExportFile, StorageError>> {
   const events = await progress.events();
   if (!events.ok) return events;
   const name = 'quorum-reviews.csv';
   const words = `Saved your ratings as ${name}, one per line.`;
-  return ok({ name, type: 'text/csv', text: reviewLogCsv(events.value), words });
+  return ok({ name, type: 'text/csv', text: buildReviewLogCsv(events.value), words });
 }
 
 async function designReviewsFile({ progress, content }: Dependencies): Promise<Result<ExportFile, StorageError>> {
   const [pages, rows] = await Promise.all([content.questions(), progress.rows('designReview')]);
   if (!rows.ok) return rows;
-  const reviews = rows.value.filter(isPresent).sort((one, other) => other.changedAt - one.changedAt);
+  const reviews = rows.value.filter(hasWritingContent).sort((one, other) => other.changedAt - one.changedAt);
   const name = 'quorum-design-reviews.md';
   const type = 'text/markdown';
   if (reviews.length === 0) return ok({ name, type, text: '', words: 'There’s no design review to save yet.' });
   const text = reviews.map((review) => designReviewMarkdown(review, pages.questions, fullHref)).join('\n');
-  return ok({ name, type, text, words: `Saved ${counted(reviews.length, 'design review')} as ${name}.` });
+  return ok({ name, type, text, words: `Saved ${formatCount(reviews.length, 'design review')} as ${name}.` });
 }

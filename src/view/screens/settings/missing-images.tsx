@@ -1,12 +1,12 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import { countMissingImages } from '#device/services/images/missing-images.ts';
 import { useServices } from '#device/services/services.ts';
 import { useLastSync } from './use-last-sync.ts';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
 /** How many pictures the cards are missing, or `null` until they're counted. `isBusy` is true during a restore or a deletion. */
-export function useMissingPictures(isBusy: boolean): number | null {
+export function useMissingImageCount(isBusy: boolean): number | null {
   const services = useServices();
   const lastSync = useLastSync();
   const [missing, setMissing] = useState<number | null>(null);
@@ -17,12 +17,12 @@ export function useMissingPictures(isBusy: boolean): number | null {
   return missing;
 }
 
-export function MissingPictures({ missing }: { readonly missing: number }) {
+export function MissingImagesNotice({ missing }: { readonly missing: number }) {
   const services = useServices();
   if (missing === 0) return null;
   return (
     <Notice tone="bad">
-      {counted(missing, 'image')} on your cards {missing === 1 ? 'isn’t' : 'aren’t'} on this device.{' '}
+      {formatCount(missing, 'image')} on your cards {missing === 1 ? 'isn’t' : 'aren’t'} on this device.{' '}
       {services.sync.isOn() && 'Images will sync once the device that has them uploads them. '}
       To get images back, restore a ZIP backup, or import their deck again.
     </Notice>

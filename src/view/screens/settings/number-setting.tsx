@@ -1,6 +1,6 @@
 import { NumberField } from '#view/ui/controls/number-field.tsx';
-import { numberTyped } from '#view/ui/controls/number-input.ts';
-import { useDraft } from './use-draft-value.ts';
+import { parseNumberInput } from '#view/ui/controls/number-input.ts';
+import { useDraftValue } from './use-draft-value.ts';
 import styles from './settings-screen.module.css';
 
 interface NumberSettingProps {
@@ -17,9 +17,9 @@ interface NumberSettingProps {
  * and not after each digit.
  */
 export function NumberSetting({ label, unit, least, most, value, onChange }: NumberSettingProps) {
-  const [typed, setTyped] = useDraft(value, String);
+  const [typed, setTyped] = useDraftValue(value, String);
   const numberIn = (text: string): number | undefined => {
-    const number = numberTyped(text, { unit });
+    const number = parseNumberInput(text, { unit });
     return number !== undefined && Number.isInteger(number) && number >= least && number <= most ? number : undefined;
   };
   const keep = (event: Event) => {

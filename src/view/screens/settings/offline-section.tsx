@@ -1,18 +1,18 @@
 import { useEffect, useState } from 'preact/hooks';
-import { MissingPart } from '#view/features/page/download-failure.tsx';
-import { Part } from '#view/features/page/progress-tab-page.tsx';
+import { DownloadFailureText } from '#view/features/page/download-failure.tsx';
+import { PageSection } from '#view/features/page/progress-tab-page.tsx';
 import { offlineError } from '#device/services/updates/offline-error.ts';
 import { type OfflineReadiness, watchOfflineReadiness } from '#device/services/updates/offline-readiness.ts';
-import { refusedFile } from '#device/services/updates/refused-file.ts';
+import { findRefusedFile } from '#device/services/updates/refused-file.ts';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
 /** The service worker answers late, and its answer changes while it downloads, so this part comes last on the page. */
-export function OfflinePart() {
+export function OfflineSection() {
   return (
-    <Part title="Offline use">
+    <PageSection title="Offline use">
       <RefusedFileNotice />
       <OfflineUse />
-    </Part>
+    </PageSection>
   );
 }
 
@@ -37,7 +37,7 @@ function OfflineUse() {
       <strong>{NOT_READY}</strong>
       {reasons[reason]}
       {reason === 'incomplete' && (
-        <MissingPart offlineWords="Open Quorum while you’re online to download them again." />
+        <DownloadFailureText offlineWords="Open Quorum while you’re online to download them again." />
       )}
     </p>
   );
@@ -48,7 +48,7 @@ function OfflineUse() {
  */
 function RefusedFileNotice() {
   const [file, setFile] = useState<string | null>(null);
-  useEffect(() => void refusedFile().then(setFile), []);
+  useEffect(() => void findRefusedFile().then(setFile), []);
   if (file === null) return null;
   return (
     <Notice tone="bad">

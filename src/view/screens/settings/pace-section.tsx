@@ -1,10 +1,10 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { StudyPlan } from '#study/planner/outlook.ts';
+import type { OutlookInput } from '#study/planner/outlook.ts';
 import type { Settings } from '#study/progress/log/settings.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
-import { Part } from '#view/features/page/progress-tab-page.tsx';
+import { PageSection } from '#view/features/page/progress-tab-page.tsx';
 import { formatDate } from '#view/features/formatting/format-date.ts';
 import { useServices } from '#device/services/services.ts';
 import { NumberSetting } from './number-setting.tsx';
@@ -12,13 +12,13 @@ import { ReadyBySetting } from './ready-by-setting.tsx';
 import { ReminderSetting } from './reminder-setting.tsx';
 import { RetentionSetting } from './retention-setting.tsx';
 import type { SettingsModel } from './settings-model.ts';
-import { rhythmWords, WeeklySetting } from './weekly-setting.tsx';
+import { formatReviewSchedule, WeeklySetting } from './weekly-setting.tsx';
 
 /** How much time the learner has, how much they want to remember, and by when. */
-export function PacePart({ model, settings }: { readonly model: SettingsModel; readonly settings: Settings }) {
+export function PaceSection({ model, settings }: { readonly model: SettingsModel; readonly settings: Settings }) {
   const { plan, field } = model;
   return (
-    <Part title="Your pace">
+    <PageSection title="Your pace">
       <Sheet tone="list">
         <NumberSetting
           label="Daily review limit"
@@ -33,12 +33,12 @@ export function PacePart({ model, settings }: { readonly model: SettingsModel; r
         {plan.value && <Weekly plan={plan.value} model={model} />}
         <ReminderSetting settings={settings} />
       </Sheet>
-    </Part>
+    </PageSection>
   );
 }
 
 /** The closed fold shows the date, so that it never hides why the days are fuller. */
-function Deadline({ plan, model }: { readonly plan: StudyPlan; readonly model: SettingsModel }) {
+function Deadline({ plan, model }: { readonly plan: OutlookInput; readonly model: SettingsModel }) {
   const { field, deadline, hasMissedDays } = model;
   const readyBy = field('readyBy');
   const summary = readyBy.value > 0 ? `Deadline: ${formatDate(readyBy.value, plan.today)}` : 'Deadline';
@@ -56,13 +56,16 @@ function Deadline({ plan, model }: { readonly plan: StudyPlan; readonly model: S
 }
 
 /** Only offered after the course, but whoever has chosen it can always take it back. */
-function Weekly({ plan, model }: { readonly plan: StudyPlan; readonly model: SettingsModel }) {
+function Weekly({ plan, model }: { readonly plan: OutlookInput; readonly model: SettingsModel }) {
   const reviewOn = model.field('reviewOn');
   const isChosen = reviewOn.value !== 'everyDay';
   const [wasChosen] = useState(isChosen);
   if (!model.hasFinished.value && !isChosen && !wasChosen) return null;
   return (
-    <LinkedFold id="weekly" summary={isChosen ? `Weekly review: ${rhythmWords(reviewOn.value)}` : 'Weekly review'}>
+    <LinkedFold
+      id="weekly"
+      summary={isChosen ? `Weekly review: ${formatReviewSchedule(reviewOn.value)}` : 'Weekly review'}
+    >
       <WeeklySetting plan={plan} {...reviewOn} />
     </LinkedFold>
   );

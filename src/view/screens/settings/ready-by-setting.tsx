@@ -1,22 +1,22 @@
 import { useEffect, useId, useRef, useState } from 'preact/hooks';
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { StudyPlan } from '#study/planner/outlook.ts';
+import type { OutlookInput } from '#study/planner/outlook.ts';
 import { DAY_MS, type StudyDay } from '#study/scheduling/study-day.ts';
-import { queryOfFilter } from '#device/services/cards/card-filter.ts';
+import { serialiseCardFilter } from '#device/services/cards/card-filter.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { ChoiceField } from '#view/features/cards/select-field.tsx';
+import { SelectField } from '#view/features/cards/select-field.tsx';
 import type { Deadline } from '#study/planner/deadline.ts';
 import { describeDeadline, describeNoDeadline } from './deadline-summary.ts';
 import styles from './settings-screen.module.css';
-import { useDraft } from './use-draft-value.ts';
+import { useDraftValue } from './use-draft-value.ts';
 import { WeekdaysSetting, type WeekdaysSettingProps } from './weekdays-setting.tsx';
 
 const LONGEST_PLAN_DAYS = 365;
 
 interface ReadyBySettingProps {
-  readonly plan: StudyPlan;
+  readonly plan: OutlookInput;
   readonly deadline: Deadline | null;
   /** The module that the date applies to, which is empty for the whole course. */
   readonly module: { readonly value: string; readonly onChange: (value: string) => void };
@@ -30,7 +30,7 @@ interface ReadyBySettingProps {
 export function ReadyBySetting({ plan, deadline, module, weekdays, value, onChange }: ReadyBySettingProps) {
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
-  const [typed, setTyped] = useDraft(value, textOf);
+  const [typed, setTyped] = useDraftValue(value, textOf);
   const { content } = useServices();
   const [modules, setModules] = useState<readonly ModuleSummary[]>([]);
   useEffect(
@@ -77,7 +77,7 @@ export function ReadyBySetting({ plan, deadline, module, weekdays, value, onChan
         {value > 0 && <Button onClick={clear}>Clear</Button>}
       </div>
       {value >= today && <WeekdaysSetting {...weekdays} />}
-      <ChoiceField
+      <SelectField
         label="What to learn by then"
         options={[['', 'The whole course'], ...modules.map(({ id, title }) => [id, `${id} ${title}`] as const)]}
         {...module}
@@ -90,7 +90,7 @@ export function ReadyBySetting({ plan, deadline, module, weekdays, value, onChan
       {plan.toLearn > 0 && (
         <Button
           variant="quiet"
-          href={href(`/cards/${queryOfFilter({ module: module.value, from: 'course', show: 'new' })}`)}
+          href={href(`/cards/${serialiseCardFilter({ module: module.value, from: 'course', show: 'new' })}`)}
         >
           See or cram the remaining cards
         </Button>

@@ -1,17 +1,17 @@
 import { useId, useLayoutEffect, useState } from 'preact/hooks';
-import { hourWords, keepReminderHour, keptReminderHour } from '#view/features/reminder/reminder-hour.ts';
+import { formatHour, saveReminderHour, readReminderHour } from '#view/features/reminder/reminder-hour.ts';
 import { saveReminder } from '#view/features/reminder/save-reminder.ts';
 import type { Settings } from '#study/progress/log/settings.ts';
 import { isWeekly } from '#study/planner/rhythm.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import styles from './settings-screen.module.css';
-import { rhythmWords } from './weekly-setting.tsx';
+import { formatReviewSchedule } from './weekly-setting.tsx';
 
-const hours = Array.from({ length: 24 }, (_, hour) => ({ hour, words: hourWords(hour) }));
+const hours = Array.from({ length: 24 }, (_, hour) => ({ hour, words: formatHour(hour) }));
 const EVENING = 19;
 
 interface ReminderSettingProps {
@@ -24,10 +24,10 @@ export function ReminderSetting({ settings }: ReminderSettingProps) {
   const id = useId();
   const [hour, setHour] = useState(EVENING);
   const [advice, setAdvice] = useState('');
-  useLayoutEffect(() => setHour(keptReminderHour() ?? EVENING), []);
-  const hasDeadlineFirst = settings.reviewOn !== 'everyDay' && !isWeekly(settings, studyDayOf(services.clock.now()));
+  useLayoutEffect(() => setHour(readReminderHour() ?? EVENING), []);
+  const hasDeadlineFirst = settings.reviewOn !== 'everyDay' && !isWeekly(settings, toStudyDay(services.clock.now()));
   const save = async () => {
-    keepReminderHour(hour);
+    saveReminderHour(hour);
     const words = await saveReminder(services, hour, settings);
     setAdvice(words);
     announce(words);
@@ -40,7 +40,7 @@ export function ReminderSetting({ settings }: ReminderSettingProps) {
       </p>
       <div class={styles.reminder}>
         <label class={styles.label} for={id}>
-          {rhythmWords(settings.reviewOn)} at
+          {formatReviewSchedule(settings.reviewOn)} at
         </label>
         <select
           id={id}

@@ -1,14 +1,14 @@
 import { computed, signal } from '@preact/signals';
 import { defaultSettings, type SettingName, type Settings } from '#study/progress/log/settings.ts';
-import type { StudyPlan } from '#study/planner/outlook.ts';
+import type { OutlookInput } from '#study/planner/outlook.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { Services } from '#device/services/services.ts';
 import type { Deadline } from '#study/planner/deadline.ts';
 import { hasMissedChosenDays } from '#study/planner/missed-days.ts';
-import { planOf } from '#study/planner/day-plan.ts';
-import { studyPlanOf } from '#study/planner/outlook-input.ts';
-import { keepLoading, latestLoad } from '#view/features/page/screen-model.ts';
+import { getDayPlan } from '#study/planner/day-plan.ts';
+import { buildOutlookInput } from '#study/planner/outlook-input.ts';
+import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-model.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 
@@ -19,7 +19,7 @@ export function createSettingsModel(services: Services) {
   const { progress, device } = services;
   const saved = signal<Settings | null>(null);
   /** `null` if the course's cards or the log cannot be read. */
-  const plan = signal<StudyPlan | null>(null);
+  const plan = signal<OutlookInput | null>(null);
   const deadline = signal<Deadline | null>(null);
   const hasFinished = signal(false);
   const hasMissedDays = signal(false);
@@ -32,7 +32,7 @@ export function createSettingsModel(services: Services) {
     error.value = found;
   });
 
-  const load = latestLoad(async (isLatest) => {
+  const load = createLatestLoader(async (isLatest) => {
     const [row, collection] = await Promise.all([
       progress.row('settings', 'all'),
       readCollection(services, 'all').catch(nullIfUnavailable),
@@ -43,8 +43,8 @@ export function createSettingsModel(services: Services) {
     hasFinished.value = collection?.ok === true && collection.value.studyRows.isCoursePassed;
     hasMissedDays.value =
       collection?.ok === true && hasMissedChosenDays(collection.value.studyRows, collection.value.today);
-    deadline.value = collection?.ok ? planOf(collection.value).deadline : null;
-    const next = collection?.ok ? studyPlanOf(collection.value) : null;
+    deadline.value = collection?.ok ? getDayPlan(collection.value).deadline : null;
+    const next = collection?.ok ? buildOutlookInput(collection.value) : null;
     // A new plan is played through again, which a change of the theme should not have to wait for.
     if (JSON.stringify(next) !== JSON.stringify(plan.peek())) plan.value = next;
   });
@@ -56,7 +56,7 @@ export function createSettingsModel(services: Services) {
     hasFinished,
     hasMissedDays,
     error,
-    watch: () => keepLoading(progress, load),
+    watch: () => loadAndWatch(progress, load),
     /** What a field needs in order to show a setting and to change it. Every change is saved at once. */
     field: <Name extends SettingName>(name: Name) => ({
       value: (settings.value ?? defaultSettings)[name],

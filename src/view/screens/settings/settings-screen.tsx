@@ -1,20 +1,20 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { createBackupModel } from '#view/features/backup/backup-model.ts';
 import { useServices } from '#device/services/services.ts';
-import { useWatched } from '#view/features/page/screen-model.ts';
+import { useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { YouPage } from '#view/features/page/progress-tab-page.tsx';
+import { ProgressTabPage } from '#view/features/page/progress-tab-page.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
-import { AboutPart } from './about-section.tsx';
-import { BackupPart } from './backup-section.tsx';
-import { createKeepingModel } from './storage-settings-model.ts';
-import { useMissingPictures } from './missing-images.tsx';
-import { OfflinePart } from './offline-section.tsx';
-import { PacePart } from './pace-section.tsx';
-import { ReadingPart } from './display-section.tsx';
+import { AboutSection } from './about-section.tsx';
+import { BackupSection } from './backup-section.tsx';
+import { createStorageSettingsModel } from './storage-settings-model.ts';
+import { useMissingImageCount } from './missing-images.tsx';
+import { OfflineSection } from './offline-section.tsx';
+import { PaceSection } from './pace-section.tsx';
+import { DisplaySection } from './display-section.tsx';
 import { createSettingsModel } from './settings-model.ts';
-import { StoragePart } from './storage-section.tsx';
+import { StorageSection } from './storage-section.tsx';
 
 export const settingsScreen: Screen<null> = {
   load: async () => null,
@@ -28,12 +28,12 @@ export const settingsScreen: Screen<null> = {
  */
 function SettingsView() {
   const services = useServices();
-  const model = useWatched(createSettingsModel);
-  const keeping = useWatched(createKeepingModel);
+  const model = useScreenModel(createSettingsModel);
+  const keeping = useScreenModel(createStorageSettingsModel);
   const backup = useMemo(() => createBackupModel(services), []);
   const [areCopiesLoaded, setCopiesLoaded] = useState(false);
   useLayoutEffect(() => void backup.loadCopies().finally(() => setCopiesLoaded(true)), []);
-  const missingPictures = useMissingPictures(keeping.state.value.isBusy || backup.state.value.isBusy);
+  const missingPictures = useMissingImageCount(keeping.state.value.isBusy || backup.state.value.isBusy);
   const settings = model.settings.value;
   const isLoaded =
     settings !== null && keeping.state.value.storage !== null && areCopiesLoaded && missingPictures !== null;
@@ -44,21 +44,24 @@ function SettingsView() {
     target?.scrollIntoView();
   }, [isLoaded]);
   return (
-    <YouPage title="Settings" notice={<StorageNotice error={model.error.value} onRetry={() => void model.retry()} />}>
+    <ProgressTabPage
+      title="Settings"
+      notice={<StorageNotice error={model.error.value} onRetry={() => void model.retry()} />}
+    >
       {isLoaded && (
         <>
           <div class="stack">
-            <PacePart model={model} settings={settings} />
-            <ReadingPart model={model} />
+            <PaceSection model={model} settings={settings} />
+            <DisplaySection model={model} />
           </div>
           <div class="stack">
-            <BackupPart model={backup} keeping={keeping} />
-            <StoragePart model={keeping} backup={backup} missingPictures={missingPictures} />
-            <AboutPart />
-            <OfflinePart />
+            <BackupSection model={backup} keeping={keeping} />
+            <StorageSection model={keeping} backup={backup} missingPictures={missingPictures} />
+            <AboutSection />
+            <OfflineSection />
           </div>
         </>
       )}
-    </YouPage>
+    </ProgressTabPage>
   );
 }

@@ -1,16 +1,16 @@
-import { counted } from '#base/plural.ts';
-import type { TrackFront } from '#content/compiled.ts';
+import { formatCount } from '#base/plural.ts';
+import type { TrackFrontPage } from '#content/compiled.ts';
 import type { Source } from '#content/reference/source.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { SourceLine } from '#view/ui/text/source-line.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { isoDateWords } from '#view/features/formatting/format-date.ts';
-import { WORD_GAP } from '#view/ui/text/word-separator.ts';
+import { formatIsoAsFullDate } from '#view/features/formatting/format-date.ts';
+import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
 import styles from './sources-screen.module.css';
 
-export const sourcesScreen: Screen<TrackFront> = {
+export const sourcesScreen: Screen<TrackFrontPage> = {
   load: (_params, content) => content.front(),
   title: () => 'Sources and licence',
   View: SourcesView,
@@ -32,7 +32,7 @@ const provenances: Readonly<Record<Source['provenance'], string>> = {
   secondary: 'not re-read here',
 };
 
-function SourcesView({ data: { sources } }: { readonly data: TrackFront }) {
+function SourcesView({ data: { sources } }: { readonly data: TrackFrontPage }) {
   const groups = kinds
     .map(([kind, name]) => ({ kind, name, own: sources.filter((source) => source.kind === kind).sort(byAuthor) }))
     .filter(({ own }) => own.length > 0);
@@ -41,7 +41,7 @@ function SourcesView({ data: { sources } }: { readonly data: TrackFront }) {
       <PageHeader title="Sources and licence" back={{ path: '/you/settings/', name: 'Settings' }} />
       {sources.length > 0 && (
         <p class="read">
-          The course draws on {counted(sources.length, 'source')}. <b>Primary</b> means a first-hand account that we
+          The course draws on {formatCount(sources.length, 'source')}. <b>Primary</b> means a first-hand account that we
           read ourselves. <b>Not re-read here</b> means that we could not access it, and its note says what we used
           instead.
         </p>
@@ -52,7 +52,7 @@ function SourcesView({ data: { sources } }: { readonly data: TrackFront }) {
             <a key={kind} href={`#${kind}`}>
               <span>
                 {name}
-                {WORD_GAP}
+                {WORD_SEPARATOR}
               </span>
               <span class="quiet">{own.length}</span>
             </a>
@@ -79,7 +79,7 @@ function SourcesView({ data: { sources } }: { readonly data: TrackFront }) {
                   }
                 >
                   <p class="quiet">
-                    Checked {isoDateWords(source.checked)}. {source.note}
+                    Checked {formatIsoAsFullDate(source.checked)}. {source.note}
                   </p>
                 </Disclosure>
               </li>

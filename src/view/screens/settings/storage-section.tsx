@@ -1,48 +1,48 @@
 import type { ComponentChildren } from 'preact';
 import type { BackupModel } from '#view/features/backup/backup-model.ts';
-import { useIsAtRisk } from '#view/features/saving/install-steps.tsx';
-import { isProtectionGranted } from '#view/features/saving/storage-persistence.ts';
+import { useIsStorageAtRisk } from '#view/features/saving/install-steps.tsx';
+import { isPersistenceGranted } from '#view/features/saving/storage-persistence.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
-import { byteWords } from './format-bytes.ts';
+import { formatBytes } from './format-bytes.ts';
 import { DeleteEverything } from './delete-everything.tsx';
-import type { KeepingModel } from './storage-settings-model.ts';
-import { Part } from '#view/features/page/progress-tab-page.tsx';
-import { MissingPictures } from './missing-images.tsx';
-import { StoredPictures } from './stored-images-panel.tsx';
+import type { StorageSettingsModel } from './storage-settings-model.ts';
+import { PageSection } from '#view/features/page/progress-tab-page.tsx';
+import { MissingImagesNotice } from './missing-images.tsx';
+import { StoredImagesPanel } from './stored-images-panel.tsx';
 import styles from './settings-screen.module.css';
 
 /** The first characters of a device's id are enough to tell it from another device. */
 const SHORT_ID = 6;
 
 interface StoragePartProps {
-  readonly model: KeepingModel;
+  readonly model: StorageSettingsModel;
   readonly backup: BackupModel;
   readonly missingPictures: number;
 }
 
 /** Where the progress is stored, whether the browser may delete it, and how the learner can delete it. */
-export function StoragePart({ model, backup, missingPictures }: StoragePartProps) {
+export function StorageSection({ model, backup, missingPictures }: StoragePartProps) {
   const { summary, storage } = model.state.value;
   const isBusy = model.state.value.isBusy || backup.state.value.isBusy;
   return (
-    <Part title="On this device">
-      <MissingPictures missing={missingPictures} />
+    <PageSection title="On this device">
+      <MissingImagesNotice missing={missingPictures} />
       <Sheet tone="list">
         {storage && (
           <div class={`stack ${styles.settings}`}>
-            <Persistence model={model} isPersisted={storage.isPersisted || isProtectionGranted.value} />
+            <Persistence model={model} isPersisted={storage.isPersisted || isPersistenceGranted.value} />
           </div>
         )}
         <Disclosure summary="Technical details">
           <dl class={styles.facts}>
             {storage && storage.usedBytes !== null && (
               <Fact name="Space used">
-                {byteWords(storage.usedBytes)}
-                {storage.quotaBytes !== null && ` of ${byteWords(storage.quotaBytes)}`}
+                {formatBytes(storage.usedBytes)}
+                {storage.quotaBytes !== null && ` of ${formatBytes(storage.quotaBytes)}`}
               </Fact>
             )}
             {summary && <Fact name="Saved answers and changes">{summary.events}</Fact>}
@@ -56,11 +56,11 @@ export function StoragePart({ model, backup, missingPictures }: StoragePartProps
               <code>{import.meta.env.BUILD_ID}</code>
             </Fact>
           </dl>
-          <StoredPictures isBusy={isBusy} />
+          <StoredImagesPanel isBusy={isBusy} />
         </Disclosure>
         <DeleteEverything model={model} backup={backup} />
       </Sheet>
-    </Part>
+    </PageSection>
   );
 }
 
@@ -70,10 +70,10 @@ const NOT_KEPT =
 const SEVEN_DAYS =
   'This browser deletes your progress and its automatic copies if you don’t open Quorum for seven days, or if the device runs out of space. Install Quorum as described below, or keep a backup.';
 
-function Persistence({ model, isPersisted }: { readonly model: KeepingModel; readonly isPersisted: boolean }) {
+function Persistence({ model, isPersisted }: { readonly model: StorageSettingsModel; readonly isPersisted: boolean }) {
   const needsHttps = useServices().device.install.value === 'needsHttps';
   const { isKeepingGranted, isBusy } = model.state.value;
-  const isAtRisk = useIsAtRisk();
+  const isAtRisk = useIsStorageAtRisk();
   const keep = async () => {
     await model.keep();
     announce(model.state.value.storage?.isPersisted ? KEPT : NOT_KEPT);

@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
  * Holds a value while the learner types or drags, before it is saved. It starts as the saved value, and returns to it
  * whenever that value changes elsewhere, for example in another tab or by a restore.
  */
-export function useDraft<Value, Draft>(
+export function useDraftValue<Value, Draft>(
   value: Value,
   draftOf: (value: Value) => Draft,
 ): [Draft, (draft: Draft) => void] {

@@ -1,34 +1,37 @@
 import { useMemo } from 'preact/hooks';
-import { capitalized } from '#base/capitalise.ts';
+import { capitalise } from '#base/capitalise.ts';
 import { weekdays, type Settings } from '#study/progress/log/settings.ts';
-import type { StudyPlan } from '#study/planner/outlook.ts';
-import { upcomingReview } from '#study/planner/return-days.ts';
+import type { OutlookInput } from '#study/planner/outlook.ts';
+import { findUpcomingReview } from '#study/planner/return-days.ts';
 import { useCollection } from '#view/features/memory/use-collection.ts';
-import { upcomingWords } from '#view/features/day/upcoming-review-text.ts';
-import { ChoiceField } from '#view/features/cards/select-field.tsx';
+import { describeUpcomingReview } from '#view/features/day/upcoming-review-text.ts';
+import { SelectField } from '#view/features/cards/select-field.tsx';
 
 interface WeeklySettingProps {
-  readonly plan: StudyPlan;
+  readonly plan: OutlookInput;
   readonly value: Settings['reviewOn'];
   readonly onChange: (value: Settings['reviewOn']) => void;
 }
 
-export const rhythmWords = (value: Settings['reviewOn']): string =>
-  value === 'everyDay' ? 'Every day' : `On ${capitalized(value)}s`;
+export const formatReviewSchedule = (value: Settings['reviewOn']): string =>
+  value === 'everyDay' ? 'Every day' : `On ${capitalise(value)}s`;
 
-const options = (['everyDay', ...weekdays] as const).map((value) => [value, rhythmWords(value)] as const);
+const options = (['everyDay', ...weekdays] as const).map((value) => [value, formatReviewSchedule(value)] as const);
 
 /** Lets a finished learner review on one weekday only, after saying what that costs. */
 export function WeeklySetting({ plan, value, onChange }: WeeklySettingProps) {
   const collection = useCollection();
-  const next = useMemo(() => collection && upcomingWords(collection, upcomingReview(collection)), [collection]);
+  const next = useMemo(
+    () => collection && describeUpcomingReview(collection, findUpcomingReview(collection)),
+    [collection],
+  );
   return (
     <div class="stack">
       <p>
         You’ll forget more than with daily reviews, especially the cards you’ve learned recently. Each review is also
         longer, and can take up to seven times your daily limit.
       </p>
-      <ChoiceField
+      <SelectField
         label="When to review"
         {...{ value, options }}
         onChange={(chosen) => onChange(weekdays.find((day) => day === chosen) ?? 'everyDay')}

@@ -1,21 +1,21 @@
 import { useId, useState } from 'preact/hooks';
-import { newKey } from '#device/services/sync/sync-code.ts';
+import { generateSyncKey } from '#device/services/sync/sync-code.ts';
 import {
-  type FieldError,
-  accessFieldsOf,
+  type AccessFieldError,
+  toAccessFields,
   type AccessFields,
-  accessFrom,
-  webAddressOf,
+  parseAccessFields,
+  getRemoteWebUrl,
 } from '#device/services/sync/access-fields.ts';
 import type { Pairing, RemoteAccess } from '#device/services/sync/sync-service.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
-import { FoldedCorsSettings, Instructions } from './instructions.tsx';
-import { codeErrorWords } from '#view/features/sync/sync-error-messages.ts';
-import { Refusal } from './form-error-notice.tsx';
+import { CollapsibleCorsSettings, StorageInstructions } from './instructions.tsx';
+import { syncCodeErrorMessages } from '#view/features/sync/sync-error-messages.ts';
+import { FormErrorNotice } from './form-error-notice.tsx';
 import styles from './sync-screen.module.css';
-import { type ConnectingProps, useConnecting } from './use-sync-connect.ts';
+import { type SyncConnectProps, useSyncConnect } from './use-sync-connect.ts';
 
 type Kind = RemoteAccess['kind'];
 
@@ -52,9 +52,9 @@ const fieldsByKind: Readonly<Record<Kind, readonly Field[]>> = {
 
 const blank: AccessFields = { address: '', region: '', accessKeyId: '', secret: '' };
 
-const errorWords: Readonly<Record<FieldError['kind'], string>> = {
+const errorWords: Readonly<Record<AccessFieldError['kind'], string>> = {
   missing: 'This field is required.',
-  insecure: codeErrorWords.insecure,
+  insecure: syncCodeErrorMessages.insecure,
   malformed: 'This contains a space or another invalid character. Copy it again.',
   'has-password': 'This URL contains a password or a token. Remove it, because it has its own field.',
   'no-server': 'This doesn’t say which server to use. Enter the full URL, starting with https://.',
@@ -68,19 +68,20 @@ const errorWords: Readonly<Record<FieldError['kind'], string>> = {
 const KEEPS_SECRET = 'Leave it empty to keep the current one.';
 
 /** Asks where the storage is. With an `earlier` pairing, it changes that one and keeps its key. */
-export function AccessForm({ earlier, ...props }: ConnectingProps & { readonly earlier?: Pairing }) {
+export function AccessForm({ earlier, ...props }: SyncConnectProps & { readonly earlier?: Pairing }) {
   const id = useId();
   const [kind, setKind] = useState<Kind>(earlier?.access.kind ?? 'github');
-  const [fields, setFields] = useState(earlier ? accessFieldsOf(earlier.access) : blank);
-  const [errors, setErrors] = useState<readonly FieldError[]>([]);
+  const [fields, setFields] = useState(earlier ? toAccessFields(earlier.access) : blank);
+  const [errors, setErrors] = useState<readonly AccessFieldError[]>([]);
   // A test whose answer was lost may have left a file, so the next one has to use the same key.
-  const [key] = useState(() => earlier?.key ?? newKey());
-  const { isBusy, failure, connect } = useConnecting(props);
+  const [key] = useState(() => earlier?.key ?? generateSyncKey());
+  const { isBusy, failure, connect } = useSyncConnect(props);
   const submit = (event: Event) => {
     event.preventDefault();
-    const access = accessFrom(kind, fields, earlier?.access);
+    const access = parseAccessFields(kind, fields, earlier?.access);
     setErrors(access.ok ? [] : access.error);
-    const hasWorked = access.ok && earlier !== undefined && webAddressOf(access.value) === webAddressOf(earlier.access);
+    const hasWorked =
+      access.ok && earlier !== undefined && getRemoteWebUrl(access.value) === getRemoteWebUrl(earlier.access);
     if (access.ok) void connect({ access: access.value, key }, { isCodeKept: false, hasWorked });
     // The field gets the focus once it is described by its error.
     else setTimeout(() => document.getElementById(`${id}-${access.error[0]?.field}`)?.focus());
@@ -95,7 +96,7 @@ export function AccessForm({ earlier, ...props }: ConnectingProps & { readonly e
         <>
           <p id={id}>Where do you want to store your progress?</p>
           <OptionList labelledBy={id} options={kinds} chosen={kind} onChoose={choose} />
-          <Instructions kind={kind} />
+          <StorageInstructions kind={kind} />
         </>
       )}
       {fieldsByKind[kind].map(({ name, label, hint }) => {
@@ -127,13 +128,13 @@ export function AccessForm({ earlier, ...props }: ConnectingProps & { readonly e
       <Button type="submit" variant="go" isOff={isBusy}>
         {submitLabel(isBusy, Boolean(earlier))}
       </Button>
-      <Refusal outcome={failure} />
+      <FormErrorNotice outcome={failure} />
       {earlier && (
         <Disclosure summary="How to prepare the storage">
-          <Instructions kind={kind} />
+          <StorageInstructions kind={kind} />
         </Disclosure>
       )}
-      {earlier && failure?.problem.kind === 'no-cors' && <FoldedCorsSettings kind={kind} />}
+      {earlier && failure?.problem.kind === 'no-cors' && <CollapsibleCorsSettings kind={kind} />}
     </form>
   );
 }

@@ -1,8 +1,8 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { Part } from '#view/features/page/progress-tab-page.tsx';
-import { BeforeLeaving } from '#view/features/sync/leave-sync-warning.tsx';
+import { PageSection } from '#view/features/page/progress-tab-page.tsx';
+import { LeaveSyncWarning } from '#view/features/sync/leave-sync-warning.tsx';
 import { useServices } from '#device/services/services.ts';
-import { webAddressOf } from '#device/services/sync/access-fields.ts';
+import { getRemoteWebUrl } from '#device/services/sync/access-fields.ts';
 import type { Pairing, SyncService } from '#device/services/sync/sync-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
@@ -19,7 +19,7 @@ interface ConnectionPartProps {
 }
 
 /** Where this device syncs to, and the ways to change or end that. */
-export function ConnectionPart({ sync, pairing, onDisconnected }: ConnectionPartProps) {
+export function ConnectionSection({ sync, pairing, onDisconnected }: ConnectionPartProps) {
   const { navigation } = useServices();
   const [open, setOpen] = useState<'change' | 'join' | 'off' | null>(null);
   // Today links here when the token has been refused.
@@ -37,9 +37,9 @@ export function ConnectionPart({ sync, pairing, onDisconnected }: ConnectionPart
     onDisconnected();
   };
   return (
-    <Part title="Storage">
+    <PageSection title="Storage">
       <Sheet>
-        <p class={styles.long}>{webAddressOf(pairing.access)}</p>
+        <p class={styles.long}>{getRemoteWebUrl(pairing.access)}</p>
         <div class="ways">
           <Button onClick={() => setOpen('change')}>Change {token} or URL</Button>
           <Button onClick={() => setOpen('join')}>Enter another code</Button>
@@ -55,7 +55,7 @@ export function ConnectionPart({ sync, pairing, onDisconnected }: ConnectionPart
       </Dialog>
       <Dialog title="Enter another code" isOpen={open === 'join'} onClose={close}>
         <p>The new code replaces the one on this device.</p>
-        <BeforeLeaving />
+        <LeaveSyncWarning />
         <JoinForm sync={sync} onConnected={onConnected} />
       </Dialog>
       <Dialog
@@ -72,8 +72,8 @@ export function ConnectionPart({ sync, pairing, onDisconnected }: ConnectionPart
         }
       >
         <p>This device forgets the {token} and the encryption key, and keeps your progress.</p>
-        <BeforeLeaving />
+        <LeaveSyncWarning />
       </Dialog>
-    </Part>
+    </PageSection>
   );
 }

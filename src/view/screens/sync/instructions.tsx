@@ -3,8 +3,8 @@ import { siteOrigin } from '#device/services/device/navigation-service.ts';
 import type { RemoteAccess } from '#device/services/sync/sync-service.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { CodeBlock } from '#view/ui/text/code-block.tsx';
-import { bucketServices } from './s3-providers.ts';
-import { corsCommandFor, corsRuleFor, giteaCorsFor } from './cors-rule.ts';
+import { s3Providers } from './s3-providers.ts';
+import { buildCorsCommand, buildCorsRule, buildGiteaCorsConfig } from './cors-rule.ts';
 import styles from './sync-screen.module.css';
 
 interface KindProps {
@@ -30,7 +30,7 @@ const policy = {
  */
 const NEW_GITHUB_TOKEN = 'https://github.com/settings/personal-access-tokens/new?name=Quorum&expires_in=none';
 
-export function Instructions({ kind }: KindProps) {
+export function StorageInstructions({ kind }: KindProps) {
   if (kind === 'github') {
     return (
       <ol class={`bullets ${styles.steps}`}>
@@ -92,13 +92,13 @@ export function Instructions({ kind }: KindProps) {
         <CorsSettings kind={kind} />
         <Disclosure summary="How to do that on your service">
           <ul class={`bullets ${styles.long}`}>
-            {bucketServices.map(({ name, address, setUp }) => (
+            {s3Providers.map(({ name, address, setUp }) => (
               <li key={name}>
                 <b>{name}:</b> {address}. {setUp}
               </li>
             ))}
           </ul>
-          <CodeBlock language="text" lines={corsCommandFor(siteOrigin())} caption="Command" />
+          <CodeBlock language="text" lines={buildCorsCommand(siteOrigin())} caption="Command" />
           <p>The command replaces the bucket’s existing CORS rules, so add those if other sites use it.</p>
         </Disclosure>
       </li>
@@ -110,14 +110,14 @@ export function Instructions({ kind }: KindProps) {
 export function CorsSettings({ kind }: KindProps) {
   if (kind === 'github') return null;
   return kind === 's3' ? (
-    <CodeBlock language="json" lines={linesOf([corsRuleFor(siteOrigin())])} caption="CORS rule" />
+    <CodeBlock language="json" lines={linesOf([buildCorsRule(siteOrigin())])} caption="CORS rule" />
   ) : (
-    <CodeBlock language="text" lines={giteaCorsFor(siteOrigin())} caption="In app.ini" />
+    <CodeBlock language="text" lines={buildGiteaCorsConfig(siteOrigin())} caption="In app.ini" />
   );
 }
 
 /** For a storage that has worked before, where an outage is more likely than a change of its settings. */
-export function FoldedCorsSettings({ kind }: KindProps) {
+export function CollapsibleCorsSettings({ kind }: KindProps) {
   if (kind === 'github') return null;
   return (
     <Disclosure summary="Required CORS settings">

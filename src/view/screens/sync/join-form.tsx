@@ -1,23 +1,23 @@
 import { useId, useState } from 'preact/hooks';
-import type { Outcome } from '#view/features/backup/outcome-notice.tsx';
-import { MissingPart } from '#view/features/page/download-failure.tsx';
-import { readCode } from '#device/services/sync/sync-code.ts';
-import { webAddressOf } from '#device/services/sync/access-fields.ts';
+import type { CommandOutcome } from '#view/features/backup/outcome-notice.tsx';
+import { DownloadFailureText } from '#view/features/page/download-failure.tsx';
+import { decodeSyncCode } from '#device/services/sync/sync-code.ts';
+import { getRemoteWebUrl } from '#device/services/sync/access-fields.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { FoldedCorsSettings } from './instructions.tsx';
+import { CollapsibleCorsSettings } from './instructions.tsx';
 import { AccessForm } from './access-form.tsx';
-import { codeErrorWords } from '#view/features/sync/sync-error-messages.ts';
-import { Refusal } from './form-error-notice.tsx';
+import { syncCodeErrorMessages } from '#view/features/sync/sync-error-messages.ts';
+import { FormErrorNotice } from './form-error-notice.tsx';
 import styles from './sync-screen.module.css';
-import { type ConnectingProps, useConnecting } from './use-sync-connect.ts';
+import { type SyncConnectProps, useSyncConnect } from './use-sync-connect.ts';
 
 const loadScanner = async () => (await import('./qr-scanner.tsx')).QrScanner;
 const missingScanner = (
   <p>
-    <MissingPart offlineWords="The scanner hasn’t been downloaded yet. Go online and reload the page, or paste the code instead." />
+    <DownloadFailureText offlineWords="The scanner hasn’t been downloaded yet. Go online and reload the page, or paste the code instead." />
   </p>
 );
 
@@ -25,28 +25,28 @@ const missingScanner = (
 const outdated: ReadonlySet<string> = new Set(['bad-token', 'forbidden', 'not-found', 'moved', 'unreachable']);
 
 /** Joins with a code that is scanned or pasted. The learner sees where it leads before anything is sent there. */
-export function JoinForm(props: ConnectingProps) {
+export function JoinForm(props: SyncConnectProps) {
   const id = useId();
   const [text, setText] = useState('');
   const [isScanning, setScanning] = useState(false);
-  const [refusal, setRefusal] = useState<Outcome | null>(null);
-  const { isBusy, failure, connect } = useConnecting(props);
-  const read = readCode(text);
+  const [refusal, setRefusal] = useState<CommandOutcome | null>(null);
+  const { isBusy, failure, connect } = useSyncConnect(props);
+  const read = decodeSyncCode(text);
   const enter = (code: string) => {
     setText(code);
     setRefusal(null);
   };
   const onScanned = (code: string) => {
-    const scanned = readCode(code);
+    const scanned = decodeSyncCode(code);
     enter(code);
     setScanning(false);
-    if (scanned.ok) announce(`Code scanned. Choose Join to sync with ${webAddressOf(scanned.value.access)}.`);
-    else setRefusal({ isGood: false, words: codeErrorWords[scanned.error] });
+    if (scanned.ok) announce(`Code scanned. Choose Join to sync with ${getRemoteWebUrl(scanned.value.access)}.`);
+    else setRefusal({ isGood: false, words: syncCodeErrorMessages[scanned.error] });
   };
   const join = (event: Event) => {
     event.preventDefault();
     if (read.ok) void connect(read.value, { isCodeKept: true, hasWorked: true });
-    else setRefusal({ isGood: false, words: codeErrorWords[read.error] });
+    else setRefusal({ isGood: false, words: syncCodeErrorMessages[read.error] });
   };
   return (
     <>
@@ -67,7 +67,7 @@ export function JoinForm(props: ConnectingProps) {
         </div>
         {read.ok && (
           <p class={styles.long} id={`${id}-place`}>
-            Your progress will be synced with <b>{webAddressOf(read.value.access)}</b>. Everything on this device is
+            Your progress will be synced with <b>{getRemoteWebUrl(read.value.access)}</b>. Everything on this device is
             kept.
           </p>
         )}
@@ -79,9 +79,9 @@ export function JoinForm(props: ConnectingProps) {
         >
           {isBusy ? 'Testing the connection…' : 'Join'}
         </Button>
-        <Refusal outcome={refusal ?? failure} />
+        <FormErrorNotice outcome={refusal ?? failure} />
       </form>
-      {failure?.problem.kind === 'no-cors' && <FoldedCorsSettings kind={failure.pairing.access.kind} />}
+      {failure?.problem.kind === 'no-cors' && <CollapsibleCorsSettings kind={failure.pairing.access.kind} />}
       {failure && outdated.has(failure.problem.kind) && (
         <>
           <p>The code also contains the key to your progress, so you can correct the rest here and still join.</p>

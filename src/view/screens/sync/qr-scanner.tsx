@@ -1,14 +1,14 @@
 /** Reads a QR code with the camera. Few need it, so it is a file of its own, in the optional cache. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { decodeQR } from 'qr/decode.js';
-import { type Outcome, OutcomeNotice } from '#view/features/backup/outcome-notice.tsx';
+import { type CommandOutcome, OutcomeNotice } from '#view/features/backup/outcome-notice.tsx';
 import styles from './sync-screen.module.css';
 
 const LOOK_EVERY_MS = 150;
 
 export function QrScanner({ onScanned }: { readonly onScanned: (text: string) => void }) {
   const video = useRef<HTMLVideoElement>(null);
-  const [failure, setFailure] = useState<Outcome | null>(null);
+  const [failure, setFailure] = useState<CommandOutcome | null>(null);
   useEffect(() => {
     const stop = new AbortController();
     if (video.current) {

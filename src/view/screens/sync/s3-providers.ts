@@ -1,5 +1,5 @@
 /** What differs between the well-known S3 services. */
-export const bucketServices: readonly { readonly name: string; readonly address: string; readonly setUp: string }[] = [
+export const s3Providers: readonly { readonly name: string; readonly address: string; readonly setUp: string }[] = [
   {
     name: 'Amazon S3',
     address: 'https://BUCKET.s3.REGION.amazonaws.com',

@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'preact/hooks';
 import { encodeQR } from 'qr';
-import { Part } from '#view/features/page/progress-tab-page.tsx';
-import { KeepCodeButtons } from '#view/features/sync/save-code-buttons.tsx';
-import { codeOf } from '#device/services/sync/sync-code.ts';
+import { PageSection } from '#view/features/page/progress-tab-page.tsx';
+import { SaveSyncCodeButtons } from '#view/features/sync/save-code-buttons.tsx';
+import { encodeSyncCode } from '#device/services/sync/sync-code.ts';
 import type { Pairing, SyncService } from '#device/services/sync/sync-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
@@ -10,16 +10,16 @@ import { Sheet } from '#view/ui/layout/sheet.tsx';
 import styles from './sync-screen.module.css';
 
 /** Shows the code only on request, because it is a password, and asks the learner to keep it until they have. */
-export function CodePart({ sync, pairing }: { readonly sync: SyncService; readonly pairing: Pairing }) {
+export function SyncCodeSection({ sync, pairing }: { readonly sync: SyncService; readonly pairing: Pairing }) {
   const [isShown, setShown] = useState(false);
   const { isCodeKept = false } = sync.state.value;
-  const code = codeOf(pairing);
+  const code = encodeSyncCode(pairing);
   const confirm = () => {
     sync.confirmCodeKept();
     setShown(false);
   };
   return (
-    <Part title="Your code">
+    <PageSection title="Your code">
       <Sheet tone={isCodeKept ? 'plain' : 'wash'}>
         <p>
           {!isCodeKept && <b>Save the code in your password manager. </b>}
@@ -36,7 +36,7 @@ export function CodePart({ sync, pairing }: { readonly sync: SyncService; readon
         onClose={() => setShown(false)}
         actions={
           <>
-            <KeepCodeButtons pairing={pairing} />
+            <SaveSyncCodeButtons pairing={pairing} />
             {!isCodeKept && (
               <Button variant="go" onClick={confirm}>
                 I’ve saved it
@@ -58,7 +58,7 @@ export function CodePart({ sync, pairing }: { readonly sync: SyncService; readon
           />
         </div>
       </Dialog>
-    </Part>
+    </PageSection>
   );
 }
 

@@ -1,20 +1,20 @@
 import { useState } from 'preact/hooks';
 import type { Screen } from '#view/features/page/screen.ts';
-import { Part, YouPage } from '#view/features/page/progress-tab-page.tsx';
+import { PageSection, ProgressTabPage } from '#view/features/page/progress-tab-page.tsx';
 import { useSync } from '#view/features/sync/use-sync.ts';
-import { OpenChoices } from '#view/features/writing/conflict-list.tsx';
+import { ConflictList } from '#view/features/writing/conflict-list.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { Banner } from '#view/ui/drawing/banner.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { syncDrawing } from './sync-drawing.ts';
-import { CodePart } from './sync-code-section.tsx';
-import { ConnectionPart } from './connection-section.tsx';
+import { SyncCodeSection } from './sync-code-section.tsx';
+import { ConnectionSection } from './connection-section.tsx';
 import { JoinForm } from './join-form.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import { AccessForm } from './access-form.tsx';
-import { StatusPart } from './sync-status-section.tsx';
+import { SyncStatusSection } from './sync-status-section.tsx';
 
 export const syncScreen: Screen<null> = {
   load: async () => null,
@@ -28,25 +28,25 @@ function SyncView() {
   // What the learner did last. The part that appears then takes the focus, because the button has gone.
   const [done, setDone] = useState<'connected' | 'disconnected' | null>(null);
   const onConnected = () => setDone('connected');
-  if (sync === null) return <YouPage title="Sync" notice={null} children={null} />;
+  if (sync === null) return <ProgressTabPage title="Sync" notice={null} children={null} />;
   if (!isSecureContext) {
     const words =
       'Sync needs this site to be served over HTTPS, because browsers only offer encryption on secure sites.';
-    return <YouPage title="Sync" notice={<Notice tone="bad">{words}</Notice>} children={null} />;
+    return <ProgressTabPage title="Sync" notice={<Notice tone="bad">{words}</Notice>} children={null} />;
   }
   const { pairing } = sync.state.value;
   if (pairing !== null) {
     return (
-      <YouPage title="Sync" notice={null}>
+      <ProgressTabPage title="Sync" notice={null}>
         <div class="stack" key="status">
-          <StatusPart sync={sync} access={pairing.access} isNew={done === 'connected'} />
-          <OpenChoices />
-          <CodePart sync={sync} pairing={pairing} />
+          <SyncStatusSection sync={sync} access={pairing.access} isNew={done === 'connected'} />
+          <ConflictList />
+          <SyncCodeSection sync={sync} pairing={pairing} />
         </div>
         <div class="stack" key="connection">
-          <ConnectionPart sync={sync} pairing={pairing} onDisconnected={() => setDone('disconnected')} />
+          <ConnectionSection sync={sync} pairing={pairing} onDisconnected={() => setDone('disconnected')} />
         </div>
-      </YouPage>
+      </ProgressTabPage>
     );
   }
   const introduction = (
@@ -59,7 +59,7 @@ function SyncView() {
     </p>
   );
   return (
-    <YouPage
+    <ProgressTabPage
       title="Sync"
       notice={
         <>
@@ -71,21 +71,21 @@ function SyncView() {
       }
     >
       <div class="stack">
-        <Part title="Join with a code">
+        <PageSection title="Join with a code">
           <Sheet>
             <p>If another device already syncs, show its code under Settings, Sync. A saved code works too.</p>
             <JoinForm sync={sync} onConnected={onConnected} />
           </Sheet>
-        </Part>
+        </PageSection>
       </div>
       <div class="stack">
-        <Part title="Set up the first device" id="first-device">
+        <PageSection title="Set up the first device" id="first-device">
           <Sheet>
             <AccessForm sync={sync} onConnected={onConnected} />
           </Sheet>
-        </Part>
+        </PageSection>
       </div>
-    </YouPage>
+    </ProgressTabPage>
   );
 }
 

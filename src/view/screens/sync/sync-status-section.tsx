@@ -1,21 +1,25 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
-import { answersAndChanges } from '#view/features/backup/backup-messages.ts';
-import { Part } from '#view/features/page/progress-tab-page.tsx';
+import { formatCount } from '#base/plural.ts';
+import { formatEventCount } from '#view/features/backup/backup-messages.ts';
+import { PageSection } from '#view/features/page/progress-tab-page.tsx';
 import { ServerMessage } from '#view/features/sync/server-message.tsx';
-import { workedWords } from '#view/features/sync/sync-status-text.ts';
+import { formatLastSync } from '#view/features/sync/sync-status-text.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import type { RemoteAccess, SyncService, SyncState } from '#device/services/sync/sync-service.ts';
-import { isUnconfirmed } from '#device/services/sync/sync-status.ts';
-import { Rail } from '#view/ui/charts/progress-bar.tsx';
+import { isUnconfirmedFailure } from '#device/services/sync/sync-status.ts';
+import { ProgressBar } from '#view/ui/charts/progress-bar.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { FoldedCorsSettings } from './instructions.tsx';
-import { failureWords, tooLargeWords, troubleWords } from '#view/features/sync/sync-error-messages.ts';
-import { TooLargePictures } from './too-large-images-notice.tsx';
+import { CollapsibleCorsSettings } from './instructions.tsx';
+import {
+  describeSyncFailure,
+  describeOversizedImages,
+  syncFileIssueMessages,
+} from '#view/features/sync/sync-error-messages.ts';
+import { TooLargeImagesNotice } from './too-large-images-notice.tsx';
 import styles from './sync-screen.module.css';
 
 interface StatusPartProps {
@@ -35,14 +39,14 @@ const steps = {
 /** How many files with one kind of trouble are named. */
 const FILES_NAMED = 3;
 
-export function StatusPart({ sync, access, isNew }: StatusPartProps) {
+export function SyncStatusSection({ sync, access, isNew }: StatusPartProps) {
   const { clock } = useServices();
   const state = sync.state.value;
   const { isRunning, progress, worked, failed } = state;
   const heading = useRef<HTMLHeadingElement>(null);
   const [isAwaited, setAwaited] = useState(false);
-  const summary = `${workedWords(state, clock.now())}.${failed ? '' : transferWords(state)}`;
-  const problem = failed && failureWords(failed, access);
+  const summary = `${formatLastSync(state, clock.now())}.${failed ? '' : transferWords(state)}`;
+  const problem = failed && describeSyncFailure(failed, access);
   const troubles = [...new Set(worked?.troubles.map(({ trouble }) => trouble))];
   const tooLarge = worked?.images?.tooLarge;
   useLayoutEffect(() => {
@@ -53,8 +57,8 @@ export function StatusPart({ sync, access, isNew }: StatusPartProps) {
   // Only a sync that the learner has asked for is announced.
   useEffect(() => {
     if (!isAwaited || isRunning) return;
-    const sentences = [summary, ...troubles.map((trouble) => troubleWords[trouble])];
-    if (tooLarge) sentences.push(tooLargeWords(tooLarge.length));
+    const sentences = [summary, ...troubles.map((trouble) => syncFileIssueMessages[trouble])];
+    if (tooLarge) sentences.push(describeOversizedImages(tooLarge.length));
     announce(problem ?? sentences.join(' '));
     setAwaited(false);
   }, [isAwaited, isRunning]);
@@ -64,11 +68,11 @@ export function StatusPart({ sync, access, isNew }: StatusPartProps) {
   };
   const step = progress && steps[progress.step];
   return (
-    <Part title="Sync is on" headingRef={heading}>
+    <PageSection title="Sync is on" headingRef={heading}>
       <Sheet>
         <div class={`stack ${styles.status}`}>
           <p>{isRunning ? (step?.words ?? 'Syncing…') : summary}</p>
-          {isRunning && <Rail value={step ? step.from + step.share * progress.fraction : 0} label="Sync" />}
+          {isRunning && <ProgressBar value={step ? step.from + step.share * progress.fraction : 0} label="Sync" />}
         </div>
         <div class="ways">
           <Button isOff={isRunning} onClick={syncNow}>
@@ -81,19 +85,19 @@ export function StatusPart({ sync, access, isNew }: StatusPartProps) {
           )}
         </div>
         {problem && (
-          <Notice tone={failed.problem.kind === 'offline' || isUnconfirmed(failed) ? 'plain' : 'bad'}>
+          <Notice tone={failed.problem.kind === 'offline' || isUnconfirmedFailure(failed) ? 'plain' : 'bad'}>
             {problem}
             <ServerMessage problem={failed.problem} />
           </Notice>
         )}
-        {failed?.problem.kind === 'no-cors' && <FoldedCorsSettings kind={access.kind} />}
-        {tooLarge && <TooLargePictures pictures={tooLarge} />}
+        {failed?.problem.kind === 'no-cors' && <CollapsibleCorsSettings kind={access.kind} />}
+        {tooLarge && <TooLargeImagesNotice pictures={tooLarge} />}
         {troubles.map((kind) => {
           const names =
             worked?.troubles.filter(({ trouble }) => trouble === kind).map(({ name }) => `quorum/${name}`) ?? [];
           return (
             <Notice key={kind} tone="bad">
-              {troubleWords[kind]}
+              {syncFileIssueMessages[kind]}
               <p class={styles.long}>
                 {names.slice(0, FILES_NAMED).join(', ')}
                 {names.length > FILES_NAMED && ` and ${names.length - FILES_NAMED} more`}
@@ -103,7 +107,7 @@ export function StatusPart({ sync, access, isNew }: StatusPartProps) {
         })}
         <p class="quiet">Quorum syncs when you open it, after you’ve studied, and when you’re back online.</p>
       </Sheet>
-    </Part>
+    </PageSection>
   );
 }
 
@@ -116,11 +120,11 @@ function transferWords({ worked }: SyncState): string {
       ['Sent', worked.images?.sent],
     ] as const
   )
-    .map(([verb, count]) => (count ? ` ${verb} ${counted(count, 'image')}.` : ''))
+    .map(([verb, count]) => (count ? ` ${verb} ${formatCount(count, 'image')}.` : ''))
     .join('');
   if (received > 0) {
-    return ` Received ${answersAndChanges(received)}${sent > 0 ? `, and sent ${sent}` : ''}.${pictures}`;
+    return ` Received ${formatEventCount(received)}${sent > 0 ? `, and sent ${sent}` : ''}.${pictures}`;
   }
-  if (sent > 0) return ` Sent ${answersAndChanges(sent)}.${pictures}`;
+  if (sent > 0) return ` Sent ${formatEventCount(sent)}.${pictures}`;
   return pictures === '' && !worked.images?.tooLarge ? ' Nothing new to sync.' : pictures;
 }

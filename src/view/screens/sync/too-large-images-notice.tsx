@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
-import { imagesNamedBy } from '#study/progress/decks/images-in-use.ts';
-import { isPresent, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
+import { collectCardImageIds } from '#study/progress/decks/images-in-use.ts';
+import { hasWritingContent, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
 import { useServices } from '#device/services/services.ts';
 import type { TooLargeImage } from '#device/services/sync/sync-service.ts';
-import { tooLargeWords } from '#view/features/sync/sync-error-messages.ts';
+import { describeOversizedImages } from '#view/features/sync/sync-error-messages.ts';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import styles from './sync-screen.module.css';
 
@@ -11,17 +11,17 @@ const PICTURES_NAMED = 5;
 const LONGEST_NAME = 80;
 
 /** Names the pictures that the storage refuses by their cards, because a picture has no name of its own. */
-export function TooLargePictures({ pictures }: { readonly pictures: readonly TooLargeImage[] }) {
+export function TooLargeImagesNotice({ pictures }: { readonly pictures: readonly TooLargeImage[] }) {
   const { progress } = useServices();
   const [cards, setCards] = useState<readonly WritingRow[]>([]);
   useEffect(() => {
-    void progress.rows('ownCard').then((rows) => rows.ok && setCards(rows.value.filter(isPresent)));
+    void progress.rows('ownCard').then((rows) => rows.ok && setCards(rows.value.filter(hasWritingContent)));
   }, [pictures.map(({ id }) => id).join()]);
   return (
     <Notice tone="bad">
-      {tooLargeWords(pictures.length)}
+      {describeOversizedImages(pictures.length)}
       {pictures.slice(0, PICTURES_NAMED).map(({ id, bytes }) => {
-        const card = cards.find((row) => imagesNamedBy([row]).has(id));
+        const card = cards.find((row) => collectCardImageIds([row]).has(id));
         return (
           <p key={id} class={styles.long}>
             An image of {(bytes / 1e6).toFixed(1)} MB{card && ` on the card “${nameOf(card)}”`}
@@ -36,7 +36,7 @@ export function TooLargePictures({ pictures }: { readonly pictures: readonly Too
 /** The beginning of the card's text, in which a picture is replaced by its description. */
 function nameOf(card: WritingRow): string {
   const sides = ['prompt', 'answer'].map((side) =>
-    textOf(card, side)
+    getFieldText(card, side)
       .replaceAll(/!\[([^[\]]*)\]\(image:\w+\)/g, '$1')
       .trim(),
   );

@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks';
-import type { Outcome } from '#view/features/backup/outcome-notice.tsx';
+import type { CommandOutcome } from '#view/features/backup/outcome-notice.tsx';
 import type { Pairing, SyncProblem, SyncService } from '#device/services/sync/sync-service.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { problemWords } from '#view/features/sync/sync-error-messages.ts';
+import { describeSyncProblem } from '#view/features/sync/sync-error-messages.ts';
 
-export interface ConnectingProps {
+export interface SyncConnectProps {
   readonly sync: SyncService;
   readonly onConnected: () => void;
 }
@@ -12,7 +12,7 @@ export interface ConnectingProps {
 interface Connecting {
   readonly isBusy: boolean;
   /** Why the last attempt has failed. */
-  readonly failure: (Outcome & { readonly problem: SyncProblem; readonly pairing: Pairing }) | null;
+  readonly failure: (CommandOutcome & { readonly problem: SyncProblem; readonly pairing: Pairing }) | null;
   readonly connect: (
     pairing: Pairing,
     known: { readonly isCodeKept: boolean; readonly hasWorked: boolean },
@@ -20,7 +20,7 @@ interface Connecting {
 }
 
 /** Tests a connection for a form, and switches sync on if it works. */
-export function useConnecting({ sync, onConnected }: ConnectingProps): Connecting {
+export function useSyncConnect({ sync, onConnected }: SyncConnectProps): Connecting {
   const [isBusy, setBusy] = useState(false);
   const [failure, setFailure] = useState<Connecting['failure']>(null);
   const connect: Connecting['connect'] = async (pairing, { isCodeKept, hasWorked }) => {
@@ -32,7 +32,7 @@ export function useConnecting({ sync, onConnected }: ConnectingProps): Connectin
     if (connected.ok) return onConnected();
     setFailure({
       isGood: false,
-      words: problemWords(connected.error, pairing.access, hasWorked),
+      words: describeSyncProblem(connected.error, pairing.access, hasWorked),
       problem: connected.error,
       pairing,
     });

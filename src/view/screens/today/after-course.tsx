@@ -1,14 +1,14 @@
-import type { Day } from '#study/planner/day-overview.ts';
+import type { DayOverview } from '#study/planner/day-overview.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { TotalsRow } from '#view/features/memory/totals-row.tsx';
-import { totalsOf } from '#study/progress/course/totals.ts';
+import { computeProgressTotals } from '#study/progress/course/totals.ts';
 
 /** The end of the page for somebody who has passed the course. */
-export function AfterCourse({ day: { rows, puzzles, collection, plan } }: { readonly day: Day }) {
+export function AfterCourse({ day: { rows, puzzles, collection, plan } }: { readonly day: DayOverview }) {
   return (
     <>
-      <TotalsRow totals={totalsOf(rows, puzzles, collection?.deck.incidents ?? [])} />
+      <TotalsRow totals={computeProgressTotals(rows, puzzles, collection?.deck.incidents ?? [])} />
       {collection?.settings.reviewOn === 'everyDay' && !plan.deadline && (
         <Button variant="quiet" href={href('/you/settings/#weekly')}>
           Review once a week instead?

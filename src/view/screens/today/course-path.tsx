@@ -1,12 +1,12 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { Day } from '#study/planner/day-overview.ts';
-import { moduleProgress } from '#study/progress/course/module-progress.ts';
+import type { DayOverview } from '#study/planner/day-overview.ts';
+import { computeModuleProgress } from '#study/progress/course/module-progress.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import styles from './course-path.module.css';
 
 /** The whole course as one wire, beside the day on a wide screen. The module that the learner is in shows its sections. */
-export function CoursePath({ day }: { readonly day: Day }) {
+export function CoursePath({ day }: { readonly day: DayOverview }) {
   const open = day.plan.step?.module.id;
   return (
     <nav class={styles.path} aria-label="Your path">
@@ -28,7 +28,7 @@ export function CoursePath({ day }: { readonly day: Day }) {
   );
 }
 
-function Sections({ module, day: { plan, rows } }: { readonly module: ModuleSummary; readonly day: Day }) {
+function Sections({ module, day: { plan, rows } }: { readonly module: ModuleSummary; readonly day: DayOverview }) {
   const { known, passed } = rows;
   const next = plan.step?.kind === 'section' ? plan.step.section.id : 'check';
   const isDeeper = plan.step?.kind === 'section' && plan.step.number === null;
@@ -50,8 +50,8 @@ function Sections({ module, day: { plan, rows } }: { readonly module: ModuleSumm
   );
 }
 
-function standing(module: ModuleSummary, { rows: { known, passed } }: Day): string {
+function standing(module: ModuleSummary, { rows: { known, passed } }: DayOverview): string {
   if (passed.has(module.id)) return 'passed';
-  const { done } = moduleProgress(module, known);
+  const { done } = computeModuleProgress(module, known);
   return done > 0 ? `${done} of ${module.sections.length} done` : `${module.minutes} min`;
 }

@@ -1,21 +1,26 @@
 import type { VNode } from 'preact';
-import { counted } from '#base/plural.ts';
-import type { Day } from '#study/planner/day-overview.ts';
-import type { Offer } from '#study/planner/offers.ts';
-import { reviewOf } from '#study/planner/review.ts';
-import { minutesForStep } from '#study/planner/tasks.ts';
-import { sectionStep } from '#study/progress/course/next-step.ts';
+import { formatCount } from '#base/plural.ts';
+import type { DayOverview } from '#study/planner/day-overview.ts';
+import type { DayOffer } from '#study/planner/offers.ts';
+import { buildReview } from '#study/planner/review.ts';
+import { estimateStepMinutes } from '#study/planner/tasks.ts';
+import { buildSectionStep } from '#study/progress/course/next-step.ts';
 import { findOpenGoal } from '#study/progress/course/puzzle-progress.ts';
-import { minutesForCards } from '#study/scheduling/review-time.ts';
+import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { describeRedo } from '#view/features/day/redo-offer.ts';
-import { hasLostAttempt, stepWords } from '#view/features/day/task-labels.ts';
+import { hasLostAttempt, describeCourseStep } from '#view/features/day/task-labels.ts';
 import type { DayProps } from './day-list.tsx';
 import styles from './returning.module.css';
-import { cardsRing, SightPicture, stepSight, type Sight } from './task-illustration.tsx';
+import {
+  buildCardsRing,
+  TaskIllustrationView,
+  getStepIllustration,
+  type TaskIllustration,
+} from './task-illustration.tsx';
 
-export function Offers({ day, drawings }: DayProps): VNode | null {
+export function DayOffers({ day, drawings }: DayProps): VNode | null {
   if (day.offers.length === 0) return null;
   return (
     <section class={styles.offers}>
@@ -28,7 +33,7 @@ export function Offers({ day, drawings }: DayProps): VNode | null {
               <Tile
                 href={href(path)}
                 hue={day.modules.find(({ id }) => id === module)?.hue}
-                picture={<SightPicture sight={sight} drawings={drawings} isSmall />}
+                picture={<TaskIllustrationView sight={sight} drawings={drawings} isSmall />}
                 {...{ kicker, title, note }}
               />
             </li>
@@ -40,35 +45,35 @@ export function Offers({ day, drawings }: DayProps): VNode | null {
 
 interface OfferWords extends Readonly<Record<'kicker' | 'title' | 'path', string>> {
   readonly module?: string;
-  readonly sight: Sight;
+  readonly sight: TaskIllustration;
   readonly note?: string | undefined;
 }
 
-function offerWords(offer: Offer, day: Day): OfferWords {
+function offerWords(offer: DayOffer, day: DayOverview): OfferWords {
   switch (offer.kind) {
     case 'redo': {
       const { title, reason, path } = describeRedo(offer);
-      const sight = stepSight(sectionStep(offer.module, offer.section, day.rows), day.rows);
+      const sight = getStepIllustration(buildSectionStep(offer.module, offer.section, day.rows), day.rows);
       const kicker = `Worth redoing · ${offer.section.minutes} min`;
       return { module: offer.module.id, sight, kicker, title, note: reason, path };
     }
     case 'step': {
       const { step } = offer;
-      const { title, note, path } = stepWords(step, day.rows);
+      const { title, note, path } = describeCourseStep(step, day.rows);
       const isBegun = step.kind === 'check' ? step.open !== undefined : step.at !== null;
       const kind = step.kind === 'section' && step.number !== null ? 'Next section' : note;
-      const tile = { module: step.module.id, sight: stepSight(step, day.rows), title, path };
-      const minutes = `${minutesForStep(step)} min`;
+      const tile = { module: step.module.id, sight: getStepIllustration(step, day.rows), title, path };
+      const minutes = `${estimateStepMinutes(step)} min`;
       if (hasLostAttempt(step, day.rows)) return { ...tile, kicker: `New attempt · ${minutes}`, note };
       return { ...tile, kicker: `${isBegun ? 'Continue' : kind} · ${minutes}` };
     }
     case 'newCards': {
-      const cards = day.collection ? reviewOf(day.collection).entries : [];
+      const cards = day.collection ? buildReview(day.collection).entries : [];
       const retries = cards.length - offer.cards;
       const title =
-        counted(offer.cards, 'new card') + (retries > 0 ? ` and ${counted(retries, 'retry', 'retries')}` : '');
-      const kicker = `Study more · ${minutesForCards(cards.length)} min`;
-      return { sight: cardsRing(day, cards), kicker, title, path: '/review/' };
+        formatCount(offer.cards, 'new card') + (retries > 0 ? ` and ${formatCount(retries, 'retry', 'retries')}` : '');
+      const kicker = `Study more · ${estimateReviewMinutes(cards.length)} min`;
+      return { sight: buildCardsRing(day, cards), kicker, title, path: '/review/' };
     }
     case 'puzzle': {
       const { id, module, title } = offer.puzzle;

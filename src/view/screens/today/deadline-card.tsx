@@ -1,21 +1,21 @@
 import type { VNode } from 'preact';
-import { capitalized } from '#base/capitalise.ts';
+import { capitalise } from '#base/capitalise.ts';
 import { formatCardsLeft, formatStepsLeft } from '#view/features/day/deadline-text.ts';
-import { formatDate, weekdayName } from '#view/features/formatting/format-date.ts';
-import type { Day } from '#study/planner/day-overview.ts';
+import { formatDate, formatWeekday } from '#view/features/formatting/format-date.ts';
+import type { DayOverview } from '#study/planner/day-overview.ts';
 import { hasWeekday, isChosenDay } from '#study/planner/deadline-pace.ts';
 import type { Deadline } from '#study/planner/deadline.ts';
 import { hasMissedChosenDays } from '#study/planner/missed-days.ts';
-import { countPlannedCards } from '#study/planner/new-cards.ts';
+import { countNewDeadlineCards } from '#study/planner/new-cards.ts';
 import { weekdays } from '#study/progress/log/settings.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import styles from './returning.module.css';
 
 /** It names dates and weekdays instead of saying "today", because a study day lasts past midnight. */
-export function DeadlineCard({ deadline, day }: { readonly deadline: Deadline; readonly day: Day }): VNode {
+export function DeadlineCard({ deadline, day }: { readonly deadline: Deadline; readonly day: DayOverview }): VNode {
   const { module, steps } = deadline;
-  const cards = day.collection && countPlannedCards(day.collection);
+  const cards = day.collection && countNewDeadlineCards(day.collection);
   const isFinished = steps.length === 0 && cards === 0;
   return (
     <a class={styles.deadline} href={href('/you/settings/#deadline')} data-hue={module?.hue}>
@@ -29,7 +29,7 @@ export function DeadlineCard({ deadline, day }: { readonly deadline: Deadline; r
 }
 
 /** Asks for the learner's days when the plan has reason to doubt them, and otherwise says which it counts on. */
-function StudyDays({ deadline, day }: { readonly deadline: Deadline; readonly day: Day }): VNode {
+function StudyDays({ deadline, day }: { readonly deadline: Deadline; readonly day: DayOverview }): VNode {
   const question = findQuestion(day);
   if (!question) return <span>{formatStudyDays(deadline, day)}</span>;
   return (
@@ -39,18 +39,18 @@ function StudyDays({ deadline, day }: { readonly deadline: Deadline; readonly da
   );
 }
 
-function findQuestion({ rows, today }: Day): { readonly reason: string; readonly action: string } | undefined {
+function findQuestion({ rows, today }: DayOverview): { readonly reason: string; readonly action: string } | undefined {
   if (rows.settings.readyByWeekdays === 0) return { reason: 'Which days will you study?', action: 'Choose your days' };
   if (hasMissedChosenDays(rows, today)) return { reason: 'Do your study days still fit?', action: 'Check your days' };
   return undefined;
 }
 
-function formatStudyDays({ nextDay, stepsAhead }: Deadline, { rows: { settings }, today }: Day): string {
+function formatStudyDays({ nextDay, stepsAhead }: Deadline, { rows: { settings }, today }: DayOverview): string {
   if (nextDay === null) return 'You have no study days left after this one.';
   if (stepsAhead < 0 && !isChosenDay(settings, today)) {
-    return `${weekdayName(today)} is a day off, so this can wait until ${weekdayName(nextDay)}.`;
+    return `${formatWeekday(today)} is a day off, so this can wait until ${formatWeekday(nextDay)}.`;
   }
   const chosen = weekdays.filter((_, index) => hasWeekday(settings.readyByWeekdays, index));
   if (chosen.length === weekdays.length) return 'Your days: every day.';
-  return `Your days: ${chosen.map((name) => capitalized(name.slice(0, 3))).join(', ')}.`;
+  return `Your days: ${chosen.map((name) => capitalise(name.slice(0, 3))).join(', ')}.`;
 }

@@ -2,15 +2,15 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { keepText, keptText } from '#device/services/device/web-storage.ts';
+import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
 import { moveEntryToLog } from '#device/services/journal/journal-to-log.ts';
 import { useServices } from '#device/services/services.ts';
-import { TryList } from '#view/ui/answers/answer-buttons.tsx';
+import { AnswerButtons } from '#view/ui/answers/answer-buttons.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Banner } from '#view/ui/drawing/banner.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { bringIntoView } from '#view/ui/layout/bring-into-view.ts';
-import { Deferred, loadAhead } from '#view/ui/layout/deferred.tsx';
+import { Deferred, preloadComponent } from '#view/ui/layout/deferred.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import styles from './today-screen.module.css';
 
@@ -41,17 +41,17 @@ export function FirstQuestion({ hook, start, answered, onAnswer }: FirstQuestion
 
   // The prerendered page has no tries, so the kept ones come after the first render.
   useLayoutEffect(() => {
-    const kept = keptText('localStorage', 'firstTries')?.split(' ');
+    const kept = readWebStorage('localStorage', 'firstTries')?.split(' ');
     if (kept) setTries(kept.filter((id) => hook.options.some((option) => option.id === id)));
   }, []);
   useLayoutEffect(() => {
-    if (latest) keepText('localStorage', 'firstTries', isClosed ? null : tries.join(' '));
+    if (latest) writeWebStorage('localStorage', 'firstTries', isClosed ? null : tries.join(' '));
   }, [tries, isClosed]);
 
   const tryAnswer = (choice: string): void => {
     setTries([...tries, choice]);
     if (tries.length > 0) return;
-    loadAhead(loadReplay).catch(() => {});
+    preloadComponent(loadReplay).catch(() => {});
     onAnswer();
     const given = { prompt: 'hook', choice, isRight: choice === right?.id };
     const entry = services.journal.add([{ kind: 'promptAnswered', ...given }], services.clock.now());
@@ -101,7 +101,7 @@ export function FirstQuestion({ hook, start, answered, onAnswer }: FirstQuestion
           {onward}
         </>
       ) : (
-        <TryList
+        <AnswerButtons
           options={isClosed ? options.filter(({ isRight }) => isRight) : options}
           onTap={isClosed ? undefined : tryAnswer}
         />

@@ -3,7 +3,7 @@ import type { TrackIndex } from '#content/compiled.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import { useMedia } from '#view/ui/layout/use-media-query.ts';
+import { useMediaQuery } from '#view/ui/layout/use-media-query.ts';
 import { FirstQuestion } from './first-question.tsx';
 import styles from './today-screen.module.css';
 
@@ -18,7 +18,7 @@ interface FirstVisitProps {
 export function FirstVisit({ track: { title, hook, modules, subject }, answered, onAnswer }: FirstVisitProps) {
   // Only a wide screen shows the covers, so the first paint of a phone must not pay for them.
   const [hasCovers, setCovers] = useState(false);
-  const isWide = useMedia('(min-width: 1080px)');
+  const isWide = useMediaQuery('(min-width: 1080px)');
   useEffect(() => setCovers(isWide), [isWide]);
   const first = modules[0];
   const section = hook?.startsAt ?? first?.sections[0]?.id;

@@ -6,13 +6,16 @@ import type { RememberedDay } from '#device/services/device/remembered-days.ts';
 import { ServicesContext, type Services } from '#device/services/services.ts';
 import { DayView } from './returning.tsx';
 import { readToday } from '#device/services/study/read-day.ts';
-import { Week } from './study-week.tsx';
+import { StudyWeek } from './study-week.tsx';
 
 /** Today and the week after it. */
 const DAYS = 8;
 
 /** Yields nothing if the log or the course cannot be read, or if nobody has begun the course. */
-export async function* daysAhead(services: Services, now: Instant): AsyncIterable<readonly [StudyDay, RememberedDay]> {
+export async function* renderUpcomingDays(
+  services: Services,
+  now: Instant,
+): AsyncIterable<readonly [StudyDay, RememberedDay]> {
   const { content } = services;
   const course = await Promise.all([content.track(), content.deck(), content.puzzles()]).catch(nullIfUnavailable);
   const read = course && (await readToday(services, course[0].modules));
@@ -21,7 +24,10 @@ export async function* daysAhead(services: Services, now: Instant): AsyncIterabl
     const day = read.value.dayAt({ ...now, at: now.at + ahead * DAY_MS });
     // The notice about open choices has a button, which could not work before the app has started.
     if (!day || day.openChoices > 0) return;
-    yield [day.today, { week: htmlOf(<Week day={day} />, services), steps: htmlOf(<DayView day={day} />, services) }];
+    yield [
+      day.today,
+      { week: htmlOf(<StudyWeek day={day} />, services), steps: htmlOf(<DayView day={day} />, services) },
+    ];
   }
 }
 

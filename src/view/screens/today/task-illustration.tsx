@@ -1,31 +1,36 @@
-import { nounFor } from '#base/plural.ts';
+import { pluralise } from '#base/plural.ts';
 import type { Drawings } from '#content/compiled.ts';
-import type { Day } from '#study/planner/day-overview.ts';
+import type { DayOverview } from '#study/planner/day-overview.ts';
 import type { QueuedCard } from '#study/scheduling/session.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import { Ring, type RingProps } from '#view/ui/drawing/progress-ring.tsx';
-import { CHECK_ITEMS } from '#study/assessment/check-size.ts';
+import { ProgressRing, type ProgressRingProps } from '#view/ui/drawing/progress-ring.tsx';
+import { ITEMS_PER_CHECK } from '#study/assessment/check-size.ts';
 import type { CourseStep } from '#study/progress/course/next-step.ts';
-import { type Standing, lastResult } from '#study/progress/course/standing.ts';
+import { type Standing, findLastCheckResult } from '#study/progress/course/standing.ts';
 
 /** A ring that is computed from the day, or the name of one of the course's drawings. */
-export type Sight = RingProps | string;
+export type TaskIllustration = ProgressRingProps | string;
 
 interface SightPictureProps {
-  readonly sight: Sight;
+  readonly sight: TaskIllustration;
   /** `null` until they have been loaded, because the day does not wait for them. Meanwhile, their room is kept. */
   readonly drawings: Drawings | null;
   readonly isSmall?: boolean;
 }
 
-export function SightPicture({ sight, drawings, isSmall }: SightPictureProps) {
+export function TaskIllustrationView({ sight, drawings, isSmall }: SightPictureProps) {
   if (typeof sight === 'string') return drawings ? <DrawingView drawing={drawings[sight]} isDecorative /> : <span />;
   const { nodes, centre } = sight;
-  return <Ring nodes={nodes} centre={isSmall && centre && 'count' in centre ? { count: centre.count } : centre} />;
+  return (
+    <ProgressRing nodes={nodes} centre={isSmall && centre && 'count' in centre ? { count: centre.count } : centre} />
+  );
 }
 
 /** One node for each card of the day, in the hue of its module. Those that are done are lit. */
-export function cardsRing({ collection, modules, today, isDone }: Day, cards: readonly QueuedCard[]): RingProps {
+export function buildCardsRing(
+  { collection, modules, today, isDone }: DayOverview,
+  cards: readonly QueuedCard[],
+): ProgressRingProps {
   const waiting = cards.map(({ card }) => card);
   const done = [...(collection?.rows.values() ?? [])].filter(({ card, lastDay }) => {
     return lastDay === today && !waiting.includes(card);
@@ -34,7 +39,7 @@ export function cardsRing({ collection, modules, today, isDone }: Day, cards: re
     isLit,
     hue: modules.find(({ id }) => id === collection?.cards.get(card)?.module)?.hue,
   });
-  const unit = nounFor(waiting.length, 'card');
+  const unit = pluralise(waiting.length, 'card');
   return {
     nodes: [...done.map(({ card }) => node(card, true)), ...waiting.map((card) => node(card, false))],
     centre: waiting.length > 0 || !isDone ? { count: String(waiting.length), unit } : { seal: true },
@@ -42,12 +47,12 @@ export function cardsRing({ collection, modules, today, isDone }: Day, cards: re
 }
 
 /** A section has its drawing. A check has a node for each question and, as everywhere, its score in the middle. */
-export function stepSight(step: CourseStep, standing: Standing): Sight {
+export function getStepIllustration(step: CourseStep, standing: Standing): TaskIllustration {
   if (step.kind === 'section') return `section:${step.section.id}`;
-  const last = step.open ? null : lastResult(step.module.id, standing);
+  const last = step.open ? null : findLastCheckResult(step.module.id, standing);
   const { right: lit, of } = last ?? {
     right: step.open?.answers.length ?? 0,
-    of: step.open?.items.length ?? CHECK_ITEMS,
+    of: step.open?.items.length ?? ITEMS_PER_CHECK,
   };
   return {
     nodes: Array.from({ length: of }, (_, index) => ({ isLit: index < lit })),

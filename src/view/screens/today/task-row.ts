@@ -1,11 +1,11 @@
 /** What a row of Today's list says. */
-import { counted } from '#base/plural.ts';
-import type { Day } from '#study/planner/day-overview.ts';
+import { formatCount } from '#base/plural.ts';
+import type { DayOverview } from '#study/planner/day-overview.ts';
 import type { Task } from '#study/planner/tasks.ts';
-import { stepsFinishedOn, type FinishedStep } from '#study/progress/course/finished-steps.ts';
+import { listStepsFinishedOn, type FinishedStep } from '#study/progress/course/finished-steps.ts';
 import { dayStartMs } from '#study/scheduling/study-day.ts';
 import { describeRetake } from '#view/features/day/retake-notice.ts';
-import { taskWords } from '#view/features/day/task-labels.ts';
+import { describeTask } from '#view/features/day/task-labels.ts';
 
 interface TaskRow extends Readonly<Record<'title' | 'note', string>> {
   /** Absent while there's nothing to open. */
@@ -18,13 +18,13 @@ interface TaskRow extends Readonly<Record<'title' | 'note', string>> {
 
 const REVIEW = 'Today’s review';
 
-export function taskRow(task: Task, day: Day): TaskRow {
+export function buildTaskRow(task: Task, day: DayOverview): TaskRow {
   const { laterMinutes } = day.plan;
   switch (task.kind) {
     case 'course':
-      return { ...taskWords(task, day.rows), minutes: task.minutes, isDone: false };
+      return { ...describeTask(task, day.rows), minutes: task.minutes, isDone: false };
     case 'review': {
-      const words = taskWords(task, day.rows);
+      const words = describeTask(task, day.rows);
       const note = laterMinutes > 0 ? `${words.note}, and more as you read` : words.note;
       return { ...words, note, minutes: task.minutes + laterMinutes, isDone: false };
     }
@@ -32,7 +32,7 @@ export function taskRow(task: Task, day: Day): TaskRow {
       return { title: REVIEW, note: 'Opens after the next section', minutes: laterMinutes, isDone: false };
     case 'reviewDone': {
       const { toRetry } = day.left;
-      const note = counted(task.cards, 'card') + (toRetry > 0 ? ` · ${counted(toRetry, 'card')} to retry` : '');
+      const note = formatCount(task.cards, 'card') + (toRetry > 0 ? ` · ${formatCount(toRetry, 'card')} to retry` : '');
       return { title: REVIEW, note, ...(toRetry > 0 && { path: '/review/#retry' }), minutes: 0, isDone: true };
     }
     case 'courseDone':
@@ -43,10 +43,10 @@ export function taskRow(task: Task, day: Day): TaskRow {
 /** The task keeps the name of the day's first step. A deadline asks for several, and then a failed check must not hide among them. */
 function finishedWords(
   { sections, checks }: Extract<Task, { kind: 'courseDone' }>,
-  day: Day,
+  day: DayOverview,
 ): Omit<TaskRow, 'minutes' | 'isDone'> {
   const { rows, today, plan, collection } = day;
-  const steps = stepsFinishedOn({ at: dayStartMs(today, rows.offset), offset: rows.offset }, rows).filter(
+  const steps = listStepsFinishedOn({ at: dayStartMs(today, rows.offset), offset: rows.offset }, rows).filter(
     ({ kind }) => kind === 'check' || sections > 0,
   );
   // A section whose cards were started before today was probably only reopened to look something up.
@@ -60,7 +60,7 @@ function finishedWords(
   if (!step) return { title: 'The course', note: 'Finished for today', path: '/learn/' };
   const others = Object.entries({ section: sections, check: checks }).flatMap(([kind, count]) => {
     const rest = Math.min(count, steps.filter((each) => each.kind === kind).length) - Number(step.kind === kind);
-    return rest > 0 ? [counted(rest, kind === step.kind ? `more ${kind}` : kind)] : [];
+    return rest > 0 ? [formatCount(rest, kind === step.kind ? `more ${kind}` : kind)] : [];
   });
   const more = others.length > 0 ? ` · plus ${others.join(' and ')}` : '';
   const { id } = step.module;

@@ -3,27 +3,30 @@ import { useState } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
 import { readFirstPaint } from '#device/services/device/first-paint.ts';
 import type { RememberedDay } from '#device/services/device/remembered-days.ts';
-import { Deferred, loadAhead } from '#view/ui/layout/deferred.tsx';
+import { Deferred, preloadComponent } from '#view/ui/layout/deferred.tsx';
 import { Logo } from '#view/ui/styles/logo.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { isInstallLineDue } from '#view/features/saving/install-banner-due.ts';
+import { isInstallBannerDue } from '#view/features/saving/install-banner-due.ts';
 import { FirstVisit } from './first-visit.tsx';
-import type { Visitor } from './returning.tsx';
+import type { VisitorKind } from './returning.tsx';
 import styles from './today-screen.module.css';
 
 export const todayScreen: Screen<TrackIndex> = {
   load: async (_params, content) => {
     // If this code cannot be loaded now, the view tries again.
-    const [track] = await Promise.all([content.track(), isExpectedBack() && loadAhead(loadReturning).catch(() => {})]);
+    const [track] = await Promise.all([
+      content.track(),
+      isExpectedBack() && preloadComponent(loadReturning).catch(() => {}),
+    ]);
     return track;
   },
   title: () => 'Today',
   View: TodayView,
 };
 
-const loadReturning = async () => (await import('./returning.tsx')).Returning;
-const loadInstallLine = async () => (await import('#view/features/saving/install-banner.tsx')).InstallLine;
+const loadReturning = async () => (await import('./returning.tsx')).ReturningView;
+const loadInstallLine = async () => (await import('#view/features/saving/install-banner.tsx')).InstallBanner;
 const isExpectedBack = (): boolean => readFirstPaint().isReturning === true;
 
 /**
@@ -32,10 +35,10 @@ const isExpectedBack = (): boolean => readFirstPaint().isReturning === true;
  * part for returning learners is loaded together with the code that reads the log.
  */
 function TodayView({ data: track }: { readonly data: TrackIndex }) {
-  const [visitor, setVisitor] = useState<Visitor>('unknown');
+  const [visitor, setVisitor] = useState<VisitorKind>('unknown');
   const [answered, setAnswered] = useState<string | null>(null);
   const [week, setWeek] = useState<ComponentChildren>(null);
-  const onVisitor = (next: Visitor, choice: string | null, days: ComponentChildren) => {
+  const onVisitor = (next: VisitorKind, choice: string | null, days: ComponentChildren) => {
     // Somebody who is answering the first question keeps seeing it, even if the log turns out to be unreadable.
     setVisitor((before) => (before === 'first' && next !== 'returning' ? before : next));
     setAnswered(choice);
@@ -63,7 +66,7 @@ function TodayView({ data: track }: { readonly data: TrackIndex }) {
         {visitor === 'unknown' && <Remembered part="steps" />}
         <Deferred load={loadReturning} props={{ track, onVisitor }} />
       </div>
-      {isInstallLineDue.value && visitor !== 'unknown' && (
+      {isInstallBannerDue.value && visitor !== 'unknown' && (
         <Deferred load={loadInstallLine} props={{ hasProgress: visitor === 'returning' }} />
       )}
     </div>

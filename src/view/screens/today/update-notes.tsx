@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { UpdateNote } from '#content/track.ts';
 import { useCollection } from '#view/features/memory/use-collection.ts';
 import { Prose } from '#view/figures/prose.tsx';
@@ -19,7 +19,7 @@ interface UpdateNotesProps {
 }
 
 /** What has changed in the course. It waits for the learner's cards, because a link that arrived later would move it. */
-export function UpdateNotes({ notes }: UpdateNotesProps): VNode | null {
+export function UpdateNotesPanel({ notes }: UpdateNotesProps): VNode | null {
   const collection = useCollection();
   return collection && <NotesPanel notes={notes} retiredCount={findRetiredCards(collection).length} />;
 }
@@ -42,7 +42,7 @@ function NotesPanel({ notes, retiredCount }: UpdateNotesProps & { readonly retir
       ))}
       {retiredCount > 0 && (
         <a class={styles.retired} href={href(RETIRED_CARDS_PATH)}>
-          See {counted(retiredCount, 'retired card')}
+          See {formatCount(retiredCount, 'retired card')}
         </a>
       )}
       <IconButton icon="cross" label="Dismiss what’s new" onClick={dismiss} />

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { createDigitShortcuts, useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import styles from './option-row.module.css';
 import { type AnswerOption, OptionRow, OptionText } from './option-row.tsx';
 
@@ -12,8 +12,8 @@ interface TryListProps {
 }
 
 /** Options that answer with one tap or digit. The caller decides whether a wrong answer gets another try. */
-export function TryList({ options, onTap, labelledBy }: TryListProps): VNode {
-  useShortcuts(onTap ? digitKeys(options, ({ id }) => onTap(id)) : {});
+export function AnswerButtons({ options, onTap, labelledBy }: TryListProps): VNode {
+  useShortcuts(onTap ? createDigitShortcuts(options, ({ id }) => onTap(id)) : {});
   return (
     <div class={styles.rows} role="group" aria-label="Your answer" aria-labelledby={labelledBy}>
       {options.map(({ id, text, isRight, why }, index) => (

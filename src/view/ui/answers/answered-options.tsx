@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { WORD_GAP } from '#view/ui/text/word-separator.ts';
+import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
 import styles from './option-row.module.css';
 import { type AnswerOption, OptionRow, OptionText } from './option-row.tsx';
 
@@ -44,7 +44,7 @@ export function AnsweredRow({ text, isRight, why, note }: AnsweredRowProps): VNo
   return (
     <OptionRow as="li" isRight={isRight} why={reason}>
       <div class={styles.head}>
-        <OptionText text={[text, WORD_GAP]} isRight={isRight} />
+        <OptionText text={[text, WORD_SEPARATOR]} isRight={isRight} />
       </div>
     </OptionRow>
   );

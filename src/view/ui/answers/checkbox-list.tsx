@@ -1,6 +1,6 @@
-import { Choices, type ChoicesProps } from './option-list.tsx';
+import { ChoiceGroup, type ChoiceGroupProps } from './option-list.tsx';
 
-interface CheckboxListProps extends ChoicesProps {
+interface CheckboxListProps extends ChoiceGroupProps {
   readonly chosen: readonly string[];
   readonly onChoose: (chosen: readonly string[]) => void;
   /** How many of the options are right. */
@@ -9,15 +9,21 @@ interface CheckboxListProps extends ChoicesProps {
 
 /** A list from which several options are chosen. It says how many are right. */
 export function CheckboxList({ chosen, onChoose, count, ...rest }: CheckboxListProps) {
-  const hint = rest.right === undefined && countHint(count, chosen);
+  const hint = rest.right === undefined && formatSelectionHint(count, chosen);
   return (
-    <Choices type="checkbox" chosen={chosen} onChoose={(id) => onChoose(toggled(chosen, id))} hint={hint} {...rest} />
+    <ChoiceGroup
+      type="checkbox"
+      chosen={chosen}
+      onChoose={(id) => onChoose(toggleOptionId(chosen, id))}
+      hint={hint}
+      {...rest}
+    />
   );
 }
 
-export const countHint = (count: number, chosen: readonly string[]): string =>
+export const formatSelectionHint = (count: number, chosen: readonly string[]): string =>
   `Choose ${count} (${chosen.length} selected)`;
 
 /** Adds an option to the chosen ones, or removes it. */
-export const toggled = (chosen: readonly string[], id: string): readonly string[] =>
+export const toggleOptionId = (chosen: readonly string[], id: string): readonly string[] =>
   chosen.includes(id) ? chosen.filter((other) => other !== id) : [...chosen, id];

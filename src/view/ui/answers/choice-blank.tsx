@@ -2,7 +2,7 @@ import { classNames } from '#view/ui/styles/class-names.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import blank from './choice-blank.module.css';
 import styles from '#view/ui/controls/select.module.css';
-import { WORD_GAP } from '#view/ui/text/word-separator.ts';
+import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
 
 interface BlankProps {
   /** The number of the gap, if the sentence has several. */
@@ -22,7 +22,7 @@ export function FilledBlank({ number, options, chosen, right }: FilledBlankProps
   if (right === undefined) {
     return (
       <span class={classNames(blank.gap, chosen === null && blank.empty)}>
-        {chosen === null && <span class="hidden-text">blank{number !== undefined && WORD_GAP}</span>}
+        {chosen === null && <span class="hidden-text">blank{number !== undefined && WORD_SEPARATOR}</span>}
         {number !== undefined && <span class={blank.number}>{number}</span>}
         {wordsOf(chosen)}
       </span>

@@ -1,7 +1,7 @@
 import type { Grade } from '#study/scheduling/memory.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
-import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { createDigitShortcuts, useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import styles from './grade-buttons.module.css';
 
 interface GradesProps {
@@ -29,9 +29,9 @@ const pairs: readonly (readonly GradeButton[])[] = [
   ],
 ];
 
-export function Grades({ due, onGrade, isOff = false }: GradesProps) {
+export function GradeButtons({ due, onGrade, isOff = false }: GradesProps) {
   const hasKeys = shortcutsEnabled.value;
-  useShortcuts(digitKeys(pairs.flat(), ({ grade }) => onGrade(grade)));
+  useShortcuts(createDigitShortcuts(pairs.flat(), ({ grade }) => onGrade(grade)));
   return (
     <div class={`buttons ${styles.grades}`} data-whole role="group" aria-label="How well did you know it?">
       {pairs.map((pair, index) => (

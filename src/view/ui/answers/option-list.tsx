@@ -1,14 +1,14 @@
 import type { VNode } from 'preact';
 import { useId } from 'preact/hooks';
-import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { createDigitShortcuts, useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import row from './option-row.module.css';
 import { type AnswerOption, OptionRow, OptionText } from './option-row.tsx';
 import styles from './option.module.css';
-import { FoldedOptions } from './other-options.tsx';
+import { CollapsibleOptions } from './other-options.tsx';
 import { QuestionGroup, type QuestionGroupProps } from './question-group.tsx';
 
 /** What a list of options needs, whether one or several of them are chosen. */
-export interface ChoicesProps extends QuestionGroupProps {
+export interface ChoiceGroupProps extends QuestionGroupProps {
   readonly options: readonly AnswerOption[];
   /**
    * The ids of the right options, once the question is answered. Every option then explains why it is right or wrong.
@@ -20,31 +20,34 @@ export interface ChoicesProps extends QuestionGroupProps {
   readonly onSubmit?: (() => void) | undefined;
 }
 
-export interface OptionListProps extends ChoicesProps {
+export interface OptionListProps extends ChoiceGroupProps {
   readonly chosen: string | null;
   readonly onChoose: (id: string) => void;
 }
 
 /** A list from which one option is chosen. It has native radio buttons, so the arrow keys work. */
 export function OptionList({ chosen, ...rest }: OptionListProps) {
-  return <Choices type="radio" chosen={chosen === null ? [] : [chosen]} {...rest} />;
+  return <ChoiceGroup type="radio" chosen={chosen === null ? [] : [chosen]} {...rest} />;
 }
 
-interface ListProps extends ChoicesProps {
+interface ListProps extends ChoiceGroupProps {
   readonly type: 'radio' | 'checkbox';
   readonly chosen: readonly string[];
   /** Called with the id of the option that the learner has tapped. */
   readonly onChoose: (id: string) => void;
 }
 
-export function Choices({ type, options, chosen, onChoose, right, hasKeys, onSubmit, ...group }: ListProps): VNode {
+export function ChoiceGroup({ type, options, chosen, onChoose, right, hasKeys, onSubmit, ...group }: ListProps): VNode {
   const name = useId();
-  const keys = { ...(hasKeys && digitKeys(options, ({ id }) => onChoose(id))), ...(onSubmit && { Enter: onSubmit }) };
+  const keys = {
+    ...(hasKeys && createDigitShortcuts(options, ({ id }) => onChoose(id))),
+    ...(onSubmit && { Enter: onSubmit }),
+  };
   useShortcuts(right ? {} : keys);
   return (
     <QuestionGroup {...group}>
       {right ? (
-        <FoldedOptions
+        <CollapsibleOptions
           {...{ options, chosen, right }}
           chosenNote={type === 'checkbox' ? 'You chose this.' : undefined}
         />

@@ -8,7 +8,7 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 import optionCss from './option-row.module.css';
 import styles from './order-list.module.css';
 import { QuestionGroup, type QuestionGroupProps } from './question-group.tsx';
-import { holdPage, useRowDrag } from './use-row-drag.ts';
+import { preventScrollWhileDragging, useRowDrag } from './use-row-drag.ts';
 
 interface OrderListProps extends QuestionGroupProps {
   /** The steps in any order. `order` tells how the learner has arranged them. */
@@ -56,7 +56,7 @@ export function OrderList({ steps, order, onReorder, right, ...group }: OrderLis
             key={step}
             class={classNames(optionCss.box, styles.step)}
             onPointerDown={startDrag}
-            onTouchMove={holdPage}
+            onTouchMove={preventScrollWhileDragging}
           >
             <span class={styles.handle} data-handle aria-hidden="true">
               {index + 1}

@@ -7,7 +7,7 @@ import type { AnswerOption } from './option-row.tsx';
 import styles from './option.module.css';
 
 /** The chosen and the right options with their reasons, and a fold with the others. */
-export function FoldedOptions({ options, ...answer }: ComponentProps<typeof AnsweredOptions>): VNode {
+export function CollapsibleOptions({ options, ...answer }: ComponentProps<typeof AnsweredOptions>): VNode {
   const isMarked = ({ id }: AnswerOption): boolean => answer.chosen.includes(id) || answer.right.includes(id);
   return (
     <div>
@@ -22,19 +22,19 @@ const OTHERS = ['one', 'two', 'three', 'four', 'five'];
 export function OtherOptions({ options }: { readonly options: readonly AnswerOption[] }): VNode | null {
   if (options.length === 0) return null;
   return (
-    <AnswerFold summary={`Why not the other ${OTHERS[options.length - 1] ?? options.length}?`}>
+    <AnswerDisclosure summary={`Why not the other ${OTHERS[options.length - 1] ?? options.length}?`}>
       {options.map(({ id, text, why }) => (
         <div key={id}>
           <strong>{text}</strong>
           {why && <p>{why}</p>}
         </div>
       ))}
-    </AnswerFold>
+    </AnswerDisclosure>
   );
 }
 
 /** A quiet fold below an answer, which comes into view when it opens. */
-export function AnswerFold(props: ComponentProps<typeof Disclosure>): VNode {
+export function AnswerDisclosure(props: ComponentProps<typeof Disclosure>): VNode {
   const fold = useRef<HTMLDivElement>(null);
   const onToggle = (isOpen: boolean): void => {
     props.onToggle?.(isOpen);

@@ -38,7 +38,7 @@ export function useRowDrag(onDrop: (from: number, to: number) => void) {
 }
 
 /** Keeps the page still while a row is dragged. A browser only waits for this if the row had it before the touch. */
-export function holdPage(touchMove: TouchEvent & { readonly currentTarget: HTMLElement }): void {
+export function preventScrollWhileDragging(touchMove: TouchEvent & { readonly currentTarget: HTMLElement }): void {
   if ('dragged' in touchMove.currentTarget.dataset) touchMove.preventDefault();
 }
 

@@ -8,7 +8,7 @@ interface RailProps {
 }
 
 /** A thin progress bar. */
-export function Rail({ value, label }: RailProps) {
+export function ProgressBar({ value, label }: RailProps) {
   return (
     <progress
       class={styles.rail}

@@ -46,7 +46,7 @@ export function Button({ children, variant = 'plain', href, elementRef, ...rest 
       class={look}
       type={rest.type ?? 'button'}
       data-primary={isPrimary}
-      onClick={clickUnlessOff(rest)}
+      onClick={clickUnlessDisabled(rest)}
       aria-disabled={rest.isOff ? 'true' : undefined}
       aria-pressed={rest.isPressed}
       aria-describedby={rest.describedBy}
@@ -59,7 +59,7 @@ export function Button({ children, variant = 'plain', href, elementRef, ...rest 
 }
 
 /** Returns a click handler that does nothing while the button is off, and keeps it from submitting its form. */
-export function clickUnlessOff({ isOff, onClick }: Pick<ButtonProps, 'isOff' | 'onClick'>) {
+export function clickUnlessDisabled({ isOff, onClick }: Pick<ButtonProps, 'isOff' | 'onClick'>) {
   return (event: MouseEvent) => {
     if (isOff) event.preventDefault();
     else onClick?.(event);

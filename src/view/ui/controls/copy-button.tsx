@@ -19,7 +19,7 @@ export function CopyButton({ text, instead = 'Select the text instead.', childre
     return () => clearTimeout(timer);
   }, [outcome]);
   const copy = async (): Promise<void> => {
-    const isCopied = await copied(text());
+    const isCopied = await copyToClipboard(text());
     setOutcome({ isCopied });
     announce(isCopied ? 'Copied.' : `This browser doesn’t allow copying. ${instead}`);
   };
@@ -32,7 +32,7 @@ export function CopyButton({ text, instead = 'Select the text instead.', childre
 }
 
 /** Returns whether it worked. Old browsers have no clipboard, and neither have pages without HTTPS. */
-export async function copied(text: string): Promise<boolean> {
+export async function copyToClipboard(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
     return true;

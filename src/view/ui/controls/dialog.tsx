@@ -4,7 +4,7 @@ import { moveFocus } from '#view/ui/layout/focus.ts';
 import { announceClosed, LiveRegion } from '#view/ui/layout/live-region.tsx';
 import { lockScrolling } from '#view/ui/layout/lock-scrolling.ts';
 import { IconButton } from './icon-button.tsx';
-import { IsInDialog } from './shortcuts.ts';
+import { InDialogContext } from './shortcuts.ts';
 import styles from './dialog.module.css';
 
 export interface DialogProps {
@@ -81,7 +81,7 @@ export function Dialog(props: DialogProps) {
             <h2 id={titleId}>{title}</h2>
             <IconButton icon="cross" label="Close" onClick={dismiss} />
           </div>
-          <IsInDialog.Provider value>{children}</IsInDialog.Provider>
+          <InDialogContext.Provider value>{children}</InDialogContext.Provider>
           {actions !== undefined && <div class="buttons even">{actions}</div>}
           <LiveRegion dialog={titleId} />
         </div>

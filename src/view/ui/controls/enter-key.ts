@@ -1,7 +1,7 @@
 const COMPOSITION_KEY_CODE = 229;
 
 /** The props of a one-line field in which Enter goes on. `label` is what the on-screen keyboard writes on that key. */
-export function onEnter(label: 'go' | 'next' | 'done', goOn: (field: HTMLElement) => void) {
+export function enterKeyProps(label: 'go' | 'next' | 'done', goOn: (field: HTMLElement) => void) {
   return {
     enterkeyhint: label,
     onKeyDown: (event: KeyboardEvent): void => {
@@ -15,6 +15,6 @@ export function onEnter(label: 'go' | 'next' | 'done', goOn: (field: HTMLElement
 }
 
 /** Moves the focus to the next field for longer text in the same form or fold. */
-export function focusNextText(field: HTMLElement): void {
+export function focusNextTextarea(field: HTMLElement): void {
   field.closest('form, details')?.querySelector('textarea')?.focus();
 }

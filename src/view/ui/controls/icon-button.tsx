@@ -1,4 +1,4 @@
-import { clickUnlessOff } from './button.tsx';
+import { clickUnlessDisabled } from './button.tsx';
 import { Icon, type IconName } from '#view/ui/styles/icon.tsx';
 import styles from './icon-button.module.css';
 
@@ -15,7 +15,7 @@ export function IconButton({ icon, label, onClick, isOff = false }: IconButtonPr
     <button
       class={styles.iconButton}
       type="button"
-      onClick={clickUnlessOff({ isOff, onClick })}
+      onClick={clickUnlessDisabled({ isOff, onClick })}
       aria-label={label}
       title={label}
       aria-disabled={isOff ? 'true' : undefined}

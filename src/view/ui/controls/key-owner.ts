@@ -10,7 +10,7 @@ const SELECTIONS = '[data-frame] :is([type=radio], [type=checkbox], [data-chosen
 /** The button on a study screen that has the focus only because of a click. */
 let clicked: Element | null = null;
 
-export function isNeededByControl({ key, target }: KeyboardEvent): boolean {
+export function isKeyNeededByControl({ key, target }: KeyboardEvent): boolean {
   if (!(target instanceof Element) || (key === 'Enter' && target.matches(SELECTIONS))) return false;
   if (target.closest(TYPING)) return true;
   if (key === ' ' || key === 'Enter') return target !== clicked && target.closest(`input, ${BUTTONS}`) !== null;
@@ -47,7 +47,7 @@ function setClicked(button: Element | null): void {
 }
 
 /** Browsers press the focused button again for as long as Enter is held. Returns a function that allows it again. */
-export const ignoreHeldKeys = (): (() => void) =>
+export const ignoreKeyRepeat = (): (() => void) =>
   onWindowEvents({
     keydown: (event) => {
       const { repeat, key } = event as KeyboardEvent;

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { WORD_GAP } from '#view/ui/text/word-separator.ts';
+import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
 import styles from './link-row.module.css';
 
 interface LinkRowProps {
@@ -17,7 +17,7 @@ export function LinkRow({ href, children, end, onClick }: LinkRowProps) {
       <span>{children}</span>
       {end !== undefined && (
         <span class={styles.end}>
-          {typeof end !== 'object' && WORD_GAP}
+          {typeof end !== 'object' && WORD_SEPARATOR}
           {end}
         </span>
       )}

@@ -4,9 +4,9 @@ import { useShortcuts } from './shortcuts.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import field from './number-field.module.css';
 import styles from '#view/ui/answers/option.module.css';
-import { ambiguityWords } from './number-input.ts';
-import { onEnter } from './enter-key.ts';
-import { showWholeField } from './scroll-field-into-view.ts';
+import { describeAmbiguousNumber } from './number-input.ts';
+import { enterKeyProps } from './enter-key.ts';
+import { scrollFieldIntoView } from './scroll-field-into-view.ts';
 
 interface NumberFieldProps {
   /** Whether typing a digit anywhere on the page goes into this field. */
@@ -28,7 +28,7 @@ interface NumberFieldProps {
 export function NumberField(props: NumberFieldProps) {
   const { label, isLabelShown = true, takesDigits, unit, value, onInput, onSubmit, error } = props;
   const id = useId();
-  const ambiguity = ambiguityWords(value, { unit });
+  const ambiguity = describeAmbiguousNumber(value, { unit });
   const note = error ?? ambiguity;
   useEffect(() => void (ambiguity && announce(ambiguity)), [ambiguity]);
   // The field doesn't take the focus by itself, because a screen reader would then skip the question.
@@ -48,11 +48,11 @@ export function NumberField(props: NumberFieldProps) {
         <input
           id={id}
           type="text"
-          onFocus={showWholeField}
+          onFocus={scrollFieldIntoView}
           inputMode="decimal"
           autoComplete="off"
           value={value}
-          {...(onSubmit && onEnter('go', onSubmit))}
+          {...(onSubmit && enterKeyProps('go', onSubmit))}
           aria-invalid={error !== undefined}
           aria-describedby={`${id}-unit ${id}-error`}
           onInput={(event) => onInput(event.currentTarget.value)}

@@ -22,7 +22,7 @@ const unitSpellings = [
 ];
 
 /** Returns `undefined` if the text is not a number. Where a mark is ambiguous, the locale decides. */
-export function numberTyped(typed: string, reading: Reading = {}): number | undefined {
+export function parseNumberInput(typed: string, reading: Reading = {}): number | undefined {
   const text = bare(typed, reading);
   const { whole, mark, decimals = '' } = GROUPED.exec(text)?.groups ?? {};
   const isDecimal = AMBIGUOUS.test(text) && mark === decimalMark(reading);
@@ -31,7 +31,7 @@ export function numberTyped(typed: string, reading: Reading = {}): number | unde
 }
 
 /** Says how an ambiguous number is understood and how to write the other one, or returns `undefined` for any other text. */
-export function ambiguityWords(typed: string, reading: Reading = {}): string | undefined {
+export function describeAmbiguousNumber(typed: string, reading: Reading = {}): string | undefined {
   const text = bare(typed, reading);
   if (!AMBIGUOUS.test(text)) return undefined;
   const mark = decimalMark(reading);
@@ -42,7 +42,7 @@ export function ambiguityWords(typed: string, reading: Reading = {}): string | u
 }
 
 /** A text that `numberTyped` reads as this number in every locale. */
-export const numberText = (value: number): string => String(value) + (AMBIGUOUS.test(String(value)) ? '0' : '');
+export const formatNumberInput = (value: number): string => String(value) + (AMBIGUOUS.test(String(value)) ? '0' : '');
 
 const decimalMark = ({ locale = globalThis.navigator?.language }: Reading): string =>
   new Intl.NumberFormat(locale).format(0.5).includes(',') ? ',' : '.';

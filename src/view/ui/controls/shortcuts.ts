@@ -1,16 +1,16 @@
 import { createContext } from 'preact';
 import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
-import { isNeededByControl } from './key-owner.ts';
+import { isKeyNeededByControl } from './key-owner.ts';
 import { shortcutsEnabled } from './shortcuts-enabled.ts';
 
 /** Maps keys to actions. Keys are named as in `KeyboardEvent.key`, but letters are always in lower case. */
 export type Shortcuts = Readonly<Record<string, () => void>>;
 
 /** While a dialog is open, only the shortcuts of the controls inside it work. */
-export const IsInDialog = createContext(false);
+export const InDialogContext = createContext(false);
 
 /** False for the controls of a question that doesn't have the focus, on a page with several. */
-export const HasKeys = createContext(true);
+export const ShortcutsActiveContext = createContext(true);
 
 /**
  * Makes single-key shortcuts work while the component is on screen. A shortcut does nothing if the focused control
@@ -18,13 +18,13 @@ export const HasKeys = createContext(true);
  * keys that no other shortcut has taken.
  */
 export function useShortcuts(shortcuts: Shortcuts, { isFallback = false } = {}): void {
-  const isInDialog = useContext(IsInDialog);
+  const isInDialog = useContext(InDialogContext);
   const latest = useRef(shortcuts);
-  latest.current = useContext(HasKeys) ? shortcuts : {};
+  latest.current = useContext(ShortcutsActiveContext) ? shortcuts : {};
   // An ordinary effect would miss a key that is pressed right after the screen has appeared.
   useLayoutEffect(() => {
     const press = (event: KeyboardEvent) => {
-      if (!shortcutsEnabled.value || !isPlainPress(event) || isNeededByControl(event)) return;
+      if (!shortcutsEnabled.value || !isPlainPress(event) || isKeyNeededByControl(event)) return;
       if (!isInDialog && document.querySelector('dialog[open]')) return;
       const action = actionOf(event, latest.current);
       if (action === undefined) return;
@@ -39,7 +39,7 @@ export function useShortcuts(shortcuts: Shortcuts, { isFallback = false } = {}):
 }
 
 /** The digits from 1 upwards, each of which chooses one of the options. */
-export const digitKeys = <Option>(options: readonly Option[], choose: (option: Option) => void): Shortcuts =>
+export const createDigitShortcuts = <Option>(options: readonly Option[], choose: (option: Option) => void): Shortcuts =>
   Object.fromEntries(options.map((option, index) => [index + 1, () => choose(option)]));
 
 /** Some layouts need AltGr for a key such as the slash, and Windows reports that as Ctrl and Alt. */

@@ -1,7 +1,7 @@
-import type { Drawing, DrawnNode, DrawnWire, Point } from '#content/figures/drawing.ts';
+import type { Drawing, DrawingNode, DrawingWire, Point } from '#content/figures/drawing.ts';
 import styles from './drawing.module.css';
-import { edgeOf, nodeBox, pointAlong } from './geometry.ts';
-import { Cross, Message, Node, Note } from './shapes.tsx';
+import { getEdgePoint, getNodeHalfSize, pointAlong } from './geometry.ts';
+import { Cross, WireMessage, NodeShape, TextShape } from './shapes.tsx';
 import { Wire } from './wire.tsx';
 
 interface DrawingViewProps {
@@ -25,50 +25,55 @@ export function DrawingView({ drawing, isDecorative = false }: DrawingViewProps)
 
 /** The inside of a drawing, for a canvas of another size. */
 export function DrawingParts({ nodes, wires = [], notes = [] }: Pick<Drawing, 'nodes' | 'wires' | 'notes'>) {
-  const laid = wires.map((wire) => layWire(wire, nodes));
+  const laid = wires.map((wire) => layOutWire(wire, nodes));
   return (
     <>
       {laid.map((wire, index) => (
         <Wire key={index} {...wire} />
       ))}
       {nodes.map((node) => (
-        <Node key={node.id} {...node} />
+        <NodeShape key={node.id} {...node} />
       ))}
       {laid.map((wire, index) => (
-        <OnWire key={index} {...wire} />
+        <WireOverlay key={index} {...wire} />
       ))}
       {notes.map((note, index) => (
-        <Note key={index} {...note} />
+        <TextShape key={index} {...note} />
       ))}
     </>
   );
 }
 
-interface LaidWire extends Omit<DrawnWire, 'from' | 'to'> {
+interface LaidWire extends Omit<DrawingWire, 'from' | 'to'> {
   readonly from: Point;
   readonly to: Point;
   /** Where the line ends, which is before the node if it has an arrow. */
   readonly tip: Point;
 }
 
-export function layWire(wire: DrawnWire, nodes: readonly DrawnNode[]): LaidWire {
-  const nodeAt = (end: DrawnWire['to']) => nodes.find(({ id }) => id === end);
-  const pointAt = (end: DrawnWire['to']): Point => (typeof end === 'string' ? (nodeAt(end)?.at ?? [0, 0]) : end);
+export function layOutWire(wire: DrawingWire, nodes: readonly DrawingNode[]): LaidWire {
+  const nodeAt = (end: DrawingWire['to']) => nodes.find(({ id }) => id === end);
+  const pointAt = (end: DrawingWire['to']): Point => (typeof end === 'string' ? (nodeAt(end)?.at ?? [0, 0]) : end);
   const from = pointAt(wire.from);
   const to = pointAt(wire.to);
   const target = nodeAt(wire.to);
   const arrivesFrom: Point = wire.isCurved ? [from[0], to[1]] : from;
-  return { ...wire, from, to, tip: wire.hasArrow && target ? edgeOf(arrivesFrom, to, nodeBox(target)) : to };
+  return {
+    ...wire,
+    from,
+    to,
+    tip: wire.hasArrow && target ? getEdgePoint(arrivesFrom, to, getNodeHalfSize(target)) : to,
+  };
 }
 
 /** The cross and the message of a wire. If it has both, the message has not reached the cross yet. */
-export function OnWire({ from, to, state, hue, isCurved, message }: LaidWire) {
+export function WireOverlay({ from, to, state, hue, isCurved, message }: LaidWire) {
   const isCut = state === 'cut';
   const at = (share: number): Point => pointAlong(from, to, share, isCurved);
   return (
     <g data-hue={hue}>
       {isCut && <Cross at={at(message ? 0.64 : 0.5)} />}
-      {message && <Message at={at(message.along ?? (isCut ? 0.36 : 0.5))} label={message.label} />}
+      {message && <WireMessage at={at(message.along ?? (isCut ? 0.36 : 0.5))} label={message.label} />}
     </g>
   );
 }

@@ -1,7 +1,7 @@
 import type { Hue } from '#view/ui/styles/hue.ts';
 import styles from './progress-dots.module.css';
 
-export interface Bead {
+export interface ProgressDot {
   readonly isLit: boolean;
   /** A red cross in place of the bead, for a wrong answer. */
   readonly isMissed?: boolean;
@@ -12,7 +12,7 @@ export interface Bead {
 }
 
 interface BeadsProps {
-  readonly beads: readonly Bead[];
+  readonly beads: readonly ProgressDot[];
   /** The index of the bead that the learner is at. */
   readonly at?: number | undefined;
   /** What the row shows, such as "Step 2 of 7". Left out if the words beside it say the same. */
@@ -23,7 +23,7 @@ interface BeadsProps {
 const MOST_APART = 22;
 
 /** Progress as a row of nodes on a wire. */
-export function Beads({ beads, at, label }: BeadsProps) {
+export function ProgressDots({ beads, at, label }: BeadsProps) {
   const spoken = label === undefined ? { 'aria-hidden': true } : ({ role: 'img', 'aria-label': label } as const);
   return (
     <span class={beads.length > MOST_APART ? styles.bar : styles.beads} {...spoken}>

@@ -1,12 +1,12 @@
 import { classNames } from '#view/ui/styles/class-names.ts';
-import type { Bead } from './progress-dots.tsx';
-import { canvas } from './canvas.ts';
-import { LEAST_FOR_CHORDS, ringLayout } from './ring-layout.ts';
+import type { ProgressDot } from './progress-dots.tsx';
+import { svgCanvasClass } from './canvas.ts';
+import { MIN_NODES_FOR_CHORDS, layOutRing } from './ring-layout.ts';
 import styles from './progress-ring.module.css';
 
-export interface RingProps {
+export interface ProgressRingProps {
   /** One for each card, question or section. */
-  readonly nodes: readonly Bead[];
+  readonly nodes: readonly ProgressDot[];
   /** A number with a word below it, or the seal of something finished, with a tick unless it has a label. */
   readonly centre?: { readonly count: string; readonly unit?: string } | { readonly seal: string | true } | undefined;
   /** Lights the nodes one after another, within a second. */
@@ -17,10 +17,10 @@ export interface RingProps {
 const STEPS = 12;
 
 /** Nodes in a ring, with wires between them that light up when both ends are lit. The words beside it must say what it shows. */
-export function Ring({ nodes, centre, isLighting = false }: RingProps) {
+export function ProgressRing({ nodes, centre, isLighting = false }: ProgressRingProps) {
   // A ring without words is a thumbnail, whose nodes have to be bolder to be seen.
   const isBold = !centre || ('count' in centre && !centre.unit);
-  const { points, radius, wires } = ringLayout(nodes.length, isBold);
+  const { points, radius, wires } = layOutRing(nodes.length, isBold);
   const stepOf = (index: number): number => Math.floor((index * STEPS) / nodes.length);
   const litWires = (index: number): string =>
     wires
@@ -29,7 +29,11 @@ export function Ring({ nodes, centre, isLighting = false }: RingProps) {
       .join('');
   const lit = nodes.flatMap((node, index) => (node.isLit ? [{ ...node, index }] : []));
   return (
-    <svg class={classNames(canvas, styles.ring, isLighting && styles.lighting)} viewBox="-120 -120 240 240" aria-hidden>
+    <svg
+      class={classNames(svgCanvasClass, styles.ring, isLighting && styles.lighting)}
+      viewBox="-120 -120 240 240"
+      aria-hidden
+    >
       <path class={styles.mesh} d={wires.map(({ path }) => path).join('')} />
       <g stroke-width={Math.min(1.6, radius / 7)}>
         {lit.map(({ hue, index }) => (
@@ -54,7 +58,7 @@ export function Ring({ nodes, centre, isLighting = false }: RingProps) {
           />
         ))}
       </g>
-      {!centre && nodes.length < LEAST_FOR_CHORDS && <circle class={styles.hub} r="34" />}
+      {!centre && nodes.length < MIN_NODES_FOR_CHORDS && <circle class={styles.hub} r="34" />}
       {centre && ('seal' in centre ? <Seal label={centre.seal} /> : <Count {...centre} />)}
     </svg>
   );

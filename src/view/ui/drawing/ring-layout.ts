@@ -1,5 +1,5 @@
 import type { Point } from '#content/figures/drawing.ts';
-import { pointAlong, pointsAround } from './geometry.ts';
+import { pointAlong, pointsOnCircle } from './geometry.ts';
 
 interface RingWire {
   /** The indexes of the nodes that it joins. */
@@ -24,21 +24,21 @@ const RADIUS_PER_ROOM = 0.32;
 const MOST_IN_ONE_ROW = 40;
 const MOST_WIRED = 36;
 /** Chords between fewer nodes than this would draw a star that means something else. */
-export const LEAST_FOR_CHORDS = 8;
+export const MIN_NODES_FOR_CHORDS = 8;
 
 /** Up to 40 nodes stand on one circle. More of them take turns between several circles, and get smaller. */
-export function ringLayout(count: number, isBold = false): RingLayout {
+export function layOutRing(count: number, isBold = false): RingLayout {
   const rows = Math.max(1, Math.ceil(Math.sqrt(count / MOST_IN_ONE_ROW)));
   const spokes = Math.ceil(count / rows);
   const rowGap = Math.min((2 * Math.PI * OUTER) / spokes, ROWS_WIDTH / rows);
   const innermost = OUTER - (rows - 1) * rowGap;
-  const circles = Array.from({ length: rows }, (_, row) => pointsAround(spokes, OUTER - row * rowGap));
+  const circles = Array.from({ length: rows }, (_, row) => pointsOnCircle(spokes, OUTER - row * rowGap));
   const points = Array.from({ length: count }, (_, index): Point => {
     return circles[index % rows]?.[Math.floor(index / rows)] ?? [0, 0];
   });
   const room = Math.min((2 * Math.PI * innermost) / spokes, rows > 1 ? rowGap : Infinity);
   const radius = Math.min(largestRadius(count, isBold), room * RADIUS_PER_ROOM);
-  if (count < LEAST_FOR_CHORDS) return { points, radius, wires: wheel(points) };
+  if (count < MIN_NODES_FOR_CHORDS) return { points, radius, wires: wheel(points) };
   const inner = points.map((_, index) => index).filter((index) => index % rows === rows - 1);
   const wires = chords(inner, innermost).map((ends) => ({
     ends,
@@ -78,5 +78,5 @@ function chords(all: readonly number[], radius: number): readonly (readonly numb
 
 function largestRadius(count: number, isBold: boolean): number {
   if (isBold) return 14;
-  return count < LEAST_FOR_CHORDS ? 11 : 8.5;
+  return count < MIN_NODES_FOR_CHORDS ? 11 : 8.5;
 }

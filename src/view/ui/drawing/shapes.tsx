@@ -1,17 +1,17 @@
 /** The few things that every drawing is made of. They belong inside an `svg` with the class `canvas`. */
-import type { DrawnNode, Point } from '#content/figures/drawing.ts';
+import type { DrawingNode, Point } from '#content/figures/drawing.ts';
 import styles from './drawing.module.css';
-import { nodeBox, pillWidth } from './geometry.ts';
+import { getNodeHalfSize, pillWidth } from './geometry.ts';
 
 const moved = ([x, y]: Point): string => `translate(${x} ${y})`;
 
-interface NodeProps extends Omit<DrawnNode, 'id'> {
+interface NodeProps extends Omit<DrawingNode, 'id'> {
   /** By default, a node glows if it is large and filled. */
   readonly hasGlow?: boolean;
 }
 
-export function Node({ at, label, name, state, size, hue, hasCrown, hasGlow }: NodeProps) {
-  const [across, down] = nodeBox({ label, size });
+export function NodeShape({ at, label, name, state, size, hue, hasCrown, hasGlow }: NodeProps) {
+  const [across, down] = getNodeHalfSize({ label, size });
   const outline = (grown: number, style: string | undefined) => (
     <rect
       class={style}
@@ -29,13 +29,13 @@ export function Node({ at, label, name, state, size, hue, hasCrown, hasGlow }: N
       {label && <text class={styles.label}>{label}</text>}
       {state === 'down' && <Cross at={label ? [across - 2, 2 - down] : [0, 0]} />}
       {hasCrown && <Crown at={[0, -down - 9]} />}
-      {name && <Note at={[0, down + (size === 'large' ? 17 : 10)]} text={name} />}
+      {name && <TextShape at={[0, down + (size === 'large' ? 17 : 10)]} text={name} />}
     </g>
   );
 }
 
 /** An envelope, or a pill with a label. */
-export function Message({ at, label }: { readonly at: Point; readonly label?: string | undefined }) {
+export function WireMessage({ at, label }: { readonly at: Point; readonly label?: string | undefined }) {
   const width = label ? pillWidth(label) : 18;
   return (
     <g class={styles.message} transform={moved(at)}>
@@ -53,7 +53,7 @@ export const Cross = ({ at }: { readonly at: Point }) => (
   <path class={styles.cross} transform={moved(at)} d="M-5-5L5 5M5-5L-5 5" />
 );
 
-export const Note = ({ at: [x, y], text }: { readonly at: Point; readonly text: string }) => (
+export const TextShape = ({ at: [x, y], text }: { readonly at: Point; readonly text: string }) => (
   <text class={styles.note} x={x} y={y}>
     {text}
   </text>

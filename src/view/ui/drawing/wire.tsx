@@ -1,7 +1,7 @@
-import type { DrawnWire, Point } from '#content/figures/drawing.ts';
+import type { DrawingWire, Point } from '#content/figures/drawing.ts';
 import styles from './drawing.module.css';
 
-interface WireProps extends Pick<DrawnWire, 'state' | 'hue' | 'isCurved' | 'hasArrow'> {
+interface WireProps extends Pick<DrawingWire, 'state' | 'hue' | 'isCurved' | 'hasArrow'> {
   readonly from: Point;
   /** Where the line ends. */
   readonly tip: Point;

@@ -1,6 +1,6 @@
 import type { ComponentChildren, ComponentType } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { allStyles } from '#view/ui/styles/stylesheets.ts';
+import { loadAllStyles } from '#view/ui/styles/stylesheets.ts';
 
 interface DeferredProps<Props> {
   /** Called only once, so passing a different function later has no effect. */
@@ -15,7 +15,7 @@ interface DeferredProps<Props> {
 const loadedBy = new WeakMap<object, unknown>();
 
 /** Loads a component ahead, so that a `Deferred` with the same function shows it in its first render. */
-export async function loadAhead<Props>(load: DeferredProps<Props>['load']): Promise<ComponentType<Props>> {
+export async function preloadComponent<Props>(load: DeferredProps<Props>['load']): Promise<ComponentType<Props>> {
   const loaded = await load();
   loadedBy.set(load, loaded);
   return loaded;
@@ -33,7 +33,7 @@ export function Deferred<Props extends object>({ load, props, children, ifMissin
     load().then(
       async (loaded) => {
         // Requested together with the code, the styles would be parsed while the first card is painted.
-        await allStyles();
+        await loadAllStyles();
         setComponent(() => loaded);
       },
       () => setMissing(true),

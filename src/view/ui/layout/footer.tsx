@@ -18,7 +18,7 @@ interface FootProps {
  * The screen's main actions. On a phone they stay within reach of the thumb, and `StudyFrame` gives them a fixed place
  * on larger screens. A child with `data-whole` fills the row there, instead of leaving its right half to the primary button.
  */
-export function Foot({ children, hint, keys, isOneRow, isInline }: FootProps) {
+export function Footer({ children, hint, keys, isOneRow, isInline }: FootProps) {
   const shownKeys = shortcutsEnabled.value && keys;
   return (
     <div class={styles.foot} data-foot={isInline ? 'inline' : true} data-one-row={isOneRow || undefined}>

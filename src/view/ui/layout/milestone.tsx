@@ -1,11 +1,11 @@
 import type { ComponentChildren, Ref } from 'preact';
 import { useId } from 'preact/hooks';
-import { Ring, type RingProps } from '#view/ui/drawing/progress-ring.tsx';
+import { ProgressRing, type ProgressRingProps } from '#view/ui/drawing/progress-ring.tsx';
 import styles from './milestone.module.css';
 
 interface MilestoneProps {
   /** Screen readers skip the ring, so the title and the sentence must say what it shows. */
-  readonly ring: RingProps;
+  readonly ring: ProgressRingProps;
   readonly kicker?: string | undefined;
   readonly title: ComponentChildren;
   readonly heading?: 'h1' | 'h2';
@@ -19,7 +19,7 @@ export function Milestone({ ring, kicker, title, heading: Heading = 'h2', headin
   const sentenceId = useId();
   return (
     <div class={styles.milestone}>
-      <Ring {...ring} isLighting />
+      <ProgressRing {...ring} isLighting />
       {kicker && <p class="kicker">{kicker}</p>}
       <Heading ref={headingRef ?? null} tabIndex={-1} aria-describedby={sentenceId}>
         {title}

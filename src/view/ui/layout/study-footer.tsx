@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { Button, type ButtonProps } from '#view/ui/controls/button.tsx';
-import { Foot } from './footer.tsx';
+import { Footer } from './footer.tsx';
 import styles from './study-footer.module.css';
 
 interface StudyFootProps {
@@ -19,22 +19,22 @@ interface StudyFootProps {
 }
 
 /** A study screen's footer is one row: Back, the secondary actions, and the way forward. */
-export function StudyFoot({ above, onBack, secondary, children, hint, isCentred, canScroll }: StudyFootProps): VNode {
+export function StudyFooter({ above, onBack, secondary, children, hint, isCentred, canScroll }: StudyFootProps): VNode {
   return (
-    <Foot isOneRow={!canScroll} hint={hint}>
+    <Footer isOneRow={!canScroll} hint={hint}>
       {above}
       <div class={styles.row} data-whole={isCentred || undefined}>
-        {onBack && <FootAction onClick={onBack}>Back</FootAction>}
+        {onBack && <FooterAction onClick={onBack}>Back</FooterAction>}
         {secondary}
         <div class={styles.forward} data-forward>
           {children}
         </div>
       </div>
-    </Foot>
+    </Footer>
   );
 }
 
-export const FootAction = (props: Omit<ButtonProps, 'variant'>): VNode => (
+export const FooterAction = (props: Omit<ButtonProps, 'variant'>): VNode => (
   <div class={styles.action}>
     <Button {...props} variant="quiet" />
   </div>

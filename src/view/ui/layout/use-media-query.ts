@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 
 /** Whether a media query matches, also after it has changed. No query matches while a page is prerendered. */
-export function useMedia(query: string): boolean {
+export function useMediaQuery(query: string): boolean {
   const [isMatching, setMatching] = useState(() => typeof matchMedia !== 'undefined' && matchMedia(query).matches);
   useEffect(() => {
     const media = matchMedia(query);
@@ -15,8 +15,8 @@ export function useMedia(query: string): boolean {
 }
 
 /** Whether there is room for a second column. */
-export const useIsWide = (): boolean => useMedia('(min-width: 900px)');
+export const useIsWide = (): boolean => useMediaQuery('(min-width: 900px)');
 
 /** Whether `StudyFrame` puts a diagram beside the words. */
 export const useIsSplit = (): boolean =>
-  useMedia('(min-width: 900px) and (min-height: 561px) and (orientation: landscape)');
+  useMediaQuery('(min-width: 900px) and (min-height: 561px) and (orientation: landscape)');

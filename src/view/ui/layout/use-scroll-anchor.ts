@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
  * Returns a function to call just before a change that resizes something above `element`. After the next render, the page
  * scrolls so that the element stays where it was. Browsers' own scroll anchoring holds the top of the window instead.
  */
-export function useHeldPlace(): (element: Element | null | undefined) => void {
+export function useScrollAnchor(): (element: Element | null | undefined) => void {
   const held = useRef<{ readonly element: Element; readonly top: number }>(null);
   useLayoutEffect(() => {
     if (!held.current) return;

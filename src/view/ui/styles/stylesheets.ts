@@ -9,13 +9,13 @@ const LONGEST_WAIT_MS = 3_000;
 const loads = new WeakMap<HTMLLinkElement, Promise<unknown>>();
 
 /** Loads the whole stylesheet, which everything beyond Today and a plain card needs. */
-export const allStyles = (): Promise<unknown> | undefined =>
+export const loadAllStyles = (): Promise<unknown> | undefined =>
   loaded('link[data-late=stylesheet], link[data-on-demand=stylesheet]');
 
 /** Loads the styles of the page at this path. For a returning learner, `boot.js` has requested the small stylesheet. */
-export function stylesOfPage(path: string): Promise<unknown> | undefined {
+export function loadPageStyles(path: string): Promise<unknown> | undefined {
   const isDaily = path === '/' || path === '/review/';
-  return (isDaily ? loaded('link[data-daily=stylesheet][rel]') : undefined) ?? allStyles();
+  return (isDaily ? loaded('link[data-daily=stylesheet][rel]') : undefined) ?? loadAllStyles();
 }
 
 function loaded(selector: string): Promise<unknown> | undefined {

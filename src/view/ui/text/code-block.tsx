@@ -1,11 +1,11 @@
 import type { ComponentChildren } from 'preact';
-import type { Code } from '#content/lessons/section.ts';
+import type { CodeSnippetBlock } from '#content/lessons/section.ts';
 import styles from './code-block.module.css';
 import { CopyButton } from '#view/ui/controls/copy-button.tsx';
-import { WORD_GAP } from './word-separator.ts';
+import { WORD_SEPARATOR } from './word-separator.ts';
 
 /** A `command` may be for a shell, for SQL or for a file of settings. */
-type Language = Code['language'] | 'command';
+type Language = CodeSnippetBlock['language'] | 'command';
 
 const languages: Readonly<Record<Language, { readonly name: string; readonly comment?: string }>> = {
   sql: { name: 'SQL', comment: '--' },
@@ -41,7 +41,7 @@ export function CodeBlock({ id, language, lines, caption, note }: CodeBlockProps
       <figcaption class={styles.caption}>
         <span class={styles.language}>
           {languages[language].name}
-          {WORD_GAP}
+          {WORD_SEPARATOR}
         </span>
         {caption && <span>{caption}</span>}
         <CopyButton variant="quiet" text={() => lines.join('\n')}>
@@ -51,7 +51,7 @@ export function CodeBlock({ id, language, lines, caption, note }: CodeBlockProps
       <pre class={styles.code}>
         <code>
           {lines.map((line) => (
-            <Line text={line} comment={commentIn(line, languages[language].comment)} />
+            <Line text={line} comment={findTrailingComment(line, languages[language].comment)} />
           ))}
         </code>
       </pre>
@@ -82,7 +82,7 @@ const withBreaks = (code: string): ComponentChildren =>
 const Whole = ({ children }: { readonly children: string }) => <span class={styles.whole}>{children}</span>;
 
 /** The comment at the end of a line, with its marker. Markers inside quotes, or inside a word, begin no comment. */
-export function commentIn(line: string, marker: string | undefined): string {
+export function findTrailingComment(line: string, marker: string | undefined): string {
   if (marker === undefined) return '';
   let quote = '';
   for (let at = 0; at < line.length; at++) {

@@ -5,7 +5,7 @@ import type { MarkupNode } from '#content/text/markup.ts';
 import { MarkupContext, type MarkupReferences } from './markup-context.ts';
 import styles from './markup.module.css';
 import { sourceAnchor } from './source-anchor.ts';
-import { withUnits } from './unit-breaks.tsx';
+import { preventUnitBreaks } from './unit-breaks.tsx';
 
 interface MarkupProps {
   readonly nodes: readonly MarkupNode[];
@@ -21,10 +21,10 @@ export function Markup({ nodes, blank = shown }: MarkupProps) {
   return <>{renderAll(nodes, { references, blank })}</>;
 }
 
-const shown = (text: string) => <b class={styles.filled}>{withUnits(text)}</b>;
+const shown = (text: string) => <b class={styles.filled}>{preventUnitBreaks(text)}</b>;
 
 /** A gap whose words are hidden. */
-export const hiddenBlank = () => (
+export const renderHiddenBlank = () => (
   <span class={styles.gap}>
     <span class="hidden-text">blank</span>
   </span>
@@ -61,7 +61,7 @@ function closedUp(
 function renderNode(node: MarkupNode, options: RenderOptions): ComponentChildren {
   switch (node.kind) {
     case 'text':
-      return withUnits(node.text);
+      return preventUnitBreaks(node.text);
     case 'code':
       return (
         <code data-identifier={/^\S*$/.test(node.text) && /[-/]/.test(node.text) ? '' : undefined}>{node.text}</code>

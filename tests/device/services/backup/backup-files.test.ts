@@ -1,16 +1,16 @@
 /** Files as people and their tools really save them, and files that were chosen by mistake. */
 import { describe, expect, test } from 'vitest';
-import { backupErrorWords } from '#view/features/backup/backup-messages.ts';
+import { describeBackupError } from '#view/features/backup/backup-messages.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
-import { writeBackup } from '#device/storage/backup-text.ts';
+import { serialiseBackup } from '#device/storage/backup-text.ts';
 import { linesOf, releases, sample } from '#tests/released/samples.ts';
-import { eventAfter } from '#tests/support/histories.ts';
+import { buildNextEvent } from '#tests/support/histories.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
-import { countingTokens, errorOf, valueOf } from '#tests/support/stores.ts';
+import { createTokenCounter, unwrapError, unwrapValue } from '#tests/support/stores.ts';
 
 function device() {
-  const progress = createMemoryStore(countingTokens());
+  const progress = createMemoryStore(createTokenCounter());
   return { progress, backup: createBackupService({ progress, clock: { now: () => ({ at: 1e12, offset: 0 }) } }) };
 }
 
@@ -20,8 +20,8 @@ const eventsIn = (text: string) =>
     .map((line) => JSON.parse(line) as LogEvent);
 
 const edits = [{ key: 'here', texts: { text: 'Café </b> 東京 🙂\u2028“quoted”\r\nnext' } }];
-const note = eventAfter([], 'a', { kind: 'textsWritten', of: 'note', version: 'v', edits }, 1e12);
-const today = writeBackup([note, ...eventsIn(sample('backup-4fa14d85.jsonl'))], 'a', 1e12);
+const note = buildNextEvent([], 'a', { kind: 'textsWritten', of: 'note', version: 'v', edits }, 1e12);
+const today = serialiseBackup([note, ...eventsIn(sample('backup-4fa14d85.jsonl'))], 'a', 1e12);
 const backups = [
   ['this version', today],
   ...releases.map((name) => [name, sample(`backup-${name}.jsonl`)] as const),
@@ -57,27 +57,27 @@ describe.each(backups)('a backup of %s', (_name, text) => {
     const { progress, backup } = device();
     const file = new Blob([new Uint8Array(Buffer.from(change(text)))]);
     const events = eventsIn(text);
-    expect(await valueOf(backup.describe(file))).toEqual(await valueOf(backup.describe(text)));
-    expect(await valueOf(backup.restore(file))).toMatchObject({
+    expect(await unwrapValue(backup.describe(file))).toEqual(await unwrapValue(backup.describe(text)));
+    expect(await unwrapValue(backup.restore(file))).toMatchObject({
       added: events.length,
       leftOut: [],
       missing: 0,
       ofUnknownKind: 0,
     });
     const byId = (log: readonly LogEvent[]) => new Map(log.map((event) => [event.id, event]));
-    expect(byId(await valueOf(progress.events()))).toEqual(byId(events));
+    expect(byId(await unwrapValue(progress.events()))).toEqual(byId(events));
   });
 });
 
 test('accents that a tool has decomposed come back as they were typed', async () => {
   const { progress, backup } = device();
-  await valueOf(backup.restore(writeBackup([note], 'a', 1e12).normalize('NFD')));
-  expect(await valueOf(progress.events())).toEqual([note]);
+  await unwrapValue(backup.restore(serialiseBackup([note], 'a', 1e12).normalize('NFD')));
+  expect(await unwrapValue(progress.events())).toEqual([note]);
 });
 
 test('a changed value is still noticed when the keys were reordered too', async () => {
   const changed = withKeys((keys) => keys.sort())(today).replace('Café', 'Cafe');
-  expect((await valueOf(device().backup.restore(`\n${changed}`))).leftOut).toMatchObject([{ line: 3 }]);
+  expect((await unwrapValue(device().backup.restore(`\n${changed}`))).leftOut).toMatchObject([{ line: 3 }]);
 });
 
 /** A file that begins like a video, and that fails the test if more than its beginning is read. */
@@ -98,6 +98,6 @@ test.each([
   [new Blob([`[${linesOf(today).join(',')}]`]), 'each answer or change on a line of its own'],
 ])('a wrong file is refused with its cause, from its size or its first bytes (%#)', async (file, words) => {
   const { backup } = device();
-  expect(backupErrorWords(await errorOf(backup.describe(file)))).toContain(words);
-  expect(backupErrorWords(await errorOf(backup.restore(file)))).toContain(words);
+  expect(describeBackupError(await unwrapError(backup.describe(file)))).toContain(words);
+  expect(describeBackupError(await unwrapError(backup.restore(file)))).toContain(words);
 });

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { beforeEach, expect, test } from 'vitest';
 import { readFirstPaint, saveFirstPaint } from '#device/services/device/first-paint.ts';
-import { createKnownLog } from '#device/services/backup/log-loss-detector.ts';
+import { createLogLossDetector } from '#device/services/backup/log-loss-detector.ts';
 import type { StoreSummary } from '#device/services/study/progress-service.ts';
 
 beforeEach(() => localStorage.clear());
@@ -13,7 +13,7 @@ const fresh = { device: 'fresh', events: 0 };
 /** Opens a page that finds `log` in the database. */
 function visit(log?: StoreSummary) {
   const wasEmptied = signal(false);
-  const known = createKnownLog(wasEmptied, readFirstPaint().isReturning === true);
+  const known = createLogLossDetector(wasEmptied, readFirstPaint().isReturning === true);
   if (log) known.compareLog(log);
   return { ...known, wasEmptied };
 }

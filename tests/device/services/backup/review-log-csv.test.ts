@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DeckCard } from '#content/compiled.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { reviewLogCsv } from '#device/services/backup/review-log-csv.ts';
+import { buildReviewLogCsv } from '#device/services/backup/review-log-csv.ts';
 import { exportCards } from '#device/services/cards/card-export.ts';
-import { cardRow, eventAfter, gradeOf } from '#tests/support/histories.ts';
+import { replayCardRow, buildNextEvent, buildGradeEvent } from '#tests/support/histories.ts';
 
 const at = Date.UTC(2026, 2, 1, 12);
 
@@ -26,9 +26,9 @@ test('the deck is exported as notes with ids and without note types, so that Ank
     { kind: 'cardReworded', card: 'mine', prompt: 'My\twords', answer: 'Two\nlines' },
     { kind: 'cardSuspended', card: 'mine' },
   ] as const) {
-    log.push(eventAfter(log, 'a', body, at));
+    log.push(buildNextEvent(log, 'a', body, at));
   }
-  const mine = cardRow(log, 'mine');
+  const mine = replayCardRow(log, 'mine');
   const text = exportCards(
     [
       card('what', {
@@ -57,12 +57,12 @@ test('the deck is exported as notes with ids and without note types, so that Ank
 
 test('the review log has one line for each grade and marks the grades that were undone', () => {
   const log: LogEvent[] = [];
-  const first = eventAfter(log, 'a', { ...gradeOf(log, 'lease', 'good', at), dueDay: 20_516 }, at, 60);
+  const first = buildNextEvent(log, 'a', { ...buildGradeEvent(log, 'lease', 'good', at), dueDay: 20_516 }, at, 60);
   log.push(first);
-  log.push(eventAfter(log, 'a', { kind: 'gradeUndone', target: first.id, card: 'lease', day: 20_513 }, at + 1000));
-  const { grade, dueDay, memoryBefore, retention } = gradeOf([], '=cmd,"x"', 'again', at);
+  log.push(buildNextEvent(log, 'a', { kind: 'gradeUndone', target: first.id, card: 'lease', day: 20_513 }, at + 1000));
+  const { grade, dueDay, memoryBefore, retention } = buildGradeEvent([], '=cmd,"x"', 'again', at);
   log.push(
-    eventAfter(
+    buildNextEvent(
       log,
       'a',
       {
@@ -82,7 +82,7 @@ test('the review log has one line for each grade and marks the grades that were 
       at + 2000,
     ),
   );
-  expect(reviewLogCsv(log).split('\r\n')).toEqual([
+  expect(buildReviewLogCsv(log).split('\r\n')).toEqual([
     'event,time,offset_minutes,study_day,card,revision,given_in,grade,due_day,elapsed_ms,undone',
     'a-1-n,2026-03-01T12:00:00.000Z,60,2026-03-01,lease,1,review,good,2026-03-04,4000,true',
     `a-3-n,2026-03-01T12:00:02.000Z,0,2026-03-01,"'=cmd,""x""",2,check,again,2026-03-02,,false`,
@@ -91,7 +91,7 @@ test('the review log has one line for each grade and marks the grades that were 
 });
 
 test('the review log also has the grade that a prediction before a puzzle gave its card', () => {
-  const { grade, memoryBefore, retention } = gradeOf([], 'lease', 'good', at);
+  const { grade, memoryBefore, retention } = buildGradeEvent([], 'lease', 'good', at);
   const predicted = {
     kind: 'puzzlePredicted',
     puzzle: 'two-harbours',
@@ -102,11 +102,11 @@ test('the review log also has the grade that a prediction before a puzzle gave i
     card: 'lease',
     major: 1,
   } as const;
-  const log: LogEvent[] = [eventAfter([], 'a', { ...predicted, outcome: null }, at)];
+  const log: LogEvent[] = [buildNextEvent([], 'a', { ...predicted, outcome: null }, at)];
   log.push(
-    eventAfter(log, 'a', { ...predicted, outcome: { grade, dueDay: 20_516, memoryBefore, retention } }, at + 1000),
+    buildNextEvent(log, 'a', { ...predicted, outcome: { grade, dueDay: 20_516, memoryBefore, retention } }, at + 1000),
   );
-  expect(reviewLogCsv(log).split('\r\n').slice(1)).toEqual([
+  expect(buildReviewLogCsv(log).split('\r\n').slice(1)).toEqual([
     'a-2-n,2026-03-01T12:00:01.000Z,0,2026-03-01,lease,1,puzzle,good,2026-03-04,,false',
     '',
   ]);
@@ -136,7 +136,7 @@ test('whatever the name of a card, a spreadsheet in any language never takes a c
   fc.assert(
     fc.property(fc.array(piece, { minLength: 1, maxLength: 8 }), (pieces) => {
       const name = pieces.join('');
-      const csv = reviewLogCsv([eventAfter([], 'a', gradeOf([], name, 'good', at), at)]);
+      const csv = buildReviewLogCsv([buildNextEvent([], 'a', buildGradeEvent([], name, 'good', at), at)]);
       const [, row = ''] = csv.split(/revision.*\r\n/);
       for (const separator of [/[;\r\n]/, /[,\r\n]/, /[\t\r\n]/, /[|\r\n]/]) {
         for (const cell of row.split(separator)) expect(cell).not.toMatch(/^[\s"]*[=+\-@＝＋－＠]/);

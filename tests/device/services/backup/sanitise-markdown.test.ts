@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { harmlessMarkdown, harmlessPhrase } from '#device/services/backup/sanitise-markdown.ts';
+import { sanitiseMarkdown, sanitiseInlineMarkdown } from '#device/services/backup/sanitise-markdown.ts';
 
 test.each([
   'It returns a `List<Order>`.',
@@ -10,7 +10,7 @@ test.each([
   'Like this:\n\n    List<Order> orders;\n    Set<Id> ids;',
   'If a < b, see [the docs](https://example.org/a).',
 ])('code stays as it was typed: %j', (text) => {
-  expect(harmlessMarkdown(text)).toBe(text);
+  expect(sanitiseMarkdown(text)).toBe(text);
 });
 
 test.each([
@@ -24,11 +24,11 @@ test.each([
   '[a](b`c) <img src=x> `',
   'a | b\n--|--\n`c | <img src=x>`',
 ])('what only looks like code cannot load anything: %j', (text) => {
-  expect(harmlessMarkdown(text)).not.toContain('<img');
+  expect(sanitiseMarkdown(text)).not.toContain('<img');
 });
 
 test('a fence that is never closed does not swallow the next question', () => {
-  expect(harmlessMarkdown('```\ncode')).not.toContain('```');
+  expect(sanitiseMarkdown('```\ncode')).not.toContain('```');
 });
 
 test.each([
@@ -44,7 +44,7 @@ test.each([
   ['> [x]:\n> javascript:a', '> [x]\\:\n> javascript:a'],
   ['<javascript:a>', '&lt;javascript:a>'],
 ])('%j is no link any more', (text, harmless) => {
-  expect(harmlessMarkdown(text)).toBe(harmless);
+  expect(sanitiseMarkdown(text)).toBe(harmless);
 });
 
 test.each([
@@ -53,7 +53,7 @@ test.each([
   'The count of retries[i]: three',
   'Never write `[x](javascript:a)`.',
 ])('%j keeps its safe links and its code', (text) => {
-  expect(harmlessMarkdown(text)).toBe(text);
+  expect(sanitiseMarkdown(text)).toBe(text);
 });
 
 test.each([
@@ -61,13 +61,13 @@ test.each([
   ['Open risks\n---\n\n---', 'Open risks\n\\---\n\n---'],
   ['```sh\n# A comment\n```', '```sh\n# A comment\n```'],
 ])('%j adds no heading of the level that the export uses', (text, harmless) => {
-  expect(harmlessMarkdown(text)).toBe(harmless);
+  expect(sanitiseMarkdown(text)).toBe(harmless);
 });
 
 test('indented code at the start of a text stays code', () => {
-  expect(harmlessMarkdown('\n    if a<b:\n      c()\n\nSo.')).toBe('```\nif a<b:\n  c()\n```\nSo.');
+  expect(sanitiseMarkdown('\n    if a<b:\n      c()\n\nSo.')).toBe('```\nif a<b:\n  c()\n```\nSo.');
 });
 
 test('a phrase stays on its line, where a fence would protect nothing', () => {
-  expect(harmlessPhrase('~~~\n<img src=x>\n~~~')).toBe('&#126;~~ &lt;img src=x> &#126;~~');
+  expect(sanitiseInlineMarkdown('~~~\n<img src=x>\n~~~')).toBe('&#126;~~ &lt;img src=x> &#126;~~');
 });

@@ -3,7 +3,7 @@ import { ok } from '#base/result.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { restoreInWorker, type RestoreWorker } from '#device/services/backup/worker-restore.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
-import { countingTokens, valueOf } from '#tests/support/stores.ts';
+import { createTokenCounter, unwrapValue } from '#tests/support/stores.ts';
 import type { RestoreReply, RestoreRequest } from '#device/workers/log-worker.ts';
 
 const request: RestoreRequest = { file: 'a backup', database: 'quorum', channel: 'quorum' };
@@ -53,16 +53,16 @@ test('a worker restores the backup, reports how far it is, and is terminated at 
 test('if there is no worker, or if it fails, the page restores the backup itself', async () => {
   expect(await restoreInWorker(request, () => {}, null)).toBeNull();
   const broken = workerSaying('error');
-  const source = createMemoryStore(countingTokens());
-  await valueOf(source.append([{ kind: 'conceptKept', concept: 'lease' }], { at: 1e12, offset: 0 }));
-  const { text } = await valueOf(createBackupService({ progress: source, clock }).exportBackup());
+  const source = createMemoryStore(createTokenCounter());
+  await unwrapValue(source.append([{ kind: 'conceptKept', concept: 'lease' }], { at: 1e12, offset: 0 }));
+  const { text } = await unwrapValue(createBackupService({ progress: source, clock }).exportBackup());
   const progress = createMemoryStore(() => 'other');
   const backup = createBackupService({
     progress,
     clock,
     restoreInWorker: (file, onProgress) => restoreInWorker({ ...request, file }, onProgress, () => broken),
   });
-  expect(await valueOf(backup.restore(text))).toMatchObject({ added: 1 });
+  expect(await unwrapValue(backup.restore(text))).toMatchObject({ added: 1 });
   expect(broken.isTerminated).toBe(true);
-  expect(await valueOf(progress.rows('concept'))).toHaveLength(1);
+  expect(await unwrapValue(progress.rows('concept'))).toHaveLength(1);
 });

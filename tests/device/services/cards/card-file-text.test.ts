@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LARGEST_FILE_BYTES } from '#study/card-files/limits.ts';
+import { MAX_IMPORT_FILE_BYTES } from '#study/card-files/limits.ts';
 import { readFileText } from '#device/services/cards/card-file-text.ts';
 
 const text = 'Frage;Antwort\nGröße?;Très grand';
@@ -47,5 +47,5 @@ test.each([
 });
 
 test('a file that is too large is refused', async () => {
-  expect(await read(Buffer.alloc(LARGEST_FILE_BYTES + 1, 'a'))).toEqual({ ok: false, error: 'tooLarge' });
+  expect(await read(Buffer.alloc(MAX_IMPORT_FILE_BYTES + 1, 'a'))).toEqual({ ok: false, error: 'tooLarge' });
 });

@@ -2,36 +2,40 @@ import fc from 'fast-check';
 import { unzipSync, zipSync } from 'fflate';
 import { expect, test, vi } from 'vitest';
 import { failed } from '#base/result.ts';
-import { markdownIn } from '#study/card-files/embedded-markdown.ts';
-import { noteOf } from '#study/card-files/own-note.ts';
-import { harmless } from '#study/card-files/anki-text-export.ts';
+import { extractEmbeddedMarkdown } from '#study/card-files/embedded-markdown.ts';
+import { ownCardToAnkiNote } from '#study/card-files/own-note.ts';
+import { escapeForSpreadsheet } from '#study/card-files/anki-text-export.ts';
 import { imageMarkdown } from '#content/own-cards/card-images.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
-import { emptyCardText, partsOfText } from '#content/own-cards/own-card.ts';
-import { restoreErrorWords } from '#view/features/backup/backup-messages.ts';
-import { deletionOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
-import { backupFile, describeFile, restoreFile } from '#device/services/backup/backup-with-images.ts';
+import { emptyCardText, listCardVariants } from '#content/own-cards/own-card.ts';
+import { describeRestoreError } from '#view/features/backup/backup-messages.ts';
+import { buildDeleteEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
+import { createBackupFile, inspectBackupFile, restoreBackupFile } from '#device/services/backup/backup-with-images.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { exportCards } from '#device/services/cards/card-export.ts';
 import { readCardList } from '#device/services/cards/card-list.ts';
-import { openSource } from '#device/services/cards/import-source.ts';
-import { fileWithImages } from '#device/services/images/image-files.ts';
+import { openImportSource } from '#device/services/cards/import-source.ts';
+import { buildFileWithImages } from '#device/services/images/image-files.ts';
 import { createImportModel } from '#view/screens/card-import/import-model.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { testImage } from '#tests/support/images.ts';
-import { cardLines, importCards, incoming } from '#tests/support/own-cards.ts';
-import { errorOf, valueOf } from '#tests/support/stores.ts';
+import { readCardLines, importCards, incomingCard } from '#tests/support/own-cards.ts';
+import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
 
-const frontOf = (prompt: string) => harmless(noteOf('key', { ...emptyCardText, markup: 'markdown', prompt }).front);
+const frontOf = (prompt: string) =>
+  escapeForSpreadsheet(ownCardToAnkiNote('key', { ...emptyCardText, markup: 'markdown', prompt }).front);
 
 test('a formatted side is HTML for Anki, and reads back exactly unless somebody has edited that', () => {
   const front = frontOf('A {{c1::**b**}} $c$');
   expect(front).toContain('><p>A {{c1::<strong>b</strong>}} \\(c\\)</p></div>');
   expect(front.match(/\{\{/g)).toHaveLength(1);
-  expect(markdownIn(front.replace('<p>A', '<p>The'))).toBeNull();
+  expect(extractEmbeddedMarkdown(front.replace('<p>A', '<p>The'))).toBeNull();
   const pieces = fc.array(fc.constantFrom(...'"&<>=-;,|\n\t\r \u0001😀', '&#10;', '[sound:a]', '</div>', '```\n'));
   fc.assert(
-    fc.property(pieces, (parts) => void expect(markdownIn(frontOf(`*${parts.join('')}`))).toBe(`*${parts.join('')}`)),
+    fc.property(
+      pieces,
+      (parts) => void expect(extractEmbeddedMarkdown(frontOf(`*${parts.join('')}`))).toBe(`*${parts.join('')}`),
+    ),
     { seed: 1, numRuns: 500 },
   );
 });
@@ -40,7 +44,7 @@ test('a long text with 999 gaps is written for Anki once, and not once for each 
   const prompt = Array.from({ length: 999 }, (_, index) => `{{c${index + 1}::word}} and some words more `).join('');
   const text = { ...emptyCardText, prompt };
   const file = exportCards(
-    partsOfText(text).map((part) => ({ id: ownCardId('key', part), text, concept: '', module: '' })),
+    listCardVariants(text).map((part) => ({ id: ownCardId('key', part), text, concept: '', module: '' })),
     new Map(),
   ).textWith(new Map());
   expect(file).toContain('{{c999::word}}');
@@ -50,22 +54,22 @@ test('a long text with 999 gaps is written for Anki once, and not once for each 
 const [one, two, unused] = await Promise.all([testImage(1), testImage(2), testImage(3)]);
 function device() {
   const services = fakeServices();
-  const idsHere = async () => [...(await valueOf(services.images.sizes())).keys()];
+  const idsHere = async () => [...(await unwrapValue(services.images.sizes())).keys()];
   return { ...services, backup: createBackupService(services), idsHere };
 }
 async function savedBackup() {
   const laptop = device();
   await laptop.images.add([one, two, unused]);
   await importCards(laptop, [
-    incoming({ markup: 'markdown', prompt: imageMarkdown(one.id), answer: imageMarkdown(two.id) }),
+    incomingCard({ markup: 'markdown', prompt: imageMarkdown(one.id), answer: imageMarkdown(two.id) }),
   ]);
-  const file = await valueOf(backupFile(laptop));
+  const file = await unwrapValue(createBackupFile(laptop));
   const zip = file.content as Blob;
   return { laptop, file, zip, entries: unzipSync(new Uint8Array(await zip.arrayBuffer())) };
 }
 
 test('a backup without pictures is the text that it always was', async () => {
-  expect(await valueOf(backupFile(device()))).toMatchObject({
+  expect(await unwrapValue(createBackupFile(device()))).toMatchObject({
     name: 'quorum-ferries-2026-11-22.jsonl',
     content: expect.any(String),
   });
@@ -74,14 +78,14 @@ test('a backup without pictures is the text that it always was', async () => {
 test('a backup with pictures is a ZIP file around the unchanged text, and restores both', async () => {
   const { laptop, file, zip, entries } = await savedBackup();
   expect(file).toMatchObject({ name: 'quorum-ferries-2026-11-22.zip', images: 2 });
-  const { name, text } = await valueOf(laptop.backup.exportBackup());
+  const { name, text } = await unwrapValue(laptop.backup.exportBackup());
   expect(new Set(Object.keys(entries))).toEqual(new Set([`pictures/${one.id}.png`, `pictures/${two.id}.png`, name]));
   expect(new TextDecoder().decode(entries[name])).toBe(text);
   const phone = device();
-  expect(await valueOf(describeFile(phone, zip))).toMatchObject({ images: 2 });
-  await valueOf(restoreFile(phone, zip, () => {}));
-  expect(await valueOf(phone.images.get(two.id))).toEqual(two);
-  expect(await valueOf(phone.progress.events())).toEqual(await valueOf(laptop.progress.events()));
+  expect(await unwrapValue(inspectBackupFile(phone, zip))).toMatchObject({ images: 2 });
+  await unwrapValue(restoreBackupFile(phone, zip, () => {}));
+  expect(await unwrapValue(phone.images.get(two.id))).toEqual(two);
+  expect(await unwrapValue(phone.progress.events())).toEqual(await unwrapValue(laptop.progress.events()));
 });
 
 test('a backup that was packed again restores, and a damaged picture costs only itself', async () => {
@@ -90,19 +94,24 @@ test('a backup that was packed again restores, and a damaged picture costs only 
   const packed = new Blob([
     zipSync({ '__MACOSX/._quorum.jsonl': Uint8Array.of(0), folder: entries }) as Uint8Array<ArrayBuffer>,
   ]);
-  expect((await valueOf(restoreFile(device(), packed, () => {}))).images).toEqual({ added: [two.id], damaged: 1 });
+  expect((await unwrapValue(restoreBackupFile(device(), packed, () => {}))).images).toEqual({
+    added: [two.id],
+    damaged: 1,
+  });
 });
 
 test('a backup that is cut off, or finds no room for its pictures or its log, changes nothing', async () => {
   const { zip } = await savedBackup();
   const phone = device();
-  expect(await errorOf(restoreFile(phone, zip.slice(0, -200), () => {}))).toEqual({ kind: 'archive-damaged' });
+  expect(await unwrapError(restoreBackupFile(phone, zip.slice(0, -200), () => {}))).toEqual({
+    kind: 'archive-damaged',
+  });
   vi.spyOn(phone.images, 'checkRoom').mockResolvedValueOnce(failed({ kind: 'quota' }));
-  expect(await errorOf(restoreFile(phone, zip, () => {}))).toEqual({ kind: 'quota' });
+  expect(await unwrapError(restoreBackupFile(phone, zip, () => {}))).toEqual({ kind: 'quota' });
   phone.breakStorage({ kind: 'quota' });
-  expect(await errorOf(restoreFile(phone, zip, () => {}))).toEqual({ kind: 'quota' });
+  expect(await unwrapError(restoreBackupFile(phone, zip, () => {}))).toEqual({ kind: 'quota' });
   phone.breakStorage(null);
-  expect([await phone.idsHere(), await valueOf(phone.progress.events())]).toEqual([[], []]);
+  expect([await phone.idsHere(), await unwrapValue(phone.progress.events())]).toEqual([[], []]);
 });
 
 const zipOf = (entries: Parameters<typeof zipSync>[0]) => new Blob([zipSync(entries) as Uint8Array<ArrayBuffer>]);
@@ -110,7 +119,7 @@ const zipOf = (entries: Parameters<typeof zipSync>[0]) => new Blob([zipSync(entr
 test('a backup with backslashes in its names restores like a clean one', async () => {
   const { entries } = await savedBackup();
   const renamed = Object.entries(entries).map(([name, bytes]) => [`quorum/${name}`.replaceAll('/', '\\'), bytes]);
-  const restored = await valueOf(restoreFile(device(), zipOf(Object.fromEntries(renamed)), () => {}));
+  const restored = await unwrapValue(restoreBackupFile(device(), zipOf(Object.fromEntries(renamed)), () => {}));
   expect(new Set(restored.images.added)).toEqual(new Set([one.id, two.id]));
   expect(restored.absent.count).toBe(0);
 });
@@ -118,20 +127,25 @@ test('a backup with backslashes in its names restores like a clean one', async (
 test('a restore counts the pictures that neither the file nor the device has', async () => {
   const { file, entries } = await savedBackup();
   const phone = device();
-  const absentFrom = async (chosen: Blob) => (await valueOf(describeFile(phone, chosen))).absent;
+  const absentFrom = async (chosen: Blob) => (await unwrapValue(inspectBackupFile(phone, chosen))).absent;
   expect(await absentFrom(new Blob([file.text]))).toEqual({ count: 2, source: 'text' });
   delete entries[`pictures/${one.id}.png`];
   expect(await absentFrom(zipOf(entries))).toEqual({ count: 1, source: 'archive' });
   await phone.images.add([two]);
-  expect((await valueOf(restoreFile(phone, file.text, () => {}))).absent).toEqual({ count: 1, source: 'copy' });
+  expect((await unwrapValue(restoreBackupFile(phone, file.text, () => {}))).absent).toEqual({
+    count: 1,
+    source: 'copy',
+  });
 });
 
 test('the pictures of a deleted card are not called missing', async () => {
   const { laptop } = await savedBackup();
-  const deletions = (await valueOf(laptop.progress.rows('ownCard'))).map(deletionOf);
-  await valueOf(laptop.progress.append(textsWritten('ownCard', deletions, 'deleted'), laptop.clock.now()));
-  const { text } = await valueOf(laptop.backup.exportBackup());
-  expect((await valueOf(describeFile(device(), new Blob([text])))).absent.count).toBe(0);
+  const deletions = (await unwrapValue(laptop.progress.rows('ownCard'))).map(buildDeleteEdit);
+  await unwrapValue(
+    laptop.progress.append(buildTextsWrittenEvents('ownCard', deletions, 'deleted'), laptop.clock.now()),
+  );
+  const { text } = await unwrapValue(laptop.backup.exportBackup());
+  expect((await unwrapValue(inspectBackupFile(device(), new Blob([text])))).absent.count).toBe(0);
 });
 
 /** Changes a field of the last entry in a ZIP file's directory. */
@@ -157,29 +171,29 @@ test('an archive that cannot be restored is refused with its cause', async () =>
     [zip.slice(0, -200), /damaged or incomplete/],
   ];
   for (const [chosen, cause] of causes) {
-    expect(restoreErrorWords(await errorOf(describeFile(device(), chosen)))).toMatch(cause);
+    expect(describeRestoreError(await unwrapError(inspectBackupFile(device(), chosen)))).toMatch(cause);
   }
 });
 
 test('an import of cards names a backup and a password, instead of taking them for a bad package', async () => {
   const { zip } = await savedBackup();
-  expect(await errorOf(openSource([new File([zip], 'a.zip')]))).toBe('backup');
+  expect(await unwrapError(openImportSource([new File([zip], 'a.zip')]))).toBe('backup');
   const locked = await withDirectoryField(zip, FLAGS_AT, ENCRYPTED);
-  expect(await errorOf(openSource([new File([locked], 'a.apkg')]))).toBe('encrypted');
+  expect(await unwrapError(openImportSource([new File([locked], 'a.apkg')]))).toBe('encrypted');
 });
 
 test('a colleague imports a shared file with the same Markdown and pictures, and its owner finds nothing to change', async () => {
   const { laptop } = await savedBackup();
   await importCards(laptop, [
-    incoming({ markup: 'markdown', prompt: '| a |\n|---|\n| {{c1::$x^2$}} "b" |' }),
-    incoming({ prompt: '# of nodes?', answer: 'a*b*c <p>' }),
+    incomingCard({ markup: 'markdown', prompt: '| a |\n|---|\n| {{c1::$x^2$}} "b" |' }),
+    incomingCard({ prompt: '# of nodes?', answer: 'a*b*c <p>' }),
   ]);
-  const { own, collection } = await valueOf(readCardList(laptop));
+  const { own, collection } = await unwrapValue(readCardList(laptop));
   const { images, textWith } = exportCards(
     own.map(({ card }) => card),
     collection.rows,
   );
-  const { name, content } = await valueOf(fileWithImages(laptop.images, images, 'quorum-cards.txt', textWith));
+  const { name, content } = await unwrapValue(buildFileWithImages(laptop.images, images, 'quorum-cards.txt', textWith));
   const importOn = async (services: ReturnType<typeof device>) => {
     const model = createImportModel(services);
     await model.open([new File([content], name)]);
@@ -191,7 +205,7 @@ test('a colleague imports a shared file with the same Markdown and pictures, and
   };
   const colleague = device();
   await importOn(colleague);
-  expect(await cardLines(colleague)).toEqual(await cardLines(laptop));
+  expect(await readCardLines(colleague)).toEqual(await readCardLines(laptop));
   expect(new Set(await colleague.idsHere())).toEqual(new Set([one.id, two.id]));
   expect(await importOn(laptop)).toEqual(['unchanged', 'unchanged', 'unchanged']);
 });

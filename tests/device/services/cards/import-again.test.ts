@@ -3,14 +3,14 @@ import { describe, expect, test } from 'vitest';
 import type { IncomingCard } from '#study/card-files/file-card.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
-import { textOf } from '#study/progress/writing/writing.ts';
-import { ankiPackage, cloze, reversed } from '#tests/support/anki-packages.ts';
-import { readChosen } from '#tests/support/card-files.ts';
+import { getFieldText } from '#study/progress/writing/writing.ts';
+import { buildAnkiPackage, clozeNoteType, reversedNoteType } from '#tests/support/anki-packages.ts';
+import { readCardFileText } from '#tests/support/card-files.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
-import { cardLines, editCard, importCards, incoming } from '#tests/support/own-cards.ts';
-import { readBytes } from '#tests/support/read-package.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { grade } from '#tests/support/studying.ts';
+import { readCardLines, editCard, importCards, incomingCard } from '#tests/support/own-cards.ts';
+import { readPackageBytes } from '#tests/support/read-package.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendGrade } from '#tests/support/studying.ts';
 
 interface Misread {
   readonly name: string;
@@ -241,9 +241,10 @@ const withOtherKeys: readonly Misread[] = [
 ];
 
 const storedCardsOf = ({ stored, markup }: Misread): readonly IncomingCard[] =>
-  stored.map(([identity, prompt, answer]) => incoming({ markup, prompt, answer }, `\n${identity}`));
+  stored.map(([identity, prompt, answer]) => incomingCard({ markup, prompt, answer }, `\n${identity}`));
 
-const cardsOf = async (text: string): Promise<readonly IncomingCard[]> => (await valueOf(readChosen(text))).cards;
+const cardsOf = async (text: string): Promise<readonly IncomingCard[]> =>
+  (await unwrapValue(readCardFileText(text))).cards;
 
 async function keysOf(
   cards: readonly IncomingCard[],
@@ -256,26 +257,28 @@ describe.each([...withSameKeys, ...withOtherKeys])('a file with $name', (file) =
   test('corrects its cards, adds no duplicates, and keeps schedules and edits', async () => {
     const services = fakeServices();
     const first = await importCards(services, storedCardsOf(file));
-    for (const { key } of first.texts) await grade(services, ownCardId(key, 'front'));
+    for (const { key } of first.texts) await appendGrade(services, ownCardId(key, 'front'));
     const [, prompt = ''] = file.stored.at(-1) ?? [];
     await editCard(services, prompt, { answer: 'My words', tags: 'mine' });
-    const mine = (await valueOf(services.progress.rows('ownCard'))).find((row) => textOf(row, 'tags') === 'mine');
+    const mine = (await unwrapValue(services.progress.rows('ownCard'))).find(
+      (row) => getFieldText(row, 'tags') === 'mine',
+    );
     const edited = file.stored[first.texts.findIndex(({ key }) => key === mine?.key)]?.[3];
     expect(edited).toBeDefined();
-    const schedules = await valueOf(services.progress.rows('card'));
+    const schedules = await unwrapValue(services.progress.rows('card'));
     const expected = file.cards.map((card, at) => (at === edited ? card.replace(/ → .*/s, ' → My words #mine') : card));
 
     const cards = await cardsOf(file.text);
     const again = await importCards(services, cards, 'mine', 'team.csv', first.import.id);
-    expect(await cardLines(services)).toEqual(expected.toSorted());
+    expect(await readCardLines(services)).toEqual(expected.toSorted());
     expect(file.stored.map(([, , , becomes]) => again.texts[becomes]?.key)).toEqual(first.texts.map(({ key }) => key));
-    expect(await valueOf(services.progress.rows('card'))).toEqual(schedules);
+    expect(await unwrapValue(services.progress.rows('card'))).toEqual(schedules);
 
     expect(await importCards(services, cards, 'mine', 'team.csv', first.import.id)).toMatchObject({
       added: 0,
       updated: 0,
     });
-    expect(await cardLines(services)).toEqual(expected.toSorted());
+    expect(await readCardLines(services)).toEqual(expected.toSorted());
   });
 
   test('changes no stored card until the learner says that it is the same file', async () => {
@@ -305,42 +308,42 @@ test('a row with a custom separator keeps its card when its answer changes', asy
   const first = await importCards(services, await cardsOf('Lease---a lock, timed\nQuorum---most, always'));
   const newer = await cardsOf('Lease---a grant, timed\nQuorum---a majority');
   await importCards(services, newer, 'mine', 'team.csv', first.import.id);
-  expect(await cardLines(services)).toEqual(['Lease → a grant, timed', 'Quorum → a majority']);
+  expect(await readCardLines(services)).toEqual(['Lease → a grant, timed', 'Quorum → a majority']);
 });
 
 test('a package whose folds 7d2b3e56 left open keeps its keys, schedules and edits', async () => {
   const stored = [
-    incoming({ prompt: 'Lease?\nA lock', answer: 'A lock', isReversed: true }, 'a'),
-    incoming({ prompt: '{{c1::Raft}} elects\nSee Raft' }, 'b'),
+    incomingCard({ prompt: 'Lease?\nA lock', answer: 'A lock', isReversed: true }, 'a'),
+    incomingCard({ prompt: '{{c1::Raft}} elects\nSee Raft' }, 'b'),
   ];
   const notes = [
-    { guid: 'a', type: reversed, fields: [fold('Lease?', 'A lock'), 'A lock'], cards: [{}, {}] },
-    { guid: 'b', type: cloze, fields: [fold('{{c1::Raft}} elects', 'See Raft'), ''] },
+    { guid: 'a', type: reversedNoteType, fields: [fold('Lease?', 'A lock'), 'A lock'], cards: [{}, {}] },
+    { guid: 'b', type: clozeNoteType, fields: [fold('{{c1::Raft}} elects', 'See Raft'), ''] },
   ];
-  const { cards } = await valueOf(readBytes(ankiPackage(notes)));
+  const { cards } = await unwrapValue(readPackageBytes(buildAnkiPackage(notes)));
   const services = fakeServices();
   const first = await importCards(services, stored);
   const [lease = '', raft = ''] = first.texts.map(({ key }) => key);
-  for (const card of [ownCardId(lease, 'back'), ownCardId(raft, 1)]) await grade(services, card);
+  for (const card of [ownCardId(lease, 'back'), ownCardId(raft, 1)]) await appendGrade(services, card);
   await editCard(services, 'Lease?\nA lock', { answer: 'My words' });
-  const schedules = await valueOf(services.progress.rows('card'));
+  const schedules = await unwrapValue(services.progress.rows('card'));
 
   expect(await importCards(services, cards, 'mine', 'team.csv', first.import.id)).toMatchObject({
     added: 0,
     updated: 3,
   });
-  expect(await cardLines(services)).toEqual(['Lease? → My words', '{{c1::Raft}} elects → See Raft']);
-  expect(await valueOf(services.progress.rows('card'))).toEqual(schedules);
+  expect(await readCardLines(services)).toEqual(['Lease? → My words', '{{c1::Raft}} elects → See Raft']);
+  expect(await unwrapValue(services.progress.rows('card'))).toEqual(schedules);
   expect(await keysOf(cards)).toEqual([lease, raft]);
 });
 
 test('a card below a numbered heading keeps its key from 7d2b3e56, and loses the number in its tag', async () => {
   const services = fakeServices();
   const text = { markup: 'markdown', prompt: 'Who leads?', answer: 'One', tags: ['Raft::Card-1'] } as const;
-  const first = await importCards(services, [incoming(text, 'Raft::Card-1\nWho leads?')]);
+  const first = await importCards(services, [incomingCard(text, 'Raft::Card-1\nWho leads?')]);
   const cards = await cardsOf('# Raft\n## Card 1\n### Who leads?\nOne');
   await importCards(services, cards, 'mine', 'team.csv', first.import.id);
-  expect(await cardLines(services)).toEqual(['Who leads? → One #Raft']);
+  expect(await readCardLines(services)).toEqual(['Who leads? → One #Raft']);
   expect(await keysOf(cards)).toEqual(first.texts.map(({ key }) => key));
 });
 
@@ -354,17 +357,17 @@ test.each([
   ['BACKSIDE;FRONTSIDE\nHoots;Owl\nCries;Gull', 'Cries'],
 ])('%j, whose header c0e35a39 stored as a card, keeps its keys, schedules and edits', async (text, edited) => {
   const rows = text.split('\n').map((row) => row.split(';'));
-  const stored = rows.map(([prompt = '', answer = '']) => incoming({ prompt, answer }, `\n${prompt}`));
+  const stored = rows.map(([prompt = '', answer = '']) => incomingCard({ prompt, answer }, `\n${prompt}`));
   const services = fakeServices();
   const first = await importCards(services, stored);
-  for (const { key } of first.texts) await grade(services, ownCardId(key, 'front'));
+  for (const { key } of first.texts) await appendGrade(services, ownCardId(key, 'front'));
   await editCard(services, edited, { answer: 'My words' });
-  const schedules = await valueOf(services.progress.rows('card'));
+  const schedules = await unwrapValue(services.progress.rows('card'));
 
   const cards = await cardsOf(text);
   const again = await importCards(services, cards, 'mine', 'team.csv', first.import.id);
   expect(again).toMatchObject({ added: 0, unmatched: [{ prompt: rows[0]?.[0] }] });
-  expect(await cardLines(services)).toEqual([rows[0]?.join(' → '), 'Gull → My words', 'Owl → Hoots']);
-  expect(await valueOf(services.progress.rows('card'))).toEqual(schedules);
+  expect(await readCardLines(services)).toEqual([rows[0]?.join(' → '), 'Gull → My words', 'Owl → Hoots']);
+  expect(await unwrapValue(services.progress.rows('card'))).toEqual(schedules);
   expect(await keysOf(cards)).toEqual(first.texts.slice(1).map(({ key }) => key));
 });

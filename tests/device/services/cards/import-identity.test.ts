@@ -1,57 +1,69 @@
 /** A question identifies a card only within its own import, and two texts are compared as they were written. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { checksumOf } from '#base/checksum.ts';
+import { computeChecksum } from '#base/checksum.ts';
 import type { IncomingCard } from '#study/card-files/file-card.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { importChanged } from '#study/progress/decks/imports.ts';
-import { choiceOf, editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
-import { isPresent, needsChoice, textOf } from '#study/progress/writing/writing.ts';
-import { removalOf } from '#view/screens/cards/import-changes.ts';
+import { buildImportChangedEvents } from '#study/progress/decks/imports.ts';
+import {
+  buildConflictResolutionEdit,
+  buildWritingEdit,
+  buildTextsWrittenEvents,
+} from '#study/progress/writing/writing-edits.ts';
+import { hasWritingContent, hasWritingConflict, getFieldText } from '#study/progress/writing/writing.ts';
+import { buildRemovalChange } from '#view/screens/cards/import-changes.ts';
 import { applyImport, undoImport } from '#device/services/cards/card-import.ts';
 import { readCardList } from '#device/services/cards/card-list.ts';
-import { countCards, partedOf, rewordedOf, withPairsParted } from '#device/services/cards/import-plan.ts';
-import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
-import { newVersion } from '#device/services/study/version-id.ts';
-import { ankiPackage, reversed, type TestNote } from '#tests/support/anki-packages.ts';
+import {
+  countCardsByOutcome,
+  findUnpairedKeys,
+  listRewordedTexts,
+  unpairTexts,
+} from '#device/services/cards/import-plan.ts';
+import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
+import { createVersionId } from '#device/services/study/version-id.ts';
+import { buildAnkiPackage, reversedNoteType, type TestAnkiNote } from '#tests/support/anki-packages.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
-import { cardLines, editCard, incoming } from '#tests/support/own-cards.ts';
-import { readBytes } from '#tests/support/read-package.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { type ImportStamp, planImport } from '#device/workers/import/plan-import.ts';
+import { readCardLines, editCard, incomingCard } from '#tests/support/own-cards.ts';
+import { readPackageBytes } from '#tests/support/read-package.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { type ImportContext, planImport } from '#device/workers/import/plan-import.ts';
 
-type Said = Pick<ImportStamp, 'continues' | 'updates'>;
+type Said = Pick<ImportContext, 'continues' | 'updates'>;
 const NO: Said = { continues: '' };
 
 const cards = (...lines: string[]) =>
-  lines.map((line) => line.split(' → ')).map(([prompt, answer = '']) => incoming({ prompt: prompt!, answer }));
-const notes = async (...given: TestNote[]) => (await valueOf(readBytes(ankiPackage(given)))).cards;
+  lines.map((line) => line.split(' → ')).map(([prompt, answer = '']) => incomingCard({ prompt: prompt!, answer }));
+const notes = async (...given: TestAnkiNote[]) => (await unwrapValue(readPackageBytes(buildAnkiPackage(given)))).cards;
 
 function plan(services: FakeServices, name: string, file: readonly IncomingCard[], said: Said = {}) {
-  const stamp = { name, ...said, now: services.clock.now(), version: newVersion(services) };
-  return valueOf(planImport(services.progress, file, stamp, async () => {}));
+  const stamp = { name, ...said, now: services.clock.now(), version: createVersionId(services) };
+  return unwrapValue(planImport(services.progress, file, stamp, async () => {}));
 }
 
 /** Leaves every tick as the preview has set it. */
 async function take(...given: Parameters<typeof plan>) {
   const offered = await plan(...given);
-  const planned = withPairsParted(offered, partedOf(offered, new Map()));
-  await valueOf(applyImport(given[0], planned));
+  const planned = unpairTexts(offered, findUnpairedKeys(offered, new Map()));
+  await unwrapValue(applyImport(given[0], planned));
   const keys = planned.texts.map(({ key }) => key);
-  return { ...planned, ...countCards(planned.texts), keys, yes: { continues: planned.import.id } };
+  return { ...planned, ...countCardsByOutcome(planned.texts), keys, yes: { continues: planned.import.id } };
 }
 
 const append = (services: FakeServices, bodies: readonly EventBody[]) =>
-  valueOf(services.progress.append(bodies, services.clock.now()));
-const writings = async ({ progress }: FakeServices) => (await valueOf(progress.rows('ownCard'))).filter(isPresent);
+  unwrapValue(services.progress.append(bodies, services.clock.now()));
+const writings = async ({ progress }: FakeServices) =>
+  (await unwrapValue(progress.rows('ownCard'))).filter(hasWritingContent);
 const review = async (services: FakeServices, key = '') =>
-  append(services, [cardGraded(await valueOf(previewGrades(services, `own.${key}.front`, 1)), 'good', 'review', 3000)]);
+  append(services, [
+    createCardGradedEvent(await unwrapValue(previewGrades(services, `own.${key}.front`, 1)), 'good', 'review', 3000),
+  ]);
 
 async function remove(services: FakeServices, id: string): Promise<void> {
-  const list = await valueOf(readCardList(services));
+  const list = await unwrapValue(readCardList(services));
   const removed = list.imports.find((each) => each.id === id)!;
-  await append(services, removalOf(removed, list).events(newVersion(services)));
+  await append(services, buildRemovalChange(removed, list).events(createVersionId(services)));
 }
 
 function twoDevices() {
@@ -59,7 +71,7 @@ function twoDevices() {
   let token = 0;
   const later = { at: phone.clock.now().at + 3_600_000, offset: 0 };
   const laptop = { ...phone, progress: createMemoryStore(() => `laptop${++token}`), clock: { now: () => later } };
-  const sync = async () => valueOf(phone.progress.merge(await valueOf(laptop.progress.events())));
+  const sync = async () => unwrapValue(phone.progress.merge(await unwrapValue(laptop.progress.events())));
   return { phone, laptop, sync };
 }
 
@@ -79,11 +91,11 @@ test.each([
 ])('%s with the same questions changes no answer unless the learner says yes (%j)', async (name, said) => {
   const { services, french } = await withFrench();
   const german = await take(services, name, cards(...GERMAN), said);
-  expect([await cardLines(services), german.doubt?.needsAnswer]).toEqual([BOTH, said === NO ? undefined : true]);
+  expect([await readCardLines(services), german.doubt?.needsAnswer]).toEqual([BOTH, said === NO ? undefined : true]);
   expect(await take(services, name, cards(...GERMAN))).toMatchObject({ unchanged: 2, keys: german.keys });
   expect(await take(services, 'french.csv', cards(...FRENCH))).toMatchObject({ unchanged: 2, keys: french.keys });
   await remove(services, german.import.id);
-  expect(await cardLines(services)).toEqual(FRENCH);
+  expect(await readCardLines(services)).toEqual(FRENCH);
 });
 
 test('a card that collided is updated, reworded and updated again, and the other deck never notices', async () => {
@@ -93,7 +105,7 @@ test('a card that collided is updated, reworded and updated again, and the other
     const file = cards(GERMAN[0]!, dog);
     expect(await take(services, 'german.csv', file, german.yes)).toMatchObject({ updated: 1, keys: german.keys });
     expect((await plan(services, 'german.csv', file)).doubt).toBeUndefined();
-    expect(await cardLines(services)).toEqual([...FRENCH, GERMAN[0]!, dog].toSorted());
+    expect(await readCardLines(services)).toEqual([...FRENCH, GERMAN[0]!, dog].toSorted());
   }
   // Its first words are another card by now, although its key was made from them.
   expect(await take(services, 'old.csv', cards(...GERMAN), NO)).toMatchObject({ added: 1, unchanged: 1 });
@@ -118,9 +130,9 @@ test('after a mistaken "No", an update still changes the cards that have the sch
 test('an undo takes the colliding cards away, and an edited card is still known by its row', async () => {
   const { services, french } = await withFrench();
   await editCard(services, 'dog', { answer: 'mon chien' });
-  await valueOf(undoImport(services, await take(services, 'german.csv', cards(...GERMAN), NO)));
+  await unwrapValue(undoImport(services, await take(services, 'german.csv', cards(...GERMAN), NO)));
   expect(await take(services, 'copy.csv', cards(...FRENCH))).toMatchObject({ added: 0, kept: 1, keys: french.keys });
-  expect(await cardLines(services)).toEqual(['cat → le chat', 'dog → mon chien']);
+  expect(await readCardLines(services)).toEqual(['cat → le chat', 'dog → mon chien']);
 });
 
 test.each([
@@ -131,23 +143,27 @@ test.each([
   const updates = french.import.id;
   const asked = await plan(services, 'other.csv', cards(...lines), { updates });
   expect(asked.doubt).toMatchObject({ id: updates, hasMatch: false, needsAnswer: true });
-  expect([asked.import.id === updates, countCards(asked.texts).updated]).toEqual([false, 0]);
+  expect([asked.import.id === updates, countCardsByOutcome(asked.texts).updated]).toEqual([false, 0]);
   const taken = await plan(services, 'other.csv', cards(FRENCH[0]!, 'dog → un chien'), { updates });
-  expect([taken.doubt, taken.continuedName, countCards(taken.texts).updated]).toEqual([undefined, 'French', 1]);
+  expect([taken.doubt, taken.continuedName, countCardsByOutcome(taken.texts).updated]).toEqual([
+    undefined,
+    'French',
+    1,
+  ]);
 });
 
 test('the same question with the same answer is one card, which no import strips of its tags or its reverse', async () => {
   const services = fakeServices();
   const text = { prompt: 'dog', answer: 'le chien' };
-  const first = await take(services, 'a.csv', [incoming({ ...text, tags: ['a'], isReversed: true })]);
+  const first = await take(services, 'a.csv', [incomingCard({ ...text, tags: ['a'], isReversed: true })]);
   const others = [
-    [incoming({ ...text, tags: ['b'] })],
-    [incoming({ ...text, markup: 'markdown' }, 'Animals\ndog')],
+    [incomingCard({ ...text, tags: ['b'] })],
+    [incomingCard({ ...text, markup: 'markdown' }, 'Animals\ndog')],
     await notes({ guid: 'g', fields: ['dog', 'le chien'] }),
   ];
   for (const file of others) expect((await take(services, 'b.md', file, NO)).keys).toEqual(first.keys);
-  expect(await cardLines(services)).toEqual(['dog → le chien #a #b']);
-  expect((await writings(services)).map((row) => textOf(row, 'reversed'))).toEqual(['yes']);
+  expect(await readCardLines(services)).toEqual(['dog → le chien #a #b']);
+  expect((await writings(services)).map((row) => getFieldText(row, 'reversed'))).toEqual(['yes']);
 });
 
 test('an update leaves a card that another import holds to that import', async () => {
@@ -156,7 +172,7 @@ test('an update leaves a card that another import holds to that import', async (
   await take(services, 'german.csv', cards('taxi → taxi'), NO);
   await take(services, 'french.csv', cards('taxi → le taxi', 'cat → le chat'), french.yes);
   await remove(services, french.import.id);
-  expect(await cardLines(services)).toEqual(['taxi → taxi']);
+  expect(await readCardLines(services)).toEqual(['taxi → taxi']);
 });
 
 test.each([
@@ -168,8 +184,8 @@ test.each([
 ])('the answers %j and %j are two cards, also in Markdown', async (one, other) => {
   for (const markup of ['', 'markdown'] as const) {
     const services = fakeServices();
-    await take(services, 'a.md', [incoming({ markup, prompt: 'How?', answer: one })]);
-    expect(await take(services, 'a.md', [incoming({ markup, prompt: 'How?', answer: other })])).toMatchObject({
+    await take(services, 'a.md', [incomingCard({ markup, prompt: 'How?', answer: one })]);
+    expect(await take(services, 'a.md', [incomingCard({ markup, prompt: 'How?', answer: other })])).toMatchObject({
       added: 1,
     });
   }
@@ -181,7 +197,7 @@ test('a note changes its own card by its id, but a text export’s card only wit
   expect(await take(services, 'german.apkg', await dog('Hund'))).toMatchObject({ added: 1, doubt: { changed: 1 } });
   expect(await take(services, 'v2.apkg', await dog('der Hund'))).toMatchObject({ updated: 1 });
   expect(await take(services, 'french.apkg', await dog('un chien', 'h'), french.yes)).toMatchObject({ updated: 1 });
-  expect(await cardLines(services)).toEqual(['cat → le chat', 'dog → der Hund', 'dog → un chien']);
+  expect(await readCardLines(services)).toEqual(['cat → le chat', 'dog → der Hund', 'dog → un chien']);
 });
 
 const withGuids = (...lines: string[]) =>
@@ -198,7 +214,7 @@ test('after "No", a deck with the same guids changes no card of the other, and n
   expect(await take(services, 'dns.csv', withGuids(...DNS, 'Mail? → MX'))).toMatchObject({ added: 1, unchanged: 2 });
   const newer = ['Who answers? → The leader', DNS[1]!, 'Mail? → MX'];
   expect(await take(services, 'dns.csv', withGuids(...newer), dns.yes)).toMatchObject({ added: 0, updated: 1 });
-  expect(await cardLines(services)).toEqual([...RAFT, ...newer].toSorted());
+  expect(await readCardLines(services)).toEqual([...RAFT, ...newer].toSorted());
   expect(await take(services, 'raft.csv', withGuids(...RAFT))).toMatchObject({ unchanged: 3, keys: raft.keys });
 });
 
@@ -230,16 +246,16 @@ test('the second template of a note is known by its id too', async () => {
     ['{{Front}}', '{{Back}}'],
     ['In German: {{Back}}', '{{Front}}'],
   ] as const;
-  const note = (word: string) => notes({ guid: 'g', type: { ...reversed, templates }, fields: [word, 'dog'] });
+  const note = (word: string) => notes({ guid: 'g', type: { ...reversedNoteType, templates }, fields: [word, 'dog'] });
   await take(services, 'a.apkg', await note('Hunt'));
   expect(await take(services, 'b.apkg', await note('Hund'))).toMatchObject({ added: 0, updated: 2 });
 });
 
 test('a text export matches its package in either order, also without its pictures', async () => {
   const picture = `![](image:${'a'.repeat(32)})`;
-  const row = { ...incoming({ prompt: 'Ring?', answer: 'Round' }), lacksPictures: true };
+  const row = { ...incomingCard({ prompt: 'Ring?', answer: 'Round' }), lacksPictures: true };
   const note = (answer: string) => ({
-    ...incoming({ markup: 'markdown', prompt: 'Ring?', answer }, 'g'),
+    ...incomingCard({ markup: 'markdown', prompt: 'Ring?', answer }, 'g'),
     formerIdentities: [row.identity],
   });
   for (const [first, second] of [
@@ -284,14 +300,14 @@ test.each([faults, numbered, withOneId])(
 test('a first import has the keys of the releases, and two devices give a colliding card the same key', async () => {
   const { phone, laptop, sync } = twoDevices();
   const { keys } = await take(phone, 'faults.csv', faults('A crash', 'A fire'));
-  expect(keys).toEqual([0, 1].map((number) => checksumOf(`${number} \nName a fault`)));
+  expect(keys).toEqual([0, 1].map((number) => computeChecksum(`${number} \nName a fault`)));
   await take(phone, 'french.csv', cards(...FRENCH));
   await take(laptop, 'french.csv', cards(...FRENCH));
   await take(laptop, 'spanish.csv', cards('dog → el perro'), NO);
   for (const device of [phone, laptop]) await take(device, 'german.csv', cards(...GERMAN), NO);
   await sync();
-  expect([(await writings(phone)).length, (await writings(phone)).some(needsChoice)]).toEqual([7, false]);
-  expect((await valueOf(readCardList(phone))).imports).toHaveLength(4);
+  expect([(await writings(phone)).length, (await writings(phone)).some(hasWritingConflict)]).toEqual([7, false]);
+  expect((await unwrapValue(readCardList(phone))).imports).toHaveLength(4);
 });
 
 test.each(['le chien', 'der Hund'])(
@@ -301,10 +317,17 @@ test.each(['le chien', 'der Hund'])(
     await take(phone, 'french.csv', cards('dog → le chien'));
     await take(laptop, 'german.csv', cards('dog → der Hund'));
     await sync();
-    await append(phone, textsWritten('ownCard', [choiceOf((await writings(phone))[0]!, { answer })], 'chosen'));
+    await append(
+      phone,
+      buildTextsWrittenEvents(
+        'ownCard',
+        [buildConflictResolutionEdit((await writings(phone))[0]!, { answer })],
+        'chosen',
+      ),
+    );
     await take(phone, 'german.csv', cards('dog → der Hund'));
     await take(phone, 'french.csv', cards('dog → le chien'));
-    expect(await cardLines(phone)).toEqual(['dog → der Hund', 'dog → le chien']);
+    expect(await readCardLines(phone)).toEqual(['dog → der Hund', 'dog → le chien']);
   },
 );
 
@@ -318,10 +341,13 @@ test.each([
     const services = fakeServices();
     const first = await take(services, 'a.md', cards('What is a qourum? → Most'));
     await take(services, 'a.md', cards('What is a quorum? → Most'), first.yes);
-    const duplicate = checksumOf('0 \nWhat is a quorum?');
+    const duplicate = computeChecksum('0 \nWhat is a quorum?');
     const texts = { prompt: 'What is a quorum?', answer: 'Most', import: 'a.md' };
-    await append(services, textsWritten('ownCard', [editOf(duplicate, undefined, texts)], 'older'));
-    await append(services, importChanged(first.import, 'older', 'holds', [duplicate]));
+    await append(
+      services,
+      buildTextsWrittenEvents('ownCard', [buildWritingEdit(duplicate, undefined, texts)], 'older'),
+    );
+    await append(services, buildImportChangedEvents(first.import, 'older', 'holds', [duplicate]));
     if (isReviewed) await review(services, duplicate);
     const { keys, unmatched } = await take(services, 'a.md', cards(`What is a quorum? → ${answer}`), first.yes);
     const [kept, away] = isReviewed ? [duplicate, first.keys[0]] : [first.keys[0], duplicate];
@@ -358,8 +384,10 @@ test.each([
   const services = fakeServices();
   const { yes } = await take(services, 'a.csv', cards(old));
   const offered = await plan(services, 'a.csv', cards(next), yes);
-  const tick = partedOf(offered, new Map()).size > 0 ? 'unticked' : 'ticked';
-  expect(offered.texts[0]?.mine === undefined ? 'no pair' : rewordedOf(offered).length > 0 && tick).toBe(expected);
+  const tick = findUnpairedKeys(offered, new Map()).size > 0 ? 'unticked' : 'ticked';
+  expect(offered.texts[0]?.mine === undefined ? 'no pair' : listRewordedTexts(offered).length > 0 && tick).toBe(
+    expected,
+  );
 });
 
 test('without the learner’s word no answer is ever lost, every row has its card, and no card is there twice', async () => {
@@ -376,7 +404,7 @@ test('without the learner’s word no answer is ever lost, every row has its car
       const lines = rows.map((row) => row.join(' → '));
       await take(services, name, cards(...lines), isNo ? NO : {});
       for (const each of lines) all.add(each);
-      expect(await cardLines(services)).toEqual([...all].toSorted());
+      expect(await readCardLines(services)).toEqual([...all].toSorted());
     }
   });
   await fc.assert(law, { seed: 1, numRuns: 100 });

@@ -3,30 +3,31 @@ import { expect, test } from 'vitest';
 import type { IncomingCard } from '#study/card-files/file-card.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
 import { applyImport } from '#device/services/cards/card-import.ts';
-import { countCards, partedOf, withPairsParted } from '#device/services/cards/import-plan.ts';
-import { newVersion } from '#device/services/study/version-id.ts';
-import { cardsIn, markdownIn } from '#tests/support/card-files.ts';
+import { countCardsByOutcome, findUnpairedKeys, unpairTexts } from '#device/services/cards/import-plan.ts';
+import { createVersionId } from '#device/services/study/version-id.ts';
+import { readGuessedTableCards, readMarkdownText } from '#tests/support/card-files.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
-import { cardLines, incoming } from '#tests/support/own-cards.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { readCardLines, incomingCard } from '#tests/support/own-cards.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 import { planImport } from '#device/workers/import/plan-import.ts';
 
 const HTML = '#separator:tab\n#html:true\n';
 const overlined = (html: string): string => `<span style="text-decoration: overline">${html}</span>`;
-const read = async (text: string) => (await (text.startsWith(HTML) ? cardsIn(text) : markdownIn(text)))?.cards ?? [];
+const read = async (text: string) =>
+  (await (text.startsWith(HTML) ? readGuessedTableCards(text) : readMarkdownText(text)))?.cards ?? [];
 
 /** Leaves every tick as the preview has set it. */
 async function take(services: FakeServices, cards: readonly IncomingCard[], continues = '') {
-  const stamp = { name: 'deck', continues, now: services.clock.now(), version: newVersion(services) };
-  const offered = await valueOf(planImport(services.progress, cards, stamp, async () => {}));
-  const plan = withPairsParted(offered, partedOf(offered, new Map()));
-  await valueOf(applyImport(services, plan));
-  return { id: plan.import.id, keys: plan.texts.map(({ key }) => key), ...countCards(plan.texts) };
+  const stamp = { name: 'deck', continues, now: services.clock.now(), version: createVersionId(services) };
+  const offered = await unwrapValue(planImport(services.progress, cards, stamp, async () => {}));
+  const plan = unpairTexts(offered, findUnpairedKeys(offered, new Map()));
+  await unwrapValue(applyImport(services, plan));
+  return { id: plan.import.id, keys: plan.texts.map(({ key }) => key), ...countCardsByOutcome(plan.texts) };
 }
 
 const storedAs = (line: string, markup: CardText['markup'] = 'markdown'): IncomingCard => {
   const [prompt = '', answer = ''] = line.split(' → ');
-  return incoming({ markup, prompt, answer });
+  return incomingCard({ markup, prompt, answer });
 };
 
 test.each([
@@ -84,7 +85,7 @@ test.each([
   const cards = await read(file);
   const { id } = await take(services, [{ ...storedAs(line), identity: cards[0]!.identity }]);
   expect(await take(services, cards, id)).toMatchObject({ updated: 1 });
-  expect(await cardLines(services)).toEqual([expect.stringContaining('{{c1::')]);
+  expect(await readCardLines(services)).toEqual([expect.stringContaining('{{c1::')]);
 });
 
 test('a question that is only digits is no id, so another deck does not overwrite its card', async () => {
@@ -92,7 +93,7 @@ test('a question that is only digits is no id, so another deck does not overwrit
   for (const answer of ['`ls | wc`', '`ps | wc`']) {
     await take(services, await read(`# Shell\n## Exits\n| Answer | Question |\n|---|---|\n| ${answer} | 141 |`));
   }
-  expect(await cardLines(services)).toEqual(['141 → `ls | wc` #Exits', '141 → `ps | wc` #Exits']);
+  expect(await readCardLines(services)).toEqual(['141 → `ls | wc` #Exits', '141 → `ps | wc` #Exits']);
 });
 
 test('another deck with the same card leaves its emphasis alone', async () => {
@@ -101,7 +102,7 @@ test('another deck with the same card leaves its emphasis alone', async () => {
   for (const file of ['Q: Who did it?\nA: I *did*', `${HTML}Who did it?\tI did`]) {
     expect(await take(services, await read(file))).toMatchObject({ unchanged: 1 });
   }
-  expect(await cardLines(services)).toEqual(['Who did it? → **I** did']);
+  expect(await readCardLines(services)).toEqual(['Who did it? → **I** did']);
 });
 
 test.each([
@@ -115,7 +116,7 @@ test.each([
   ],
 ])('rows that 46c97dbb misread keep their cards, and get the same keys on a new device (%#)', async (file, lines) => {
   const services = fakeServices();
-  const { cards } = await cardsIn(file);
+  const { cards } = await readGuessedTableCards(file);
   const { id, keys } = await take(
     services,
     lines.map((line) => storedAs(line, '')),
@@ -134,5 +135,5 @@ test.each([
   const { id, keys } = await take(services, [storedAs(`${prompt} → ${answer}`)]);
   expect(await take(services, cards, id)).toMatchObject({ updated: 1, added: 1, keys: [keys[0], expect.any(String)] });
   expect(await take(services, cards, id)).toMatchObject({ unchanged: 2 });
-  expect(await cardLines(services)).toHaveLength(2);
+  expect(await readCardLines(services)).toHaveLength(2);
 });

@@ -1,33 +1,38 @@
 /** A newer file updates the import that it continues, and pairs the cards that it has reworded. */
 import { expect, test } from 'vitest';
 import type { IncomingCard } from '#study/card-files/file-card.ts';
-import { importsOf, noImports } from '#study/progress/decks/imports.ts';
+import { buildDeckImports, emptyImportsRow } from '#study/progress/decks/imports.ts';
 import { applyImport, undoImport } from '#device/services/cards/card-import.ts';
-import { countCards, rewordedOf, withPairsParted, withUnmatchedAway } from '#device/services/cards/import-plan.ts';
-import { newVersion } from '#device/services/study/version-id.ts';
+import {
+  countCardsByOutcome,
+  listRewordedTexts,
+  unpairTexts,
+  suspendUnmatchedCards,
+} from '#device/services/cards/import-plan.ts';
+import { createVersionId } from '#device/services/study/version-id.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
-import { cardLines, deleteCard, editCard, incoming } from '#tests/support/own-cards.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { readCardLines, deleteCard, editCard, incomingCard } from '#tests/support/own-cards.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 import { planImport } from '#device/workers/import/plan-import.ts';
 
 const cards = (...lines: string[]) =>
   lines
     .map((line) => line.split(' → '))
-    .map(([prompt, answer = '']) => incoming({ markup: 'markdown', prompt: prompt!, answer }));
+    .map(([prompt, answer = '']) => incomingCard({ markup: 'markdown', prompt: prompt!, answer }));
 
 const plan = (services: FakeServices, file: readonly IncomingCard[], continues?: string, name = 'locks.md') =>
-  valueOf(
+  unwrapValue(
     planImport(
       services.progress,
       file,
-      { name, continues, now: services.clock.now(), version: newVersion(services) },
+      { name, continues, now: services.clock.now(), version: createVersionId(services) },
       async () => {},
     ),
   );
 
 async function take(...given: Parameters<typeof plan>) {
   const planned = await plan(...given);
-  await valueOf(applyImport(given[0], planned));
+  await unwrapValue(applyImport(given[0], planned));
   return planned;
 }
 
@@ -38,9 +43,9 @@ async function withImport(file: readonly IncomingCard[]) {
 }
 
 async function sizesOfImports({ progress }: FakeServices) {
-  const writings = await valueOf(progress.rows('ownCard'));
-  const row = await valueOf(progress.row('imports', 'all'));
-  return importsOf(writings, row ?? noImports).map(({ keys }) => keys.size);
+  const writings = await unwrapValue(progress.rows('ownCard'));
+  const row = await unwrapValue(progress.row('imports', 'all'));
+  return buildDeckImports(writings, row ?? emptyImportsRow).map(({ keys }) => keys.size);
 }
 
 const LEASE = 'What is a lease? → A lock that ends.';
@@ -72,25 +77,25 @@ test('reworded cards are only paired once the learner has said which import the 
   const { services, id } = await withImport(cards(LEASE, TYPO));
   const unasked = await plan(services, cards(LEASE, MENDED));
   expect(unasked).toMatchObject({ doubt: { id, reworded: 1, needsAnswer: true } });
-  expect(countCards(unasked.texts)).toMatchObject({ added: 1, updated: 0 });
+  expect(countCardsByOutcome(unasked.texts)).toMatchObject({ added: 1, updated: 0 });
   const apart = await plan(services, cards(LEASE, MENDED), '');
   expect([apart.import.id === id, apart.unmatched]).toEqual([false, []]);
   await take(services, cards(LEASE, MENDED), id);
-  expect([await cardLines(services), await sizesOfImports(services)]).toEqual([[LEASE, MENDED], [2]]);
+  expect([await readCardLines(services), await sizesOfImports(services)]).toEqual([[LEASE, MENDED], [2]]);
 });
 
 test('a pair is remembered, so the same file makes no duplicate without being asked about', async () => {
   const { services, id } = await withImport(cards(LEASE, TYPO));
   await take(services, cards(LEASE, MENDED), id);
   const again = await plan(services, cards(LEASE, MENDED));
-  expect([countCards(again.texts).unchanged, again.doubt]).toEqual([2, undefined]);
+  expect([countCardsByOutcome(again.texts).unchanged, again.doubt]).toEqual([2, undefined]);
 });
 
 test('an undo forgets the pair', async () => {
   const { services, id } = await withImport(cards(TYPO));
-  await valueOf(undoImport(services, await take(services, cards(MENDED), id)));
-  expect(await cardLines(services)).toEqual([TYPO]);
-  expect(countCards((await plan(services, cards(MENDED))).texts).added).toBe(1);
+  await unwrapValue(undoImport(services, await take(services, cards(MENDED), id)));
+  expect(await readCardLines(services)).toEqual([TYPO]);
+  expect(countCardsByOutcome((await plan(services, cards(MENDED))).texts).added).toBe(1);
 });
 
 test('a card is compared with what its file said, whatever the learner has made of it', async () => {
@@ -103,7 +108,7 @@ test('a card is compared with what its file said, whatever the learner has made 
   ]) {
     expect((await take(services, cards(version), id)).texts[0]?.key).toBe(keys[0]);
   }
-  expect(await cardLines(services)).toEqual(['Mine? → Mine']);
+  expect(await readCardLines(services)).toEqual(['Mine? → Mine']);
 });
 
 test('a deleted card stays deleted when it is reworded', async () => {
@@ -112,26 +117,26 @@ test('a deleted card stays deleted when it is reworded', async () => {
   await take(services, cards(LEASE, MENDED), id);
   expect((await plan(services, cards(LEASE, MENDED))).doubt?.needsAnswer).toBe(true);
   await take(services, cards(LEASE, MENDED), id);
-  expect(await cardLines(services)).toEqual([LEASE]);
+  expect(await readCardLines(services)).toEqual([LEASE]);
 });
 
 test('a parted pair gives a new card, and leaves the old one as it is', async () => {
   const { services, id, keys } = await withImport(cards(TYPO));
   const offered = await plan(services, cards(MENDED), id);
-  expect(rewordedOf(offered)).toHaveLength(1);
-  await valueOf(applyImport(services, withPairsParted(offered, new Set(keys))));
-  expect([await cardLines(services), await sizesOfImports(services)]).toEqual([[MENDED, TYPO], [2]]);
+  expect(listRewordedTexts(offered)).toHaveLength(1);
+  await unwrapValue(applyImport(services, unpairTexts(offered, new Set(keys))));
+  expect([await readCardLines(services), await sizesOfImports(services)]).toEqual([[MENDED, TYPO], [2]]);
 });
 
 test('pairing never touches a card that another import holds', async () => {
   const { services, id } = await withImport(cards(LEASE, TYPO));
   await take(services, cards(TYPO, 'Term? → An epoch'), '', 'raft.md');
   await take(services, cards(LEASE, MENDED), id);
-  expect(await cardLines(services)).toEqual(['Term? → An epoch', LEASE, MENDED, TYPO]);
+  expect(await readCardLines(services)).toEqual(['Term? → An epoch', LEASE, MENDED, TYPO]);
 });
 
 test('a card that only stands under another heading is found without a question', async () => {
-  const under = (topic: string) => [incoming({ prompt: 'Lease?', answer: 'A lock' }, `${topic}\nLease?`)];
+  const under = (topic: string) => [incomingCard({ prompt: 'Lease?', answer: 'A lock' }, `${topic}\nLease?`)];
   const { services, keys } = await withImport(under('Locks'));
   expect(await plan(services, under('Leases'))).toMatchObject({ texts: [{ key: keys[0] }], unmatched: [] });
 });
@@ -139,12 +144,12 @@ test('a card that only stands under another heading is found without a question'
 test('a card that the file no longer has is only put away if the learner wants that', async () => {
   const { services, id, keys } = await withImport(cards(LEASE, TYPO));
   const isAway = async () =>
-    (await valueOf(services.progress.row('card', `own.${keys[1]}.front`)))?.isSuspended === true;
+    (await unwrapValue(services.progress.row('card', `own.${keys[1]}.front`)))?.isSuspended === true;
   const offered = await take(services, cards(LEASE), id);
   expect(await isAway()).toBe(false);
-  await valueOf(applyImport(services, withUnmatchedAway(offered)));
+  await unwrapValue(applyImport(services, suspendUnmatchedCards(offered)));
   expect(await isAway()).toBe(true);
-  await valueOf(undoImport(services, withUnmatchedAway(offered)));
+  await unwrapValue(undoImport(services, suspendUnmatchedCards(offered)));
   expect(await isAway()).toBe(false);
 });
 
@@ -157,20 +162,20 @@ test.each([
   ['So {{c1::R > W}}', 'So {{c1::W > R}}', 'So {{c2::W > R}}'],
   ['Is {{c1::\\(x^2\\)}}', 'Is {{c1::$x^2$}}', 'Is {{c1::$x^2$}}'],
 ])('a gap keeps its number only with its answer: %s, then %s', async (old, next, stored) => {
-  const note = (prompt: string) => [incoming({ prompt }, 'guid')];
+  const note = (prompt: string) => [incomingCard({ prompt }, 'guid')];
   const { services } = await withImport(note(old));
   await take(services, note(next));
-  expect(await cardLines(services)).toEqual([`${stored} → `]);
-  expect(countCards((await plan(services, note(next))).texts)).toMatchObject({ updated: 0, kept: 0 });
+  expect(await readCardLines(services)).toEqual([`${stored} → `]);
+  expect(countCardsByOutcome((await plan(services, note(next))).texts)).toMatchObject({ updated: 0, kept: 0 });
 });
 
 test('a file that comes without its pictures takes none away', async () => {
   const picture = `![](image:${'a'.repeat(32)})`;
   const ring = (answer: string, lacksPictures: boolean) => [
-    { ...incoming({ markup: 'markdown', prompt: 'Ring?', answer }), lacksPictures },
+    { ...incomingCard({ markup: 'markdown', prompt: 'Ring?', answer }), lacksPictures },
   ];
   const { services, id } = await withImport(ring(`Clockwise ${picture} round`, false));
-  expect(countCards((await plan(services, ring('Clockwise  round', true))).texts).unchanged).toBe(1);
+  expect(countCardsByOutcome((await plan(services, ring('Clockwise  round', true))).texts).unchanged).toBe(1);
   await take(services, ring('To the right', true), id);
-  expect(await cardLines(services)).toEqual([`Ring? → To the right\n\n${picture}`]);
+  expect(await readCardLines(services)).toEqual([`Ring? → To the right\n\n${picture}`]);
 });

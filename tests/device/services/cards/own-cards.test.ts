@@ -2,31 +2,31 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
-import { queueOf } from '#study/planner/review.ts';
+import { getReviewQueue } from '#study/planner/review.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { deletionOf, editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
-import { needsChoice, rivalsOf } from '#study/progress/writing/writing.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { buildDeleteEdit, buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
+import { hasWritingConflict, listConflictingVersions } from '#study/progress/writing/writing.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { exportCards } from '#device/services/cards/card-export.ts';
-import { filterCards, noFilter } from '#device/services/cards/card-filter.ts';
+import { filterCards, emptyCardFilter } from '#device/services/cards/card-filter.ts';
 import { undoImport } from '#device/services/cards/card-import.ts';
 import { readCardList } from '#device/services/cards/card-list.ts';
-import { newVersion } from '#device/services/study/version-id.ts';
+import { createVersionId } from '#device/services/study/version-id.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
-import { importCards, incoming, numberedCards } from '#tests/support/own-cards.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { append, grade } from '#tests/support/studying.ts';
+import { importCards, incomingCard, numberedCards } from '#tests/support/own-cards.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
 
 const content = fixtureContent(withManyCards(30));
 const read: EventBody = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' };
 const queued = async (services: FakeServices) =>
-  queueOf(await valueOf(readCollection(services))).entries.map(({ card }) => card);
+  getReviewQueue(await unwrapValue(readCollection(services))).entries.map(({ card }) => card);
 const mine = async (services: FakeServices) =>
-  filterCards(await valueOf(readCardList(services)), { ...noFilter, from: 'mine' }).flatMap(({ card }) =>
+  filterCards(await unwrapValue(readCardList(services)), { ...emptyCardFilter, from: 'mine' }).flatMap(({ card }) =>
     'text' in card ? [card] : [],
   );
 const share = (ids: readonly string[]) => ({
@@ -37,8 +37,8 @@ const share = (ids: readonly string[]) => ({
 test('a text gives a card for each number of its gaps, and two if it is reversed', async () => {
   const services = fakeServices(content);
   const plan = await importCards(services, [
-    incoming({ prompt: '{{c1::a}} {{c3::b}} {{c1::c}}' }),
-    incoming({ prompt: 'Hund', answer: 'dog', isReversed: true }),
+    incomingCard({ prompt: '{{c1::a}} {{c3::b}} {{c1::c}}' }),
+    incomingCard({ prompt: 'Hund', answer: 'dog', isReversed: true }),
   ]);
   expect(plan.added).toBe(4);
   expect((await mine(services)).map(({ id }) => id.split('.').at(-1))).toEqual(['1', '3', 'front', 'back']);
@@ -49,25 +49,25 @@ test('importing again keeps schedules, adds no event for unchanged rows, and can
   const services = fakeServices(content);
   const first = await importCards(services, numberedCards(2));
   const id = (await mine(services))[0]?.id ?? '';
-  await grade(services, id);
-  const before = await valueOf(services.progress.row('card', id));
-  const { length } = await valueOf(services.progress.events());
+  await appendGrade(services, id);
+  const before = await unwrapValue(services.progress.row('card', id));
+  const { length } = await unwrapValue(services.progress.events());
   expect(await importCards(services, numberedCards(2))).toMatchObject({ added: 0, updated: 0, unchanged: 2 });
-  expect(await valueOf(services.progress.events())).toHaveLength(length);
+  expect(await unwrapValue(services.progress.events())).toHaveLength(length);
 
-  const newer = [incoming({ prompt: 'Mine 1?', answer: 'Better.' }), ...numberedCards(3).slice(1)];
+  const newer = [incomingCard({ prompt: 'Mine 1?', answer: 'Better.' }), ...numberedCards(3).slice(1)];
   const plan = await importCards(services, newer, 'mine', 'team.csv', first.import.id);
   expect(plan).toMatchObject({ added: 1, updated: 1, unchanged: 1 });
   expect((await mine(services)).find((card) => card.id === id)?.text.answer).toBe('Better.');
-  await valueOf(undoImport(services, plan));
+  await unwrapValue(undoImport(services, plan));
   expect((await mine(services)).map(({ text }) => text.answer)).toEqual(['Own 1.', 'Own 2.']);
-  expect(await valueOf(services.progress.row('card', id))).toEqual(before);
+  expect(await unwrapValue(services.progress.row('card', id))).toEqual(before);
 });
 
 test('rows that share a question but differ are all kept, and exact repeats and huge rows are named', async () => {
   const services = fakeServices(content);
   const rows = ['insert', 'at the start', 'insert', 'x'.repeat(100_000)].map((answer) =>
-    incoming({ prompt: 'i', answer }),
+    incomingCard({ prompt: 'i', answer }),
   );
   expect(await importCards(services, rows)).toMatchObject({ added: 2, repeated: [2], tooLong: [3] });
   expect(await importCards(services, rows)).toMatchObject({ added: 0, unchanged: 2 });
@@ -89,15 +89,18 @@ test('the list of ids and the texts agree after any imports, undos and deletions
       for (const { cards, after } of steps) {
         const plan = await importCards(
           services,
-          cards.map(([each, identity]) => incoming(each, identity)),
+          cards.map(([each, identity]) => incomingCard(each, identity)),
         );
         const [first] = await mine(services);
-        if (after === 'undo') await valueOf(undoImport(services, plan));
+        if (after === 'undo') await unwrapValue(undoImport(services, plan));
         if (after === 'delete' && first) {
-          await append(services, ...textsWritten('ownCard', [deletionOf(first.writing)], newVersion(services)));
+          await appendTestEvents(
+            services,
+            ...buildTextsWrittenEvents('ownCard', [buildDeleteEdit(first.writing)], createVersionId(services)),
+          );
         }
       }
-      const { ownCards } = await valueOf(readCollection(services));
+      const { ownCards } = await unwrapValue(readCollection(services));
       expect(ownCards.toSorted()).toEqual((await mine(services)).map(({ id }) => id).toSorted());
     }),
     { seed: 1, numRuns: 60 },
@@ -109,20 +112,20 @@ test('if two devices edit a card, both texts are kept and the card stays in the 
   let token = 0;
   const laptop = { ...fakeServices(content), progress: createMemoryStore(() => `laptop${++token}`) };
   await importCards(phone, numberedCards(1));
-  await valueOf(laptop.progress.merge(await valueOf(phone.progress.events())));
+  await unwrapValue(laptop.progress.merge(await unwrapValue(phone.progress.events())));
   for (const [device, answer] of [
     [phone, 'phone'],
     [laptop, 'laptop'],
   ] as const) {
-    const edits = (await mine(device)).map(({ writing }) => editOf(writing.key, writing, { answer }));
-    await append(device, ...textsWritten('ownCard', edits, answer));
+    const edits = (await mine(device)).map(({ writing }) => buildWritingEdit(writing.key, writing, { answer }));
+    await appendTestEvents(device, ...buildTextsWrittenEvents('ownCard', edits, answer));
   }
-  await valueOf(phone.progress.merge(await valueOf(laptop.progress.events())));
+  await unwrapValue(phone.progress.merge(await unwrapValue(laptop.progress.events())));
   const [card] = await mine(phone);
-  expect(card && needsChoice(card.writing)).toBe(true);
+  expect(card && hasWritingConflict(card.writing)).toBe(true);
   expect(
     card &&
-      rivalsOf(card.writing, 'answer')
+      listConflictingVersions(card.writing, 'answer')
         .map(({ text }) => text)
         .toSorted(),
   ).toEqual(['laptop', 'phone']);
@@ -133,16 +136,19 @@ test('the course and the own cards share the new cards of a day, also across two
   const services = fakeServices(content);
   await importCards(services, numberedCards(50));
   expect(share(await queued(services))).toEqual({ own: 10, course: 0 });
-  await append(services, read);
+  await appendTestEvents(services, read);
   expect(share(await queued(services))).toEqual({ own: 5, course: 5 });
-  for (const id of (await queued(services)).filter(isOwnCardId).slice(0, 4)) await grade(services, id);
+  for (const id of (await queued(services)).filter(isOwnCardId).slice(0, 4)) await appendGrade(services, id);
   expect(share(await queued(services))).toEqual({ own: 1, course: 5 });
 });
 
 test('a card that is written by hand does not wait behind an import, and the queue reads no texts', async () => {
   const services = fakeServices(content);
   await importCards(services, numberedCards(50));
-  await append(services, ...textsWritten('ownCard', [editOf('hand', undefined, { prompt: 'Q', answer: 'A' })], 'one'));
+  await appendTestEvents(
+    services,
+    ...buildTextsWrittenEvents('ownCard', [buildWritingEdit('hand', undefined, { prompt: 'Q', answer: 'A' })], 'one'),
+  );
   const kinds: string[] = [];
   const { row, rows } = services.progress;
   const progress: FakeServices['progress'] = {
@@ -161,10 +167,10 @@ test.each([
 ])('"Ready by" tomorrow for %j hurries only the cards that it applies to', async (module, expected) => {
   const services = fakeServices(content);
   await importCards(services, numberedCards(50));
-  await append(
+  await appendTestEvents(
     services,
     read,
-    { kind: 'settingChanged', name: 'readyBy', value: studyDayOf(services.clock.now()) + 1 },
+    { kind: 'settingChanged', name: 'readyBy', value: toStudyDay(services.clock.now()) + 1 },
     { kind: 'settingChanged', name: 'readyByModule', value: module },
   );
   expect(share(await queued(services))).toEqual(expected);
@@ -173,8 +179,8 @@ test.each([
 test('the export for Anki has a line for each own text under its released id, and the text stays text', async () => {
   const services = fakeServices(content);
   await importCards(services, [
-    incoming({ prompt: '<img src=x> & `List<T>`?', answer: 'a\n"b"', tags: ['java'] }, 'quorum-own.one'),
-    incoming({ prompt: '{{c1::a}} {{c2::b}}' }, 'quorum-own.two'),
+    incomingCard({ prompt: '<img src=x> & `List<T>`?', answer: 'a\n"b"', tags: ['java'] }, 'quorum-own.one'),
+    incomingCard({ prompt: '{{c1::a}} {{c2::b}}' }, 'quorum-own.two'),
   ]);
   expect(
     exportCards(await mine(services), new Map())

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { ContentUnavailable } from '#device/services/content/content-service.ts';
-import { fetchedContent } from '#device/services/content/http-content.ts';
+import { createHttpContentService } from '#device/services/content/http-content.ts';
 
 const files = { track: '1a', 'module-5.1': '2b' };
 
@@ -13,7 +13,7 @@ function network(failures: readonly ('offline' | 'missing' | 'not JSON')[] = [])
     if (failure === 'missing') return new Response('no such file', { status: 404 });
     return new Response(failure === 'not JSON' ? '<html>' : JSON.stringify({ from: url }));
   };
-  return { asked, content: fetchedContent({ files, base: '/quorum/', fetch }) };
+  return { asked, content: createHttpContentService({ files, base: '/quorum/', fetch }) };
 }
 
 test('a file is fetched once from below the base path, even if it is needed several times', async () => {

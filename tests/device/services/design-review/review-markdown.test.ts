@@ -1,26 +1,31 @@
 import MarkdownIt from 'markdown-it';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
-import { applyEdit } from '#study/progress/writing/writing-edits.ts';
-import { blankWriting, type Texts, type WritingRow } from '#study/progress/writing/writing.ts';
-import { reopenedCount, textsForAdding, type FiledSetUp } from '#device/services/design-review/saved-config.ts';
+import { listUnseenLosses } from '#simulation/design/unseen-losses.ts';
+import { applyWritingEdit } from '#study/progress/writing/writing-edits.ts';
+import { createEmptyWriting, type FieldTexts, type WritingRow } from '#study/progress/writing/writing.ts';
 import {
-  ACCEPTED,
+  countReopenedRisks,
+  buildAddConfigFields,
+  type SavedDesignConfig,
+} from '#device/services/design-review/saved-config.ts';
+import {
+  RISK_ACCEPTED,
   acceptedField,
-  setUpField,
+  configField,
   TRAP_APPLIES,
   TRAP_RULED_OUT,
   trapField,
 } from '#device/services/design-review/review-fields.ts';
 import { designReviewMarkdown } from '#device/services/design-review/review-markdown.ts';
-import { summaryOfReview, type AskedQuestion } from '#device/services/design-review/review-summary.ts';
-import { WITHDRAWN_ADVICE } from '#device/services/design-review/withdrawn-advice.ts';
+import { summariseDesignReview, type DesignReviewQuestion } from '#device/services/design-review/review-summary.ts';
+import { WITHDRAWN_ADVICE_WARNING } from '#device/services/design-review/withdrawn-advice.ts';
 
 const at = Date.UTC(2026, 2, 1, 12);
-const markdown = (row: WritingRow, asked: readonly AskedQuestion[]) =>
+const markdown = (row: WritingRow, asked: readonly DesignReviewQuestion[]) =>
   designReviewMarkdown(row, asked, (path) => `https://quorum.example${path}`);
 
-const review = (texts: Texts, savedAt = at) => applyEdit(blankWriting('shop'), { key: 'shop', texts }, 'v', savedAt);
+const review = (texts: FieldTexts, savedAt = at) =>
+  applyWritingEdit(createEmptyWriting('shop'), { key: 'shop', texts }, 'v', savedAt);
 
 const retryTrap = { id: 'retry', text: '“We retry.” Twice.' };
 const failedTrap = { id: 'failed', text: '“It failed.” Did it?' };
@@ -72,7 +77,7 @@ const asked = [
   { id: 'slow', text: 'Slow?', traps: [], findings: ['pause'] },
   { id: 'domain', text: 'Domain?', traps: [], findings: ['lostZone'] },
 ];
-const setUp: FiledSetUp = {
+const setUp: SavedDesignConfig = {
   title: 'A retried call',
   path: '/design/retry/#retries=3&v=1',
   revision: 99,
@@ -97,18 +102,21 @@ const setUp: FiledSetUp = {
     { headline: 'Up to three faults cannot lose it.', topics: ['doneTwice'], path: '', details: [] },
   ],
 };
-const holding = (held: unknown, more: Texts = {}) =>
-  review({ [setUpField(setUp.path)]: JSON.stringify(held), ...more });
+const holding = (held: unknown, more: FieldTexts = {}) =>
+  review({ [configField(setUp.path)]: JSON.stringify(held), ...more });
 
 test('a risk relates to the question of its first topic, and is listed even if no question asks for it', () => {
-  expect(summaryOfReview(holding(setUp), asked).risks.map(({ question }) => question)).toEqual(['slow', undefined]);
+  expect(summariseDesignReview(holding(setUp), asked).risks.map(({ question }) => question)).toEqual([
+    'slow',
+    undefined,
+  ]);
 });
 
 test('the export opens with a table that has each risk once, and only accepting a risk closes it', () => {
   const answered = { fails: 'We retry three times, so it is safe.', slow: 'No idea.', domain: 'Fine.' };
   expect(markdown(holding(setUp, answered), asked)).toMatch(/\*\*2 open risks\..*unfinished, with 2 unchecked traps/);
   const marks = {
-    [acceptedField('/design/retry/run/?question=a')]: ACCEPTED,
+    [acceptedField('/design/retry/run/?question=a')]: RISK_ACCEPTED,
     [trapField(retryTrap)]: TRAP_APPLIES,
     [trapField(failedTrap)]: TRAP_RULED_OUT,
   };
@@ -134,8 +142,10 @@ test('a risk only gets the options of its own configuration that were found to h
     'What helps: “Key” together with “Cache”.',
   ].map((detail) => ({ ...setUp.findings[0], details: [detail] }));
   const held = { ...setUp, findings, advice };
-  const row = holding(held, { [setUpField('other')]: JSON.stringify(held) });
-  const letters = summaryOfReview(row, asked).risks.map(({ options }) => options.map(({ letter }) => letter).join());
+  const row = holding(held, { [configField('other')]: JSON.stringify(held) });
+  const letters = summariseDesignReview(row, asked).risks.map(({ options }) =>
+    options.map(({ letter }) => letter).join(),
+  );
   expect(letters).toEqual(['B', '', '', 'D', '', '']);
   expect(markdown(row, asked)).toContain(
     'Option D: Key + Queue\n\nA retried call (2): does better on risk 4 in the model, but it gets easier to stop.',
@@ -151,7 +161,7 @@ test('a set-up from a damaged backup is left out, and its words cannot become HT
     { ...setUp, path: '//evil.example/' },
     { ...setUp, path: '/design/>)' },
   ]) {
-    expect(summaryOfReview(holding(held), asked).setUps).toEqual([]);
+    expect(summariseDesignReview(holding(held), asked).setUps).toEqual([]);
   }
   expect(markdown(holding({ ...setUp, title: '<img src=x>\n# Approved' }), asked)).not.toMatch(/<img|^# Approved/m);
 });
@@ -171,7 +181,7 @@ test('open risks are ranked: loss, outages and passing effects, each with the fe
     rank,
     faults,
   }));
-  const { risks } = summaryOfReview(holding({ ...setUp, findings }), asked);
+  const { risks } = summariseDesignReview(holding({ ...setUp, findings }), asked);
   expect(risks.map(({ text }) => text)).toEqual(['loss 1', 'loss 2', 'outage 1', 'outage 3', 'passing 0']);
 });
 
@@ -186,13 +196,13 @@ test('a set-up from before a correction of its model keeps its words, and says f
 
 test('adding a set-up again opens an accepted risk again only if it now reads differently', () => {
   const findings = setUp.findings.map((one) => ({ ...one, headline: one.headline.replace('Two faults', 'One fault') }));
-  const texts = textsForAdding({ ...setUp, findings }, holding(setUp));
-  expect(Object.keys(texts)).toEqual([acceptedField('/design/retry/run/?question=b'), setUpField(setUp.path)]);
+  const texts = buildAddConfigFields({ ...setUp, findings }, holding(setUp));
+  expect(Object.keys(texts)).toEqual([acceptedField('/design/retry/run/?question=b'), configField(setUp.path)]);
   expect(texts[acceptedField('/design/retry/run/?question=b')]).toBe('');
-  const accepted = holding(setUp, Object.fromEntries(findings.map(({ path }) => [acceptedField(path), ACCEPTED])));
-  expect(reopenedCount({ ...setUp, findings }, accepted)).toBe(1);
-  expect(reopenedCount({ ...setUp, findings }, holding(setUp))).toBe(0);
-  expect(reopenedCount(setUp, accepted)).toBe(0);
+  const accepted = holding(setUp, Object.fromEntries(findings.map(({ path }) => [acceptedField(path), RISK_ACCEPTED])));
+  expect(countReopenedRisks({ ...setUp, findings }, accepted)).toBe(1);
+  expect(countReopenedRisks({ ...setUp, findings }, holding(setUp))).toBe(0);
+  expect(countReopenedRisks(setUp, accepted)).toBe(0);
 });
 
 test('a set-up that an earlier release filed with steps opens, and is exported without that advice', () => {
@@ -201,9 +211,9 @@ test('a set-up that an earlier release filed with steps opens, and is exported w
   const helps = 'What helps: “Flush”. On a running system, follow the steps that are listed with the set-up.';
   const findings = setUp.findings.map((finding) => ({ ...finding, details: [helps] }));
   const text = markdown(holding({ ...setUp, revision: 2, findings, advice }), asked);
-  expect(text).toContain(WITHDRAWN_ADVICE);
+  expect(text).toContain(WITHDRAWN_ADVICE_WARNING);
   expect(text).not.toMatch(/Flush|Run it|CONFIG|with data|the steps/);
-  expect(summaryOfReview(holding({ ...setUp, advice: [{ title: 5 }] }), asked).setUps).toEqual([]);
+  expect(summariseDesignReview(holding({ ...setUp, advice: [{ title: 5 }] }), asked).setUps).toEqual([]);
 });
 
 test.each(['a | <b>', '`a|b` \\|', 'a\n\n# b', '](javascript:x) ![a](https://a.example)', '[a `', 'a\\'])(
@@ -240,10 +250,10 @@ test('withdrawn advice goes with one sentence, while the other advice and the fi
     'No change on our list helps. In the model, another choice for “Who is promoted” helps.',
   ];
   const text = markdown(holding({ ...setUp, findings: [{ ...setUp.findings[0], details }], advice }), asked);
-  expect(text.split(WITHDRAWN_ADVICE)).toHaveLength(2);
+  expect(text.split(WITHDRAWN_ADVICE_WARNING)).toHaveLength(2);
   expect(text).not.toMatch(/Restart a crashed|do not recommend|Who is promoted|out of date/);
   expect(text).toMatch(/Flush every write to the disk.*It is lost\./s);
-  expect(markdown(holding({ ...setUp, advice: advice.slice(1) }), asked)).not.toContain(WITHDRAWN_ADVICE);
+  expect(markdown(holding({ ...setUp, advice: advice.slice(1) }), asked)).not.toContain(WITHDRAWN_ADVICE_WARNING);
 });
 
 test('a paragraph that several comparisons share is printed once, and the others say where', () => {
@@ -260,7 +270,7 @@ test('a paragraph that several comparisons share is printed once, and the others
 test('today’s unseen losses are listed whenever a configuration was saved, and qualify the count of risks', () => {
   const text = markdown(holding({ ...setUp, path: '/design/redis/#restart=held&v=1', findings: [] }), asked);
   expect(text).toContain('**No risks recorded.** That doesn’t count data loss outside the model.');
-  expect(text).toContain(`## Data loss outside the model\n\n- ${unseenLossesOf('redis', { restart: 'held' })[0]}`);
+  expect(text).toContain(`## Data loss outside the model\n\n- ${listUnseenLosses('redis', { restart: 'held' })[0]}`);
 });
 
 test('an option groups its paragraphs by label, with the pitfall and its link directly under the change', () => {

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { moveEntryToLog, moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import type { PendingEvent } from '#device/services/journal/pending-event.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const kept = (concept: string): PendingEvent => ({ kind: 'conceptKept', concept });
 const recalled: PendingEvent = {
@@ -14,7 +14,7 @@ const recalled: PendingEvent = {
   grade: 'good',
   elapsedMs: 9,
 };
-const log = (services: FakeServices) => valueOf(services.progress.events());
+const log = (services: FakeServices) => unwrapValue(services.progress.events());
 
 test('whichever tabs write the journal, and however often, each entry is in the log once and in order', async () => {
   const names = fc.uniqueArray(fc.stringMatching(/^[a-z]{1,8}$/), { minLength: 1, maxLength: 8 });
@@ -37,11 +37,11 @@ test('whichever tabs write the journal, and however often, each entry is in the 
 
 test('an answer is graded by the time at which it was given, even if it is written days later', async () => {
   const services = fakeServices();
-  const day = studyDayOf(services.clock.now());
+  const day = toStudyDay(services.clock.now());
   services.journal.add([recalled], services.clock.now());
   services.pass({ days: 3 });
   expect(await moveJournalToLog(services.reloaded())).toBeNull();
-  const row = await valueOf(services.progress.row('card', 'ferry-needs-two'));
+  const row = await unwrapValue(services.progress.row('card', 'ferry-needs-two'));
   expect(row).toMatchObject({ introducedDay: day, lastDay: day, reps: 1 });
 });
 
@@ -85,5 +85,7 @@ test('a draft that another tab replaced while the log was being opened does not 
     },
   };
   expect(await moveJournalToLog(slow)).toBeNull();
-  expect(await valueOf(services.progress.row('designReview', 'r1'))).toMatchObject({ versions: [{ text: 'Text 2' }] });
+  expect(await unwrapValue(services.progress.row('designReview', 'r1'))).toMatchObject({
+    versions: [{ text: 'Text 2' }],
+  });
 });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { createJournal } from '#device/services/journal/journal.ts';
 import { fakeStorage } from '#tests/support/fake-storage.ts';
-import { countingTokens } from '#tests/support/stores.ts';
+import { createTokenCounter } from '#tests/support/stores.ts';
 
 const time = { at: Date.UTC(2026, 10, 22), offset: 60 };
 const kept = (concept: string) => [{ kind: 'conceptKept', concept }] as const;
-const newToken = countingTokens();
+const newToken = createTokenCounter();
 
 /** A browser with storage that its tabs share and that can be full. */
 function browser() {

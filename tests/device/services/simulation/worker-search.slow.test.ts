@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { SearchOptions } from '#device/services/simulation/search-service.ts';
 import { runSearch, type SearchWorker } from '#device/services/simulation/worker-search.ts';
-import { createSearcher, type SearchQuestion, type SearchReply } from '#device/workers/protocol-search.ts';
+import { createSearcher, type ProtocolSearchRequest, type SearchReply } from '#device/workers/protocol-search.ts';
 
-const question: SearchQuestion = { protocol: 'two-phase-commit', limit: 50_000 };
+const question: ProtocolSearchRequest = { protocol: 'two-phase-commit', limit: 50_000 };
 const idle: SearchOptions = { onProgress: () => {}, signal: new AbortController().signal };
 
 /**
@@ -14,7 +14,7 @@ function localWorker(): SearchWorker & { isTerminated: boolean } {
   const answerQuestion = createSearcher((reply) => !worker.isTerminated && hear({ data: structuredClone(reply) }));
   const worker = {
     isTerminated: false,
-    postMessage: (asked: SearchQuestion) => void answerQuestion(structuredClone(asked)),
+    postMessage: (asked: ProtocolSearchRequest) => void answerQuestion(structuredClone(asked)),
     addEventListener: (type: string, listener: typeof hear) => {
       if (type === 'message') hear = listener;
     },

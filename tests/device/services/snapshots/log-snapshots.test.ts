@@ -3,8 +3,8 @@ import type { EventBody } from '#study/progress/log/event.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { createSnapshotService } from '#device/services/snapshots/log-snapshots.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
-import { memoryCache } from '#tests/support/snapshot-cache.ts';
-import { countingTokens, valueOf } from '#tests/support/stores.ts';
+import { createMemorySnapshotCache } from '#tests/support/snapshot-cache.ts';
+import { createTokenCounter, unwrapValue } from '#tests/support/stores.ts';
 
 const DAY_MS = 86_400_000;
 let now = { at: Date.UTC(2026, 2, 18, 8, 30), offset: 60 };
@@ -16,9 +16,9 @@ const passDays = (days: number) => {
 const keep = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
 
 function device() {
-  const progress = createMemoryStore(countingTokens());
+  const progress = createMemoryStore(createTokenCounter());
   const backup = createBackupService({ progress, clock });
-  const cache = memoryCache();
+  const cache = createMemorySnapshotCache();
   return {
     progress,
     backup,
@@ -31,11 +31,11 @@ let one: ReturnType<typeof device>;
 beforeEach(() => {
   one = device();
 });
-const append = (concept: string) => valueOf(one.progress.append([keep(concept)], now));
+const append = (concept: string) => unwrapValue(one.progress.append([keep(concept)], now));
 
 test('a copy has the text of a backup, and says when and why it was made', async () => {
   await append('lease');
-  const { text } = await valueOf(one.backup.exportBackup());
+  const { text } = await unwrapValue(one.backup.exportBackup());
   expect(await one.snapshots.take('restore')).toBe(true);
   const [copy, ...others] = await one.snapshots.list();
   expect(others).toEqual([]);

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { surplusSnapshots, type Snapshot } from '#device/services/snapshots/snapshot.ts';
+import { selectSnapshotsToDelete, type Snapshot } from '#device/services/snapshots/snapshot.ts';
 
 /** Copies of up to four logs, oldest first. No two copies have the same events. */
 const copies = fc
@@ -18,7 +18,7 @@ const copies = fc
 test('at most five copies are kept, among them the last one of each log and the last one from before a restore', () => {
   fc.assert(
     fc.property(copies, (all) => {
-      const outdated = surplusSnapshots(all);
+      const outdated = selectSnapshotsToDelete(all);
       expect(all.length - outdated.length).toBe(Math.min(5, all.length));
       for (const one of all) {
         const isLastOfLog = one === all.findLast(({ device }) => device === one.device);

@@ -4,9 +4,9 @@ import { fsrs } from '#study/scheduling/fsrs.ts';
 import { cardProjection } from '#study/progress/projections/card-projection.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { grades } from '#study/scheduling/memory.ts';
-import { cardGraded, memoryOf, previewGrades } from '#device/services/study/grading.ts';
+import { createCardGradedEvent, getMemoryBeforeGrade, previewGrades } from '#device/services/study/grading.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const steps = fc.array(
   fc.record({
@@ -34,10 +34,12 @@ test('a card is due on the day that the button promised, whatever happened befor
       for (const { days, hours, card, grade, major, also } of history) {
         services.pass({ days, ms: hours * 3_600_000 });
         if (also) await services.progress.append([also], services.clock.now());
-        const preview = await valueOf(previewGrades(services, card, major));
+        const preview = await unwrapValue(previewGrades(services, card, major));
         if (preview.row && preview.row.major > major) continue;
-        await valueOf(services.progress.append([cardGraded(preview, grade, 'review', 3000)], services.clock.now()));
-        const row = await valueOf(services.progress.row('card', card));
+        await unwrapValue(
+          services.progress.append([createCardGradedEvent(preview, grade, 'review', 3000)], services.clock.now()),
+        );
+        const row = await unwrapValue(services.progress.row('card', card));
         expect(row?.dueDay).toBe(preview.dueDays[grade]);
       }
     }),
@@ -47,12 +49,18 @@ test('a card is due on the day that the button promised, whatever happened befor
 
 test('a card with a new major revision counts as new', async () => {
   const services = fakeServices();
-  const first = await valueOf(previewGrades(services, 'fog', 1));
-  await services.progress.append([cardGraded(first, 'easy', 'review', 3000)], services.clock.now());
+  const first = await unwrapValue(previewGrades(services, 'fog', 1));
+  await services.progress.append([createCardGradedEvent(first, 'easy', 'review', 3000)], services.clock.now());
   services.pass({ days: 30 });
-  const row = await valueOf(services.progress.row('card', 'fog'));
-  expect(memoryOf('fog', 1, row).memory).not.toBeNull();
-  expect(memoryOf('fog', 2, row)).toEqual({ card: 'fog', memory: null, lastDay: null, latestDay: null, reps: 0 });
+  const row = await unwrapValue(services.progress.row('card', 'fog'));
+  expect(getMemoryBeforeGrade('fog', 1, row).memory).not.toBeNull();
+  expect(getMemoryBeforeGrade('fog', 2, row)).toEqual({
+    card: 'fog',
+    memory: null,
+    lastDay: null,
+    latestDay: null,
+    reps: 0,
+  });
 });
 
 test('if the card cannot be read, there is an error and no promised day', async () => {
@@ -63,10 +71,13 @@ test('if the card cannot be read, there is an error and no promised day', async 
 
 test('Good gives an often missed card two days, except as a retry, and old grades replay as they did', async () => {
   const services = fakeServices();
-  const preview = () => valueOf(previewGrades(services, 'ferry-needs-two', 1));
+  const preview = () => unwrapValue(previewGrades(services, 'ferry-needs-two', 1));
   for (let day = 0; day < 5; day++) {
     services.pass({ days: 1 });
-    await services.progress.append([cardGraded(await preview(), 'again', 'review', 0)], services.clock.now());
+    await services.progress.append(
+      [createCardGradedEvent(await preview(), 'again', 'review', 0)],
+      services.clock.now(),
+    );
   }
   const retry = await preview();
   expect(retry.dueDays.good - retry.today).toBe(1);
@@ -74,7 +85,7 @@ test('Good gives an often missed card two days, except as a retry, and old grade
   const due = await preview();
   expect(Object.values(due.dueDays).map((day) => day - due.today)).toEqual([1, 1, 2, 3]);
   const good = {
-    ...cardGraded(due, 'good', 'review', 0),
+    ...createCardGradedEvent(due, 'good', 'review', 0),
     ...services.clock.now(),
     id: '',
     device: '',

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { lazyProgress } from '#device/services/study/lazy-progress.ts';
+import { createLazyProgressStore } from '#device/services/study/lazy-progress.ts';
 import type { ProgressStore } from '#device/services/study/progress-service.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
-import { countingTokens, errorOf, valueOf } from '#tests/support/stores.ts';
+import { createTokenCounter, unwrapError, unwrapValue } from '#tests/support/stores.ts';
 
 const time = { at: Date.UTC(2026, 10, 22), offset: 0 };
 const kept: EventBody = { kind: 'conceptKept', concept: 'crossing' };
@@ -12,9 +12,9 @@ const settle = () => new Promise((resolve) => setImmediate(resolve));
 
 /** A lazy store whose loading the test can let succeed or fail. */
 function lazily() {
-  const store = createMemoryStore(countingTokens());
+  const store = createMemoryStore(createTokenCounter());
   const loads: { resolve: (store: ProgressStore) => void; reject: (error: Error) => void }[] = [];
-  const progress = lazyProgress(() => new Promise((resolve, reject) => loads.push({ resolve, reject })));
+  const progress = createLazyProgressStore(() => new Promise((resolve, reject) => loads.push({ resolve, reject })));
   return {
     progress,
     store,
@@ -27,22 +27,22 @@ function lazily() {
 test('the store is loaded at the first call, and only once for all calls', async () => {
   const { progress, loads, come } = lazily();
   expect(loads()).toBe(0);
-  const both = Promise.all([valueOf(progress.append([kept], time)), valueOf(progress.rows('card'))]);
+  const both = Promise.all([unwrapValue(progress.append([kept], time)), unwrapValue(progress.rows('card'))]);
   come();
   expect((await both)[0]).toHaveLength(1);
   expect(loads()).toBe(1);
-  expect((await valueOf(progress.summary())).events).toBe(1);
-  expect(await valueOf(progress.row('concept', 'crossing'))).toEqual({
+  expect((await unwrapValue(progress.summary())).events).toBe(1);
+  expect(await unwrapValue(progress.row('concept', 'crossing'))).toEqual({
     concept: 'crossing',
     isKept: true,
     added: expect.anything(),
   });
-  expect(await valueOf(progress.events())).toHaveLength(1);
-  expect(await valueOf(progress.rows('card'))).toEqual([]);
-  expect(await valueOf(progress.dueCounts(1, 2))).toEqual(new Map());
-  expect(await valueOf(progress.merge([]))).toMatchObject({ added: 0 });
-  await valueOf(progress.deleteEverything());
-  expect((await valueOf(progress.summary())).events).toBe(0);
+  expect(await unwrapValue(progress.events())).toHaveLength(1);
+  expect(await unwrapValue(progress.rows('card'))).toEqual([]);
+  expect(await unwrapValue(progress.dueCounts(1, 2))).toEqual(new Map());
+  expect(await unwrapValue(progress.merge([]))).toMatchObject({ added: 0 });
+  await unwrapValue(progress.deleteEverything());
+  expect((await unwrapValue(progress.summary())).events).toBe(0);
 });
 
 test('a listener that subscribes before the store is loaded is told of its changes', async () => {
@@ -71,11 +71,11 @@ test('if the store cannot be loaded, the call fails, and the next call loads it 
   const { progress, loads, come, fail } = lazily();
   const heard: string[] = [];
   progress.subscribe((kinds) => heard.push(...kinds));
-  const first = errorOf(progress.append([kept], time));
+  const first = unwrapError(progress.append([kept], time));
   fail();
   expect(await first).toEqual({ kind: 'unknown', message: 'Error: no such chunk' });
   await settle();
-  const second = valueOf(progress.append([kept], time));
+  const second = unwrapValue(progress.append([kept], time));
   expect(loads()).toBe(2);
   come();
   await second;

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { replay } from '#study/progress/projections/replay.ts';
+import { replayLog } from '#study/progress/projections/replay.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { replayInWorker, type ReplayWorker } from '#device/services/study/worker-replay.ts';
 import { createRebuilder, type RebuildReply } from '#device/workers/log-replay.ts';
-import { eventAfter, gradeOf, histories } from '#tests/support/histories.ts';
+import { buildNextEvent, buildGradeEvent, historyArbitrary } from '#tests/support/histories.ts';
 
 /** Runs the worker's program on this thread. Messages are cloned, as they are between threads. */
 function localWorker(): ReplayWorker & { isTerminated: boolean } {
@@ -25,8 +25,8 @@ function localWorker(): ReplayWorker & { isTerminated: boolean } {
 
 test('a replay in a worker gives the same rows as a replay on this thread', async () => {
   await fc.assert(
-    fc.asyncProperty(histories, async ({ all }) => {
-      expect(await replayInWorker(all, () => {}, localWorker)).toEqual(replay(all, fsrs));
+    fc.asyncProperty(historyArbitrary, async ({ all }) => {
+      expect(await replayInWorker(all, () => {}, localWorker)).toEqual(replayLog(all, fsrs));
     }),
     { numRuns: 30 },
   );
@@ -34,9 +34,9 @@ test('a replay in a worker gives the same rows as a replay on this thread', asyn
 
 test('a long log is sent in slices with progress reported, and the worker is terminated at the end', async () => {
   const at = Date.UTC(2026, 2, 1, 12);
-  const body = gradeOf([], 'lease', 'good', at);
+  const body = buildGradeEvent([], 'lease', 'good', at);
   const log = Array.from({ length: 11_000 }, (_, index) => ({
-    ...eventAfter([], 'a', { ...body, card: `card-${index}` }, at + index),
+    ...buildNextEvent([], 'a', { ...body, card: `card-${index}` }, at + index),
     id: `a-${index + 1}-n`,
   }));
   const worker = localWorker();

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { codeOf, readCode } from '#device/services/sync/sync-code.ts';
-import { accessFieldsOf, type AccessFields, accessFrom } from '#device/services/sync/access-fields.ts';
+import { encodeSyncCode, decodeSyncCode } from '#device/services/sync/sync-code.ts';
+import { toAccessFields, type AccessFields, parseAccessFields } from '#device/services/sync/access-fields.ts';
 import type { Pairing, RemoteAccess } from '#device/sync/pairing.ts';
 
 const key = btoa('k'.repeat(32));
@@ -22,34 +22,35 @@ const pairings: readonly Pairing[] = [repository, bucket, { ...bucket, folder: '
   key,
   access,
 }));
-const code = codeOf({ key, access: repository });
+const code = encodeSyncCode({ key, access: repository });
 
 test('a code reads back, also in lines, in quotes and among other text', () => {
   for (const pairing of pairings) {
-    const text = codeOf(pairing);
+    const text = encodeSyncCode(pairing);
     for (const saved of [text, `\uFEFFMy code:\r\n“${text.replace(/.{30}/g, '$&\r\n  ')}”`, `${text}\nkeep it`]) {
-      expect(readCode(saved)).toEqual({ ok: true, value: pairing });
+      expect(decodeSyncCode(saved)).toEqual({ ok: true, value: pairing });
     }
   }
 });
 
 test('a code of this version stays readable', () => {
   expect(
-    readCode(
+    decodeSyncCode(
       'QUORUM1.YTJ0cmEydHJhMnRyYTJ0cmEydHJhMnRyYTJ0cmEydHJhMnRyYTJ0cmEycz0gZ2l0aHViIGh0dHBzOi8vYXBpLmdpdGh1Yi5jb20geW91L3Byb2dyZXNzIGFfdG9rZW4.1hm2akarh7h',
     ),
   ).toEqual({ ok: true, value: pairings[0] });
 });
 
 test('only the code of a bucket with a folder needs a newer app than the first one', () => {
-  expect(pairings.map((pairing) => codeOf(pairing).slice(0, 8))).toEqual(['QUORUM1.', 'QUORUM1.', 'QUORUM2.']);
+  expect(pairings.map((pairing) => encodeSyncCode(pairing).slice(0, 8))).toEqual(['QUORUM1.', 'QUORUM1.', 'QUORUM2.']);
 });
 
 test('a code that is cut short or has a typo is refused', () => {
   fc.assert(
     fc.property(fc.integer({ min: 8, max: code.length - 1 }), (index) => {
       const typo = code.slice(0, index) + (code[index] === 'a' ? 'b' : 'a') + code.slice(index + 1);
-      for (const text of [code.slice(0, index), typo]) expect(readCode(text)).toEqual({ ok: false, error: 'damaged' });
+      for (const text of [code.slice(0, index), typo])
+        expect(decodeSyncCode(text)).toEqual({ ok: false, error: 'damaged' });
     }),
   );
 });
@@ -57,17 +58,17 @@ test('a code that is cut short or has a typo is refused', () => {
 test.each([
   ['https://example.org', 'not-a-code'],
   [code.replace('QUORUM1', 'QUORUM3'), 'newer'],
-  [codeOf({ key, access: { ...repository, api: 'http://git.example' } }), 'insecure'],
-  [codeOf({ key, access: { ...repository, repository: '../..' } }), 'damaged'],
-  [codeOf({ key, access: { ...bucket, folder: '../other' } }), 'damaged'],
-  [codeOf({ key, access: { ...bucket, folder: '%ff' } }), 'damaged'],
-  [codeOf({ key: 'c2hvcnQ=', access: repository }), 'damaged'],
+  [encodeSyncCode({ key, access: { ...repository, api: 'http://git.example' } }), 'insecure'],
+  [encodeSyncCode({ key, access: { ...repository, repository: '../..' } }), 'damaged'],
+  [encodeSyncCode({ key, access: { ...bucket, folder: '../other' } }), 'damaged'],
+  [encodeSyncCode({ key, access: { ...bucket, folder: '%ff' } }), 'damaged'],
+  [encodeSyncCode({ key: 'c2hvcnQ=', access: repository }), 'damaged'],
 ])('%s is refused as %s', (text, error) => {
-  expect(readCode(text)).toEqual({ ok: false, error });
+  expect(decodeSyncCode(text)).toEqual({ ok: false, error });
 });
 
 const typed = (kind: RemoteAccess['kind'], fields: Partial<AccessFields>) =>
-  accessFrom(kind, { address: '', region: '', accessKeyId: 'id', secret: ' a_token\n', ...fields });
+  parseAccessFields(kind, { address: '', region: '', accessKeyId: 'id', secret: ' a_token\n', ...fields });
 
 test.each([
   'you/progress',
@@ -147,7 +148,7 @@ test.each<[RemoteAccess['kind'], string, object]>([
 ])('%s at %s is understood, and can be edited again', (kind, address, expected) => {
   const access = typed(kind, { address });
   expect(access).toMatchObject({ ok: true, value: expected });
-  if (access.ok) expect(typed(kind, { ...accessFieldsOf(access.value), secret: 'a_token' })).toEqual(access);
+  if (access.ok) expect(typed(kind, { ...toAccessFields(access.value), secret: 'a_token' })).toEqual(access);
 });
 
 test.each<[RemoteAccess['kind'], Partial<AccessFields>, string]>([
@@ -171,7 +172,7 @@ test.each<[RemoteAccess['kind'], Partial<AccessFields>, string]>([
 });
 
 const changed = (earlier: RemoteAccess, fields: Partial<AccessFields>) =>
-  accessFrom(earlier.kind, { ...accessFieldsOf(earlier), ...fields }, earlier);
+  parseAccessFields(earlier.kind, { ...toAccessFields(earlier), ...fields }, earlier);
 
 test('an empty field keeps the secret on the same server, and for the same access key', () => {
   expect(changed(repository, { address: 'you/renamed' })).toMatchObject({

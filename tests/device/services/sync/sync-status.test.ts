@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { SyncProblem } from '#device/services/sync/sync-service.ts';
-import { needsLearner, statusIn } from '#device/services/sync/sync-status.ts';
+import { syncNeedsAttention, parseSyncStatus } from '#device/services/sync/sync-status.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -16,7 +16,7 @@ test.each<[SyncProblem, boolean, boolean]>([
   [{ kind: 'offline' }, false, false],
 ])('%j needs the learner when it repeats: %s, and after three days: %s', (problem, atOnce, later) => {
   const statuses = [{ at: 0 }, { at: 3 * DAY_MS - 1, since: 0 }, { at: 3 * DAY_MS, since: 0 }];
-  expect(statuses.map((times) => needsLearner({ failed: { problem, ...times, isRepeated: true } }))).toEqual([
+  expect(statuses.map((times) => syncNeedsAttention({ failed: { problem, ...times, isRepeated: true } }))).toEqual([
     atOnce,
     atOnce,
     later,
@@ -25,7 +25,7 @@ test.each<[SyncProblem, boolean, boolean]>([
 
 test('only what the device has found out itself needs the learner after one sync', () => {
   const kinds = ['bad-token', 'forbidden', 'moved', 'storage-full', 'public-repository', 'wrong-key'] as const;
-  const needed = kinds.filter((kind) => needsLearner({ failed: { problem: { kind }, at: 0 } }));
+  const needed = kinds.filter((kind) => syncNeedsAttention({ failed: { problem: { kind }, at: 0 } }));
   expect(needed).toEqual(['public-repository', 'wrong-key']);
 });
 
@@ -33,8 +33,8 @@ test('a file needs the learner only if its progress stays away until they act', 
   const worked = { at: 0, build: '', received: 0, sent: 0, stored: 0 };
   const troubles = ['newer-format', 'other-key', 'damaged', 'partly', 'too-large'] as const;
   const needed = troubles.filter((trouble) =>
-    needsLearner({ worked: { ...worked, troubles: [{ name: 'a', trouble }] } }),
+    syncNeedsAttention({ worked: { ...worked, troubles: [{ name: 'a', trouble }] } }),
   );
   expect(needed).toEqual(['newer-format', 'other-key']);
-  for (const text of [null, '{', 'null']) expect(needsLearner(statusIn(text))).toBe(false);
+  for (const text of [null, '{', 'null']) expect(syncNeedsAttention(parseSyncStatus(text))).toBe(false);
 });

@@ -1,11 +1,11 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { refusedFile } from '#device/services/updates/refused-file.ts';
+import { findRefusedFile } from '#device/services/updates/refused-file.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
 test('no file is named if the service worker has noted none, or if the browser has no cache storage', async () => {
   vi.stubGlobal('caches', { match: () => Promise.resolve(undefined) });
-  expect(await refusedFile()).toBeNull();
+  expect(await findRefusedFile()).toBeNull();
   vi.stubGlobal('caches', undefined);
-  expect(await refusedFile()).toBeNull();
+  expect(await findRefusedFile()).toBeNull();
 });

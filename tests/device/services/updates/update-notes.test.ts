@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest';
 import { ContentUnavailable, type ContentService } from '#device/services/content/content-service.ts';
-import { keepText } from '#device/services/device/web-storage.ts';
+import { writeWebStorage } from '#device/services/device/web-storage.ts';
 import { skipUpdateNotes } from '#device/services/device/skip-update-notes.ts';
 import { unseenUpdateNotes } from '#device/services/updates/unseen-update-notes.ts';
 import { dismissUpdateNotes, loadUpdateNotes } from '#device/services/updates/update-notes.ts';
@@ -58,6 +58,6 @@ test('a new learner gets no note even if the notes could not be loaded at the fi
 });
 
 test.each(['{', '7'])('the invalid stored value %s counts as no note seen', async (text) => {
-  keepText('localStorage', 'seenUpdateNotes', text);
+  writeWebStorage('localStorage', 'seenUpdateNotes', text);
   expect(await start(buildCourse(['ferry']))).toEqual(['ferry']);
 });

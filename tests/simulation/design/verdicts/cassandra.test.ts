@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { cassandraModel } from '#simulation/design/models/cassandra/model.ts';
-import { checkedSettings } from '#simulation/design/model-settings.ts';
-import { adviceFor, changesOf } from '../advised-changes.ts';
-import { proseOf } from '../configs.ts';
-import { fewestFaults } from '../verdict.ts';
+import { validateDesignSettings } from '#simulation/design/model-settings.ts';
+import { listAdvisedChangeIds, listAllAdvisedValues } from '../advised-changes.ts';
+import { readDesignText } from '../configs.ts';
+import { countMinFaults } from '../verdict.ts';
 
 // The pages are those of https://cassandra.apache.org/doc/latest/ unless another address is given.
-const faults = (settings: SettingValues, question: string, asked?: Parameters<typeof fewestFaults>[3]): number =>
-  fewestFaults(cassandraModel, { replicas: '3', ...settings }, question, asked);
+const faults = (settings: SettingValues, question: string, asked?: Parameters<typeof countMinFaults>[3]): number =>
+  countMinFaults(cassandraModel, { replicas: '3', ...settings }, question, asked);
 const quorum = { write: 'QUORUM', read: 'QUORUM' };
 const localQuorum = { remote: '3', write: 'LOCAL_QUORUM', read: 'LOCAL_QUORUM' };
 const synced = { commitLog: 'batch' };
@@ -116,7 +116,7 @@ describe('warnings', () => {
 
   // ConsistencyLevel.java, validateCounterForWrite
   test('ANY is refused for counters', () => {
-    expect(checkedSettings(cassandraModel, { statement: 'counter', write: 'ANY' }).ok).toBe(false);
+    expect(validateDesignSettings(cassandraModel, { statement: 'counter', write: 'ANY' }).ok).toBe(false);
   });
 });
 
@@ -147,11 +147,11 @@ describe('advice', () => {
     [{ remote: '3' }, 'quorum'],
     [{ replicas: '3', statement: 'version' }, 'clock-timestamps'],
   ])('%j is compared with the usual cure, %s', (settings, cure) => {
-    expect(adviceFor(cassandraModel, settings)).toContain(cure);
+    expect(listAdvisedChangeIds(cassandraModel, settings)).toContain(cure);
   });
 
   test('none brings in version timestamps, a fourth replica or the level ALL', () => {
-    const changes = changesOf(cassandraModel);
+    const changes = listAllAdvisedValues(cassandraModel);
     for (const change of ['statement=version', 'stamps=versions', 'replicas=4', 'write=ALL', 'read=ALL']) {
       expect(changes).not.toContain(change);
     }
@@ -160,7 +160,7 @@ describe('advice', () => {
 
   // "Frequently Asked Questions", on changing the replication factor
   test('whatever moves or adds replicas warns about the repair', () => {
-    const altering = (proseOf(cassandraModel).advice ?? []).filter(({ cases }) =>
+    const altering = (readDesignText(cassandraModel).advice ?? []).filter(({ cases }) =>
       cases.some(({ set }) => set['replicas'] ?? set['strategy'] ?? set['zones']),
     );
     expect(altering).not.toEqual([]);
@@ -168,7 +168,7 @@ describe('advice', () => {
   });
 
   test('a higher replication factor never leaves reads at ONE', () => {
-    const cases = (proseOf(cassandraModel).advice ?? []).flatMap((advice) => advice.cases);
+    const cases = (readDesignText(cassandraModel).advice ?? []).flatMap((advice) => advice.cases);
     const reads = cases
       .filter(({ set }) => set['replicas'])
       .flatMap(({ when, set }) => set['read'] ?? when['read'] ?? 'any');

@@ -1,10 +1,10 @@
 /** What etcd's documentation and published analyses say, in our words. Each title ends with the id of its source. */
 import { describe, expect, test } from 'vitest';
 import { etcdModel } from '#simulation/design/models/etcd/model.ts';
-import { checkedSettings } from '#simulation/design/model-settings.ts';
-import { adviceFor, answerTo, fewestFaults } from '../verdict.ts';
+import { validateDesignSettings } from '#simulation/design/model-settings.ts';
+import { computeAdvice, computeDesignAnswer, countMinFaults } from '../verdict.ts';
 
-const faults = fewestFaults.bind(null, etcdModel);
+const faults = countMinFaults.bind(null, etcdModel);
 const passing = { only: ['crash', 'powerLoss', 'pause', 'cut'] } as const;
 
 describe('warnings', () => {
@@ -19,7 +19,7 @@ describe('warnings', () => {
 
   test('a learner does not count towards the quorum, and rejects linearizable reads (etcd-docs-learner)', () => {
     expect(faults({ members: '2', learners: '1' }, 'writesStop')).toBe(1);
-    expect(checkedSettings(etcdModel, { learners: '1', reads: 'learner' })).toMatchObject({ ok: false });
+    expect(validateDesignSettings(etcdModel, { learners: '1', reads: 'learner' })).toMatchObject({ ok: false });
   });
 
   test('after losing a majority for good, a restore goes back to the snapshot (etcd-docs-recovery)', () => {
@@ -34,7 +34,7 @@ describe('warnings', () => {
   });
 
   test('a member that has lost its data must not simply be restarted (etcd-docs-administration)', () => {
-    const { steps } = answerTo(etcdModel, { repair: 'rejoin' }, 'lostWrite').servers ?? { steps: [] };
+    const { steps } = computeDesignAnswer(etcdModel, { repair: 'rejoin' }, 'lostWrite').servers ?? { steps: [] };
     expect(steps.flatMap(({ fault }) => fault ?? [])).toEqual(['crash', 'lostDisk']);
   });
 
@@ -84,5 +84,5 @@ test.each([
   [{ members: '5', zones: '2+2+1', retry: 'plain', consistency: 'serializable' }, ['compare-revision', 'linearizable']],
   [{ members: '5', zones: '2+2+1' }, []],
 ])('the advice for %j is %j', (settings, expected) => {
-  expect(adviceFor(etcdModel, settings).map(({ changes }) => changes.join())).toEqual(expected);
+  expect(computeAdvice(etcdModel, settings).map(({ changes }) => changes.join())).toEqual(expected);
 });

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { kafkaModel } from '#simulation/design/models/kafka/model.ts';
-import { checkedSettings, completeSettings } from '#simulation/design/model-settings.ts';
-import { adviceFor, changesOf } from '../advised-changes.ts';
-import { answerTo, fewestFaults } from '../verdict.ts';
+import { validateDesignSettings, completeSettings } from '#simulation/design/model-settings.ts';
+import { listAdvisedChangeIds, listAllAdvisedValues } from '../advised-changes.ts';
+import { computeDesignAnswer, countMinFaults } from '../verdict.ts';
 
 const usual = { replicas: '3', zones: '1+1+1', controllers: 'separate', controllerZones: 'spread', offsets: '3' };
 const cluster = (settings: SettingValues): SettingValues => completeSettings(kafkaModel, { ...usual, ...settings });
-const faults = (settings: SettingValues, question: string, asked?: Parameters<typeof fewestFaults>[3]): number =>
-  fewestFaults(kafkaModel, cluster(settings), question, asked);
+const faults = (settings: SettingValues, question: string, asked?: Parameters<typeof countMinFaults>[3]): number =>
+  countMinFaults(kafkaModel, cluster(settings), question, asked);
 const durable = { minInSync: '2' };
 
 describe('favourable verdicts', () => {
@@ -69,7 +69,7 @@ describe('warnings', () => {
 
   // https://kafka.apache.org/documentation/#design, "Availability and Durability Guarantees"
   test('acks=all is confirmed by the leader alone once the in-sync set has shrunk', () => {
-    const { servers } = answerTo(kafkaModel, usual, 'lostWrite', { only: ['cut', 'lostDisk'] });
+    const { servers } = computeDesignAnswer(kafkaModel, usual, 'lostWrite', { only: ['cut', 'lostDisk'] });
     expect(servers?.faults).toEqual(['cut', 'lostDisk']);
     expect(servers?.steps.map(({ sentence }) => sentence).join()).toContain('the only in-sync replica');
   });
@@ -81,7 +81,7 @@ describe('warnings', () => {
 
   // KIP-966, "Motivation"
   test('the last replica standing spreads its own loss to the others, even with a minimum of two', () => {
-    const { servers } = answerTo(kafkaModel, cluster({ ...durable, elr: '0' }), 'lostWrite', {
+    const { servers } = computeDesignAnswer(kafkaModel, cluster({ ...durable, elr: '0' }), 'lostWrite', {
       only: ['cut', 'powerLoss'],
     });
     expect(servers?.faults).toEqual(['cut', 'powerLoss']);
@@ -105,7 +105,7 @@ describe('warnings', () => {
 
   // The same description
   test('idempotence is refused without acks=all', () => {
-    expect(checkedSettings(kafkaModel, { acks: '1', idempotence: 'forced' })).toEqual({
+    expect(validateDesignSettings(kafkaModel, { acks: '1', idempotence: 'forced' })).toEqual({
       ok: false,
       error: expect.stringContaining('ConfigException'),
     });
@@ -142,7 +142,7 @@ describe('what a partition depends on', () => {
 
   // Partition.scala has effectiveMinIsr in 3.7.0, and not in 3.6.2
   test('before 3.7, a minimum above the replication factor rejects every write', () => {
-    expect(checkedSettings(kafkaModel, { replicas: '1', minInSync: '2', version: '3.6' })).toEqual({
+    expect(validateDesignSettings(kafkaModel, { replicas: '1', minInSync: '2', version: '3.6' })).toEqual({
       ok: false,
       error: expect.stringContaining('every write with acks=all is rejected'),
     });
@@ -154,7 +154,7 @@ describe('what a partition depends on', () => {
     (acks) => {
       const settings = { ...usual, ...durable, acks, offsets: '1' };
       expect(completeSettings(kafkaModel, settings)['version']).toBe('3.7');
-      expect(checkedSettings(kafkaModel, { ...settings, version: '3.6' })).toEqual({
+      expect(validateDesignSettings(kafkaModel, { ...settings, version: '3.6' })).toEqual({
         ok: false,
         error: expect.stringContaining('consumer groups stop without any fault'),
       });
@@ -163,7 +163,7 @@ describe('what a partition depends on', () => {
 
   // KIP-966, "Motivation"
   test('the last in-sync replica can come back with an empty volume and lead', () => {
-    const { servers } = answerTo(kafkaModel, cluster({ ...durable, elr: '0' }), 'lostWrite', {
+    const { servers } = computeDesignAnswer(kafkaModel, cluster({ ...durable, elr: '0' }), 'lostWrite', {
       only: ['cut', 'lostDisk'],
     });
     expect(servers?.faults).toEqual(['cut', 'lostDisk']);
@@ -191,15 +191,15 @@ describe('advice', () => {
     [cluster({ ...durable, offsets: '1' }), 'offsets-replicas'],
     [cluster({ ...durable, zones: '3' }), 'three-zones'],
   ])('%j is compared with the usual cure, %s', (settings, cure) => {
-    expect(adviceFor(kafkaModel, settings)).toContain(cure);
+    expect(listAdvisedChangeIds(kafkaModel, settings)).toContain(cure);
   });
 
   test('a durable cluster is compared with nothing', () => {
-    expect(adviceFor(kafkaModel, cluster(durable))).toEqual([]);
+    expect(listAdvisedChangeIds(kafkaModel, cluster(durable))).toEqual([]);
   });
 
   test('none weakens the producer, allows unclean elections or flushes every record', () => {
-    const changes = changesOf(kafkaModel);
+    const changes = listAllAdvisedValues(kafkaModel);
     for (const change of ['acks=0', 'acks=1', 'idempotence=false', 'unclean=true', 'minInSync=1', 'flush=1']) {
       expect(changes).not.toContain(change);
     }

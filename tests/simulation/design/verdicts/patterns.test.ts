@@ -2,114 +2,114 @@ import { describe, expect, test } from 'vitest';
 import { lockModel } from '#simulation/design/models/lock/model.ts';
 import { outboxModel } from '#simulation/design/models/outbox/model.ts';
 import { retryModel } from '#simulation/design/models/retry/model.ts';
-import { checkedSettings, completeSettings } from '#simulation/design/model-settings.ts';
-import { adviceFor, changesOf } from '../advised-changes.ts';
-import { answerTo, fewestFaults } from '../verdict.ts';
+import { validateDesignSettings, completeSettings } from '#simulation/design/model-settings.ts';
+import { listAdvisedChangeIds, listAllAdvisedValues } from '../advised-changes.ts';
+import { computeDesignAnswer, countMinFaults } from '../verdict.ts';
 
 describe('Kleppmann, How to do distributed locking', () => {
   test('a pause lets an old holder overwrite a write, even with a perfect lock service', () => {
-    expect(fewestFaults(lockModel, { service: 'consensus', renewal: 'stops' }, 'lostWrite', { only: ['pause'] })).toBe(
-      1,
-    );
+    expect(
+      countMinFaults(lockModel, { service: 'consensus', renewal: 'stops' }, 'lostWrite', { only: ['pause'] }),
+    ).toBe(1);
   });
 
   test('tokens from ZooKeeper that the store checks prevent it', () => {
     const settings = { service: 'consensus', fencing: 'checked', work: '3600' };
-    expect(fewestFaults(lockModel, settings, 'lostWrite')).toBe(Infinity);
+    expect(countMinFaults(lockModel, settings, 'lostWrite')).toBe(Infinity);
   });
 
   test('Redlock has no fencing token', () => {
-    expect(checkedSettings(lockModel, { service: 'redlock', fencing: 'checked' })).toEqual({
+    expect(validateDesignSettings(lockModel, { service: 'redlock', fencing: 'checked' })).toEqual({
       ok: false,
       error: expect.stringContaining('no fencing token'),
     });
   });
 
   test('a counter on one Redis server is not enough for tokens', () => {
-    expect(fewestFaults(lockModel, { service: 'redis', fencing: 'checked' }, 'lostWrite')).toBe(1);
+    expect(countMinFaults(lockModel, { service: 'redis', fencing: 'checked' }, 'lostWrite')).toBe(1);
   });
 
   test('a holder that reached three of five servers loses the lock if one clock jumps', () => {
-    expect(fewestFaults(lockModel, { service: 'redlock' }, 'doneTwice', { only: ['cut', 'skewedClock'] })).toBe(2);
+    expect(countMinFaults(lockModel, { service: 'redlock' }, 'doneTwice', { only: ['cut', 'skewedClock'] })).toBe(2);
   });
 });
 
 describe('Redis documentation, Distributed Locks with Redis', () => {
   test('a failover gives the lock to two clients', () => {
-    expect(fewestFaults(lockModel, { service: 'failover' }, 'doneTwice', { only: ['crash'] })).toBe(1);
+    expect(countMinFaults(lockModel, { service: 'failover' }, 'doneTwice', { only: ['crash'] })).toBe(1);
   });
 
   test('with Redlock, one restart without the key is enough for a holder of three servers', () => {
-    expect(fewestFaults(lockModel, { service: 'redlock' }, 'doneTwice', { only: ['cut', 'powerLoss'] })).toBe(2);
+    expect(countMinFaults(lockModel, { service: 'redlock' }, 'doneTwice', { only: ['cut', 'powerLoss'] })).toBe(2);
   });
 
   test('appendfsync always keeps the lock through any restart', () => {
     const settings = { service: 'redlock', appendfsync: 'always' };
-    expect(fewestFaults(lockModel, settings, 'doneTwice', { only: ['cut', 'crash', 'powerLoss'] })).toBe(Infinity);
+    expect(countMinFaults(lockModel, settings, 'doneTwice', { only: ['cut', 'crash', 'powerLoss'] })).toBe(Infinity);
   });
 
   test('Redlock works while a majority is up, whatever becomes of the holder', () => {
-    expect(fewestFaults(lockModel, { service: 'redlock' }, 'writesStop')).toBe(3);
+    expect(countMinFaults(lockModel, { service: 'redlock' }, 'writesStop')).toBe(3);
   });
 });
 
 describe('Stripe documentation, Idempotent requests', () => {
   test('a retry without a key can do the work twice', () => {
-    expect(fewestFaults(retryModel, { retries: '3' }, 'doneTwice', { only: ['lostMessage'] })).toBe(1);
+    expect(countMinFaults(retryModel, { retries: '3' }, 'doneTwice', { only: ['lostMessage'] })).toBe(1);
   });
 
   test('a retry with the same key cannot', () => {
-    expect(fewestFaults(retryModel, { work: 'outside', key: 'same' }, 'doneTwice')).toBe(Infinity);
+    expect(countMinFaults(retryModel, { work: 'outside', key: 'same' }, 'doneTwice')).toBe(Infinity);
   });
 
   test('a key that is used again after it was pruned makes a new request', () => {
-    expect(fewestFaults(retryModel, { key: 'same', lifetime: '86400', lastRetry: '259200' }, 'doneTwice')).toBe(1);
+    expect(countMinFaults(retryModel, { key: 'same', lifetime: '86400', lastRetry: '259200' }, 'doneTwice')).toBe(1);
   });
 });
 
 test('no number of retries gets an answer through a long outage', () => {
-  expect(fewestFaults(retryModel, { retries: '3', key: 'same' }, 'writesStop')).toBe(1);
+  expect(countMinFaults(retryModel, { retries: '3', key: 'same' }, 'writesStop')).toBe(1);
 });
 
 describe('NServiceBus documentation, Outbox', () => {
   test('a failure between the commit and the publication leaves a record without its event', () => {
-    expect(fewestFaults(outboxModel, { publish: 'afterCommit' }, 'lostWrite')).toBe(1);
+    expect(countMinFaults(outboxModel, { publish: 'afterCommit' }, 'lostWrite')).toBe(1);
   });
 
   test('the other order leaves an event without its record', () => {
-    expect(fewestFaults(outboxModel, { publish: 'beforeCommit' }, 'neverStored')).toBe(1);
+    expect(countMinFaults(outboxModel, { publish: 'beforeCommit' }, 'neverStored')).toBe(1);
   });
 
   test('an outbox, and ids that are saved with the work, apply each event exactly once', () => {
     for (const { id } of outboxModel.questions) {
-      expect(fewestFaults(outboxModel, { publish: 'outbox', ids: 'atomic' }, id), id).toBe(Infinity);
+      expect(countMinFaults(outboxModel, { publish: 'outbox', ids: 'atomic' }, id), id).toBe(Infinity);
     }
   });
 });
 
 test('RabbitMQ documentation: automatic acknowledgement loses a message when the consumer fails', () => {
-  expect(fewestFaults(outboxModel, { publish: 'outbox', acknowledge: 'before' }, 'lostWrite')).toBe(1);
+  expect(countMinFaults(outboxModel, { publish: 'outbox', acknowledge: 'before' }, 'lostWrite')).toBe(1);
 });
 
 test('two holders of a lock count as permanent harm, unless a token guards all that they do', () => {
   for (const fencing of ['none', 'checked']) {
-    expect(answerTo(lockModel, { fencing }, 'doneTwice').question.severity).toBe('loss');
+    expect(computeDesignAnswer(lockModel, { fencing }, 'doneTwice').question.severity).toBe('loss');
   }
   const guarded = completeSettings(lockModel, { fencing: 'checked', outside: 'nothing' });
   expect(lockModel.searches(guarded)).not.toHaveProperty('doneTwice');
 });
 
 test('no advice drops the token, moves to Redlock or keeps a lock for ever', () => {
-  const changes = changesOf(lockModel);
+  const changes = listAllAdvisedValues(lockModel);
   for (const change of ['fencing=none', 'service=redlock', 'lease=none']) expect(changes).not.toContain(change);
   expect(changes).toContain('fencing=checked');
 });
 
 test('the defaults are compared with the usual cure', () => {
-  expect([lockModel, retryModel, outboxModel].map((model) => adviceFor(model, {})[0])).toEqual([
+  expect([lockModel, retryModel, outboxModel].map((model) => listAdvisedChangeIds(model, {})[0])).toEqual([
     'consensus-and-token',
     'idempotency-key',
     'outbox',
   ]);
-  expect(adviceFor(lockModel, { service: 'consensus' })[0]).toBe('fencing-token');
+  expect(listAdvisedChangeIds(lockModel, { service: 'consensus' })[0]).toBe('fencing-token');
 });

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { alternativesFor } from '#simulation/design/alternatives.ts';
-import { answersFor } from '#simulation/design/answers.ts';
-import { holds } from '#simulation/design/condition.ts';
+import { findAlternatives } from '#simulation/design/alternatives.ts';
+import { computeDesignAnswers } from '#simulation/design/answers.ts';
+import { matchesCondition } from '#simulation/design/condition.ts';
 import type { FaultKind } from '#simulation/design/faults.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { postgresqlModel } from '#simulation/design/models/postgresql/model.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
-import { proseOf } from '../configs.ts';
-import { answerTo, fewestFaults } from '../verdict.ts';
+import { readDesignText } from '../configs.ts';
+import { computeDesignAnswer, countMinFaults } from '../verdict.ts';
 
 const faultsTo =
   (question: string) =>
   (settings: SettingValues, ...only: FaultKind[]): number =>
-    fewestFaults(postgresqlModel, settings, question, only.length > 0 ? { only } : {});
+    countMinFaults(postgresqlModel, settings, question, only.length > 0 ? { only } : {});
 const toLose = faultsTo('lostWrite');
 const toReadStale = faultsTo('staleRead');
 const toStop = faultsTo('writesStop');
@@ -22,15 +22,15 @@ const three = { standbys: '2', failover: 'furthest', fencing: 'fenced' };
 const patroni = { standbys: '2', failover: 'patroni', maxLag: 'raised' };
 const cnpg = { standbys: '2', failover: 'cnpg' };
 const toStopWithZone = (settings: SettingValues): number =>
-  fewestFaults(postgresqlModel, settings, 'writesStop', { scope: 'zone' });
+  countMinFaults(postgresqlModel, settings, 'writesStop', { scope: 'zone' });
 
 function helpWith(wanted: SettingValues) {
   const setUp = { model: 'postgresql', settings: completeSettings(postgresqlModel, wanted), ruledOut: [] };
-  return alternativesFor(
+  return findAlternatives(
     postgresqlModel,
     setUp,
-    answersFor(postgresqlModel, setUp).answers,
-    proseOf(postgresqlModel).advice ?? [],
+    computeDesignAnswers(postgresqlModel, setUp).answers,
+    readDesignText(postgresqlModel).advice ?? [],
   );
 }
 const adviceFor = (wanted: SettingValues) => helpWith(wanted).map(({ changes }) => changes.join());
@@ -77,7 +77,9 @@ describe('postgresql.org/docs/15/warm-standby.html', () => {
   });
 
   test('commits may never complete if the one synchronous standby crashes', () => {
-    const { servers } = answerTo(postgresqlModel, { ...three, names: 'first-1-B' }, 'writesStop', { only: ['crash'] });
+    const { servers } = computeDesignAnswer(postgresqlModel, { ...three, names: 'first-1-B' }, 'writesStop', {
+      only: ['crash'],
+    });
     expect(servers?.faults).toEqual(['crash']);
   });
 
@@ -154,7 +156,9 @@ describe('patroni.readthedocs.io/en/latest/watchdog.html', () => {
 describe('patroni.readthedocs.io/en/latest/ha_multi_dc.html', () => {
   test('it takes three data centres to tolerate the loss of one automatically', () => {
     const withZones = (zones: string) =>
-      fewestFaults(postgresqlModel, { ...patroni, mode: 'on', dcs: 'servers', zones }, 'writesStop', { scope: 'zone' });
+      countMinFaults(postgresqlModel, { ...patroni, mode: 'on', dcs: 'servers', zones }, 'writesStop', {
+        scope: 'zone',
+      });
     expect([withZones('2+1'), withZones('1+2'), withZones('1+1+1')]).toEqual([1, 1, 2]);
   });
 
@@ -304,10 +308,12 @@ describe('published analyses', () => {
 
 test('without strict mode, a crash of the standby and a lost disk lose a write, and the count says so', () => {
   const pair = { standbys: '1', failover: 'patroni', mode: 'on', cancelled: 'unknown' };
-  const pairsWith = (strict: string) => answerTo(postgresqlModel, { ...pair, strict }, 'lostWrite').pairs;
+  const pairsWith = (strict: string) => computeDesignAnswer(postgresqlModel, { ...pair, strict }, 'lostWrite').pairs;
   expect(pairsWith('false')[0]).toEqual(['crash', 'lostDisk']);
   expect(pairsWith('true')).not.toContainEqual(['crash', 'lostDisk']);
   const settings = completeSettings(postgresqlModel, pair);
-  const shown = proseOf(postgresqlModel).assumes?.['lostWrite']?.find(({ when = {} }) => holds(when, settings));
+  const shown = readDesignText(postgresqlModel).assumes?.['lostWrite']?.find(({ when = {} }) =>
+    matchesCondition(when, settings),
+  );
   expect(shown?.text).toContain('acknowledges them alone');
 });

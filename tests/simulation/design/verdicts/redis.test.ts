@@ -2,11 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { redisModel } from '#simulation/design/models/redis/model.ts';
-import { proseOf } from '../configs.ts';
-import { adviceFor, answerTo, fewestFaults } from '../verdict.ts';
+import { readDesignText } from '../configs.ts';
+import { computeAdvice, computeDesignAnswer, countMinFaults } from '../verdict.ts';
 
-const faults = fewestFaults.bind(null, redisModel);
-const advised = (settings: SettingValues) => adviceFor(redisModel, settings).map(({ changes }) => changes.join());
+const faults = countMinFaults.bind(null, redisModel);
+const advised = (settings: SettingValues) => computeAdvice(redisModel, settings).map(({ changes }) => changes.join());
 const restarts = { only: ['crash', 'powerLoss'] } as const;
 
 describe('warnings', () => {
@@ -91,7 +91,7 @@ describe('assurances', () => {
 
 describe('a volume that comes back empty', () => {
   test.each(['sentinel', 'manual', 'none'])('loses everything despite AOF, with the failover %s', (failover) => {
-    const { servers } = answerTo(redisModel, { persistence: 'always', failover }, 'lostData');
+    const { servers } = computeDesignAnswer(redisModel, { persistence: 'always', failover }, 'lostData');
     expect(servers?.faults).toEqual(['lostDisk']);
     expect(servers?.steps.map(({ sentence }) => sentence).join('. ')).toMatch(/A restarts with an empty volume/);
   });
@@ -103,8 +103,8 @@ describe('a volume that comes back empty', () => {
   test('does no harm alone if the master stays down, which is no comparison all the same', () => {
     expect(faults({ restart: 'held' }, 'lostData')).toBe(3);
     expect(faults({ failover: 'none', 'empty-start': 'refused' }, 'lostData')).toBe(3);
-    for (const { settings } of adviceFor(redisModel, {})) expect(settings['restart']).toBe('automatic');
-    for (const { settings } of adviceFor(redisModel, { failover: 'none' })) {
+    for (const { settings } of computeAdvice(redisModel, {})) expect(settings['restart']).toBe('automatic');
+    for (const { settings } of computeAdvice(redisModel, { failover: 'none' })) {
       expect(settings['empty-start']).toBe('automatic');
     }
   });
@@ -116,10 +116,10 @@ describe('a volume that comes back empty', () => {
 
 test('a failover that is quicker than min-replicas-max-lag leaves two masters for that long', () => {
   const quick = { 'min-replicas': '1', 'down-after': 'shorter' };
-  const { servers } = answerTo(redisModel, quick, 'twoMasters');
+  const { servers } = computeDesignAnswer(redisModel, quick, 'twoMasters');
   expect(servers?.faults).toEqual(['cut']);
   expect(servers?.outcome).toContain('until min-replicas-max-lag has passed');
-  expect(answerTo(redisModel, {}, 'twoMasters').servers?.outcome).toContain(
+  expect(computeDesignAnswer(redisModel, {}, 'twoMasters').servers?.outcome).toContain(
     'for as long as the network partition lasts',
   );
   expect(advised(quick)).toContain('min-replicas');
@@ -133,7 +133,7 @@ test('the form assumes neither several zones nor a client that checks the count 
 describe('advice', () => {
   test('a single server is compared with AOF and with a replica, and is warned of a restart without the log', () => {
     expect(advised({ replicas: '0' })).toEqual(['append-only', 'add-replica']);
-    const trap = proseOf(redisModel).advice?.find(({ id }) => id === 'append-only')?.trap;
+    const trap = readDesignText(redisModel).advice?.find(({ id }) => id === 'append-only')?.trap;
     expect(trap).toMatch(
       /only the configuration file and restart, the master starts empty.*before it has finished writing/,
     );
@@ -141,7 +141,7 @@ describe('advice', () => {
 
   test.each(['wait', 'min-replicas'])('%s names the only replica as critical', (id) => {
     const pair = { replicas: '1', zones: '1+1', sentinels: 'witness', restart: 'held' };
-    const help = adviceFor(redisModel, pair).find(({ changes }) => changes.includes(id));
+    const help = computeAdvice(redisModel, pair).find(({ changes }) => changes.includes(id));
     expect(help?.setbacks.flatMap(({ criticalServers }) => criticalServers)).toContain('B');
   });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { followingChance, recordingChance, type RecordedDraw } from '#simulation/lab/comparison/chance.ts';
+import { createReplayingChance, createRecordingChance, type RecordedDraw } from '#simulation/lab/comparison/chance.ts';
 
 const names = ['A', 'B'];
 
@@ -16,12 +16,12 @@ const notSeeded = (): number => expect.unreachable('a following run does not dra
 /** A run whose only message, at the time 100, has drawn the number 0 for its loss. */
 function runWithLoss(): readonly RecordedDraw[] {
   const drawn: RecordedDraw[] = [];
-  recordingChance(names, drawn)(sentAt(100), () => 0)('loss');
+  createRecordingChance(names, drawn)(sentAt(100), () => 0)('loss');
   return drawn;
 }
 
 test.each([100, 110])('a message at %i is lost like its counterpart, but its retries are not', (at) => {
-  const chance = followingChance(names, runWithLoss(), 'seed');
+  const chance = createReplayingChance(names, runWithLoss(), 'seed');
   const [first, ...retries] = [at, 150, 200, 250].map((time) => chance(sentAt(time), notSeeded)('loss'));
   expect(first).toBe(0);
   expect(retries).not.toContain(0);

@@ -1,21 +1,21 @@
 /** No change that is known to be unsafe may look free, in any protocol and from any setting. */
 import { expect, test } from 'vitest';
-import { assessmentOf, refusalOf } from '#simulation/lab/assessment.ts';
-import { changesOf } from '#simulation/lab/comparison/lab-changes.ts';
-import { compare, type Comparison } from '#simulation/lab/comparison/compare.ts';
-import { findingOf, comparedTotals } from '#simulation/lab/comparison/comparison-text.ts';
-import { originalOf } from '#simulation/lab/comparison/original-run.ts';
-import { warningOf } from '#simulation/lab/comparison/warning.ts';
+import { assessLabSettings, validateLabSettings } from '#simulation/lab/assessment.ts';
+import { listLabChanges } from '#simulation/lab/comparison/lab-changes.ts';
+import { compareRuns, type RunComparison } from '#simulation/lab/comparison/compare.ts';
+import { summariseComparison, listComparisonTotals } from '#simulation/lab/comparison/comparison-text.ts';
+import { captureOriginalRun } from '#simulation/lab/comparison/original-run.ts';
+import { getComparisonWarning } from '#simulation/lab/comparison/warning.ts';
 import { createLabRun } from '#simulation/lab/lab-run.ts';
 import { healthyNetwork, type LabSettings } from '#simulation/lab/lab-settings.ts';
-import { harmfulRun } from '#simulation/lab/fuzz-run.ts';
-import { catalog } from '#simulation/protocols/catalog.ts';
+import { fuzzForViolation } from '#simulation/lab/fuzz-run.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { createLabModel } from '#view/screens/lab/lab-model.ts';
-import { modelOf, progressOf, setUpOf } from '#tests/view/screens/lab/open-lab.ts';
-import { again } from './rerun.ts';
+import { openLabModel, getRunProgress, loadTestLabConfig } from '#tests/view/screens/lab/open-lab.ts';
+import { rerunWithChange } from './rerun.ts';
 
-const entries = await Promise.all(Object.values(catalog).map((load) => load()));
+const entries = await Promise.all(Object.values(protocolCatalog).map((load) => load()));
 const protocols = entries.map((entry) => [entry.id, entry] as const);
 
 /** Every value of a small number, and some values of a length of time. */
@@ -40,15 +40,15 @@ function settingsOf(entry: CatalogEntry): readonly LabSettings[] {
     ...Object.keys(entry.brokenRules).map((broken) => ({ ...first, broken })),
     { ...first, loss: 0.1 },
     { ...first, latency: [100, 100] as const },
-  ].filter((settings) => refusalOf(entry, settings) === null);
+  ].filter((settings) => validateLabSettings(entry, settings) === null);
 }
 
 /** The runs end at once, so they show no harm, and every warning has to come from what is known. */
-async function comparisonsOf(settings: LabSettings): Promise<readonly Comparison[]> {
-  const setUp = await setUpOf(settings);
-  const original = { ...originalOf({ setUp, run: createLabRun(setUp) }), until: 0 };
-  return changesOf(original).map((change) =>
-    compare(
+async function comparisonsOf(settings: LabSettings): Promise<readonly RunComparison[]> {
+  const setUp = await loadTestLabConfig(settings);
+  const original = { ...captureOriginalRun({ setUp, run: createLabRun(setUp) }), until: 0 };
+  return listLabChanges(original).map((change) =>
+    compareRuns(
       original,
       change,
       change.added.map(() => 0),
@@ -57,7 +57,7 @@ async function comparisonsOf(settings: LabSettings): Promise<readonly Comparison
 }
 
 const isUnsafe = (entry: CatalogEntry, settings: LabSettings): boolean =>
-  settings.broken !== undefined || assessmentOf(entry, settings)?.kind === 'unsafe';
+  settings.broken !== undefined || assessLabSettings(entry, settings)?.kind === 'unsafe';
 
 test.each(protocols)(
   'in %s, every change to an unsafe set-up says so first, and has a run that breaks it',
@@ -67,21 +67,24 @@ test.each(protocols)(
       for (const comparison of await comparisonsOf(settings)) {
         const changed = { ...settings, ...comparison.change.part };
         const where = JSON.stringify([settings, comparison.change.id]);
-        const warning = warningOf(comparison);
+        const warning = getComparisonWarning(comparison);
         if (!isUnsafe(entry, changed)) {
           expect(warning?.unsafe ?? null, where).toBe(isUnsafe(entry, settings) ? comparison.original.setUp : null);
-          if (assessmentOf(entry, changed)?.kind === 'stalls') expect(warning?.label, where).toMatch(/stall$/);
+          if (assessLabSettings(entry, changed)?.kind === 'stalls') expect(warning?.label, where).toMatch(/stall$/);
           continue;
         }
         expect(warning?.label, where).toBe(isUnsafe(entry, settings) ? 'Still unsafe' : 'Unsafe');
         expect(warning?.unsafe, where).toBe(comparison.setUp);
-        expect(comparedTotals(comparison)[0], where).toMatchObject({ name: 'Known to be unsafe', changed: 'yes' });
+        expect(listComparisonTotals(comparison)[0], where).toMatchObject({
+          name: 'Known to be unsafe',
+          changed: 'yes',
+        });
         // The screen searches for the run of a broken rule, which the tests of the verdicts try for every rule.
         if (changed.broken !== undefined || shown.has(JSON.stringify(changed))) continue;
         shown.add(JSON.stringify(changed));
         const model = createLabModel([entry], settings);
         model.showUnsafeRun(comparison.setUp);
-        expect(progressOf(model).run.violation(), where).not.toBeNull();
+        expect(getRunProgress(model).run.violation(), where).not.toBeNull();
       }
     }
   },
@@ -91,9 +94,9 @@ test.each(protocols)(
 test.each(protocols)('in %s, unlucky runs break no option that comes without a warning', async (protocol, entry) => {
   for (const comparison of await comparisonsOf({ protocol, seed: 1, ...healthyNetwork })) {
     const { options } = comparison.change.part;
-    if (options === undefined || warningOf(comparison)?.unsafe) continue;
+    if (options === undefined || getComparisonWarning(comparison)?.unsafe) continue;
     const example = entry.example(undefined, undefined, options);
-    for (let seed = 1; seed <= 10; seed++) expect(harmfulRun(example, seed), comparison.change.name).toBeNull();
+    for (let seed = 1; seed <= 10; seed++) expect(fuzzForViolation(example, seed), comparison.change.name).toBeNull();
   }
 });
 
@@ -101,15 +104,17 @@ test.each(protocols)(
   'in %s, every option and the size have their own reason for changing nothing',
   async (protocol) => {
     for (const comparison of await comparisonsOf({ protocol, seed: 1, ...healthyNetwork })) {
-      expect(findingOf(comparison).sentence, comparison.change.name).not.toMatch(/this setting|undefined| {2}/);
+      expect(summariseComparison(comparison).sentence, comparison.change.name).not.toMatch(
+        /this setting|undefined| {2}/,
+      );
     }
   },
 );
 
 test('a change that mends a set-up says what it is good for, although it only costs time in this run', async () => {
-  const model = await modelOf({ protocol: 'quorum-register', seed: 1, options: { writesBack: false } });
-  const comparison = again(model, 'Turn on “A read writes its value back before it returns”');
-  expect(warningOf(comparison)).toMatchObject({
+  const model = await openLabModel({ protocol: 'quorum-register', seed: 1, options: { writesBack: false } });
+  const comparison = rerunWithChange(model, 'Turn on “A read writes its value back before it returns”');
+  expect(getComparisonWarning(comparison)).toMatchObject({
     label: 'Unsafe without this change',
     text: expect.stringMatching(/^Reads do not write back/),
   });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
-import { catalog } from '#simulation/protocols/catalog.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 
 const isEntry = (value: unknown): value is CatalogEntry =>
   typeof value === 'object' && value !== null && 'example' in value && 'brokenRules' in value;
@@ -12,7 +12,9 @@ const written = Object.values(
   .filter(isEntry);
 
 test('every protocol is in the catalog under its own id and names its source', async () => {
-  const listed = await Promise.all(Object.entries(catalog).map(async ([id, load]) => [id, await load()] as const));
+  const listed = await Promise.all(
+    Object.entries(protocolCatalog).map(async ([id, load]) => [id, await load()] as const),
+  );
   expect(new Set(listed.map(([, entry]) => entry))).toEqual(new Set(written));
   for (const [id, entry] of listed) {
     expect(entry.id).toBe(id);

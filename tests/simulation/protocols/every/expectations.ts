@@ -133,7 +133,7 @@ const expectations: Readonly<Record<string, Expectations>> = {
   },
 };
 
-export function expectationsOf(id: string): Expectations {
+export function getExpectations(id: string): Expectations {
   const expected = expectations[id];
   if (!expected) {
     throw new Error(`Say in tests/simulation/protocols/every/expectations.ts what every run of ${id} must achieve.`);

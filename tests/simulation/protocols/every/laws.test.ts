@@ -1,19 +1,26 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
-import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
-import { moves } from '#simulation/simulator/moves.ts';
+import { listPossibleMoves } from '#simulation/simulator/moves.ts';
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
-import { backTo, indexesOf, play, replayAll, startReplay, lastState } from '#simulation/simulator/replay.ts';
+import {
+  truncateReplay,
+  findMoveIndexes,
+  extendReplay,
+  replayAll,
+  startReplay,
+  lastState,
+} from '#simulation/simulator/replay.ts';
 import { schedule } from '#simulation/simulator/schedule.ts';
 import { moveSentence } from '#simulation/simulator/sentence.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
 import type { World } from '#simulation/simulator/world.ts';
-import { sampleOrWhole } from '#tests/support/sweep.ts';
+import { chooseSweepSize } from '#tests/support/sweep.ts';
 
-const RANDOM_RUNS = sampleOrWhole(5, 15);
+const RANDOM_RUNS = chooseSweepSize(5, 15);
 
 const isEntry = (value: unknown): value is CatalogEntry =>
   typeof value === 'object' && value !== null && 'example' in value && 'brokenRules' in value;
@@ -50,7 +57,8 @@ describe.each(unique.map((entry) => [entry.id, entry] as const))(
         fc.property(fc.array(fc.nat(50), { maxLength: 25 }), (choices) => {
           let replay = startReplay(system);
           for (const choice of choices) {
-            replay = play(system, replay, choice % Math.max(1, system.moves(lastState(replay)).length)) ?? replay;
+            replay =
+              extendReplay(system, replay, choice % Math.max(1, system.moves(lastState(replay)).length)) ?? replay;
           }
           replay.states.forEach(check);
         }),
@@ -68,7 +76,7 @@ describe.each(unique.map((entry) => [entry.id, entry] as const))(
           let world = initialWorld(one.config);
           for (const { at, move, world: reached } of run) {
             expect(again.next().value).toMatchObject({ at, move });
-            world = apply(one.config, world, move);
+            world = applyMove(one.config, world, move);
             expect(contentOf(one, world)).toBe(contentOf(one, reached));
             expect(key(world)).toBe(key(reached));
           }
@@ -89,7 +97,7 @@ describe.each(unique.map((entry) => [entry.id, entry] as const))(
               const content = contentOf(one, world);
               const key = system.key(world);
               expect(canonicalJson(JSON.parse(JSON.stringify(system.toJson?.(world))))).toBe(content);
-              const next = play(system, replay, choice % Math.max(1, system.moves(world).length));
+              const next = extendReplay(system, replay, choice % Math.max(1, system.moves(world).length));
               expect(contentOf(one, world)).toBe(content);
               expect(contentByKey.get(key) ?? content).toBe(content);
               expect(keyByContent.get(content) ?? key).toBe(key);
@@ -98,13 +106,13 @@ describe.each(unique.map((entry) => [entry.id, entry] as const))(
               replay = next ?? replay;
             }
             const keys = replay.states.map(system.key);
-            expect(replayAll(system, indexesOf(system, replay.moves) ?? []).replay.states.map(system.key)).toEqual(
-              keys,
-            );
+            expect(
+              replayAll(system, findMoveIndexes(system, replay.moves) ?? []).replay.states.map(system.key),
+            ).toEqual(keys);
             const length = Math.min(back, replay.moves.length);
             const forth = replay.indexes
               .slice(length)
-              .reduce((run, index) => play(system, run, index) ?? run, backTo(replay, length));
+              .reduce((run, index) => extendReplay(system, run, index) ?? run, truncateReplay(replay, length));
             expect(forth.states.map(system.key)).toEqual(keys);
           }),
           { numRuns: RANDOM_RUNS },
@@ -134,7 +142,7 @@ describe.each(unique.map((entry) => [entry.id, entry] as const))(
             expect(brief).toMatch(/^.{1,24}$/u);
             expect(noun).not.toBe('');
           }
-          for (const move of moves(config, world)) {
+          for (const move of listPossibleMoves(config, world)) {
             expect(moveSentence(config, world, move)).not.toMatch(/undefined| {2}|\.$/u);
           }
         });

@@ -1,15 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { catalog } from '#simulation/protocols/catalog.ts';
-import { SEEDS } from '../../../support/protocol-runs.ts';
-import { unsettledRun } from '../../../support/unsettled-run.ts';
-import { expectationsOf } from './expectations.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
+import { SETTLING_SEED_COUNT } from '../../../support/protocol-runs.ts';
+import { describeUnsettledRun } from '../../../support/unsettled-run.ts';
+import { getExpectations } from './expectations.ts';
 
-describe.each(Object.entries(catalog))(`%s, in each of ${SEEDS} seeded runs`, async (id, load) => {
-  const { example, sizes = [undefined] } = await load();
-  const { promise, settlesBy } = expectationsOf(id);
-  for (const size of sizes) {
-    it(`${promise}${size === undefined ? '' : `, with ${size} nodes`}`, () => {
-      expect(unsettledRun(example(undefined, size), settlesBy)).toBe('');
-    });
-  }
-});
+describe.each(Object.entries(protocolCatalog))(
+  `%s, in each of ${SETTLING_SEED_COUNT} seeded runs`,
+  async (id, load) => {
+    const { example, sizes = [undefined] } = await load();
+    const { promise, settlesBy } = getExpectations(id);
+    for (const size of sizes) {
+      it(`${promise}${size === undefined ? '' : `, with ${size} nodes`}`, () => {
+        expect(describeUnsettledRun(example(undefined, size), settlesBy)).toBe('');
+      });
+    }
+  },
+);

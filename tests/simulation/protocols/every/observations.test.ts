@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
-import { catalog } from '#simulation/protocols/catalog.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { initialWorld } from '#simulation/simulator/apply.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import { schedule } from '#simulation/simulator/schedule.ts';
@@ -16,7 +16,7 @@ function worldsOf({ example }: CatalogEntry, broken: string | undefined): World<
   return worlds;
 }
 
-describe.each(Object.entries(catalog))('%s', async (_, load) => {
+describe.each(Object.entries(protocolCatalog))('%s', async (_, load) => {
   const entry = await load();
   const { observations = {}, brokenRules } = entry;
   const names = Object.keys(observations);

@@ -1,44 +1,44 @@
 import { describe, expect, it } from 'vitest';
-import { evidenceErrors, findEvidence } from '#authoring/prove/evidence.ts';
-import { catalog } from '#simulation/protocols/catalog.ts';
-import type { Example } from '#simulation/protocols/kit/catalog-entry.ts';
-import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { checkProofEvidence, findProofEvidence } from '#authoring/prove/evidence.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
+import type { ProtocolExample } from '#simulation/protocols/kit/catalog-entry.ts';
+import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
-import { expectationsOf } from './expectations.ts';
-import { violationIn } from '../../../support/protocol-runs.ts';
-import { transcript } from '../../../support/transcript.ts';
+import { getExpectations } from './expectations.ts';
+import { findInvariantViolation } from '../../../support/protocol-runs.ts';
+import { formatTranscript } from '../../../support/transcript.ts';
 
 /** A phone can search this many worlds in a few seconds. */
 const MOST_WORLDS = 50_000;
 
-const searchForHarm = (example: Example<AnyProtocol>) =>
-  search(systemOf(example.config, example.within), (world) => violationIn(example, world) !== null, {
+const searchForHarm = (example: ProtocolExample<AnyProtocol>) =>
+  search(systemOf(example.config, example.within), (world) => findInvariantViolation(example, world) !== null, {
     limit: MOST_WORLDS,
     ...(example.withoutIdlePackets && { representative: example.withoutIdlePackets }),
   });
 
 /** Tells the shortest run that breaks an invariant. Empty if the search has tried everything and found none. */
-function harmfulRun(example: Example<AnyProtocol>): string {
+function harmfulRun(example: ProtocolExample<AnyProtocol>): string {
   const result = searchForHarm(example);
   if (result.kind === 'impossible') return '';
   if (result.kind === 'unknown') {
     return `The example has more than ${MOST_WORLDS} worlds. Allow fewer faults or requests, or limit it with \`within\`.`;
   }
   const { config } = example;
-  const last = result.path.reduce((world, move) => apply(config, world, move), initialWorld(config));
-  return `${transcript(
+  const last = result.path.reduce((world, move) => applyMove(config, world, move), initialWorld(config));
+  return `${formatTranscript(
     config,
     result.path.map((move) => ({ move })),
-  )}This breaks an invariant. ${violationIn(example, last)}`;
+  )}This breaks an invariant. ${findInvariantViolation(example, last)}`;
 }
 
-describe.each(sampleUntilRelease(Object.entries(catalog), 4))('%s', async (id, load) => {
+describe.each(sampleUntilRelease(Object.entries(protocolCatalog), 4))('%s', async (id, load) => {
   const entry = await load();
   const { example, brokenRules } = entry;
-  const { rulesNotSearched = [] } = expectationsOf(id);
+  const { rulesNotSearched = [] } = getExpectations(id);
   const searched = Object.keys(brokenRules).filter((rule) => !rulesNotSearched.includes(rule));
 
   it('keeps its invariants in an example that is small enough for a phone to prove it', () => {
@@ -47,7 +47,7 @@ describe.each(sampleUntilRelease(Object.entries(catalog), 4))('%s', async (id, l
 
   it('can do its job within the bounds of that proof, and breaks within them if it is weakened', () => {
     const claim = { entry, variation: {}, example: example() };
-    expect(evidenceErrors(claim, findEvidence(claim))).toEqual([]);
+    expect(checkProofEvidence(claim, findProofEvidence(claim))).toEqual([]);
   });
 
   it.each(searched)('can break an invariant if a rule is missing: %s', (rule) => {

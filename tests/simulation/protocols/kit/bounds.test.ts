@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { boundsOf } from '#simulation/protocols/kit/bounds.ts';
-import { catalog } from '#simulation/protocols/catalog.ts';
+import { describeSearchBounds } from '#simulation/protocols/kit/bounds.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { leaseLockEntry } from '#simulation/protocols/lease-lock/entry.ts';
 import { requestResponseEntry } from '#simulation/protocols/request-response/entry.ts';
 import { twoPhaseCommitEntry } from '#simulation/protocols/two-phase-commit/entry.ts';
 
 test('the bounds of an example list its nodes, its requests, the faults that may happen and those that may not', () => {
-  expect(boundsOf(requestResponseEntry.example())).toEqual([
+  expect(describeSearchBounds(requestResponseEntry.example())).toEqual([
     '2 nodes',
     '1 request',
     '1 crash',
@@ -18,8 +18,8 @@ test('the bounds of an example list its nodes, its requests, the faults that may
 });
 
 test('if an example limits how often timers fire or clocks tick, the bounds say so', () => {
-  expect(boundsOf(twoPhaseCommitEntry.example())).toContain('2 firings of timers');
-  expect(boundsOf(leaseLockEntry.example())).toEqual([
+  expect(describeSearchBounds(twoPhaseCommitEntry.example())).toContain('2 firings of timers');
+  expect(describeSearchBounds(leaseLockEntry.example())).toEqual([
     '4 nodes',
     '2 requests',
     'no faults',
@@ -29,7 +29,7 @@ test('if an example limits how often timers fire or clocks tick, the bounds say 
 });
 
 test('an example that limits its search also says the limit in words', async () => {
-  for (const load of Object.values(catalog)) {
+  for (const load of Object.values(protocolCatalog)) {
     const { id, brokenRules, example } = await load();
     for (const broken of [undefined, ...Object.keys(brokenRules)]) {
       const { within, bounds = [] } = example(broken);

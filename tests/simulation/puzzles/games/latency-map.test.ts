@@ -4,26 +4,27 @@ import type { Puzzle } from '#content/puzzles/puzzle.ts';
 import { latencyMapGame } from '#simulation/puzzles/games/latency-map-game.ts';
 import {
   latencyMap,
-  median,
-  nearestReadMs,
-  overlaps,
-  readMs,
+  medianLatency,
+  medianNearestReadMs,
+  hasOverlappingQuorums,
+  medianReadMs,
   roundTripMs,
-  sites,
-  waitMs,
-  writeMs,
-  type Placement,
+  latencySites,
+  quorumWaitMs,
+  medianWriteMs,
+  type ReplicaPlacement,
 } from '#simulation/puzzles/games/latency-map.ts';
 import { search } from '#simulation/simulator/search.ts';
 
-const all = sites.map((_, site) => site);
+const all = latencySites.map((_, site) => site);
 const pairs = all.flatMap((from) => all.map((to) => [from, to] as const));
 /** Virginia leads California and Ireland. */
-const atlantic: Placement = { leader: 1, followers: [0, 2], write: 3, read: 1 };
+const atlantic: ReplicaPlacement = { leader: 1, followers: [0, 2], write: 3, read: 1 };
 
-const best = (isMet: (placement: Placement) => boolean) =>
-  search(latencyMap({ choosesRead: true }), (placement) => overlaps(placement) && isMet(placement), { limit: 10_000 })
-    .kind;
+const best = (isMet: (placement: ReplicaPlacement) => boolean) =>
+  search(latencyMap({ choosesRead: true }), (placement) => hasOverlappingQuorums(placement) && isMet(placement), {
+    limit: 10_000,
+  }).kind;
 
 describe('a map of delays', () => {
   it.each(['cables', 'light'] as const)(
@@ -44,27 +45,27 @@ describe('a map of delays', () => {
   });
 
   it('makes a leader wait for its k-th fastest replica, where the leader itself is the first', () => {
-    const far: Placement = { ...atlantic, followers: [2, 3] };
-    expect([1, 2, 3].map((replicas) => waitMs('cables', far, replicas))).toEqual([0, 74, 223]);
+    const far: ReplicaPlacement = { ...atlantic, followers: [2, 3] };
+    expect([1, 2, 3].map((replicas) => quorumWaitMs('cables', far, replicas))).toEqual([0, 74, 223]);
   });
 
   it('adds this wait to the median distance of the customers', () => {
-    expect([readMs('cables', atlantic), writeMs('cables', atlantic)]).toEqual([74, 148]);
-    expect(nearestReadMs('cables', atlantic)).toBe(0);
+    expect([medianReadMs('cables', atlantic), medianWriteMs('cables', atlantic)]).toEqual([74, 148]);
+    expect(medianNearestReadMs('cables', atlantic)).toBe(0);
   });
 
   it('gives no finite latency before the replicas are placed', () => {
     const start = latencyMap({ choosesRead: true }).init();
-    expect([readMs('cables', start), writeMs('cables', start), nearestReadMs('cables', start)]).toEqual([
-      Infinity,
-      Infinity,
-      Infinity,
-    ]);
+    expect([
+      medianReadMs('cables', start),
+      medianWriteMs('cables', start),
+      medianNearestReadMs('cables', start),
+    ]).toEqual([Infinity, Infinity, Infinity]);
   });
 
   it('cannot keep both reads and writes within 90 ms, even at the speed of light, but can within 93 ms', () => {
-    const within = (limit: number) => (placement: Placement) =>
-      readMs('light', placement) <= limit && writeMs('light', placement) <= limit;
+    const within = (limit: number) => (placement: ReplicaPlacement) =>
+      medianReadMs('light', placement) <= limit && medianWriteMs('light', placement) <= limit;
     expect([best(within(90)), best(within(92)), best(within(93))]).toEqual(['impossible', 'impossible', 'found']);
   });
 
@@ -83,8 +84,8 @@ describe('a map of delays', () => {
   });
 
   it('makes up those 93 ms from 54 for the median customer and 39 for the nearest replica', () => {
-    const placement: Placement = { ...atlantic, write: 2 };
-    expect([readMs('light', placement), waitMs('light', placement, 2)]).toEqual([54, 39]);
+    const placement: ReplicaPlacement = { ...atlantic, write: 2 };
+    expect([medianReadMs('light', placement), quorumWaitMs('light', placement, 2)]).toEqual([54, 39]);
   });
 
   it('describes each choice in a sentence', () => {
@@ -105,10 +106,10 @@ it('Where to lead from says why R and W have to overlap, and states its distance
     expect(change).toMatch(/Up-to-date reads .*R\s\+\sW\s>\s3/);
     expect(ask).toContain('up-to-date reads');
   }
-  const fromVirginia = sites.map((_, site) => roundTripMs('cables', sites.indexOf('Virginia'), site));
-  const fromCalifornia = sites.map((_, site) => roundTripMs('cables', sites.indexOf('California'), site));
-  expect(repair?.problem).toContain(`${fromVirginia[sites.indexOf('Tokyo')]} ms from Tokyo`);
+  const fromVirginia = latencySites.map((_, site) => roundTripMs('cables', latencySites.indexOf('Virginia'), site));
+  const fromCalifornia = latencySites.map((_, site) => roundTripMs('cables', latencySites.indexOf('California'), site));
+  expect(repair?.problem).toContain(`${fromVirginia[latencySites.indexOf('Tokyo')]} ms from Tokyo`);
   expect(repair?.problem).toContain(
-    `${median(fromVirginia)} ms from Virginia and ${median(fromCalifornia)} ms from California`,
+    `${medianLatency(fromVirginia)} ms from Virginia and ${medianLatency(fromCalifornia)} ms from California`,
   );
 });

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import {
-  figure8,
-  hasDisagreed,
-  hasErasedCommitted,
-  leadsWithoutCommitted,
+  figure8State,
+  hasConflictingCommits,
+  hasErasedCommittedEntry,
+  isLeaderMissingCommittedEntry,
   raftSteps,
   type RaftStep,
 } from '#simulation/puzzles/games/raft-steps.ts';
 import { search } from '#simulation/simulator/search.ts';
 
 const bounds = { servers: 3, terms: 4, entries: 2 };
-const isUnsafe = (state: typeof figure8): boolean =>
-  leadsWithoutCommitted(state) || hasErasedCommitted(state) || hasDisagreed(state);
+const isUnsafe = (state: typeof figure8State): boolean =>
+  isLeaderMissingCommittedEntry(state) || hasErasedCommittedEntry(state) || hasConflictingCommits(state);
 const proof = search(raftSteps(bounds), isUnsafe, { limit: 50_000 });
 
 /** Describes a step, such as "S1 elect 1,2" or "S1 replicate 2". Servers have the same numbers as in figure 8. */
@@ -31,7 +31,9 @@ describe('Raft, with a whole election or replication as one step,', () => {
   });
 
   it('can erase a committed entry, as in figure 8, if it commits entries of old terms by counting copies', () => {
-    const erased = search(raftSteps({ ...bounds, broken: 'commitsOldTerms' }), hasErasedCommitted, { limit: 50_000 });
+    const erased = search(raftSteps({ ...bounds, broken: 'commitsOldTerms' }), hasErasedCommittedEntry, {
+      limit: 50_000,
+    });
     expect(erased.kind === 'found' && erased.path.map(told)).toEqual([
       'S1 elect 1,2',
       'S1 append',
@@ -46,13 +48,13 @@ describe('Raft, with a whole election or replication as one step,', () => {
   });
 
   it('can get from figure 8 (a) to the leader of (d), with the same five servers', () => {
-    const system = raftSteps({ servers: 5, terms: 5, entries: 3, start: figure8, broken: 'commitsOldTerms' });
-    const erased = search(system, leadsWithoutCommitted, { limit: 100_000 });
+    const system = raftSteps({ servers: 5, terms: 5, entries: 3, start: figure8State, broken: 'commitsOldTerms' });
+    const erased = search(system, isLeaderMissingCommittedEntry, { limit: 100_000 });
     expect(erased.kind === 'found' && erased.path.length).toBe(6);
   });
 
   it('can elect a leader that lacks a committed entry if voters do not compare logs', () => {
-    const elected = search(raftSteps({ ...bounds, broken: 'noLogCheckOnVotes' }), leadsWithoutCommitted, {
+    const elected = search(raftSteps({ ...bounds, broken: 'noLogCheckOnVotes' }), isLeaderMissingCommittedEntry, {
       limit: 50_000,
     });
     expect(elected.kind === 'found' && elected.path.map(told)).toEqual([

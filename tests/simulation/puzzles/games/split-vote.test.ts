@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import {
-  leaderlessTerms,
-  leaderOf,
+  countLeaderlessTerms,
+  findLeaderIndex,
   splitVote,
-  worstOf,
+  findMaxLeaderlessTerms,
   type SplitVoteOptions,
 } from '#simulation/puzzles/games/split-vote.ts';
 import { search } from '#simulation/simulator/search.ts';
@@ -27,7 +27,7 @@ const apart: SplitVoteOptions = {
   ],
 };
 const lost = (options: SplitVoteOptions, terms: number) =>
-  search(splitVote(options), (state) => leaderlessTerms(state) >= terms, { limit: 50_000 });
+  search(splitVote(options), (state) => countLeaderlessTerms(state) >= terms, { limit: 50_000 });
 
 describe('elections, tick by tick', () => {
   it('can fail term after term if the servers’ timeouts can be equal', () => {
@@ -44,7 +44,9 @@ describe('elections, tick by tick', () => {
 
   it('have at most one leader in each term, and end when there is a leader', () => {
     const system = splitVote({ ...alike, losses: 2 });
-    const goesOn = search(system, (state) => leaderOf(state) >= 0 && system.moves(state).length > 0, { limit: 50_000 });
+    const goesOn = search(system, (state) => findLeaderIndex(state) >= 0 && system.moves(state).length > 0, {
+      limit: 50_000,
+    });
     const two = search(system, ({ servers }) => servers.filter(({ votes }) => votes > 1).length > 1, { limit: 50_000 });
     expect([goesOn.kind, two.kind]).toEqual(['impossible', 'impossible']);
   });
@@ -57,6 +59,6 @@ describe('elections, tick by tick', () => {
     [[3, 4, 5], 0],
     [[3, 3, 5], 0],
   ])('with timeouts of %j fail in %i terms at worst', (timeouts, worst) => {
-    expect(worstOf(timeouts, 1, 3)).toBe(worst);
+    expect(findMaxLeaderlessTerms(timeouts, 1, 3)).toBe(worst);
   });
 });

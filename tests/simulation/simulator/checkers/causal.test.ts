@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { randomFrom } from '#base/random.ts';
-import { causalOrder, type CausalOp, causalViolation } from '#tests/support/causal.ts';
+import { createRandom } from '#base/random.ts';
+import { computeCausalOrder, type CausalOp, findCausalViolation } from '#tests/support/causal.ts';
 
 const op = (process: number, kind: 'read' | 'write', key: string, value: number | null): CausalOp => ({
   process,
@@ -10,7 +10,7 @@ const op = (process: number, kind: 'read' | 'write', key: string, value: number 
 });
 
 it('two writes are concurrent, unless a client read the first one before it made the second', () => {
-  const { isBefore } = causalOrder([
+  const { isBefore } = computeCausalOrder([
     op(1, 'write', 'x', 1),
     op(2, 'write', 'x', 2),
     op(2, 'read', 'x', 1),
@@ -44,12 +44,12 @@ it.each([
     { kind: 'cyclicOrder', operation: 0 },
   ],
 ] as const)('a history with %s is not causally consistent', (_, operations, violation) => {
-  expect(causalViolation(operations)).toEqual(violation);
+  expect(findCausalViolation(operations)).toEqual(violation);
 });
 
 it('readers may disagree about the order of concurrent writes', () => {
   expect(
-    causalViolation([
+    findCausalViolation([
       op(1, 'write', 'x', 1),
       op(2, 'write', 'x', 2),
       op(3, 'read', 'x', 1),
@@ -65,7 +65,7 @@ it('readers may disagree about the order of concurrent writes', () => {
  * causality and explains the answer of the operation.
  */
 function naiveIsCausal(operations: readonly CausalOp[]): boolean {
-  const { isBefore, readsFrom } = causalOrder(operations);
+  const { isBefore, readsFrom } = computeCausalOrder(operations);
   const all = operations.map((_, index) => index);
   if (all.some((index) => isBefore(index, index))) return false;
   return all.every((end) => {
@@ -92,7 +92,7 @@ function naiveIsCausal(operations: readonly CausalOp[]): boolean {
 
 const LOGS = 3_000;
 it(`the checker gives the same answer as trying every order of the causes on ${LOGS} random logs`, () => {
-  const random = randomFrom(1);
+  const random = createRandom(1);
   let violations = 0;
   for (let run = 0; run < LOGS; run++) {
     const operations = Array.from({ length: 2 + Math.floor(random() * 6) }, (_, index) => {
@@ -109,7 +109,7 @@ it(`the checker gives the same answer as trying every order of the causes on ${L
       const from = written[Math.floor(random() * (written.length + 1))];
       return operation.kind === 'read' && from ? { ...operation, value: from.value } : operation;
     });
-    const violation = causalViolation(log);
+    const violation = findCausalViolation(log);
     if ((violation === null) !== naiveIsCausal(log)) expect.fail(JSON.stringify({ violation, log }));
     if (violation) violations++;
   }

@@ -1,13 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOf } from '#simulation/simulator/checkers/history.ts';
-import { brokenInvariant, firstViolation, type Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import { toRecordedEvents } from '#simulation/simulator/checkers/history.ts';
+import { brokenInvariant, findFirstViolation, type Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import { linearizable } from '#simulation/simulator/checkers/linearizable.ts';
-import { type Guarantee, type SessionEvent, sessionViolations } from '#simulation/simulator/checkers/sessions.ts';
+import {
+  type SessionGuarantee,
+  type SessionEvent,
+  findSessionViolations,
+} from '#simulation/simulator/checkers/sessions.ts';
 import type { SequentialSpec } from '#simulation/simulator/checkers/specs.ts';
 import { initialWorld } from '#simulation/simulator/apply.ts';
 import { schedule } from '#simulation/simulator/schedule.ts';
 import type { World } from '#simulation/simulator/world.ts';
-import { type Toy, toyConfig } from '../toy-protocol.ts';
+import { type ToyProtocol, toyConfig } from '../toy-protocol.ts';
 
 const link = { latency: [1, 30], loss: 0.2, duplication: 0.3 } as const;
 const worldsOf = (broken?: 'countsTwice') => {
@@ -16,25 +20,25 @@ const worldsOf = (broken?: 'countsTwice') => {
 };
 
 describe('invariants', () => {
-  const total: Invariant<World<Toy>> = {
+  const total: Invariant<World<ToyProtocol>> = {
     name: 'Counted once',
     violation: ({ nodes }) =>
       (nodes[0]?.durable.total ?? 0) > 6 ? `The total is ${nodes[0]?.durable.total}, of 6 asked.` : null,
   };
 
   it('hold in a run without mistakes', () => {
-    expect(firstViolation([total], worldsOf())).toBeNull();
+    expect(findFirstViolation([total], worldsOf())).toBeNull();
   });
 
   it('say which invariant was broken, why, and at which step', () => {
     const worlds = worldsOf('countsTwice');
-    const violation = firstViolation([total], worlds);
+    const violation = findFirstViolation([total], worlds);
     expect(violation).toMatchObject({
       invariant: 'Counted once',
       why: expect.stringMatching(/^The total is \d+, of 6 asked\.$/),
     });
-    expect(brokenInvariant([total], worlds[violation?.step ?? 0] as World<Toy>)).not.toBeNull();
-    expect(brokenInvariant([total], worlds[(violation?.step ?? 0) - 1] as World<Toy>)).toBeNull();
+    expect(brokenInvariant([total], worlds[violation?.step ?? 0] as World<ToyProtocol>)).not.toBeNull();
+    expect(brokenInvariant([total], worlds[(violation?.step ?? 0) - 1] as World<ToyProtocol>)).toBeNull();
   });
 });
 
@@ -43,9 +47,9 @@ describe('the history of clients in a world', () => {
     init: 0,
     step: (state, { amount, total }) => (total === undefined || total === state + amount ? state + amount : undefined),
   };
-  const verdictOn = (worlds: readonly World<Toy>[]) => {
-    const events = eventsOf<Toy, { readonly amount: number; readonly total?: number }>(
-      worlds.at(-1) as World<Toy>,
+  const verdictOn = (worlds: readonly World<ToyProtocol>[]) => {
+    const events = toRecordedEvents<ToyProtocol, { readonly amount: number; readonly total?: number }>(
+      worlds.at(-1) as World<ToyProtocol>,
       (amount) => ({ amount }),
       (amount, total) => ({ kind: 'ok', op: { amount, total } }),
     );
@@ -72,10 +76,10 @@ describe('session guarantees', () => {
     id,
     sees: [...before, id],
   });
-  const broken = (...events: SessionEvent[]): Guarantee[] =>
-    sessionViolations(events).map(({ guarantee }) => guarantee);
+  const broken = (...events: SessionEvent[]): SessionGuarantee[] =>
+    findSessionViolations(events).map(({ guarantee }) => guarantee);
 
-  it.each<[Guarantee, SessionEvent[]]>([
+  it.each<[SessionGuarantee, SessionEvent[]]>([
     ['readYourWrites', [write(1, 'a'), read(1)]],
     ['monotonicReads', [write(1, 'a'), read(2, 'a'), read(2)]],
     ['writesFollowReads', [write(1, 'a'), read(2, 'a'), write(2, 'b', 'a'), read(3, 'b')]],
@@ -91,7 +95,7 @@ describe('session guarantees', () => {
   });
 
   it('report which write is missing, where, and which earlier event required it', () => {
-    expect(sessionViolations([write(1, 'a'), read(2, 'a'), read(1)])).toEqual([
+    expect(findSessionViolations([write(1, 'a'), read(2, 'a'), read(1)])).toEqual([
       { guarantee: 'readYourWrites', event: 2, requiredBy: 0, missing: 'a' },
     ]);
   });

@@ -1,10 +1,14 @@
 import { expect, it } from 'vitest';
-import { randomFrom } from '#base/random.ts';
-import { type Operation, operationsOf, type RecordedEvent } from '#simulation/simulator/checkers/history.ts';
-import { type Linearizability, linearizable } from '#simulation/simulator/checkers/linearizable.ts';
+import { createRandom } from '#base/random.ts';
+import {
+  type RecordedOperation,
+  toRecordedOperations,
+  type RecordedEvent,
+} from '#simulation/simulator/checkers/history.ts';
+import { type LinearizabilityResult, linearizable } from '#simulation/simulator/checkers/linearizable.ts';
 import { register, type RegisterOp, type SequentialSpec } from '#simulation/simulator/checkers/specs.ts';
 import { naiveLinearizable } from './naive-linearizable.ts';
-import { keyValueSource, randomHistory, registerSource, type Source } from './random-history.ts';
+import { keyValueSource, randomHistory, registerSource, type OperationSource } from './random-history.ts';
 
 const read = (value?: number | null): RegisterOp => (value === undefined ? { kind: 'read' } : { kind: 'read', value });
 const write = (value: number): RegisterOp => ({ kind: 'write', value });
@@ -68,8 +72,8 @@ it('the checker gives up at its limit and says so', () => {
 
 const HISTORIES = 4_000;
 
-function check<State, Op, Own>(source: Source<State, Op>, spec: SequentialSpec<Own, Op>, seed: number): void {
-  const random = randomFrom(seed);
+function check<State, Op, Own>(source: OperationSource<State, Op>, spec: SequentialSpec<Own, Op>, seed: number): void {
+  const random = createRandom(seed);
   const count = { linearizable: 0, violation: 0, unknown: 0 };
   for (let run = 0; run < HISTORIES; run++) {
     const log = randomHistory(
@@ -88,16 +92,16 @@ function check<State, Op, Own>(source: Source<State, Op>, spec: SequentialSpec<O
 function isRight<State, Op>(
   spec: SequentialSpec<State, Op>,
   log: readonly RecordedEvent<Op>[],
-  result: Linearizability<unknown, Op>,
+  result: LinearizabilityResult<unknown, Op>,
 ): boolean {
   if (result.kind === 'unknown') return false;
   if (result.kind === 'linearizable') {
-    const returned = (operations: readonly Operation<Op>[]) =>
+    const returned = (operations: readonly RecordedOperation<Op>[]) =>
       operations.filter(({ returnedAt }) => returnedAt !== null).length;
     return (
-      naiveLinearizable(spec, operationsOf(log)) &&
+      naiveLinearizable(spec, toRecordedOperations(log)) &&
       isOrder(spec, result.order) &&
-      returned(result.order) === returned(operationsOf(log))
+      returned(result.order) === returned(toRecordedOperations(log))
     );
   }
   // The operations that returned before `cannotPlace` can be put in order, but together with it they cannot.
@@ -110,14 +114,14 @@ function isRight<State, Op>(
 }
 
 /** The operations that were invoked by `end`. Those that had not returned by then may or may not have happened. */
-const operationsUpTo = <Op>(log: readonly RecordedEvent<Op>[], end: number): Operation<Op>[] =>
-  operationsOf(log).flatMap((operation) => {
+const operationsUpTo = <Op>(log: readonly RecordedEvent<Op>[], end: number): RecordedOperation<Op>[] =>
+  toRecordedOperations(log).flatMap((operation) => {
     if (operation.invokedAt > end) return [];
     return [(operation.returnedAt ?? Infinity) > end ? { ...operation, returnedAt: null } : operation];
   });
 
 /** Whether an order respects real time and gives these answers when the operations run one after the other. */
-function isOrder<State, Op>(spec: SequentialSpec<State, Op>, order: readonly Operation<Op>[]): boolean {
+function isOrder<State, Op>(spec: SequentialSpec<State, Op>, order: readonly RecordedOperation<Op>[]): boolean {
   let state: State | undefined = spec.init;
   let latestInvocation = -1;
   for (const { op, invokedAt, returnedAt } of order) {
@@ -138,7 +142,7 @@ it(`the checker gives the same answer as trying every order on ${HISTORIES} rand
 it('the checker can decide logs of two thousand operations by six clients', () => {
   const verdictOn = (lies: number, seed: number) => {
     const shape = { operations: 2_000, processes: 6, lies, unknown: 0.02 };
-    return linearizable(register, randomHistory(registerSource(5), shape, randomFrom(seed))).kind;
+    return linearizable(register, randomHistory(registerSource(5), shape, createRandom(seed))).kind;
   };
   expect(verdictOn(0, 3)).toBe('linearizable');
   expect(verdictOn(0.01, 4)).toBe('violation');

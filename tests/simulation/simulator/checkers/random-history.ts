@@ -6,7 +6,7 @@ import type { RegisterOp, SequentialSpec } from '#simulation/simulator/checkers/
  * Makes the operations of a random history: `ask` draws an operation without an answer, `answer` adds the answer that
  * the state gives, and `lie` adds a random answer.
  */
-export interface Source<State, Op> {
+export interface OperationSource<State, Op> {
   readonly spec: SequentialSpec<State, Op>;
   readonly ask: (random: Random) => Op;
   readonly answer: (op: Op, state: State) => Op;
@@ -18,7 +18,7 @@ const pick = <Value>(values: readonly Value[], random: Random): Value =>
 
 export const registerSource = (
   values: number,
-): Source<string | number | boolean | null, RegisterOp> & {
+): OperationSource<string | number | boolean | null, RegisterOp> & {
   readonly spec: SequentialSpec<string | number | boolean | null, RegisterOp>;
 } => {
   const any = (random: Random) => Math.floor(random() * values);
@@ -59,7 +59,7 @@ type KeyValueOp =
   | { readonly kind: 'append'; readonly key: string; readonly value: string };
 
 /** Texts by key. A key is empty at first, and appending to an empty key works like a put. */
-export const keyValueSource = (keys: number): Source<Readonly<Record<string, string>>, KeyValueOp> => ({
+export const keyValueSource = (keys: number): OperationSource<Readonly<Record<string, string>>, KeyValueOp> => ({
   spec: {
     init: {},
     step: (state, op) => {
@@ -84,7 +84,7 @@ export const keyValueSource = (keys: number): Source<Readonly<Record<string, str
   lie: (op, random) => (op.kind === 'get' ? { ...op, value: pick([null, 'a', 'b', 'ab', 'ca'], random) } : op),
 });
 
-export interface Shape {
+export interface HistoryOptions {
   readonly operations: number;
   readonly processes: number;
   /** The share of answers that are lies, from 0 to 1. */
@@ -99,8 +99,8 @@ export interface Shape {
  * never.
  */
 export function randomHistory<State, Op>(
-  { spec, ask, answer, lie }: Source<State, Op>,
-  { operations, processes, lies, unknown }: Shape,
+  { spec, ask, answer, lie }: OperationSource<State, Op>,
+  { operations, processes, lies, unknown }: HistoryOptions,
   random: Random,
 ): RecordedEvent<Op>[] {
   const events: RecordedEvent<Op>[] = [];

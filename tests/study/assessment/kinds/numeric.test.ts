@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { findTrap } from '#study/assessment/kinds/numeric.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import { samples } from '../sample-items.ts';
+import { sampleItems } from '../sample-items.ts';
 
 /** How many millions of local calls of 5 ns fit into 150 ms. */
 const localCalls: ItemOf<'numeric'> = {
-  ...samples.numeric,
+  ...sampleItems.numeric,
   answer: 30,
   tolerance: 1,
   traps: [0.1, 0.03, 15, 60].map((value) => ({ value, why: `Why not ${value}.` })),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { levels } from '#study/assessment/drill-metadata.ts';
+import { drillLevels } from '#study/assessment/drill-metadata.ts';
 import { clearTheBacklog } from '#study/drills/families/clear-the-backlog.ts';
 import { testFamily } from '../family-properties.ts';
 import { sampleDrill } from '../sample-drill.ts';
@@ -19,7 +19,7 @@ testFamily(clearTheBacklog, ({ workers, workMs, arrivalsPerSecond, backlog }) =>
 });
 
 test('each level offers the mistakes that its figures allow', () => {
-  const wrongAt = levels.map((level) => {
+  const wrongAt = drillLevels.map((level) => {
     const options = Array.from({ length: 200 }, (_, seed) => sampleDrill(clearTheBacklog, level, seed)).flatMap(
       (drill) => (drill.kind === 'single' ? drill.options : []),
     );

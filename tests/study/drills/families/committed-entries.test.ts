@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import type { Grid } from '#content/questions/item.ts';
 import { committedEntries } from '#study/drills/families/committed-entries.ts';
-import { levels } from '#study/assessment/drill-metadata.ts';
+import { drillLevels } from '#study/assessment/drill-metadata.ts';
 import { receiveAppendEntriesReply } from '#simulation/protocols/raft/replication.ts';
 import { becomeLeader } from '#simulation/protocols/raft/server.ts';
-import { situationOf } from '#study/drills/build-drill.ts';
+import { generateSituation } from '#study/drills/build-drill.ts';
 import { testFamily } from '../family-properties.ts';
-import { rightTexts } from '../guessers.ts';
-import { raftServer } from '../raft-server.ts';
+import { getCorrectAnswerTexts } from '../guessers.ts';
+import { buildRaftServer } from '../raft-server.ts';
 import { sampleDrill } from '../sample-drill.ts';
 
 testFamily(committedEntries, ({ term, commitIndex, logs: [own, ...followers] }) => {
-  const leader = { ...raftServer(0, followers.length + 1, term, own), commitIndex };
+  const leader = { ...buildRaftServer(0, followers.length + 1, term, own), commitIndex };
   becomeLeader(leader);
   for (const [follower, log] of followers.entries()) {
     const matchIndex = log.filter((entry, index) => entry === own[index]).length;
@@ -32,20 +32,23 @@ function commitIndexShownBy(prompt: string, { rows }: Grid): number {
   return commitIndex;
 }
 
-test.each(levels)('at level %i, the key and the marks of the solution follow from the prompt and the grid', (level) => {
-  for (let seed = 0; seed < 200; seed++) {
-    const drill = sampleDrill(committedEntries, level, seed);
-    const { prompt, grid, solution } = committedEntries.ask(situationOf(committedEntries, level, seed));
-    const committed = commitIndexShownBy(prompt, grid!);
-    expect(rightTexts(drill), drill.id).toEqual([`${committed}`]);
-    const { commitIndex, logs } = situationOf(committedEntries, level, seed);
-    expect(drill.picture).toMatchObject({ hues: { 1: 'teal' }, rows: logs.map(() => ({ committed: commitIndex })) });
-    const leader = grid!.rows[0]!.cells;
-    for (const { cells } of solution.grid!.rows) {
-      const marked = cells.map(({ mark }) => mark === 'committed');
-      expect(marked, drill.id).toEqual(
-        cells.map(({ text }, index) => index < committed && text === leader[index]?.text),
-      );
+test.each(drillLevels)(
+  'at level %i, the key and the marks of the solution follow from the prompt and the grid',
+  (level) => {
+    for (let seed = 0; seed < 200; seed++) {
+      const drill = sampleDrill(committedEntries, level, seed);
+      const { prompt, grid, solution } = committedEntries.ask(generateSituation(committedEntries, level, seed));
+      const committed = commitIndexShownBy(prompt, grid!);
+      expect(getCorrectAnswerTexts(drill), drill.id).toEqual([`${committed}`]);
+      const { commitIndex, logs } = generateSituation(committedEntries, level, seed);
+      expect(drill.picture).toMatchObject({ hues: { 1: 'teal' }, rows: logs.map(() => ({ committed: commitIndex })) });
+      const leader = grid!.rows[0]!.cells;
+      for (const { cells } of solution.grid!.rows) {
+        const marked = cells.map(({ mark }) => mark === 'committed');
+        expect(marked, drill.id).toEqual(
+          cells.map(({ text }, index) => index < committed && text === leader[index]?.text),
+        );
+      }
     }
-  }
-});
+  },
+);

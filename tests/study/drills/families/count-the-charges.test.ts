@@ -1,10 +1,10 @@
 import { countTheCharges } from '#study/drills/families/count-the-charges.ts';
-import { requestResponse, server } from '#simulation/protocols/request-response/protocol.ts';
+import { requestResponse, serverNode } from '#simulation/protocols/request-response/protocol.ts';
 import { testFamily } from '../family-properties.ts';
-import { loneNode } from '../isolated-node.ts';
+import { createIsolatedNode } from '../isolated-node.ts';
 
 testFamily(countTheCharges, ({ attempts, forgetsKeys }) => {
-  const provider = loneNode(requestResponse({ retries: 0 }), server, 2);
+  const provider = createIsolatedNode(requestResponse({ retries: 0 }), serverNode, 2);
   const keys = attempts.map(({ key }) => Number.parseInt(key, 16));
   for (const [operation, { hour, lost }] of attempts.entries()) {
     // The protocol never forgets a key, so the test keeps only those of the last day's charges.

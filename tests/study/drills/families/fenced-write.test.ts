@@ -1,10 +1,10 @@
 import { fencedWrite } from '#study/drills/families/fenced-write.ts';
-import { leaseLock, store } from '#simulation/protocols/lease-lock/protocol.ts';
+import { leaseLock, storeNode } from '#simulation/protocols/lease-lock/protocol.ts';
 import { testFamily } from '../family-properties.ts';
-import { loneNode } from '../isolated-node.ts';
+import { createIsolatedNode } from '../isolated-node.ts';
 
 testFamily(fencedWrite, (steps) => {
-  const storage = loneNode(leaseLock({ duration: 30 }), store, 3);
+  const storage = createIsolatedNode(leaseLock({ duration: 30 }), storeNode, 3);
   const accepted: string[] = [];
   // The model has no reads, but a read that records its token is a write as far as fencing goes.
   for (const { name, token } of steps.filter((one) => one.name !== 'Lock granted')) {

@@ -3,7 +3,7 @@ import { lastWriterWins, type LastWriterWins } from '#simulation/protocols/last-
 import { register } from '#simulation/simulator/checkers/specs.ts';
 import type { MessageOf } from '#simulation/simulator/protocol.ts';
 import { testFamily } from '../family-properties.ts';
-import { loneNode } from '../isolated-node.ts';
+import { createIsolatedNode } from '../isolated-node.ts';
 
 testFamily(keepOneWrite, ({ rule, version, writes }) => {
   if (rule === 'version') {
@@ -17,12 +17,12 @@ testFamily(keepOneWrite, ({ rule, version, writes }) => {
   const protocol = lastWriterWins({ broken: rule === 'clock' ? 'ignoresSeenStamps' : undefined });
   const network: MessageOf<LastWriterWins>[] = [];
   for (const [server, { colour, second, skewSeconds, received }] of writes.entries()) {
-    const node = loneNode(protocol, server, 4);
+    const node = createIsolatedNode(protocol, server, 4);
     for (const copy of network) if (copy.register.value === received) node.receive(copy, 0);
     node.request({ kind: 'write', value: colour }, second + skewSeconds);
     network.push(...node.handle({ kind: 'timer', timer: 'sync' }));
   }
-  const observer = loneNode(protocol, 3, 4);
+  const observer = createIsolatedNode(protocol, 3, 4);
   for (const copy of network) observer.receive(copy, 0);
   return [observer.durable.register?.value ?? ''];
 });

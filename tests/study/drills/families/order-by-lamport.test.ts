@@ -1,17 +1,17 @@
 import { orderByLamport } from '#study/drills/families/order-by-lamport.ts';
 import { expect, test } from 'vitest';
 import { assert } from '#base/assert.ts';
-import { levels } from '#study/assessment/drill-metadata.ts';
-import { situationOf } from '#study/drills/build-drill.ts';
+import { drillLevels } from '#study/assessment/drill-metadata.ts';
+import { generateSituation } from '#study/drills/build-drill.ts';
 import { serverName } from '#study/drills/server-name.ts';
 import { clocks, type Clocks } from '#simulation/protocols/clocks/protocol.ts';
 import type { MessageOf } from '#simulation/simulator/protocol.ts';
 import { testFamily } from '../family-properties.ts';
-import { loneNode } from '../isolated-node.ts';
+import { createIsolatedNode } from '../isolated-node.ts';
 
 testFamily(orderByLamport, ({ counts, events }, offered) => {
   const nodes = counts.map((count, server) => {
-    const node = loneNode(clocks({ kind: 'lamport' }), server, counts.length);
+    const node = createIsolatedNode(clocks({ kind: 'lamport' }), server, counts.length);
     node.volatile = { stamp: [count] };
     return node;
   });
@@ -28,9 +28,9 @@ testFamily(orderByLamport, ({ counts, events }, offered) => {
   return offered.toSorted((one, other) => Number(stamps.get(one)) - Number(stamps.get(other)));
 });
 
-test.each(levels)('the diagram shows each server’s clock and its events in local order, at level %i', (level) => {
+test.each(drillLevels)('the diagram shows each server’s clock and its events in local order, at level %i', (level) => {
   for (let seed = 0; seed < 100; seed++) {
-    const chat = situationOf(orderByLamport, level, seed);
+    const chat = generateSituation(orderByLamport, level, seed);
     const { picture } = orderByLamport.ask(chat);
     assert(picture?.kind === 'sequence', 'the drill has a sequence diagram');
     const drawn = picture.events.flatMap((event) => [

@@ -2,10 +2,10 @@ import { quorumLatency } from '#study/drills/families/quorum-latency.ts';
 import { appendRequest, receiveAppendEntriesReply } from '#simulation/protocols/raft/replication.ts';
 import { becomeLeader } from '#simulation/protocols/raft/server.ts';
 import { testFamily } from '../family-properties.ts';
-import { raftServer } from '../raft-server.ts';
+import { buildRaftServer } from '../raft-server.ts';
 
 testFamily(quorumLatency, ({ followers, writes, isChain }) => {
-  const leader = raftServer(0, followers.length + 1, 1, []);
+  const leader = buildRaftServer(0, followers.length + 1, 1, []);
   becomeLeader(leader);
   const replies: { atMs: number; from: number; matchIndex: number }[] = [];
   let nowMs = 0;

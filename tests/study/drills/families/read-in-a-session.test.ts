@@ -1,5 +1,5 @@
 import { readInASession } from '#study/drills/families/read-in-a-session.ts';
-import { sessionViolations, type SessionEvent } from '#simulation/simulator/checkers/sessions.ts';
+import { findSessionViolations, type SessionEvent } from '#simulation/simulator/checkers/sessions.ts';
 import { testFamily } from '../family-properties.ts';
 
 const guarantees = { write: 'readYourWrites', read: 'monotonicReads' };
@@ -15,7 +15,7 @@ testFamily(readInASession, ({ promised, reader, steps }) => {
   }));
   const isAllowed = (count: number) => {
     const next: SessionEvent = { process: 0, kind: 'read', sees: upTo(count) };
-    return !sessionViolations([...history, next]).some(({ guarantee }) =>
+    return !findSessionViolations([...history, next]).some(({ guarantee }) =>
       promised.some((kind) => guarantees[kind] === guarantee),
     );
   };

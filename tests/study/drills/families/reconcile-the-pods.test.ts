@@ -1,7 +1,7 @@
 import { reconcileThePods } from '#study/drills/families/reconcile-the-pods.ts';
-import { cacheNode, controller, replicaSet } from '#simulation/protocols/kubernetes-replica-set/protocol.ts';
+import { cacheNode, controllerNode, replicaSet } from '#simulation/protocols/kubernetes-replica-set/protocol.ts';
 import { testFamily } from '../family-properties.ts';
-import { loneNode } from '../isolated-node.ts';
+import { createIsolatedNode } from '../isolated-node.ts';
 
 testFamily(reconcileThePods, ({ trouble, start, changes }) => {
   const view = { wanted: start, pods: start };
@@ -10,7 +10,7 @@ testFamily(reconcileThePods, ({ trouble, start, changes }) => {
     view[of] += by;
   }
   // The real controller creates one pod at a time, so the test lets it go on until it is content.
-  const node = loneNode(replicaSet(view), controller, 3);
+  const node = createIsolatedNode(replicaSet(view), controllerNode, 3);
   const pods = Array.from({ length: view.pods }, (_, pod) => `old-${pod}`);
   for (let version = 0; ; version++) {
     const [write] = node.receive({ kind: 'cached', version, pods }, cacheNode);

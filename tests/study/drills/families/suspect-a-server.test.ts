@@ -1,12 +1,12 @@
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import { suspectAServer } from '#study/drills/families/suspect-a-server.ts';
 import { heartbeats } from '#simulation/protocols/heartbeats/protocol.ts';
 import { testFamily } from '../family-properties.ts';
-import { loneNode } from '../isolated-node.ts';
+import { createIsolatedNode } from '../isolated-node.ts';
 
 testFamily(suspectAServer, ({ question, timeout, now, servers }) => {
   const found = servers.filter(({ state, heardAt }) => {
-    const detector = loneNode(heartbeats({ timeout }), 0, 2);
+    const detector = createIsolatedNode(heartbeats({ timeout }), 0, 2);
     const suspectedAt: number[] = [];
     for (let second = Math.min(...heardAt); second <= now; second++) {
       if (heardAt.includes(second)) detector.receive({ kind: 'heartbeat', sentAt: second }, 1, second);
@@ -16,5 +16,5 @@ testFamily(suspectAServer, ({ question, timeout, now, servers }) => {
     const wronglyAt = suspectedAt.filter((second) => state !== 'crashed' || second < Math.max(...heardAt));
     return { now: suspectedAt.includes(now), wrongly: wronglyAt.includes(now), ever: wronglyAt.length > 0 }[question];
   });
-  return [listed(found.map(({ name }) => name))];
+  return [formatList(found.map(({ name }) => name))];
 });

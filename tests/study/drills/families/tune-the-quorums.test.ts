@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { tuneTheQuorums } from '#study/drills/families/tune-the-quorums.ts';
 import { changeSolver, cassandraHarms } from '../design-solvers.ts';
 import { testFamily } from '../family-properties.ts';
-import { rightTexts } from '../guessers.ts';
+import { getCorrectAnswerTexts } from '../guessers.ts';
 import { sampleDrill } from '../sample-drill.ts';
 
 testFamily(tuneTheQuorums, changeSolver(cassandraHarms));
 
 test('a drill whose answer adds replicas says to repair them, and no other drill does', () => {
   const drills = Array.from({ length: 200 }, (_, seed) => sampleDrill(tuneTheQuorums, 2, seed));
-  const adding = drills.filter((drill) => rightTexts(drill).some((text) => /^Keep \w+ replicas/.test(text)));
+  const adding = drills.filter((drill) => getCorrectAnswerTexts(drill).some((text) => /^Keep \w+ replicas/.test(text)));
   expect(adding).not.toEqual([]);
   expect(drills.filter((drill) => JSON.stringify(drill).includes('full repair'))).toEqual(adding);
 });

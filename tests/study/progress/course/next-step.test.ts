@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { moduleState } from '#study/progress/course/module-state.ts';
-import { nextStep } from '#study/progress/course/next-step.ts';
+import { computeModuleState } from '#study/progress/course/module-state.ts';
+import { findNextCourseStep } from '#study/progress/course/next-step.ts';
 import type { CheckRow, SectionRow } from '#study/progress/projections/rows.ts';
-import { standingFrom } from '#tests/support/standing.ts';
+import { buildStandingFromRows } from '#tests/support/standing.ts';
 
 const moduleOf = (id: string, sections: readonly string[], change: Partial<ModuleSummary> = {}): ModuleSummary => ({
   id,
@@ -18,9 +18,10 @@ const moduleOf = (id: string, sections: readonly string[], change: Partial<Modul
   items: 20,
   ...change,
 });
-const next = (...given: Parameters<typeof standingFrom>) => nextStep(given[0], standingFrom(...given));
+const next = (...given: Parameters<typeof buildStandingFromRows>) =>
+  findNextCourseStep(given[0], buildStandingFromRows(...given));
 const stateOf = (module: ModuleSummary, sections: readonly SectionRow[], checks: readonly CheckRow[]) =>
-  moduleState(module, standingFrom([module], sections, checks));
+  computeModuleState(module, buildStandingFromRows([module], sections, checks));
 const miss = {
   item: '',
   objective: '',

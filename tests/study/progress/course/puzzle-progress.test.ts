@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { REPAIR_ROUND } from '#content/puzzles/repair.ts';
-import { puzzleProgress } from '#study/progress/course/puzzle-progress.ts';
+import { REPAIR_ROUND_ID } from '#content/puzzles/repair.ts';
+import { computePuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 
 test('a solved puzzle stays solved when it gains an optional round', () => {
@@ -8,8 +8,10 @@ test('a solved puzzle stays solved when it gains an optional round', () => {
   const rows = [{ puzzle: fixturePuzzle.id, rounds: { old: solved }, cards: [], lastAt: 0 }];
   const old = { id: 'old', ask: '' };
   const added = { id: 'added', ask: '' };
-  expect(puzzleProgress({ ...fixturePuzzle, rounds: [old, added] }, rows).isSolved).toBe(false);
-  expect(puzzleProgress({ ...fixturePuzzle, rounds: [old, { ...added, isOptional: true }] }, rows)).toMatchObject({
+  expect(computePuzzleProgress({ ...fixturePuzzle, rounds: [old, added] }, rows).isSolved).toBe(false);
+  expect(
+    computePuzzleProgress({ ...fixturePuzzle, rounds: [old, { ...added, isOptional: true }] }, rows),
+  ).toMatchObject({
     rounds: [true, false],
     isSolved: true,
   });
@@ -25,17 +27,17 @@ const havingSolved = (...ids: readonly string[]) => {
 
 test('a solved puzzle stays solved when it gains an optional repair', () => {
   const rows = havingSolved('old');
-  expect(puzzleProgress({ ...oneRound, hasRepair: true }, rows).isSolved).toBe(false);
-  expect(puzzleProgress(withOptionalRepair, rows)).toMatchObject({ rounds: [true, false], isSolved: true });
+  expect(computePuzzleProgress({ ...oneRound, hasRepair: true }, rows).isSolved).toBe(false);
+  expect(computePuzzleProgress(withOptionalRepair, rows)).toMatchObject({ rounds: [true, false], isSolved: true });
 });
 
 test('a solved repair replaces no round, whether this version knows the repair or not', () => {
-  const rows = havingSolved(REPAIR_ROUND);
-  expect(puzzleProgress(withOptionalRepair, rows)).toMatchObject({ rounds: [false, true], isSolved: false });
-  expect(puzzleProgress(oneRound, rows)).toMatchObject({ rounds: [false], isSolved: false });
+  const rows = havingSolved(REPAIR_ROUND_ID);
+  expect(computePuzzleProgress(withOptionalRepair, rows)).toMatchObject({ rounds: [false, true], isSolved: false });
+  expect(computePuzzleProgress(oneRound, rows)).toMatchObject({ rounds: [false], isSolved: false });
 });
 
 test.each(['old', 'new'])('a round that stands in for a released one is solved by solving the %s one', (id) => {
   const puzzle = { ...fixturePuzzle, rounds: [{ id: 'new', ask: '', replaces: 'old' }] };
-  expect(puzzleProgress(puzzle, havingSolved(id))).toMatchObject({ rounds: [true], isSolved: true });
+  expect(computePuzzleProgress(puzzle, havingSolved(id))).toMatchObject({ rounds: [true], isSolved: true });
 });

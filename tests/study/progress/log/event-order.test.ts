@@ -2,14 +2,14 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { EventHead, LogEvent } from '#study/progress/log/event.ts';
 import {
-  correctionsIn,
-  eventId,
-  inOrder,
-  latestTick,
+  findClockCorrections,
+  formatEventId,
+  sortEvents,
+  getMaxTick,
   parseEventId,
-  tickAfter,
+  computeNextTick,
 } from '#study/progress/log/event-order.ts';
-import { arrivals, eventsAfter, histories } from '#tests/support/histories.ts';
+import { shuffledEventsArbitrary, buildNextEvents, historyArbitrary } from '#tests/support/histories.ts';
 
 const DAY_MS = 86_400_000;
 const YEAR_MS = 365 * DAY_MS;
@@ -27,11 +27,11 @@ const hostileLogs: fc.Arbitrary<readonly LogEvent[]> = fc
         fc.array(fc.record({ device: fc.constantFrom('a', 'b', 'c'), seq: fc.nat(7) }), { maxLength: 3 }),
       ),
     }),
-    { selector: eventId, maxLength: 14 },
+    { selector: formatEventId, maxLength: 14 },
   )
   .map((events) =>
     events.map(({ nonce, seen, ...head }) => ({
-      id: eventId({ ...head, nonce }),
+      id: formatEventId({ ...head, nonce }),
       at: head.tick,
       offset: 0,
       ...head,
@@ -46,7 +46,7 @@ const hostileLogs: fc.Arbitrary<readonly LogEvent[]> = fc
 function byDefinition(log: readonly LogEvent[]): readonly LogEvent[] {
   type SortKey = readonly (readonly [tick: number, rank: number, name: string, seq: number, id: string])[];
   const sortKeyOf = (event: LogEvent): SortKey => {
-    const moving = correctionsIn(log).filter(
+    const moving = findClockCorrections(log).filter(
       ({ tick, seen }) => tick < event.tick && (seen.get(event.device) ?? 0) >= event.seq,
     );
     const places = moving.map(({ tick, name }) => [tick, 1, name, 0, ''] as const);
@@ -73,16 +73,16 @@ test('a new event sorts after everything in the log of its device, whatever the 
   fc.assert(
     fc.property(
       fc.oneof(
-        histories.map(({ logs }) => logs[0] ?? []),
+        historyArbitrary.map(({ logs }) => logs[0] ?? []),
         hostileLogs,
       ),
       fc.nat(2 * NOW_MS),
       (log, at) => {
-        const added = eventsAfter(log, 'a', { kind: 'conceptKept', concept: 'lease' }, at);
+        const added = buildNextEvents(log, 'a', { kind: 'conceptKept', concept: 'lease' }, at);
         const event = added.at(-1);
-        expect(inOrder([...log, ...added]).at(-1)).toBe(event);
+        expect(sortEvents([...log, ...added]).at(-1)).toBe(event);
         expect(event?.tick).toBeGreaterThanOrEqual(at);
-        expect(event?.tick).toBeLessThanOrEqual(latestTick(at));
+        expect(event?.tick).toBeLessThanOrEqual(getMaxTick(at));
       },
     ),
   );
@@ -90,8 +90,8 @@ test('a new event sorts after everything in the log of its device, whatever the 
 
 test('all events that a device knew when it wrote an event stay before that event, however wrong the clocks were', () => {
   fc.assert(
-    fc.property(histories, ({ all, known }) => {
-      const index = new Map(inOrder(all).map((event, index) => [event, index]));
+    fc.property(historyArbitrary, ({ all, known }) => {
+      const index = new Map(sortEvents(all).map((event, index) => [event, index]));
       for (const [event, earlier] of known) {
         if (event.kind === 'clockCorrected') continue;
         for (const one of earlier) expect(index.get(one)).toBeLessThan(index.get(event) ?? 0);
@@ -103,18 +103,18 @@ test('all events that a device knew when it wrote an event stay before that even
 test('a correction keeps the order of everything before it', () => {
   fc.assert(
     fc.property(hostileLogs, fc.nat(12), (log, at) => {
-      const added = eventsAfter(log, 'd', { kind: 'conceptKept', concept: 'lease' }, at);
-      expect(inOrder([...log, ...added]).filter((event) => log.includes(event))).toEqual(inOrder(log));
+      const added = buildNextEvents(log, 'd', { kind: 'conceptKept', concept: 'lease' }, at);
+      expect(sortEvents([...log, ...added]).filter((event) => log.includes(event))).toEqual(sortEvents(log));
     }),
   );
 });
 
 test('the order is total and does not depend on the order of arrival, even with malicious corrections', () => {
   fc.assert(
-    fc.property(fc.oneof(arrivals, hostileLogs), (events) => {
+    fc.property(fc.oneof(shuffledEventsArbitrary, hostileLogs), (events) => {
       const byId = [...events].sort((one, other) => (one.id < other.id ? -1 : 1));
-      expect(inOrder(events)).toEqual(inOrder(byId));
-      expect(inOrder(events)).toEqual(byDefinition(events));
+      expect(sortEvents(events)).toEqual(sortEvents(byId));
+      expect(sortEvents(events)).toEqual(byDefinition(events));
     }),
   );
 });
@@ -123,7 +123,9 @@ test('part of a log is sorted in the same order as the whole log, if all correct
   fc.assert(
     fc.property(hostileLogs, fc.func(fc.boolean()), (log, isIn) => {
       const part = log.filter((event) => isIn(event.id));
-      expect(inOrder(part, correctionsIn(log))).toEqual(inOrder(log).filter((event) => part.includes(event)));
+      expect(sortEvents(part, findClockCorrections(log))).toEqual(
+        sortEvents(log).filter((event) => part.includes(event)),
+      );
     }),
   );
 });
@@ -132,19 +134,19 @@ test('if the clock is corrected more than once, events stay in the order in whic
   const log: LogEvent[] = [];
   const times = [NOW_MS + 10 * YEAR_MS, NOW_MS + YEAR_MS, NOW_MS, NOW_MS + 1000, NOW_MS - YEAR_MS, NOW_MS + 2000];
   for (const [index, at] of times.entries()) {
-    log.push(...eventsAfter(log, 'a', { kind: 'conceptKept', concept: `concept-${index}` }, at));
+    log.push(...buildNextEvents(log, 'a', { kind: 'conceptKept', concept: `concept-${index}` }, at));
   }
-  const concepts = inOrder(log).flatMap((event) => ('concept' in event ? [event.concept] : []));
+  const concepts = sortEvents(log).flatMap((event) => ('concept' in event ? [event.concept] : []));
   expect(concepts).toEqual(times.map((_, index) => `concept-${index}`));
-  expect(correctionsIn(log)).toHaveLength(3);
+  expect(findClockCorrections(log)).toHaveLength(3);
 });
 
 test('a clock that is less than a day behind the log needs no correction', () => {
   const kept = { kind: 'conceptKept', concept: 'lease' } as const;
-  const [first] = eventsAfter([], 'a', kept, NOW_MS);
+  const [first] = buildNextEvents([], 'a', kept, NOW_MS);
   if (first === undefined) throw new Error('nothing was written');
-  expect(eventsAfter([first], 'b', kept, NOW_MS - DAY_MS)).toMatchObject([{ tick: NOW_MS + 1 }]);
-  expect(eventsAfter([first], 'b', kept, NOW_MS - DAY_MS - 1)).toMatchObject([
+  expect(buildNextEvents([first], 'b', kept, NOW_MS - DAY_MS)).toMatchObject([{ tick: NOW_MS + 1 }]);
+  expect(buildNextEvents([first], 'b', kept, NOW_MS - DAY_MS - 1)).toMatchObject([
     { kind: 'clockCorrected', tick: NOW_MS - DAY_MS - 1, seen: [{ device: 'a', seq: 1 }] },
     { kind: 'conceptKept', tick: NOW_MS - DAY_MS },
   ]);
@@ -156,14 +158,17 @@ test('if a correction names more devices than fit in one event, it is split into
     const tick = NOW_MS + YEAR_MS + index;
     return { id: `${device}-1-x`, device, seq: 1, at: tick, offset: 0, tick, kind: 'conceptKept', concept: 'lease' };
   });
-  const added = eventsAfter(log, 'a', { kind: 'conceptDropped', concept: 'lease' }, NOW_MS);
+  const added = buildNextEvents(log, 'a', { kind: 'conceptDropped', concept: 'lease' }, NOW_MS);
   expect(added).toHaveLength(4);
-  expect(inOrder([...added, ...log]).filter(({ kind }) => kind !== 'clockCorrected')).toEqual([...log, added.at(-1)]);
+  expect(sortEvents([...added, ...log]).filter(({ kind }) => kind !== 'clockCorrected')).toEqual([
+    ...log,
+    added.at(-1),
+  ]);
 });
 
 test('events with the same tick are sorted by device, then by seq, then by nonce', () => {
   const event = (device: string, seq: number, nonce: string): EventHead & { readonly kind: string } => ({
-    id: eventId({ device, seq, nonce }),
+    id: formatEventId({ device, seq, nonce }),
     device,
     seq,
     tick: 1,
@@ -172,17 +177,17 @@ test('events with the same tick are sorted by device, then by seq, then by nonce
     kind: 'cardSung',
   });
   const sorted = [event('a', 10, 'x'), event('b', 9, 'x'), event('b', 9, 'y'), event('b', 10, 'a')];
-  expect(inOrder([...sorted].reverse())).toEqual(sorted);
-  expect(inOrder([{ ...event('z', 1, 'x'), tick: 0 }, ...sorted])[0]?.device).toBe('z');
-  expect(tickAfter(sorted, [])).toBe(2);
-  expect(tickAfter([], [])).toBe(0);
+  expect(sortEvents([...sorted].reverse())).toEqual(sorted);
+  expect(sortEvents([{ ...event('z', 1, 'x'), tick: 0 }, ...sorted])[0]?.device).toBe('z');
+  expect(computeNextTick(sorted, [])).toBe(2);
+  expect(computeNextTick([], [])).toBe(0);
 });
 
 test('parsing an event id gives back the parts that it was made from', () => {
   const token = fc.stringMatching(/^[0-9a-z]{1,12}$/);
   fc.assert(
     fc.property(token, fc.integer({ min: 1, max: 1e14 }), token, (device, seq, nonce) => {
-      expect(parseEventId(eventId({ device, seq, nonce }))).toEqual({ device, seq, nonce });
+      expect(parseEventId(formatEventId({ device, seq, nonce }))).toEqual({ device, seq, nonce });
     }),
   );
 });

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { isSameData, mergeLogs } from '#study/progress/log/merge.ts';
-import { histories } from '#tests/support/histories.ts';
+import { isJsonEqual, mergeLogs } from '#study/progress/log/merge.ts';
+import { historyArbitrary } from '#tests/support/histories.ts';
 
-const logs = histories.map(({ logs: [one = [], other = [], third = []] }) => [one, other, third] as const);
+const logs = historyArbitrary.map(({ logs: [one = [], other = [], third = []] }) => [one, other, third] as const);
 
 function union(one: readonly LogEvent[], other: readonly LogEvent[]): readonly LogEvent[] {
   const merged = mergeLogs(one, other);
@@ -56,10 +56,10 @@ test('two different events with the same id are a conflict, whichever log is mer
 });
 
 test('two objects are equal even if their keys are in a different order', () => {
-  expect(isSameData({ a: [1, { b: 2, c: null }] }, { a: [1, { c: null, b: 2 }] })).toBe(true);
-  expect(isSameData({ a: [1, 2] }, { a: [2, 1] })).toBe(false);
-  expect(isSameData({ a: 1 }, { a: 1, b: 1 })).toBe(false);
-  expect(isSameData({ a: 1, b: 1 }, { a: 1, c: 1 })).toBe(false);
-  expect(isSameData([], {})).toBe(false);
-  expect(isSameData(null, {})).toBe(false);
+  expect(isJsonEqual({ a: [1, { b: 2, c: null }] }, { a: [1, { c: null, b: 2 }] })).toBe(true);
+  expect(isJsonEqual({ a: [1, 2] }, { a: [2, 1] })).toBe(false);
+  expect(isJsonEqual({ a: 1 }, { a: 1, b: 1 })).toBe(false);
+  expect(isJsonEqual({ a: 1, b: 1 }, { a: 1, c: 1 })).toBe(false);
+  expect(isJsonEqual([], {})).toBe(false);
+  expect(isJsonEqual(null, {})).toBe(false);
 });

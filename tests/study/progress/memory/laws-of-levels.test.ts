@@ -1,17 +1,22 @@
 /** Each law is about one more event, after a log from two devices that has merges, undone grades and wrong clocks. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { levelWords } from '#view/features/memory/memory-labels.ts';
+import { formatConceptLevel } from '#view/features/memory/memory-labels.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { conceptLevels, isRecallLow, strengths, type ConceptLevel } from '#study/progress/memory/concept-level.ts';
-import { DAY_MS, studyDayOf } from '#study/scheduling/study-day.ts';
-import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
+import {
+  computeConceptLevels,
+  isRecallLow,
+  strengths,
+  type ConceptLevel,
+} from '#study/progress/memory/concept-level.ts';
+import { DAY_MS, toStudyDay } from '#study/scheduling/study-day.ts';
+import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { sampleOrWhole } from '#tests/support/sweep.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { chooseSweepSize } from '#tests/support/sweep.ts';
 
 const content = fixtureContent(withManyCards(14));
 const cards = (await content.deck()).cards.map(({ id }) => id);
@@ -46,7 +51,7 @@ function createDevice(name: string) {
     clock: { now: () => ({ at, offset: 0 }) },
     progress: createMemoryStore(() => `${name}${++count}`),
   };
-  const events = () => valueOf(services.progress.events());
+  const events = () => unwrapValue(services.progress.events());
   const eventFor = async (kind: Exclude<Kind, 'merge'>, card: string): Promise<EventBody | undefined> => {
     const attempt = { attempt: `${name}${count}`, module: '9.1' };
     if (kind === 'cardSuspended' || kind === 'cardResumed') return { kind, card };
@@ -57,10 +62,10 @@ function createDevice(name: string) {
       const last = (await events()).findLast(
         (event) => event.kind === 'cardGraded' && 'card' in event && event.card === card,
       );
-      return last && { kind: 'gradeUndone', target: last.id, card, day: studyDayOf(last) };
+      return last && { kind: 'gradeUndone', target: last.id, card, day: toStudyDay(last) };
     }
-    const graded = cardGraded(
-      await valueOf(previewGrades(services, card, 1)),
+    const graded = createCardGradedEvent(
+      await unwrapValue(previewGrades(services, card, 1)),
       kind === 'checkMiss' ? 'again' : kind,
       'review',
       0,
@@ -88,12 +93,12 @@ function createDevice(name: string) {
         event?.kind === 'checkFinished'
           ? [{ kind: 'checkStarted', attempt: event.attempt, module: '9.1', items: [] } as const]
           : [];
-      if (event) await valueOf(services.progress.append([...start, event], services.clock.now()));
+      if (event) await unwrapValue(services.progress.append([...start, event], services.clock.now()));
     },
     look: async () => {
-      const collection = await valueOf(readCollection(services));
+      const collection = await unwrapValue(readCollection(services));
       return {
-        level: conceptLevels(collection).get('crossing'),
+        level: computeConceptLevels(collection).get('crossing'),
         held: cards.map((card) => collection.rows.get(card)?.heldDays ?? 0),
       };
     },
@@ -119,7 +124,7 @@ test('neither a miss nor time improves a level, a recall never worsens it, and s
         }
         if ([...recalls, 'pass'].includes(cause)) expect(isBetter(before.level, after.level), change).toBe(false);
         if (cause.startsWith('card')) expect(after.held, change).toEqual(before.held);
-        seen.add(levelWords(after.level));
+        seen.add(formatConceptLevel(after.level));
         if (after.level && isRecallLow(after.level)) {
           expect(rank(after.level), change).toBeLessThan(strengths.indexOf('strong'));
           seen.add('low recall');
@@ -128,7 +133,7 @@ test('neither a miss nor time improves a level, a recall never worsens it, and s
       };
       device.wait(days);
       await expectLaws(days < 0 ? 'clock set back' : 'time');
-      if (kind === 'merge') await valueOf(device.merge(await devices[1 - number]!.events()));
+      if (kind === 'merge') await unwrapValue(device.merge(await devices[1 - number]!.events()));
       else {
         for (const card of chosen) {
           await device.act(kind, card);
@@ -137,7 +142,7 @@ test('neither a miss nor time improves a level, a recall never worsens it, and s
       }
     }
   });
-  await fc.assert(law, { seed: 1, numRuns: sampleOrWhole(60, 1000), endOnFailure: true });
+  await fc.assert(law, { seed: 1, numRuns: chooseSweepSize(60, 1000), endOnFailure: true });
   expect([...seen].sort()).toEqual([
     'Fading',
     'Familiar',

@@ -1,17 +1,23 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
-import { replayHistory } from '#study/progress/memory/replay-history.ts';
+import { replayCardHistory } from '#study/progress/memory/replay-history.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import { dueDay, memoryDigest } from '#study/scheduling/card-schedule.ts';
+import { computeDueDay, computeMemoryDigest } from '#study/scheduling/card-schedule.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
-import { cardRow, eventAfter, eventsAfter, gradeOf, histories } from '#tests/support/histories.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
+import {
+  replayCardRow,
+  buildNextEvent,
+  buildNextEvents,
+  buildGradeEvent,
+  historyArbitrary,
+} from '#tests/support/histories.ts';
 
 const DAY_MS = 86_400_000;
 const NOON_MS = Date.UTC(2026, 2, 1, 12);
-const FIRST_DAY = studyDayOf({ at: NOON_MS, offset: 0 });
+const FIRST_DAY = toStudyDay({ at: NOON_MS, offset: 0 });
 const card = 'lease';
 
 /** A log written by one device, with one event a day at noon, beginning on the first of March. */
@@ -22,20 +28,24 @@ function log(
   bodies.forEach((body, day) => {
     const at = NOON_MS + day * DAY_MS;
     const made =
-      typeof body === 'string' ? gradeOf(events, card, body, at) : typeof body === 'function' ? body(events, at) : body;
-    events.push(eventAfter(events, 'a', made, at));
+      typeof body === 'string'
+        ? buildGradeEvent(events, card, body, at)
+        : typeof body === 'function'
+          ? body(events, at)
+          : body;
+    events.push(buildNextEvent(events, 'a', made, at));
   });
   return events;
 }
 
 function rowOf(events: readonly LogEvent[]): CardRow {
-  const row = cardRow(events, card);
+  const row = replayCardRow(events, card);
   if (row === undefined) throw new Error('the card has no row');
   return row;
 }
 
 const missed = (confidence: 'sure' | 'guess', at: number, events: readonly LogEvent[] = []): EventBody => {
-  const { grade, dueDay: due, memoryBefore, retention } = gradeOf(events, card, 'again', at);
+  const { grade, dueDay: due, memoryBefore, retention } = buildGradeEvent(events, card, 'again', at);
   return {
     kind: 'checkAnswered',
     attempt: 'first',
@@ -65,26 +75,29 @@ test('a first grade introduces the card', () => {
 });
 
 test('a card is due on the promised day if its memory before the grade is still the same', () => {
-  const balanced = log('good', (events, at) => ({ ...gradeOf(events, card, 'good', at), dueDay: FIRST_DAY + 12 }));
+  const balanced = log('good', (events, at) => ({
+    ...buildGradeEvent(events, card, 'good', at),
+    dueDay: FIRST_DAY + 12,
+  }));
   expect(rowOf(balanced).dueDay).toBe(FIRST_DAY + 12);
 });
 
 test('if a merge changed the memory before the grade, the due day is computed again, without balancing the load', () => {
   // Any memory could have promised a week, so only the changed memory speaks against this day.
   const promised = FIRST_DAY + 8;
-  const [, second] = log('good', (events, at) => ({ ...gradeOf(events, card, 'easy', at), dueDay: promised }));
-  const elsewhere = eventAfter([], 'b', gradeOf([], card, 'again', NOON_MS + 1000), NOON_MS + 1000);
+  const [, second] = log('good', (events, at) => ({ ...buildGradeEvent(events, card, 'easy', at), dueDay: promised }));
+  const elsewhere = buildNextEvent([], 'b', buildGradeEvent([], card, 'again', NOON_MS + 1000), NOON_MS + 1000);
   const [first] = log('good');
   const before = rowOf([first as LogEvent, elsewhere]);
   const merged = rowOf([first as LogEvent, second as LogEvent, elsewhere]);
-  expect(merged.dueDay).toBe(dueDay(fsrs, before, FIRST_DAY + 1, 'easy', 0.9));
+  expect(merged.dueDay).toBe(computeDueDay(fsrs, before, FIRST_DAY + 1, 'easy', 0.9));
   expect(merged.dueDay).not.toBe(promised);
 });
 
 test('the row of a card is consistent, whatever was merged', () => {
   fc.assert(
-    fc.property(histories, ({ all }) => {
-      const row = cardRow(all, card);
+    fc.property(historyArbitrary, ({ all }) => {
+      const row = replayCardRow(all, card);
       if (row?.memory == null) return;
       expect(Number.isInteger(row.dueDay)).toBe(true);
       expect(row.memory.stability).toBeGreaterThan(0);
@@ -97,21 +110,21 @@ test('the row of a card is consistent, whatever was merged', () => {
 test('if the clock was set back, no negative time passes, because days are counted from the latest one', () => {
   const events = log('good', 'good');
   const back = NOON_MS - DAY_MS / 4;
-  const row = rowOf([...events, ...eventsAfter(events, 'a', gradeOf(events, card, 'good', back), back)]);
+  const row = rowOf([...events, ...buildNextEvents(events, 'a', buildGradeEvent(events, card, 'good', back), back)]);
   expect(row).toMatchObject({ reps: 3, lastDay: FIRST_DAY + 1, firstOfDay: [true, true] });
 });
 
 test('a higher major revision starts the card again', () => {
-  const row = rowOf(log('good', 'good', (events, at) => gradeOf(events, card, 'hard', at, { major: 2 })));
+  const row = rowOf(log('good', 'good', (events, at) => buildGradeEvent(events, card, 'hard', at, { major: 2 })));
   expect(row).toMatchObject({ major: 2, reps: 1, introducedDay: FIRST_DAY + 2, firstOfDay: [true] });
 });
 
 test('a grade for an older major revision does not change the card', () => {
-  const newer = log((events, at) => gradeOf(events, card, 'good', at, { major: 2 }));
-  const older = eventAfter(
+  const newer = log((events, at) => buildGradeEvent(events, card, 'good', at, { major: 2 }));
+  const older = buildNextEvent(
     newer,
     'b',
-    gradeOf([], card, 'again', NOON_MS + 2 * DAY_MS, { major: 1 }),
+    buildGradeEvent([], card, 'again', NOON_MS + 2 * DAY_MS, { major: 1 }),
     NOON_MS + 2 * DAY_MS,
   );
   expect(rowOf([...newer, older])).toEqual(rowOf(newer));
@@ -125,9 +138,9 @@ test('a check answer that was sure and wrong introduces its card and puts it fir
     dueDay: FIRST_DAY + 1,
   });
   const at = NOON_MS + DAY_MS;
-  const recalled = eventAfter(wrong, 'a', { ...gradeOf(wrong, card, 'good', at), during: 'recall' }, at);
+  const recalled = buildNextEvent(wrong, 'a', { ...buildGradeEvent(wrong, card, 'good', at), during: 'recall' }, at);
   expect(rowOf([...wrong, recalled]).isSureAndWrong).toBe(true);
-  const reviewed = eventAfter(wrong, 'a', gradeOf(wrong, card, 'again', at), at);
+  const reviewed = buildNextEvent(wrong, 'a', buildGradeEvent(wrong, card, 'again', at), at);
   expect(rowOf([...wrong, reviewed]).isSureAndWrong).toBe(false);
 });
 
@@ -142,7 +155,7 @@ test('a wrong check answer that was a guess introduces its card, but does not pu
 test('the first grade of each of the last three days is kept', () => {
   const events = log('again', 'good', 'again', 'good', 'hard');
   const sameDay = NOON_MS + 4 * DAY_MS + 1000;
-  events.push(eventAfter(events, 'a', gradeOf(events, card, 'again', sameDay), sameDay));
+  events.push(buildNextEvent(events, 'a', buildGradeEvent(events, card, 'again', sameDay), sameDay));
   expect(rowOf(events).firstOfDay).toEqual([false, true, true]);
 });
 
@@ -155,13 +168,13 @@ test('the row of a card does not grow with the number of grades, beyond the 30 a
 
 test('a miss is remembered until the card is graded on another day', () => {
   const events = log('again');
-  events.push(eventAfter(events, 'a', gradeOf(events, card, 'good', NOON_MS + 1000), NOON_MS + 1000));
+  events.push(buildNextEvent(events, 'a', buildGradeEvent(events, card, 'good', NOON_MS + 1000), NOON_MS + 1000));
   expect(rowOf(events)).toMatchObject({ isMissedOnLastDay: true, daysKnown: 0 });
   expect(rowOf(log('again', 'good'))).toMatchObject({ isMissedOnLastDay: false, daysKnown: 1 });
 });
 
 test('a history includes the answers in checks, and is limited to the latest grades', () => {
-  const historyOf = (events: readonly LogEvent[]) => replayHistory(card, events, [], fsrs);
+  const historyOf = (events: readonly LogEvent[]) => replayCardHistory(card, events, [], fsrs);
   expect(historyOf(log(missed('guess', NOON_MS), 'hard'))).toMatchObject([{ grade: 'again' }, { grade: 'hard' }]);
   const long = historyOf(log(...Array.from({ length: 30 }, () => 'good' as const)));
   expect(long).toHaveLength(24);
@@ -178,7 +191,9 @@ test('a reset card is new again, but keeps the wording that the learner gave it'
     reps: 0,
     reworded: { prompt: 'Why?', answer: 'So.' },
   });
-  expect(memoryDigest(row)).toBe(memoryDigest({ card, memory: null, lastDay: null, latestDay: null, reps: 0 }));
+  expect(computeMemoryDigest(row)).toBe(
+    computeMemoryDigest({ card, memory: null, lastDay: null, latestDay: null, reps: 0 }),
+  );
 });
 
 test('saving an empty text restores the wording of the course', () => {
@@ -195,7 +210,7 @@ test('a resumed card is neither suspended nor buried', () => {
   const away = log({ kind: 'cardSuspended', card }, { kind: 'cardBuried', card, until: FIRST_DAY + 9 });
   expect(rowOf(away)).toMatchObject({ isSuspended: true, buriedUntil: FIRST_DAY + 9 });
   const at = NOON_MS + 2 * DAY_MS;
-  expect(rowOf([...away, eventAfter(away, 'a', { kind: 'cardResumed', card }, at)])).toMatchObject({
+  expect(rowOf([...away, buildNextEvent(away, 'a', { kind: 'cardResumed', card }, at)])).toMatchObject({
     isSuspended: false,
     buriedUntil: null,
   });
@@ -204,7 +219,8 @@ test('a resumed card is neither suspended nor buried', () => {
 test('the study day of a grade depends on the time zone in which it was given, not on where it is looked at', () => {
   const lateInTokyo = Date.UTC(2026, 2, 1, 18, 30);
   const day = (offset: number) =>
-    rowOf([eventAfter([], 'a', gradeOf([], card, 'again', lateInTokyo, { offset }), lateInTokyo, offset)]).lastDay;
+    rowOf([buildNextEvent([], 'a', buildGradeEvent([], card, 'again', lateInTokyo, { offset }), lateInTokyo, offset)])
+      .lastDay;
   expect(day(540)).toBe(FIRST_DAY);
   expect(day(600)).toBe(FIRST_DAY + 1);
   expect(day(-480)).toBe(FIRST_DAY);
@@ -213,10 +229,10 @@ test('the study day of a grade depends on the time zone in which it was given, n
 test('no row depends on the time zone of the device that replays it', () => {
   const home = process.env['TZ'];
   fc.assert(
-    fc.property(histories, ({ all }) => {
+    fc.property(historyArbitrary, ({ all }) => {
       const rows = ['Pacific/Kiritimati', 'America/Los_Angeles'].map((zone) => {
         process.env['TZ'] = zone;
-        return cardRow(all, card);
+        return replayCardRow(all, card);
       });
       expect(rows[0]).toEqual(rows[1]);
     }),
@@ -230,7 +246,7 @@ test('no row depends on the time zone of the device that replays it', () => {
 function afterGoodOn(...days: readonly number[]): CardRow {
   const events: LogEvent[] = [];
   for (const at of days.map((day) => NOON_MS + day * DAY_MS)) {
-    events.push(...eventsAfter(events, 'a', gradeOf(events, card, 'good', at), at));
+    events.push(...buildNextEvents(events, 'a', buildGradeEvent(events, card, 'good', at), at));
   }
   return rowOf(events);
 }
@@ -250,6 +266,6 @@ test('a clock that falls back to before the last pause takes nothing from a memo
 });
 
 test('a due day that had passed when the grade was given is computed anew', () => {
-  const late = eventAfter([], 'a', gradeOf([], card, 'good', NOON_MS), NOON_MS + 3 * DAY_MS);
+  const late = buildNextEvent([], 'a', buildGradeEvent([], card, 'good', NOON_MS), NOON_MS + 3 * DAY_MS);
   expect(rowOf([late]).dueDay).toBe(FIRST_DAY + 5);
 });

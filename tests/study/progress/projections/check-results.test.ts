@@ -1,12 +1,12 @@
 /** Several tabs and devices finish the same attempt at a check, each without knowing of the others. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { checkResult, PASS_RIGHT } from '#study/assessment/check-result.ts';
+import { computeCheckResult, MIN_CORRECT_TO_PASS } from '#study/assessment/check-result.ts';
 import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
-import { replay } from '#study/progress/projections/replay.ts';
+import { replayLog } from '#study/progress/projections/replay.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
-import { eventAfter } from '#tests/support/histories.ts';
+import { buildNextEvent } from '#tests/support/histories.ts';
 
 const items = Array.from({ length: 10 }, (_, index) => `q${index}`);
 const ofAttempt = { attempt: 'one', module: '5.1' };
@@ -30,8 +30,8 @@ const answered = (answer: ReturnType<typeof answerOf>): EventBody => ({
 
 function rowOf(written: readonly (readonly [device: string, body: EventBody])[]): CheckRow {
   const log: LogEvent[] = [];
-  for (const [device, body] of written) log.push(eventAfter(log, device, body, Date.UTC(2026, 2, 1) + log.length));
-  return replay(log, fsrs).get('check:one') as CheckRow;
+  for (const [device, body] of written) log.push(buildNextEvent(log, device, body, Date.UTC(2026, 2, 1) + log.length));
+  return replayLog(log, fsrs).get('check:one') as CheckRow;
 }
 
 const marks = fc.array(fc.constantFrom(true, true, true, false), { minLength: 10, maxLength: 10 });
@@ -49,7 +49,7 @@ const sittings = (devices: fc.Arbitrary<string[]>) =>
       const first = items.slice(0, shared).map((item, at) => answerOf(item, marks[0][at]!, 'shared'));
       const takers = devices.map((device, taker) => {
         const rest = items.slice(shared).map((item, at) => answerOf(item, marks[taker]![shared + at]!, `by-${taker}`));
-        const { right, of, passed } = checkResult([...first, ...rest]);
+        const { right, of, passed } = computeCheckResult([...first, ...rest]);
         const left: EventBody[] = [...rest.map(answered), { kind: 'checkFinished', ...ofAttempt, right, of, passed }];
         return { device, left, answers: [...first, ...rest], result: { right, of, passed } };
       });
@@ -104,7 +104,7 @@ test('no log at all gives a pass with too few right answers, or a perfect score 
       const { result } = rowOf(written);
       const hasPass = written.some(([, body]) => body.kind === 'checkFinished' && body.passed && body.right >= 8);
       if (hasPass || result?.right === 10) expect(result?.passed).toBe(true);
-      if (result?.passed) expect(result.right).toBeGreaterThanOrEqual(PASS_RIGHT);
+      if (result?.passed) expect(result.right).toBeGreaterThanOrEqual(MIN_CORRECT_TO_PASS);
     }),
     seeded,
   );

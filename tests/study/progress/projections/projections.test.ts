@@ -1,25 +1,25 @@
 import { expect, test } from 'vitest';
 import { type EventBody, type LogEvent } from '#study/progress/log/event.ts';
 import { defaultSettings } from '#study/progress/log/settings.ts';
-import { unfitReason } from '#study/progress/log/log-limits.ts';
-import { replay } from '#study/progress/projections/replay.ts';
-import type { Rows, SubjectKind } from '#study/progress/projections/rows.ts';
+import { checkEventLimits } from '#study/progress/log/log-limits.ts';
+import { replayLog } from '#study/progress/projections/replay.ts';
+import type { RowsByKind, SubjectKind } from '#study/progress/projections/rows.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
-import { eventAfter, gradeOf } from '#tests/support/histories.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
+import { buildNextEvent, buildGradeEvent } from '#tests/support/histories.ts';
 
 const NOON_MS = Date.UTC(2026, 2, 1, 12);
-const DAY = studyDayOf({ at: NOON_MS, offset: 0 });
+const DAY = toStudyDay({ at: NOON_MS, offset: 0 });
 
 /** The row that results from these events, which are one second apart. */
 function rowAfter<Kind extends SubjectKind>(
   kind: Kind,
   key: string,
   ...bodies: readonly EventBody[]
-): Rows[Kind] | undefined {
+): RowsByKind[Kind] | undefined {
   const log: LogEvent[] = [];
-  bodies.forEach((body, index) => log.push(eventAfter(log, 'a', body, NOON_MS + index * 1000)));
-  return replay(log, fsrs).get(`${kind}:${key}`) as Rows[Kind] | undefined;
+  bodies.forEach((body, index) => log.push(buildNextEvent(log, 'a', body, NOON_MS + index * 1000)));
+  return replayLog(log, fsrs).get(`${kind}:${key}`) as RowsByKind[Kind] | undefined;
 }
 
 const answered = (
@@ -114,9 +114,9 @@ test('calibration counts each answer by how confident the learner was', () => {
 });
 
 test('a day counts everything that was done on it, and at most one minute for each grade', () => {
-  const first = gradeOf([], 'lease', 'good', NOON_MS);
+  const first = buildGradeEvent([], 'lease', 'good', NOON_MS);
   const later = { ...first, memoryBefore: 'something else', elapsedMs: 3_600_000 };
-  const missed = { ...answered('x', false, 'sure'), outcome: { ...gradeOf([], 'quorum', 'again', NOON_MS) } };
+  const missed = { ...answered('x', false, 'sure'), outcome: { ...buildGradeEvent([], 'quorum', 'again', NOON_MS) } };
   const row = rowAfter(
     'day',
     String(DAY),
@@ -165,11 +165,11 @@ test('a setting accepts only valid values', () => {
 });
 
 test('an event that could not be restored from a backup may not enter the log', () => {
-  expect(unfitReason({ kind: 'conceptKept', concept: 'lease' })).toBeNull();
-  expect(unfitReason({ ...gradeOf([], 'lease', 'good', NOON_MS), elapsedMs: Number.NaN })).toBe(
+  expect(checkEventLimits({ kind: 'conceptKept', concept: 'lease' })).toBeNull();
+  expect(checkEventLimits({ ...buildGradeEvent([], 'lease', 'good', NOON_MS), elapsedMs: Number.NaN })).toBe(
     'a number in cardGraded is not finite',
   );
-  expect(unfitReason({ kind: 'cardReworded', card: 'lease', prompt: 'x'.repeat(100_000), answer: '' })).toBe(
+  expect(checkEventLimits({ kind: 'cardReworded', card: 'lease', prompt: 'x'.repeat(100_000), answer: '' })).toBe(
     'cardReworded is longer than 100000 characters',
   );
 });
@@ -187,9 +187,9 @@ test('a section that is marked as known can be unmarked, but a section that was 
 test('a missed question is remembered until it is answered correctly on a later day', () => {
   const retried: EventBody = { kind: 'questionAnswered', item: 'a', module: '5.1', card: 'lease', isRight: true };
   const missedAfter = (laterMs: number) => {
-    const miss = eventAfter([], 'a', answered('a', false, 'think'), NOON_MS);
-    const log = [miss, eventAfter([miss], 'a', retried, NOON_MS + laterMs)];
-    return (replay(log, fsrs).get('practice:all') as Rows['practice']).missed;
+    const miss = buildNextEvent([], 'a', answered('a', false, 'think'), NOON_MS);
+    const log = [miss, buildNextEvent([miss], 'a', retried, NOON_MS + laterMs)];
+    return (replayLog(log, fsrs).get('practice:all') as RowsByKind['practice']).missed;
   };
   expect(missedAfter(1000)).toEqual([{ item: 'a', module: '5.1', card: 'lease', day: DAY }]);
   expect(missedAfter(86_400_000)).toEqual([]);

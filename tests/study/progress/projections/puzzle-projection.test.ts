@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
-import { replay } from '#study/progress/projections/replay.ts';
+import { replayLog } from '#study/progress/projections/replay.ts';
 import type { CardRow, PuzzleRow } from '#study/progress/projections/rows.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
-import { eventAfter, gradeOf } from '#tests/support/histories.ts';
+import { buildNextEvent, buildGradeEvent } from '#tests/support/histories.ts';
 
 const NOON_MS = Date.UTC(2026, 2, 1, 12);
 
 function rowsAfter(...bodies: readonly EventBody[]) {
   const log: LogEvent[] = [];
-  bodies.forEach((body, index) => log.push(eventAfter(log, 'a', body, NOON_MS + index * 1000)));
-  const rows = replay(log, fsrs);
+  bodies.forEach((body, index) => log.push(buildNextEvent(log, 'a', body, NOON_MS + index * 1000)));
+  const rows = replayLog(log, fsrs);
   return {
     puzzle: rows.get('puzzle:silent-shop') as PuzzleRow | undefined,
     card: rows.get('card:lease') as CardRow | undefined,
@@ -21,7 +21,7 @@ const tried = { puzzle: 'silent-shop', round: 'silence', rung: 'alone', hints: 0
 const left: EventBody = { kind: 'puzzleAttempted', ...tried, hints: 1, path: [0, 2] };
 const solved: EventBody = { kind: 'puzzleSolved', ...tried, moves: 3, by: 'moves', isClean: true, cards: ['lease'] };
 const predicted = (choice: string, isRight: boolean, grade: 'again' | null): EventBody => {
-  const { dueDay, memoryBefore, retention } = gradeOf([], 'lease', 'again', NOON_MS);
+  const { dueDay, memoryBefore, retention } = buildGradeEvent([], 'lease', 'again', NOON_MS);
   return {
     kind: 'puzzlePredicted',
     puzzle: 'silent-shop',

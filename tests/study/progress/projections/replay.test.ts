@@ -1,27 +1,34 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
-import { replay, replayInSlices, replaySubject } from '#study/progress/projections/replay.ts';
-import { partsOf, subjectsOf } from '#study/progress/projections/subjects.ts';
+import { replayLog, replayInSlices, replaySubject } from '#study/progress/projections/replay.ts';
+import { parseSubject, getEventSubjects } from '#study/progress/projections/subjects.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { grades } from '#study/scheduling/memory.ts';
-import { correctionsIn, inOrder } from '#study/progress/log/event-order.ts';
-import { arrivals, eventAfter, gradeOf, histories } from '#tests/support/histories.ts';
+import { findClockCorrections, sortEvents } from '#study/progress/log/event-order.ts';
+import {
+  shuffledEventsArbitrary,
+  buildNextEvent,
+  buildGradeEvent,
+  historyArbitrary,
+} from '#tests/support/histories.ts';
 
-const rowsOf = (events: readonly LogEvent[]) => replay(events, fsrs);
+const rowsOf = (events: readonly LogEvent[]) => replayLog(events, fsrs);
 
 test('the rows do not depend on the order in which the events arrived', () => {
-  fc.assert(fc.property(arrivals, (events) => void expect(rowsOf(events)).toEqual(rowsOf(inOrder(events)))));
+  fc.assert(
+    fc.property(shuffledEventsArbitrary, (events) => void expect(rowsOf(events)).toEqual(rowsOf(sortEvents(events)))),
+  );
 });
 
 test('replaying only the events of one subject gives the same row as replaying the whole log', () => {
   fc.assert(
-    fc.property(arrivals, (events) => {
-      const whole = replay(events, fsrs);
-      for (const subject of new Set(events.flatMap(subjectsOf))) {
-        const { kind, key } = partsOf(subject);
-        const own = events.filter((event) => subjectsOf(event).includes(subject));
-        expect(replaySubject(kind, key, own, correctionsIn(events), fsrs)).toEqual(whole.get(subject));
+    fc.property(shuffledEventsArbitrary, (events) => {
+      const whole = replayLog(events, fsrs);
+      for (const subject of new Set(events.flatMap(getEventSubjects))) {
+        const { kind, key } = parseSubject(subject);
+        const own = events.filter((event) => getEventSubjects(event).includes(subject));
+        expect(replaySubject(kind, key, own, findClockCorrections(events), fsrs)).toEqual(whole.get(subject));
       }
     }),
   );
@@ -29,9 +36,9 @@ test('replaying only the events of one subject gives the same row as replaying t
 
 test('undoing a grade restores every row exactly, including the due day', () => {
   fc.assert(
-    fc.property(histories, fc.constantFrom(...grades), ({ logs: [log = []] }, grade) => {
+    fc.property(historyArbitrary, fc.constantFrom(...grades), ({ logs: [log = []] }, grade) => {
       const at = 1 + Math.max(Date.UTC(2026, 6, 1), ...log.map((event) => event.tick));
-      const graded = eventAfter(log, 'device0', gradeOf(log, 'lease', grade, at, { major: 2 }), at);
+      const graded = buildNextEvent(log, 'device0', buildGradeEvent(log, 'lease', grade, at, { major: 2 }), at);
       const undo = {
         kind: 'gradeUndone',
         target: graded.id,
@@ -40,26 +47,26 @@ test('undoing a grade restores every row exactly, including the due day', () => 
       } as const;
       const after = [...log, graded];
       expect(rowsOf(after)).not.toEqual(rowsOf(log));
-      expect(rowsOf([...after, eventAfter(after, 'device0', undo, at + 5000)])).toEqual(rowsOf(log));
+      expect(rowsOf([...after, buildNextEvent(after, 'device0', undo, at + 5000)])).toEqual(rowsOf(log));
     }),
   );
 });
 
 test('an undo works even if it sorts before the grade that it undoes', () => {
-  const graded = eventAfter([], 'a', gradeOf([], 'lease', 'good', 1e12), 1e12);
+  const graded = buildNextEvent([], 'a', buildGradeEvent([], 'lease', 'good', 1e12), 1e12);
   const day = Math.floor((1e12 - 4 * 3_600_000) / 86_400_000);
-  const undo = eventAfter([], 'b', { kind: 'gradeUndone', target: graded.id, card: 'lease', day }, 5e11);
+  const undo = buildNextEvent([], 'b', { kind: 'gradeUndone', target: graded.id, card: 'lease', day }, 5e11);
   expect(rowsOf([undo, graded])).toEqual(new Map());
 });
 
 test('an undo that names the wrong card or day changes nothing', () => {
-  const graded = eventAfter([], 'a', gradeOf([], 'lease', 'good', 1e12), 1e12);
+  const graded = buildNextEvent([], 'a', buildGradeEvent([], 'lease', 'good', 1e12), 1e12);
   const day = Math.floor((1e12 - 4 * 3_600_000) / 86_400_000);
   for (const wrong of [
     { card: 'quorum', day },
     { card: 'lease', day: day + 1 },
   ]) {
-    const undo = eventAfter([graded], 'a', { kind: 'gradeUndone', target: graded.id, ...wrong }, 1e12 + 1);
+    const undo = buildNextEvent([graded], 'a', { kind: 'gradeUndone', target: graded.id, ...wrong }, 1e12 + 1);
     expect(rowsOf([graded, undo])).toEqual(rowsOf([graded]));
   }
 });
@@ -73,10 +80,10 @@ test('a replay skips events of kinds that only a newer version knows', () => {
 test('a replay in slices reports how far it is, and ends with the same rows', () => {
   const log: ProgressEvent[] = [];
   for (let at = 1; at <= 10; at++) {
-    log.push(eventAfter(log, 'a', { kind: 'sectionReached', section: 'leases', module: '5.2', screen: at }, at));
+    log.push(buildNextEvent(log, 'a', { kind: 'sectionReached', section: 'leases', module: '5.2', screen: at }, at));
   }
   const slices = replayInSlices(log, fsrs, 4);
   expect(slices.next()).toEqual({ done: false, value: 4 });
   expect(slices.next()).toEqual({ done: false, value: 8 });
-  expect(slices.next().value).toEqual(replay(log, fsrs));
+  expect(slices.next().value).toEqual(replayLog(log, fsrs));
 });

@@ -2,16 +2,26 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
-import { inOrder } from '#study/progress/log/event-order.ts';
-import { isKnown } from '#study/progress/projections/subjects.ts';
-import { choiceOf, deletionOf, editOf } from '#study/progress/writing/writing-edits.ts';
-import { isPresent, needsChoice, rivalsOf, textOf, writingKinds } from '#study/progress/writing/writing.ts';
-import type { Texts, WritingKind, WritingRow } from '#study/progress/writing/writing.ts';
-import { sampleOrWhole } from '#tests/support/sweep.ts';
-import { devicesWith } from '#tests/support/writing-devices.ts';
+import { sortEvents } from '#study/progress/log/event-order.ts';
+import { isKnownEvent } from '#study/progress/projections/subjects.ts';
+import {
+  buildConflictResolutionEdit,
+  buildDeleteEdit,
+  buildWritingEdit,
+} from '#study/progress/writing/writing-edits.ts';
+import {
+  hasWritingContent,
+  hasWritingConflict,
+  listConflictingVersions,
+  getFieldText,
+  writingKinds,
+} from '#study/progress/writing/writing.ts';
+import type { FieldTexts, WritingKind, WritingRow } from '#study/progress/writing/writing.ts';
+import { chooseSweepSize } from '#tests/support/sweep.ts';
+import { createWritingDevices } from '#tests/support/writing-devices.ts';
 
 const shownIn = (row: WritingRow | undefined) =>
-  isPresent(row) ? row.versions.map(({ text }) => text).filter((text) => text !== '') : [];
+  hasWritingContent(row) ? row.versions.map(({ text }) => text).filter((text) => text !== '') : [];
 
 const steps = fc.array(
   fc.record({
@@ -29,7 +39,7 @@ test.each(writingKinds)(
   (kind) => {
     fc.assert(
       fc.property(steps, (history) => {
-        const { rowOn, write, merge, exchange } = devicesWith(kind);
+        const { rowOn, write, merge, exchange } = createWritingDevices(kind);
         const typed: string[] = [];
         const replaced = new Set<string>();
         const deleted = new Set<string>();
@@ -39,14 +49,17 @@ test.each(writingKinds)(
           if (action === 'merge') merge(device, other);
           else if (action === 'delete') {
             for (const shown of shownIn(row)) deleted.add(shown);
-            if (isPresent(row)) write(device, deletionOf(row), clockHours);
+            if (hasWritingContent(row)) write(device, buildDeleteEdit(row), clockHours);
           } else {
-            const isChoice = action === 'choose' && isPresent(row);
-            for (const old of isChoice ? rivalsOf(row, field) : [{ text: textOf(row, field) }]) replaced.add(old.text);
+            const isChoice = action === 'choose' && hasWritingContent(row);
+            for (const old of isChoice ? listConflictingVersions(row, field) : [{ text: getFieldText(row, field) }])
+              replaced.add(old.text);
             if (text !== '') typed.push(text);
             write(
               device,
-              isChoice ? choiceOf(row, { [field]: text }) : editOf('key', row, { [field]: text }),
+              isChoice
+                ? buildConflictResolutionEdit(row, { [field]: text })
+                : buildWritingEdit('key', row, { [field]: text }),
               clockHours,
             );
           }
@@ -55,21 +68,21 @@ test.each(writingKinds)(
         expect(typed.filter((text) => !replaced.has(text) && !deleted.has(text) && !left.includes(text))).toEqual([]);
         expect(left.filter((text) => replaced.has(text))).toEqual([]);
       }),
-      { seed: 53, numRuns: sampleOrWhole(50, 150) },
+      { seed: 53, numRuns: chooseSweepSize(50, 150) },
     );
   },
 );
 
 /** What an older app shows, which is the last save or nothing after a deletion. */
-function formOfOlderApp(log: readonly LogEvent[]): Texts {
-  const last = inOrder(log)
-    .filter(isKnown)
+function formOfOlderApp(log: readonly LogEvent[]): FieldTexts {
+  const last = sortEvents(log)
+    .filter(isKnownEvent)
     .findLast(({ kind }) => kind !== 'clockCorrected');
   if (last?.kind === 'designReviewSaved') return last.answers;
   return last?.kind === 'cardReworded' ? { prompt: last.prompt, answer: last.answer } : {};
 }
 
-const olderSave = (kind: WritingKind, answers: Texts): EventBody =>
+const olderSave = (kind: WritingKind, answers: FieldTexts): EventBody =>
   kind === 'wording'
     ? { kind: 'cardReworded', card: 'key', prompt: answers['prompt'] ?? '', answer: answers['answer'] ?? '' }
     : { kind: 'designReviewSaved', review: 'key', system: '', answers };
@@ -81,7 +94,7 @@ test.each(['designReview', 'wording'] as const)(
   (kind) => {
     fc.assert(
       fc.property(steps, (history) => {
-        const { logOf, append, merge, exchange } = devicesWith(kind);
+        const { logOf, append, merge, exchange } = createWritingDevices(kind);
         const typed: string[] = [];
         const removed = new Set<string | undefined>();
         for (const { device, other, action, field } of history) {
@@ -101,7 +114,7 @@ test.each(['designReview', 'wording'] as const)(
         const left = shownIn(exchange());
         expect(typed.filter((text) => !removed.has(text) && !left.includes(text))).toEqual([]);
       }),
-      { seed: 53, numRuns: sampleOrWhole(150, 600) },
+      { seed: 53, numRuns: chooseSweepSize(150, 600) },
     );
   },
 );
@@ -113,13 +126,13 @@ test.each(['designReview', 'wording'] as const)(
     const saves = fc.array(fc.option(fc.record({ prompt: text, answer: text })), { minLength: 1 });
     fc.assert(
       fc.property(saves, (forms) => {
-        const { append, rowOn } = devicesWith(kind);
+        const { append, rowOn } = createWritingDevices(kind);
         for (const form of forms) append(0, form ? olderSave(kind, form) : olderDeletion(kind));
         const row = rowOn(0);
-        expect({ prompt: textOf(row, 'prompt'), answer: textOf(row, 'answer') }).toEqual(
+        expect({ prompt: getFieldText(row, 'prompt'), answer: getFieldText(row, 'answer') }).toEqual(
           forms.at(-1) ?? { prompt: '', answer: '' },
         );
-        expect(row && needsChoice(row)).toBe(false);
+        expect(row && hasWritingConflict(row)).toBe(false);
       }),
       { seed: 53 },
     );

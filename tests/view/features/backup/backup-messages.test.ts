@@ -1,30 +1,32 @@
 import { expect, test } from 'vitest';
-import { backupErrorWords, mergeWords, dateAndTimeWords } from '#view/features/backup/backup-messages.ts';
+import { describeBackupError, describeRestoreReport, formatDateTime } from '#view/features/backup/backup-messages.ts';
 import type { BackupError } from '#device/services/backup/backup-service.ts';
 
 test('the report of a restore distinguishes new entries, known ones and missing ones', () => {
   const report = { added: 0, alreadyInLog: 0, ofUnknownKind: 0, addedIds: [], leftOut: [], missing: 0 };
-  expect(mergeWords({ ...report, added: 3, alreadyInLog: 12 })).toBe(
+  expect(describeRestoreReport({ ...report, added: 3, alreadyInLog: 12 })).toBe(
     'Progress restored (3 answers and changes). The rest was already here.',
   );
-  expect(mergeWords({ ...report, added: 1, alreadyInLog: 1 })).toBe(
+  expect(describeRestoreReport({ ...report, added: 1, alreadyInLog: 1 })).toBe(
     'Progress restored (1 answer or change). The rest was already here.',
   );
-  expect(mergeWords({ ...report, alreadyInLog: 12 })).toBe(
+  expect(describeRestoreReport({ ...report, alreadyInLog: 12 })).toBe(
     'Nothing was added, because everything in it was already here.',
   );
-  expect(mergeWords({ ...report, added: 3, ofUnknownKind: 2 })).toMatch(/will use 2 of the new ones once it’s updated/);
-  expect(mergeWords({ ...report, added: 3, missing: 4 })).toMatch(
+  expect(describeRestoreReport({ ...report, added: 3, ofUnknownKind: 2 })).toMatch(
+    /will use 2 of the new ones once it’s updated/,
+  );
+  expect(describeRestoreReport({ ...report, added: 3, missing: 4 })).toMatch(
     /truncated, so its last 4 answers and changes are missing/,
   );
-  expect(mergeWords(report)).toMatch(/no usable progress/);
+  expect(describeRestoreReport(report)).toMatch(/no usable progress/);
 });
 
 test('a moment is written as a day and a time in the learner’s time zone', () => {
   const now = { at: Date.UTC(2026, 2, 18, 8, 30), offset: 60 };
-  expect(dateAndTimeWords(Date.UTC(2026, 2, 17, 23, 5), now)).toBe('today at 00:05');
-  expect(dateAndTimeWords(Date.UTC(2026, 2, 17, 20, 5), now)).toBe('yesterday at 21:05');
-  expect(dateAndTimeWords(Date.UTC(2025, 11, 3, 20), now)).toBe('3 December 2025 at 21:00');
+  expect(formatDateTime(Date.UTC(2026, 2, 17, 23, 5), now)).toBe('today at 00:05');
+  expect(formatDateTime(Date.UTC(2026, 2, 17, 20, 5), now)).toBe('yesterday at 21:05');
+  expect(formatDateTime(Date.UTC(2025, 11, 3, 20), now)).toBe('3 December 2025 at 21:00');
 });
 
 test('whenever a backup is refused, the message gives the reason and says that nothing was changed', () => {
@@ -38,6 +40,6 @@ test('whenever a backup is refused, the message gives the reason and says that n
     { kind: 'unknown', message: 'a strange thing' },
     { kind: 'newer', found: 3, known: 1 },
   ];
-  for (const error of errors) expect(backupErrorWords(error)).toMatch(/Nothing was changed/);
-  expect(backupErrorWords({ kind: 'blocked' })).toMatch(/another tab/);
+  for (const error of errors) expect(describeBackupError(error)).toMatch(/Nothing was changed/);
+  expect(describeBackupError({ kind: 'blocked' })).toMatch(/another tab/);
 });

@@ -7,8 +7,8 @@ import { todayScreen } from '#view/screens/today/today-screen.tsx';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { append } from '#tests/support/studying.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
 
 const read = (section: string): EventBody => ({ kind: 'sectionRead', section, module: '9.1' });
 const pass = (item: string): EventBody[] => [
@@ -19,11 +19,12 @@ const ferries = { id: 'ferries', title: 'Ferries' };
 
 async function device(course: { id: string; title: string }, ...events: EventBody[]) {
   const services = fakeServices(fixtureContent(({ track }) => void Object.assign(track, course)));
-  if (events.length > 0) await append(services, ...events);
+  if (events.length > 0) await appendTestEvents(services, ...events);
   return { ...services, backup: createBackupService(services) };
 }
 
-const backupOf = async (...args: Parameters<typeof device>) => valueOf((await device(...args)).backup.exportBackup());
+const backupOf = async (...args: Parameters<typeof device>) =>
+  unwrapValue((await device(...args)).backup.exportBackup());
 
 async function choose(services: Awaited<ReturnType<typeof device>>, text: string) {
   await renderScreen(settingsScreen, {}, services);
@@ -64,19 +65,19 @@ test.each([
 
 test('a changed name does not pass for the course of a backup', async () => {
   const { backup } = await device(ferries, read('two-harbours'));
-  const { text } = await valueOf(backup.exportBackup());
-  expect(await valueOf(backup.describe(text))).toMatchObject({ course: 'ferries: Ferries' });
-  expect(await valueOf(backup.describe(text.replace('Ferries', 'Fairies')))).toMatchObject({ course: null });
+  const { text } = await unwrapValue(backup.exportBackup());
+  expect(await unwrapValue(backup.describe(text))).toMatchObject({ course: 'ferries: Ferries' });
+  expect(await unwrapValue(backup.describe(text.replace('Ferries', 'Fairies')))).toMatchObject({ course: null });
 });
 
 test('the backup of another course is restored only after a warning that names it', async () => {
   const here = await device(ferries);
   const dialog = await choose(here, (await backupOf({ id: 'moon', title: 'The <b>Moon' }, read('two-harbours'))).text);
   expect(dialog.textContent).toContain('This backup is from the course “The <b>Moon”, but you’re in “Ferries”.');
-  expect(await valueOf(here.progress.events())).toEqual([]);
+  expect(await unwrapValue(here.progress.events())).toEqual([]);
   fireEvent.click(within(dialog).getByRole('button', { name: 'Restore anyway' }));
   await within(screen.getByRole('main')).findByText('Progress restored (1 answer or change).');
-  expect(await valueOf(here.progress.events())).toMatchObject([{ kind: 'sectionRead' }]);
+  expect(await unwrapValue(here.progress.events())).toMatchObject([{ kind: 'sectionRead' }]);
 });
 
 test.each([
@@ -96,5 +97,5 @@ test('an earlier copy that holds another course gets the same warning', async ()
   await renderScreen(settingsScreen, {}, here);
   fireEvent.click(await screen.findByRole('button', { name: 'Restore this copy' }));
   await screen.findByRole('button', { name: 'Restore anyway' });
-  expect(await valueOf(here.progress.events())).toEqual([]);
+  expect(await unwrapValue(here.progress.events())).toEqual([]);
 });

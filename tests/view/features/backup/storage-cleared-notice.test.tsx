@@ -2,33 +2,33 @@
 import { fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { EmptiedNotice } from '#view/features/backup/storage-cleared-notice.tsx';
+import { StorageClearedNotice } from '#view/features/backup/storage-cleared-notice.tsx';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
-import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
-import { backupOfOtherDevice } from '#tests/support/other-device.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { fakeServices, renderWithServices } from '#tests/support/fake-services.tsx';
+import { createOtherDeviceBackup } from '#tests/support/other-device.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 /** Shows the notice on a device whose storage was emptied. */
 function show(services = fakeServices()) {
   const onClose = vi.fn<() => void>();
   const acceptLog = vi.fn<() => void>();
   const shown = { ...services, backup: createBackupService(services), device: { ...services.device, acceptLog } };
-  renderWith(shown, <EmptiedNotice onClose={onClose} />);
+  renderWithServices(shown, <StorageClearedNotice onClose={onClose} />);
   return { services, onClose, acceptLog };
 }
 
 test('one tap restores the copy with the most entries, and keeps the answers given since then', async () => {
   const keep = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
   const services = fakeServices();
-  const text = await backupOfOtherDevice(services.clock, ['lease', 'quorum'].map(keep));
+  const text = await createOtherDeviceBackup(services.clock, ['lease', 'quorum'].map(keep));
   const { at } = services.clock.now();
   services.snapshots.add({ at, reason: 'restore', device: 'new', events: 1 }, 'a small copy');
   services.snapshots.add({ at: at - 1, reason: 'week', device: 'old', events: 2 }, text);
-  await valueOf(services.progress.append([keep('clock')], services.clock.now()));
+  await unwrapValue(services.progress.append([keep('clock')], services.clock.now()));
   const { acceptLog, onClose } = show(services);
   fireEvent.click(await screen.findByRole('button', { name: 'Restore 2 answers and changes' }));
   await screen.findByText('Progress restored (2 answers and changes).');
-  expect(await valueOf(services.progress.rows('concept'))).toHaveLength(3);
+  expect(await unwrapValue(services.progress.rows('concept'))).toHaveLength(3);
   expect(acceptLog).toHaveBeenCalled();
   fireEvent.click(screen.getByRole('button', { name: 'Dismiss' }));
   expect(onClose).toHaveBeenCalled();

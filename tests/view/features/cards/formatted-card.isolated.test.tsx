@@ -4,16 +4,16 @@ import type { ComponentChildren } from 'preact';
 import { afterEach, expect, test, vi } from 'vitest';
 import { imageMarkdown } from '#content/own-cards/card-images.ts';
 import { type CardText, emptyCardText } from '#content/own-cards/own-card.ts';
-import { cardTextOf } from '#study/progress/decks/own-card-fields.ts';
+import { writingToCardText } from '#study/progress/decks/own-card-fields.ts';
 import { ServicesContext } from '#device/services/services.ts';
-import { cardLengthError } from '#view/features/cards/card-draft.ts';
+import { checkCardLength } from '#view/features/cards/card-draft.ts';
 import { CardFace } from '#view/features/cards/card-face.tsx';
-import { mathOf } from '#view/features/cards/formulas.ts';
+import { renderTex } from '#view/features/cards/formulas.ts';
 import { OwnCardEditor } from '#view/features/cards/own-card-editor.tsx';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { testImage } from '#tests/support/images.ts';
-import { importCards, incoming } from '#tests/support/own-cards.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { importCards, incomingCard } from '#tests/support/own-cards.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 // Temml sets nothing in a page without a doctype.
 vi.hoisted(() => Object.defineProperty(document, 'compatMode', { value: 'CSS1Compat', configurable: true }));
@@ -39,8 +39,8 @@ test('a card shows its list, its formula and its picture, and says which picture
 test.each(['\\href{https://example.org}{a}', '\\includegraphics{a.png}', '\\def\\a#1{\\a{#1#1}}\\a{x}', '\\frac{'])(
   'the formula %s is not set',
   (tex) => {
-    expect(mathOf('x^2', false)).not.toBeNull();
-    expect(mathOf(tex, false)).toBeNull();
+    expect(renderTex('x^2', false)).not.toBeNull();
+    expect(renderTex(tex, false)).toBeNull();
   },
 );
 
@@ -51,22 +51,25 @@ test.each([
   ['a lock', 'a **lock**', 'markdown'],
 ])('the stored plain answer %j, edited to %j, has the markup %j', async (stored, typed, markup) => {
   const services = fakeServices();
-  await importCards(services, [incoming({ prompt: 'What?', answer: stored })]);
-  const row = async () => (await valueOf(services.progress.rows('ownCard')))[0]!;
+  await importCards(services, [incomingCard({ prompt: 'What?', answer: stored })]);
+  const row = async () => (await unwrapValue(services.progress.rows('ownCard')))[0]!;
   const writing = await row();
-  show(<OwnCardEditor start={cardTextOf(writing)} writing={writing} concepts={[]} onClose={() => {}} />, services);
+  show(
+    <OwnCardEditor start={writingToCardText(writing)} writing={writing} concepts={[]} onClose={() => {}} />,
+    services,
+  );
   const field = screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Answer' });
   expect(field.value).toBe(stored);
   fireEvent.input(field, { target: { value: typed } });
   if (markup === 'markdown') fireEvent.click(screen.getByLabelText('Use Markdown'));
   fireEvent.click(screen.getByRole('button', { name: 'Save' }));
-  await waitFor(async () => expect(cardTextOf(await row())).toMatchObject({ answer: typed, markup }));
+  await waitFor(async () => expect(writingToCardText(await row())).toMatchObject({ answer: typed, markup }));
 });
 
 test('a card holds 40,000 characters, and a longer one that is stored may stay as long as it is', () => {
   const sides = (length: number) => ({ prompt: 'Q', answer: 'a'.repeat(length - 1) });
-  expect(cardLengthError(sides(40_000), undefined)).toBeNull();
-  expect(cardLengthError(sides(40_001), undefined)).toContain('40,001');
-  expect(cardLengthError(sides(89_000), sides(89_000))).toBeNull();
-  expect(cardLengthError(sides(89_001), sides(89_000))).toContain('89,001');
+  expect(checkCardLength(sides(40_000), undefined)).toBeNull();
+  expect(checkCardLength(sides(40_001), undefined)).toContain('40,001');
+  expect(checkCardLength(sides(89_000), sides(89_000))).toBeNull();
+  expect(checkCardLength(sides(89_001), sides(89_000))).toContain('89,001');
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formulaWords } from '#view/features/cards/formula-speech.ts';
+import { texToSpeech } from '#view/features/cards/formula-speech.ts';
 
 test.each([
   ['2f+1', '2 f plus 1'],
@@ -10,9 +10,9 @@ test.each([
   ['\\color{blue}{\\alpha} \\log n', 'alpha log n'],
   ['a} {b \\frac', 'a b over'],
 ])('%s is said as “%s”', (tex, words) => {
-  expect(formulaWords(tex)).toBe(words);
+  expect(texToSpeech(tex)).toBe(words);
 });
 
 test('a formula of any depth keeps its words', () => {
-  expect(formulaWords(`${'{'.repeat(20_000)}x${'}'.repeat(20_000)}`)).toBe('x');
+  expect(texToSpeech(`${'{'.repeat(20_000)}x${'}'.repeat(20_000)}`)).toBe('x');
 });

@@ -3,11 +3,11 @@ import { fireEvent, screen } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
 import { assert } from '#base/assert.ts';
 import { QuestionMenu } from '#view/features/cards/question-menu.tsx';
-import { cardTextOf } from '#study/progress/decks/own-card-fields.ts';
-import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
+import { writingToCardText } from '#study/progress/decks/own-card-fields.ts';
+import { fakeServices, renderWithServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 async function show(isMissed: boolean) {
   const content = fixtureContent();
@@ -17,7 +17,7 @@ async function show(isMissed: boolean) {
   });
   const item = (await content.check('9.1'))?.items[0];
   assert(item !== undefined, 'the check has a question');
-  renderWith(services, <QuestionMenu item={item} isMissed={isMissed} />);
+  renderWithServices(services, <QuestionMenu item={item} isMissed={isMissed} />);
   return { services, item };
 }
 
@@ -27,7 +27,7 @@ test('a missed question becomes a card with its concept and its paragraph', asyn
   await press('Make a card');
   await press('Save');
   await screen.findByText('Added 1 card to the deck “Cards you wrote”.');
-  const texts = (await valueOf(services.progress.rows('ownCard'))).map(cardTextOf);
+  const texts = (await unwrapValue(services.progress.rows('ownCard'))).map(writingToCardText);
   expect(texts).toMatchObject([{ concept: item.concept, place: `/learn/9.1/${item.teaches.replace('#', '/#')}` }]);
 });
 

@@ -4,17 +4,17 @@ import type { VNode } from 'preact';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { ErrorScreen } from '#view/app/error-screen.tsx';
 import { ReportForm } from '#view/features/cards/report-form.tsx';
-import { KeepCodeButtons } from '#view/features/sync/save-code-buttons.tsx';
+import { SaveSyncCodeButtons } from '#view/features/sync/save-code-buttons.tsx';
 import { designReviewScreen } from '#view/screens/design-review/design-review-screen.tsx';
 import { settingsScreen } from '#view/screens/settings/settings-screen.tsx';
 import { notesScreen } from '#view/screens/progress/notes-screen.tsx';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { isDismissed } from '#device/services/device/dismissals.ts';
-import { fakeServices, renderScreen, renderWith, type FakeServices } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderScreen, renderWithServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fakeShareSheet, INSTALLED_IPHONE } from '#tests/support/fake-share-sheet.ts';
 import { press } from '#tests/support/press.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { keyOf } from '#tests/support/sync/syncing-device.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { buildSyncKey } from '#tests/support/sync/syncing-device.ts';
 import { announce, LiveRegion } from '#view/ui/layout/live-region.tsx';
 
 let services: FakeServices;
@@ -24,10 +24,12 @@ beforeEach(async () => {
   const base = fakeServices();
   services = { ...base, backup: createBackupService(base) };
   const edits = [{ key: 'leases#why', texts: { text: 'A note' }, replaces: [] }];
-  await valueOf(base.progress.append([{ kind: 'textsWritten', of: 'note', version: 'a', edits }], base.clock.now()));
+  await unwrapValue(
+    base.progress.append([{ kind: 'textsWritten', of: 'note', version: 'a', edits }], base.clock.now()),
+  );
 });
 
-const show = (view: VNode): void => void renderWith(services, [view, <LiveRegion key="live" />]);
+const show = (view: VNode): void => void renderWithServices(services, [view, <LiveRegion key="live" />]);
 const type = async (name: RegExp, value: string): Promise<boolean> =>
   fireEvent.input(await screen.findByRole('textbox', { name }), { target: { value } });
 const isOff = (name: string | RegExp): boolean => screen.getByRole('button', { name }).hasAttribute('aria-disabled');
@@ -95,7 +97,7 @@ const exports: Readonly<Record<string, Export>> = {
   },
   'the sync code': {
     file: 'quorum-sync-code.txt',
-    open: () => show(<KeepCodeButtons pairing={{ key: keyOf(1), access }} />),
+    open: () => show(<SaveSyncCodeButtons pairing={{ key: buildSyncKey(1), access }} />),
     button: 'Save as a file',
     success: /Saved as/,
   },
@@ -163,7 +165,7 @@ test.each([
 
 test('the second tap of a double tap is not reported as a failure', async () => {
   const sheet = fakeShareSheet(INSTALLED_IPHONE);
-  show(<KeepCodeButtons pairing={{ key: keyOf(1), access }} />);
+  show(<SaveSyncCodeButtons pairing={{ key: buildSyncKey(1), access }} />);
   await press('Save as a file');
   await sheet.reject('InvalidStateError');
   await vi.dynamicImportSettled();
@@ -176,7 +178,7 @@ test.each([
   ['the installed app on an iPad', { standalone: true, userAgent: 'Macintosh', maxTouchPoints: 5 }, 0],
 ])('only an installed app on iOS goes without a download: %s', async (_, properties, downloads) => {
   const sheet = fakeShareSheet(properties);
-  show(<KeepCodeButtons pairing={{ key: keyOf(1), access }} />);
+  show(<SaveSyncCodeButtons pairing={{ key: buildSyncKey(1), access }} />);
   await press('Save as a file');
   expect([services.savedFiles.length, sheet.pending.length]).toEqual([downloads, 1 - downloads]);
 });

@@ -1,17 +1,17 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { arrangeParts } from '#study/assessment/arrange-choices.ts';
-import { mark } from '#study/assessment/mark.ts';
+import { arrangeItemChoices } from '#study/assessment/arrange-choices.ts';
+import { markResponse } from '#study/assessment/mark.ts';
 import type { Grid, Item } from '#content/questions/item.ts';
 import type { Picture } from '#content/figures/picture.ts';
-import { AskedItem } from '#view/features/item/item-question.tsx';
-import { type AnswerDraft, draftOf, emptyDraft } from '#view/features/item/answer-draft.ts';
-import { samples } from '#tests/study/assessment/sample-items.ts';
-import { rightTexts } from '#tests/study/drills/guessers.ts';
-import { responseTo } from '#tests/support/responses.ts';
-import { BEFORE_QUESTION } from '#authoring/compile/question-boundary.ts';
-import { laidOut } from '#content/questions/question-layout.ts';
+import { ItemQuestion } from '#view/features/item/item-question.tsx';
+import { type AnswerDraft, responseToDraft, emptyAnswerDraft } from '#view/features/item/answer-draft.ts';
+import { sampleItems } from '#tests/study/assessment/sample-items.ts';
+import { getCorrectAnswerTexts } from '#tests/study/drills/guessers.ts';
+import { buildItemResponse } from '#tests/support/responses.ts';
+import { QUESTION_BOUNDARY_PATTERN } from '#authoring/compile/question-boundary.ts';
+import { normaliseItemLayout } from '#content/questions/question-layout.ts';
 
 const grid: Grid = {
   caption: 'Their logs',
@@ -19,19 +19,19 @@ const grid: Grid = {
   rows: ['A', 'B', 'C', 'D'].map((name) => ({ name, cells: [{ text: '7' }] })),
 };
 const solved: Grid = { caption: 'The newest log', rows: [{ name: 'A', cells: [{ text: '7', mark: 'current' }] }] };
-const withGrid = laidOut(
-  { ...samples.single, grid, solution: { text: 'Compare the terms.', grid: solved } },
-  BEFORE_QUESTION,
+const withGrid = normaliseItemLayout(
+  { ...sampleItems.single, grid, solution: { text: 'Compare the terms.', grid: solved } },
+  QUESTION_BOUNDARY_PATTERN,
 );
 const options = ['D', 'B', 'C'].map((text) => ({ id: text.toLowerCase(), text, why: 'So it is.' }));
 
 /** Draws the item, and returns the list into which the changes of the answer go. */
 function ask(item: Item, isAnswered = false) {
   const changes: Partial<AnswerDraft>[] = [];
-  const response = responseTo(item, true);
-  const given = isAnswered ? { response, ...mark(item, response), confidence: null } : null;
-  const open = { item, shown: arrangeParts(item, 1), draft: emptyDraft, given };
-  render(<AskedItem open={open} onChange={(change) => changes.push(change)} />);
+  const response = buildItemResponse(item, true);
+  const given = isAnswered ? { response, ...markResponse(item, response), confidence: null } : null;
+  const open = { item, shown: arrangeItemChoices(item, 1), draft: emptyAnswerDraft, given };
+  render(<ItemQuestion open={open} onChange={(change) => changes.push(change)} />);
   return changes;
 }
 
@@ -52,12 +52,12 @@ test('the solution is read out with the verdict, and its grid replaces that of t
 test.each(['single', 'multiple'] as const)(
   'if the options of a %s item name rows, the rows are the options, in their own order',
   (kind) => {
-    const item = laidOut({ ...samples[kind], grid, options }, BEFORE_QUESTION);
+    const item = normaliseItemLayout({ ...sampleItems[kind], grid, options }, QUESTION_BOUNDARY_PATTERN);
     const changes = ask(item);
     expect(screen.getAllByRole('button', { pressed: false }).map((input) => input.closest('table'))).not.toContain(
       null,
     );
-    expect(arrangeParts(item, 1).parts.map(({ id }) => id)).toEqual(['b', 'c', 'd']);
+    expect(arrangeItemChoices(item, 1).parts.map(({ id }) => id)).toEqual(['b', 'c', 'd']);
     fireEvent.click(screen.getByRole('button', { name: 'C: First 7.' }));
     expect(changes).toEqual([{ chosen: ['c'] }]);
   },
@@ -72,36 +72,39 @@ const described = (element: Element | null) =>
 
 test.each([
   [withGrid, /^A diagram follows: Their logs\.$/],
-  [samples.predict, /^A diagram follows/],
-  [{ ...samples.cloze, prompt: 'It {{first}} and {{second}}.' }, /^It .+ and .+\.$/],
-  [samples.multiple, /^Choose 3\.$/],
-  [samples.single, /^$/],
+  [sampleItems.predict, /^A diagram follows/],
+  [{ ...sampleItems.cloze, prompt: 'It {{first}} and {{second}}.' }, /^It .+ and .+\.$/],
+  [sampleItems.multiple, /^Choose 3\.$/],
+  [sampleItems.single, /^$/],
 ])('a listener hears with the question what the Tab key would skip (%#)', (item, words) => {
   ask(item);
   expect(described(document.activeElement)).toMatch(words);
 });
 
 test('a question is heard with its position, and a past one with its verdict too', () => {
-  const item = samples.single;
-  const open = { item, shown: arrangeParts(item, 1), draft: emptyDraft, given: null };
-  render(<AskedItem open={open} position="Question 3 of 10" onChange={() => {}} />);
+  const item = sampleItems.single;
+  const open = { item, shown: arrangeItemChoices(item, 1), draft: emptyAnswerDraft, given: null };
+  render(<ItemQuestion open={open} position="Question 3 of 10" onChange={() => {}} />);
   expect(described(document.activeElement)).toBe('Question 3 of 10');
   cleanup();
-  const response = responseTo(item, false);
-  const given = { response, ...mark(item, response), confidence: null };
-  render(<AskedItem open={{ ...open, given }} kicker="Question 3 of 10" isPast onChange={() => {}} />);
+  const response = buildItemResponse(item, false);
+  const given = { response, ...markResponse(item, response), confidence: null };
+  render(<ItemQuestion open={{ ...open, given }} kicker="Question 3 of 10" isPast onChange={() => {}} />);
   expect(described(document.activeElement)).toMatch(/^Not quite\. The correct answer is: .+ Question 3 of 10$/);
 });
 
-test.each(Object.values(samples))('the verdict on a wrong answer to a $kind question says the right one', (item) => {
-  const response = responseTo(item, false);
-  const given = { response, ...mark(item, response), confidence: null };
-  const open = { item, shown: arrangeParts(item, 1), draft: emptyDraft, given };
-  render(<AskedItem open={open} comesBack="tomorrow" onChange={() => {}} />);
-  const heard = document.activeElement?.textContent;
-  expect(heard).toMatch(/The correct answer is: .+\. It comes back tomorrow\.$/);
-  for (const text of rightTexts(item)) expect(heard).toContain(text);
-});
+test.each(Object.values(sampleItems))(
+  'the verdict on a wrong answer to a $kind question says the right one',
+  (item) => {
+    const response = buildItemResponse(item, false);
+    const given = { response, ...markResponse(item, response), confidence: null };
+    const open = { item, shown: arrangeItemChoices(item, 1), draft: emptyAnswerDraft, given };
+    render(<ItemQuestion open={open} comesBack="tomorrow" onChange={() => {}} />);
+    const heard = document.activeElement?.textContent;
+    expect(heard).toMatch(/The correct answer is: .+\. It comes back tomorrow\.$/);
+    for (const text of getCorrectAnswerTexts(item)) expect(heard).toContain(text);
+  },
+);
 
 /** What has the focus after a wrong answer. Each reason is numbered first, so that no two are alike. */
 function missNumbered(sample: Item): string {
@@ -109,20 +112,23 @@ function missNumbered(sample: Item): string {
   const item = JSON.parse(
     JSON.stringify(sample, (key, value: unknown) => (key === 'why' ? `Reason ${++count}.` : value)),
   ) as Item;
-  const response = responseTo(item, false);
-  const given = { response, ...mark(item, response), confidence: null };
+  const response = buildItemResponse(item, false);
+  const given = { response, ...markResponse(item, response), confidence: null };
   render(
-    <AskedItem open={{ item, shown: arrangeParts(item, 1), draft: draftOf(response), given }} onChange={() => {}} />,
+    <ItemQuestion
+      open={{ item, shown: arrangeItemChoices(item, 1), draft: responseToDraft(response), given }}
+      onChange={() => {}}
+    />,
   );
   return document.activeElement?.textContent ?? '';
 }
 
-test.each(Object.values(samples))('the verdict on a wrong answer to a $kind question gives a reason', (item) => {
+test.each(Object.values(sampleItems))('the verdict on a wrong answer to a $kind question gives a reason', (item) => {
   expect(missNumbered(item)).toMatch(/The correct answer is: .+Reason \d+\./);
 });
 
 const twinned: Item = {
-  ...samples.single,
+  ...sampleItems.single,
   options: [
     { id: 'near', text: 'A nearby copy', why: '' },
     { id: 'leader', text: 'The **leader**', why: '', isRight: true },
@@ -160,7 +166,7 @@ test('what a twin changes in the picture is named, and only drawn once its fold 
 });
 
 test('a log of terms is heard without its indexes', () => {
-  ask({ ...samples.single, picture: log });
+  ask({ ...sampleItems.single, picture: log });
   expect(screen.getByText('B: 4, 7.')).toBeTruthy();
 });
 
@@ -171,8 +177,8 @@ test('a solution that is only a picture leaves a listener the reason for the rig
 test('an answer that was given by pointing is still shown once the question has worded options', () => {
   const response = { kind: 'hot-spot', chosen: 'near' } as const;
   const given = { response, isRight: false, score: 0, confidence: null };
-  const open = { item: twinned, shown: arrangeParts(twinned, 1), draft: draftOf(response), given };
-  render(<AskedItem open={open} isPast onChange={() => {}} />);
+  const open = { item: twinned, shown: arrangeItemChoices(twinned, 1), draft: responseToDraft(response), given };
+  render(<ItemQuestion open={open} isPast onChange={() => {}} />);
   expect(screen.getByText('Wrong:').closest('li')?.textContent).toContain('A nearby copy');
 });
 
@@ -187,12 +193,12 @@ test.each([
   ['ordering', 'group'],
   ['numeric', 'textbox'],
 ] as const)('the controls of a %s question do not repeat the question', (kind, role) => {
-  ask(samples[kind]);
+  ask(sampleItems[kind]);
   expect(screen.getAllByRole(role, { name: 'Your answer' })).toHaveLength(1);
 });
 
 test('the focus carries the facts and the question, which stand apart', () => {
-  ask({ ...samples.single, text: 'It is foggy.', prompt: 'Who sails?' });
+  ask({ ...sampleItems.single, text: 'It is foggy.', prompt: 'Who sails?' });
   expect(document.activeElement?.textContent).toBe('It is foggy. Who sails?');
   expect(screen.getByText('It is foggy.').className).toContain('facts');
 });

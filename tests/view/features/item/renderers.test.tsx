@@ -1,21 +1,21 @@
 // @vitest-environment happy-dom
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { arrangeParts } from '#study/assessment/arrange-choices.ts';
+import { arrangeItemChoices } from '#study/assessment/arrange-choices.ts';
 import type { Item } from '#content/questions/item.ts';
-import { draftOf, emptyDraft } from '#view/features/item/answer-draft.ts';
-import { drawnKindOf } from '#view/features/item/renderers.ts';
-import { samples } from '#tests/study/assessment/sample-items.ts';
-import { responseTo } from '#tests/support/responses.ts';
+import { responseToDraft, emptyAnswerDraft } from '#view/features/item/answer-draft.ts';
+import { getItemRenderer } from '#view/features/item/renderers.ts';
+import { sampleItems } from '#tests/study/assessment/sample-items.ts';
+import { buildItemResponse } from '#tests/support/responses.ts';
 
 /** The text on the screen, either before the answer or after a wrong one. */
 function textOf(item: Item, isAnswered: boolean): string {
-  const { Answer } = drawnKindOf(item);
+  const { Answer } = getItemRenderer(item);
   const { container } = render(
     <Answer
       item={item}
-      shown={arrangeParts(item, 1)}
-      draft={isAnswered ? draftOf(responseTo(item, false)) : emptyDraft}
+      shown={arrangeItemChoices(item, 1)}
+      draft={isAnswered ? responseToDraft(buildItemResponse(item, false)) : emptyAnswerDraft}
       onChange={() => {}}
       isAnswered={isAnswered}
       labelledBy="question"
@@ -30,7 +30,7 @@ function reasonsIn(value: unknown): readonly string[] {
   return Object.entries(value).flatMap(([key, inner]) => (key === 'why' ? [String(inner)] : reasonsIn(inner)));
 }
 
-test.each(Object.values(samples))('a $kind item shows its explanations only after the answer', (item) => {
+test.each(Object.values(sampleItems))('a $kind item shows its explanations only after the answer', (item) => {
   const before = textOf(item, false);
   const after = textOf(item, true);
   const reasons = reasonsIn(item);

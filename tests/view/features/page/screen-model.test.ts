@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { afterEach, expect, test, vi } from 'vitest';
-import { keepLoading } from '#view/features/page/screen-model.ts';
+import { loadAndWatch } from '#view/features/page/screen-model.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 
 const HOUR_MS = 3_600_000;
@@ -8,7 +8,7 @@ const HOUR_MS = 3_600_000;
 function openAtEightInTheEvening() {
   vi.useFakeTimers({ now: new Date(2027, 2, 1, 20) });
   const load = vi.fn(async () => {});
-  const stop = keepLoading(fakeServices().progress, load, ['settings']);
+  const stop = loadAndWatch(fakeServices().progress, load, ['settings']);
   load.mockClear();
   return { load, stop };
 }

@@ -2,11 +2,11 @@
 import { act, render, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { moduleScreen } from '#view/screens/module/module-screen.tsx';
-import { OnPaper } from '#view/features/print/print-only.tsx';
+import { PrintOnly } from '#view/features/print/print-only.tsx';
 import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
-import { youScreen } from '#view/screens/progress/progress-screen.tsx';
+import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
-import { append } from '#tests/support/studying.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
 
 /** Waits until the code for printing is loaded. */
 const settled = () => act(async () => {});
@@ -28,7 +28,7 @@ test('the content for the printer exists only while the browser prints', async (
   const load =
     async () =>
     ({ words }: { readonly words: string }) => <p>{words}</p>;
-  render(<OnPaper load={load} props={{ words: 'Print' }} />);
+  render(<PrintOnly load={load} props={{ words: 'Print' }} />);
   await settled();
   expect(screen.queryByText('Print')).toBeNull();
   await print();
@@ -39,7 +39,7 @@ test('the content for the printer exists only while the browser prints', async (
 });
 
 test('if the code for printing cannot be loaded, the screen itself is printed', async () => {
-  render(<OnPaper load={() => Promise.reject(new Error('offline'))} props={{}} />);
+  render(<PrintOnly load={() => Promise.reject(new Error('offline'))} props={{}} />);
   await settled();
   await print();
   expect(paper()).toBeNull();
@@ -81,13 +81,13 @@ test('a printed module has its own page, and then every section', async () => {
 test('printing You gives the course record, with the day, sections, checks and concepts', async () => {
   const services = fakeServices();
   const attempt = { attempt: 'a1', module: '9.1' };
-  await append(
+  await appendTestEvents(
     services,
     { kind: 'sectionRead', section: 'two-harbours', module: '9.1' },
     { kind: 'checkStarted', ...attempt, items: [] },
     { kind: 'checkFinished', ...attempt, right: 9, of: 10, passed: true },
   );
-  await renderScreen(youScreen, {}, services);
+  await renderScreen(progressScreen, {}, services);
   await screen.findByRole('link', { name: /^Course record/ });
   await printScreen();
   expect(onPaper().getByText('22 November 2026')).toBeTruthy();

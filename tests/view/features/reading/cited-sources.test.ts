@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Source } from '#content/reference/source.ts';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
 
 const source = (id: string): Source => ({
   id,
@@ -13,7 +13,7 @@ const source = (id: string): Source => ({
 });
 const sources = ['a', 'b', 'c', 'd'].map(source);
 const order = (texts: readonly string[], named?: readonly string[]) =>
-  citedOrder([texts, named], sources).map(({ id }) => id);
+  listCitedSources([texts, named], sources).map(({ id }) => id);
 
 test('sources are numbered in the order of their citations, followed by those that are only listed, and each appears once', () => {
   expect(order(['One [@c] and [@a].', 'Again [@c].'], ['a', 'd'])).toEqual(['c', 'a', 'd']);

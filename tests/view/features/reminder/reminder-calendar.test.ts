@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { defaultSettings } from '#study/progress/log/settings.ts';
-import { foldLine, reminderCalendar } from '#view/features/reminder/reminder-calendar.ts';
+import { foldCalendarLine, buildReminderCalendar } from '#view/features/reminder/reminder-calendar.ts';
 
 const reminder = {
   day: 20_779,
@@ -14,7 +14,7 @@ const reminder = {
 const linesOf = (text: string) => text.replaceAll('\r\n ', '').split('\r\n');
 
 test('the reminder repeats daily at the same local time, in any time zone', () => {
-  const lines = linesOf(reminderCalendar(reminder));
+  const lines = linesOf(buildReminderCalendar(reminder));
   expect(lines).toContain('DTSTART:20261122T070000');
   expect(lines).toContain('RRULE:FREQ=DAILY');
   expect(lines).toContain('DURATION:PT15M');
@@ -22,18 +22,20 @@ test('the reminder repeats daily at the same local time, in any time zone', () =
 });
 
 test('the file has a time stamp in UTC, and the id of its event contains that of the device', () => {
-  const lines = linesOf(reminderCalendar(reminder));
+  const lines = linesOf(buildReminderCalendar(reminder));
   expect(lines).toContain('DTSTAMP:20261122T110509Z');
   expect(lines).toContain('UID:quorum-review-k3j9z');
 });
 
 test('a new file from the same device replaces the old reminder, because its event has the same id', () => {
   const uid = (text: string) => linesOf(text).find((line) => line.startsWith('UID:'));
-  expect(uid(reminderCalendar({ ...reminder, hour: 20, at: reminder.at + 1 }))).toBe(uid(reminderCalendar(reminder)));
+  expect(uid(buildReminderCalendar({ ...reminder, hour: 20, at: reminder.at + 1 }))).toBe(
+    uid(buildReminderCalendar(reminder)),
+  );
 });
 
 test('the parts of the file are nested correctly, and every line ends with CRLF', () => {
-  const text = reminderCalendar(reminder);
+  const text = buildReminderCalendar(reminder);
   expect(text.endsWith('\r\n')).toBe(true);
   expect(text.replaceAll('\r\n', '')).not.toMatch(/[\r\n]/);
   const frame = linesOf(text).filter((line) => /^(BEGIN|END):/.test(line));
@@ -48,7 +50,7 @@ test('the parts of the file are nested correctly, and every line ends with CRLF'
 });
 
 test('commas and line breaks in a text are escaped', () => {
-  const description = linesOf(reminderCalendar(reminder)).find((line) => line.startsWith('DESCRIPTION:'));
+  const description = linesOf(buildReminderCalendar(reminder)).find((line) => line.startsWith('DESCRIPTION:'));
   expect(description).toContain(
     'DESCRIPTION:Your cards\\, 15 minutes at most.\\nhttps://example.org/quorum/review/\\n',
   );
@@ -58,7 +60,7 @@ test('a folded line has at most 75 octets in each part, and can be put together 
   fc.assert(
     fc.property(fc.string({ unit: 'grapheme', maxLength: 300 }), (text) => {
       const line = text.replaceAll(/[\r\n]/g, '');
-      const parts = foldLine(line).split('\r\n');
+      const parts = foldCalendarLine(line).split('\r\n');
       expect(Math.max(...parts.map((part) => new TextEncoder().encode(part).length))).toBeLessThanOrEqual(75);
       expect(parts.map((part, index) => (index === 0 ? part : part.slice(1))).join('')).toBe(line);
     }),
@@ -66,14 +68,14 @@ test('a folded line has at most 75 octets in each part, and can be put together 
 });
 
 test('a later file has a higher revision, so that a calendar takes its hour', () => {
-  const revision = (at: number) => Number(/^SEQUENCE:(\d+)/m.exec(reminderCalendar({ ...reminder, at }))?.[1]);
+  const revision = (at: number) => Number(/^SEQUENCE:(\d+)/m.exec(buildReminderCalendar({ ...reminder, at }))?.[1]);
   expect(revision(reminder.at + 1000)).toBeGreaterThan(revision(reminder.at));
   expect(revision(Date.UTC(2080, 0))).toBeLessThan(2 ** 31);
   expect(revision(0)).toBe(0);
 });
 
 test('if a link would open a browser without the progress, the reminder points to the icon instead', () => {
-  const text = linesOf(reminderCalendar({ ...reminder, url: null })).join('\n');
+  const text = linesOf(buildReminderCalendar({ ...reminder, url: null })).join('\n');
   expect(text).toContain('Open Quorum from its icon.');
   expect(text).not.toMatch(/URL:|https?:/);
 });
@@ -81,7 +83,7 @@ test('if a link would open a browser without the progress, the reminder points t
 /** The reminder is made on Sunday 22 November. */
 const mondays = (hour: number, readyBy = 0) =>
   linesOf(
-    reminderCalendar({ ...reminder, hour, settings: { ...defaultSettings, reviewOn: 'monday', readyBy } }),
+    buildReminderCalendar({ ...reminder, hour, settings: { ...defaultSettings, reviewOn: 'monday', readyBy } }),
   ).filter((line) => /^(DTSTART|RRULE|DURATION)/.test(line));
 
 test('with a weekly review, the reminder comes on that weekday and has the minutes of the week', () => {

@@ -2,9 +2,9 @@
 import { signal } from '@preact/signals';
 import { cleanup, fireEvent, screen } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
-import { InstallLine } from '#view/features/saving/install-banner.tsx';
+import { InstallBanner } from '#view/features/saving/install-banner.tsx';
 import { InstallSteps } from '#view/features/saving/install-steps.tsx';
-import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderWithServices } from '#tests/support/fake-services.tsx';
 
 test.each([
   ['prompt', [true, false, false, false]],
@@ -14,9 +14,9 @@ test.each([
   localStorage.clear();
   const services = fakeServices();
   const shown = [false, false, true, true].map((hasProgress) => {
-    renderWith(
+    renderWithServices(
       { ...services, device: { ...services.device, install: signal(install) } },
-      <InstallLine hasProgress={hasProgress} />,
+      <InstallBanner hasProgress={hasProgress} />,
     );
     const dismiss = screen.queryByRole('button', { name: 'Dismiss the offer' });
     if (dismiss) fireEvent.click(dismiss);
@@ -32,7 +32,7 @@ test.each([
 ])('the install steps only point to the README on localhost: %s', (origin, isShown) => {
   const spy = vi.spyOn(location, 'origin', 'get').mockReturnValue(origin);
   const services = fakeServices();
-  renderWith(
+  renderWithServices(
     { ...services, device: { ...services.device, install: signal('prompt' as const) } },
     <InstallSteps hasProgress={false} />,
   );

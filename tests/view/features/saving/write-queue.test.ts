@@ -4,7 +4,7 @@ import { failed, ok } from '#base/result.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const lost: StorageError = { kind: 'lost' };
 
@@ -15,7 +15,7 @@ function openQueue(services: FakeServices = fakeServices()) {
   return { services, queue, keep, errors };
 }
 const written = async ({ progress }: FakeServices) =>
-  (await valueOf(progress.events())).map((event) => 'concept' in event && event.concept);
+  (await unwrapValue(progress.events())).map((event) => 'concept' in event && event.concept);
 
 test('writes happen in the order in which they were requested', async () => {
   const { services, keep } = openQueue();

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { problemWords } from '#view/features/sync/sync-error-messages.ts';
+import { describeSyncProblem } from '#view/features/sync/sync-error-messages.ts';
 import type { SyncNetwork } from '#device/sync/http.ts';
 import { openRemote } from '#device/sync/open-remote.ts';
-import { errorOf } from '#tests/support/stores.ts';
+import { unwrapError } from '#tests/support/stores.ts';
 
 /** A bucket whose 403 has no CORS headers, as a browser sees it. No request leaves the process. */
 const network: SyncNetwork = {
@@ -19,7 +19,7 @@ const network: SyncNetwork = {
 
 async function explainWrongKey(address: string, hasWorked: boolean): Promise<string> {
   const access = { kind: 's3', address, region: 'auto', accessKeyId: 'id', secret: 'wrong' } as const;
-  return problemWords(await errorOf(openRemote(access, network).list()), access, hasWorked);
+  return describeSyncProblem(await unwrapError(openRemote(access, network).list()), access, hasWorked);
 }
 
 test.each([false, true])('a 403 without CORS headers names both causes (worked before: %s)', async (hasWorked) => {

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { TextChoice } from '#view/features/writing/conflict-resolver.tsx';
-import { applyEdit } from '#study/progress/writing/writing-edits.ts';
-import { blankWriting } from '#study/progress/writing/writing.ts';
-import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
+import { ConflictResolver } from '#view/features/writing/conflict-resolver.tsx';
+import { applyWritingEdit } from '#study/progress/writing/writing-edits.ts';
+import { createEmptyWriting } from '#study/progress/writing/writing.ts';
+import { fakeServices, renderWithServices } from '#tests/support/fake-services.tsx';
 
 test.each([
   ['wording', 'answer', 2499, true],
@@ -13,20 +13,20 @@ test.each([
   ['note', 'text', 20_000, false],
 ] as const)('two versions of a %s’s %s with %i characters can both be kept: %s', (kind, field, length, canJoin) => {
   const row = ['a', 'b'].reduce(
-    (before, letter) => applyEdit(before, { key: 'key', texts: { [field]: letter.repeat(length) } }, letter, 1),
-    blankWriting('key'),
+    (before, letter) => applyWritingEdit(before, { key: 'key', texts: { [field]: letter.repeat(length) } }, letter, 1),
+    createEmptyWriting('key'),
   );
-  renderWith(fakeServices(), <TextChoice kind={kind} row={row} labels={{}} />);
+  renderWithServices(fakeServices(), <ConflictResolver kind={kind} row={row} labels={{}} />);
   expect(screen.queryByRole('button', { name: 'Keep both' }) !== null).toBe(canJoin);
 });
 
 test('two versions of a card are shown formatted, with the words marked in which they differ', async () => {
   const row = ['three', 'two'].reduce(
     (before, word) =>
-      applyEdit(before, { key: 'key', texts: { markup: 'markdown', answer: `**Wait** for ${word}` } }, word, 1),
-    blankWriting('key'),
+      applyWritingEdit(before, { key: 'key', texts: { markup: 'markdown', answer: `**Wait** for ${word}` } }, word, 1),
+    createEmptyWriting('key'),
   );
-  const { container } = renderWith(fakeServices(), <TextChoice kind="ownCard" row={row} labels={{}} />);
+  const { container } = renderWithServices(fakeServices(), <ConflictResolver kind="ownCard" row={row} labels={{}} />);
   const marks = () => Array.from(container.querySelectorAll('mark'), ({ textContent }) => textContent);
   await waitFor(() => expect(new Set(marks())).toEqual(new Set(['three', 'two'])));
   expect(screen.getAllByText('Wait').map(({ tagName }) => tagName)).toEqual(['STRONG', 'STRONG']);
@@ -35,10 +35,13 @@ test('two versions of a card are shown formatted, with the words marked in which
 
 test('versions of a review’s configuration are described, instead of shown as JSON', () => {
   const row = [JSON.stringify({ title: 'etcd', path: '/design/etcd/#v=1' }), ''].reduce(
-    (before, text, index) => applyEdit(before, { key: 'key', texts: { 'set-up:a': text } }, `v${index}`, 1),
-    blankWriting('key'),
+    (before, text, index) => applyWritingEdit(before, { key: 'key', texts: { 'set-up:a': text } }, `v${index}`, 1),
+    createEmptyWriting('key'),
   );
-  const { container } = renderWith(fakeServices(), <TextChoice kind="designReview" row={row} labels={{}} />);
+  const { container } = renderWithServices(
+    fakeServices(),
+    <ConflictResolver kind="designReview" row={row} labels={{}} />,
+  );
   expect(container.textContent).toMatch(/Removed from the review.*etcd, with the findings/);
   expect(container.textContent).not.toContain('{');
 });

@@ -1,10 +1,15 @@
 import { expect, test } from 'vitest';
 import { createWritingModel } from '#view/features/writing/writing-model.ts';
-import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
-import { isPresent, needsChoice, rivalsOf, textsOf } from '#study/progress/writing/writing.ts';
+import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
+import {
+  hasWritingContent,
+  hasWritingConflict,
+  listConflictingVersions,
+  getFieldTexts,
+} from '#study/progress/writing/writing.ts';
 import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const settle = () => new Promise((done) => setTimeout(done, 0));
 
@@ -14,8 +19,8 @@ async function open(services: FakeServices = fakeServices()) {
   await settle();
   return { services, model, stop };
 }
-const events = (services: FakeServices) => valueOf(services.progress.events());
-const stored = async (services: FakeServices) => (await valueOf(services.progress.row('note', 'here')))!;
+const events = (services: FakeServices) => unwrapValue(services.progress.events());
+const stored = async (services: FakeServices) => (await unwrapValue(services.progress.row('note', 'here')))!;
 
 test('three hundred keystrokes make one entry in the journal and one small event', async () => {
   const { services, model } = await open();
@@ -61,13 +66,20 @@ test('typing goes on without a false choice after another tab has emptied the jo
 test('a version that arrives while the learner types is kept beside theirs', async () => {
   const { services, model } = await open();
   model.type('text', 'Mine');
-  const theirs = textsWritten('note', [editOf('here', undefined, { text: 'Theirs' })], 'elsewhere');
+  const theirs = buildTextsWrittenEvents(
+    'note',
+    [buildWritingEdit('here', undefined, { text: 'Theirs' })],
+    'elsewhere',
+  );
   await services.progress.append(theirs, services.clock.now());
   await settle();
   expect(model.text('text')).toBe('Mine');
   model.type('text', 'Mine too');
   await model.save();
-  expect(rivalsOf(await stored(services), 'text').map(({ text }) => text)).toEqual(['Mine too', 'Theirs']);
+  expect(listConflictingVersions(await stored(services), 'text').map(({ text }) => text)).toEqual([
+    'Mine too',
+    'Theirs',
+  ]);
 });
 
 test('text that a full device could not save survives a reload, and is saved later', async () => {
@@ -82,26 +94,26 @@ test('text that a full device could not save survives a reload, and is saved lat
   services.breakStorage(null);
   await later.model.retry();
   expect(later.model.isSaved.value).toBe(true);
-  expect(textsOf(await stored(services))).toEqual({ text: 'Two' });
-  expect(needsChoice(await stored(services))).toBe(false);
+  expect(getFieldTexts(await stored(services))).toEqual({ text: 'Two' });
+  expect(hasWritingConflict(await stored(services))).toBe(false);
 });
 
 test('a deleted writing is gone, and a new one in its place starts afresh', async () => {
   const { services, model } = await open();
   model.type('title', 'Old');
   expect(await model.remove()).toBe(true);
-  expect(isPresent(await stored(services))).toBe(false);
+  expect(hasWritingContent(await stored(services))).toBe(false);
   model.type('text', 'New');
   await model.save();
-  expect(textsOf(await stored(services))).toEqual({ title: '', text: 'New' });
-  expect(needsChoice(await stored(services))).toBe(false);
+  expect(getFieldTexts(await stored(services))).toEqual({ title: '', text: 'New' });
+  expect(hasWritingConflict(await stored(services))).toBe(false);
 });
 
 test.each(['a', '"', 'é'])('the longest text is saved whole, even if it consists of %j', async (character) => {
   const { services, model } = await open();
   model.type('text', character.repeat(40_000));
   expect(await model.save()).toBe(true);
-  expect(textsOf(await stored(services))).toEqual({ text: character.repeat(40_000) });
+  expect(getFieldTexts(await stored(services))).toEqual({ text: character.repeat(40_000) });
 });
 
 test.each([
@@ -112,8 +124,8 @@ test.each([
   model.type('text', 'Short');
   model.type('text', text);
   expect([await model.save(), model.isSaved.value, model.text('text')]).toEqual([false, false, text]);
-  expect(textsOf(await stored(services))).toEqual({ text: 'Short' });
+  expect(getFieldTexts(await stored(services))).toEqual({ text: 'Short' });
   model.type('text', 'Shortened');
   expect([await model.save(), model.isSaved.value]).toEqual([true, true]);
-  expect(textsOf(await stored(services))).toEqual({ text: 'Shortened' });
+  expect(getFieldTexts(await stored(services))).toEqual({ text: 'Shortened' });
 });

@@ -2,9 +2,9 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
 import { renderToString } from 'preact-render-to-string';
-import { layersOf } from '#content/reference/model-order.ts';
-import type { Model, ModelsBlock } from '#content/reference/models.ts';
-import { judgedBy } from '#view/figures/model-map/model-history.ts';
+import { groupModelsIntoLayers } from '#content/reference/model-order.ts';
+import type { ConsistencyModel, ModelsBlock } from '#content/reference/models.ts';
+import { selectModelsToJudge } from '#view/figures/model-map/model-history.ts';
 import { ModelMap } from '#view/figures/model-map/model-map.tsx';
 import { announce, LiveRegion } from '#view/ui/layout/live-region.tsx';
 
@@ -13,7 +13,12 @@ afterEach(() => {
   announce('');
 });
 
-const model = (id: string, implies: readonly string[], forbiddenBy: readonly string[], why: string): Model => ({
+const model = (
+  id: string,
+  implies: readonly string[],
+  forbiddenBy: readonly string[],
+  why: string,
+): ConsistencyModel => ({
   id,
   name: id,
   meaning: `The promise of ${id}.`,
@@ -50,7 +55,7 @@ const names = () => screen.getAllByRole('button', { name: / implies / }).map((ea
 
 test('models are shown in layers with the strongest first, and each says what it implies and what implies it', () => {
   show();
-  expect(layersOf(models).map((layer) => layer.map(({ id }) => id))).toEqual([
+  expect(groupModelsIntoLayers(models).map((layer) => layer.map(({ id }) => id))).toEqual([
     ['Linear'],
     ['Sequential'],
     ['Reads', 'Writes'],
@@ -108,7 +113,7 @@ test('the next history comes from a weaker model, and the chosen model forbids i
 });
 
 test('the questions about a model use its own history and nearby ones that it forbids, and begin with either kind', () => {
-  expect(models.map((each) => judgedBy(models, each).map(({ id }) => id))).toEqual([
+  expect(models.map((each) => selectModelsToJudge(models, each).map(({ id }) => id))).toEqual([
     ['Linear', 'Sequential'],
     ['Reads', 'Writes', 'Sequential'],
     ['Reads', 'Writes'],

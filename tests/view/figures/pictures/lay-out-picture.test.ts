@@ -1,27 +1,33 @@
 /** Laws of the layouts, tried on every picture of the course. */
 import { expect, test } from 'vitest';
 import { allSections } from '#authoring/course.ts';
-import { rulesOf } from '#content/actions/actions.ts';
-import { hasKind } from '#content/figures/picture-changes.ts';
+import { getActionRules } from '#content/actions/actions.ts';
+import { isStructuredPicture } from '#content/figures/picture-changes.ts';
 import type { Picture } from '#content/figures/picture.ts';
-import { openingPicture, statesOfPicture } from '#content/lessons/step-pictures.ts';
-import { collisionsIn } from '#view/figures/pictures/collisions.ts';
-import { type Drawable, fittingWidthPx, isTable, layOut, NARROW_PX } from '#view/figures/pictures/lay-out-picture.ts';
-import { USUAL_PX } from '#view/figures/pictures/sketch.ts';
+import { buildOpeningPicture, listPictureStates } from '#content/lessons/step-pictures.ts';
+import { findSceneCollisions } from '#view/figures/pictures/collisions.ts';
+import {
+  type DrawablePicture,
+  findFittingWidthPx,
+  isTableOrLogs,
+  layOutPicture,
+  NARROW_PICTURE_WIDTH_PX,
+} from '#view/figures/pictures/lay-out-picture.ts';
+import { DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/sketch.ts';
 import { layOutTable } from '#view/figures/pictures/table-layout.ts';
-import { pinnedCourse } from '#tests/support/pinned-course.ts';
+import { getPinnedCourse } from '#tests/support/pinned-course.ts';
 
-const pictures = allSections(pinnedCourse()).flatMap(({ value: { id, steps = [] } }) =>
+const pictures = allSections(getPinnedCourse()).flatMap(({ value: { id, steps = [] } }) =>
   steps.flatMap((step) => {
-    const opening = openingPicture(steps, step);
-    const targets = (step.ask && rulesOf(step.ask).targets?.(step.ask)) ?? [];
-    return opening && hasKind(opening)
-      ? { name: `${id}#${step.id}`, states: statesOfPicture(opening, step), targets }
+    const opening = buildOpeningPicture(steps, step);
+    const targets = (step.ask && getActionRules(step.ask).targets?.(step.ask)) ?? [];
+    return opening && isStructuredPicture(opening)
+      ? { name: `${id}#${step.id}`, states: listPictureStates(opening, step), targets }
       : [];
   }),
 );
 const drawn = pictures.flatMap((each) =>
-  isTable(each.states[0]!) ? [] : { ...each, states: each.states as Drawable[] },
+  isTableOrLogs(each.states[0]!) ? [] : { ...each, states: each.states as DrawablePicture[] },
 );
 
 test('the course has tables and drawn pictures', () => {
@@ -31,7 +37,7 @@ test('the course has tables and drawn pictures', () => {
 
 test('no change alters the height of a drawn picture, or moves one of its servers', () => {
   for (const { name, states, targets } of drawn) {
-    const [first, ...later] = states.map((state) => layOut(state, states, targets, USUAL_PX));
+    const [first, ...later] = states.map((state) => layOutPicture(state, states, targets, DEFAULT_PICTURE_WIDTH_PX));
     for (const { height, scene } of later) {
       expect(height, name).toBe(first!.height);
       for (const { id, at } of scene.nodes ?? []) {
@@ -43,9 +49,9 @@ test('no change alters the height of a drawn picture, or moves one of its server
 
 test('no change alters the columns or the number of rows of a table', () => {
   for (const { name, states, targets } of pictures) {
-    const tables = states.filter(isTable);
+    const tables = states.filter(isTableOrLogs);
     const shapes = tables.map((state) => {
-      const { widthsPx, rows } = layOutTable(state, tables, USUAL_PX, targets);
+      const { widthsPx, rows } = layOutTable(state, tables, DEFAULT_PICTURE_WIDTH_PX, targets);
       return JSON.stringify([widthsPx, rows.length]);
     });
     expect(new Set(shapes).size, name).toBeLessThanOrEqual(1);
@@ -54,9 +60,10 @@ test('no change alters the columns or the number of rows of a table', () => {
 
 test('with larger text, words grow, but only as far as nothing collides', () => {
   for (const { name, states, targets } of drawn) {
-    const widthPx = fittingWidthPx(states, targets, 213);
-    expect(widthPx, name).toBeLessThanOrEqual(NARROW_PX);
-    for (const state of states) expect(collisionsIn(layOut(state, states, targets, widthPx)), name).toEqual([]);
+    const widthPx = findFittingWidthPx(states, targets, 213);
+    expect(widthPx, name).toBeLessThanOrEqual(NARROW_PICTURE_WIDTH_PX);
+    for (const state of states)
+      expect(findSceneCollisions(layOutPicture(state, states, targets, widthPx)), name).toEqual([]);
   }
 });
 
@@ -66,7 +73,7 @@ test('an arrow ends outside the ring of a node that can be tapped, from whicheve
   const wires = ends.map(({ id }) => ({ from: 'from', to: id, hasArrow: true as const }));
   const picture: Picture = { kind: 'network', meaning: '', places: ['from right', 'below across'], nodes, wires };
   const targets = ends.map(({ id }) => ({ id, name: id }));
-  const { scene, areaOf } = layOut(picture, [picture], targets, USUAL_PX);
+  const { scene, areaOf } = layOutPicture(picture, [picture], targets, DEFAULT_PICTURE_WIDTH_PX);
   for (const [index, target] of targets.entries()) {
     const { at, size } = areaOf(target)!;
     const [x, y] = scene.wires![index]!.to as readonly [number, number];
@@ -77,7 +84,9 @@ test('an arrow ends outside the ring of a node that can be tapped, from whicheve
 
 test('spans and bars are to scale', () => {
   const lengths = (picture: Picture) =>
-    layOut(picture as Drawable, [picture], [], USUAL_PX).scene.bars!.map(({ size }) => size[0]);
+    layOutPicture(picture as DrawablePicture, [picture], [], DEFAULT_PICTURE_WIDTH_PX).scene.bars!.map(
+      ({ size }) => size[0],
+    );
   const bars = [10, 30].map((value) => ({ id: `of-${value}`, label: 'x', value }));
   const spans = [10, 30].map((to) => ({ row: 'a', from: 0, to }));
   for (const [short, long] of [
@@ -104,7 +113,10 @@ test('the names of two lines never collide, wherever the lines and a limit end',
         })),
         limits: [{ id: 'capacity', label: 'capacity', value: 300 }],
       };
-      expect(collisionsIn(layOut(chart, [chart], [], NARROW_PX)), `${sent} and ${served}`).toEqual([]);
+      expect(
+        findSceneCollisions(layOutPicture(chart, [chart], [], NARROW_PICTURE_WIDTH_PX)),
+        `${sent} and ${served}`,
+      ).toEqual([]);
     }
   }
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { boardMoves } from '#simulation/puzzles/board-moves.ts';
+import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 
 /** A game of which only the moves and their sentences matter. */
@@ -11,7 +11,7 @@ const gameOf = (sentences: readonly string[]): Game =>
     handles: (_: unknown, step: number) => [{ on: 'node', node: step, verb: sentences[step] }],
   }) as unknown as Game;
 
-const said = (sentences: readonly string[]) => boardMoves(gameOf(sentences), null).map(({ sentence }) => sentence);
+const said = (sentences: readonly string[]) => listBoardMoves(gameOf(sentences), null).map(({ sentence }) => sentence);
 
 test('moves with the same description are numbered', () => {
   expect(said(['A’s read reaches B', 'A crashes', 'A’s read reaches B'])).toEqual([
@@ -29,7 +29,7 @@ test('a move that breaks a limit of the puzzle is offered only if it reaches the
     isWithin: (state: unknown) => state !== 1,
   };
   const offered = (isGoal?: (state: unknown) => boolean) =>
-    boardMoves(game as unknown as Game, null, isGoal).map(({ sentence }) => sentence);
+    listBoardMoves(game as unknown as Game, null, isGoal).map(({ sentence }) => sentence);
   expect(offered()).toEqual(['A ticks', 'B ticks']);
   expect(offered((state) => state === 1)).toEqual(['A ticks', 'A ticks too far', 'B ticks']);
 });

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { finalBoard } from '#view/figures/play/final-board.ts';
-import { marksOn } from '#view/figures/play/marks.ts';
-import { nodeSentences, nodeView } from '#view/figures/board/node-view.ts';
+import { buildFinalBoard } from '#view/figures/play/final-board.ts';
+import { getNodeMarks } from '#view/figures/play/marks.ts';
+import { describeNodeView, buildNodeView } from '#view/figures/board/node-view.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { startOf } from '#simulation/puzzles/round-paths.ts';
+import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
-import { loadedGame } from '#tests/support/loaded-game.ts';
+import { loadGameOrThrow } from '#tests/support/loaded-game.ts';
 
 async function played(system: PuzzleSystem, start: string[]) {
-  const game = await loadedGame(system);
-  const { replay } = replayAll(game.system, startOf(game, { start }));
+  const game = await loadGameOrThrow(system);
+  const { replay } = replayAll(game.system, resolveOpeningPath(game, { start }));
   expect(replay.moves).toHaveLength(start.length);
   return { game, replay, board: game.board(lastState(replay)) };
 }
@@ -24,13 +24,13 @@ const bothTriesArrive = [
 test('the winning board shows the messages that decided it, although they have arrived, and counts the others', async () => {
   const system = { protocol: 'request-response', broken: 'noIdempotencyKey', options: { answersLater: false } };
   const { game, replay } = await played(system, bothTriesArrive);
-  const { state, leftOut } = finalBoard(game, replay, ['pay 20', 'pay 20']);
+  const { state, leftOut } = buildFinalBoard(game, replay, ['pay 20', 'pay 20']);
   expect(state.messages).toMatchObject([
     { brief: 'pay 20, try 1', hasArrived: true },
     { brief: 'pay 20, try 2', hasArrived: true },
   ]);
   expect(leftOut).toBe(2);
-  expect(finalBoard(game, replay).state.messages.map(({ brief }) => brief)).toEqual([
+  expect(buildFinalBoard(game, replay).state.messages.map(({ brief }) => brief)).toEqual([
     'charged, try 1',
     'charged, try 2',
   ]);
@@ -59,9 +59,9 @@ test('messages have kinds, fade once they no longer matter, and a read says whet
 
 test('a cause is only marked on the machines that sent the evidence', async () => {
   const { game, replay } = await played({ protocol: 'request-response' }, bothTriesArrive);
-  const { state, senders } = finalBoard(game, replay, ['pay 20']);
+  const { state, senders } = buildFinalBoard(game, replay, ['pay 20']);
   const marking = { pieces: ['charges'], causes: { pieces: ['try'], senders }, meaning: 'broken' } as const;
-  expect(Object.fromEntries(state.nodes.map(({ name }, self) => [name, marksOn(self, marking)]))).toEqual({
+  expect(Object.fromEntries(state.nodes.map(({ name }, self) => [name, getNodeMarks(self, marking)]))).toEqual({
     Shop: ['charges'],
     Customer: ['charges', 'try'],
   });
@@ -73,14 +73,14 @@ test('a good try can end with the move that a rule forbids', async () => {
     'S1 appends a new entry to its log',
     'S1 copies an entry to S2',
   ]);
-  expect(finalBoard(game, replay, ['S3 tries to win term 2 with S2’s vote']).refused).toMatchObject([
+  expect(buildFinalBoard(game, replay, ['S3 tries to win term 2 with S2’s vote']).refused).toMatchObject([
     { handle: { node: 2 }, rule: expect.stringContaining('refuses its vote') },
   ]);
   // The words of release 37c2a1b7.
-  expect(finalBoard(game, replay, ['S3 tries to win term 2 with S2']).refused).toHaveLength(1);
+  expect(buildFinalBoard(game, replay, ['S3 tries to win term 2 with S2']).refused).toHaveLength(1);
 });
 
 test('a machine that is drawn as failed is never read out as up', async () => {
   const { board } = await played({ protocol: 'latency-outage' }, ['The replica in California fails']);
-  expect(nodeSentences(nodeView(board.nodes[0]!))).toMatch(/^California is down/);
+  expect(describeNodeView(buildNodeView(board.nodes[0]!))).toMatch(/^California is down/);
 });

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import type { Run } from '#content/figures/figure.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { runOfGame } from '#view/figures/play/game-to-run.ts';
-import { playSaid } from '#tests/simulation/puzzles/shop-game.ts';
-import { loadedGame } from '#tests/support/loaded-game.ts';
+import { gameToRun } from '#view/figures/play/game-to-run.ts';
+import { playSentences } from '#tests/simulation/puzzles/shop-game.ts';
+import { loadGameOrThrow } from '#tests/support/loaded-game.ts';
 
 /** The picture after the moves that these sentences describe. */
 async function pictureOf(system: PuzzleSystem, moves: readonly string[]): Promise<Run> {
-  const game = await loadedGame(system);
-  return runOfGame(game, playSaid(game, moves));
+  const game = await loadGameOrThrow(system);
+  return gameToRun(game, playSentences(game, moves));
 }
 
 const elected = 'S1 wins an election with the votes of S1 and S2';

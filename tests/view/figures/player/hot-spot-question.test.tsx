@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { HotSpotList, HotSpotRun } from '#view/figures/player/hot-spot-question.tsx';
 import { sampleFigure } from '../sample-figure.ts';
 
@@ -42,7 +42,7 @@ test('the steps have no numbers that could be mistaken for those of the spots', 
   const { container } = show(null, false);
   fireEvent.click(screen.getByText('Steps as text'));
   const steps = [...container.querySelectorAll('details ul > li')].map((step) => step.textContent);
-  expect(steps).toEqual(run.events.map(({ text }) => plainText(text)));
+  expect(steps).toEqual(run.events.map(({ text }) => markupToPlainText(text)));
 });
 
 test('a picture that is taller than its frame is shown from its beginning', () => {

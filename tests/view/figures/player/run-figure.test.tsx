@@ -2,10 +2,10 @@
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/preact';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Figure } from '#content/figures/figure.ts';
-import { repeatedSteps } from '#content/figures/second-run.ts';
+import { countRepeatedSteps } from '#content/figures/second-run.ts';
 import { RunDialog } from '#view/figures/player/run-dialog.tsx';
 import { RunFigure } from '#view/figures/player/run-figure.tsx';
-import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderWithServices } from '#tests/support/fake-services.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { sampleFigure } from '../sample-figure.ts';
 
@@ -20,7 +20,7 @@ afterEach(() => {
 
 function replay(run: Figure = sampleFigure, from = run.events.length - 1) {
   const services = fakeServices();
-  const view = renderWith(services, <RunDialog run={run} title={run.title} from={from} onClose={() => {}} />);
+  const view = renderWithServices(services, <RunDialog run={run} title={run.title} from={from} onClose={() => {}} />);
   return { ...view, services };
 }
 
@@ -96,7 +96,7 @@ test('a step can be chosen in the text or in the picture, and is then marked as 
 
 test('the replay of a second run begins with the first step in which it differs', () => {
   const events = sampleFigure.events.map((event, index) => (index < 2 ? event : { ...event, text: 'Now with a key.' }));
-  replay({ ...sampleFigure, events }, repeatedSteps(sampleFigure, { events }));
+  replay({ ...sampleFigure, events }, countRepeatedSteps(sampleFigure, { events }));
   expect(picture()).toContain('3 of 5 steps shown');
 });
 

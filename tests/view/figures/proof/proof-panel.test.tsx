@@ -1,12 +1,12 @@
 // @vitest-environment happy-dom
 import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { figureClaims } from '#authoring/prove/figure-claims.ts';
+import { loadFigureClaims } from '#authoring/prove/figure-claims.ts';
 import { ProofPanel } from '#view/figures/proof/proof-panel.tsx';
 import type { SearchOutcome } from '#device/services/simulation/search-service.ts';
 import { ServicesContext } from '#device/services/services.ts';
 import { announce, LiveRegion } from '#view/ui/layout/live-region.tsx';
-import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderWithServices } from '#tests/support/fake-services.tsx';
 
 beforeEach(() => announce(''));
 
@@ -159,11 +159,11 @@ test('if the code of the search cannot be loaded, the panel says so, and the rea
 });
 
 test('a stored answer needs no search, and says where its limits were tighter than those of the figure', async () => {
-  const { simulation } = figureClaims(process.cwd()).find(
+  const { simulation } = loadFigureClaims(process.cwd()).find(
     ({ section, simulation: { breaks } }) => section === 'elections-nobody-needs' && !breaks,
   )!;
   const services = fakeServices();
-  renderWith(services, <ProofPanel question={simulation} />);
+  renderWithServices(services, <ProofPanel question={simulation} />);
   await press('Can a committed entry be lost?');
   await waitFor(() => expect(text()).toContain('although the solver had tighter limits than this run.'));
   expect(text()).toContain('it does not cover runs that lose many of them');

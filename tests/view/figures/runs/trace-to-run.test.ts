@@ -1,37 +1,37 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { runErrors } from '#authoring/lint/runs.ts';
+import { findRunErrors } from '#authoring/lint/runs.ts';
 import type { Run } from '#content/figures/figure.ts';
-import { runOfTrace } from '#view/figures/runs/trace-to-run.ts';
+import { traceToRun } from '#view/figures/runs/trace-to-run.ts';
 import { requestResponseEntry } from '#simulation/protocols/request-response/entry.ts';
-import type { CatalogEntry, Example } from '#simulation/protocols/kit/catalog-entry.ts';
-import { catalog } from '#simulation/protocols/catalog.ts';
-import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import type { CatalogEntry, ProtocolExample } from '#simulation/protocols/kit/catalog-entry.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
+import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
-import { schedule, type Happening } from '#simulation/simulator/schedule.ts';
+import { schedule, type TimedMove } from '#simulation/simulator/schedule.ts';
 
 const options = { scale: 10, showsClocks: true, showsTimers: ['retry timer', 'watch timer'] };
 const LONGEST = 120;
 
-function pictureOf<P extends AnyProtocol>({ config, timed }: Example<P>, seed: number): Run {
+function pictureOf<P extends AnyProtocol>({ config, timed }: ProtocolExample<P>, seed: number): Run {
   const start = initialWorld(config);
-  const happenings: Happening<P>[] = [];
+  const happenings: TimedMove<P>[] = [];
   for (const happening of schedule(config, seed, timed, start)) {
     if (happenings.length === LONGEST) break;
     happenings.push(happening);
   }
-  return runOfTrace(config, start, happenings, options);
+  return traceToRun(config, start, happenings, options);
 }
 
-const entries: readonly CatalogEntry[] = await Promise.all(Object.values(catalog).map((load) => load()));
+const entries: readonly CatalogEntry[] = await Promise.all(Object.values(protocolCatalog).map((load) => load()));
 
 test.each(entries)('the picture of any run of $name shows only what can happen', (entry) => {
   const rules = [undefined, ...Object.keys(entry.brokenRules)];
   fc.assert(
     fc.property(fc.nat({ max: 1_000 }), fc.constantFrom(...rules), (seed, broken) => {
       const example = entry.example(broken);
-      expect(runErrors(pictureOf(example, seed))).toEqual([]);
+      expect(findRunErrors(pictureOf(example, seed))).toEqual([]);
     }),
     { numRuns: 15 },
   );
@@ -53,10 +53,10 @@ test('if a message arrives twice, the first arrival is described as a copy', () 
   const happenings = ['request', 'duplicate', 'deliver'].map((kind, index) => {
     const packet = world.network.find(({ to }) => to === 0);
     const move = kind === 'request' ? { kind, node: 1 } : { kind, packet };
-    world = apply(config, world, move as Move<typeof config.protocol>);
+    world = applyMove(config, world, move as Move<typeof config.protocol>);
     return { at: index + 1, move: move as Move<typeof config.protocol>, world };
   });
-  const { events } = runOfTrace(config, start, happenings, { ...options, showsClocks: false });
+  const { events } = traceToRun(config, start, happenings, { ...options, showsClocks: false });
   const arrivals = events.filter((event) => event.kind === 'message' && event.to === 'n0');
   expect(arrivals.map((event) => 'label' in event && [event.at, event.label])).toEqual([
     [10, 'copy of Pay(20, try 1)'],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { bendOf, seatsIn } from '#view/figures/stage/board-layout.ts';
-import { distanceFromLine, RIM } from '#view/figures/stage/stage-geometry.ts';
+import { findBendPoint, layOutSeats } from '#view/figures/stage/board-layout.ts';
+import { distanceFromLine, NODE_OUTER_RADIUS } from '#view/figures/stage/stage-geometry.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 
 const nodes = Array.from('ABCDEFGH', (name): BoardNode => ({
@@ -18,14 +18,15 @@ const rows = [
 test.each([296, 336, 600])(
   'at %i px, an arrow within a row touches no third node, so it never looks like a chain',
   (width) => {
-    const seats = seatsIn({ width, height: 240 }, nodes, rows, []);
+    const seats = layOutSeats({ width, height: 240 }, nodes, rows, []);
     const at = (node: number) => seats[node]!.place.at;
     for (const row of rows) {
       for (const from of row) {
         for (const to of row.filter((node) => node !== from)) {
-          const bend = bendOf([from, to], seats) ?? at(to);
+          const bend = findBendPoint([from, to], seats) ?? at(to);
           for (const third of row.filter((node) => node !== from && node !== to)) {
-            for (const end of [from, to]) expect(distanceFromLine(at(third), at(end), bend)).toBeGreaterThan(RIM);
+            for (const end of [from, to])
+              expect(distanceFromLine(at(third), at(end), bend)).toBeGreaterThan(NODE_OUTER_RADIUS);
           }
         }
       }

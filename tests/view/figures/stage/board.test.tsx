@@ -2,38 +2,38 @@
 import { cleanup, createEvent, fireEvent, render, screen, within } from '@testing-library/preact';
 import { useMemo, useState } from 'preact/hooks';
 import { expect, test, vi } from 'vitest';
-import { beginPlay, makeMove } from '#simulation/puzzles/play.ts';
-import { boardMoves } from '#simulation/puzzles/board-moves.ts';
-import { boardOfReplay } from '#view/figures/play/replay-board.ts';
+import { startPlay, playMove } from '#simulation/puzzles/play.ts';
+import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
+import { buildReplayBoard } from '#view/figures/play/replay-board.ts';
 import { Board } from '#view/figures/stage/board.tsx';
-import { sceneryOf, sceneryOfGame } from '#view/figures/stage/scenery.ts';
+import { buildScenery, buildGameScenery } from '#view/figures/stage/scenery.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { latencyMapGame } from '#simulation/puzzles/games/latency-map-game.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
-import { gameOfShop } from '#tests/simulation/puzzles/shop-game.ts';
+import { createShopGame } from '#tests/simulation/puzzles/shop-game.ts';
 
 /** Shows a customer and a shop that can be played with. */
 function show(varied: Partial<PuzzleSystem> = {}) {
-  const game = gameOfShop(varied);
-  const scenery = sceneryOfGame(game, []);
+  const game = createShopGame(varied);
+  const scenery = buildGameScenery(game, []);
   const Played = () => {
-    const [play, setPlay] = useState(() => beginPlay(game.system));
+    const [play, setPlay] = useState(() => startPlay(game.system));
     const state = lastState(play.replay);
-    const board = useMemo(() => boardOfReplay(game, play.replay), [play]);
+    const board = useMemo(() => buildReplayBoard(game, play.replay), [play]);
     return (
       <Board
         {...board}
         scenery={scenery}
-        moves={boardMoves(game, state)}
-        onMove={(index) => setPlay(makeMove(game.system, play, index))}
+        moves={listBoardMoves(game, state)}
+        onMove={(index) => setPlay(playMove(game.system, play, index))}
       />
     );
   };
   render(<Played />);
 }
 
-const still = (state: BoardState) => ({ state, scenery: sceneryOf([{ board: state }]) });
+const still = (state: BoardState) => ({ state, scenery: buildScenery([{ board: state }]) });
 const inboxes = () => [...document.querySelectorAll<HTMLElement>('[data-inbox]')];
 const chip = 'pay 20, try 1, key k1 Customer → Shop';
 

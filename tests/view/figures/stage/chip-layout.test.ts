@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { seatsIn } from '#view/figures/stage/board-layout.ts';
-import { placeChips, type ChipPlan } from '#view/figures/stage/chip-layout.ts';
-import { chipsOf } from '#view/figures/board/chips.ts';
-import { machineRows } from '#view/figures/stage/machine-rows.ts';
-import { overlap, TARGET, targetOf, type StageBox } from '#view/figures/stage/stage-geometry.ts';
-import { FOLD } from '#view/figures/stage/use-board-controls.ts';
+import { layOutSeats } from '#view/figures/stage/board-layout.ts';
+import { layOutChips, type ChipLayoutInput } from '#view/figures/stage/chip-layout.ts';
+import { buildMessageChips } from '#view/figures/board/chips.ts';
+import { splitMachineRows } from '#view/figures/stage/machine-rows.ts';
+import { boxesOverlap, TAP_TARGET_SIZE, getNodeHitBox, type StageBox } from '#view/figures/stage/stage-geometry.ts';
+import { COLLAPSED_MESSAGES_KEY } from '#view/figures/stage/use-board-controls.ts';
 import type { BoardMessage, BoardNode, BoardState } from '#simulation/simulator/board.ts';
 
 const nodesOf = (count: number): BoardNode[] =>
@@ -25,7 +25,7 @@ test('one send is one chip, however many receivers it has, and what no longer ma
     message(1, 2, 'vote?'),
     { ...message(2, 0, 'no'), isIdle: true },
   ];
-  expect(chipsOf({ nodes: nodesOf(3), messages }).map(({ label, route }) => `${label} ${route}`)).toEqual([
+  expect(buildMessageChips({ nodes: nodesOf(3), messages }).map(({ label, route }) => `${label} ${route}`)).toEqual([
     'vote? A → B C',
     'vote? B → C',
   ]);
@@ -33,7 +33,7 @@ test('one send is one chip, however many receivers it has, and what no longer ma
 
 test('messages that look the same on one wire also show what tells them apart', () => {
   const labels = (...requests: number[]) =>
-    chipsOf({
+    buildMessageChips({
       nodes: nodesOf(2),
       messages: requests.map((each) => message(0, 1, 'value?', `A’s query (request ${each})`)),
     }).map(({ label }) => label);
@@ -52,27 +52,27 @@ const plans = fc
     }),
     choice: fc.nat(),
   })
-  .map(({ count, width, height, sent, choice }): ChipPlan => {
+  .map(({ count, width, height, sent, choice }): ChipLayoutInput => {
     const messages = sent.map(([from, skip, brief]) =>
       message(from % count, (from + 1 + (skip % (count - 1))) % count, brief),
     );
     const state: BoardState = { nodes: nodesOf(count), messages };
     const room = { width, height };
-    const chips = chipsOf(state);
+    const chips = buildMessageChips(state);
     return {
       room,
       chips,
-      seats: seatsIn(
+      seats: layOutSeats(
         room,
         state.nodes,
-        machineRows(state),
+        splitMachineRows(state),
         messages.map(({ from, to }) => [from, to]),
       ),
       selected: chips[choice % chips.length]?.key,
       stuck: [],
       hasFolded: false,
       obstacles: [],
-      sizeOf: (chip) => [chip ? 40 + 6 * chip.label.length : 62, TARGET],
+      sizeOf: (chip) => [chip ? 40 + 6 * chip.label.length : 62, TAP_TARGET_SIZE],
       earlier: new Map(),
     };
   });
@@ -81,13 +81,16 @@ const seeded = { seed: 50, numRuns: 60 };
 test('no chip covers a node, another chip or an inbox of the selected chip, and the fold takes those without room', () => {
   fc.assert(
     fc.property(plans, (plan) => {
-      const places = placeChips(plan);
+      const places = layOutChips(plan);
       const selected = plan.chips.find(({ key }) => key === plan.selected)!;
-      const inboxes = selected.messages.map(({ to }): StageBox => [plan.seats[to]!.inbox, [TARGET, TARGET]]);
-      const boxes = [...plan.seats.map(({ place }) => targetOf(place)), ...inboxes, ...places.values()];
-      expect(boxes.filter((box, index) => boxes.slice(0, index).some((other) => overlap(box, other)))).toEqual([]);
+      const inboxes = selected.messages.map(({ to }): StageBox => [
+        plan.seats[to]!.inbox,
+        [TAP_TARGET_SIZE, TAP_TARGET_SIZE],
+      ]);
+      const boxes = [...plan.seats.map(({ place }) => getNodeHitBox(place)), ...inboxes, ...places.values()];
+      expect(boxes.filter((box, index) => boxes.slice(0, index).some((other) => boxesOverlap(box, other)))).toEqual([]);
       expect(places.has(selected.key)).toBe(true);
-      expect(places.has(FOLD)).toBe(plan.chips.some(({ key }) => !places.has(key)));
+      expect(places.has(COLLAPSED_MESSAGES_KEY)).toBe(plan.chips.some(({ key }) => !places.has(key)));
     }),
     seeded,
   );
@@ -96,9 +99,9 @@ test('no chip covers a node, another chip or an inbox of the selected chip, and 
 test('when another chip goes, the selected one stays in its place', () => {
   fc.assert(
     fc.property(plans, (plan) => {
-      const earlier = placeChips(plan);
+      const earlier = layOutChips(plan);
       const gone = plan.chips.find(({ key }) => key !== plan.selected);
-      const places = placeChips({ ...plan, chips: plan.chips.filter((chip) => chip !== gone), earlier });
+      const places = layOutChips({ ...plan, chips: plan.chips.filter((chip) => chip !== gone), earlier });
       expect(places.get(plan.selected!)).toEqual(earlier.get(plan.selected!));
     }),
     seeded,
@@ -106,26 +109,33 @@ test('when another chip goes, the selected one stays in its place', () => {
 });
 
 /** Four nodes on a low stage, with a wide chip for each of these words. The last one is selected. */
-function lowStage(...briefs: string[]): ChipPlan {
+function lowStage(...briefs: string[]): ChipLayoutInput {
   const messages = briefs.map((brief) => message(2, 1, brief));
   const state: BoardState = { nodes: nodesOf(4), messages };
   const room = { width: 336, height: 184 };
-  const chips = chipsOf(state);
-  const seats = seatsIn(room, state.nodes, machineRows(state), []);
+  const chips = buildMessageChips(state);
+  const seats = layOutSeats(room, state.nodes, splitMachineRows(state), []);
   const rest = { stuck: [], hasFolded: false, obstacles: [], earlier: new Map() };
-  return { ...rest, room, chips, seats, selected: chips.at(-1)?.key, sizeOf: (chip) => [chip ? 150 : 62, TARGET] };
+  return {
+    ...rest,
+    room,
+    chips,
+    seats,
+    selected: chips.at(-1)?.key,
+    sizeOf: (chip) => [chip ? 150 : 62, TAP_TARGET_SIZE],
+  };
 }
 
 test('a wide chip in the middle of a low stage does not crowd out the only other one', () => {
   const plan = lowStage('write x', 'token 2');
-  expect(new Set(placeChips(plan).keys())).toEqual(new Set(plan.chips.map(({ key }) => key)));
+  expect(new Set(layOutChips(plan).keys())).toEqual(new Set(plan.chips.map(({ key }) => key)));
 });
 
 test('where room is short, a chip that cannot arrive is folded first, and then one that was not in view', () => {
   const plan = lowStage('a', 'b', 'c', 'd', 'e', 'f', 'g');
   const [oldest, ...others] = plan.chips.map(({ key }) => key) as [string, ...string[]];
-  expect(placeChips(plan).has(oldest)).toBe(false);
-  expect(placeChips({ ...plan, stuck: others }).has(oldest)).toBe(true);
-  const earlier = placeChips({ ...plan, chips: plan.chips.slice(0, 1), selected: oldest });
-  expect(placeChips({ ...plan, earlier }).has(oldest)).toBe(true);
+  expect(layOutChips(plan).has(oldest)).toBe(false);
+  expect(layOutChips({ ...plan, stuck: others }).has(oldest)).toBe(true);
+  const earlier = layOutChips({ ...plan, chips: plan.chips.slice(0, 1), selected: oldest });
+  expect(layOutChips({ ...plan, earlier }).has(oldest)).toBe(true);
 });

@@ -1,20 +1,20 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
-import { gameFor } from '#authoring/loaded-protocols.ts';
-import { solutionOf } from '#authoring/prove/step-moves.ts';
-import type { AskOf } from '#content/lessons/step.ts';
-import { boardOfReplay } from '#view/figures/play/replay-board.ts';
-import { boardMoves } from '#simulation/puzzles/board-moves.ts';
-import { stepPlay } from '#view/figures/play/step-play.ts';
+import { createGameSync } from '#authoring/loaded-protocols.ts';
+import { solveMoveStep } from '#authoring/prove/step-moves.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import { buildReplayBoard } from '#view/figures/play/replay-board.ts';
+import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
+import { createStepPlay } from '#view/figures/play/step-play.ts';
 import { Board } from '#view/figures/stage/board.tsx';
-import { sceneryOfGame, type Scenery } from '#view/figures/stage/scenery.ts';
-import { settingOfStep } from '#view/figures/timeline/step-story.ts';
-import { startOf } from '#simulation/puzzles/round-paths.ts';
+import { buildGameScenery, type Scenery } from '#view/figures/stage/scenery.ts';
+import { buildStepBoardConfig } from '#view/figures/timeline/step-story.ts';
+import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 
 /** A has accepted x in ballot 1, and C has just begun ballot 3. */
-const overtaking: AskOf<'move'> = {
+const overtaking: StepActionOf<'move'> = {
   kind: 'move',
   prompt: 'How can z still be chosen?',
   system: { protocol: 'paxos', moves: ['request', 'deliver'] },
@@ -28,25 +28,27 @@ const overtaking: AskOf<'move'> = {
   moves: 3,
   missed: 'No.',
 };
-const loaded = gameFor(overtaking.system);
+const loaded = createGameSync(overtaking.system);
 if (!loaded.ok) throw new Error(loaded.error.reason);
 const game = loaded.value;
-const start = startOf(game, overtaking);
+const start = resolveOpeningPath(game, overtaking);
 
 function show(scenery: Scenery, path = start) {
   cleanup();
   const { replay } = replayAll(game.system, path);
-  const moves = boardMoves(game, lastState(replay));
+  const moves = listBoardMoves(game, lastState(replay));
   const onMove = vi.fn();
-  render(<Board {...boardOfReplay(game, replay)} scenery={scenery} moves={moves} onMove={onMove} />);
+  render(<Board {...buildReplayBoard(game, replay)} scenery={scenery} moves={moves} onMove={onMove} />);
   return { moves, onMove };
 }
 
-function stepWith(keys: Partial<AskOf<'move'>>): Scenery {
-  const solution = solutionOf(overtaking);
+function stepWith(keys: Partial<StepActionOf<'move'>>): Scenery {
+  const solution = solveMoveStep(overtaking);
   if (!solution.ok) throw new Error(solution.error);
-  const { hides } = settingOfStep(stepPlay(game, { ...overtaking, solution: solution.value, ...keys })).telling;
-  return sceneryOfGame(game, start, hides);
+  const { hides } = buildStepBoardConfig(
+    createStepPlay(game, { ...overtaking, solution: solution.value, ...keys }),
+  ).telling;
+  return buildGameScenery(game, start, hides);
 }
 
 const texts = (elements: Iterable<Element>) => [...elements].map(({ textContent }) => textContent?.trim());
@@ -54,7 +56,7 @@ const headings = () => texts(screen.getAllByRole('rowheader'));
 const chips = () => texts(document.querySelectorAll('[data-chip] b')).toSorted();
 
 test('servers of one kind share a table with headings, whose cells have names, and have no tags', () => {
-  show(sceneryOfGame(game, start));
+  show(buildGameScenery(game, start));
   const table = within(screen.getByRole('table', { name: 'Server state' }));
   expect(texts(table.getAllByRole('columnheader'))).toEqual(['A', 'B', 'C']);
   expect(table.getByRole('row', { name: 'accepted x at 1 none none' })).toBeTruthy();
@@ -63,18 +65,18 @@ test('servers of one kind share a table with headings, whose cells have names, a
 });
 
 test('the table has all its rows before any server holds anything', () => {
-  const scenery = sceneryOfGame(game, start);
+  const scenery = buildGameScenery(game, start);
   const rows = [[], start].map((path) => (show(scenery, path), headings()));
   expect(rows).toEqual(rows.map(() => ['state', 'promised', 'accepted', 'wants', 'answered by']));
 });
 
 test('a screen reader hears a fact in the table or with its server, but never in both places', () => {
-  show(sceneryOfGame(game, start, ['promised']));
+  show(buildGameScenery(game, start, ['promised']));
   expect(headings()).not.toContain('promised');
   expect(screen.getByText(/^A is up/).textContent).toMatch(/On disk: promised ballot 1\./);
 });
 
-test.each<[Partial<AskOf<'move'>>, string[]]>([
+test.each<[Partial<StepActionOf<'move'>>, string[]]>([
   [{}, ['promised', 'accepted']],
   [{ shows: ['role', 'accepted'] }, ['state', 'accepted']],
   [{ hides: ['role', 'wants'] }, ['promised', 'accepted', 'answered by']],
@@ -84,13 +86,15 @@ test.each<[Partial<AskOf<'move'>>, string[]]>([
 });
 
 test('a message stays in view although its sender has sent a newer one', () => {
-  show(sceneryOfGame(game, start));
+  show(buildGameScenery(game, start));
   expect(chips()).toEqual(['accept x at 1', 'prepare 1', 'prepare 3']);
 });
 
 test('the oldest of four messages is folded, and the fold still delivers it', () => {
-  const busy = startOf(game, { start: [...overtaking.start!, 'C’s prepare request for ballot 3 reaches B'] });
-  const { moves, onMove } = show(sceneryOfGame(game, busy), busy);
+  const busy = resolveOpeningPath(game, {
+    start: [...overtaking.start!, 'C’s prepare request for ballot 3 reaches B'],
+  });
+  const { moves, onMove } = show(buildGameScenery(game, busy), busy);
   fireEvent.click(screen.getByText('1 more message'));
   fireEvent.click(screen.getByText('Deliver'));
   const old = moves.find(({ sentence }) => sentence === 'A’s prepare request for ballot 1 reaches C');

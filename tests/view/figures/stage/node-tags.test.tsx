@@ -2,16 +2,16 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { Board } from '#view/figures/stage/board.tsx';
-import { sceneryOf } from '#view/figures/stage/scenery.ts';
+import { buildScenery } from '#view/figures/stage/scenery.ts';
 import { initialWorld } from '#simulation/simulator/apply.ts';
-import type { Cell } from '#simulation/simulator/node-summary.ts';
+import type { SummaryCell } from '#simulation/simulator/node-summary.ts';
 import type { Protocol } from '#simulation/simulator/protocol.ts';
-import { boardOf, type BoardState } from '#simulation/simulator/board.ts';
+import { buildBoardState, type BoardState } from '#simulation/simulator/board.ts';
 import { noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 
 interface Durable {
   readonly votedFor: string;
-  readonly log: readonly Cell[];
+  readonly log: readonly SummaryCell[];
 }
 interface Volatile {
   readonly votes: number;
@@ -60,13 +60,13 @@ interface Shown {
 
 function show(world: World<Voting>, { before, hides, marks, messages = [], canCrash = true }: Shown = {}) {
   cleanup();
-  const state = { ...boardOf(config, world, false), messages };
-  const scenery = { ...sceneryOf([{ board: state }], hides), showsDisk: canCrash };
+  const state = { ...buildBoardState(config, world, false), messages };
+  const scenery = { ...buildScenery([{ board: state }], hides), showsDisk: canCrash };
   render(
     <Board
       state={state}
       scenery={scenery}
-      before={before && boardOf(config, before, false)}
+      before={before && buildBoardState(config, before, false)}
       marks={marks && { pieces: marks, meaning: 'broken' }}
     />,
   );

@@ -1,18 +1,18 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { releases } from '#tests/released/samples.ts';
-import { courseOfCommit, lacksHistory } from '#tests/support/other-commits.ts';
-import { collisionsOf, fixedRuns, layoutOf, misorderedIn } from './fixed-runs.ts';
+import { ensureCommitCourse, isGitHistoryMissing } from '#tests/support/other-commits.ts';
+import { listLabelCollisions, listFixedRuns, layOutFixedRun, findMisorderedEvents } from './fixed-runs.ts';
 
 afterEach(() => void vi.unstubAllEnvs());
 
-test.skipIf(lacksHistory(...releases)).each(releases)(
+test.skipIf(isGitHistoryMissing(...releases)).each(releases)(
   'the runs of the course of %s lay out in order, without collisions',
   (release) => {
-    vi.stubEnv('COURSE', courseOfCommit(release));
-    const runs = fixedRuns();
+    vi.stubEnv('COURSE', ensureCommitCourse(release));
+    const runs = listFixedRuns();
     expect(runs).not.toEqual([]);
     for (const { name, run } of runs) {
-      expect.soft([...misorderedIn(run), ...collisionsOf(layoutOf(run))], name).toEqual([]);
+      expect.soft([...findMisorderedEvents(run), ...listLabelCollisions(layOutFixedRun(run))], name).toEqual([]);
     }
   },
 );

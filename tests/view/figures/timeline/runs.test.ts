@@ -1,31 +1,44 @@
 /** Compares what the timeline draws with the `Run` that it was given, for every source of runs. */
 import { describe, expect, test } from 'vitest';
-import { hashText, randomFrom } from '#base/random.ts';
+import { hashText, createRandom } from '#base/random.ts';
 import type { Point } from '#content/figures/drawing.ts';
 import type { Run, RunEvent } from '#content/figures/figure.ts';
-import { runOfGame } from '#view/figures/play/game-to-run.ts';
+import { gameToRun } from '#view/figures/play/game-to-run.ts';
 import type { StoryLayout } from '#view/figures/timeline/lay-out-story.ts';
-import { playbackOf } from '#view/figures/timeline/playback.ts';
-import { storyOfRun } from '#view/figures/timeline/run-to-story.ts';
+import { createPlaybackLayout } from '#view/figures/timeline/playback.ts';
+import { runToStory } from '#view/figures/timeline/run-to-story.ts';
 import type { Story, StoryEvent } from '#view/figures/timeline/story.ts';
 import { createLabRun } from '#simulation/lab/lab-run.ts';
-import { labSetUp } from '#simulation/lab/lab-config.ts';
-import { momentOf } from '#simulation/lab/moment.ts';
-import { firstSettings } from '#simulation/lab/lab-settings.ts';
-import { takeTo } from '#simulation/lab/start-run.ts';
-import { catalog } from '#simulation/protocols/catalog.ts';
-import { labWindow } from '#view/screens/lab/diagram-window.ts';
+import { buildLabConfig } from '#simulation/lab/lab-config.ts';
+import { getLabMoment } from '#simulation/lab/moment.ts';
+import { initialLabSettings } from '#simulation/lab/lab-settings.ts';
+import { advanceRunTo } from '#simulation/lab/start-run.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
+import { buildDiagramWindow } from '#view/screens/lab/diagram-window.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
-import { roundsOnStage, walksFrom } from './course-runs.ts';
-import { collisionsOf, fixedRuns, layoutOf, misorderedIn, PHONE, type NamedRun } from './fixed-runs.ts';
+import { stageRounds, generateRandomWalks } from './course-runs.ts';
+import {
+  listLabelCollisions,
+  listFixedRuns,
+  layOutFixedRun,
+  findMisorderedEvents,
+  PHONE_TIMELINE_WIDTH,
+  type NamedRun,
+} from './fixed-runs.ts';
 
 /** Raft, with B cut off from time 300. */
 async function labRun(until: number): Promise<NamedRun> {
-  const setUp = labSetUp(await catalog['raft']!(), { ...firstSettings, faults: [{ at: 300, kind: 'cut', node: 1 }] });
+  const setUp = buildLabConfig(await protocolCatalog['raft']!(), {
+    ...initialLabSettings,
+    faults: [{ at: 300, kind: 'cut', node: 1 }],
+  });
   if (!setUp.ok) throw new Error('The lab has no such cluster.');
   const run = createLabRun(setUp.value);
-  takeTo(run, until);
-  return { name: `lab at ${until}`, run: labWindow(momentOf({ setUp: setUp.value, run }, run.kept().length - 1)).run };
+  advanceRunTo(run, until);
+  return {
+    name: `lab at ${until}`,
+    run: buildDiagramWindow(getLabMoment({ setUp: setUp.value, run }, run.kept().length - 1)).run,
+  };
 }
 
 const runOf = (events: RunEvent[]): Run => ({
@@ -35,7 +48,7 @@ const runOf = (events: RunEvent[]): Run => ({
 
 /** Full of overtaking, ties and nested operations, which courses rarely have. */
 function tangledRun(seed: number): NamedRun {
-  const random = randomFrom(hashText(`tangle ${seed}`));
+  const random = createRandom(hashText(`tangle ${seed}`));
   const below = (limit: number): number => Math.floor(random() * limit);
   const events = Array.from({ length: seed % 4 ? 12 : 5 }, (_, index): RunEvent => {
     const at = below(20);
@@ -52,10 +65,13 @@ function tangledRun(seed: number): NamedRun {
   return { name: `tangle ${seed}`, run: runOf(events.toSorted((one, other) => one.at - other.at)) };
 }
 
-const course = fixedRuns();
+const course = listFixedRuns();
 const lab = await Promise.all([168, 560, 1500].map(labRun));
-const games = roundsOnStage.flatMap(({ id, game }) =>
-  walksFrom(id, game, []).map((path) => ({ name: id, run: runOfGame(game, replayAll(game.system, path).replay) })),
+const games = stageRounds.flatMap(({ id, game }) =>
+  generateRandomWalks(id, game, []).map((path) => ({
+    name: id,
+    run: gameToRun(game, replayAll(game.system, path).replay),
+  })),
 );
 const runs = [...course, ...lab, ...games, ...Array.from({ length: 40 }, (_, seed) => tangledRun(seed))];
 
@@ -64,11 +80,11 @@ const wordsIn = ({ scene, shapes }: StoryLayout): readonly string[] => [
   ...shapes.flatMap(({ lines = [] }) => lines),
 ];
 const shapesOf = (run: Run, ...kinds: readonly string[]) =>
-  layoutOf(run).shapes.filter(({ kind }) => kinds.includes(kind));
+  layOutFixedRun(run).shapes.filter(({ kind }) => kinds.includes(kind));
 
 test('each lane shows its events in the order in which they happened', () => {
   expect([course.length > 50, games.length > 0]).toEqual([true, true]);
-  for (const { name, run } of runs) expect.soft(misorderedIn(run), name).toEqual([]);
+  for (const { name, run } of runs) expect.soft(findMisorderedEvents(run), name).toEqual([]);
 });
 
 test('two operations overlap exactly if they overlapped in time, and never cover each other', () => {
@@ -90,7 +106,7 @@ test('two operations overlap exactly if they overlapped in time, and never cover
 
 test('there is an arrow for each delivery, an envelope for each message in flight, and a cross for each loss or crash', () => {
   for (const { name, run } of runs) {
-    const { scene, envelopes, laneXs } = layoutOf(run);
+    const { scene, envelopes, laneXs } = layOutFixedRun(run);
     const messages = run.events.filter((event) => event.kind === 'message');
     const reached = scene.wires!.flatMap(({ to, hasArrow }) =>
       run.nodes.filter((_, lane) => hasArrow && Math.abs(laneXs[lane]! - (to as Point)[0]) < 3),
@@ -105,8 +121,8 @@ test('there is an arrow for each delivery, an envelope for each message in fligh
   }
 });
 
-test.each([276, PHONE, 400])('no labels collide or leave a canvas that is %i units wide', (width) => {
-  for (const { name, run } of runs) expect.soft(collisionsOf(layoutOf(run, width)), name).toEqual([]);
+test.each([276, PHONE_TIMELINE_WIDTH, 400])('no labels collide or leave a canvas that is %i units wide', (width) => {
+  for (const { name, run } of runs) expect.soft(listLabelCollisions(layOutFixedRun(run, width)), name).toEqual([]);
 });
 
 test('before a prediction, the drawing is the same whatever happens next, and however long an open operation takes', () => {
@@ -121,7 +137,9 @@ test('before a prediction, the drawing is the same whatever happens next, and ho
       ...run,
       events: [...prolonged, { kind: 'crash', at: next, node: run.nodes[0]!.id, text: '' }],
     };
-    expect.soft(JSON.stringify(layoutOf(other, PHONE, known)), name).toBe(JSON.stringify(layoutOf(run, PHONE, known)));
+    expect
+      .soft(JSON.stringify(layOutFixedRun(other, PHONE_TIMELINE_WIDTH, known)), name)
+      .toBe(JSON.stringify(layOutFixedRun(run, PHONE_TIMELINE_WIDTH, known)));
   }
 });
 
@@ -141,9 +159,9 @@ function aboveArrivals({ events }: Story): ReadonlyMap<number, readonly string[]
 
 test('wherever a run stops for a prediction, the answer inserts nothing above an arrival on the same lane', () => {
   for (const { name, run } of runs) {
-    const revealed = aboveArrivals(storyOfRun(run));
+    const revealed = aboveArrivals(runToStory(run));
     const inserted = run.events.flatMap((_, known) =>
-      [...aboveArrivals(storyOfRun(run, known))].flatMap(([move, above]) =>
+      [...aboveArrivals(runToStory(run, known))].flatMap(([move, above]) =>
         revealed.get(move)!.flatMap((event) => (above.includes(event) ? [] : `${event} above ${move} after ${known}`)),
       ),
     );
@@ -153,7 +171,7 @@ test('wherever a run stops for a prediction, the answer inserts nothing above an
 
 test('before a prediction, a message is only delivered if nothing hidden comes first', () => {
   const fateWithNextAt = (at: number) =>
-    storyOfRun(
+    runToStory(
       runOf([
         { kind: 'message', at: 1, arrives: 5, from: 'A', to: 'B', label: 'write', text: '' },
         { kind: 'local', at, node: 'C', label: 'reads', text: '' },
@@ -165,8 +183,8 @@ test('before a prediction, a message is only delivered if nothing hidden comes f
 
 test('each step of playback shows its event, moves nothing, and adds nothing above what has happened', () => {
   for (const { name, run } of [...course, ...games]) {
-    const story = storyOfRun(run);
-    const layoutAt = playbackOf(story, PHONE);
+    const story = runToStory(run);
+    const layoutAt = createPlaybackLayout(story, PHONE_TIMELINE_WIDTH);
     const { heights, areas } = layoutAt(run.events.length);
     let lowest = 0;
     let before: StoryLayout['areas'] = new Map();
@@ -187,11 +205,11 @@ test('each step of playback shows its event, moves nothing, and adds nothing abo
   }
 });
 
-describe.each([276, PHONE, 400])('on a time axis that is %i units wide', (width) => {
+describe.each([276, PHONE_TIMELINE_WIDTH, 400])('on a time axis that is %i units wide', (width) => {
   const timed = course
     .filter(({ run }) => run.timeAxis)
     .map(({ name, run }) => {
-      const layout = layoutOf(run, width);
+      const layout = layOutFixedRun(run, width);
       const [first, second] = layout.scene
         .notes!.filter(({ at }) => at[0] < 5)
         .map(({ at, text }) => ({ y: at[1], at: parseFloat(text) / run.timeAxis!.perStep }));
@@ -234,8 +252,11 @@ describe('a partition', () => {
   test('has one label and one shaded gap, and is only said to heal if the run outlasts it', () => {
     const cuts = ['AC', 'AD', 'BC', 'BD'].map(cut);
     expect(shapesOf(runOf(cuts), 'partition')).toHaveLength(1);
-    expect(wordsIn(layoutOf(runOf([...cuts, later(4)])))).toEqual(['A and B are cut off from C and D', 'clock: 7']);
-    expect(wordsIn(layoutOf(runOf([...cuts, later(6)])))).toContain('A and B are reconnected to C and D');
+    expect(wordsIn(layOutFixedRun(runOf([...cuts, later(4)])))).toEqual([
+      'A and B are cut off from C and D',
+      'clock: 7',
+    ]);
+    expect(wordsIn(layOutFixedRun(runOf([...cuts, later(6)])))).toContain('A and B are reconnected to C and D');
   });
 
   test('between distant lanes does not separate the lanes between them', () => {
@@ -243,7 +264,7 @@ describe('a partition', () => {
   });
 
   test('stays in the lab’s history after its start has left the window', () => {
-    expect(wordsIn(layoutOf(lab.at(-1)!.run))).toContain('B is cut off');
+    expect(wordsIn(layOutFixedRun(lab.at(-1)!.run))).toContain('B is cut off');
   });
 });
 
@@ -252,7 +273,7 @@ test('a broadcast has one label, and so has a long state that neighbours enter t
     { kind: 'message', at: 1, arrives: 2 + index, from: 'A', to: node, label: 'vote?', text: '' },
     { kind: 'local', at: 9, node, label: 'follows A in term 2', text: '' },
   ]);
-  expect(wordsIn(layoutOf(runOf(events)))).toEqual(['vote?', 'follows A in term 2']);
+  expect(wordsIn(layOutFixedRun(runOf(events)))).toEqual(['vote?', 'follows A in term 2']);
 });
 
 test('a planned shutdown is not called a crash, nor a restore a restart', () => {
@@ -260,5 +281,5 @@ test('a planned shutdown is not called a crash, nor a restore a restart', () => 
     { kind: 'crash', at: 1, node: 'A', text: 'A is shut down.' },
     { kind: 'restart', at: 2, node: 'A', text: 'A is restored from a backup.' },
   ]);
-  expect(wordsIn(layoutOf(run))).toEqual(['down', 'up again']);
+  expect(wordsIn(layOutFixedRun(run))).toEqual(['down', 'up again']);
 });

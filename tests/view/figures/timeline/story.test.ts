@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { layOutStory } from '#view/figures/timeline/lay-out-story.ts';
-import { storySentences, turningPointsOf } from '#view/figures/timeline/describe-story.ts';
+import { describeStory, findTurningPoints } from '#view/figures/timeline/describe-story.ts';
 import type { Story } from '#view/figures/timeline/story.ts';
-import { endingRun, rounds } from './course-runs.ts';
+import { buildEndingRun, timelineRounds } from './course-runs.ts';
 
-const endingOf = (id: string, isEdited = true): Story => endingRun(id, isEdited).story;
+const endingOf = (id: string, isEdited = true): Story => buildEndingRun(id, isEdited).story;
 
 const wordsFromTheTop = (story: Story): string =>
   layOutStory(story, 600)
@@ -13,7 +13,7 @@ const wordsFromTheTop = (story: Story): string =>
     .join(' ');
 
 describe.each([true, false])('with edits: %s', (isEdited) => {
-  const endings = rounds.map(({ id }) => ({ id, story: endingOf(id, isEdited) }));
+  const endings = timelineRounds.map(({ id }) => ({ id, story: endingOf(id, isEdited) }));
 
   test('only a message that has arrived has an arrow without an envelope, in the order of the moves', () => {
     for (const { id, story } of endings) {
@@ -57,7 +57,7 @@ test('the servers stand between the clients, unless a puzzle names its lanes', (
 });
 
 test('a listener hears each move with its effect, what has not arrived, and what went wrong', () => {
-  expect(storySentences(endingOf('charged-or-not/one-silence'))).toEqual([
+  expect(describeStory(endingOf('charged-or-not/one-silence'))).toEqual([
     'Customer pays 20.',
     expect.stringMatching(/reaches Shop; Shop: charges: 20; .* has not reached Customer\.$/),
     'Customer’s request times out; Customer: cannot know (this is what went wrong).',
@@ -68,7 +68,7 @@ test('what a crash has erased and what an ending highlights are turning points, 
   const [forgotten, charged] = ['two-values-chosen/promises-forgotten', 'charged-twice/without-a-key'].map((id) => {
     const story = endingOf(id);
     const { heights, scene } = layOutStory(story, 600);
-    return turningPointsOf(story, heights).map(({ words, y }) => [
+    return findTurningPoints(story, heights).map(({ words, y }) => [
       words,
       scene.notes!.find(({ at }) => at[1] === y)?.text,
     ]);
@@ -78,6 +78,8 @@ test('what a crash has erased and what an ending highlights are turning points, 
 });
 
 test('no two rounds of a puzzle open with the same goal and reminder', () => {
-  const goals = rounds.map(({ puzzle, round: { ask, rule, parts } }) => JSON.stringify([puzzle.id, ask, rule, parts]));
+  const goals = timelineRounds.map(({ puzzle, round: { ask, rule, parts } }) =>
+    JSON.stringify([puzzle.id, ask, rule, parts]),
+  );
   expect(goals.filter((goal, index) => goals.indexOf(goal) !== index)).toEqual([]);
 });

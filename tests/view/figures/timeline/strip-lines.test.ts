@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { stripLines } from '#view/figures/timeline/strip-lines.ts';
+import { buildStripLines } from '#view/figures/timeline/strip-lines.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 
 const follower: BoardNode = {
@@ -12,7 +12,7 @@ const follower: BoardNode = {
 
 const readStrip = (...phrases: readonly (readonly [when: string, says: string])[]): readonly string[] => {
   const strip = phrases.map(([when, says]) => ({ when: [when], says }));
-  return stripLines(follower, undefined, { telling: { strip }, showsDisk: false }).map(({ text }) => text);
+  return buildStripLines(follower, undefined, { telling: { strip }, showsDisk: false }).map(({ text }) => text);
 };
 
 test('a phrase about one fact doesn’t match another whose name starts the same way', () => {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Run } from '#content/figures/figure.ts';
-import { pinnedCourse, pinnedJson } from '#tests/support/pinned-course.ts';
-import { fixedRuns } from './fixed-runs.ts';
+import { getPinnedCourse, filterPinnedJson } from '#tests/support/pinned-course.ts';
+import { listFixedRuns } from './fixed-runs.ts';
 
-const runs = fixedRuns();
+const runs = listFixedRuns();
 
 /** Its steps are drawn at equal distances, and its ten seconds are a setting of the protocol and no moment of the run. */
 const NOT_TO_SCALE = 'kubernetes-lease';
@@ -26,9 +26,9 @@ function questionsIn(json: unknown): readonly { id?: string; prompt: string; run
 
 test('a question that names a time anywhere has a time axis, or shows the clocks of its nodes', () => {
   const namesTime = /\b(at|time) \d|\bfrom \d+ to \d|\d (ms|seconds?|units)\b/i;
-  const timed = [...pinnedCourse().writtenFiles]
+  const timed = [...getPinnedCourse().writtenFiles]
     .filter(([path]) => /\/(check|sections)\//.test(path))
-    .flatMap(([, json]) => questionsIn(pinnedJson(json)))
+    .flatMap(([, json]) => questionsIn(filterPinnedJson(json)))
     .filter(
       (question) => namesTime.test(JSON.stringify(question)) && question.run.simulation?.protocol !== NOT_TO_SCALE,
     );

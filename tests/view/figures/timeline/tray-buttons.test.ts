@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { trayButtons } from '#view/figures/timeline/tray-buttons.ts';
-import { boardMoves } from '#simulation/puzzles/board-moves.ts';
-import { loadedGame } from '#tests/support/loaded-game.ts';
+import { buildTrayButtons } from '#view/figures/timeline/tray-buttons.ts';
+import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
+import { loadGameOrThrow } from '#tests/support/loaded-game.ts';
 
 test.each([
   [
@@ -15,12 +15,12 @@ test.each([
 ])(
   'a message to several receivers names each, and its sender too if the names %j leave room',
   async (names, routes) => {
-    const game = await loadedGame({ protocol: 'raft', names });
+    const game = await loadGameOrThrow({ protocol: 'raft', names });
     const { system, board } = game;
     const start = system.init();
-    const timeout = boardMoves(game, start).find(({ sentence }) => sentence.includes('timer'))!;
+    const timeout = listBoardMoves(game, start).find(({ sentence }) => sentence.includes('timer'))!;
     const state = system.apply(start, system.moves(start)[timeout.index]);
-    const buttons = trayButtons({ state: board(state), moves: boardMoves(game, state) }, {});
+    const buttons = buildTrayButtons({ state: board(state), moves: listBoardMoves(game, state) }, {});
     expect(buttons.map(({ detail }) => detail)).toEqual(routes);
   },
 );

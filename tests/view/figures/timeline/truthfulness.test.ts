@@ -2,24 +2,24 @@
 import { describe, expect, test } from 'vitest';
 import type { Point } from '#content/figures/drawing.ts';
 import type { SceneNote } from '#content/figures/scene.ts';
-import { collisionsIn } from '#view/figures/pictures/collisions.ts';
-import { widthOf } from '#view/figures/pictures/sketch.ts';
-import { decidingFacts } from '#view/figures/timeline/deciding-facts.ts';
+import { findSceneCollisions } from '#view/figures/pictures/collisions.ts';
+import { estimateLabelWidth } from '#view/figures/pictures/sketch.ts';
+import { selectDecidingFacts } from '#view/figures/timeline/deciding-facts.ts';
 import { layOutStory } from '#view/figures/timeline/lay-out-story.ts';
-import { storySentences } from '#view/figures/timeline/describe-story.ts';
+import { describeStory } from '#view/figures/timeline/describe-story.ts';
 import type { Story, StoryEvent } from '#view/figures/timeline/story.ts';
-import { startOf } from '#simulation/puzzles/round-paths.ts';
-import { roundTelling } from '#view/screens/puzzles/timeline-options.ts';
+import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
+import { getRoundTimelineOptions } from '#view/screens/puzzles/timeline-options.ts';
 import { pillWidth } from '#view/ui/drawing/geometry.ts';
-import { courseRuns, roundOf, runOf, type Run } from './course-runs.ts';
+import { listCourseRuns, getTimelineRound, buildCourseRun, type CourseRun } from './course-runs.ts';
 
-const runs = courseRuns();
+const runs = listCourseRuns();
 
 /** Plays the moves that these sentences name, from the opening of a round. */
-function played(id: string, ...sentences: readonly string[]): Run {
-  const { puzzle, round, game } = roundOf(id);
-  const path = startOf(game, { start: [...(round.start ?? []), ...sentences] });
-  return runOf(id, game, path, roundTelling(puzzle, round));
+function played(id: string, ...sentences: readonly string[]): CourseRun {
+  const { puzzle, round, game } = getTimelineRound(id);
+  const path = resolveOpeningPath(game, { start: [...(round.start ?? []), ...sentences] });
+  return buildCourseRun(id, game, path, getRoundTimelineOptions(puzzle, round));
 }
 
 const eventsOn = ({ events }: Story, node: number): readonly StoryEvent[] =>
@@ -43,7 +43,7 @@ describe('what stops being true', () => {
     const { story } = deposed;
     const words = layOutStory(story, 300).scene.notes!.map(({ text }) => text);
     expect(words.join()).toMatch(/leads term 1.*steps down.*leads term 2/);
-    expect(storySentences(story).at(-2)).toMatch(/reaches A; A: steps down\b/);
+    expect(describeStory(story).at(-2)).toMatch(/reaches A; A: steps down\b/);
   });
 
   test('a machine that loses its crown without a crash says so in the same move', () => {
@@ -90,7 +90,7 @@ test('a fact that an ending marks is true of its machine at the move where it is
       // Other facts come from the board of their move, while these are inserted afterwards.
       if (event.kind !== 'fact' || !event.tone) continue;
       const machine = game.board(replay.states[event.move]).nodes[event.node]!;
-      const labels = decidingFacts(machine, { ...telling, hides: [] }).map(({ label }) => label);
+      const labels = selectDecidingFacts(machine, { ...telling, hides: [] }).map(({ label }) => label);
       expect.soft(labels.join(), id).toContain(event.label.replace(/^events /, ''));
     }
   }
@@ -125,7 +125,7 @@ describe('Lamport counts', () => {
 
 /** Both ends of the words, which a pill may break into lines. */
 function extentOf({ at: [x], text, align, isPill }: SceneNote): readonly [number, number] {
-  const across = isPill ? Math.max(...text.split('\n').map(pillWidth)) : widthOf(text);
+  const across = isPill ? Math.max(...text.split('\n').map(pillWidth)) : estimateLabelWidth(text);
   const left = x - { start: 0, middle: across / 2, end: across }[align ?? 'middle'];
   return [left, left + across];
 }
@@ -173,7 +173,8 @@ describe.each(['narrowest', 'phone', 'widest'] as const)('on the %s canvas', (si
   });
 
   test('no labels collide or leave the canvas', () => {
-    for (const { id, story } of runs) expect.soft(collisionsIn(layOutStory(story, widthFor(story))), id).toEqual([]);
+    for (const { id, story } of runs)
+      expect.soft(findSceneCollisions(layOutStory(story, widthFor(story))), id).toEqual([]);
   });
 });
 

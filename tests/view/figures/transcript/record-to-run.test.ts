@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
 import type { RecordedMessage } from '#content/figures/record.ts';
-import { runOfRecord } from '#view/figures/transcript/record-to-run.ts';
-import { soundRecord, soundRecordOfMessages } from '#tests/authoring/fixture.ts';
+import { recordToRun } from '#view/figures/transcript/record-to-run.ts';
+import { validRecord, validRecordWithMessages } from '#tests/authoring/fixture.ts';
 
-const steps = soundRecord().steps;
+const steps = validRecord().steps;
 const link = { atMs: 0, from: 'new leader', to: 'third server', term: 3 };
-const sentenceOf = (message: RecordedMessage) => runOfRecord({ steps: [], messages: [message] })?.events[0]?.text;
+const sentenceOf = (message: RecordedMessage) => recordToRun({ steps: [], messages: [message] })?.events[0]?.text;
 
 test('a record without messages has no diagram', () => {
-  expect(runOfRecord(soundRecord())).toBeUndefined();
+  expect(recordToRun(validRecord())).toBeUndefined();
 });
 
 test('the diagram has a column for each server that sent something, and keeps the order of the events', () => {
-  const run = runOfRecord(soundRecordOfMessages());
+  const run = recordToRun(validRecordWithMessages());
   expect(run?.nodes.map(({ name }) => name)).toEqual(['New leader', 'Third server']);
   expect(run?.events.map(({ at, text }) => [at, text])).toEqual([
     [0, 'New leader asks third server for its vote in term 3.'],
@@ -27,7 +27,7 @@ test('what happened to a server is drawn as a crash, a pause or a resumption', (
     who: 'new leader',
     event,
   }));
-  const run = runOfRecord({
+  const run = recordToRun({
     steps: [...steps, ...happened],
     messages: [{ kind: 'Heartbeat', ...link, leaderCommit: 9 }],
   });

@@ -3,14 +3,14 @@ import { cleanup, fireEvent, render, screen, within } from '@testing-library/pre
 import { afterEach, expect, test, vi } from 'vitest';
 import { Transcript } from '#view/figures/transcript/transcript.tsx';
 import { TryIt } from '#view/figures/transcript/try-it.tsx';
-import { soundRecord } from '#tests/authoring/fixture.ts';
+import { validRecord } from '#tests/authoring/fixture.ts';
 
 afterEach(() => {
   cleanup();
   vi.restoreAllMocks();
 });
 
-const { steps, tryIt } = soundRecord();
+const { steps, tryIt } = validRecord();
 
 const show = () => render(<Transcript steps={steps} />);
 const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));

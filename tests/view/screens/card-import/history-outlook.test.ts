@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { defaultSettings } from '#study/progress/log/settings.ts';
-import { outlookWords } from '#view/screens/card-import/history-outlook.ts';
+import { describeHistoryOutlook } from '#view/screens/card-import/history-outlook.ts';
 import type { PlannedSchedule } from '#device/services/cards/import-plan.ts';
 
 test.each([
@@ -9,7 +9,7 @@ test.each([
 ])('an import with %d due cards only warns if they need over half of a day’s review', (length, words) => {
   const due = { after: { memory: { dueDay: 100 }, isSuspended: false } } as PlannedSchedule;
   expect(
-    outlookWords(
+    describeHistoryOutlook(
       Array.from({ length }, () => due),
       defaultSettings,
       100,

@@ -3,15 +3,15 @@ import { cleanup, fireEvent, screen, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { failed } from '#base/result.ts';
 import { importScreen } from '#view/screens/card-import/import-screen.tsx';
-import { importDecks } from '#view/screens/cards/named-decks.ts';
+import { toNamedImportDecks } from '#view/screens/cards/named-decks.ts';
 import { exportCards } from '#device/services/cards/card-export.ts';
 import { readCardList } from '#device/services/cards/card-list.ts';
 import { type FakeServices, fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
-import { deleteCard, editCard, importCards, incoming } from '#tests/support/own-cards.ts';
+import { deleteCard, editCard, importCards, incomingCard } from '#tests/support/own-cards.ts';
 import { press } from '#tests/support/press.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const content = fixtureContent(withManyCards(3));
 let services: FakeServices;
@@ -19,7 +19,7 @@ beforeEach(() => void (services = fakeServices(content)));
 
 /** The live region repeats a headline that has changed. */
 const headline = (words: string) => screen.findByText(words, { selector: 'p' });
-const list = () => valueOf(readCardList(services));
+const list = () => unwrapValue(readCardList(services));
 const ownCards = async () =>
   (await list()).own.flatMap(({ card, isDeleted }) => ('text' in card && !isDeleted ? [card] : []));
 const mine = async () => (await ownCards()).map(({ text }) => `${text.prompt} → ${text.answer}`).sort();
@@ -39,7 +39,7 @@ async function pasteNewer(value: string): Promise<void> {
 
 const typeName = async (value: string) =>
   fireEvent.input(await screen.findByLabelText('Deck name'), { target: { value } });
-const deckNames = async () => importDecks(await list()).map(({ name }) => name);
+const deckNames = async () => toNamedImportDecks(await list()).map(({ name }) => name);
 
 test('a deck is named in the preview, and importing the same rows again can rename it', async () => {
   await paste('Term,Definition\nLease,A lock');
@@ -105,7 +105,7 @@ test('the learner says how a quiz counts its options if the file does not show i
 });
 
 test('a row without an answer can come along put away, and joins the reviews once its file has the answer', async () => {
-  const away = async () => (await valueOf(services.progress.rows('card'))).filter(({ isSuspended }) => isSuspended);
+  const away = async () => (await unwrapValue(services.progress.rows('card'))).filter(({ isSuspended }) => isSuspended);
   await paste('Lease?,A lock\nShard?,');
   fireEvent.click(await screen.findByLabelText('Import 1 card without an answer (suspended)'));
   await press('Import 2 cards');
@@ -197,7 +197,10 @@ test('an import that finds no room changes nothing, and can be tried again', asy
 });
 
 test('no export of Quorum’s, today’s or an earlier one, doubles a card, unless the learner asks for copies of the course', async () => {
-  await importCards(services, [incoming({ prompt: '{{c1::a}} {{c2::b}}' }), incoming({ prompt: '=a', answer: '`b`' })]);
+  await importCards(services, [
+    incomingCard({ prompt: '{{c1::a}} {{c2::b}}' }),
+    incomingCard({ prompt: '=a', answer: '`b`' }),
+  ]);
   const { cards, collection } = await list();
   // Release 37c2a1b7 could also write a row for each gap.
   const own = await ownCards();
@@ -218,7 +221,7 @@ test('no export of Quorum’s, today’s or an earlier one, doubles a card, unle
 });
 
 test('a sheet with the same questions waits for the learner’s word, and then shows each old answer beside the new one', async () => {
-  await importCards(services, [incoming({ prompt: 'dog', answer: 'le chien' })], 'mine', 'french.csv');
+  await importCards(services, [incomingCard({ prompt: 'dog', answer: 'le chien' })], 'mine', 'french.csv');
   await paste('Question,Answer\ndog,der Hund');
   await screen.findByText('First say whether this is a newer version.');
   screen.getByRole('group', { name: /1 card has the same question but a different answer.*“French”/ });
@@ -234,8 +237,8 @@ test('a sheet with the same questions waits for the learner’s word, and then s
 
 test('a pair that differs on both sides only takes the old card’s place if the learner ticks it', async () => {
   await importCards(services, [
-    incoming({ prompt: 'Lease?', answer: 'A lock' }),
-    incoming({ prompt: 'When should you retry?', answer: 'When it is idempotent' }),
+    incomingCard({ prompt: 'Lease?', answer: 'A lock' }),
+    incomingCard({ prompt: 'When should you retry?', answer: 'When it is idempotent' }),
   ]);
   await paste('Lease?\tA lock\nWhen should you not retry?\tWhen it is not idempotent');
   fireEvent.click(await screen.findByRole('radio', { name: 'Yes, update those cards' }));
@@ -286,7 +289,7 @@ test('a new deck gets the name that its file declares, but an update keeps the d
   await screen.findByText('Added 1 card to your reviews.');
   expect(await deckNames()).toEqual(['Garden Birds']);
 
-  await importCards(services, [incoming({ prompt: 'Oak?', answer: 'Acorns' }, '\nOak?')]);
+  await importCards(services, [incomingCard({ prompt: 'Oak?', answer: 'Acorns' }, '\nOak?')]);
   await paste('#deck:Trees\nOak?\tAcorns\nPine?\tCones');
   fireEvent.click(await screen.findByRole('radio', { name: 'Yes, update those cards' }));
   await screen.findByText('This updates your deck “Team”.');

@@ -1,21 +1,21 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { deckNamed } from '#study/progress/decks/deck-naming.ts';
-import { textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { buildDeckNamedEvent } from '#study/progress/decks/deck-naming.ts';
+import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import { cardsScreen } from '#view/screens/cards/cards-screen.tsx';
 import { reviewScreen } from '#view/screens/review/review-screen.tsx';
-import { filterCards, noFilter } from '#device/services/cards/card-filter.ts';
+import { filterCards, emptyCardFilter } from '#device/services/cards/card-filter.ts';
 import { readCardList } from '#device/services/cards/card-list.ts';
-import { countDecks, importDeck } from '#device/services/cards/decks.ts';
+import { countCardsByDeck, importDeckId } from '#device/services/cards/decks.ts';
 import { readFilteredReview } from '#device/services/cards/read-filtered-review.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { deleteCard, importCards, numberedCards } from '#tests/support/own-cards.ts';
 import { press } from '#tests/support/press.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { append, grade } from '#tests/support/studying.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
 
 const content = fixtureContent(withManyCards(3));
 let services: FakeServices;
@@ -41,9 +41,10 @@ const counts = async () =>
   within(await screen.findByRole('list', { name: 'Counts' }))
     .getAllByRole('listitem')
     .map(wordsOf);
-const readSection = () => append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+const readSection = () => appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
 const review = async (query: string) => {
-  for (const { card } of (await valueOf(readFilteredReview(services, query))).entries) await grade(services, card);
+  for (const { card } of (await unwrapValue(readFilteredReview(services, query))).entries)
+    await appendGrade(services, card);
 };
 
 test('each deck shows its share of the review, and opens as a page whose button reviews that share and leads back', async () => {
@@ -90,9 +91,9 @@ test('once the day is done, no deck has cards for today, and going on is called 
 test('reviewing one import’s share finishes that deck for the day, and leaves the other’s share alone', async () => {
   const queues = await importCards(services, numberedCards(15), 'mine', 'queues.txt');
   const caches = await importCards(services, numberedCards(30).slice(15), 'mine', 'caches.txt');
-  await review(`?deck=${importDeck(queues.import)}`);
-  const counted = countDecks(await valueOf(readCardList(services)));
-  expect([queues, caches].map((plan) => counted.get(importDeck(plan.import))?.today)).toEqual([0, 5]);
+  await review(`?deck=${importDeckId(queues.import)}`);
+  const counted = countCardsByDeck(await unwrapValue(readCardList(services)));
+  expect([queues, caches].map((plan) => counted.get(importDeckId(plan.import))?.today)).toEqual([0, 5]);
 });
 
 test('a card that two imports share is listed in both and counts in the older one, even after that is updated', async () => {
@@ -128,7 +129,7 @@ test('a card written in a concept’s deck says which deck it went to, and links
 
 test('a deck’s cards can be selected and exported from its page', async () => {
   const { import: made } = await importCards(services, numberedCards(2));
-  await open(`/cards/?deck=${importDeck(made)}`);
+  await open(`/cards/?deck=${importDeckId(made)}`);
   await counts();
   await press('Deck options', 'Export for Anki', 'Export 2 cards');
   await screen.findByText(/^Saved 2 cards/);
@@ -146,26 +147,30 @@ test('a deck with a due card from another module shows just its counts until its
   const deck = await services.content.deck();
   const cards = deck.cards.map((card) => (card.id === 'watch-1' ? { ...card, module: '9.0' } : card));
   services = fakeServices({ ...services.content, deck: async () => ({ ...deck, cards }) });
-  await grade(services, 'watch-1', 'again');
+  await appendGrade(services, 'watch-1', 'again');
   services.pass({ days: 1 });
   await open('/cards/');
   expect((await decks())[0]).toMatch(/Crossing 3 cards, 1 today$/);
 });
 
 test('a suspended card still counts as started if it has been reviewed, but is no longer in the reviews', async () => {
-  await grade(services, 'watch-1');
-  await append(services, { kind: 'cardSuspended', card: 'watch-1' }, { kind: 'cardSuspended', card: 'watch-2' });
+  await appendGrade(services, 'watch-1');
+  await appendTestEvents(
+    services,
+    { kind: 'cardSuspended', card: 'watch-1' },
+    { kind: 'cardSuspended', card: 'watch-2' },
+  );
   await open('/cards/');
   await open(await pathOf(/^Crossing/));
   expect(await counts()).toEqual(['0 today', '1 started', '3 cards']);
-  expect(filterCards(await valueOf(readCardList(services)), { ...noFilter, show: 'started' })).toEqual([]);
+  expect(filterCards(await unwrapValue(readCardList(services)), { ...emptyCardFilter, show: 'started' })).toEqual([]);
 });
 
 test('deleted cards don’t count in their deck, and a deck with no other cards isn’t listed', async () => {
   const { import: made } = await importCards(services, numberedCards(2));
   await review('');
   await deleteCard(services, 'Mine 1?');
-  expect(countDecks(await valueOf(readCardList(services))).get(importDeck(made))).toMatchObject({
+  expect(countCardsByDeck(await unwrapValue(readCardList(services))).get(importDeckId(made))).toMatchObject({
     started: 1,
     cards: 1,
   });
@@ -182,7 +187,7 @@ test.each([
   await importCards(services, numberedCards(2), 'mine', 'queues.txt');
   await importCards(services, numberedCards(7).slice(2), 'mine', 'caches.txt');
   const texts = { prompt: 'Where?', answer: 'Here', concept: 'crossing' };
-  await append(services, ...textsWritten('ownCard', [{ key: 'where', texts }], 'typed'));
+  await appendTestEvents(services, ...buildTextsWrittenEvents('ownCard', [{ key: 'where', texts }], 'typed'));
   await open('/cards/');
   await open(await pathOf(new RegExp(`^${name}`)));
   await counts();
@@ -197,7 +202,7 @@ const typeName = (value: string) => fireEvent.input(screen.getByLabelText('Deck 
 
 test('a deck can be renamed, but not to an empty or overlong name, and the rename can be undone', async () => {
   const { import: made } = await importCards(services, numberedCards(2));
-  await open(`/cards/?deck=${importDeck(made)}`);
+  await open(`/cards/?deck=${importDeckId(made)}`);
   await counts();
   await press('Deck options', 'Rename deck');
   typeName('x'.repeat(81));
@@ -215,8 +220,11 @@ test('a deck can be renamed, but not to an empty or overlong name, and the renam
 
 test('a deck that two devices named differently shows both names until the learner picks one', async () => {
   const { import: made } = await importCards(services, numberedCards(2));
-  await append(services, ...['Locks', 'Leases'].map((name) => deckNamed({ id: made.id, names: [] }, name, name)));
-  await open(`/cards/?deck=${importDeck(made)}`);
+  await appendTestEvents(
+    services,
+    ...['Locks', 'Leases'].map((name) => buildDeckNamedEvent({ id: made.id, names: [] }, name, name)),
+  );
+  await open(`/cards/?deck=${importDeckId(made)}`);
   await heading('Leases');
   await press('Keep “Locks”');
   await heading('Locks');
@@ -237,10 +245,10 @@ test('the decks give way to a search and return when it is emptied, while the fi
 
 test('a deck’s name finds its cards, and is shown in their details', async () => {
   const { import: made } = await importCards(services, numberedCards(2));
-  await append(services, deckNamed(made, 'Field Botany', 'named'));
-  const list = await valueOf(readCardList(services));
+  await appendTestEvents(services, buildDeckNamedEvent(made, 'Field Botany', 'named'));
+  const list = await unwrapValue(readCardList(services));
   const queries = ['botany', 'botany 2?', 'deck:"field botany"', '-deck:field*', 'tag:field*'];
-  expect(queries.map((q) => filterCards(list, { ...noFilter, q }).length)).toEqual([2, 1, 2, 3, 0]);
+  expect(queries.map((q) => filterCards(list, { ...emptyCardFilter, q }).length)).toEqual([2, 1, 2, 3, 0]);
   await open('/cards/?q=botany');
   fireEvent.click(await screen.findByRole('button', { name: /^Mine 1/ }));
   expect((await screen.findByRole('dialog')).textContent).toContain('Deck: Field Botany');

@@ -1,22 +1,27 @@
 /** The rows of imports, also of those that older releases have only left a label of. */
 import { expect, test } from 'vitest';
-import { textsWritten } from '#study/progress/writing/writing-edits.ts';
-import { cardsOf, removalOf, renamingOf, splitOf } from '#view/screens/cards/import-changes.ts';
-import { importDecks } from '#view/screens/cards/named-decks.ts';
+import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
+import {
+  listImportCards,
+  buildRemovalChange,
+  buildRenameChange,
+  buildSplitChange,
+} from '#view/screens/cards/import-changes.ts';
+import { toNamedImportDecks } from '#view/screens/cards/named-decks.ts';
 import { readCardList } from '#device/services/cards/card-list.ts';
 import { readEditedKeys } from '#device/services/cards/edited-texts.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
-import { cardLines, deleteCard, editCard, importCards, incoming } from '#tests/support/own-cards.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { readCardLines, deleteCard, editCard, importCards, incomingCard } from '#tests/support/own-cards.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 
 const write = ({ progress, clock }: FakeServices, events: readonly EventBody[]) =>
-  valueOf(progress.append(events, clock.now()));
+  unwrapValue(progress.append(events, clock.now()));
 
 const importAsReleased = (services: FakeServices, label: string, ...keys: string[]) =>
   write(
     services,
-    textsWritten(
+    buildTextsWrittenEvents(
       'ownCard',
       keys.map((key) => ({ key, texts: { prompt: key, answer: 'So', import: label } })),
       keys.join(''),
@@ -24,8 +29,8 @@ const importAsReleased = (services: FakeServices, label: string, ...keys: string
   );
 
 async function rowsOf(services: FakeServices) {
-  const list = await valueOf(readCardList(services));
-  return { list, rows: list.imports.map((each) => `${each.label}: ${cardsOf(each, list).length}`) };
+  const list = await unwrapValue(readCardList(services));
+  return { list, rows: list.imports.map((each) => `${each.label}: ${listImportCards(each, list).length}`) };
 }
 
 test('old labels with one file name are one row that can be split, and each paste is its own', async () => {
@@ -39,7 +44,7 @@ test('old labels with one file name are one row that can be split, and each past
   expect(rows).toEqual(['README.md, 2026-03-04 09:30: 3', ...pastes]);
   expect(list.imports.map(({ isJoined }) => isJoined)).toEqual([true, false, false]);
 
-  const split = splitOf(list.imports[0]!, list);
+  const split = buildSplitChange(list.imports[0]!, list);
   await write(services, split.events('split'));
   expect((await rowsOf(services)).rows).toEqual([
     'README.md, 2026-03-04 09:30: 1',
@@ -54,30 +59,30 @@ test('the parts of a split deck keep its name', async () => {
   const services = fakeServices();
   await importAsReleased(services, 'README.md, 2026-03-01 09:30', 'a');
   await importAsReleased(services, 'README.md, 2026-03-04 09:30', 'b');
-  await write(services, renamingOf((await rowsOf(services)).list.imports[0]!, 'Ops').events('named'));
+  await write(services, buildRenameChange((await rowsOf(services)).list.imports[0]!, 'Ops').events('named'));
   const { list } = await rowsOf(services);
-  await write(services, splitOf(list.imports[0]!, list).events('split'));
+  await write(services, buildSplitChange(list.imports[0]!, list).events('split'));
   expect(
-    importDecks((await rowsOf(services)).list)
+    toNamedImportDecks((await rowsOf(services)).list)
       .map(({ name }) => name)
       .toSorted(),
   ).toEqual(['Ops', 'Ops (2)']);
 });
 
-const deck = (...prompts: string[]) => prompts.map((prompt) => incoming({ prompt, answer: 'So' }));
+const deck = (...prompts: string[]) => prompts.map((prompt) => incomingCard({ prompt, answer: 'So' }));
 
 test('removing an import spares what another holds, and can be undone', async () => {
   const services = fakeServices();
   await importCards(services, deck('a', 'b', 'c'), 'mine', 'one.csv');
   await importCards(services, deck('c', 'd'), 'mine', 'two.csv');
   const { list, rows } = await rowsOf(services);
-  const removal = removalOf(
+  const removal = buildRemovalChange(
     list.imports.find(({ label }) => label.startsWith('one'))!,
     list,
   );
   expect([removal.deleted.length, removal.spared]).toEqual([2, 1]);
   await write(services, removal.events('gone'));
-  expect([await cardLines(services), (await rowsOf(services)).rows.length]).toEqual([['c → So', 'd → So'], 1]);
+  expect([await readCardLines(services), (await rowsOf(services)).rows.length]).toEqual([['c → So', 'd → So'], 1]);
   await write(services, removal.undo!('gone'));
   expect((await rowsOf(services)).rows).toEqual(rows);
 });
@@ -88,15 +93,15 @@ test('the file of a removed import brings its cards back with their edits, excep
   await editCard(services, 'a', { answer: 'Mine' });
   await deleteCard(services, 'b');
   const { list } = await rowsOf(services);
-  await write(services, removalOf(list.imports[0]!, list).events('gone'));
+  await write(services, buildRemovalChange(list.imports[0]!, list).events('gone'));
   expect(await importCards(services, deck('a', 'b'))).toMatchObject({ restored: 1, deleted: 1 });
-  expect([await cardLines(services), (await rowsOf(services)).rows.length]).toEqual([['a → Mine'], 1]);
+  expect([await readCardLines(services), (await rowsOf(services)).rows.length]).toEqual([['a → Mine'], 1]);
 });
 
 test('a change by a newer file is no edit of the learner’s', async () => {
   const services = fakeServices();
   const { texts } = await importCards(services, deck('a', 'b'));
-  await importCards(services, [incoming({ prompt: 'a', answer: 'Newer' })]);
+  await importCards(services, [incomingCard({ prompt: 'a', answer: 'Newer' })]);
   await editCard(services, 'b', { answer: 'Mine' });
-  expect(await valueOf(readEditedKeys(services.progress))).toEqual(new Set([texts[1]!.key]));
+  expect(await unwrapValue(readEditedKeys(services.progress))).toEqual(new Set([texts[1]!.key]));
 });

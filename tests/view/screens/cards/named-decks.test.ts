@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
-import { PASTED } from '#study/progress/decks/imports.ts';
-import { removalOf, renamingOf } from '#view/screens/cards/import-changes.ts';
-import { importDecks } from '#view/screens/cards/named-decks.ts';
+import { PASTED_IMPORT_NAME } from '#study/progress/decks/imports.ts';
+import { buildRemovalChange, buildRenameChange } from '#view/screens/cards/import-changes.ts';
+import { toNamedImportDecks } from '#view/screens/cards/named-decks.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { readCardList } from '#device/services/cards/card-list.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { importCards, numberedCards } from '#tests/support/own-cards.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { append } from '#tests/support/studying.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
 
-const listOf = (device: FakeServices) => valueOf(readCardList(device));
-const shownNames = async (device: FakeServices) => importDecks(await listOf(device)).map(({ name }) => name);
+const listOf = (device: FakeServices) => unwrapValue(readCardList(device));
+const shownNames = async (device: FakeServices) => toNamedImportDecks(await listOf(device)).map(({ name }) => name);
 const storedNames = async (device: FakeServices) => (await listOf(device)).imports[0]!.names.map(({ name }) => name);
 const rename = async (device: FakeServices, name: string) =>
-  append(device, ...renamingOf((await listOf(device)).imports[0]!, name).events(name));
+  appendTestEvents(device, ...buildRenameChange((await listOf(device)).imports[0]!, name).events(name));
 
 function twoDevices(): readonly [FakeServices, FakeServices] {
   let token = 0;
@@ -22,13 +22,19 @@ function twoDevices(): readonly [FakeServices, FakeServices] {
 }
 
 async function sync(one: FakeServices, other: FakeServices): Promise<void> {
-  await valueOf(one.progress.merge(await valueOf(other.progress.events())));
-  await valueOf(other.progress.merge(await valueOf(one.progress.events())));
+  await unwrapValue(one.progress.merge(await unwrapValue(other.progress.events())));
+  await unwrapValue(other.progress.merge(await unwrapValue(one.progress.events())));
 }
 
 test('new decks that would share a name are numbered, and the first one keeps its name', async () => {
   const device = fakeServices();
-  for (const [index, file] of ['cards.txt', 'cards.tsv', 'cards.txt', PASTED, PASTED].entries()) {
+  for (const [index, file] of [
+    'cards.txt',
+    'cards.tsv',
+    'cards.txt',
+    PASTED_IMPORT_NAME,
+    PASTED_IMPORT_NAME,
+  ].entries()) {
     await importCards(device, numberedCards(index + 1).slice(index), 'mine', file, '');
   }
   expect((await shownNames(device)).toReversed()).toEqual([
@@ -54,7 +60,7 @@ test('a removed deck gets its name back with its file', async () => {
   await importCards(device, numberedCards(2));
   await rename(device, 'Locks');
   const list = await listOf(device);
-  await append(device, ...removalOf(list.imports[0]!, list).events('gone'));
+  await appendTestEvents(device, ...buildRemovalChange(list.imports[0]!, list).events('gone'));
   await importCards(device, numberedCards(2));
   expect(await shownNames(device)).toEqual(['Locks']);
 });
@@ -63,7 +69,9 @@ test('a backup restores the name', async () => {
   const [laptop, phone] = twoDevices();
   await importCards(laptop, numberedCards(2));
   await rename(laptop, 'Locks');
-  await valueOf(createBackupService(phone).restore((await valueOf(createBackupService(laptop).exportBackup())).text));
+  await unwrapValue(
+    createBackupService(phone).restore((await unwrapValue(createBackupService(laptop).exportBackup())).text),
+  );
   expect(await shownNames(phone)).toEqual(['Locks']);
 });
 

@@ -1,19 +1,19 @@
 /** What the checks of the real course ask, over many attempts of which each follows the one before. */
 import { describe, expect, test } from 'vitest';
-import { itemsOnMainSteps } from '#study/assessment/main-items.ts';
-import { sectionOfItem } from '#study/assessment/mixed-draw.ts';
-import { openingOf } from '#study/assessment/openings.ts';
+import { selectMainStepItems } from '#study/assessment/main-items.ts';
+import { getItemSectionId } from '#study/assessment/mixed-draw.ts';
+import { getOpeningWords } from '#study/assessment/openings.ts';
 import type { CheckBank, ConceptPages, ModuleContent } from '#content/compiled.ts';
-import type { ItemHead } from '#content/questions/item.ts';
-import { drillHead, parseDrillId } from '#study/assessment/drill-metadata.ts';
-import { drillOf } from '#study/drills/build-drill.ts';
+import type { ItemMetadata } from '#content/questions/item.ts';
+import { buildDrillMetadata, parseDrillId } from '#study/assessment/drill-metadata.ts';
+import { buildDrillFromHead } from '#study/drills/build-drill.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
-import { headOf, startAttempt } from '#study/assessment/check-attempt.ts';
-import { sampleOrWhole } from '#tests/support/sweep.ts';
-import { wholeQuestion } from '#content/questions/question-text.ts';
-import { pinnedFiles } from '#tests/support/pinned-course.ts';
+import { findItemMetadata, startAttempt } from '#study/assessment/check-attempt.ts';
+import { chooseSweepSize } from '#tests/support/sweep.ts';
+import { getFullQuestionText } from '#content/questions/question-text.ts';
+import { getPinnedFiles } from '#tests/support/pinned-course.ts';
 
-const files = pinnedFiles();
+const files = getPinnedFiles();
 const compiled = (name: string): unknown => files.get(name);
 
 const drawn = new Map<string, ReturnType<typeof drawChecks>>();
@@ -26,11 +26,11 @@ function checksOf(module: string, isRetake: boolean) {
 
 function drawChecks(module: string, isRetake: boolean) {
   // The shares of single questions in first attempts are close to their limit, so a smaller sample could exceed it by chance.
-  const count = isRetake ? sampleOrWhole(400, 2000) : 2000;
+  const count = isRetake ? chooseSweepSize(400, 2000) : 2000;
   const bank = compiled(`check-${module}`) as CheckBank;
   const attempts: CheckRow[] = [];
   for (let seed = 0; seed < count; seed++) attempts.unshift(startAttempt(bank, isRetake ? attempts : [], seed, 0));
-  return { bank, checks: attempts.map(({ items }) => items.flatMap((id) => headOf(id, bank) ?? [])) };
+  return { bank, checks: attempts.map(({ items }) => items.flatMap((id) => findItemMetadata(id, bank) ?? [])) };
 }
 
 describe.each([false, true])('when attempts are retakes: %s', (isRetake) => {
@@ -39,7 +39,7 @@ describe.each([false, true])('when attempts are retakes: %s', (isRetake) => {
     const { sections } = compiled(`module-${module}`) as ModuleContent;
     expect(sections.length).toBeGreaterThan(5);
     for (const { id } of sections) {
-      const asking = checks.filter((items) => items.some((item) => sectionOfItem(item) === id));
+      const asking = checks.filter((items) => items.some((item) => getItemSectionId(item) === id));
       expect(asking.length / checks.length, id).toBeGreaterThanOrEqual(0.5);
     }
   });
@@ -47,7 +47,7 @@ describe.each([false, true])('when attempts are retakes: %s', (isRetake) => {
   test('every check of 5.2 asks about FLP, and no question about Paxos counts for that objective', () => {
     for (const items of checksOf('5.2', isRetake).checks) {
       const own = items.filter(({ objective }) => objective === 'state-what-flp-forbids');
-      expect(own.map(sectionOfItem)).toEqual(['agreeing-on-one-value', 'agreeing-on-one-value']);
+      expect(own.map(getItemSectionId)).toEqual(['agreeing-on-one-value', 'agreeing-on-one-value']);
       expect(own.some(({ concept }) => concept === 'flp' || concept === 'partial-synchrony')).toBe(true);
     }
   });
@@ -58,7 +58,7 @@ describe.each(['5.1', '5.2', '5.3'])('in 2,000 first attempts at the check of %s
 
   test('every question on a main step comes, none in more than 40 %, and no other', () => {
     expect(checks.flat().filter(({ teaches }) => teaches in bank.extraSteps)).toEqual([]);
-    for (const item of itemsOnMainSteps(bank)) {
+    for (const item of selectMainStepItems(bank)) {
       const share = checks.filter((items) => items.includes(item)).length / checks.length;
       expect(share, item.id).toBeGreaterThan(0);
       expect(share, item.id).toBeLessThanOrEqual(0.4);
@@ -73,7 +73,7 @@ describe.each(['5.1', '5.2', '5.3'])('in 2,000 first attempts at the check of %s
   test('each has a question on every key concept, or a drill on a concept that belongs to it', () => {
     const { concepts } = compiled('concepts') as ConceptPages;
     const keys = concepts.filter((concept) => concept.isKey && concept.module === module).map(({ id }) => id);
-    const keyOf = ({ id, concept }: ItemHead) =>
+    const keyOf = ({ id, concept }: ItemMetadata) =>
       (parseDrillId(id, bank.drills) && concepts.find((each) => each.id === concept)?.below) ?? concept;
     expect(keys.length).toBeGreaterThan(2);
     expect(checks.flatMap((items) => keys.filter((key) => !items.map(keyOf).includes(key)))).toEqual([]);
@@ -93,15 +93,18 @@ test('a family that is only for practice is in no new check, but an earlier atte
     expect.arrayContaining(['time-a-page', 'reconcile-the-pods', 'count-the-charges', 'clear-the-backlog']),
   );
   expect(checks.flat().filter(({ id }) => parseDrillId(id, retired))).toEqual([]);
-  for (const family of retired) expect(headOf(`${family.id}/2/7`, bank)).toEqual(drillHead(family, 2, 7));
+  for (const family of retired)
+    expect(findItemMetadata(`${family.id}/2/7`, bank)).toEqual(buildDrillMetadata(family, 2, 7));
 });
 
 test.each(['5.1', '5.2', '5.3'])('no check of %s asks two questions in a row that open alike', (module) => {
   const bank = compiled(`check-${module}`) as CheckBank;
   for (let seed = 0; seed < 40; seed++) {
-    const openings = startAttempt(bank, [], seed, 0, drillOf)
-      .items.flatMap((id) => headOf(id, bank) ?? [])
-      .map((head) => openingOf(wholeQuestion(bank.items.find((item) => item === head) ?? drillOf(head))));
+    const openings = startAttempt(bank, [], seed, 0, buildDrillFromHead)
+      .items.flatMap((id) => findItemMetadata(id, bank) ?? [])
+      .map((head) =>
+        getOpeningWords(getFullQuestionText(bank.items.find((item) => item === head) ?? buildDrillFromHead(head))),
+      );
     expect(openings.filter((opening, index) => opening === openings[index - 1])).toEqual([]);
   }
 });

@@ -1,19 +1,19 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Confidence } from '#study/assessment/response.ts';
-import { majorOf } from '#content/revision.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
-import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
+import { getMajorRevision } from '#content/revision.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
+import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
 import { createCheckModel, type CheckModel } from '#view/screens/check/check-model.ts';
-import { draftOf } from '#view/features/item/answer-draft.ts';
-import { readingListAfter } from '#study/assessment/reading-list.ts';
+import { responseToDraft } from '#view/features/item/answer-draft.ts';
+import { buildReadingList } from '#study/assessment/reading-list.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
-import { soundFamily } from '#tests/authoring/fixture.ts';
-import { whenAskedAgain } from '#study/planner/return-days.ts';
+import { validDrillFamily } from '#tests/authoring/fixture.ts';
+import { describeCardReturn } from '#study/planner/return-days.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { responseTo } from '#tests/support/responses.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { buildItemResponse } from '#tests/support/responses.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 let services: FakeServices;
 let bank: CheckBank;
@@ -43,7 +43,7 @@ const settled = async () => {
 };
 const give = async (isRight: boolean, confidence: Confidence = 'think') => {
   const item = openItem();
-  model.change(draftOf(responseTo(item, isRight)));
+  model.change(responseToDraft(buildItemResponse(item, isRight)));
   model.answer(confidence);
   await settled();
   return item;
@@ -54,7 +54,7 @@ const answerAll = async (isRight: (index: number) => boolean) => {
     model.next();
   }
 };
-const log = () => valueOf(services.progress.events());
+const log = () => unwrapValue(services.progress.events());
 const kinds = async () => (await log()).map(({ kind }) => kind);
 
 test('a check starts with ten items, and the log says which', async () => {
@@ -80,24 +80,24 @@ test('an item cannot be answered before the learner has chosen an answer', async
 test('a wrong answer introduces the card, which comes back tomorrow', async () => {
   model.begin();
   const item = await give(false, 'sure');
-  expect(whenAskedAgain(await valueOf(readCollection(services)), item.card)).toBe('tomorrow');
-  const row = await valueOf(services.progress.row('card', item.card));
-  expect(row).toMatchObject({ dueDay: studyDayOf(services.clock.now()) + 1, isSureAndWrong: true, reps: 1 });
+  expect(describeCardReturn(await unwrapValue(readCollection(services)), item.card)).toBe('tomorrow');
+  const row = await unwrapValue(services.progress.row('card', item.card));
+  expect(row).toMatchObject({ dueDay: toStudyDay(services.clock.now()) + 1, isSureAndWrong: true, reps: 1 });
 });
 
 test('a right answer does not introduce a new card', async () => {
   model.begin();
   const item = await give(true, 'sure');
   expect((await log()).at(-1)).toMatchObject({ kind: 'checkAnswered', isRight: true, outcome: null });
-  expect(await valueOf(services.progress.row('card', item.card))).toBeUndefined();
+  expect(await unwrapValue(services.progress.row('card', item.card))).toBeUndefined();
 });
 
 test('a right answer grades a due card Good, unless it was a guess', async () => {
   const { cards } = await services.content.deck();
   const card = cards.find(({ id }) => id === bank.items[0]?.card);
   if (!card) throw new Error('The item names no card.');
-  const preview = await valueOf(previewGrades(services, card.id, majorOf(card)));
-  await services.progress.append([cardGraded(preview, 'good', 'recall', 1000)], services.clock.now());
+  const preview = await unwrapValue(previewGrades(services, card.id, getMajorRevision(card)));
+  await services.progress.append([createCardGradedEvent(preview, 'good', 'recall', 1000)], services.clock.now());
   services.pass({ days: 400 });
   model.begin();
   await give(true, 'guess');
@@ -149,7 +149,7 @@ test('after a wrong answer, the learner can try a similar item, which is not sav
   expect(variant.concept).toBe(missed.concept);
   expect(model.state.value.attempt?.items).not.toContain(variant.id);
   model.askVariant(variant);
-  model.change(draftOf(responseTo(variant, false)));
+  model.change(responseToDraft(buildItemResponse(variant, false)));
   model.answer('sure');
   model.answerVariant();
   await settled();
@@ -234,7 +234,7 @@ test('if a newer version has upgraded the database, all answers are saved after 
 });
 
 test('a drill is the same after a reload, and missing it has the same consequences as missing a written item', async () => {
-  services = fakeServices(fixtureContent(({ drills }) => drills.push(soundFamily())));
+  services = fakeServices(fixtureContent(({ drills }) => drills.push(validDrillFamily())));
   await load();
   model.begin();
   while (!openItem().id.startsWith('compare-vectors/')) {
@@ -255,7 +255,7 @@ test('a drill is the same after a reload, and missing it has the same consequenc
   model.openFragment(drill.id);
   expect(openItem()).toEqual(drill);
   const { attempt } = model.state.value;
-  expect(attempt && readingListAfter(attempt, bank, [{ id: 'two-harbours', title: '' }]).toRead).toMatchObject([
+  expect(attempt && buildReadingList(attempt, bank, [{ id: 'two-harbours', title: '' }]).toRead).toMatchObject([
     { missed: 1 },
   ]);
 });

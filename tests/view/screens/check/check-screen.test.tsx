@@ -6,14 +6,14 @@ import { checkScreen } from '#view/screens/check/check-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { holdWrites } from '#tests/support/held-writes.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { append } from '#tests/support/studying.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 import { createCheckModel } from '#view/screens/check/check-model.ts';
-import { ResultWays } from '#view/screens/check/result-actions.tsx';
-import { root } from '#tests/support/built-site.ts';
+import { CheckResultActions } from '#view/screens/check/result-actions.tsx';
+import { repositoryRoot } from '#tests/support/built-site.ts';
 import { createDailyLearner } from '#tests/support/daily-learner.ts';
-import { readCourse } from '#tools/screenshots/studied-weeks.ts';
+import { readSceneCourse } from '#tools/screenshots/studied-weeks.ts';
 
 let services: FakeServices;
 beforeEach(() => {
@@ -35,7 +35,7 @@ const start = async () => {
   press('Start');
 };
 const key = (name: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key: name });
-const kinds = async () => (await valueOf(services.progress.events())).map((event) => event.kind);
+const kinds = async () => (await unwrapValue(services.progress.events())).map((event) => event.kind);
 const choose = (name: RegExp) => fireEvent.click(screen.getByRole('radio', { name }));
 /** The verdict repeats some reasons for screen readers. */
 const shownText = { exact: false, ignore: '.hidden-text' };
@@ -56,7 +56,14 @@ test('the start explains the check and what it takes to pass', async () => {
 
 test('an attempt keeps its date in another time zone', async () => {
   const home = fakeServices(fixtureContent());
-  await append(home, { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 9, of: 10, passed: true });
+  await appendTestEvents(home, {
+    kind: 'checkFinished',
+    attempt: 'one',
+    module: '9.1',
+    right: 9,
+    of: 10,
+    passed: true,
+  });
   const { at, offset } = home.clock.now();
   services = { ...home, clock: { ...home.clock, now: () => ({ at, offset: offset - 720 }) } };
   await show();
@@ -183,13 +190,13 @@ test('a lost attempt can be left without a result, and the address of one of its
     history.replaceState(null, '', `/check/9.1/${fragment}`);
     return show();
   };
-  const cards = await valueOf(services.progress.rows('card'));
+  const cards = await unwrapValue(services.progress.rows('card'));
   services.pass({ days: 7 });
   await arriveAt('');
   await screen.findByText(/You can no longer reach 8 correct answers/);
   press('New attempt');
   await waitFor(async () => expect((await kinds()).slice(4)).toEqual(['checkStarted']));
-  expect(await valueOf(services.progress.rows('card'))).toEqual(cards);
+  expect(await unwrapValue(services.progress.rows('card'))).toEqual(cards);
   await arriveAt(ofLastMiss);
   await waitFor(() => expect(screen.getByRole('button', { name: 'Start' }).hasAttribute('aria-disabled')).toBe(false));
 });
@@ -264,7 +271,7 @@ test('a failed retake says that the earlier pass still counts', async () => {
   await takeAll(2);
   await screen.findByRole('heading', { name: 'Passed: 8 of 10' });
   const attempt = { attempt: 'retake', module: '9.1' };
-  await append(
+  await appendTestEvents(
     services,
     { kind: 'checkStarted', ...attempt, items: [] },
     { kind: 'checkFinished', ...attempt, right: 0, of: 10, passed: false },
@@ -285,19 +292,19 @@ test('after a low score, the main button opens an unread section, and retrying c
 
 test('a failure brings back a skipped section with a missed question, as the reading list', async () => {
   services = fakeServices(onlyKind('single'));
-  await append(services, { kind: 'sectionMarked', section: 'two-harbours', module: '9.1', isKnown: true });
+  await appendTestEvents(services, { kind: 'sectionMarked', section: 'two-harbours', module: '9.1', isKnown: true });
   await show();
   await takeAll(5);
   expect((await screen.findByRole('link', { name: 'Read 1 section' })).getAttribute('href')).toBe(
     '/learn/9.1/two-harbours/',
   );
   await screen.findByText(/^The check comes back once you’ve read/);
-  expect((await valueOf(services.progress.row('section', 'two-harbours')))?.isRead).toBe(false);
+  expect((await unwrapValue(services.progress.row('section', 'two-harbours')))?.isRead).toBe(false);
 });
 
 test('a learner who has read the module but not passed can take another check, with new items', async () => {
   services = fakeServices(onlyKind('single'));
-  await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  await appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
   await show();
   await takeAll(5);
   expect(await screen.findByRole('heading', { name: 'Not passed yet: 5 of 10' })).toBeTruthy();
@@ -385,14 +392,14 @@ test('missed questions can be retried until they are right, and the score stays 
   press('Retry the last one');
   answer(right);
   expect(screen.getByText('You’ve corrected every mistake.')).toBeTruthy();
-  await waitFor(async () => expect((await valueOf(services.progress.rows('day')))[0]?.questions).toBe(3));
+  await waitFor(async () => expect((await unwrapValue(services.progress.rows('day')))[0]?.questions).toBe(3));
   await screen.findByRole('link', { name: 'See where you stand' });
   follow('Back to results');
   expect(screen.getByRole('heading', { name: 'Passed: 8 of 10' })).toBeTruthy();
 });
 
 test('a reading list outlasts the retry of the misses, but skips nothing once the module is passed', async () => {
-  const { content } = await readCourse(root);
+  const { content } = await readSceneCourse(repositoryRoot);
   const learner = await createDailyLearner(content);
   await learner.check('5.1', 7);
   services = { ...fakeServices(content), ...learner.services };
@@ -402,7 +409,7 @@ test('a reading list outlasts the retry of the misses, but skips nothing once th
     cleanup();
     await model.load('');
     const attempt = model.state.value.attempts!.at(-1)!;
-    const View = () => <ResultWays {...{ model, attempt, unread, isRetried }} />;
+    const View = () => <CheckResultActions {...{ model, attempt, unread, isRetried }} />;
     await renderScreen({ load: async () => null, title: () => '', View }, {}, services);
     await screen.findByRole('link', { name: /^(Done for today|Stop here)$/ });
     return screen.queryByRole('link', { name: /^Read \d/ })?.outerHTML;

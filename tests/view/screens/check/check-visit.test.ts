@@ -1,11 +1,11 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest';
 import type { CheckBank } from '#content/compiled.ts';
-import { draftOf, emptyDraft } from '#view/features/item/answer-draft.ts';
+import { responseToDraft, emptyAnswerDraft } from '#view/features/item/answer-draft.ts';
 import { createCheckModel, type CheckModel } from '#view/screens/check/check-model.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { responseTo } from '#tests/support/responses.ts';
+import { buildItemResponse } from '#tests/support/responses.ts';
 
 const bank = (await fixtureContent().check('9.1'))!;
 
@@ -26,7 +26,7 @@ function openedAnew(fragment = '', from: CheckBank = bank): Promise<CheckModel> 
 }
 
 const openIn = (model: CheckModel) => model.state.value.open;
-const enterWrong = (model: CheckModel) => model.change(draftOf(responseTo(openIn(model)!.item, false)));
+const enterWrong = (model: CheckModel) => model.change(responseToDraft(buildItemResponse(openIn(model)!.item, false)));
 
 async function begun(): Promise<CheckModel> {
   const model = await openedAnew();
@@ -59,7 +59,7 @@ test('a verdict and an extra question come back', async () => {
 test('of the answer to a question that has changed, only typed text is left', async () => {
   (await begun()).change({ typed: '12' });
   const edited = { ...bank, items: bank.items.map((item) => ({ ...item, prompt: `Now: ${item.prompt}` })) };
-  expect(openIn(await openedAnew('continue', edited))?.draft).toEqual({ ...emptyDraft, typed: '12' });
+  expect(openIn(await openedAnew('continue', edited))?.draft).toEqual({ ...emptyAnswerDraft, typed: '12' });
 });
 
 test('an answer on another device drops what was entered here', async () => {
@@ -71,5 +71,5 @@ test('an answer on another device drops what was entered here', async () => {
   localStorage.setItem(key, onThisDevice);
   const open = openIn(await openedAnew('continue'));
   expect(open?.item.id).not.toBe(openIn(model)?.item.id);
-  expect(open?.draft).toEqual(emptyDraft);
+  expect(open?.draft).toEqual(emptyAnswerDraft);
 });

@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest';
 import type { DeckCard } from '#content/compiled.ts';
-import { collectionOf } from '#study/planner/collection.ts';
+import { buildCollection } from '#study/planner/collection.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import { defaultSettings } from '#study/progress/log/settings.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { statusCounts, withStatus, statusWords } from '#view/screens/concepts/concept-card-status.ts';
-import { noStanding } from '#study/progress/course/standing.ts';
+import {
+  formatStatusCounts,
+  toCardWithStatus,
+  formatConceptCardStatus,
+} from '#view/screens/concepts/concept-card-status.ts';
+import { emptyStanding } from '#study/progress/course/standing.ts';
 
 const today = 20_000;
 const card: DeckCard = {
@@ -51,12 +55,12 @@ const none = { sections: [], concepts: [], puzzles: [], days: [], checks: [], pr
 
 function words(change: Partial<CardRow> | null, of = card, settings = defaultSettings): string {
   const changed = change ? { ...row, ...change } : undefined;
-  const queue = collectionOf(
+  const queue = buildCollection(
     deck,
-    { ...none, ...noStanding, offset: 0, settings, cardRows: changed ? [changed] : [] },
+    { ...none, ...emptyStanding, offset: 0, settings, cardRows: changed ? [changed] : [] },
     today,
   );
-  return statusWords(withStatus(of, changed, today), queue);
+  return formatConceptCardStatus(toCardWithStatus(of, changed, today), queue);
 }
 
 test('a card that was never graded is new', () => {
@@ -95,7 +99,9 @@ test('a card with a new major revision is new again', () => {
 });
 
 test('the summary leaves out states that no card has', () => {
-  const cards = [undefined, undefined, row, { ...row, isSuspended: true }].map((each) => withStatus(card, each, today));
-  expect(statusCounts(cards)).toBe('2 new, 1 started, 1 suspended');
-  expect(statusCounts(cards.slice(0, 2))).toBe('2 new');
+  const cards = [undefined, undefined, row, { ...row, isSuspended: true }].map((each) =>
+    toCardWithStatus(card, each, today),
+  );
+  expect(formatStatusCounts(cards)).toBe('2 new, 1 started, 1 suspended');
+  expect(formatStatusCounts(cards.slice(0, 2))).toBe('2 new');
 });

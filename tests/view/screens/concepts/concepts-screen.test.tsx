@@ -3,7 +3,7 @@ import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { conceptsScreen } from '#view/screens/concepts/concepts-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
-import { append, grade } from '#tests/support/studying.ts';
+import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
 
 const show = (services = fakeServices()) => renderScreen(conceptsScreen, {}, services);
 const field = () => screen.getByRole('searchbox', { name: 'Find a concept' });
@@ -51,12 +51,12 @@ test('the slash key moves the focus to the search field', async () => {
 test('a term says whether it is kept, a key concept says where it stands, and both are updated at once', async () => {
   const services = fakeServices();
   await show(services);
-  await append(services, { kind: 'conceptKept', concept: 'bridge' });
+  await appendTestEvents(services, { kind: 'conceptKept', concept: 'bridge' });
   await waitFor(() => expect(entry('Bridge')?.textContent).toContain('kept'));
   expect(entry('Crossing')?.textContent, 'it may be begun without a measured memory').not.toContain('new');
-  await grade(services, 'ferry-needs-two');
+  await appendGrade(services, 'ferry-needs-two');
   expect(entry('Crossing')?.textContent).toContain('Module 9.1');
-  await append(services, { kind: 'sectionRead', module: '9.1', section: 'two-harbours' });
+  await appendTestEvents(services, { kind: 'sectionRead', module: '9.1', section: 'two-harbours' });
   await waitFor(() => expect(entry('Crossing')?.textContent).toContain('Learning'));
 });
 

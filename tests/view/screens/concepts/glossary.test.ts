@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Concept } from '#content/reference/concept.ts';
-import { byLetter, matching } from '#view/screens/concepts/glossary.ts';
+import { groupByFirstLetter, filterConcepts } from '#view/screens/concepts/glossary.ts';
 
 const concept = (name: string, more: Partial<Concept> = {}): Concept => ({
   id: name.toLowerCase(),
@@ -19,26 +19,26 @@ const lease = concept('Lease', { meaning: 'A right that ends **by itself**.', al
 const lock = concept('Lock', { meaning: 'Mutual exclusion.' });
 
 test('a query of spaces matches every concept', () => {
-  expect(matching([lease, lock], '  ')).toEqual([lease, lock]);
+  expect(filterConcepts([lease, lock], '  ')).toEqual([lease, lock]);
 });
 
 test('a concept is found by its name, an alias or its meaning', () => {
-  expect(matching([lease, lock], 'LEA')).toEqual([lease]);
-  expect(matching([lease, lock], 'kuber')).toEqual([lease]);
-  expect(matching([lease, lock], 'exclusion')).toEqual([lock]);
+  expect(filterConcepts([lease, lock], 'LEA')).toEqual([lease]);
+  expect(filterConcepts([lease, lock], 'kuber')).toEqual([lease]);
+  expect(filterConcepts([lease, lock], 'exclusion')).toEqual([lock]);
 });
 
 test('a concept matches only if it contains every word of the query', () => {
-  expect(matching([lease, lock], 'right ends')).toEqual([lease]);
-  expect(matching([lease, lock], 'right exclusion')).toEqual([]);
+  expect(filterConcepts([lease, lock], 'right ends')).toEqual([lease]);
+  expect(filterConcepts([lease, lock], 'right exclusion')).toEqual([]);
 });
 
 test('markup is not searched', () => {
-  expect(matching([lease], '**by')).toEqual([]);
+  expect(filterConcepts([lease], '**by')).toEqual([]);
 });
 
 test('the glossary is sorted by letter, and ignores capitals and accents', () => {
-  const letters = byLetter([
+  const letters = groupByFirstLetter([
     concept('timeout'),
     concept('Zone'),
     concept('Tail latency'),

@@ -1,15 +1,15 @@
 // @vitest-environment happy-dom
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { cardsOfConcept } from '#study/planner/concept-cards.ts';
-import { conceptLevels } from '#study/progress/memory/concept-level.ts';
+import { getConceptCards } from '#study/planner/concept-cards.ts';
+import { computeConceptLevels } from '#study/progress/memory/concept-level.ts';
 import { LevelExplanation } from '#view/screens/concepts/level-explanation.tsx';
 import { createDailyLearner } from '#tests/support/daily-learner.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 
 const content = fixtureContent(withManyCards(12));
-const cards = cardsOfConcept(await content.deck(), 'crossing');
+const cards = getConceptCards(await content.deck(), 'crossing');
 
 /** Recalls every card after each gap, and then misses the first few. */
 async function explainAfter(gaps: readonly number[], misses: number, daysLater = 0) {
@@ -20,7 +20,7 @@ async function explainAfter(gaps: readonly number[], misses: number, daysLater =
   }
   for (const { id } of cards.slice(0, misses)) await learner.grade(id, 'review', 'again');
   learner.wait(daysLater);
-  const level = conceptLevels((await learner.day()).collection!).get('crossing')!;
+  const level = computeConceptLevels((await learner.day()).collection!).get('crossing')!;
   return render(<LevelExplanation level={level} />).container.textContent;
 }
 

@@ -2,12 +2,12 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
 import { failed } from '#base/result.ts';
-import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
-import { isPresent, textsOf } from '#study/progress/writing/writing.ts';
+import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
+import { hasWritingContent, getFieldTexts } from '#study/progress/writing/writing.ts';
 import { designReviewScreen } from '#view/screens/design-review/design-review-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const show = async (services: FakeServices = fakeServices()) => {
   const { unmount } = await renderScreen(designReviewScreen, {}, services);
@@ -23,7 +23,7 @@ const answer = (name: RegExp) => screen.getByRole('textbox', { name });
 const type = (field: HTMLElement, value: string) => fireEvent.input(field, { target: { value } });
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
 const saved = async (services: FakeServices) =>
-  (await valueOf(services.progress.rows('designReview'))).filter(isPresent).map(textsOf);
+  (await unwrapValue(services.progress.rows('designReview'))).filter(hasWritingContent).map(getFieldTexts);
 
 test('a new learner sees the six questions, each with a reason and a common mistake', async () => {
   await show();
@@ -181,8 +181,8 @@ test('a review that a full device could not save is listed after a reload, and i
 test('two versions of an answer wait for a choice in the form', async () => {
   const services = fakeServices();
   for (const device of ['phone', 'laptop']) {
-    const edit = editOf('r1', undefined, { system: 'Checkout', 'what-if-fog': `From the ${device}` });
-    await services.progress.append(textsWritten('designReview', [edit], device), services.clock.now());
+    const edit = buildWritingEdit('r1', undefined, { system: 'Checkout', 'what-if-fog': `From the ${device}` });
+    await services.progress.append(buildTextsWrittenEvents('designReview', [edit], device), services.clock.now());
   }
   await show(services);
   fireEvent.click(await screen.findByRole('button', { name: /^Checkout/ }));

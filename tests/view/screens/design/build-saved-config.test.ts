@@ -1,26 +1,26 @@
 /** What the real models and their prose say about a set-up, in the words that a review keeps. */
 import { expect, test } from 'vitest';
 import type { DesignPage } from '#content/compiled.ts';
-import { alternativesFor } from '#simulation/design/alternatives.ts';
-import { answersFor } from '#simulation/design/answers.ts';
-import { combinationsFor } from '#simulation/design/combinations.ts';
+import { findAlternatives } from '#simulation/design/alternatives.ts';
+import { computeDesignAnswers } from '#simulation/design/answers.ts';
+import { findCombinations } from '#simulation/design/combinations.ts';
 import type { FaultKind } from '#simulation/design/faults.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
-import { filedSetUpOf } from '#view/screens/design/build-saved-config.ts';
-import type { Design } from '#view/screens/design/load-design.ts';
-import { models, proseOf } from '#tests/simulation/design/configs.ts';
+import { buildSavedDesignConfig } from '#view/screens/design/build-saved-config.ts';
+import type { LoadedDesign } from '#view/screens/design/load-design.ts';
+import { allDesignModels, readDesignText } from '#tests/simulation/design/configs.ts';
 
 function filed(id: string, wanted: SettingValues = {}, ruledOut: FaultKind[] = []) {
-  const model = models.find((each) => each.id === id) ?? expect.fail(`There is no model ${id}.`);
-  const page = { ...proseOf(model), records: [] } as unknown as DesignPage;
+  const model = allDesignModels.find((each) => each.id === id) ?? expect.fail(`There is no model ${id}.`);
+  const page = { ...readDesignText(model), records: [] } as unknown as DesignPage;
   const setUp = { model: id, settings: completeSettings(model, wanted), ruledOut };
-  const answers = answersFor(model, setUp);
-  const help = alternativesFor(model, setUp, answers.answers, page.advice ?? []);
-  const combinations = combinationsFor(model, setUp, answers.answers, page.advice ?? [], help);
-  const design = { model, page, allSources: [] } as unknown as Design;
+  const answers = computeDesignAnswers(model, setUp);
+  const help = findAlternatives(model, setUp, answers.answers, page.advice ?? []);
+  const combinations = findCombinations(model, setUp, answers.answers, page.advice ?? [], help);
+  const design = { model, page, allSources: [] } as unknown as LoadedDesign;
   const report = { answers, singles: help, combinations, hasFailed: false };
-  const all = filedSetUpOf(design, setUp, report) ?? expect.fail('The report is complete.');
+  const all = buildSavedDesignConfig(design, setUp, report) ?? expect.fail('The report is complete.');
   const about = (question: string) =>
     all.findings.find(({ topics }) => topics.includes(`${id}/${question}`)) ?? expect.fail(`No ${question}.`);
   return { ...all, about };

@@ -1,17 +1,17 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { compiledContent } from '#build/compiled-content.ts';
+import { loadCompiledContent } from '#build/compiled-content.ts';
 import type { DesignPages } from '#content/compiled.ts';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { designScreen } from '#view/screens/design/design-screen.tsx';
 import { designReviewMarkdown } from '#device/services/design-review/review-markdown.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const pages = JSON.parse(
-  compiledContent(process.cwd()).files.find(({ name }) => name === 'optional/designs')?.json ?? '',
+  loadCompiledContent(process.cwd()).files.find(({ name }) => name === 'optional/designs')?.json ?? '',
 ) as DesignPages;
 const newServices = () => fakeServices({ ...fixtureContent(), designs: async () => pages });
 const withoutKey = 'work=own&retries=3&key=none&v=1';
@@ -66,7 +66,7 @@ test('the export has each count with its assumption, and the advice without step
   await press('Add to a review');
   await press('A new review');
   await screen.findByRole('link', { name: 'Open the review' });
-  const [review] = await valueOf(services.progress.rows('designReview'));
+  const [review] = await unwrapValue(services.progress.rows('designReview'));
   const text = review ? designReviewMarkdown(review, [], (path) => path) : '';
   expect(text).toMatch(
     /\[One fault, such as a lost message or a long pause, can .*question=doneTwice.*\) \| \w.* \| A \|/,
@@ -109,7 +109,8 @@ test('a single Kafka replica is compared with three replicas in three zones, wit
   const advice = pages.designs.find(({ id }) => id === 'kafka')?.advice ?? [];
   const changes = advice.filter(({ title }) => text.includes(title));
   expect(changes.map(({ id }) => id)).toEqual(['three-replicas', 'three-zones']);
-  for (const part of changes.flatMap(({ price, trap = '' }) => [price, trap])) expect(text).toContain(plainText(part));
+  for (const part of changes.flatMap(({ price, trap = '' }) => [price, trap]))
+    expect(text).toContain(markupToPlainText(part));
 });
 
 test('a placement that only helps against a lost zone isn’t blamed for a lost disk', async () => {

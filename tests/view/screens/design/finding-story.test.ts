@@ -1,18 +1,18 @@
 /** Compares what the timeline draws with the states of every design model, in found runs and in random ones. */
 import { describe, expect, test } from 'vitest';
-import { hashText, randomFrom } from '#base/random.ts';
-import { answerWithin, findingOf, type Finding } from '#simulation/design/answers.ts';
+import { hashText, createRandom } from '#base/random.ts';
+import { computeAnswer, buildFinding, type Finding } from '#simulation/design/answers.ts';
 import { createHarmFinder } from '#simulation/design/harm-finder.ts';
 import type { AnyHarmSearch, DesignModel } from '#simulation/design/model.ts';
 import { ACKNOWLEDGED } from '#simulation/design/step-events.ts';
-import { phrasesOn } from '#view/figures/play/marks.ts';
-import { canvasWidth } from '#view/figures/timeline/lane-names.tsx';
+import { listMarkablePhrases } from '#view/figures/play/marks.ts';
+import { computeTimelineWidth } from '#view/figures/timeline/lane-names.tsx';
 import { layOutStory, type StoryLayout } from '#view/figures/timeline/lay-out-story.ts';
 import type { Story, StoryEvent } from '#view/figures/timeline/story.ts';
-import { storyOfFinding } from '#view/screens/design/finding-story.ts';
+import { buildFindingStory } from '#view/screens/design/finding-story.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
-import { models, sampledSettings } from '#tests/simulation/design/configs.ts';
-import { collisionsOf } from '#tests/view/figures/timeline/fixed-runs.ts';
+import { allDesignModels, sampleOfferedSettings } from '#tests/simulation/design/configs.ts';
+import { listLabelCollisions } from '#tests/view/figures/timeline/fixed-runs.ts';
 
 const CONFIGURATIONS = process.env['WHOLE_SWEEPS'] ? 150 : 10;
 
@@ -26,17 +26,17 @@ function randomRun({ system }: AnyHarmSearch, random: () => number): Finding {
     if (offered.length === 0) break;
     moves.push(offered[Math.floor(random() * offered.length)]);
   }
-  return findingOf({ system, isHarmed: () => true, outcome: () => '' }, moves);
+  return buildFinding({ system, isHarmed: () => true, outcome: () => '' }, moves);
 }
 
 function runsOf(model: DesignModel): readonly Finding[] {
-  const random = randomFrom(hashText(model.id));
-  return sampledSettings(model, CONFIGURATIONS).flatMap((settings) => {
+  const random = createRandom(hashText(model.id));
+  return sampleOfferedSettings(model, CONFIGURATIONS).flatMap((settings) => {
     const finder = createHarmFinder(model, { model: model.id, settings, ruledOut: [] });
     return model.questions.flatMap((question) => {
       const search = finder.searches[question.id];
       if (!search) return [];
-      const { servers, others, zone } = answerWithin(finder, question, 1);
+      const { servers, others, zone } = computeAnswer(finder, question, 1);
       return [servers, ...others, zone, randomRun(search, random), randomRun(search, random)].filter(
         (run) => run !== null,
       );
@@ -57,15 +57,15 @@ const isDrawnCut = (events: readonly StoryEvent[], ...ends: readonly number[]): 
   'cut';
 
 const onPhone = (story: Story): StoryLayout =>
-  layOutStory(story, canvasWidth({ widthPx: 340, scale: 1, isMeasured: true }, story.lanes.length));
+  layOutStory(story, computeTimelineWidth({ widthPx: 340, scale: 1, isMeasured: true }, story.lanes.length));
 
 const heldBy = ({ summary: { facts, row } }: BoardNode): string => JSON.stringify([facts, row]);
 
-describe.each(models)('in the runs of $id', (model) => {
+describe.each(allDesignModels)('in the runs of $id', (model) => {
   const frames = runsOf(model).flatMap((run) =>
     run.steps.map((step, index) => {
       // Without the note that ends the run.
-      const story = storyOfFinding({ ...run, steps: [...run.steps, step] }, index + 1, '');
+      const story = buildFindingStory({ ...run, steps: [...run.steps, step] }, index + 1, '');
       const own = story.events.filter(({ move }) => move === index + 1);
       const before = run.steps[index - 1]?.board ?? run.start;
       return { ...step, story, own, before, isLast: index === run.steps.length - 1, name: story.moves.join('. ') };
@@ -108,7 +108,7 @@ describe.each(models)('in the runs of $id', (model) => {
   });
 
   test.runIf(['outbox', 'retry', 'lock'].includes(model.id))('no node shows a raw request or an empty value', () => {
-    const phrases = new Set(frames.flatMap(({ board }) => board.nodes.flatMap(phrasesOn)));
+    const phrases = new Set(frames.flatMap(({ board }) => board.nodes.flatMap(listMarkablePhrases)));
     expect([...phrases].filter((phrase) => /→| (0|empty)$/.test(phrase))).toEqual([]);
   });
 
@@ -173,7 +173,7 @@ describe.each(models)('in the runs of $id', (model) => {
         drawn.filter(([one, { y }]) => drawn.some(([other, area]) => one.at! < other.at! && y > area.y)),
         name,
       ).toEqual([]);
-      expect(collisionsOf(layout), name).toEqual([]);
+      expect(listLabelCollisions(layout), name).toEqual([]);
     }
   });
 

@@ -4,12 +4,17 @@ import type { DesignPage } from '#content/compiled.ts';
 import type { DesignAnswer, Finding } from '#simulation/design/answers.ts';
 import type { FaultKind } from '#simulation/design/faults.ts';
 import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
-import { findingOfQuery, findingPath, namedFinding } from '#simulation/design/paths.ts';
-import { answerHeadline, causeWords, countLabel, findingVerdict } from '#view/screens/design/finding-text.ts';
-import { gainWords, setbackWords } from '#view/screens/design/alternative-text.ts';
-import { withCodeOnly } from '#view/screens/design/strip-markup.ts';
+import { parseFindingQuery, findingPath, resolveFinding } from '#simulation/design/paths.ts';
+import {
+  formatAnswerHeadline,
+  describeAnswerCauses,
+  formatAnswerBadge,
+  describeFindingVerdict,
+} from '#view/screens/design/finding-text.ts';
+import { describeGains, describeSetbacks } from '#view/screens/design/alternative-text.ts';
+import { stripMarkupExceptCode } from '#view/screens/design/strip-markup.ts';
 import { fixedSetting } from '#simulation/design/model-settings.ts';
-import { basisWords } from '#view/screens/design/model-notes.tsx';
+import { describeModelBasis } from '#view/screens/design/model-notes.tsx';
 import { RecordLink } from '#view/screens/design/record-link.tsx';
 
 const board = { nodes: [], messages: [] };
@@ -46,8 +51,8 @@ const page: DesignPage = {
 };
 
 test('a verdict counts and names its faults', () => {
-  expect(findingVerdict(found())).toBe('Yes, without any fault.');
-  expect(findingVerdict(found('crash', 'lostDisk', 'crash'))).toBe(
+  expect(describeFindingVerdict(found())).toBe('Yes, without any fault.');
+  expect(describeFindingVerdict(found('crash', 'lostDisk', 'crash'))).toBe(
     'Yes, with three faults: two crashes and a lost disk.',
   );
 });
@@ -65,11 +70,11 @@ const model: DesignModel = {
 
 test('a good answer names its limit, and never hides what a lost zone can do', () => {
   const withZone = answer(null, found('lostZone', 'crash'));
-  expect(countLabel(answer(null))).toBe('Not found');
-  expect(causeWords(answer(null))).toBe('Searched with up to three faults.');
-  expect(countLabel(answer(found('crash', 'crash', 'crash'), found('lostZone')))).toBe('Yes, 1 zone');
+  expect(formatAnswerBadge(answer(null))).toBe('Not found');
+  expect(describeAnswerCauses(answer(null))).toBe('Searched with up to three faults.');
+  expect(formatAnswerBadge(answer(found('crash', 'crash', 'crash'), found('lostZone')))).toBe('Yes, 1 zone');
   expect(
-    causeWords({
+    describeAnswerCauses({
       ...answer(found('lostDisk', 'lostDisk')),
       pairs: [
         ['crash', 'lostDisk'],
@@ -77,9 +82,9 @@ test('a good answer names its limit, and never hides what a lost zone can do', (
       ],
     }),
   ).toBe('Two faults, such as a crash and a lost disk, or two lost disks.');
-  expect(causeWords(withZone)).toBe('A lost zone and a crash.');
-  expect(answerHeadline(withZone)).toBe('A lost zone and one more fault can lose a write.');
-  expect(causeWords(answer(found('crash'), found('lostZone'), [found('cut')]))).toBe(
+  expect(describeAnswerCauses(withZone)).toBe('A lost zone and a crash.');
+  expect(formatAnswerHeadline(withZone)).toBe('A lost zone and one more fault can lose a write.');
+  expect(describeAnswerCauses(answer(found('crash'), found('lostZone'), [found('cut')]))).toBe(
     'A crash, a network partition or a lost zone.',
   );
 });
@@ -98,10 +103,10 @@ test('the gain of a change is one statement, with its limit and with what is sti
     fewestFaults: 0 as const,
   };
   const assuming = { ...page, assumes: { lostWrite: [assumption] } };
-  expect(gainWords(assuming, helpOf(before, answer(null, found('lostZone'))))).toBe(
+  expect(describeGains(assuming, helpOf(before, answer(null, found('lostZone'))))).toBe(
     'In the model, a crash or a network partition can no longer lose a write, as long as nobody sends `FLUSHALL`. Otherwise, it can happen without any fault. Either way, it can still happen with a lost zone.',
   );
-  expect(gainWords(page, helpOf(before, answer(found('cut'))))).toBe(
+  expect(describeGains(page, helpOf(before, answer(found('cut'))))).toBe(
     'In the model, a crash can no longer lose a write, but only under the model’s assumptions. Either way, it can still happen with a network partition.',
   );
 });
@@ -109,12 +114,14 @@ test('the gain of a change is one statement, with its limit and with what is sti
 test('the price of a change names the fault or the server that has become enough', () => {
   const before = answer(found('crash'));
   const after = answer(found('crash'), null, [found('cut')]);
-  expect(setbackWords(helpOf(before, after))).toBe('With this change, a network partition can lose a write.');
-  expect(setbackWords(helpOf(before, before, ['B']))).toBe('With this change, a crash of B alone can lose a write.');
+  expect(describeSetbacks(helpOf(before, after))).toBe('With this change, a network partition can lose a write.');
+  expect(describeSetbacks(helpOf(before, before, ['B']))).toBe(
+    'With this change, a crash of B alone can lose a write.',
+  );
 });
 
 test('a text for a review keeps its code and loses its citations', () => {
-  expect(withCodeOnly('Run `a .` **first** [@docs], and wait [@faq].')).toBe('Run `a .` first, and wait.');
+  expect(stripMarkupExceptCode('Run `a .` **first** [@docs], and wait [@faq].')).toBe('Run `a .` first, and wait.');
 });
 
 test('the address of a run leads back to its finding', () => {
@@ -124,7 +131,7 @@ test('the address of a run leads back to its finding', () => {
       findingPath(model, { model: 'store', settings: {}, ruledOut: [] }, name),
       'https://a.test',
     );
-    return namedFinding(all, findingOfQuery(search))?.faults;
+    return resolveFinding(all, parseFindingQuery(search))?.faults;
   };
   expect(faultsAt({ question: 'lostWrite', scope: 'servers' })).toEqual(['crash']);
   expect(faultsAt({ question: 'lostWrite', scope: 'zone' })).toEqual(['lostZone']);
@@ -133,8 +140,8 @@ test('the address of a run leads back to its finding', () => {
 });
 
 test('a model without records says what it rests on', () => {
-  expect(basisWords(page)).toMatch(/documentation for Store 2, and wasn’t compared with real servers/);
-  expect(basisWords({ ...page, restsOn: 'protocols' })).toMatch(/based on the course’s protocols/);
+  expect(describeModelBasis(page)).toMatch(/documentation for Store 2, and wasn’t compared with real servers/);
+  expect(describeModelBasis({ ...page, restsOn: 'protocols' })).toMatch(/based on the course’s protocols/);
 });
 
 test.each<[SettingValues, FaultKind, string]>([

@@ -1,32 +1,32 @@
 import { expect, test } from 'vitest';
 import type { DesignPage } from '#content/compiled.ts';
-import type { Change } from '#content/simulations/design.ts';
-import { alternativesFor } from '#simulation/design/alternatives.ts';
-import { answersFor, type FindingId } from '#simulation/design/answers.ts';
-import { combinationsFor } from '#simulation/design/combinations.ts';
+import type { DesignAdvice } from '#content/simulations/design.ts';
+import { findAlternatives } from '#simulation/design/alternatives.ts';
+import { computeDesignAnswers, type FindingId } from '#simulation/design/answers.ts';
+import { findCombinations } from '#simulation/design/combinations.ts';
 import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
-import { noAlternativeWords } from '#view/screens/design/no-alternative-text.ts';
-import { listedModel } from '#tests/simulation/design/fault-list-model.ts';
+import { explainNoAlternative } from '#view/screens/design/no-alternative-text.ts';
+import { faultListModel } from '#tests/simulation/design/fault-list-model.ts';
 
 const outage: FindingId = { question: 'outage', scope: 'servers' };
 const withTradeOff: DesignModel = {
-  ...listedModel,
-  questions: listedModel.questions.map((question) => ({ ...question, isTradeOff: question.id === 'outage' })),
+  ...faultListModel,
+  questions: faultListModel.questions.map((question) => ({ ...question, isTradeOff: question.id === 'outage' })),
 };
 
 /** The list has one change, which makes the settings `set`. */
-function wordsFor(settings: SettingValues, set: SettingValues, model = listedModel) {
-  const advice: Change[] = [
+function wordsFor(settings: SettingValues, set: SettingValues, model = faultListModel) {
+  const advice: DesignAdvice[] = [
     { id: 'a', title: 'Hurry', against: ['outage'], cases: [{ when: {}, set }], why: '', price: '' },
   ];
   const page = { advice } as unknown as DesignPage;
   const setUp = { model: model.id, settings: completeSettings(model, settings), ruledOut: [] };
-  const answers = answersFor(model, setUp);
-  const help = alternativesFor(model, setUp, answers.answers, advice);
-  const combinations = combinationsFor(model, setUp, answers.answers, advice, help);
+  const answers = computeDesignAnswers(model, setUp);
+  const help = findAlternatives(model, setUp, answers.answers, advice);
+  const combinations = findCombinations(model, setUp, answers.answers, advice, help);
   const report = { answers, singles: help, combinations, hasFailed: false };
-  return noAlternativeWords(page, report, outage);
+  return explainNoAlternative(page, report, outage);
 }
 
 test('a change that endangers data is neither compared nor advised against, and other fields are named', () => {

@@ -1,31 +1,43 @@
 import { expect, test } from 'vitest';
 import type { DesignPage } from '#content/compiled.ts';
 import type { Assumption } from '#content/simulations/design.ts';
-import { answersFor } from '#simulation/design/answers.ts';
-import type { SettingValues, SetUp } from '#simulation/design/model.ts';
+import { computeDesignAnswers } from '#simulation/design/answers.ts';
+import type { SettingValues, DesignConfig } from '#simulation/design/model.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
 import { redisModel } from '#simulation/design/models/redis/model.ts';
-import { SEARCH_SCOPE } from '#view/screens/design/finding-text.ts';
-import { verdictDetails, verdictSummary, verdictWords, type VerdictWords } from '#view/screens/design/verdict-text.ts';
-import { listedModel } from '#tests/simulation/design/fault-list-model.ts';
+import { SEARCH_SCOPE_NOTE } from '#view/screens/design/finding-text.ts';
+import {
+  formatVerdictDetails,
+  formatVerdictSummary,
+  buildVerdictText,
+  type VerdictText,
+} from '#view/screens/design/verdict-text.ts';
+import { faultListModel } from '#tests/simulation/design/fault-list-model.ts';
 
 interface Case {
   readonly harms?: SettingValues;
   readonly assumes?: Record<string, Assumption[]>;
-  readonly setUp?: Partial<SetUp>;
+  readonly setUp?: Partial<DesignConfig>;
   readonly isTradeOff?: boolean;
 }
 
 const disks = { text: 'Disks can lie.', asLongAs: 'disks don’t lie' };
 const usual: Case['assumes'] = { loss: [disks], passing: [{ text: '', fewestFaults: 0 }] };
 
-function wordsFor({ harms, assumes = usual, setUp, isTradeOff = false }: Case): VerdictWords {
-  const model = { ...listedModel, questions: listedModel.questions.map((question) => ({ ...question, isTradeOff })) };
+function wordsFor({ harms, assumes = usual, setUp, isTradeOff = false }: Case): VerdictText {
+  const model = {
+    ...faultListModel,
+    questions: faultListModel.questions.map((question) => ({ ...question, isTradeOff })),
+  };
   const searched = { model: model.id, settings: completeSettings(model, harms), ruledOut: [] };
-  return verdictWords({ assumes } as DesignPage, { ...searched, ...setUp }, answersFor(model, searched).answers);
+  return buildVerdictText(
+    { assumes } as DesignPage,
+    { ...searched, ...setUp },
+    computeDesignAnswers(model, searched).answers,
+  );
 }
 
-test.each<[string, VerdictWords['tone'], Case, string]>([
+test.each<[string, VerdictText['tone'], Case, string]>([
   ['a loss that takes two faults', 'indigo', { harms: { loss: 'cut+cut' } }, 'only as long as disks don’t lie.'],
   ['a trade-off', 'indigo', { harms: { outage: 'cut' }, isTradeOff: true }, 'outage, which is the price of'],
   ['an avoidable outage', 'amber', { harms: { outage: 'cut' } }, 'One network partition can cause the outage.'],
@@ -43,8 +55,8 @@ test.each<[string, VerdictWords['tone'], Case, string]>([
   const words = wordsFor(given);
   expect(words.tone).toBe(tone);
   expect(words.headline).toMatch(/he search found no single fault that can cause the loss\.$/);
-  for (const text of [caveat, SEARCH_SCOPE]) expect(verdictDetails(words)).toContain(text);
-  expect(verdictSummary(words)).not.toBe(words.headline);
+  for (const text of [caveat, SEARCH_SCOPE_NOTE]) expect(formatVerdictDetails(words)).toContain(text);
+  expect(formatVerdictSummary(words)).not.toBe(words.headline);
 });
 
 test('an outage isn’t excused as a trade-off if one fault loses data anyway', () => {
@@ -57,6 +69,10 @@ test('an outage isn’t excused as a trade-off if one fault loses data anyway', 
 
 test('a headline about a rare fault doesn’t hide that a crash loses data too', () => {
   const setUp = { model: 'redis', settings: completeSettings(redisModel), ruledOut: [] };
-  const { headline, otherHarms } = verdictWords({} as DesignPage, setUp, answersFor(redisModel, setUp).answers);
+  const { headline, otherHarms } = buildVerdictText(
+    {} as DesignPage,
+    setUp,
+    computeDesignAnswers(redisModel, setUp).answers,
+  );
   expect([headline, otherHarms].join(' ')).toMatch(/^One lost disk can lose .*\. One crash can lose /);
 });

@@ -2,12 +2,19 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { LabModel } from '#view/screens/lab/lab-model.ts';
-import { nodeMoves, splitting } from '#simulation/lab/lab-moves.ts';
+import { listNodeMoves, buildPartitionMoves } from '#simulation/lab/lab-moves.ts';
 import { createLabRun } from '#simulation/lab/lab-run.ts';
-import { firstSettings, type LabSettings } from '#simulation/lab/lab-settings.ts';
-import { moves } from '#simulation/simulator/moves.ts';
-import { isCut } from '#simulation/simulator/world.ts';
-import { modelOf, openedElsewhere, positionOf, progressOf, setUpOf, whatIf } from './open-lab.ts';
+import { initialLabSettings, type LabSettings } from '#simulation/lab/lab-settings.ts';
+import { listPossibleMoves } from '#simulation/simulator/moves.ts';
+import { isLinkCut } from '#simulation/simulator/world.ts';
+import {
+  openLabModel,
+  openOnOtherDevice,
+  serialiseRunPosition,
+  getRunProgress,
+  loadTestLabConfig,
+  sampleWhatIf,
+} from './open-lab.ts';
 
 const always = () => true;
 const never = () => false;
@@ -15,12 +22,12 @@ const never = () => false;
 const steps = (model: LabModel, count: number): void => {
   for (let made = 0; made < count; made++) model.step();
 };
-const runOf = (model: LabModel) => progressOf(model).run;
+const runOf = (model: LabModel) => getRunProgress(model).run;
 
 /** Does what a button in the dialog of a node does. */
 function act(model: LabModel, name: string, verb: string): void {
   const { setUp, world } = model.moment()!;
-  const move = nodeMoves(setUp, world, setUp.names.indexOf(name)).find((each) => each.verb === verb);
+  const move = listNodeMoves(setUp, world, setUp.names.indexOf(name)).find((each) => each.verb === verb);
   if (move === undefined) throw new Error(`“${verb}” is not possible on ${name} now.`);
   model.act(move);
 }
@@ -36,7 +43,7 @@ function playToTheEnd(model: LabModel, isLate = never): void {
 test.each(['raft', 'quorum-register', 'lease-lock'])(
   'a run of %s can be repeated from its past, whatever the reader did and however often it stopped',
   async (protocol) => {
-    const setUp = await setUpOf({ protocol, seed: 3, rounds: 20 });
+    const setUp = await loadTestLabConfig({ protocol, seed: 3, rounds: 20 });
     const turn = fc.tuple(fc.integer({ min: 0, max: 120 }), fc.nat(60), fc.boolean());
     fc.assert(
       fc.property(fc.array(turn, { minLength: 1, maxLength: 8 }), (turns) => {
@@ -45,16 +52,16 @@ test.each(['raft', 'quorum-register', 'lease-lock'])(
           const until = run.now() + wait;
           while (!run.advance(until, always));
           // A paused node makes others wait, so pauses are worth trying more often than chance would.
-          const possible = moves(setUp.config, run.world()).filter(
+          const possible = listPossibleMoves(setUp.config, run.world()).filter(
             ({ kind }) => !isPause || kind === 'pause' || kind === 'resume',
           );
           const move = possible[choice % possible.length];
           if (move) run.make(move);
         }
         const again = createLabRun(setUp, run.past());
-        expect(positionOf(again)).toBe(positionOf(run));
+        expect(serialiseRunPosition(again)).toBe(serialiseRunPosition(run));
         for (let made = 0; made < 20; made++) expect(again.step()).toBe(run.step());
-        expect(positionOf(again)).toBe(positionOf(run));
+        expect(serialiseRunPosition(again)).toBe(serialiseRunPosition(run));
       }),
       { numRuns: 25 },
     );
@@ -62,7 +69,7 @@ test.each(['raft', 'quorum-register', 'lease-lock'])(
 );
 
 test('a reader can stop the loss of messages, and a link leads to a network that is as reliable', async () => {
-  const model = await modelOf({ ...firstSettings, loss: 0.5, duplication: 0.5 });
+  const model = await openLabModel({ ...initialLabSettings, loss: 0.5, duplication: 0.5 });
   const count = (kind: string) =>
     runOf(model)
       .kept()
@@ -76,27 +83,27 @@ test('a reader can stop the loss of messages, and a link leads to a network that
   expect([lost > 0, copied > 0]).toEqual([true, true]);
   steps(model, 300);
   expect([count('drop'), count('duplicate')]).toEqual([lost, copied]);
-  const other = await openedElsewhere(model);
+  const other = await openOnOtherDevice(model);
   for (const each of [model, other]) steps(each, 100);
-  expect(positionOf(runOf(other))).toBe(positionOf(runOf(model)));
+  expect(serialiseRunPosition(runOf(other))).toBe(serialiseRunPosition(runOf(model)));
   model.seek(50);
   expect(model.pastHere().made).toEqual([]);
 });
 
 test('a link to an earlier moment leads to that moment, and not to the latest one', async () => {
-  const model = await modelOf(firstSettings);
+  const model = await openLabModel(initialLabSettings);
   steps(model, 60);
   const world = runOf(model).world();
   act(model, 'B', 'Crash');
   steps(model, 40);
   model.seek(59);
-  const other = await openedElsewhere(model);
+  const other = await openOnOtherDevice(model);
   expect(runOf(other).world()).toEqual(world);
   expect(other.cursor.value).toBe(59);
 });
 
 test('whoever acts in the past starts a branch there, and a link contains only that branch', async () => {
-  const model = await modelOf(firstSettings);
+  const model = await openLabModel(initialLabSettings);
   steps(model, 60);
   act(model, 'B', 'Crash');
   steps(model, 40);
@@ -109,13 +116,13 @@ test('whoever acts in the past starts a branch there, and a link contains only t
   expect(run.past().made).toHaveLength(1);
   expect(run.world().nodes.map(({ status }) => status)).toEqual(['up', 'up', 'down', 'up', 'up', 'up']);
   steps(model, 50);
-  const other = await openedElsewhere(model);
+  const other = await openOnOtherDevice(model);
   expect(other.error.value).toBeNull();
-  expect(positionOf(runOf(other))).toBe(positionOf(runOf(model)));
+  expect(serialiseRunPosition(runOf(other))).toBe(serialiseRunPosition(runOf(model)));
 });
 
 test('what has happened can be played again, move by move, and then the run goes on', async () => {
-  const model = await modelOf(firstSettings);
+  const model = await openLabModel(initialLabSettings);
   steps(model, 5);
   const kept = [...runOf(model).kept()];
   model.seek(1);
@@ -134,7 +141,7 @@ test('what has happened can be played again, move by move, and then the run goes
 });
 
 test('a run that has ended can be played again', async () => {
-  const model = await modelOf({ protocol: 'request-response', seed: 1, rounds: 1, loss: 0 });
+  const model = await openLabModel({ protocol: 'request-response', seed: 1, rounds: 1, loss: 0 });
   model.play();
   playToTheEnd(model);
   expect(runOf(model).hasEnded()).toBe(true);
@@ -149,11 +156,11 @@ test('a run that has ended can be played again', async () => {
 });
 
 test('a run in which nothing can happen any more goes on once the reader makes a move', async () => {
-  const model = await modelOf({ protocol: 'request-response', seed: 1, rounds: 1, loss: 0 });
+  const model = await openLabModel({ protocol: 'request-response', seed: 1, rounds: 1, loss: 0 });
   model.step();
   act(model, 'Shop', 'Pause');
   steps(model, 20);
-  const { run } = progressOf(model);
+  const { run } = getRunProgress(model);
   expect(run.hasEnded()).toBe(true);
   const count = run.count();
   act(model, 'Shop', 'Resume');
@@ -163,21 +170,21 @@ test('a run in which nothing can happen any more goes on once the reader makes a
 });
 
 test('the network can be split between any nodes', async () => {
-  const model = await modelOf(firstSettings);
-  const { setUp } = progressOf(model);
+  const model = await openLabModel(initialLabSettings);
+  const { setUp } = getRunProgress(model);
   const side = [0, 3, 5];
-  model.act({ moves: splitting(setUp, runOf(model).world(), side) });
+  model.act({ moves: buildPartitionMoves(setUp, runOf(model).world(), side) });
   for (const one of setUp.order) {
     for (const other of setUp.order) {
-      expect(isCut(runOf(model).world(), one, other)).toBe(side.includes(one) !== side.includes(other));
+      expect(isLinkCut(runOf(model).world(), one, other)).toBe(side.includes(one) !== side.includes(other));
     }
   }
   expect(runOf(model).events()).toBe(1);
 });
 
 test('a run that plays stops at each event for long enough to read it, and meets the same events as Next step', async () => {
-  const played = await modelOf(firstSettings);
-  const jumped = await modelOf(firstSettings);
+  const played = await openLabModel(initialLabSettings);
+  const jumped = await openLabModel(initialLabSettings);
   const lastEvent = (model: LabModel) =>
     runOf(model)
       .kept()
@@ -196,7 +203,7 @@ test('a run that plays stops at each event for long enough to read it, and meets
 });
 
 test('Next step gives up on a cluster that has settled, and says so', async () => {
-  const model = await modelOf({ protocol: 'heartbeats', seed: 1, loss: 0, duplication: 0 });
+  const model = await openLabModel({ protocol: 'heartbeats', seed: 1, loss: 0, duplication: 0 });
   model.nextEvent();
   expect(model.isQuiet.value).toBe(true);
   act(model, 'B', 'Crash');
@@ -206,21 +213,21 @@ test('Next step gives up on a cluster that has settled, and says so', async () =
 });
 
 test('a link from an older lab says so, and starts the run from its beginning', async () => {
-  const model = await modelOf(firstSettings);
+  const model = await openLabModel(initialLabSettings);
   steps(model, 20);
   const { position, ...settings } = model.settingsHere();
-  const stale = await modelOf({ ...settings, position: { ...position!, end: '00000000' } });
+  const stale = await openLabModel({ ...settings, position: { ...position!, end: '00000000' } });
   expect(stale.error.value).toMatch(/^The lab has changed since this link was made/);
   expect(runOf(stale).count()).toBe(0);
 });
 
 test('a link to a moment that is never reached does not keep the lab busy for ever', async () => {
   const settings: LabSettings = { protocol: 'request-response', seed: 1, rounds: 1, loss: 0 };
-  const model = await modelOf(settings);
+  const model = await openLabModel(settings);
   model.step();
   act(model, 'Shop', 'Pause');
   const { made } = runOf(model).past();
-  const stale = await modelOf({ ...settings, position: { steps: 9_999_999, made, end: '00000000' } });
+  const stale = await openLabModel({ ...settings, position: { steps: 9_999_999, made, end: '00000000' } });
   expect(stale.error.value).toMatch(/^The lab has changed/);
 });
 
@@ -228,9 +235,9 @@ test('a link to a moment that is never reached does not keep the lab busy for ev
 const broken: LabSettings = { protocol: 'lease-lock', broken: 'noFencingToken', seed: 1 };
 
 test('the lab finds another run that goes wrong without the rule, and plays it from its beginning up to the harm', async () => {
-  const model = await modelOf(broken);
+  const model = await openLabModel(broken);
   await model.findHarm(never, async () => {});
-  const { run, setUp } = progressOf(model);
+  const { run, setUp } = getRunProgress(model);
   const harm = run.violation();
   expect(harm?.invariant).toBe('Mutual exclusion at the store');
   expect(model.settings.value).toMatchObject({ ...broken, seed: setUp.settings.seed });
@@ -239,7 +246,7 @@ test('the lab finds another run that goes wrong without the rule, and plays it f
   model.play();
   playToTheEnd(model);
   expect(model.cursor.value).toBe(run.kept().length - 1);
-  expect(positionOf(runOf(await openedElsewhere(model)))).toBe(positionOf(run));
+  expect(serialiseRunPosition(runOf(await openOnOtherDevice(model)))).toBe(serialiseRunPosition(run));
   const first = model.settings.value.seed;
   await model.findHarm(never, async () => {});
   expect(model.settings.value.seed).toBeGreaterThan(first);
@@ -247,11 +254,11 @@ test('the lab finds another run that goes wrong without the rule, and plays it f
 
 test('if no other run goes wrong the lab says so, but not if the reader has moved on to something else', async () => {
   const sound: LabSettings = { protocol: 'request-response', seed: 1, rounds: 1 };
-  const model = await modelOf(sound);
+  const model = await openLabModel(sound);
   await model.findHarm(never, async () => {});
   expect(model.error.value).toMatch(/^The lab tried other runs, but none/);
   expect(model.isSearching.value).toBe(false);
-  const other = await modelOf(sound);
+  const other = await openLabModel(sound);
   await other.findHarm(always, async () => other.change({ ...sound, seed: 9 }));
   expect(other.error.value).toBeNull();
   expect(other.isSearching.value).toBe(false);
@@ -259,8 +266,11 @@ test('if no other run goes wrong the lab says so, but not if the reader has move
 });
 
 test('a link names the question, and a reader who interferes with the answer takes the run over', async () => {
-  const question = { ...whatIf, faults: [...whatIf.faults, { at: 500, move: 'Cut the link between A and C' }] };
-  const model = await modelOf(firstSettings);
+  const question = {
+    ...sampleWhatIf,
+    faults: [...sampleWhatIf.faults, { at: 500, move: 'Cut the link between A and C' }],
+  };
+  const model = await openLabModel(initialLabSettings);
   model.ask(question);
   expect(runOf(model).now()).toBe(300);
   expect(model.isPlaying.value).toBe(false);
@@ -272,7 +282,7 @@ test('a link names the question, and a reader who interferes with the answer tak
   playToTheEnd(model);
   expect(model.asked.value).toEqual({ whatIf: question, guess: 'no', isAnswered: true });
   expect(runOf(model).now()).toBe(900);
-  expect(model.settingsHere()).toMatchObject({ ask: whatIf.id });
+  expect(model.settingsHere()).toMatchObject({ ask: sampleWhatIf.id });
   model.guess('yes', true);
   for (let frames = 0; frames < 20; frames++) model.frame(16, never);
   act(model, 'C', 'Crash');

@@ -2,13 +2,13 @@
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
 import { labScreen } from '#view/screens/lab/lab-screen.tsx';
-import { settingsIn } from '#view/screens/lab/settings-link.ts';
-import { linkText } from '#simulation/lab/settings-params.ts';
-import { firstSettings } from '#simulation/lab/lab-settings.ts';
-import { arriveAt } from '#tests/support/link-fragment.ts';
+import { parseLabFragment } from '#view/screens/lab/settings-link.ts';
+import { serialiseLabSettings } from '#simulation/lab/settings-params.ts';
+import { initialLabSettings } from '#simulation/lab/lab-settings.ts';
+import { pushLinkFragment } from '#tests/support/link-fragment.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { whatIf } from './open-lab.ts';
+import { sampleWhatIf } from './open-lab.ts';
 
 afterEach(() => {
   cleanup();
@@ -35,8 +35,8 @@ function ask(name: string): void {
   fireEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name }));
 }
 
-async function open(link = `#${linkText(firstSettings)}`, question = whatIf) {
-  arriveAt(link);
+async function open(link = `#${serialiseLabSettings(initialLabSettings)}`, question = sampleWhatIf) {
+  pushLinkFragment(link);
   const services = fakeServices({ ...fixtureContent(), whatIfs: async () => ({ whatIfs: [question] }) });
   await renderScreen(labScreen, {}, services);
   await screen.findByRole('button', { name: /^Protocol/ });
@@ -62,7 +62,7 @@ test('without a link, the lab shows a running cluster, and the learner can start
   expect(moment()).not.toMatch(/^900 ms /);
   expect(location.hash).toBe('');
   for (const name of ['Start your own run', 'Play']) fireEvent.click(button(name));
-  expect(settingsIn(location.hash)).toEqual(firstSettings);
+  expect(parseLabFragment(location.hash)).toEqual(initialLabSettings);
   expect(nodes()).toHaveLength(6);
   await letFramesPass(3_000);
   expect(narration()).toContain('starts an election');
@@ -95,7 +95,7 @@ test('without motion nothing runs by itself, and a question is answered at once'
 
 test('a question about a broken rule shows only its own answer, until the reader takes the run further', async () => {
   preferStillness();
-  await open(undefined, { ...whatIf, system: { broken: 'quorumIsHalf' } });
+  await open(undefined, { ...sampleWhatIf, system: { broken: 'quorumIsHalf' } });
   const verdict = () => screen.queryByRole('region', { name: 'Safety check' });
   ask('Crash one of three');
   expect(verdict()).toBeNull();
@@ -205,7 +205,7 @@ test('every number of the set-up starts valid, and a loss can be set back to 0',
     for (const value of ['0.3', '0']) {
       fireEvent.input(screen.getByLabelText(label), { target: { value } });
       fireEvent(screen.getByLabelText(label), new Event('change', { bubbles: true }));
-      expect(settingsIn(location.hash)?.[key]).toBe(Number(value));
+      expect(parseLabFragment(location.hash)?.[key]).toBe(Number(value));
       expect(document.querySelectorAll('[aria-invalid=true]')).toHaveLength(0);
     }
   }
@@ -291,7 +291,7 @@ test('another protocol, another rule or another seed starts a new run, and chang
   for (const name of ['Protocol: Raft', 'Quorum register', 'Configure']) fireEvent.click(button(name));
   choose('Rules', 'noWriteBack');
   fireEvent.click(button('New seed'));
-  expect(settingsIn(location.hash)).toEqual({
+  expect(parseLabFragment(location.hash)).toEqual({
     protocol: 'quorum-register',
     broken: 'noWriteBack',
     seed: 1,
@@ -310,7 +310,7 @@ test('whoever takes a rule away is told how that changes the cluster, and keeps 
   expect(nodes()).toHaveLength(5);
   choose('Rules', '');
   expect(screen.queryByText(/^The cluster now has/)).toBeNull();
-  expect(settingsIn(location.hash)).toEqual(firstSettings);
+  expect(parseLabFragment(location.hash)).toEqual(initialLabSettings);
 });
 
 test('a link to a moment opens the same moment on another device, and is hidden when the moment changes', async () => {
@@ -365,9 +365,9 @@ test('a set-up can be saved under a name, opened again and deleted', async () =>
     value: { versions: [{ text: 'protocol=paxos&seed=8' }] },
   });
   fireEvent.click(button('New seed'));
-  expect(settingsIn(location.hash)?.seed).toBe(2);
+  expect(parseLabFragment(location.hash)?.seed).toBe(2);
   fireEvent.click(link);
-  expect(settingsIn(location.hash)).toEqual({ protocol: 'paxos', seed: 8 });
+  expect(parseLabFragment(location.hash)).toEqual({ protocol: 'paxos', seed: 8 });
   fireEvent.click(button('Delete “Duel”'));
   await waitFor(() => expect(screen.queryByRole('link', { name: 'Duel' })).toBeNull());
 });

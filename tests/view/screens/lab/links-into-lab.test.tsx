@@ -2,16 +2,16 @@
 /** Figures and puzzles have links that open their run in the lab. */
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { labLink, labLinkOfPuzzle } from '#view/figures/player/lab-link.ts';
+import { buildRunLabLink, buildPuzzleLabLink } from '#view/figures/player/lab-link.ts';
 import { simulate } from '#view/figures/runs/simulate.ts';
-import { catalog } from '#simulation/protocols/catalog.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { labScreen } from '#view/screens/lab/lab-screen.tsx';
-import { settingsIn } from '#view/screens/lab/settings-link.ts';
-import { arriveAt } from '#tests/support/link-fragment.ts';
+import { parseLabFragment } from '#view/screens/lab/settings-link.ts';
+import { pushLinkFragment } from '#tests/support/link-fragment.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 
 async function open(link: string) {
-  arriveAt(link);
+  pushLinkFragment(link);
   await renderScreen(labScreen, {}, fakeServices());
   await screen.findByRole('button', { name: 'Play' });
 }
@@ -32,13 +32,13 @@ test('the lab plays the script of a figure with its requests and names', async (
     names: ['Shop', 'Anna'],
     breaks: 'Charged at most once',
   };
-  await open(labLink({ events: [] }, figure, 0));
+  await open(buildRunLabLink({ events: [] }, figure, 0));
   expect(moment()).toMatch(/\bmove 0$/);
   cleanup();
-  const run = simulate(await catalog['request-response']!(), figure);
+  const run = simulate(await protocolCatalog['request-response']!(), figure);
   if (!run.ok) throw new Error('The figure cannot be simulated.');
   const { events } = run.value;
-  await open(labLink({ events }, figure, events.length));
+  await open(buildRunLabLink({ events }, figure, events.length));
   expect(moment()).toBe('move 4');
   expect(screen.getByRole('region', { name: 'Safety check' }).textContent).toContain('“Charged at most once”');
   expect(document.querySelector('[data-node=Anna]')?.textContent).toMatch(/^Anna/);
@@ -57,14 +57,14 @@ test('a figure with a seed opens at the moment that the reader has reached, with
       ],
     },
   };
-  const run = simulate(await catalog['raft']!(), figure);
+  const run = simulate(await protocolCatalog['raft']!(), figure);
   if (!run.ok) throw new Error('The figure cannot be simulated.');
   const { events } = run.value;
-  await open(labLink({ events }, figure, events.length));
+  await open(buildRunLabLink({ events }, figure, events.length));
   expect(screen.queryByText(/^The lab has changed/)).toBeNull();
   expect(Number(/^(\S+) m?s/.exec(moment() ?? '')?.[1])).toBeGreaterThan(60);
   await waitFor(() =>
-    expect(settingsIn(location.hash)).toEqual({
+    expect(parseLabFragment(location.hash)).toEqual({
       protocol: 'raft',
       seed: 9,
       latency: [5, 15],
@@ -81,7 +81,7 @@ test('a figure with a seed opens at the moment that the reader has reached, with
 
 test('the position of a puzzle opens in the lab, and goes on there', async () => {
   const system = { protocol: 'request-response', requests: [[], [30]], names: ['Shop', 'Anna'] };
-  await open(labLinkOfPuzzle(system, ['Anna asks: pay 30']));
+  await open(buildPuzzleLabLink(system, ['Anna asks: pay 30']));
   expect(moment()).toMatch(/\bmove 1$/);
   // The puzzle's network lost nothing by chance, so the lab's must not either.
   expect(screen.queryByRole('list', { name: 'Active faults' })).toBeNull();
@@ -94,7 +94,7 @@ test('the position of a puzzle opens in the lab, and goes on there', async () =>
 
 test('a script that the lab no longer understands is played as far as possible, and the reader is told', async () => {
   const system = { protocol: 'request-response', requests: [[], [30]], names: ['Shop', 'Anna'] };
-  await open(labLinkOfPuzzle(system, ['Anna asks: pay 30', 'Anna flies away']));
+  await open(buildPuzzleLabLink(system, ['Anna asks: pay 30', 'Anna flies away']));
   expect(screen.getByText(/^The lab has changed since this link was made, so some of its moves/)).toBeTruthy();
   expect(moment()).toMatch(/\bmove 1$/);
 });

@@ -2,21 +2,21 @@
 import { act, render, screen } from '@testing-library/preact';
 import { createRef } from 'preact';
 import { expect, test } from 'vitest';
-import { Narration, narrationOf } from '#view/screens/lab/narration.tsx';
+import { LabNarration, getLabNarration } from '#view/screens/lab/narration.tsx';
 import { LiveRegion } from '#view/ui/layout/live-region.tsx';
-import { modelOf, progressOf } from './open-lab.ts';
+import { openLabModel, getRunProgress } from './open-lab.ts';
 
 test('a broken rule is read out with its event, also while the run plays on', async () => {
   const faults = { rounds: 3, loss: 0.1, duplication: 0.1 };
-  const model = await modelOf({ protocol: 'lease-lock', broken: 'noFencingToken', seed: 22, ...faults });
-  const { run } = progressOf(model);
+  const model = await openLabModel({ protocol: 'lease-lock', broken: 'noFencingToken', seed: 22, ...faults });
+  const { run } = getRunProgress(model);
   for (let made = 0; made < 200 && run.violation() === null; made++) model.step();
   const moment = model.cursor.value;
   model.step();
   model.seek(moment - 1);
   render(
     <>
-      <Narration model={model} words={createRef()} />
+      <LabNarration model={model} words={createRef()} />
       <LiveRegion />
     </>,
   );
@@ -26,6 +26,6 @@ test('a broken rule is read out with its event, also while the run plays on', as
     model.isPlaying.value = true;
   });
   expect(screen.getByRole('status').textContent).toBe(
-    `${narrationOf(model)} Mutual exclusion at the store is violated: ${run.violation()!.why}`,
+    `${getLabNarration(model)} Mutual exclusion at the store is violated: ${run.violation()!.why}`,
   );
 });

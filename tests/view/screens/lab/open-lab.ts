@@ -1,42 +1,42 @@
 /** Opens the lab without a screen, on this device and on another one. */
 import type { WhatIf } from '#content/simulations/what-if.ts';
-import { catalog } from '#simulation/protocols/catalog.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { createLabModel, type LabModel } from '#view/screens/lab/lab-model.ts';
 import type { RunProgress } from '#view/screens/lab/lab-state.ts';
 import type { LabRun } from '#simulation/lab/lab-run.ts';
-import { labSetUp, type LabSetUp } from '#simulation/lab/lab-config.ts';
-import { settingsIn } from '#view/screens/lab/settings-link.ts';
-import { linkText } from '#simulation/lab/settings-params.ts';
+import { buildLabConfig, type LabConfig } from '#simulation/lab/lab-config.ts';
+import { parseLabFragment } from '#view/screens/lab/settings-link.ts';
+import { serialiseLabSettings } from '#simulation/lab/settings-params.ts';
 import type { LabSettings } from '#simulation/lab/lab-settings.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
 
 /** The cluster that the lab makes from these settings. */
-export async function setUpOf(settings: LabSettings): Promise<LabSetUp> {
-  const made = labSetUp(await catalog[settings.protocol]!(), settings);
+export async function loadTestLabConfig(settings: LabSettings): Promise<LabConfig> {
+  const made = buildLabConfig(await protocolCatalog[settings.protocol]!(), settings);
   if (!made.ok) throw new Error(made.error);
   return made.value;
 }
 
-export const modelOf = async (settings: LabSettings): Promise<LabModel> =>
-  createLabModel([await catalog[settings.protocol]!()], settings);
+export const openLabModel = async (settings: LabSettings): Promise<LabModel> =>
+  createLabModel([await protocolCatalog[settings.protocol]!()], settings);
 
 /** Sends a link to the moment that is looked at, and opens it on another device. */
-export async function openedElsewhere(model: LabModel): Promise<LabModel> {
-  const named = settingsIn(`#${linkText(model.settingsHere())}`);
+export async function openOnOtherDevice(model: LabModel): Promise<LabModel> {
+  const named = parseLabFragment(`#${serialiseLabSettings(model.settingsHere())}`);
   if (named === undefined) throw new Error('The link does not name a protocol.');
-  return modelOf(named);
+  return openLabModel(named);
 }
 
-export function progressOf(model: LabModel): RunProgress {
+export function getRunProgress(model: LabModel): RunProgress {
   const progress = model.progress.value;
   if (progress === null) throw new Error(model.error.value ?? 'There is no run.');
   return progress;
 }
 
 /** Everything that two runs must have in common to be at the same position. */
-export const positionOf = (run: LabRun): string => canonicalJson({ world: run.world(), past: run.past() });
+export const serialiseRunPosition = (run: LabRun): string => canonicalJson({ world: run.world(), past: run.past() });
 
-export const whatIf: WhatIf = {
+export const sampleWhatIf: WhatIf = {
   id: 'crash-the-leader',
   protocol: 'raft',
   name: 'Crash one of three',

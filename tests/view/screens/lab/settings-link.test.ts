@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { settingsIn } from '#view/screens/lab/settings-link.ts';
-import { linkText } from '#simulation/lab/settings-params.ts';
+import { parseLabFragment } from '#view/screens/lab/settings-link.ts';
+import { serialiseLabSettings } from '#simulation/lab/settings-params.ts';
 import { labFaultKinds, type LabSettings } from '#simulation/lab/lab-settings.ts';
 
 const time = fc.integer({ min: 0, max: 1000 }).map((tenths) => tenths / 10);
@@ -54,13 +54,13 @@ const settings = fc.record(
 test('a link gives back exactly the settings that it was made from', () => {
   fc.assert(
     fc.property(settings, (each) => {
-      expect(settingsIn(linkText(each as LabSettings))).toEqual(each);
+      expect(parseLabFragment(serialiseLabSettings(each as LabSettings))).toEqual(each);
     }),
   );
 });
 
 test('a link is readable, and needs no escaping in an address', () => {
-  const link = linkText({
+  const link = serialiseLabSettings({
     protocol: 'raft',
     size: 5,
     seed: 7,
@@ -95,5 +95,5 @@ test.each([
   ['#protocol=raft&script=[1]&told=[{"at":-1,"move":"x"}]&names={}', { protocol: 'raft', seed: 1 }],
   ['#protocol=raft&options=[1]&clocks=fast', { protocol: 'raft', seed: 1 }],
 ])('invalid settings in %j are ignored', (text, expected) => {
-  expect(settingsIn(text)).toEqual(expected);
+  expect(parseLabFragment(text)).toEqual(expected);
 });

@@ -3,23 +3,23 @@ import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
 import type { LabModel } from '#view/screens/lab/lab-model.ts';
 import type { LabSettings } from '#simulation/lab/lab-settings.ts';
-import { VerdictPart } from '#view/screens/lab/safety-check-panel.tsx';
-import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
-import { searching, type SearchQuestion } from '#device/workers/protocol-search.ts';
-import { catalog } from '#simulation/protocols/catalog.ts';
+import { SafetyCheckPanel } from '#view/screens/lab/safety-check-panel.tsx';
+import { fakeServices, renderWithServices } from '#tests/support/fake-services.tsx';
+import { searchProtocol, type ProtocolSearchRequest } from '#device/workers/protocol-search.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
-import { modelOf, positionOf, progressOf, setUpOf } from './open-lab.ts';
+import { openLabModel, serialiseRunPosition, getRunProgress, loadTestLabConfig } from './open-lab.ts';
 
 afterEach(cleanup);
 
 function Verdict({ model }: { readonly model: LabModel }) {
   const progress = model.progress.value;
-  return progress && <VerdictPart model={model} progress={progress} />;
+  return progress && <SafetyCheckPanel model={model} progress={progress} />;
 }
 
 function open(model: LabModel) {
   const services = fakeServices();
-  renderWith(services, <Verdict model={model} />);
+  renderWithServices(services, <Verdict model={model} />);
   return services;
 }
 
@@ -28,8 +28,8 @@ const text = () => region()?.textContent ?? '';
 
 /** A run of many moves, with lost and duplicated messages. */
 async function ranFor(settings: LabSettings): Promise<LabModel> {
-  const model = await modelOf({ ...settings, rounds: 3, loss: 0.1, duplication: 0.1 });
-  const { run } = progressOf(model);
+  const model = await openLabModel({ ...settings, rounds: 3, loss: 0.1, duplication: 0.1 });
+  const { run } = getRunProgress(model);
   for (let made = 0; made < 200 && run.violation() === null && !run.hasEnded(); made++) model.step();
   return model;
 }
@@ -46,11 +46,11 @@ for (const [checker, protocol, broken, seed, name] of [
     const model = await ranFor({ protocol, broken, seed });
     open(model);
     expect(text()).toContain(`That violates “${name}”.`);
-    const why = progressOf(model).run.violation()!.why.replace(/\.$/, '');
+    const why = getRunProgress(model).run.violation()!.why.replace(/\.$/, '');
     expect(text()).toContain(why.charAt(0).toUpperCase() + why.slice(1));
     cleanup();
     const sound = await ranFor({ protocol, seed });
-    expect(progressOf(sound).run.violation()).toBeNull();
+    expect(getRunProgress(sound).run.violation()).toBeNull();
     open(sound);
     expect(region()).toBeNull();
   });
@@ -75,8 +75,8 @@ test('a history that has no order is drawn, with the operation that has no place
   expect(screen.getByRole('img', { name: /^Each client operation/ })).toBeTruthy();
 });
 
-async function searched(question: SearchQuestion) {
-  const search = searching(question);
+async function searched(question: ProtocolSearchRequest) {
+  const search = searchProtocol(question);
   for (;;) {
     const next = await search.next();
     if (next.done) return next.value;
@@ -95,15 +95,15 @@ const shortestRuns = [
 // The search for the lock takes longer than the four others together.
 for (const [protocol, broken, name] of sampleUntilRelease(shortestRuns, 4, ([id]) => id !== 'lease-lock')) {
   test(`whoever takes a rule away sees the shortest run that breaks “${name}”, from its beginning to its last move`, async () => {
-    const model = await modelOf({ protocol, broken, seed: 1 });
+    const model = await openLabModel({ protocol, broken, seed: 1 });
     const { searches } = open(model);
     const [search] = searches.asked;
     expect(search?.question).toMatchObject({ protocol, broken });
     const outcome = await searched(search!.question);
     if (outcome.kind !== 'found') throw new Error(`The search of ${protocol} ended as ${outcome.kind}.`);
     search!.end(outcome);
-    await waitFor(() => expect(progressOf(model).run.past().made.length).toBe(outcome.path.length));
-    const { run } = progressOf(model);
+    await waitFor(() => expect(getRunProgress(model).run.past().made.length).toBe(outcome.path.length));
+    const { run } = getRunProgress(model);
     expect(model.error.value).toBeNull();
     expect(model.cursor.value).toBe(-1);
     expect(text()).toContain('Step through the run to see what goes wrong.');
@@ -118,7 +118,7 @@ for (const [protocol, broken, name] of sampleUntilRelease(shortestRuns, 4, ([id]
 }
 
 const rules = await Promise.all(
-  Object.values(catalog).map(async (load) => {
+  Object.values(protocolCatalog).map(async (load) => {
     const { id, brokenRules } = await load();
     return Object.keys(brokenRules).map((broken) => [id, broken] as const);
   }),
@@ -127,33 +127,33 @@ const rules = await Promise.all(
 test.each(sampleUntilRelease(rules.flat(), 4))(
   'a comparison of %s that breaks %s leads to a run that goes wrong',
   async (protocol, broken) => {
-    const model = await modelOf({ protocol, seed: 1 });
+    const model = await openLabModel({ protocol, seed: 1 });
     const { searches } = open(model);
-    model.showUnsafeRun(await setUpOf({ protocol, broken, seed: 1 }));
-    await waitFor(() => expect(searches.asked.length + progressOf(model).run.count()).toBeGreaterThan(0));
+    model.showUnsafeRun(await loadTestLabConfig({ protocol, broken, seed: 1 }));
+    await waitFor(() => expect(searches.asked.length + getRunProgress(model).run.count()).toBeGreaterThan(0));
     for (const search of searches.asked) search.end(await searched(search.question));
-    await waitFor(() => expect(progressOf(model).run.violation()).not.toBeNull());
+    await waitFor(() => expect(getRunProgress(model).run.violation()).not.toBeNull());
   },
   180_000,
 );
 
 test('if the reader has gone on while the search was running, its run does not replace the one on the board', async () => {
-  const model = await modelOf({ protocol: 'request-response', broken: 'noIdempotencyKey', seed: 1 });
+  const model = await openLabModel({ protocol: 'request-response', broken: 'noIdempotencyKey', seed: 1 });
   const { searches } = open(model);
   const [search] = searches.asked;
   const outcome = await searched(search!.question);
   model.step();
-  const before = positionOf(progressOf(model).run);
+  const before = serialiseRunPosition(getRunProgress(model).run);
   search!.end(outcome);
   await new Promise((resolve) => setTimeout(resolve));
-  expect(positionOf(progressOf(model).run)).toBe(before);
+  expect(serialiseRunPosition(getRunProgress(model).run)).toBe(before);
 });
 
 test('another run that breaks the rule is found on request', async () => {
-  const model = await modelOf({ protocol: 'lease-lock', broken: 'noFencingToken', seed: 1 });
+  const model = await openLabModel({ protocol: 'lease-lock', broken: 'noFencingToken', seed: 1 });
   open(model);
   fireEvent.click(screen.getByRole('button', { name: 'Find another run that breaks it' }));
-  await waitFor(() => expect(progressOf(model).run.violation()?.invariant).toBe('Mutual exclusion at the store'));
+  await waitFor(() => expect(getRunProgress(model).run.violation()?.invariant).toBe('Mutual exclusion at the store'));
   expect(model.settings.value.seed).toBeGreaterThan(1);
   await waitFor(() =>
     expect(document.activeElement?.textContent).toContain('Step through the run to see what goes wrong.'),

@@ -3,21 +3,21 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { whatIfsFile, type WhatIf } from '#content/simulations/what-if.ts';
-import { momentOf } from '#simulation/lab/moment.ts';
-import { catalog } from '#simulation/protocols/catalog.ts';
-import { conditionErrors, testOf } from '#simulation/puzzles/game-condition.ts';
-import { worldObservations } from '#simulation/puzzles/world-game.ts';
+import { getLabMoment } from '#simulation/lab/moment.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
+import { findConditionErrors, compileCondition } from '#simulation/puzzles/game-condition.ts';
+import { createWorldObservations } from '#simulation/puzzles/world-game.ts';
 import type { LabModel } from '#view/screens/lab/lab-model.ts';
-import { labWindow } from '#view/screens/lab/diagram-window.ts';
+import { buildDiagramWindow } from '#view/screens/lab/diagram-window.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
-import { again, total } from '#tests/simulation/lab/comparison/rerun.ts';
-import { modelOf, progressOf } from './open-lab.ts';
+import { rerunWithChange, findComparedTotal } from '#tests/simulation/lab/comparison/rerun.ts';
+import { openLabModel, getRunProgress } from './open-lab.ts';
 
 const file = join(import.meta.dirname, '../../../../content/distributed-systems/what-ifs.json');
 const { whatIfs } = whatIfsFile.parse(JSON.parse(readFileSync(file, 'utf8')));
 
 async function asked(whatIf: WhatIf): Promise<LabModel> {
-  const model = await modelOf({ protocol: whatIf.protocol, seed: 1 });
+  const model = await openLabModel({ protocol: whatIf.protocol, seed: 1 });
   model.ask(whatIf);
   return model;
 }
@@ -30,7 +30,7 @@ function playAnswer(model: LabModel, isLate: () => boolean): void {
   }
 }
 
-const worldOf = (model: LabModel): string => canonicalJson(progressOf(model).run.world());
+const worldOf = (model: LabModel): string => canonicalJson(getRunProgress(model).run.world());
 
 test('each question has a name of its own, and its answer is one of its options', () => {
   expect(new Set(whatIfs.map(({ id }) => id)).size).toBe(whatIfs.length);
@@ -39,11 +39,11 @@ test('each question has a name of its own, and its answer is one of its options'
       options.filter((option) => option.id === answer),
       id,
     ).toHaveLength(1);
-    expect(Object.keys(catalog), id).toContain(protocol);
+    expect(Object.keys(protocolCatalog), id).toContain(protocol);
   }
 });
 
-test.each(Object.keys(catalog))('the lab has three to seven questions about %s', (id) => {
+test.each(Object.keys(protocolCatalog))('the lab has three to seven questions about %s', (id) => {
   const { length } = whatIfs.filter(({ protocol }) => protocol === id);
   expect(length).toBeGreaterThanOrEqual(3);
   expect(length).toBeLessThanOrEqual(7);
@@ -53,7 +53,9 @@ test('the answer about R = W = 1 names the value that was read and the one that 
   const whatIf = whatIfs.find(({ id }) => id === 'quorum-register-one-is-enough')!;
   const model = await asked(whatIf);
   model.guess(whatIf.answer, false);
-  const [, read, missed] = /returned (\w), although the write of (\w)/.exec(progressOf(model).run.violation()!.why)!;
+  const [, read, missed] = /returned (\w), although the write of (\w)/.exec(
+    getRunProgress(model).run.violation()!.why,
+  )!;
   expect(whatIf.why).toMatch(new RegExp(`read ${read} .* write of ${missed}\\b`));
 });
 
@@ -64,7 +66,7 @@ test.each([
   const whatIf = whatIfs.find(({ id }) => id === question)!;
   const model = await asked(whatIf);
   model.guess(whatIf.answer, false);
-  const { events } = labWindow(momentOf(progressOf(model), model.cursor.value)).run;
+  const { events } = buildDiagramWindow(getLabMoment(getRunProgress(model), model.cursor.value)).run;
   const labels = events.flatMap((event) => (event.kind === 'message' ? event.label : []));
   expect(labels.findLast((each) => each === 'stored' || each === 'ok')).toBe(label);
 });
@@ -74,22 +76,22 @@ describe.each(whatIfs.map((whatIf) => [whatIf.id, whatIf] as const))('%s:', (_, 
     const model = await asked(whatIf);
     expect(model.error.value).toBeNull();
     model.guess(whatIf.answer, false);
-    const { run, setUp } = progressOf(model);
+    const { run, setUp } = getRunProgress(model);
     expect(run.now()).toBe(whatIf.until);
     const scope = {
-      observations: { ...worldObservations(setUp.config), ...setUp.observations },
+      observations: { ...createWorldObservations(setUp.config), ...setUp.observations },
       invariants: setUp.invariants,
     };
-    expect(conditionErrors(whatIf.shows, scope, run.world())).toEqual([]);
-    expect(testOf(whatIf.shows, scope)(run.world())).toBe(true);
+    expect(findConditionErrors(whatIf.shows, scope, run.world())).toEqual([]);
+    expect(compileCondition(whatIf.shows, scope)(run.world())).toBe(true);
   });
 
   test('all of its faults happen, and before the answer', async () => {
     const model = await asked(whatIf);
-    const { setUp } = progressOf(model);
+    const { setUp } = getRunProgress(model);
     expect(setUp.faults).toHaveLength(whatIf.faults.length);
     model.guess(whatIf.answer, false);
-    const happened = progressOf(model)
+    const happened = getRunProgress(model)
       .run.kept()
       .map(({ at, move }) => canonicalJson({ at, move }));
     for (const { at, move } of setUp.timed.faults ?? []) expect(happened).toContain(canonicalJson({ at, move }));
@@ -122,7 +124,7 @@ describe('an answer that names a cure', () => {
   async function steppedDown(whatIf: WhatIf, change: string) {
     const model = await asked(whatIf);
     model.guess(whatIf.answer, false);
-    return total(again(model, change), 'Leaders that stepped down');
+    return findComparedTotal(rerunWithChange(model, change), 'Leaders that stepped down');
   }
 
   test.each(cured)('$id: with that change, no leader steps down any more', async (whatIf) => {

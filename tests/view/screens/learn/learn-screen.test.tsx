@@ -6,10 +6,10 @@ import { learnScreen } from '#view/screens/learn/learn-screen.tsx';
 import { ContentUnavailable } from '#device/services/content/content-service.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const append = (services: FakeServices, ...bodies: EventBody[]) =>
-  act(async () => void (await valueOf(services.progress.append(bodies, services.clock.now()))));
+  act(async () => void (await unwrapValue(services.progress.append(bodies, services.clock.now()))));
 
 test('the page of the track says what it is about, where it leads, and what to read', async () => {
   await renderScreen(learnScreen, {}, fakeServices());

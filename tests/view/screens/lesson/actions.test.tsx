@@ -2,26 +2,32 @@
 /** What the widget of every action has to do, tried on its sample. */
 import { act, cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
 import { describe, expect, test } from 'vitest';
-import type { Reader } from '#authoring/action-authoring.ts';
-import { actionOf } from '#authoring/actions.ts';
-import { rulesOf } from '#content/actions/actions.ts';
-import { plainText } from '#content/text/markup.ts';
-import { rightAnswerOf } from '#content/lessons/step-answers.ts';
-import type { Ask } from '#content/lessons/step.ts';
-import { LONGEST_NAME_CHARACTERS } from '#study/progress/log/log-limits.ts';
-import { ToldStep } from '#view/features/reading/step-as-prose.tsx';
+import type { StepDriver } from '#authoring/action-authoring.ts';
+import { getActionAuthoring } from '#authoring/actions.ts';
+import { getActionRules } from '#content/actions/actions.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { describeStepAnswer } from '#content/lessons/step-answers.ts';
+import type { StepAction } from '#content/lessons/step.ts';
+import { MAX_IDENTIFIER_CHARACTERS } from '#study/progress/log/log-limits.ts';
+import { StepAsProse } from '#view/features/reading/step-as-prose.tsx';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
 import { prepareStep, StepView } from '#view/screens/lesson/step/step-view.tsx';
-import { lastStepOf, markedSamples, SAMPLE_WHY, samples, withSample } from '#tests/authoring/sample-steps.ts';
-import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
+import {
+  getLastSampleStep,
+  markedSampleAsks,
+  SAMPLE_WHY,
+  sampleAsks,
+  withSampleStep,
+} from '#tests/authoring/sample-steps.ts';
+import { fakeServices, renderWithServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { answerTo } from '#tests/support/step-answers.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { buildStepAnswer } from '#tests/support/step-answers.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const exits = { onNext: () => {}, onOnePage: () => {}, onBack: undefined, onSkipSection: undefined };
 const inGroup = async (name: string) => within(await screen.findByRole('group', { name }));
 
-const reader: Reader = {
+const reader: StepDriver = {
   press: async (name) => void fireEvent.click(await screen.findByRole('button', { name })),
   pressInGroup: async (group, index) => void fireEvent.click((await inGroup(group)).getAllByRole('button')[index]!),
   type: async (name, value) =>
@@ -45,33 +51,33 @@ const hasVerdict = (wanted: string) => waitFor(() => expect(verdict()).toBe(want
 const verdictHasFocus = () =>
   waitFor(() => expect(document.activeElement).toBe(document.querySelector('[data-verdict]')));
 
-async function lessonWith(sample: Ask) {
-  const services = fakeServices(fixtureContent(withSample(sample)));
+async function lessonWith(sample: StepAction) {
+  const services = fakeServices(fixtureContent(withSampleStep(sample)));
   const content = (await services.content.module('9.1'))!;
   const section = content.sections[0]!;
-  const step = { ...lastStepOf(section), screen: 3 };
+  const step = { ...getLastSampleStep(section), screen: 3 };
   const { ask } = step;
   await prepareStep(section, step);
   return {
     section,
     step,
     ask,
-    enter: (isRight: boolean) => actionOf(ask).enter(reader, ask, answerTo(ask, isRight)),
-    stored: async () => (await valueOf(services.progress.events())).filter(({ kind }) => kind === 'promptAnswered'),
+    enter: (isRight: boolean) => getActionAuthoring(ask).enter(reader, ask, buildStepAnswer(ask, isRight)),
+    stored: async () => (await unwrapValue(services.progress.events())).filter(({ kind }) => kind === 'promptAnswered'),
     /** Opens the step as a new visit does, or as a link to it does. */
     open: async (link = '') => {
       cleanup();
       const model = createLessonModel(services, content, section);
       await model.load(link);
       if (link === '') model.goTo(section.steps.length - 1);
-      renderWith(services, <StepView {...{ step, model, exits }} />);
-      await waitFor(() => expect(shown()).toContain(wordsOf(plainText(ask.prompt))));
+      renderWithServices(services, <StepView {...{ step, model, exits }} />);
+      await waitFor(() => expect(shown()).toContain(wordsOf(markupToPlainText(ask.prompt))));
       return model;
     },
   };
 }
 
-describe.each(samples)('the action $kind', (sample) => {
+describe.each(sampleAsks)('the action $kind', (sample) => {
   test('shows its question, and can be worked', async () => {
     const { open, enter } = await lessonWith(sample);
     await open();
@@ -81,19 +87,19 @@ describe.each(samples)('the action $kind', (sample) => {
 
   test('stands on the one page with its answer', async () => {
     const { section, step, ask } = await lessonWith(sample);
-    const { answer, points = [] } = rulesOf(ask).told(ask);
-    render(<ToldStep steps={section.steps} step={step} records={[]} />);
+    const { answer, points = [] } = getActionRules(ask).told(ask);
+    render(<StepAsProse steps={section.steps} step={step} records={[]} />);
     const told = [answer, ...points.map(({ text }) => text)];
     expect(told.join('')).not.toBe('');
-    for (const text of [ask.prompt, ...told]) expect(shown()).toContain(wordsOf(plainText(text)));
+    for (const text of [ask.prompt, ...told]) expect(shown()).toContain(wordsOf(markupToPlainText(text)));
   });
 });
 
-describe.each(markedSamples)('the marked action $kind', (sample) => {
+describe.each(markedSampleAsks)('the marked action $kind', (sample) => {
   test('answers a mistake with its own reason, keeps the story, and then takes the right answer', async () => {
     const { step, ask, open, enter, stored } = await lessonWith(sample);
-    const marking = rulesOf(ask).marking!;
-    const reason = wordsOf(plainText(marking.mistake(ask, answerTo(ask, false)).why ?? ''));
+    const marking = getActionRules(ask).marking!;
+    const reason = wordsOf(markupToPlainText(marking.mistake(ask, buildStepAnswer(ask, false)).why ?? ''));
     expect(reason, 'the sample needs a reason for its wrong answer').not.toBe('');
     await open();
     for (const text of [reason, SAMPLE_WHY]) expect(shown()).not.toContain(text);
@@ -101,10 +107,11 @@ describe.each(markedSamples)('the marked action $kind', (sample) => {
     await enter(false);
     await hasVerdict('false');
     await verdictHasFocus();
-    for (const text of [reason, plainText(step.text!).replace(/\.$/, '').trim()]) expect(shown()).toContain(text);
+    for (const text of [reason, markupToPlainText(step.text!).replace(/\.$/, '').trim()])
+      expect(shown()).toContain(text);
     const hasOneTry = marking.hasOneTry?.(ask) === true;
     expect(shown().includes(SAMPLE_WHY), 'only the last try gives the answer away').toBe(hasOneTry);
-    await (hasOneTry ? reader.press('Ask me again') : actionOf(ask).retry?.(reader, ask));
+    await (hasOneTry ? reader.press('Ask me again') : getActionAuthoring(ask).retry?.(reader, ask));
     await enter(true);
     await hasVerdict('true');
     await verdictHasFocus();
@@ -118,7 +125,8 @@ describe.each(markedSamples)('the marked action $kind', (sample) => {
     await reader.press('Show answer');
     await hasVerdict('shown');
     await verdictHasFocus();
-    for (const text of [SAMPLE_WHY, wordsOf(plainText(rightAnswerOf(ask)))]) expect(shown()).toContain(text);
+    for (const text of [SAMPLE_WHY, wordsOf(markupToPlainText(describeStepAnswer(ask)))])
+      expect(shown()).toContain(text);
     expect(screen.getByRole('button', { name: 'Next' })).toBeTruthy();
     await reader.press('Ask me again');
     expect(verdict()).toBeUndefined();
@@ -130,7 +138,7 @@ describe.each(markedSamples)('the marked action $kind', (sample) => {
     await open();
     await enter(isRight);
     await hasVerdict(String(isRight));
-    const choice = rulesOf(ask).marking?.toLog(answerTo(ask, isRight));
+    const choice = getActionRules(ask).marking?.toLog(buildStepAnswer(ask, isRight));
     await waitFor(async () => expect(await stored()).toMatchObject([{ choice, isRight }]));
     const said = () => document.querySelector('[data-verdict]')?.textContent;
     const before = said();
@@ -167,6 +175,6 @@ test('an answer that is too long for a backup is cut, and keeps its verdict', as
   await open();
   await enter(true);
   await hasVerdict('true');
-  const choice = expect.stringMatching(new RegExp(`^.{${LONGEST_NAME_CHARACTERS}}$`));
+  const choice = expect.stringMatching(new RegExp(`^.{${MAX_IDENTIFIER_CHARACTERS}}$`));
   await waitFor(async () => expect(await stored()).toMatchObject([{ choice, isRight: true }]));
 });

@@ -1,15 +1,15 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { readPart } from '#view/screens/lesson/lesson-navigation.ts';
-import { unloadedLesson } from '#view/screens/lesson/lesson-state.ts';
-import { restoreVisit, visitOf } from '#view/screens/lesson/lesson-visit.ts';
+import { saveReadingPart } from '#view/screens/lesson/lesson-navigation.ts';
+import { createInitialLessonState } from '#view/screens/lesson/lesson-state.ts';
+import { restoreLessonVisit, toLessonVisit } from '#view/screens/lesson/lesson-visit.ts';
 import { removeAllVisits } from '#device/services/device/visits.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
-import { append } from '#tests/support/studying.ts';
-import { gradeCards, logOf, openAnew, sectionIsSaved } from './reader.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
+import { gradeCards, readLogLines, openInNewHistoryEntry, waitForSectionSaved } from './reader.ts';
 
 const content = fixtureContent(({ section }) => {
   section.guess!.options.push({ id: 'nine', text: 'Nine', why: 'That is a cruise.' });
@@ -17,7 +17,7 @@ const content = fixtureContent(({ section }) => {
 });
 const section = (await content.module('9.1'))!.sections[0]!;
 const [, quay, water] = section.steps.map(({ id }) => id);
-const loaded = { ...unloadedLesson(section), isLoaded: true };
+const loaded = { ...createInitialLessonState(section), isLoaded: true };
 
 let services: FakeServices;
 beforeEach(() => {
@@ -27,13 +27,13 @@ beforeEach(() => {
 
 const focused = () => document.activeElement?.textContent;
 const prediction = () => within(screen.getByRole('group', { name: 'Who hears of it?' }));
-const hasLog = (...lines: string[]) => waitFor(async () => expect(await logOf(services)).toEqual(lines));
+const hasLog = (...lines: string[]) => waitFor(async () => expect(await readLogLines(services)).toEqual(lines));
 
 test('a miss gets another try, and only the first is logged, under the name that it always had', async () => {
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   await press('One');
   expect(focused()).toMatch(/^Not quite\. It has to land somewhere\. Try again/);
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   await press('Two');
   expect(focused()).toMatch(/^Correct\. One at each end\./);
   await press('South');
@@ -41,20 +41,20 @@ test('a miss gets another try, and only the first is logged, under the name that
 });
 
 test('a miss closes a prediction with two options, and its verdict describes the ending', async () => {
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   expect(screen.getByRole('img', { name: /1 of 3 steps shown/ })).toBeTruthy();
   await press('North');
   expect(focused()).toMatch(/^Not quite\. It hears nothing\. The answer is: South\. The diagram now ends with: \w/);
   await hasLog('letter-and-reply false', 'at guess');
   removeAllVisits();
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   expect(screen.getByRole('img', { name: /all 3 steps shown/ })).toBeTruthy();
   expect(prediction().getByRole('button', { name: /^Wrong: ?North/ })).toBeTruthy();
   expect(focused()).toBe(section.title);
 });
 
 test('showing the answer completes the figure and logs no answer', async () => {
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   fireEvent.click(screen.getByRole('button', { name: 'Show answer', description: 'Who hears of it?' }));
   expect(focused()).toMatch(/^The answer is: South\./);
   expect(screen.getByRole('img', { name: /all 3 steps shown/ })).toBeTruthy();
@@ -64,8 +64,13 @@ test('showing the answer completes the figure and logs no answer', async () => {
 test.each(['one-page', 'guess', quay, 'letter-and-reply', 'what-to-watch', 'gone', 'also-gone', 'source-harbour-1999'])(
   'the link #%s opens its target, even for a learner who has reached the cards, and answers nothing',
   async (id) => {
-    await append(services, { kind: 'sectionReached', section: section.id, module: '9.1', screen: section.cardsScreen });
-    await openAnew(services, `#${id}`);
+    await appendTestEvents(services, {
+      kind: 'sectionReached',
+      section: section.id,
+      module: '9.1',
+      screen: section.cardsScreen,
+    });
+    await openInNewHistoryEntry(services, `#${id}`);
     expect(document.activeElement?.id).toBe(id);
     expect(screen.getAllByRole('button', { name: 'Show answer' })).toHaveLength(2);
   },
@@ -74,7 +79,7 @@ test.each(['one-page', 'guess', quay, 'letter-and-reply', 'what-to-watch', 'gone
 test('a heading is logged when the place changes in either direction, unless the article is finished', () => {
   let state = loaded;
   const logged = (at: number) => {
-    const [next, ...events] = readPart(state, at);
+    const [next, ...events] = saveReadingPart(state, at);
     state = next;
     return events.map((event) => 'step' in event && event.step);
   };
@@ -84,20 +89,20 @@ test('a heading is logged when the place changes in either direction, unless the
 });
 
 test('a visit to the one-page view of an earlier release resumes at the same heading', () => {
-  const visit = visitOf({ ...loaded, onePageAt: 'what-to-watch' });
+  const visit = toLessonVisit({ ...loaded, onePageAt: 'what-to-watch' });
   const arrival = { fragment: '', isReturn: false, knowsLog: true };
-  expect(restoreVisit(loaded, visit, arrival)).toMatchObject({ at: 2, onePageAt: null });
+  expect(restoreLessonVisit(loaded, visit, arrival)).toMatchObject({ at: 2, onePageAt: null });
 });
 
 test('the ending leads back to the article, and a finished article leads straight to the ending', async () => {
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   await press('One', 'Finish with 2 flashcards');
   await gradeCards(services, 'Got it', 'Got it');
-  await sectionIsSaved();
+  await waitForSectionSaved();
   expect(screen.queryByRole('button', { name: /^Retry/ })).toBeNull();
   await press(/^Back to the article/);
   await screen.findByRole('navigation', { name: 'Contents' });
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   await press('Go to wrap-up');
-  await sectionIsSaved();
+  await waitForSectionSaved();
 });

@@ -1,15 +1,15 @@
 // @vitest-environment happy-dom
 import { screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { digestOfLines } from '#authoring/lint/code-rules.ts';
-import { pathOfMovedBlock } from '#view/screens/lesson/lesson-positions.ts';
-import { deepen } from '#tests/authoring/fixture.ts';
+import { hashCodeLines } from '#authoring/lint/code-rules.ts';
+import { findMovedBlockPath } from '#view/screens/lesson/lesson-positions.ts';
+import { addDeeperSection } from '#tests/authoring/fixture.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { openAnew } from './reader.ts';
+import { openInNewHistoryEntry } from './reader.ts';
 
 const lines = ['tide --now'];
-const checked = { how: 'run', version: 'tide 1.0', digest: digestOfLines(lines) };
+const checked = { how: 'run', version: 'tide 1.0', digest: hashCodeLines(lines) };
 const content = fixtureContent(({ section }) => {
   Object.assign(section.screens[0] ?? {}, {
     atWork: [
@@ -20,7 +20,7 @@ const content = fixtureContent(({ section }) => {
   Object.assign(section.screens[1] ?? {}, { recallsCase: true });
 });
 
-const open = (hash = '') => openAnew(fakeServices(content), hash);
+const open = (hash = '') => openInNewHistoryEntry(fakeServices(content), hash);
 
 test('"At work" is closed at first', async () => {
   await open();
@@ -42,13 +42,13 @@ test('the first section tells the opening case, and a part that refers to it off
 
 test('a link to a block that has moved to another section of the module follows it', async () => {
   const deepened = fixtureContent((fixture) => {
-    deepen(fixture);
+    addDeeperSection(fixture);
     fixture.deeper[0]?.screens[1]?.blocks.push({ kind: 'paragraph', id: 'horn', text: 'Sound the horn.' });
   });
   const [from] = (await deepened.module('9.1'))?.sections ?? [];
   const [to] = (await deepened.deeper('9.1'))?.sections ?? [];
   if (!from || !to) throw new Error('The fixture has no deeper section.');
-  expect(await pathOfMovedBlock(deepened, from, 'horn')).toBe('/learn/9.1/in-the-fog/#horn');
-  expect(await pathOfMovedBlock(deepened, to, 'horn')).toBeNull();
-  expect(await pathOfMovedBlock(deepened, from, 'nowhere')).toBeNull();
+  expect(await findMovedBlockPath(deepened, from, 'horn')).toBe('/learn/9.1/in-the-fog/#horn');
+  expect(await findMovedBlockPath(deepened, to, 'horn')).toBeNull();
+  expect(await findMovedBlockPath(deepened, from, 'nowhere')).toBeNull();
 });

@@ -1,18 +1,18 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { askIn, inSteps, stepIn } from '#tests/authoring/steps-fixture.ts';
+import { getFixtureAsk, convertToSteps, getFixtureStep } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
-import { append } from '#tests/support/studying.ts';
-import { logOf, openAnew, reload } from './reader.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
+import { readLogLines, openInNewHistoryEntry, reloadSection } from './reader.ts';
 
 const BOARD = 'lose-the-receipt';
 const content = fixtureContent((fixture) => {
-  inSteps(fixture);
-  stepIn(fixture, BOARD).replaces = ['a-former-choice'];
-  askIn(fixture, 'move').mistakes = [{ moves: ['deliver: Paid'], why: 'Now the customer knows.' }];
+  convertToSteps(fixture);
+  getFixtureStep(fixture, BOARD).replaces = ['a-former-choice'];
+  getFixtureAsk(fixture, 'move').mistakes = [{ moves: ['deliver: Paid'], why: 'Now the customer knows.' }];
 });
 const { steps } = (await content.module('9.1'))!.sections[0]!;
 const stepIndex = steps.findIndex(({ id }) => id === BOARD);
@@ -26,15 +26,15 @@ beforeEach(() => {
 async function resumeAt(step: string, rightChoice?: string): Promise<void> {
   const place = { screen: steps[stepIndex]!.screen, step, stepIndex };
   if (rightChoice) {
-    await append(services, {
+    await appendTestEvents(services, {
       kind: 'promptAnswered',
       prompt: `two-harbours#step:${step}`,
       choice: rightChoice,
       isRight: true,
     });
   }
-  await append(services, { kind: 'sectionReached', section: 'two-harbours', module: '9.1', ...place });
-  await openAnew(services);
+  await appendTestEvents(services, { kind: 'sectionReached', section: 'two-harbours', module: '9.1', ...place });
+  await openInNewHistoryEntry(services);
   await screen.findByRole('group', { name: 'Possible moves' });
 }
 
@@ -45,7 +45,7 @@ test('Undo takes a move back without a miss, and a listener hears that', async (
   await press(/reaches Shop/, 'Undo');
   await screen.findByText('Move undone. Up to 2 moves.');
   await press(/reaches Shop/, /is lost/);
-  await expect.poll(() => logOf(services)).toContain(`step:${BOARD} true`);
+  await expect.poll(() => readLogLines(services)).toContain(`step:${BOARD} true`);
 });
 
 test.each(['z', 'u'])('the key %s takes back a move, even a losing one, but not a win', async (key) => {
@@ -80,7 +80,7 @@ test('a losing move gets its own reply, and Undo takes back only that move, also
   await press(/reaches Shop/, /reaches Customer/);
   await hasFocus(/out of reach\. Now the customer knows\./);
   expect(screen.getByRole('group', { name: 'Now' }).querySelector('[data-new=true]')).not.toBeNull();
-  await reload(services);
+  await reloadSection(services);
   await screen.findByText(/Now the customer knows/);
   await press('Undo', /is lost/);
   await hasFocus(/^Correct\./);

@@ -2,18 +2,18 @@
 import { cleanup, render, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { PrintedSection } from '#view/features/print/printed-reading.tsx';
-import type { Fixture } from '#tests/authoring/fixture.ts';
-import { withSummary } from '#tests/authoring/steps-fixture.ts';
+import type { CourseFixture } from '#tests/authoring/fixture.ts';
+import { convertToStepsWithSummary } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
-import { append } from '#tests/support/studying.ts';
-import { findablesOf } from '#study/text-search/search-documents.ts';
-import { atStep, gradeCards, logOf, openAnew } from './reader.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
+import { buildSearchDocuments } from '#study/text-search/search-documents.ts';
+import { findStepIndicator, gradeCards, readLogLines, openInNewHistoryEntry } from './reader.ts';
 
 /** Three main steps, followed by a question, a statement, a dial and a question in one's own words. */
-function withSevenSteps(fixture: Fixture): void {
-  withSummary(fixture);
+function withSevenSteps(fixture: CourseFixture): void {
+  convertToStepsWithSummary(fixture);
   const [choice, statement, point, , dial, prediction, , ownWords] = fixture.section.steps!;
   const tables = { id: 'tide-tables', text: 'Tables tell the tide.' };
   fixture.section.steps = [choice!, statement!, prediction!, point!, tables, dial!, ownWords!];
@@ -36,12 +36,12 @@ beforeEach(() => {
 const atExtra = (number: number) => screen.findByRole('img', { name: `Optional step ${number} of 4` });
 
 test('the main steps finish the section, whose ending offers the extra steps, which lead back to it', async () => {
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   await screen.findByRole('img', { name: 'Step 1 of 3' });
   await press('Go to step 3', 'South', 'Next');
   await gradeCards(services, 'Got it', 'Got it');
-  await expect.poll(() => logOf(services)).toContain('sectionRead');
-  const before = await logOf(services);
+  await expect.poll(() => readLogLines(services)).toContain('sectionRead');
+  const before = await readLogLines(services);
   await press(/^The fine print\s+4 more steps$/);
   await atExtra(1);
   await press('Back', /^The fine print/, 'South', 'Next', 'Next', 'Show answer', 'Next');
@@ -49,7 +49,7 @@ test('the main steps finish the section, whose ending offers the extra steps, wh
   await press('Next');
   await screen.findByRole('button', { name: /^The fine print\s+played$/ });
   await expect
-    .poll(() => logOf(services), { message: 'no place is saved among them' })
+    .poll(() => readLogLines(services), { message: 'no place is saved among them' })
     .toEqual([
       ...before,
       'step:where-it-lands true',
@@ -61,29 +61,29 @@ test('the main steps finish the section, whose ending offers the extra steps, wh
 
 test('an answer from before a step became extra counts as played, and the link opens the first that is not', async () => {
   const prompts = ['step:where-it-lands', 'why-wait'].map((name) => `two-harbours#${name}`);
-  await append(
+  await appendTestEvents(
     services,
     ...prompts.map((prompt) => ({ kind: 'promptAnswered', prompt, choice: '1', isRight: true }) as const),
     read,
   );
-  await openAnew(services, '#summary');
+  await openInNewHistoryEntry(services, '#summary');
   await screen.findByRole('button', { name: /^The fine print\s+2 more steps$/ });
-  await openAnew(services, '#extra-steps');
+  await openInNewHistoryEntry(services, '#extra-steps');
   await atExtra(2);
 });
 
 test('whoever stops among the extra steps comes back there, and can go to the main steps', async () => {
-  await append(services, read);
-  await openAnew(services, '#extra-steps');
+  await appendTestEvents(services, read);
+  await openInNewHistoryEntry(services, '#extra-steps');
   await press('South', 'Next');
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   await atExtra(2);
   await press('Go to main steps');
-  await atStep(1);
+  await findStepIndicator(1);
 });
 
 test('the time and the cards of a section count only its main steps', async () => {
-  const summaryOf = async (change: (fixture: Fixture) => void) =>
+  const summaryOf = async (change: (fixture: CourseFixture) => void) =>
     (await fixtureContent(change).module('9.1'))!.summary.sections[0]!;
   const whole = await summaryOf(withSevenSteps);
   const shortened = await summaryOf((fixture) => {
@@ -96,12 +96,12 @@ test('the time and the cards of a section count only its main steps', async () =
 
 test('the one page, a printout and the search have the extra steps with their answers', async () => {
   const allSteps = /South knows.*Go deeper: The fine print.*South\. The route ends there.*Tables tell.*Mind the tide/s;
-  await openAnew(services, '#one-page');
+  await openInNewHistoryEntry(services, '#one-page');
   await waitFor(() => expect(screen.getByRole('article').textContent).toMatch(allSteps));
   cleanup();
   render(<PrintedSection content={module} section={section} />);
   expect(document.body.textContent).toMatch(allSteps);
   const entry = { kind: 'section', title: '', path: '/learn/9.1/two-harbours/', words: '', about: '' } as const;
-  const [found] = findablesOf([entry], { sections: [section], concepts: [], cards: [] });
+  const [found] = buildSearchDocuments([entry], { sections: [section], concepts: [], cards: [] });
   expect(found?.passages.find(({ id }) => id === 'where-it-lands')?.text).toContain('South. The route ends there');
 });

@@ -6,9 +6,9 @@ import { loadParagraph } from '#view/features/reading/load-paragraph.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { findablesOf } from '#study/text-search/search-documents.ts';
-import { openAnew } from './reader.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { buildSearchDocuments } from '#study/text-search/search-documents.ts';
+import { openInNewHistoryEntry } from './reader.ts';
 
 const drawing = (meaning: string) => ({ meaning, nodes: [{ id: 'ferry', at: [80, 50] as [number, number] }] });
 const frames = (...captions: string[]) =>
@@ -23,10 +23,10 @@ const module = (await content.module('9.1'))!;
 let services: FakeServices;
 beforeEach(() => void (services = fakeServices(content)));
 
-const open = (hash = '') => openAnew(services, hash);
+const open = (hash = '') => openInNewHistoryEntry(services, hash);
 const isHeading = (name: string | RegExp) => screen.findByRole('heading', { level: 1, name });
 const isSaved = (count: number) =>
-  waitFor(async () => expect(await valueOf(services.progress.events())).toHaveLength(count));
+  waitFor(async () => expect(await unwrapValue(services.progress.events())).toHaveLength(count));
 
 test('a case in frames is the first part, and each drawing has its meaning', async () => {
   await open();
@@ -45,7 +45,7 @@ test('a link leads to frames, and they can be bookmarked', async () => {
 
 test('the search, a quotation and a printout have the captions, those of the case too', async () => {
   const entry = { kind: 'section', title: '', path: '/learn/9.1/two-harbours/', words: '', about: '' } as const;
-  const [found] = findablesOf([entry], { sections: module.sections, concepts: [], cards: [] });
+  const [found] = buildSearchDocuments([entry], { sections: module.sections, concepts: [], cards: [] });
   expect(found?.passages).toContainEqual({ id: 'the-opening-case', text: 'Fog falls. Fog lifts.' });
   expect(found?.passages).toContainEqual({ id: 'crossing', text: 'It leaves. It lands.' });
   expect((await loadParagraph(content, 'two-harbours#crossing', '9.1'))?.texts).toEqual(['It leaves.', 'It lands.']);

@@ -1,27 +1,27 @@
 import { join } from 'node:path';
 import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
-import { parsedCourse } from '#build/compiled-content.ts';
-import { compile } from '#authoring/compile/compile.ts';
+import { loadParsedCourse } from '#build/compiled-content.ts';
+import { compileFiles } from '#authoring/compile/compile.ts';
 import type { DeeperContent, ModuleContent } from '#content/compiled.ts';
-import { plainText } from '#content/text/markup.ts';
-import { proseOf } from '#content/lessons/blocks.ts';
-import { blocksOfLesson, isArticle } from '#content/lessons/lesson.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { getBlockProse } from '#content/lessons/blocks.ts';
+import { getLessonBlocks, isArticle } from '#content/lessons/lesson.ts';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
 import { Article } from '#view/screens/lesson/article/article.tsx';
 import { StepView } from '#view/screens/lesson/step/step-view.tsx';
 import { ServicesContext } from '#device/services/services.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 
-const course = parsedCourse(join(import.meta.dirname, '../../../..'));
-const files = compile(course);
+const course = loadParsedCourse(join(import.meta.dirname, '../../../..'));
+const files = compileFiles(course);
 const modules = course.modules.flatMap(({ module: { value } }) => {
   const core = files.get(`module-${value.id}`) as ModuleContent;
   return [core, { ...core, ...(files.get(`optional/deeper-${value.id}`) as DeeperContent) }];
 });
 
 /** Only the letters, because citations, terms and emphasis put elements between them. */
-const wordsOf = (text: string) => (plainText(text).match(/\p{L}+/gu) ?? []).join('');
+const wordsOf = (text: string) => (markupToPlainText(text).match(/\p{L}+/gu) ?? []).join('');
 const wordsOn = (html: string) =>
   wordsOf(
     html
@@ -47,10 +47,10 @@ test.each(articles)('$section.id shows all its text and anchors, but no run’s 
         <Article {...lesson} {...{ model, bookmarks }} turnPage={() => {}} />
       </ServicesContext.Provider>,
     );
-  const blocks = blocksOfLesson(lesson.section);
+  const blocks = getLessonBlocks(lesson.section);
   const before = html();
   const words = wordsOn(before);
-  for (const text of blocks.filter(({ kind }) => kind !== 'step').flatMap(proseOf)) {
+  for (const text of blocks.filter(({ kind }) => kind !== 'step').flatMap(getBlockProse)) {
     expect(words).toContain(wordsOf(text));
   }
   const anchors = [

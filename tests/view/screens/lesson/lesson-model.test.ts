@@ -5,7 +5,7 @@ import { removeAllVisits } from '#device/services/device/visits.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { holdWrites } from '#tests/support/held-writes.ts';
 import { readReview } from '#tests/support/read-review.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const settle = async () => {
   for (let turn = 0; turn < 8; turn++) await new Promise((resolve) => setImmediate(resolve));
@@ -24,9 +24,9 @@ const opened = async (services: Services, block = '') => {
 };
 const guess = (model: LessonModel, choice: string) =>
   model.answerStep(model.state.value.section.steps[0]!, { choice, isRight: choice === 'two' });
-const kinds = async (services: FakeServices) => (await valueOf(services.progress.events())).map(({ kind }) => kind);
+const kinds = async (services: FakeServices) => (await unwrapValue(services.progress.events())).map(({ kind }) => kind);
 const place = async (services: FakeServices) =>
-  (await valueOf(services.progress.row('section', 'two-harbours')))?.screen;
+  (await unwrapValue(services.progress.row('section', 'two-harbours')))?.screen;
 
 test('if the learner goes on before the log is read, they stay where they are and keep their guess', async () => {
   const services = fakeServices();
@@ -82,7 +82,7 @@ test('events that could not be saved are kept in order, and are saved once later
   void model.retry();
   await settle();
   expect(model.state.value.error).toBeNull();
-  const events = await valueOf(services.progress.events());
+  const events = await unwrapValue(services.progress.events());
   expect(events.map(({ kind }) => kind)).toEqual([
     'promptAnswered',
     'sectionReached',
@@ -138,7 +138,7 @@ test('a section counts as finished when the log has saved that, together with th
   expect(await kinds(services)).toEqual(['cardGraded']);
   held.letThrough();
   await expect.poll(() => model.state.value.isRead).toBe(true);
-  const [last, read] = (await valueOf(services.progress.events())).slice(-2);
+  const [last, read] = (await unwrapValue(services.progress.events())).slice(-2);
   expect([last, read]).toMatchObject([{ kind: 'cardGraded', grade: 'again' }, { kind: 'sectionRead' }]);
   // Events that are saved in one transaction have the same nonce.
   expect(last?.id.split('-')[2]).toBe(read?.id.split('-')[2]);

@@ -2,14 +2,14 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import type { ModelsBlock } from '#content/reference/models.ts';
-import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
-import { gradeOf } from '#view/screens/lesson/lesson-answers.ts';
+import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
+import { gradeCoveredPoints } from '#view/screens/lesson/lesson-answers.ts';
 import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
-import { deepen } from '#tests/authoring/fixture.ts';
+import { addDeeperSection } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { sectionIsSaved } from './reader.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { waitForSectionSaved } from './reader.ts';
 
 const address = '/learn/9.1/two-harbours/';
 let services: FakeServices;
@@ -28,7 +28,7 @@ const reopen = async (hash = '') => {
 const heading = () => screen.getByRole('heading', { level: 1 }).textContent;
 const press = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
 const key = (name: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key: name });
-const kinds = async () => (await valueOf(services.progress.events())).map(({ kind }) => kind);
+const kinds = async () => (await unwrapValue(services.progress.events())).map(({ kind }) => kind);
 const isFocused = (text: RegExp) => waitFor(() => expect(document.activeElement?.textContent).toMatch(text));
 
 test('a section that does not exist has no page, and neither has a module that does not exist', async () => {
@@ -48,7 +48,7 @@ test('texts have the right roles for a screen reader, and sources are numbered',
 /** Shows the answer, and lets enough time pass to read it. */
 const seeAnswer = () => {
   press('Show answer');
-  services.pass({ ms: SHORTEST_READING_MS });
+  services.pass({ ms: MIN_READING_MS });
 };
 
 const toRecall = async () => {
@@ -68,7 +68,7 @@ test('recall prompts hide their answers at first, and lead to the end of the sec
   await waitFor(() => expect(document.activeElement?.matches('[aria-label=Card] p')).toBe(true));
   seeAnswer();
   press('Missed it');
-  await sectionIsSaved();
+  await waitForSectionSaved();
   await isFocused(/^Two harbours$/);
   expect(screen.getByRole('link', { name: 'Take check 9.1' }).getAttribute('href')).toBe('/check/9.1/');
   await waitFor(async () => expect((await kinds()).slice(-3)).toEqual(['cardGraded', 'cardGraded', 'sectionRead']));
@@ -92,15 +92,15 @@ test('recall prompts can be answered with the keyboard, and going back from the 
     await waitFor(() => expect(document.activeElement?.matches('[aria-label=Card] p')).toBe(true));
     key(' ');
     await screen.findByRole('button', { name: 'Got it' });
-    services.pass({ ms: SHORTEST_READING_MS });
+    services.pass({ ms: MIN_READING_MS });
     key(grade);
   }
-  await sectionIsSaved();
+  await waitForSectionSaved();
   await isFocused(/^Two harbours$/);
   key('ArrowLeft');
   expect(heading()).toBe('Two harbours');
   press('Continue');
-  await sectionIsSaved();
+  await waitForSectionSaved();
   await waitFor(async () => expect((await kinds()).filter((kind) => kind === 'sectionRead')).toHaveLength(1));
 });
 
@@ -122,15 +122,15 @@ test('after Undo, a recall prompt can be answered again, even the last one', asy
     seeAnswer();
     press('Got it');
   }
-  await sectionIsSaved();
+  await waitForSectionSaved();
   await canUndo();
   key('u');
   expect(await screen.findByText('From memory · 2 of 2')).toBeTruthy();
   expect(screen.getByRole('button', { name: 'Show answer' })).toBeTruthy();
   seeAnswer();
   press('Missed it');
-  await sectionIsSaved();
-  const rows = () => valueOf(services.progress.rows('card'));
+  await waitForSectionSaved();
+  const rows = () => unwrapValue(services.progress.rows('card'));
   await waitFor(async () => expect((await kinds()).filter((kind) => kind === 'cardGraded')).toHaveLength(4));
   expect((await kinds()).filter((kind) => kind === 'sectionRead')).toHaveLength(1);
   expect(Object.fromEntries((await rows()).map(({ card, reps, firstOfDay }) => [card, [reps, firstOfDay]]))).toEqual({
@@ -188,13 +188,13 @@ test('a map of models is loaded with its article', async () => {
 });
 
 test('a deeper section ends with its own questions, and the card of a missed one comes back', async () => {
-  services = fakeServices(fixtureContent(deepen));
+  services = fakeServices(fixtureContent(addDeeperSection));
   await renderScreen(lessonScreen, { module: '9.1', section: 'in-the-fog' }, services);
   press('Finish with 2 flashcards');
   for (const [index] of ['fog-hides', 'fog-lifts'].entries()) {
     await screen.findByText(`From memory · ${index + 1} of 2`);
     press('Show answer');
-    services.pass({ ms: SHORTEST_READING_MS });
+    services.pass({ ms: MIN_READING_MS });
     press('Got it');
   }
   await screen.findByText('Question 1 of 2 · not scored');
@@ -215,7 +215,7 @@ test('a deeper section ends with its own questions, and the card of a missed one
   const next = await screen.findByRole('link', { name: 'Next section' });
   expect(next.getAttribute('href')).toBe('/learn/9.1/two-harbours/');
   const grades = async () =>
-    (await valueOf(services.progress.events())).flatMap((event) =>
+    (await unwrapValue(services.progress.events())).flatMap((event) =>
       'grade' in event ? [`${event.card} ${event.grade}`] : [],
     );
   await waitFor(async () => expect(await grades()).toEqual(['fog-hides good', 'fog-lifts good', 'fog-hides again']));
@@ -248,7 +248,7 @@ test('an answer in the learner’s own words is kept while it is typed, and the 
   press('Done');
   expect(screen.getByText(/You covered 2 of 3 points/)).toBeTruthy();
   await waitFor(async () => expect(await kinds()).toContain('cardGraded'));
-  expect(await valueOf(services.progress.row('card', 'reply-is-lost'))).toMatchObject({ reps: 1 });
+  expect(await unwrapValue(services.progress.row('card', 'reply-is-lost'))).toMatchObject({ reps: 1 });
   await reopen('#why-wait');
   expect(await screen.findByText(/You covered 2 of 3 points/)).toBeTruthy();
 });
@@ -259,4 +259,4 @@ test.each([
   [2, 4, 'hard'],
   [1, 3, 'again'],
   [0, 2, 'again'],
-])('%d of %d points grade a card “%s”', (had, of, grade) => expect(gradeOf(had, of)).toBe(grade));
+])('%d of %d points grade a card “%s”', (had, of, grade) => expect(gradeCoveredPoints(had, of)).toBe(grade));

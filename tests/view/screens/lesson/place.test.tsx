@@ -3,18 +3,18 @@
 import { cleanup, screen } from '@testing-library/preact';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
-import { savedPlace } from '#view/screens/lesson/lesson-positions.ts';
+import { getResumePosition } from '#view/screens/lesson/lesson-positions.ts';
 import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
 import { removeAllVisits } from '#device/services/device/visits.ts';
-import { withSummary } from '#tests/authoring/steps-fixture.ts';
+import { convertToStepsWithSummary } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { append } from '#tests/support/studying.ts';
-import { atStep, follow, logOf, openAnew } from './reader.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
+import { findStepIndicator, followHashLink, readLogLines, openInNewHistoryEntry } from './reader.ts';
 
-const content = fixtureContent(withSummary);
+const content = fixtureContent(convertToStepsWithSummary);
 const module = (await content.module('9.1'))!;
 const section = module.sections[0]!;
 const ids = { section: section.id, module: '9.1' };
@@ -24,23 +24,23 @@ beforeEach(() => {
   services = fakeServices(content);
 });
 
-const hasLog = (...entries: readonly string[]) => expect.poll(() => logOf(services)).toEqual(entries);
+const hasLog = (...entries: readonly string[]) => expect.poll(() => readLogLines(services)).toEqual(entries);
 
 test('opening, the beads and Back save nothing, while an answer, Show answer and Next do', async () => {
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   await press('Go to wrap-up', 'Go to step 4', 'Back', 'South');
   await hasLog('step:where-it-lands true', 'at where-it-lands');
   await press('Go to step 5', 'Show answer', 'Next', 'Go to step 8', 'Next');
   await hasLog('step:where-it-lands true', 'at where-it-lands', 'at how-deep', 'at letter-and-reply', 'at 5');
-  expect((await valueOf(services.progress.events()))[2]).toMatchObject({ screen: 3, stepIndex: 4 });
+  expect((await unwrapValue(services.progress.events()))[2]).toMatchObject({ screen: 3, stepIndex: 4 });
 });
 
 test('whoever reads on from a link comes back to where they stopped', async () => {
-  await openAnew(services, '#where-it-lands');
+  await openInNewHistoryEntry(services, '#where-it-lands');
   await press('Next');
   await hasLog('at who-has-a-quay');
-  await openAnew(services);
-  await atStep(4);
+  await openInNewHistoryEntry(services);
+  await findStepIndicator(4);
 });
 
 test.each([
@@ -52,15 +52,15 @@ test.each([
       await renderScreen(lessonScreen, ids, services);
     },
   ],
-  ['followed within the section', async () => follow('#summary')],
+  ['followed within the section', async () => followHashLink('#summary')],
 ])('a link to the summary that is %s leads to its page, and skips no step', async (_, look) => {
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   await press('Two', 'Next');
   await look();
   await expect.poll(() => services.visited).toEqual(['/learn/9.1/two-harbours/summary/']);
   expect(screen.queryByRole('article')).toBeNull();
-  await openAnew(services);
-  await atStep(2);
+  await openInNewHistoryEntry(services);
+  await findStepIndicator(2);
 });
 
 async function openTab() {
@@ -82,15 +82,15 @@ test.each([
   forget();
   await other.retry();
   await expect.poll(() => old.state.value.at).toBe(3);
-  const before = await logOf(services);
+  const before = await readLogLines(services);
   old.answerStep(section.steps[0]!, { choice: 'two', isRight: true });
   old.forward();
   await hasLog(...before, 'at how-deep');
 });
 
 test('an answer at a place that was worked out from an older one saves that place', async () => {
-  await append(services, { kind: 'sectionReached', ...ids, screen: 1, step: 'how-deep', stepIndex: 2 });
-  await openAnew(services);
+  await appendTestEvents(services, { kind: 'sectionReached', ...ids, screen: 1, step: 'how-deep', stepIndex: 2 });
+  await openInNewHistoryEntry(services);
   await press('South');
   await hasLog('at how-deep', 'step:where-it-lands true', 'at where-it-lands');
 });
@@ -121,5 +121,5 @@ test.each([
     5,
   ],
 ])('of a saved place, %s', (_, place, tries, at) => {
-  expect(savedPlace(section, { ...ids, isRead: false, lastAt: 0, ...place }, tries)).toBe(at);
+  expect(getResumePosition(section, { ...ids, isRead: false, lastAt: 0, ...place }, tries)).toBe(at);
 });

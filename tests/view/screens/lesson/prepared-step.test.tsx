@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
-import { catalog } from '#simulation/protocols/catalog.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
-import { askIn, inSteps, stepsFixture } from '#tests/authoring/steps-fixture.ts';
+import { getFixtureAsk, convertToSteps, stepsFixture } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
@@ -13,11 +13,11 @@ afterEach(() => {
 });
 
 test('the game of a step is set up once, while the reader is at the step before it', async () => {
-  const content = fixtureContent(inSteps);
+  const content = fixtureContent(convertToSteps);
   const section = (await content.module('9.1'))!.sections[0]!;
   const steps = section.steps;
   const at = steps.findIndex(({ ask }) => ask?.kind === 'move');
-  const loadProtocol = vi.spyOn(catalog, askIn(stepsFixture(), 'move').system.protocol);
+  const loadProtocol = vi.spyOn(protocolCatalog, getFixtureAsk(stepsFixture(), 'move').system.protocol);
 
   history.replaceState(null, '', `/learn/9.1/two-harbours/#${steps[at - 1]!.id}`);
   await renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, fakeServices(content));

@@ -4,10 +4,10 @@ import { beforeEach, expect, test } from 'vitest';
 import type { RecordedRun } from '#content/figures/record.ts';
 import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
 import { ContentUnavailable } from '#device/services/content/content-service.ts';
-import { soundRecord, soundRecordOfMessages } from '#tests/authoring/fixture.ts';
+import { validRecord, validRecordWithMessages } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 beforeEach(() => history.replaceState(null, '', '/learn/9.1/two-harbours/#long-way'));
 
@@ -40,7 +40,7 @@ const show = (services: FakeServices) =>
 const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
 
 test('a section shows a recorded run whole', async () => {
-  await show(servicesWith(soundRecord()));
+  await show(servicesWith(validRecord()));
   expect(await screen.findByText('Seen on etcd 3.4.23 · December 2026')).toBeTruthy();
   expect(screen.getByRole('figure', { name: 'The harbour is cut off' })).toBeTruthy();
   expect(screen.getByText('The old leader is cut off')).toBeTruthy();
@@ -49,8 +49,8 @@ test('a section shows a recorded run whole', async () => {
 
 test('a paragraph links to the run that bears it out, if the article doesn’t show that run', async () => {
   const content = fixtureContent(({ records, section }) => {
-    records.push(soundRecord());
-    Object.assign(section.screens[0]!.blocks[0]!, { records: [soundRecord().id] });
+    records.push(validRecord());
+    Object.assign(section.screens[0]!.blocks[0]!, { records: [validRecord().id] });
   });
   await show(fakeServices(content));
   const link = await screen.findByRole('link', { name: 'The harbour is cut off' });
@@ -59,7 +59,7 @@ test('a paragraph links to the run that bears it out, if the article doesn’t s
 });
 
 test('the reader predicts before the run goes on, and the answer is saved', async () => {
-  const services = servicesWith(soundRecord(), { ask });
+  const services = servicesWith(validRecord(), { ask });
   await show(services);
   await screen.findByText(prompt);
   expect(screen.getByText('A leader without followers')).toBeTruthy();
@@ -72,7 +72,7 @@ test('the reader predicts before the run goes on, and the answer is saved', asyn
   expect(screen.getByText('exceeded')).toBeTruthy();
   expect(document.activeElement?.textContent).toMatch(/^Correct\. It has no majority\. \w/);
   const answers = async () =>
-    (await valueOf(services.progress.events())).filter(({ kind }) => kind === 'promptAnswered');
+    (await unwrapValue(services.progress.events())).filter(({ kind }) => kind === 'promptAnswered');
   await waitFor(async () =>
     expect(await answers()).toMatchObject([{ prompt: 'two-harbours#harbour-cut-off', choice: 'waits', isRight: true }]),
   );
@@ -84,13 +84,13 @@ test('the reader predicts before the run goes on, and the answer is saved', asyn
 });
 
 test('if the record holds messages, the question is about their diagram', async () => {
-  await show(servicesWith(soundRecordOfMessages(), { ask: { ...ask, shownBefore: 1 } }));
+  await show(servicesWith(validRecordWithMessages(), { ask: { ...ask, shownBefore: 1 } }));
   expect(await screen.findByRole('img', { name: /^Messages between.*1 of 3 steps shown/ })).toBeTruthy();
   expect(screen.queryByText('etcdctl')).toBeNull();
 });
 
 test('a device that does not have the records yet says so, and the rest of the section can be read', async () => {
-  const services = servicesWith(soundRecord());
+  const services = servicesWith(validRecord());
   const records = () => Promise.reject(new ContentUnavailable('records'));
   await show({ ...services, content: { ...services.content, records } });
   expect(await screen.findByText(/will appear here once you’re online/)).toBeTruthy();

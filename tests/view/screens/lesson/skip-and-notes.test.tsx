@@ -1,23 +1,23 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { notesIn } from '#view/features/notes/note.ts';
+import { rowsToNotes } from '#view/features/notes/note.ts';
 import { searchScreen } from '#view/screens/search/search-screen.tsx';
 import { notesScreen } from '#view/screens/progress/notes-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
-import { valueOf } from '#tests/support/stores.ts';
-import { openAnew } from './reader.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { openInNewHistoryEntry } from './reader.ts';
 
 let services: FakeServices;
 beforeEach(() => {
   services = fakeServices();
 });
 
-const read = (hash = '') => openAnew(services, hash);
+const read = (hash = '') => openInNewHistoryEntry(services, hash);
 const press = async (name: string | RegExp) =>
   fireEvent.click((await screen.findAllByRole('button', { name }))[0] as Element);
-const section = () => valueOf(services.progress.row('section', 'two-harbours'));
-const notes = async () => notesIn(await valueOf(services.progress.rows('note')));
+const section = () => unwrapValue(services.progress.row('section', 'two-harbours'));
+const notes = async () => rowsToNotes(await unwrapValue(services.progress.rows('note')));
 const hasNotes = (...texts: string[]) =>
   waitFor(async () => expect((await notes()).map(({ text }) => text)).toEqual(texts));
 

@@ -1,23 +1,23 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { notesIn } from '#view/features/notes/note.ts';
+import { rowsToNotes } from '#view/features/notes/note.ts';
 import { PrintedSection } from '#view/features/print/printed-reading.tsx';
 import { loadParagraph } from '#view/features/reading/load-paragraph.ts';
 import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
-import { askIn, inSteps } from '#tests/authoring/steps-fixture.ts';
+import { getFixtureAsk, convertToSteps } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { findablesOf } from '#study/text-search/search-documents.ts';
-import { finish, unfold } from './reader.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { buildSearchDocuments } from '#study/text-search/search-documents.ts';
+import { finishFixtureSection, expandDetails } from './reader.ts';
 
-const content = fixtureContent(inSteps);
+const content = fixtureContent(convertToSteps);
 const module = (await content.module('9.1'))!;
 const section = module.sections[0]!;
 const ids = section.steps.map(({ id }) => id);
-const solution = (askIn({ section }, 'move').solution ?? []).map(({ sentence }) => sentence);
+const solution = (getFixtureAsk({ section }, 'move').solution ?? []).map(({ sentence }) => sentence);
 
 let services: FakeServices;
 beforeEach(() => {
@@ -35,13 +35,13 @@ const isAt = (id: string) => screen.findByRole('img', { name: `Step ${ids.indexO
 const shows = (name: string | RegExp) => screen.findByRole('img', { name });
 const verdict = () => document.querySelector('[data-verdict]');
 const hasVerdict = (words: RegExp) => waitFor(() => expect(verdict()?.textContent).toMatch(words));
-const events = () => valueOf(services.progress.events());
+const events = () => unwrapValue(services.progress.events());
 const answers = async () =>
   (await events()).flatMap((event) =>
     'prompt' in event && 'isRight' in event ? `${event.prompt} ${event.isRight}` : [],
   );
 const isPlace = (place: object) =>
-  waitFor(async () => expect(await valueOf(services.progress.row('section', 'two-harbours'))).toMatchObject(place));
+  waitFor(async () => expect(await unwrapValue(services.progress.row('section', 'two-harbours'))).toMatchObject(place));
 
 async function openAt(id: string): Promise<void> {
   await open();
@@ -109,8 +109,8 @@ test('a dial is a prediction until its first check, and from then on the picture
 
 test('once a step is answered, the other options fold into one line that opens their reasons', async () => {
   const edited = fixtureContent((fixture) => {
-    inSteps(fixture);
-    askIn(fixture, 'choose').options.push({ id: 'three', text: 'Three', why: 'It makes no round trip.' });
+    convertToSteps(fixture);
+    getFixtureAsk(fixture, 'choose').options.push({ id: 'three', text: 'Three', why: 'It makes no round trip.' });
   });
   await open('', { ...services, content: edited });
   expect(document.activeElement?.textContent, 'the story has the focus').toMatch(/^A ferry leaves the quay/);
@@ -127,9 +127,9 @@ test('once a step is answered, the other options fold into one line that opens t
 
 test('a verdict doesn’t describe the diagram again if its explanation already has', async () => {
   const edited = fixtureContent((fixture) => {
-    inSteps(fixture);
+    convertToSteps(fixture);
     const picture = { meaning: 'The ferry sails in a circle.' };
-    askIn(fixture, 'choose').options.push({
+    getFixtureAsk(fixture, 'choose').options.push({
       id: 'three',
       text: 'Three',
       why: 'No, the ferry sails in a circle.',
@@ -143,9 +143,14 @@ test('a verdict doesn’t describe the diagram again if its explanation already 
 
 test('a mistake plays out in the picture, and marks survive a step back', async () => {
   const edited = fixtureContent((fixture) => {
-    inSteps(fixture);
+    convertToSteps(fixture);
     const picture = { meaning: 'The ferry sails in a circle.' };
-    askIn(fixture, 'choose').options.push({ id: 'three', text: 'Three', why: 'It makes no round trip.', picture });
+    getFixtureAsk(fixture, 'choose').options.push({
+      id: 'three',
+      text: 'Three',
+      why: 'It makes no round trip.',
+      picture,
+    });
   });
   await open('', { ...services, content: edited });
   await press('Three');
@@ -163,8 +168,8 @@ test('a mistake plays out in the picture, and marks survive a step back', async 
 
 test('several options that are only words are checkboxes, of which a miss names one', async () => {
   const edited = fixtureContent((fixture) => {
-    inSteps(fixture);
-    const ask = Object.assign(askIn(fixture, 'choose'), { isSeveral: true });
+    convertToSteps(fixture);
+    const ask = Object.assign(getFixtureAsk(fixture, 'choose'), { isSeveral: true });
     ask.options.push({ id: 'pair', text: 'A pair', isRight: true, why: 'Two things have another name.' });
   });
   await open('', { ...services, content: edited });
@@ -185,8 +190,8 @@ test('a dial is still shown if an update has renamed the position that was answe
   await dialTo(3);
   await waitFor(async () => expect(await answers()).toHaveLength(1));
   const updated = fixtureContent((fixture) => {
-    inSteps(fixture);
-    askIn(fixture, 'dial').positions[3]!.id = 'deepest';
+    convertToSteps(fixture);
+    getFixtureAsk(fixture, 'dial').positions[3]!.id = 'deepest';
   });
   await open('', { ...services, content: updated });
   await shows('The ferry floats.');
@@ -222,7 +227,7 @@ test('an answer in one’s own words is kept under the id of its step, and grade
   fireEvent.click(screen.getByRole('checkbox', { name: 'Mind the tide' }));
   await press('Done');
   await waitFor(async () => expect(await answers()).toEqual(['two-harbours#why-wait false']));
-  expect(await valueOf(services.progress.row('card', 'wait-for-the-tide'))).toMatchObject({ reps: 1 });
+  expect(await unwrapValue(services.progress.row('card', 'wait-for-the-tide'))).toMatchObject({ reps: 1 });
   await open();
   expect(await screen.findByText(/You covered 1 of 2 points/)).toBeTruthy();
   expect(await screen.findByText('Because of the tide.')).toBeTruthy();
@@ -231,9 +236,9 @@ test('an answer in one’s own words is kept under the id of its step, and grade
 test('"At work" is folded at the end, and whoever reads the section again is asked again', async () => {
   await open();
   await press('Two');
-  await finish(services);
+  await finishFixtureSection(services);
   expect(screen.queryByText(/Ask the harbour master/)).toBeNull();
-  const fold = unfold('Go deeper');
+  const fold = expandDetails('Go deeper');
   expect(await screen.findByText(/Ask the harbour master/)).toBeTruthy();
   expect(within(fold).getByRole('link', { name: 'Source 1' })).toBeTruthy();
   await open();
@@ -286,7 +291,7 @@ test('a printout, the search and a quotation have every step with its answer', a
   expect(screen.queryByRole('button')).toBeNull();
 
   const entry = { kind: 'section', title: '', path: '/learn/9.1/two-harbours/', words: '', about: '' } as const;
-  const passages = findablesOf([entry], { sections: [section], concepts: [], cards: [] })[0]?.passages ?? [];
+  const passages = buildSearchDocuments([entry], { sections: [section], concepts: [], cards: [] })[0]?.passages ?? [];
   expect(passages.map(({ text }) => text).join(' ')).toMatch(wholeText);
   expect(passages.map(({ id }) => id)).toEqual(expect.arrayContaining([...ids.slice(0, -1), 'aside']));
 
@@ -295,7 +300,7 @@ test('a printout, the search and a quotation have every step with its answer', a
   expect((await quoted('long-way'))?.texts).toEqual([section.steps[1]?.text]);
 });
 
-const notes = async () => notesIn(await valueOf(services.progress.rows('note')));
+const notes = async () => rowsToNotes(await unwrapValue(services.progress.rows('note')));
 
 async function writeNote(text: string): Promise<void> {
   const field = await screen.findByRole<HTMLTextAreaElement>('textbox', { name: /Your note/ });

@@ -2,15 +2,22 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
-import { deepen } from '#tests/authoring/fixture.ts';
-import { withSummary } from '#tests/authoring/steps-fixture.ts';
+import { addDeeperSection } from '#tests/authoring/fixture.ts';
+import { convertToStepsWithSummary } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
-import { append } from '#tests/support/studying.ts';
-import { atStep, finish, gradeCards, openAnew, reload, sectionIsSaved } from './reader.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
+import {
+  findStepIndicator,
+  finishFixtureSection,
+  gradeCards,
+  openInNewHistoryEntry,
+  reloadSection,
+  waitForSectionSaved,
+} from './reader.ts';
 
-const content = fixtureContent(withSummary);
+const content = fixtureContent(convertToStepsWithSummary);
 const ids = { section: 'two-harbours', module: '9.1' };
 
 let services: FakeServices;
@@ -51,7 +58,7 @@ test('misses and marks come back, and a question with a try left stays open', as
 test('a visit is dropped when its section has changed, and the log’s place and answers remain', async () => {
   await leaveHalfDone();
   const edited = fixtureContent((fixture) => {
-    withSummary(fixture);
+    convertToStepsWithSummary(fixture);
     fixture.section.steps![0]!.text = 'A ferry leaves at noon.';
   });
   const { state } = await opened(edited);
@@ -68,35 +75,35 @@ test('a damaged record is ignored', async () => {
 
 test('a later place of another device counts, and its finish drops the visit even on a reload', async () => {
   await leaveHalfDone();
-  await append(services, { kind: 'sectionReached', ...ids, screen: 3, step: 'how-deep', stepIndex: 4 });
+  await appendTestEvents(services, { kind: 'sectionReached', ...ids, screen: 3, step: 'how-deep', stepIndex: 4 });
   expect((await opened()).state).toMatchObject({ at: 4, records: { 'who-has-a-quay': { draft: 'north' } } });
-  await append(services, { kind: 'sectionRead', ...ids });
-  await reload(services);
-  await atStep(1);
+  await appendTestEvents(services, { kind: 'sectionRead', ...ids });
+  await reloadSection(services);
+  await findStepIndicator(1);
   expect(document.querySelector('[data-hollow]')).toBeNull();
 });
 
 test('the cards go on where they were left, without Undo, and the ending survives a reload', async () => {
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   await press('Go to wrap-up');
   await gradeCards(services, 'Missed it');
   await press('Show answer');
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   await screen.findByText('From memory · 2 of 2');
   expect(screen.queryByRole('button', { name: /Undo/ })).toBeNull();
   await press('Got it');
-  await sectionIsSaved();
-  await reload(services);
-  await sectionIsSaved();
-  await openAnew(services);
-  await atStep(1);
+  await waitForSectionSaved();
+  await reloadSection(services);
+  await waitForSectionSaved();
+  await openInNewHistoryEntry(services);
+  await findStepIndicator(1);
 });
 
 test.each([
-  ['opened again', () => openAnew(services)],
+  ['opened again', () => openInNewHistoryEntry(services)],
   ['still open', async () => void fireEvent(document, new Event('visibilitychange'))],
 ])('a card that was turned two weeks ago is asked again in a section that is %s', async (_, comeBack) => {
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   await press('Go to wrap-up');
   await gradeCards(services, 'Got it');
   await press('Show answer');
@@ -108,31 +115,31 @@ test.each([
 });
 
 test('a second reading survives a reload, but not opening the section anew', async () => {
-  await append(services, { kind: 'sectionRead', ...ids });
-  await openAnew(services);
+  await appendTestEvents(services, { kind: 'sectionRead', ...ids });
+  await openInNewHistoryEntry(services);
   await press('Go to step 4');
-  await reload(services);
-  await atStep(4);
-  await openAnew(services);
-  await atStep(1);
-  await reload(services);
-  await atStep(1);
+  await reloadSection(services);
+  await findStepIndicator(4);
+  await openInNewHistoryEntry(services);
+  await findStepIndicator(1);
+  await reloadSection(services);
+  await findStepIndicator(1);
 });
 
 test('the missed steps come back, on the ending and in their round', async () => {
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   await press('One');
-  await finish(services);
-  await reload(services);
+  await finishFixtureSection(services);
+  await reloadSection(services);
   await press(/^Retry what you missed/);
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   await screen.findByText('Retry: 1 of 1', { selector: 'header *' });
   await press('Two', 'Next');
-  await sectionIsSaved();
+  await waitForSectionSaved();
 });
 
 test('the one page comes back at the step that was at its top', async () => {
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   await press('Read as one page');
   await screen.findByRole('button', { name: 'Step by step' });
   vi.spyOn(Element.prototype, 'getBoundingClientRect').mockImplementation(function (this: Element) {
@@ -140,7 +147,7 @@ test('the one page comes back at the step that was at its top', async () => {
   });
   fireEvent.scroll(window);
   vi.restoreAllMocks();
-  for (const comeBack of [reload, openAnew]) {
+  for (const comeBack of [reloadSection, openInNewHistoryEntry]) {
     await comeBack(services);
     await screen.findByRole('button', { name: 'Step by step' });
     await waitFor(() => expect(document.activeElement?.id).toBe('how-deep'));
@@ -149,8 +156,8 @@ test('the one page comes back at the step that was at its top', async () => {
 
 test('looking up a step neither moves the visit nor answers the step', async () => {
   await leaveHalfDone();
-  await openAnew(services, '#how-deep');
-  await atStep(5);
+  await openInNewHistoryEntry(services, '#how-deep');
+  await findStepIndicator(5);
   cleanup();
   const { state } = await opened();
   expect(state).toMatchObject({ at: 3, records: { 'who-has-a-quay': { draft: 'north' } } });
@@ -158,26 +165,26 @@ test('looking up a step neither moves the visit nor answers the step', async () 
 });
 
 test('the points that were ticked in one’s own words come back', async () => {
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   await press('Go to step 7', 'Show answer', 'Next', 'Show a model answer');
   fireEvent.click(await screen.findByRole('checkbox', { name: 'Mind the tide' }));
-  await openAnew(services);
+  await openInNewHistoryEntry(services);
   await screen.findByRole('checkbox', { name: 'Mind the tide', checked: true });
 });
 
 test('the questions of a deeper section come back with their answer, although the section is read by then', async () => {
-  services = fakeServices(fixtureContent(deepen));
-  await openAnew(services, '', 'in-the-fog');
+  services = fakeServices(fixtureContent(addDeeperSection));
+  await openInNewHistoryEntry(services, '', 'in-the-fog');
   await press('Finish with 2 flashcards');
   await gradeCards(services, 'Got it', 'Got it');
   fireEvent.click((await screen.findAllByRole('radio'))[0]!);
   const question = screen.getByRole('article').textContent;
-  await openAnew(services, '', 'in-the-fog');
+  await openInNewHistoryEntry(services, '', 'in-the-fog');
   await screen.findByRole('radio', { checked: true });
   expect(screen.getByRole('article').textContent).toBe(question);
   await press('Submit');
-  await reload(services, 'in-the-fog');
+  await reloadSection(services, 'in-the-fog');
   await press('Next');
-  await openAnew(services, '', 'in-the-fog');
+  await openInNewHistoryEntry(services, '', 'in-the-fog');
   await screen.findByText(/^Question 2 of/);
 });

@@ -5,14 +5,14 @@ import type { EventBody } from '#study/progress/log/event.ts';
 import { moduleScreen } from '#view/screens/module/module-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const show = async (services: FakeServices = fakeServices()) => {
   await renderScreen(moduleScreen, { module: '9.1' }, services);
   return services;
 };
 const append = (services: FakeServices, ...bodies: EventBody[]) =>
-  act(async () => void (await valueOf(services.progress.append(bodies, services.clock.now()))));
+  act(async () => void (await unwrapValue(services.progress.append(bodies, services.clock.now()))));
 
 test('a module that does not exist has no page', async () => {
   expect(await moduleScreen.load({ module: '9.9' }, fixtureContent())).toBeUndefined();

@@ -3,16 +3,16 @@ import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { mixedScreen } from '#view/screens/practise/mixed-screen.tsx';
 import { ContentUnavailable } from '#device/services/content/content-service.ts';
-import { addTwin, deepen } from '#tests/authoring/fixture.ts';
+import { addTwin, addDeeperSection } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 /** The learner has read these sections of the fixture. */
 async function whoHasRead(...sections: readonly string[]): Promise<FakeServices> {
-  const services = fakeServices(fixtureContent(deepen));
+  const services = fakeServices(fixtureContent(addDeeperSection));
   const read = sections.map((section) => ({ kind: 'sectionRead', section, module: '9.1' }) as const);
-  if (read.length > 0) await valueOf(services.progress.append(read, services.clock.now()));
+  if (read.length > 0) await unwrapValue(services.progress.append(read, services.clock.now()));
   return services;
 }
 const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
@@ -45,13 +45,13 @@ test('the questions of a deeper section are asked if it was read, and a missed o
     '/learn/9.1/in-the-fog/#two-are-enough',
   );
   const answers = async () =>
-    (await valueOf(services.progress.events())).flatMap((event) => ('grade' in event ? [event.grade] : []));
+    (await unwrapValue(services.progress.events())).flatMap((event) => ('grade' in event ? [event.grade] : []));
   await waitFor(async () => expect(await answers()).toEqual(['again']));
 });
 
 test('the next five are other questions, also after a reload', async () => {
   const content = fixtureContent((fixture) => {
-    deepen(fixture);
+    addDeeperSection(fixture);
     const horn = fixture.items.find(({ prompt }) => prompt === 'Who can hear a horn?')!;
     for (const name of ['bell', 'gong', 'siren', 'whistle']) {
       fixture.items.push({ ...horn, id: name, prompt: `A ${name} sounds. What now?` });
@@ -106,7 +106,7 @@ test('a round starts anew if an update has changed one of its questions', async 
   press('Submit');
   cleanup();
   const content = fixtureContent((fixture) => {
-    deepen(fixture);
+    addDeeperSection(fixture);
     for (const item of fixture.items) item.prompt += ' Why?';
   });
   await renderScreen(mixedScreen, {}, { ...services, content });
@@ -123,7 +123,7 @@ test.each([1, 2, 3, 4])('a missed question is asked itself, and not its twin (se
     card: 'ferry-needs-two',
     isRight: false,
   } as const;
-  await valueOf(services.progress.append([miss], services.clock.now()));
+  await unwrapValue(services.progress.append([miss], services.clock.now()));
   await renderScreen(mixedScreen, {}, services);
   await screen.findByText(/^Question 1 of 1/);
   expect(question()).toContain('There is fog.');

@@ -1,16 +1,16 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { EarlierWording } from '#view/features/cards/outdated-wording.tsx';
+import { OutdatedWording } from '#view/features/cards/outdated-wording.tsx';
 import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
-import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
-import { youScreen } from '#view/screens/progress/progress-screen.tsx';
-import { shownWords } from '#device/services/cards/study-card.ts';
+import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
+import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
+import { getCardWording } from '#device/services/cards/study-card.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { cardRow, eventAfter, gradeOf } from '#tests/support/histories.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { append } from '#tests/support/studying.ts';
+import { replayCardRow, buildNextEvent, buildGradeEvent } from '#tests/support/histories.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
 
 const at = Date.UTC(2026, 2, 1, 12);
 const reworded = (card: string): EventBody => ({ kind: 'cardReworded', card, prompt: 'My question?', answer: 'Mine.' });
@@ -24,8 +24,8 @@ test('a retired card is named to a learner who has studied it, with the reason a
     reason: `Too ${id}.`,
   }));
   const services = fakeServices({ ...content, deck: async () => ({ ...(await content.deck()), tombstones }) });
-  await append(services, gradeOf([], 'graded', 'good', at), reworded('edited'));
-  await renderScreen(youScreen, {}, services);
+  await appendTestEvents(services, buildGradeEvent([], 'graded', 'good', at), reworded('edited'));
+  await renderScreen(progressScreen, {}, services);
   const list = (await screen.findByText('An update has removed 2 cards from your reviews')).closest('details');
   expect(list?.textContent).toMatch(
     /Was it graded\?Too graded\.Was it edited\?Too edited\.Your version: My question\? Mine\.$/,
@@ -39,18 +39,18 @@ test('an old wording does not hide the new question of a revised card, and stays
   const revised = { ...first, rev: '2.0', prompt: 'The new question?' };
   const log: LogEvent[] = [];
   const rowAfter = (body: EventBody) => {
-    log.push(eventAfter(log, 'a', body, at));
-    return cardRow(log, card.id);
+    log.push(buildNextEvent(log, 'a', body, at));
+    return replayCardRow(log, card.id);
   };
-  rowAfter(gradeOf(log, card.id, 'good', at));
-  expect(shownWords(card, rowAfter(reworded(card.id)))).toMatchObject({ prompt: 'My question?' });
-  const row = rowAfter(gradeOf(log, card.id, 'good', at, { major: 2 }));
-  expect(shownWords(revised, row)).toMatchObject({ prompt: 'The new question?' });
-  expect(render(<EarlierWording card={revised} row={row} />).container.textContent).toContain('My question? Mine.');
+  rowAfter(buildGradeEvent(log, card.id, 'good', at));
+  expect(getCardWording(card, rowAfter(reworded(card.id)))).toMatchObject({ prompt: 'My question?' });
+  const row = rowAfter(buildGradeEvent(log, card.id, 'good', at, { major: 2 }));
+  expect(getCardWording(revised, row)).toMatchObject({ prompt: 'The new question?' });
+  expect(render(<OutdatedWording card={revised} row={row} />).container.textContent).toContain('My question? Mine.');
 
-  const edits = [editOf(card.id, row?.wording, { prompt: 'My new question?', revision: '2' })];
-  const edited = textsWritten('wording', edits, 'v').map(rowAfter).at(-1);
-  expect(shownWords(revised, edited)).toMatchObject({ prompt: 'My new question?' });
+  const edits = [buildWritingEdit(card.id, row?.wording, { prompt: 'My new question?', revision: '2' })];
+  const edited = buildTextsWrittenEvents('wording', edits, 'v').map(rowAfter).at(-1);
+  expect(getCardWording(revised, edited)).toMatchObject({ prompt: 'My new question?' });
 });
 
 test.each([
@@ -59,13 +59,15 @@ test.each([
 ])('You shows both versions of a text, and “%s” settles it', async (button, text) => {
   const services = fakeServices();
   for (const device of ['phone', 'laptop']) {
-    const edit = editOf('here', undefined, { text: `From the ${device}` });
-    await valueOf(services.progress.append(textsWritten('answer', [edit], device), services.clock.now()));
+    const edit = buildWritingEdit('here', undefined, { text: `From the ${device}` });
+    await unwrapValue(
+      services.progress.append(buildTextsWrittenEvents('answer', [edit], device), services.clock.now()),
+    );
   }
-  await renderScreen(youScreen, {}, services);
+  await renderScreen(progressScreen, {}, services);
   const versions = await screen.findByRole('group', { name: 'Versions of The text' });
   expect(versions.textContent).toMatch(/From the laptop.*From the phone/);
   fireEvent.click(screen.getByRole('button', { name: button }));
   await waitFor(() => expect(screen.queryByText(/conflicting edits/)).toBeNull());
-  expect((await valueOf(services.progress.row('answer', 'here')))?.versions).toMatchObject([{ text }]);
+  expect((await unwrapValue(services.progress.row('answer', 'here')))?.versions).toMatchObject([{ text }]);
 });

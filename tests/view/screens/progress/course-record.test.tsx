@@ -6,21 +6,24 @@ import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { CheckRow, SectionRow } from '#study/progress/projections/rows.ts';
 import { courseRecordScreen } from '#view/screens/progress/course-record-screen.tsx';
-import { readingWords } from '#view/screens/progress/progress-text.ts';
-import { unreadSections } from '#view/screens/progress/unread-sections.ts';
-import { deepen, issuesAfter, paths, type Fixture } from '#tests/authoring/fixture.ts';
+import { describeSectionsRead } from '#view/screens/progress/progress-text.ts';
+import { listUnreadSections } from '#view/screens/progress/unread-sections.ts';
+import { addDeeperSection, lintFixtureAfter, fixturePaths, type CourseFixture } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { append, grade } from '#tests/support/studying.ts';
-import { dayOffers } from '#study/planner/offers.ts';
-import { standingFrom } from '#tests/support/standing.ts';
+import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
+import { chooseDayOffers } from '#study/planner/offers.ts';
+import { buildStandingFromRows } from '#tests/support/standing.ts';
 
 const pass: EventBody = { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 9, of: 10, passed: true };
 const read = (section: string): EventBody => ({ kind: 'sectionRead', section, module: '9.1' });
 
-async function showAfter(events: EventBody[], change: (fixture: Fixture) => void = deepen): Promise<FakeServices> {
+async function showAfter(
+  events: EventBody[],
+  change: (fixture: CourseFixture) => void = addDeeperSection,
+): Promise<FakeServices> {
   const services = fakeServices(fixtureContent(change));
-  await append(services, ...events);
+  await appendTestEvents(services, ...events);
   await renderScreen(courseRecordScreen, {}, services);
   return services;
 }
@@ -49,7 +52,7 @@ test('the concepts are shown as they stand now, and whoever has read everything 
   expect(screen.getByText('You’ve read every core section and passed every check.')).toBeTruthy();
   for (const days of [0, 2]) {
     services.pass({ days });
-    for (const { id } of (await services.content.deck()).cards) await grade(services, id, 'easy');
+    for (const { id } of (await services.content.deck()).cards) await appendGrade(services, id, 'easy');
   }
   await screen.findByRole('link', { name: /^Crossing\s.*Familiar$/ });
 });
@@ -59,7 +62,7 @@ test.each([
   ['2026-12-01', 1],
 ])('of a section that was added on %s, %i tile says that it is newer than the pass', async (added, count) => {
   await showAfter([pass], (fixture) => {
-    deepen(fixture);
+    addDeeperSection(fixture);
     fixture.deeper[0]!.added = added;
   });
   await linksUnder('New to you');
@@ -78,17 +81,17 @@ test('before the last pass, the page lists each attempt with a link to its answe
 });
 
 test('a finished course keeps its date and its days of study, also in another time zone', async () => {
-  const services = fakeServices(fixtureContent(deepen));
+  const services = fakeServices(fixtureContent(addDeeperSection));
   const { at, offset } = services.clock.now();
   const on = (days: number, shift = 0): FakeServices => ({
     ...services,
     clock: { ...services.clock, now: () => ({ at: at + days * DAY_MS, offset: offset + shift }) },
   });
-  await grade(on(-3), 'ferry-needs-two', 'good');
-  await grade(services, 'reply-is-lost', 'good');
-  await append(services, pass);
-  await grade(on(20), 'ferry-needs-two', 'good');
-  await append(on(20), { ...pass, attempt: 'two' });
+  await appendGrade(on(-3), 'ferry-needs-two', 'good');
+  await appendGrade(services, 'reply-is-lost', 'good');
+  await appendTestEvents(services, pass);
+  await appendGrade(on(20), 'ferry-needs-two', 'good');
+  await appendTestEvents(on(20), { ...pass, attempt: 'two' });
   await renderScreen(courseRecordScreen, {}, on(60, -720));
   expect(await screen.findByText('22 November 2026, after 2 days of study since 19 November 2026')).toBeTruthy();
 });
@@ -98,9 +101,11 @@ test.each(['/you/record/', '/you/finished/'])('the released address %s opens the
 });
 
 test('the section on the topic of the first visit has to exist, and is marked as familiar', async () => {
-  const plant = ({ track }: Fixture) => void (track.hook!.goesDeeperIn = 'in-the-fog');
-  expect(issuesAfter(plant)).toEqual([`${paths.track}: hook.goesDeeperIn: there is no section in-the-fog`]);
-  const { modules } = await fixtureContent((fixture) => [deepen, plant].forEach((change) => change(fixture))).track();
+  const plant = ({ track }: CourseFixture) => void (track.hook!.goesDeeperIn = 'in-the-fog');
+  expect(lintFixtureAfter(plant)).toEqual([`${fixturePaths.track}: hook.goesDeeperIn: there is no section in-the-fog`]);
+  const { modules } = await fixtureContent((fixture) =>
+    [addDeeperSection, plant].forEach((change) => change(fixture)),
+  ).track();
   expect(modules[0]?.deeper).toMatchObject([{ isFamiliar: true }]);
 });
 
@@ -135,7 +140,7 @@ const rowOf = (section: string): SectionRow => ({ section, module: '', screen: 0
 const skipped: SectionRow = { ...rowOf('skipped'), isSkipped: true };
 
 test('what was added comes first, then steps, then texts from each module in turn, and last the first visit’s topic', () => {
-  const ids = unreadSections(modules, [skipped], 100 * DAY_MS).map(({ section }) => section.id);
+  const ids = listUnreadSections(modules, [skipped], 100 * DAY_MS).map(({ section }) => section.id);
   expect(ids).toEqual(['added', 'steps', 'core', 'text-a', 'text-c', 'text-b', 'first-visit']);
 });
 
@@ -145,19 +150,19 @@ test('added sections come in the order of the course, even for somebody who fini
     moduleOf('1', [], [sectionOf('old', inSteps), sectionOf('a', added), sectionOf('b', added)]),
     moduleOf('2', [], [sectionOf('c', added)]),
   ];
-  const idsAfter = (day: number) => unreadSections(grown, [], day * DAY_MS).map(({ section }) => section.id);
+  const idsAfter = (day: number) => listUnreadSections(grown, [], day * DAY_MS).map(({ section }) => section.id);
   expect(idsAfter(199)).toEqual(['a', 'b', 'c', 'old']);
   expect(idsAfter(200.5)).toEqual(['a', 'b', 'c', 'old']);
   expect(idsAfter(201)[0]).toBe('old');
 });
 
 test('every added section is offered, even if there are more than three', async () => {
-  const content = fixtureContent(deepen);
+  const content = fixtureContent(addDeeperSection);
   const index = await content.track();
   const deeper = ['a', 'b', 'c', 'd'].map((id) => sectionOf(id, { addedAt: Date.UTC(2026, 11, 1) }));
   const track = async () => ({ ...index, modules: index.modules.map((module) => ({ ...module, deeper })) });
   const services = fakeServices({ ...content, track });
-  await append(services, pass);
+  await appendTestEvents(services, pass);
   await renderScreen(courseRecordScreen, {}, services);
   expect(await linksUnder('New to you')).toEqual(deeper.map(({ id }) => `/learn/9.1/${id}/`));
 });
@@ -170,9 +175,9 @@ test('Today offers the deeper sections by the same rule, and a later pass does n
   const checks = [passOf('1', 300 * DAY_MS), passOf('2', 100 * DAY_MS), passOf('1', 90 * DAY_MS)];
   const plan = { tasks: [], open: [], step: null, laterMinutes: 0, isCourseAsked: true, deadline: null };
   const offered = (...read: string[]) =>
-    dayOffers({
+    chooseDayOffers({
       modules,
-      standing: standingFrom(modules, read.map(rowOf), checks),
+      standing: buildStandingFromRows(modules, read.map(rowOf), checks),
       plan,
       days: [],
       now: { at: 0, offset: 0 },
@@ -186,7 +191,7 @@ test('Today offers the deeper sections by the same rule, and a later pass does n
 });
 
 test('a section that was skipped does not count as read', () => {
-  expect(readingWords(modules, [rowOf('core'), skipped, rowOf('text-a')])).toBe(
+  expect(describeSectionsRead(modules, [rowOf('core'), skipped, rowOf('text-a')])).toBe(
     'You’ve passed every check, and read 1 of the 2 core sections.',
   );
 });

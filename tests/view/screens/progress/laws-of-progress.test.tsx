@@ -2,22 +2,22 @@
 import { cleanup, render, screen, within } from '@testing-library/preact';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { majorOf } from '#content/revision.ts';
+import { getMajorRevision } from '#content/revision.ts';
 import { strengths } from '#study/progress/memory/concept-level.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { moduleState } from '#study/progress/course/module-state.ts';
+import { computeModuleState } from '#study/progress/course/module-state.ts';
 import { learnScreen } from '#view/screens/learn/learn-screen.tsx';
 import { CoursePath } from '#view/screens/today/course-path.tsx';
 import { readToday } from '#device/services/study/read-day.ts';
-import { createYouModel } from '#view/screens/progress/progress-model.ts';
-import { youScreen } from '#view/screens/progress/progress-screen.tsx';
-import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
+import { createProgressModel } from '#view/screens/progress/progress-model.ts';
+import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
+import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
-import { valueOf } from '#tests/support/stores.ts';
-import { append } from '#tests/support/studying.ts';
-import { pinnedContent } from '#tests/support/pinned-course.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
+import { createPinnedContent } from '#tests/support/pinned-course.ts';
 
-const content = pinnedContent();
+const content = createPinnedContent();
 const [track, deck] = await Promise.all([content.track(), content.deck()]);
 const { modules } = track;
 const places = modules.flatMap(({ id, sections }) => sections.map((section) => ({ module: id, section: section.id })));
@@ -28,12 +28,12 @@ const passOf = (module: string): EventBody => ({
 
 /** Everything that the page shows as a figure, signed so that more is better. */
 async function figuresOf(services: FakeServices): Promise<readonly number[]> {
-  const model = createYouModel(services);
+  const model = createProgressModel(services);
   await model.load();
   const { levels } = model.state.value!;
   return [
     ...modules.flatMap((module) => {
-      const { done, minutesLeft, isPassed } = moduleState(module, model.state.value!);
+      const { done, minutesLeft, isPassed } = computeModuleState(module, model.state.value!);
       return [done, -minutesLeft, Number(isPassed)];
     }),
     ...deck.concepts.flatMap(({ id }) => {
@@ -66,9 +66,12 @@ test('learning more never lowers what is shown', async () => {
           services.pass({ days: 1 });
           if (typeof each === 'number') {
             const card = cards[each % cards.length]!;
-            const preview = await valueOf(previewGrades(services, card.id, majorOf(card)));
-            await append(services, cardGraded(preview, each % 3 === 0 ? 'easy' : 'good', 'review', 0));
-          } else await append(services, each);
+            const preview = await unwrapValue(previewGrades(services, card.id, getMajorRevision(card)));
+            await appendTestEvents(
+              services,
+              createCardGradedEvent(preview, each % 3 === 0 ? 'easy' : 'good', 'review', 0),
+            );
+          } else await appendTestEvents(services, each);
           const after = await figuresOf(services);
           expect(before.filter((figure, index) => after[index]! < figure)).toEqual([]);
           before = after;
@@ -83,12 +86,12 @@ test('You, Today and Learn agree on what is done, what remains and what comes ne
   const [first, second, third] = modules;
   const [one, two, three] = places.filter(({ module }) => module === second!.id);
   const services = fakeServices(content);
-  await append(services, { kind: 'sectionRead', ...places[0]! }, passOf(first!.id));
-  await append(services, { kind: 'sectionRead', ...one! }, { kind: 'sectionMarked', ...two!, isKnown: true });
+  await appendTestEvents(services, { kind: 'sectionRead', ...places[0]! }, passOf(first!.id));
+  await appendTestEvents(services, { kind: 'sectionRead', ...one! }, { kind: 'sectionMarked', ...two!, isKnown: true });
   const left = second!.sections.slice(2).reduce((sum, { minutes }) => sum + minutes, 0);
   const done = `2 of ${second!.sections.length}`;
 
-  await renderScreen(youScreen, {}, services);
+  await renderScreen(progressScreen, {}, services);
   await screen.findByText(`You’ve completed ${first!.sections.length + 2} of ${places.length} sections.`);
   screen.getByText(`About ${left + third!.minutes} minutes and 2 checks remain.`);
   const [passed, begun] = within(screen.getByRole('list', { name: 'Modules' })).getAllByRole('link', {
@@ -104,16 +107,16 @@ test('You, Today and Learn agree on what is done, what remains and what comes ne
   screen.getAllByText(`${third!.minutes} min`);
   cleanup();
 
-  const day = (await valueOf(readToday(services, modules))).dayAt(services.clock.now())!;
+  const day = (await unwrapValue(readToday(services, modules))).dayAt(services.clock.now())!;
   expect(render(<CoursePath day={day} />).container.textContent).toContain(`${done} done`);
   expect(day.plan.step).toMatchObject({ section: { id: three!.section } });
 });
 
 test('the course isn’t called finished above its final section', async () => {
   const services = fakeServices(content);
-  await append(services, ...modules.map(({ id }) => passOf(id)));
-  await renderScreen(youScreen, {}, services);
+  await appendTestEvents(services, ...modules.map(({ id }) => passOf(id)));
+  await renderScreen(progressScreen, {}, services);
   await screen.findByRole('heading', { name: 'You’ve passed every check.' });
-  await append(services, { kind: 'sectionRead', module: '5.3', section: 'six-questions-for-a-checkout' });
+  await appendTestEvents(services, { kind: 'sectionRead', module: '5.3', section: 'six-questions-for-a-checkout' });
   await screen.findByRole('heading', { name: 'You’ve finished the course.' });
 });

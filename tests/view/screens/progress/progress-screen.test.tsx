@@ -1,18 +1,18 @@
 // @vitest-environment happy-dom
 import { cleanup, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { ownCardsIn } from '#study/planner/collection.ts';
+import { listOwnCardIds } from '#study/planner/collection.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { youScreen } from '#view/screens/progress/progress-screen.tsx';
+import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
 import { ContentUnavailable } from '#device/services/content/content-service.ts';
-import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
+import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { importCards, numberedCards } from '#tests/support/own-cards.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { append, grade } from '#tests/support/studying.ts';
-import { addTwin, soundPuzzle } from '#tests/authoring/fixture.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
+import { addTwin, validPuzzle } from '#tests/authoring/fixture.ts';
 
 let services: FakeServices;
 beforeEach(() => {
@@ -20,7 +20,7 @@ beforeEach(() => {
 });
 
 const open = async () => {
-  await renderScreen(youScreen, {}, services);
+  await renderScreen(progressScreen, {}, services);
   await screen.findByRole('link', { name: /^Course record/ });
 };
 const part = (name: string) => within(screen.getByRole('heading', { name }).closest('details, section') as HTMLElement);
@@ -39,8 +39,8 @@ const finished = (right: number, attempt = 'a1', passed = right >= 8): EventBody
 });
 
 async function answerWrongly(card: string, confidence: 'sure' | 'think', item = card) {
-  const outcome = cardGraded(await valueOf(previewGrades(services, card, 1)), 'again', 'review', 0);
-  await append(services, {
+  const outcome = createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1)), 'again', 'review', 0);
+  await appendTestEvents(services, {
     ...{ kind: 'checkAnswered', attempt: 'a1', module: '9.1', item, objective: 'cross-in-fog' },
     ...{ response: { kind: 'single', chosen: 'ahead' }, isRight: false, score: 0, confidence, card, major: 1, outcome },
   });
@@ -62,7 +62,7 @@ test.each([
   ['skipped', [skipped], 'Check not taken yet 1 skipped Next: the check'],
   ['read before a failed check', [read, finished(6)], 'Check not passed yet: 6 of 10'],
 ])('a section that was %s counts, starts its concept and leads on to the check', async (_how, events, note) => {
-  await append(services, ...events);
+  await appendTestEvents(services, ...events);
   await open();
   expect(lead()).toBe('You’ve completed 1 of 1 section.1 check remains.');
   expect(
@@ -75,25 +75,26 @@ test.each([
 });
 
 test('the page says how many puzzles are solved, and its header leads to Settings', async () => {
-  services = fakeServices(fixtureContent(({ puzzles }) => void puzzles.push(soundPuzzle())));
+  services = fakeServices(fixtureContent(({ puzzles }) => void puzzles.push(validPuzzle())));
   await open();
   screen.getByRole('link', { name: /^Puzzles\s1 to solve$/ });
   const { id: puzzle, rounds } = (await services.content.puzzles()).puzzles[0]!;
   const solved = { kind: 'puzzleSolved', rung: 'alone', hints: 0, wrongClaims: 0, moves: 5, by: 'moves' } as const;
-  for (const { id: round } of rounds) await append(services, { ...solved, puzzle, round, isClean: true, cards: [] });
+  for (const { id: round } of rounds)
+    await appendTestEvents(services, { ...solved, puzzle, round, isClean: true, cards: [] });
   await screen.findByRole('link', { name: /^Puzzles\s1 of 1 solved$/ });
   expect(screen.getByRole('link', { name: 'Settings' }).getAttribute('href')).toBe('/you/settings/');
 });
 
 test('once the course is passed, its scores stay, and the headline counts the strong concepts', async () => {
-  await append(services, finished(9));
+  await appendTestEvents(services, finished(9));
   await open();
   expect(linkIn('Modules').textContent).toContain('Check passed: 9 of 10');
   expect(screen.getByRole('link', { name: /^Course record\sfinished$/ }).getAttribute('href')).toBe('/you/record/');
   expect(lead()).toBe('You’ve finished the course.');
   for (const days of [0, 7, 14]) {
     services.pass({ days });
-    for (const { id } of (await services.content.deck()).cards) await grade(services, id, 'easy');
+    for (const { id } of (await services.content.deck()).cards) await appendGrade(services, id, 'easy');
   }
   await waitFor(() => expect(lead()).toMatch(/Every concept is strong or very strong\.$/));
   await screen.findByRole('link', { name: /^Crossing\s(\d+) of last \1 recalled\sVery strong$/ });
@@ -102,23 +103,23 @@ test('once the course is passed, its scores stay, and the headline counts the st
 test('after a long break, fading concepts come before a failed check, and a done day mentions the waiting cards', async () => {
   services = fakeServices(fixtureContent(withManyCards(12)));
   const { cards } = await services.content.deck();
-  await append(services, read, finished(6));
-  for (const { id } of cards) await grade(services, id, 'easy');
+  await appendTestEvents(services, read, finished(6));
+  for (const { id } of cards) await appendGrade(services, id, 'easy');
   services.pass({ days: 60 });
   await open();
   expect(suggestion().textContent).toMatch(/^1 concept is fading .* Start with 5 cards$/);
   expect(button().getAttribute('href')).toBe('/review/#5');
   expect(linkIn('Key concepts').textContent).toBe('Crossing Fading');
   expect(linkIn('Modules').textContent).toContain('Next: the check');
-  for (const { id } of cards.slice(0, 5)) await grade(services, id);
-  await append(services, finished(9, 'a2'));
+  for (const { id } of cards.slice(0, 5)) await appendGrade(services, id);
+  await appendTestEvents(services, finished(9, 'a2'));
   await waitFor(() => expect(suggestion().textContent).toMatch(/^Done for today 7 more cards are due/));
   expect(within(suggestion()).queryByRole('link')).toBeNull();
   within(suggestion()).getByText(/^1 concept is still fading/);
 });
 
 test('a failed check is only offered once the day is done, and follows the next day’s review', async () => {
-  await append(services, read, finished(3, 'a0'), finished(6));
+  await appendTestEvents(services, read, finished(3, 'a0'), finished(6));
   await open();
   expect(suggestion().textContent).toContain('Done for today Up next Try check 9.1 again Last time 6 of 10');
   expect([button().getAttribute('href'), button().dataset['primary']]).toEqual(['/check/9.1/', undefined]);
@@ -129,13 +130,13 @@ test('a failed check is only offered once the day is done, and follows the next 
 });
 
 test('someone who failed a check before reading is sent to the sections first', async () => {
-  await append(services, finished(3));
+  await appendTestEvents(services, finished(3));
   await open();
   expect(button().getAttribute('href')).toBe('/learn/9.1/two-harbours/');
 });
 
 test('otherwise, the suggestion is the day’s first open task', async () => {
-  await append(services, read);
+  await appendTestEvents(services, read);
   services.pass({ days: 1 });
   await open();
   expect(button().textContent).toBe('Review 3 cards');
@@ -143,7 +144,7 @@ test('otherwise, the suggestion is the day’s first open task', async () => {
 
 test('without the course’s cards, no level is claimed', async () => {
   services = fakeServices({ ...services.content, deck: () => Promise.reject(new ContentUnavailable('cards.json')) });
-  await append(services, read);
+  await appendTestEvents(services, read);
   await open();
   expect(linkIn('Key concepts').textContent.trim()).toBe('Crossing');
   screen.getByText(/haven’t been downloaded yet/);
@@ -158,7 +159,7 @@ test.each([
   async (gaps, weeks, since, dates) => {
     for (const days of gaps) {
       services.pass({ days });
-      await grade(services, 'ferry-needs-two');
+      await appendGrade(services, 'ferry-needs-two');
     }
     await open();
     screen.getByText(new RegExp(`^${gaps.length} days? of study in total$`));
@@ -175,18 +176,18 @@ test('the released anchor #remembered leads to the concepts’ levels', async ()
 });
 
 test('a card that is missed on a second day is worth another look, until it is no longer weak', async () => {
-  await grade(services, 'ferry-needs-two', 'again');
+  await appendGrade(services, 'ferry-needs-two', 'again');
   await open();
   expect(screen.queryByText('Worth another look')).toBeNull();
   services.pass({ days: 1 });
-  await grade(services, 'ferry-needs-two', 'again');
-  await grade(services, 'ferry-needs-two', 'good');
+  await appendGrade(services, 'ferry-needs-two', 'again');
+  await appendGrade(services, 'ferry-needs-two', 'good');
   const look = await screen.findByRole('link', { name: /You missed it on 2 days\.$/ });
   const card = (await services.content.deck()).cards.find(({ id }) => id === 'ferry-needs-two');
   expect(look.getAttribute('href')).toBe(`/learn/9.1/${card?.paragraph.replace('#', '/#')}`);
   for (const _day of [1, 2, 3]) {
     services.pass({ days: 1 });
-    await grade(services, 'ferry-needs-two');
+    await appendGrade(services, 'ferry-needs-two');
   }
   await waitFor(() => expect(screen.queryByText('Worth another look')).toBeNull());
 });
@@ -199,9 +200,9 @@ test('an answer that was wrong while sure is named at once, stays after another 
     /You missed a related question, even though you were sure\.$/,
   );
   services.pass({ days: 1 });
-  await grade(services, 'ferry-needs-two', 'again');
+  await appendGrade(services, 'ferry-needs-two', 'again');
   await screen.findByText('You missed it on 2 days.');
-  await append(services, { kind: 'cardSuspended', card: 'ferry-needs-two' });
+  await appendTestEvents(services, { kind: 'cardSuspended', card: 'ferry-needs-two' });
   await waitFor(() => expect(screen.queryByText('Worth another look')).toBeNull());
 });
 
@@ -225,7 +226,7 @@ test('at most three ideas are named, each step once, the sure ones first, and a 
   services = fakeServices({ ...content, deck: async () => ({ ...deck, cards }) });
   for (const days of [0, 1]) {
     services.pass({ days });
-    for (const { id } of cards.slice(0, -1)) await grade(services, id, 'again');
+    for (const { id } of cards.slice(0, -1)) await appendGrade(services, id, 'again');
   }
   await answerWrongly('d1', 'sure');
   await open();
@@ -243,10 +244,10 @@ test('at most three ideas are named, each step once, the sure ones first, and a 
 
 test('a learner with only their own cards sees how many are begun', async () => {
   await importCards(services, numberedCards(4));
-  const [card = ''] = ownCardsIn(await valueOf(services.progress.row('ownDeck', 'all')));
-  await grade(services, card);
+  const [card = ''] = listOwnCardIds(await unwrapValue(services.progress.row('ownDeck', 'all')));
+  await appendGrade(services, card);
   services.pass({ days: 3 });
-  await grade(services, card);
+  await appendGrade(services, card);
   await open();
   expect(lead()).toMatch(/^You’ve started 1 of your 4 cards\.Each review/);
   expect(screen.queryByRole('list', { name: /^(Modules|Key concepts)/ })).toBeNull();
@@ -254,15 +255,15 @@ test('a learner with only their own cards sees how many are begun', async () => 
 });
 
 test('the reviews say when a card returns, unless it was put away', async () => {
-  await grade(services, 'ferry-needs-two');
+  await appendGrade(services, 'ferry-needs-two');
   await open();
   part('Your reviews').getByText(/^1 (tomorrow|in \d days)$/);
-  await append(services, { kind: 'cardSuspended', card: 'ferry-needs-two' });
+  await appendTestEvents(services, { kind: 'cardSuspended', card: 'ferry-needs-two' });
   await waitFor(() => expect(screen.queryByText(/^Your next review|^1 (tomorrow|in \d days)$/)).toBeNull());
 });
 
 test('the next review follows the day’s plan, which leaves a section’s cards for the next day', async () => {
-  await append(services, read);
+  await appendTestEvents(services, read);
   await open();
   expect(part('Your reviews').getByText('3 tomorrow')).toBeTruthy();
 });
@@ -271,31 +272,31 @@ test('every number on the page matches an independent count of one short log', a
   services = fakeServices(
     fixtureContent((fixture) => {
       withManyCards(8)(fixture);
-      fixture.puzzles.push(soundPuzzle());
+      fixture.puzzles.push(validPuzzle());
     }),
   );
   const gradeAll = async (numbers: readonly number[], given: 'good' | 'again') => {
-    for (const number of numbers) await grade(services, `watch-${number}`, given);
+    for (const number of numbers) await appendGrade(services, `watch-${number}`, given);
   };
   // 22 November is outside the chart by the end, and 23 November has only a lesson's answer.
-  await append(services, read);
+  await appendTestEvents(services, read);
   await gradeAll([1, 2, 3, 4, 5, 6, 7, 8], 'good');
   await open();
   expect(lead()).toBe('You’ve completed 1 of 1 section.1 check remains.');
   screen.getByText('50%');
   cleanup();
   services.pass({ days: 1 });
-  await append(services, { kind: 'promptAnswered', prompt: 'two-harbours#one', choice: 'a', isRight: true });
+  await appendTestEvents(services, { kind: 'promptAnswered', prompt: 'two-harbours#one', choice: 'a', isRight: true });
   // 2 December has seven recalls, which earn a week each, and a miss with its retry.
   services.pass({ days: 9 });
   await gradeAll([8], 'again');
   await gradeAll([1, 2, 3, 4, 5, 6, 7, 8], 'good');
-  await append(services, finished(9, 'a0'));
+  await appendTestEvents(services, finished(9, 'a0'));
   // 22 December has five recalls, which makes 27 days held, and three misses in a retake, which aren't charted.
   services.pass({ days: 20 });
   await gradeAll([1, 2, 3, 4, 5], 'good');
   for (const number of [6, 7, 8]) await answerWrongly(`watch-${number}`, 'think');
-  await append(services, finished(7), {
+  await appendTestEvents(services, finished(7), {
     kind: 'textsWritten',
     of: 'note',
     version: 'one',
@@ -336,7 +337,7 @@ test.each([
   [10, 'Dec'],
 ])('a first week that spans two months is named after today’s (%d days on)', async (days, month) => {
   services.pass({ days });
-  await grade(services, 'ferry-needs-two');
+  await appendGrade(services, 'ferry-needs-two');
   await open();
   within(screen.getByRole('img', { name: /^You studied/ })).getByText(month);
 });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { calibration } from '#study/assessment/calibration.ts';
+import { computeCalibration } from '#study/assessment/calibration.ts';
 import type { Confidence } from '#study/assessment/response.ts';
-import { shareWords, calibrationVerdict } from '#view/screens/progress/progress-text.ts';
+import { formatAccuracy, describeCalibration } from '#view/screens/progress/progress-text.ts';
 
 const none = { right: 0, of: 0 };
 const judged = (confidence: Confidence, right: number, of: number) => {
-  const found = calibration({ guess: none, think: none, sure: none, [confidence]: { right, of } }).find(
+  const found = computeCalibration({ guess: none, think: none, sure: none, [confidence]: { right, of } }).find(
     (each) => each.confidence === confidence,
   );
   if (!found) throw new Error('every confidence is judged');
@@ -13,24 +13,24 @@ const judged = (confidence: Confidence, right: number, of: number) => {
 };
 
 test('a few answers are counted, but no conclusion is drawn from them', () => {
-  expect(shareWords(judged('sure', 1, 4))).toBe('1 of 4 right');
-  expect(calibrationVerdict(judged('sure', 1, 4))).toBe('Not enough answers to tell yet.');
+  expect(formatAccuracy(judged('sure', 1, 4))).toBe('1 of 4 right');
+  expect(describeCalibration(judged('sure', 1, 4))).toBe('Not enough answers to tell yet.');
 });
 
 test('without any answers there is no verdict', () => {
-  expect(shareWords(judged('guess', 0, 0))).toBe('no answer yet');
-  expect(calibrationVerdict(judged('guess', 0, 0))).toBe('');
+  expect(formatAccuracy(judged('guess', 0, 0))).toBe('no answer yet');
+  expect(describeCalibration(judged('guess', 0, 0))).toBe('');
 });
 
 test('with more answers there is a share, and a hint how reliable it is', () => {
-  expect(shareWords(judged('think', 6, 9))).toBe('6 of 9 right, 67 %');
-  expect(calibrationVerdict(judged('think', 6, 9))).toMatch(/based on only 9 answers/);
-  expect(calibrationVerdict(judged('think', 28, 40))).not.toMatch(/based on only/);
+  expect(formatAccuracy(judged('think', 6, 9))).toBe('6 of 9 right, 67 %');
+  expect(describeCalibration(judged('think', 6, 9))).toMatch(/based on only 9 answers/);
+  expect(describeCalibration(judged('think', 28, 40))).not.toMatch(/based on only/);
 });
 
 test('the verdict distinguishes learners who are too sure from those who are too modest', () => {
-  expect(calibrationVerdict(judged('sure', 10, 20))).toMatch(/nine times out of ten/);
-  expect(calibrationVerdict(judged('think', 2, 20))).toMatch(/mark it as a guess/);
-  expect(calibrationVerdict(judged('guess', 19, 20))).toMatch(/know more than you think/);
-  expect(calibrationVerdict(judged('think', 60, 60))).toMatch(/afford to be sure/);
+  expect(describeCalibration(judged('sure', 10, 20))).toMatch(/nine times out of ten/);
+  expect(describeCalibration(judged('think', 2, 20))).toMatch(/mark it as a guess/);
+  expect(describeCalibration(judged('guess', 19, 20))).toMatch(/know more than you think/);
+  expect(describeCalibration(judged('think', 60, 60))).toMatch(/afford to be sure/);
 });

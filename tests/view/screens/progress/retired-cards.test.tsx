@@ -4,11 +4,11 @@ import { cleanup, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { cardsScreen } from '#view/screens/cards/cards-screen.tsx';
 import { searchScreen } from '#view/screens/search/search-screen.tsx';
-import { UpdateNotes } from '#view/screens/today/update-notes.tsx';
-import { youScreen } from '#view/screens/progress/progress-screen.tsx';
-import { fakeServices, renderScreen, renderWith, type FakeServices } from '#tests/support/fake-services.tsx';
+import { UpdateNotesPanel } from '#view/screens/today/update-notes.tsx';
+import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
+import { fakeServices, renderScreen, renderWithServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { append } from '#tests/support/studying.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
 
 let services: FakeServices;
 beforeEach(async () => {
@@ -16,7 +16,12 @@ beforeEach(async () => {
   const tombstones = ['zebra', 'okapi'].map((id) => ({ id, kind: 'card' as const, reason: 'A duplicate.' }));
   services = fakeServices({ ...content, deck: async () => ({ ...(await content.deck()), tombstones }) });
   for (const { id } of tombstones) {
-    await append(services, { kind: 'cardReworded', card: id, prompt: `Can the ${id} swim?`, answer: `Not ${id}like.` });
+    await appendTestEvents(services, {
+      kind: 'cardReworded',
+      card: id,
+      prompt: `Can the ${id} swim?`,
+      answer: `Not ${id}like.`,
+    });
   }
 });
 
@@ -29,7 +34,7 @@ async function followToRow(path: string): Promise<string | undefined> {
   cleanup();
   expect(path).toMatch(/^\/you\/#/);
   goTo(path);
-  await renderScreen(youScreen, {}, services);
+  await renderScreen(progressScreen, {}, services);
   await waitFor(() => expect(document.activeElement?.closest('details')?.open).toBe(true));
   return document.activeElement?.textContent;
 }
@@ -56,11 +61,11 @@ test('a link to the card leads to the wording', async () => {
 });
 
 test('an update note links to the retired cards, but only for a learner who has some', async () => {
-  const note = <UpdateNotes notes={[{ id: 'ferry', text: 'The ferry is back.' }]} />;
-  renderWith(fakeServices(), note);
+  const note = <UpdateNotesPanel notes={[{ id: 'ferry', text: 'The ferry is back.' }]} />;
+  renderWithServices(fakeServices(), note);
   await screen.findByText('The ferry is back.');
   expect(screen.queryByRole('link')).toBeNull();
   cleanup();
-  renderWith(services, note);
+  renderWithServices(services, note);
   expect(await followToRow(await findPath(/2 retired cards/))).toContain('removed 2 cards');
 });

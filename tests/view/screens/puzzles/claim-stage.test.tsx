@@ -7,7 +7,7 @@ import { puzzleScreen } from '#view/screens/puzzles/puzzle-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, puzzleWithClaims } from '#tests/support/fixture-puzzle.ts';
 import { press } from '#tests/support/press.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const [silence, twice, withKey] = puzzleWithClaims.rounds as [ProvenRound, ProvenRound, ProvenRound];
 
@@ -24,7 +24,7 @@ afterEach(() => {
   device.prefersReducedMotion = 'no-preference';
 });
 
-const events = () => valueOf(services.progress.events());
+const events = () => unwrapValue(services.progress.events());
 const focused = () => document.activeElement?.textContent;
 
 /** Without the live regions, which speak a moment later and outlast a screen. */

@@ -3,17 +3,17 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { puzzle } from '#content/puzzles/puzzle.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
+import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { lastMoveWords } from '#view/figures/play/describe-last-move.ts';
+import { describeLastMove } from '#view/figures/play/describe-last-move.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
-import { playSaid } from '#tests/simulation/puzzles/shop-game.ts';
-import { loadedGame } from '#tests/support/loaded-game.ts';
+import { playSentences } from '#tests/simulation/puzzles/shop-game.ts';
+import { loadGameOrThrow } from '#tests/support/loaded-game.ts';
 
 /** Plays the moves with these sentences, and returns what is said about the last of them. */
 async function wordsAfter(system: PuzzleSystem, sentences: readonly string[]): Promise<string> {
-  const game = await loadedGame(system);
-  return lastMoveWords(game, playSaid(game, sentences));
+  const game = await loadGameOrThrow(system);
+  return describeLastMove(game, playSentences(game, sentences));
 }
 
 test('a move that changes something is told in its own words', async () => {
@@ -54,7 +54,7 @@ const rounds = readdirSync(folder)
 /** Checks what is said about the last move of the path. */
 function checkCaption(game: Game, path: readonly number[]): void {
   const { replay } = replayAll(game.system, path);
-  const caption = lastMoveWords(game, replay);
+  const caption = describeLastMove(game, replay);
   expect(caption).toMatch(/^(?:[A-Z0-9]|etcd).{7,139}$/);
   expect(caption.length, caption).toBeLessThanOrEqual(140);
   expect(caption).not.toMatch(/undefined|null|NaN|\[object| {2}|\.$|[Tt]he the |\. the /);
@@ -67,8 +67,8 @@ function checkCaption(game: Game, path: readonly number[]): void {
 test.each(rounds)(
   '%s: each delivery is told as a decision with its reason, on the stored way and off it',
   async (_, round) => {
-    const game = await loadedGame(round.system);
-    const way = round.truth?.kind === 'possible' ? round.truth.path : nearMissOf(game, round);
+    const game = await loadGameOrThrow(round.system);
+    const way = round.truth?.kind === 'possible' ? round.truth.path : resolveNearMissPath(game, round);
     for (let length = 1; length <= way.length; length++) checkCaption(game, way.slice(0, length));
     const wander = (choices: readonly number[]): void => {
       const path: number[] = [];

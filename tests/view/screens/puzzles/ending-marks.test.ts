@@ -1,48 +1,51 @@
 /** What the ending of a round marks on its board, for every round of the course. */
 import { describe, expect, test } from 'vitest';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
-import { claimBoard } from '#view/figures/play/claim-board.ts';
-import { finalBoard } from '#view/figures/play/final-board.ts';
-import { marksOn, type BoardMarking } from '#view/figures/play/marks.ts';
-import { tagsOf, tagWords } from '#view/figures/board/node-tags.ts';
-import { targetsOn } from '#view/figures/stage/target-labels.ts';
-import { solutionPathOf } from '#simulation/puzzles/attempt.ts';
-import { isClaimRight, reasonFor } from '#simulation/puzzles/judge.ts';
-import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
-import { endingMarks } from '#view/screens/puzzles/ending-marks.ts';
+import { buildClaimBoard } from '#view/figures/play/claim-board.ts';
+import { buildFinalBoard } from '#view/figures/play/final-board.ts';
+import { getNodeMarks, type BoardMarking } from '#view/figures/play/marks.ts';
+import { buildNodeTags, formatTagWithOwner } from '#view/figures/board/node-tags.ts';
+import { listBoardTargets } from '#view/figures/stage/target-labels.ts';
+import { getSolutionPath } from '#simulation/puzzles/attempt.ts';
+import { isRoundImpossible, judgeClaimAnswer } from '#simulation/puzzles/judge.ts';
+import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
+import { getEndingMarks } from '#view/screens/puzzles/ending-marks.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
-import { gameOf, puzzles } from '#tests/simulation/puzzles/course-rounds.ts';
+import { buildRoundGame, coursePuzzles } from '#tests/simulation/puzzles/course-rounds.ts';
 
-const rounds = (puzzles as readonly ProvenPuzzle[]).flatMap(({ id, hides, rounds: own }) =>
+const rounds = (coursePuzzles as readonly ProvenPuzzle[]).flatMap(({ id, hides, rounds: own }) =>
   own.map((round) => ({ name: `${id}/${round.id}`, round, hides })),
 );
 const named = (name: string) => rounds.find((each) => each.name === name)!;
 
 const markedOn = ({ nodes }: BoardState, marking: BoardMarking): readonly string[] =>
   nodes.flatMap((node, self) =>
-    tagsOf(node, undefined, [], marksOn(self, marking)).flatMap((tag) =>
-      tag.isMarked ? (tagWords(node.name, tag) ?? []) : [],
+    buildNodeTags(node, undefined, [], getNodeMarks(self, marking)).flatMap((tag) =>
+      tag.isMarked ? (formatTagWithOwner(node.name, tag) ?? []) : [],
     ),
   );
 
 function markedAtEnd(round: ProvenRound, hides: ProvenPuzzle['hides']): readonly string[] {
-  const game = gameOf(round);
-  const { replay } = replayAll(game.system, isClaimRight(round) ? nearMissOf(game, round) : solutionPathOf(round));
-  const board = finalBoard(game, replay, round.evidence);
-  return markedOn(board.state, endingMarks(round, board, hides));
+  const game = buildRoundGame(round);
+  const { replay } = replayAll(
+    game.system,
+    isRoundImpossible(round) ? resolveNearMissPath(game, round) : getSolutionPath(round),
+  );
+  const board = buildFinalBoard(game, replay, round.evidence);
+  return markedOn(board.state, getEndingMarks(round, board, hides));
 }
 
 function acceptedIn(round: ProvenRound, hides: ProvenPuzzle['hides']): readonly string[] {
-  const { state, scenery } = claimBoard(gameOf(round), round, hides);
+  const { state, scenery } = buildClaimBoard(buildRoundGame(round), round, hides);
   const isOnMachine = (words: string): boolean => state.nodes.some(({ name }) => words.startsWith(`${name}: `));
-  return targetsOn(state, scenery.hides).filter(
-    (words) => isOnMachine(words) && reasonFor(round.claim!, words).why === undefined,
+  return listBoardTargets(state, scenery.hides).filter(
+    (words) => isOnMachine(words) && judgeClaimAnswer(round.claim!, words).why === undefined,
   );
 }
 
 describe('an impossible round', () => {
-  test.each(rounds.filter(({ round }) => isClaimRight(round) && round.claim?.facts))(
+  test.each(rounds.filter(({ round }) => isRoundImpossible(round) && round.claim?.facts))(
     '$name marks exactly the facts that its claim accepts',
     ({ round, hides }) => {
       expect(markedAtEnd(round, hides).toSorted()).toEqual(acceptedIn(round, hides).toSorted());
@@ -99,9 +102,9 @@ describe('a round that can be solved', () => {
 
 test('a candidate of a split vote shows that it has voted for itself', () => {
   const { round } = named('three-terms-for-nothing/dice-and-network');
-  const game = gameOf(round);
-  const { state } = finalBoard(game, replayAll(game.system, solutionPathOf(round)).replay);
-  expect(targetsOn(state, []).filter((words) => words.includes('voted for'))).toEqual([
+  const game = buildRoundGame(round);
+  const { state } = buildFinalBoard(game, replayAll(game.system, getSolutionPath(round)).replay);
+  expect(listBoardTargets(state, []).filter((words) => words.includes('voted for'))).toEqual([
     'A: voted for A',
     'B: voted for B',
     'C: voted for C',

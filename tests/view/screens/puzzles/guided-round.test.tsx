@@ -7,8 +7,8 @@ import { puzzleScreen } from '#view/screens/puzzles/puzzle-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, guidedPuzzle } from '#tests/support/fixture-puzzle.ts';
 import { press } from '#tests/support/press.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { append } from '#tests/support/studying.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
 
 const [twice, withKey] = guidedPuzzle.rounds as [ProvenRound, ProvenRound];
 const { device } = (window as unknown as HappyWindow).happyDOM.settings;
@@ -34,7 +34,7 @@ const listed = () =>
 async function open(round: ProvenRound, path?: number[]) {
   services = fakeServices(contentWithPuzzle({ ...guidedPuzzle, rounds: [round] }));
   const tried = { puzzle: 'silent-shop', round: round.id, rung: 'alone', hints: 0, wrongClaims: 0 } as const;
-  if (path) await append(services, { kind: 'puzzleAttempted', ...tried, path });
+  if (path) await appendTestEvents(services, { kind: 'puzzleAttempted', ...tried, path });
   await show();
   await screen.findByRole('button', { name: 'Impossible' });
 }
@@ -45,7 +45,9 @@ test('a named action is one move to the player and to Undo, but is stored as sin
   await press(/^Pay/);
   await waitFor(() => expect(spoken()).toBe('The shop has charged.'));
   cleanup();
-  await waitFor(async () => expect((await valueOf(services.progress.events())).at(-1)).toMatchObject({ path: [0, 0] }));
+  await waitFor(async () =>
+    expect((await unwrapValue(services.progress.events())).at(-1)).toMatchObject({ path: [0, 0] }),
+  );
   await show();
   await screen.findByText('1 move');
   await press('Undo');

@@ -3,18 +3,18 @@ import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/pr
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { ModuleSummary, ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import type { Repair } from '#content/puzzles/puzzle.ts';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
-import { sharedText, shareRun } from '#simulation/puzzles/shared-run.ts';
+import { encodeSharedRun, createSharedRun } from '#simulation/puzzles/shared-run.ts';
 import { createPuzzleModel } from '#view/screens/puzzles/puzzle-model.ts';
 import { puzzleScreen } from '#view/screens/puzzles/puzzle-screen.tsx';
-import { wayAfterPuzzle } from '#view/screens/puzzles/puzzle-next-action.ts';
+import { getActionAfterPuzzle } from '#view/screens/puzzles/puzzle-next-action.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 import { press } from '#tests/support/press.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { append } from '#tests/support/studying.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
 
 let services: FakeServices;
 const openWith = (puzzle: ProvenPuzzle) => {
@@ -29,7 +29,7 @@ beforeEach(() => {
 const show = () => renderScreen(puzzleScreen, { puzzle: 'silent-shop' }, services);
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
 const choose = async (name: string) => fireEvent.click(await screen.findByRole('radio', { name }));
-const events = async () => valueOf(services.progress.events());
+const events = async () => unwrapValue(services.progress.events());
 const lastEvent = async () => (await events()).at(-1);
 const moves = () => within(screen.getByRole('group', { name: 'Possible moves' })).queryAllByRole('button');
 const key = (name: string, target: Element | null = document.body) =>
@@ -112,10 +112,10 @@ describe('before the first move', () => {
     await show();
     const [first, second] = fixturePuzzle.rounds as [ProvenRound, ProvenRound];
     await waitFor(() => expect(spoken()).toMatch(/^You are the network\./));
-    expect(spoken()).toContain(`Goal: ${plainText(first.ask)} Some goals are impossible.`);
+    expect(spoken()).toContain(`Goal: ${markupToPlainText(first.ask)} Some goals are impossible.`);
     await openRound(2);
-    await waitFor(() => expect(spoken()).toBe(`${plainText(second.change!)} Some goals are impossible.`));
-    expect(document.activeElement?.textContent).toBe(plainText(second.ask));
+    await waitFor(() => expect(spoken()).toBe(`${markupToPlainText(second.change!)} Some goals are impossible.`));
+    expect(document.activeElement?.textContent).toBe(markupToPlainText(second.ask));
   });
 
   test('an older course’s long question is shown in full, on its line and in the dialog', async () => {
@@ -640,7 +640,7 @@ describe('at the end', () => {
   test('after a wrong prediction, its card comes back tomorrow', async () => {
     await play('It cannot');
     await waitFor(async () => {
-      const row = await valueOf(services.progress.row('card', 'water-is-between'));
+      const row = await unwrapValue(services.progress.row('card', 'water-is-between'));
       expect(row).toMatchObject({ firstOfDay: [false], reps: 1 });
     });
   });
@@ -652,8 +652,12 @@ describe('a link to a position', () => {
     const game = round && (await loadGame(round.system));
     if (!round || !game?.ok) throw new Error('the fixture has a game');
     const { system } = game.value;
-    const shared = shareRun(system, { puzzle: 'silent-shop', round: 'silence' }, replayAll(system, [0, 0]).replay);
-    history.replaceState(null, '', `/puzzles/silent-shop/#${sharedText(shared)}`);
+    const shared = createSharedRun(
+      system,
+      { puzzle: 'silent-shop', round: 'silence' },
+      replayAll(system, [0, 0]).replay,
+    );
+    history.replaceState(null, '', `/puzzles/silent-shop/#${encodeSharedRun(shared)}`);
     await show();
     expect(await screen.findByText('2 moves')).toBeTruthy();
     expect(goal()).toContain('✓ charged 1 time');
@@ -831,7 +835,7 @@ describe('the repair round', () => {
 describe('whoever has read the puzzle’s section', () => {
   const { module, section } = fixturePuzzle;
   const read = () =>
-    valueOf(services.progress.append([{ kind: 'sectionRead', module, section }], services.clock.now()));
+    unwrapValue(services.progress.append([{ kind: 'sectionRead', module, section }], services.clock.now()));
   const pathOf = async (name: RegExp) => (await screen.findByRole('link', { name })).getAttribute('href');
   const [first, second] = fixturePuzzle.rounds as [ProvenRound, ProvenRound];
 
@@ -852,7 +856,14 @@ describe('whoever has read the puzzle’s section', () => {
     const two = { ...one, id: '9.2', sections: [{ ...one.sections[0]!, id: 'later' }] };
     services = fakeServices({ ...content, track: async () => ({ ...track, modules: [one, two] }) });
     await read();
-    await append(services, { kind: 'checkFinished', attempt: 'one', module, right: 6, of: 10, passed: false });
+    await appendTestEvents(services, {
+      kind: 'checkFinished',
+      attempt: 'one',
+      module,
+      right: 6,
+      of: 10,
+      passed: false,
+    });
     history.replaceState(null, '', '?from=lesson');
     await play();
     await solve();
@@ -904,8 +915,8 @@ describe('whoever has read the puzzle’s section', () => {
     await model.load('');
     const unread = { ...fixturePuzzle, id: 'unread', section: 'later' };
     const taught = { ...fixturePuzzle, id: 'taught' };
-    expect(wayAfterPuzzle(model, null, [fixturePuzzle, unread, taught], '').href).toBe('/puzzles/taught/');
-    expect(wayAfterPuzzle(model, null, [fixturePuzzle, unread], '').href).toBe('/puzzles/');
+    expect(getActionAfterPuzzle(model, null, [fixturePuzzle, unread, taught], '').href).toBe('/puzzles/taught/');
+    expect(getActionAfterPuzzle(model, null, [fixturePuzzle, unread], '').href).toBe('/puzzles/');
   });
 });
 

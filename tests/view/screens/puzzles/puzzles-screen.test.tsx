@@ -5,7 +5,7 @@ import { puzzlesScreen } from '#view/screens/puzzles/puzzles-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 import { buildPuzzleSolved } from '#tests/support/puzzle-events.ts';
-import { append } from '#tests/support/studying.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
 
 const row = () => screen.findByRole('link', { name: /The silent shop/ });
 const tried = { puzzle: 'silent-shop', rung: 'alone', hints: 0, wrongClaims: 0 } as const;
@@ -31,7 +31,7 @@ test('core puzzles come first in rising difficulty, with their goals, and stay i
   const order = ['Easy', 'Hard', 'Unranked', 'The silent shop'];
   expect([titles(), marked('Start here')]).toEqual([order, '/puzzles/easy/']);
   expect(screen.getByRole('link', { name: /Hard/ }).textContent).toContain(fixturePuzzle.rounds[0]!.ask);
-  await append(services, read);
+  await appendTestEvents(services, read);
   await screen.findByText('Up next');
   expect([titles(), marked('Up next'), screen.queryByText('Start here')]).toEqual([order, '/puzzles/hard/', null]);
 });
@@ -41,7 +41,7 @@ test('extras are folded and counted apart, and a solved one is in sight', async 
   await renderScreen(puzzlesScreen, {}, services);
   const fold = screen.getByText('1 optional').closest('details')!;
   expect(fold.open).toBe(false);
-  await append(services, solved('silence'), solved('twice'), solved('with-a-key'));
+  await appendTestEvents(services, solved('silence'), solved('twice'), solved('with-a-key'));
   await screen.findByText('1 of 1 solved');
   expect([fold.open, marked('solved')]).toEqual([true, '/puzzles/silent-shop/']);
   screen.getByText(/3 to solve/);
@@ -51,11 +51,11 @@ test('puzzles without a difficulty are listed by module, with their concept and 
   const services = fakeServices(contentWithPuzzle());
   await renderScreen(puzzlesScreen, {}, services);
   expect((await row()).textContent).toMatch(/Crossing.*3 rounds/);
-  await append(services, { kind: 'puzzleAttempted', ...tried, round: 'silence', path: [] });
+  await appendTestEvents(services, { kind: 'puzzleAttempted', ...tried, round: 'silence', path: [] });
   expect(await screen.findByText('tried')).toBeTruthy();
-  await append(services, solved('silence'));
+  await appendTestEvents(services, solved('silence'));
   expect(await screen.findByText('1 of 3 solved')).toBeTruthy();
-  await append(services, solved('twice'), solved('with-a-key'));
+  await appendTestEvents(services, solved('twice'), solved('with-a-key'));
   expect(await screen.findByText('solved')).toBeTruthy();
 });
 
@@ -64,7 +64,7 @@ test('the easy puzzles come first until one puzzle is solved', async () => {
   await renderScreen(puzzlesScreen, {}, services);
   expect(await screen.findByRole('heading', { name: 'Start with these' })).toBeTruthy();
   expect(screen.getAllByRole('link', { name: /The silent shop/ })).toHaveLength(1);
-  await append(services, solved('silence'), solved('twice'), solved('with-a-key'));
+  await appendTestEvents(services, solved('silence'), solved('twice'), solved('with-a-key'));
   expect(await screen.findByText('solved')).toBeTruthy();
   expect(screen.queryByRole('heading', { name: 'Start with these' })).toBeNull();
   expect(await row()).toBeTruthy();
@@ -84,10 +84,10 @@ test('a repair counts as a round, and the next puzzle is offered once that is so
     { ...fixturePuzzle, id: 'other', title: 'Another' },
   ];
   const services = fakeServices({ ...contentWithPuzzle(), puzzles: async () => ({ puzzles }) });
-  await append(services, solved('silence'), solved('twice'), solved('with-a-key'));
+  await appendTestEvents(services, solved('silence'), solved('twice'), solved('with-a-key'));
   await renderScreen(puzzlesScreen, {}, services);
   expect(await screen.findByText('3 of 4 solved')).toBeTruthy();
-  await append(services, read, solved('repair'));
+  await appendTestEvents(services, read, solved('repair'));
   expect(await screen.findByText('solved')).toBeTruthy();
   expect(screen.getByRole('heading', { name: 'Up next' }).parentElement?.textContent).toContain('Another');
 });
@@ -102,10 +102,10 @@ test.each([
     { ...fixturePuzzle, id: 'other', title: 'Another' },
   ];
   const services = fakeServices({ ...contentWithPuzzle(), puzzles: async () => ({ puzzles }) });
-  await append(services, solved('silence'), solved('twice'), solved('with-a-key'));
+  await appendTestEvents(services, solved('silence'), solved('twice'), solved('with-a-key'));
   await renderScreen(puzzlesScreen, {}, services);
   await screen.findByText('solved');
   expect(screen.queryByRole('heading', { name: 'Up next' })).toBeNull();
-  await append(services, event);
+  await appendTestEvents(services, event);
   expect((await screen.findByRole('heading', { name: 'Up next' })).parentElement?.textContent).toContain('Another');
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
-import { roundsAfter, roundToOpen } from '#view/screens/puzzles/round-to-open.ts';
+import { listRoundsAfter, chooseRoundToOpen } from '#view/screens/puzzles/round-to-open.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 
 const { rounds } = fixturePuzzle;
@@ -12,14 +12,14 @@ const leftAt = (at: number) => ({
   open: { rung: 'alone', path: [0], hints: 0, wrongClaims: 0, at } as const,
 });
 const opened = (known: PuzzleRow['rounds'], among = rounds) =>
-  roundToOpen(among, { puzzle: fixturePuzzle.id, rounds: known, cards: [], lastAt: 9 })?.id;
+  chooseRoundToOpen(among, { puzzle: fixturePuzzle.id, rounds: known, cards: [], lastAt: 9 })?.id;
 
 test('a puzzle opens at the round that the player left last', () => {
   expect(opened({ silence: leftAt(1), twice: leftAt(3), 'with-a-key': leftAt(2) })).toBe('twice');
 });
 
 test('if no round was left in the middle, it opens at the first that is not solved, or at the beginning', () => {
-  expect(roundToOpen(rounds, undefined)?.id).toBe('silence');
+  expect(chooseRoundToOpen(rounds, undefined)?.id).toBe('silence');
   expect(opened({ silence: solved })).toBe('twice');
   expect(opened({ silence: solved, twice: solved, 'with-a-key': solved })).toBe('silence');
 });
@@ -32,7 +32,7 @@ test('a round with a stand-in counts for it, leads on from its place, and reopen
   expect(opened({ silence: solved }, among)).toBe('twice');
   expect(opened({ silence: leftAt(1) }, among)).toBe('silence');
   expect(opened({ silence: leftAt(1), new: solved }, among)).toBe('twice');
-  expect(roundsAfter(among, old)).toEqual([twice]);
+  expect(listRoundsAfter(among, old)).toEqual([twice]);
 });
 
 test('an optional round that the player has skipped waits until the others are solved', () => {

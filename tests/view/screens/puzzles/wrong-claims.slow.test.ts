@@ -3,19 +3,25 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import type { Reason } from '#content/puzzles/puzzle.ts';
-import { claimBoard } from '#view/figures/play/claim-board.ts';
-import { targetsOn } from '#view/figures/stage/target-labels.ts';
-import { applyAction, beginAttempt, helpIn, solutionPathOf, type Action } from '#simulation/puzzles/attempt.ts';
+import { buildClaimBoard } from '#view/figures/play/claim-board.ts';
+import { listBoardTargets } from '#view/figures/stage/target-labels.ts';
+import {
+  applyAttemptAction,
+  startRoundAttempt,
+  countHelpUsed,
+  getSolutionPath,
+  type AttemptAction,
+} from '#simulation/puzzles/attempt.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
-import { isClaimRight, isClean, reasonFor } from '#simulation/puzzles/judge.ts';
-import { sharedText, shareRun } from '#simulation/puzzles/shared-run.ts';
-import { startOf } from '#simulation/puzzles/round-paths.ts';
+import { isRoundImpossible, isCleanSolve, judgeClaimAnswer } from '#simulation/puzzles/judge.ts';
+import { encodeSharedRun, createSharedRun } from '#simulation/puzzles/shared-run.ts';
+import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { createPuzzleModel, type PuzzleModel } from '#view/screens/puzzles/puzzle-model.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
-import { gameOf, puzzles } from '#tests/simulation/puzzles/course-rounds.ts';
+import { buildRoundGame, coursePuzzles } from '#tests/simulation/puzzles/course-rounds.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle } from '#tests/support/fixture-puzzle.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 
 /** Everything that the player can choose or tap in the claim of a round. */
@@ -23,16 +29,17 @@ function answersIn({ game, round }: RoundInPlay, { hides }: ProvenPuzzle): reado
   const { claim, reasons = [] } = round;
   if (!claim) return reasons;
   if (!claim.facts) return claim.rules;
-  const { state, scenery } = claimBoard(game, round, hides);
-  return [...claim.rules, ...targetsOn(state, scenery.hides).map((words) => reasonFor(claim, words))];
+  const { state, scenery } = buildClaimBoard(game, round, hides);
+  return [...claim.rules, ...listBoardTargets(state, scenery.hides).map((words) => judgeClaimAnswer(claim, words))];
 }
 
-const rounds = (puzzles as readonly ProvenPuzzle[]).flatMap((puzzle) =>
+const rounds = (coursePuzzles as readonly ProvenPuzzle[]).flatMap((puzzle) =>
   puzzle.rounds.map((round): [string, ProvenPuzzle, ProvenRound] => [`${puzzle.id} / ${round.id}`, puzzle, round]),
 );
 
 /** The player either plays to the goal or claims that nobody can, and makes the claim on the board or from a list. */
-const kindOf = ([, , round]: (typeof rounds)[number]) => `${isClaimRight(round)} ${round.claim?.facts !== undefined}`;
+const kindOf = ([, , round]: (typeof rounds)[number]) =>
+  `${isRoundImpossible(round)} ${round.claim?.facts !== undefined}`;
 const chosen = [...new Set(rounds.map(kindOf))].flatMap((kind) =>
   sampleUntilRelease(
     rounds.filter((each) => kindOf(each) === kind),
@@ -41,25 +48,28 @@ const chosen = [...new Set(rounds.map(kindOf))].flatMap((kind) =>
 );
 
 describe.each(chosen)('%s', (_, puzzle, round) => {
-  const game = gameOf(round);
-  const roundInPlay: RoundInPlay = { round, game, start: startOf(game, round) };
+  const game = buildRoundGame(round);
+  const roundInPlay: RoundInPlay = { round, game, start: resolveOpeningPath(game, round) };
   const answers = answersIn(roundInPlay, puzzle);
-  const opening: readonly Action[] = round.claim ? [{ kind: 'openClaim' }] : [];
-  const solution: readonly Action[] = isClaimRight(round)
+  const opening: readonly AttemptAction[] = round.claim ? [{ kind: 'openClaim' }] : [];
+  const solution: readonly AttemptAction[] = isRoundImpossible(round)
     ? [...opening, { kind: 'claim', reason: answers.find(({ why }) => why === undefined) }]
-    : [{ kind: 'follow', path: solutionPathOf(round) }];
-  const mistakes: readonly (readonly Action[])[] = [
-    ...(round.claim && !isClaimRight(round) ? [opening] : []),
-    ...answers.flatMap((reason): Action[][] =>
+    : [{ kind: 'follow', path: getSolutionPath(round) }];
+  const mistakes: readonly (readonly AttemptAction[])[] = [
+    ...(round.claim && !isRoundImpossible(round) ? [opening] : []),
+    ...answers.flatMap((reason): AttemptAction[][] =>
       reason.why === undefined ? [] : [[...opening, { kind: 'claim', reason }]],
     ),
   ];
 
   test('every wrong answer leaves the round open, and makes its solution one with help', () => {
-    const verdictAfter = (actions: readonly Action[]): string => {
-      const attempt = actions.reduce((now, action) => applyAction(roundInPlay, now, action), beginAttempt(roundInPlay));
+    const verdictAfter = (actions: readonly AttemptAction[]): string => {
+      const attempt = actions.reduce(
+        (now, action) => applyAttemptAction(roundInPlay, now, action),
+        startRoundAttempt(roundInPlay),
+      );
       if (!attempt.isSolved) return 'open';
-      return isClean({ hints: helpIn(attempt), wrongClaims: attempt.wrongClaims }) ? 'alone' : 'with help';
+      return isCleanSolve({ hints: countHelpUsed(attempt), wrongClaims: attempt.wrongClaims }) ? 'alone' : 'with help';
     };
     expect(verdictAfter(solution)).toBe('alone');
     expect(mistakes).not.toEqual([]);
@@ -72,9 +82,9 @@ describe.each(chosen)('%s', (_, puzzle, round) => {
     'a mistake is not undone by %s',
     async (escape) => {
       const services = fakeServices(contentWithPuzzle(puzzle));
-      const events = () => valueOf(services.progress.events());
-      const link = sharedText(
-        shareRun(game.system, { puzzle: puzzle.id, round: round.id }, replayAll(game.system, []).replay),
+      const events = () => unwrapValue(services.progress.events());
+      const link = encodeSharedRun(
+        createSharedRun(game.system, { puzzle: puzzle.id, round: round.id }, replayAll(game.system, []).replay),
       );
       const visit = async (hash: string): Promise<PuzzleModel> => {
         const model = createPuzzleModel(services, puzzle);

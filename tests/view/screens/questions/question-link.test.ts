@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { linkPath } from '#view/screens/questions/question-link.ts';
+import { resolveQuestionLink } from '#view/screens/questions/question-link.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
 const modules: readonly ModuleSummary[] = (await fixtureContent().track()).modules;
 
 test('a link to a section leads to its first page', () => {
-  expect(linkPath('two-harbours', modules)).toBe('/learn/9.1/two-harbours/');
+  expect(resolveQuestionLink('two-harbours', modules)).toBe('/learn/9.1/two-harbours/');
 });
 
 test('a link to a paragraph leads to its place in the section', () => {
-  expect(linkPath('two-harbours#two-are-enough', modules)).toBe('/learn/9.1/two-harbours/#two-are-enough');
+  expect(resolveQuestionLink('two-harbours#two-are-enough', modules)).toBe('/learn/9.1/two-harbours/#two-are-enough');
 });
 
 test('a link to a concept or to one of its paragraphs leads to the page of the concept', () => {
-  expect(linkPath('crossing', modules)).toBe('/concepts/crossing/');
-  expect(linkPath('concept/crossing#water-between', modules)).toBe('/concepts/crossing/#water-between');
+  expect(resolveQuestionLink('crossing', modules)).toBe('/concepts/crossing/');
+  expect(resolveQuestionLink('concept/crossing#water-between', modules)).toBe('/concepts/crossing/#water-between');
 });

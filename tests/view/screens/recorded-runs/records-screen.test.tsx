@@ -2,22 +2,22 @@
 import { fireEvent, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { recordsScreen } from '#view/screens/recorded-runs/records-screen.tsx';
-import { soundRecord, soundRecordOfMessages } from '#tests/authoring/fixture.ts';
+import { validRecord, validRecordWithMessages } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
 const content = fixtureContent(({ records, concepts }) => {
   records.push(
-    soundRecord(),
+    validRecord(),
     {
-      ...soundRecord(),
+      ...validRecord(),
       id: 'lost-row',
       title: 'A row is lost',
       system: 'PostgreSQL',
       version: '15.18',
       words: ['failover'],
     },
-    { ...soundRecordOfMessages(), id: 'an-election', title: 'An election' },
+    { ...validRecordWithMessages(), id: 'an-election', title: 'An election' },
   );
   Object.assign(concepts[0] ?? {}, { records: ['lost-row'] });
 });

@@ -4,16 +4,16 @@ import { beforeEach, expect, test } from 'vitest';
 import { conceptScreen } from '#view/screens/concepts/concept-screen.tsx';
 import { labScreen } from '#view/screens/lab/lab-screen.tsx';
 import { referenceScreen } from '#view/screens/reference/reference-screen.tsx';
-import { soundReferencePage } from '#tests/authoring/reference-page-fixture.ts';
-import { arriveAt } from '#tests/support/link-fragment.ts';
+import { validReferencePage } from '#tests/authoring/reference-page-fixture.ts';
+import { pushLinkFragment } from '#tests/support/link-fragment.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
-beforeEach(() => arriveAt(''));
+beforeEach(() => pushLinkFragment(''));
 
 const content = fixtureContent(({ referencePages }) => {
   const other = { protocol: 'version-vectors', name: 'Version vectors', concepts: ['bridge'] };
-  referencePages.push(soundReferencePage(), { ...soundReferencePage(), ...other });
+  referencePages.push(validReferencePage(), { ...validReferencePage(), ...other });
 });
 const open = () => renderScreen(referenceScreen, { protocol: 'two-phase-commit' }, fakeServices(content));
 const hrefOf = (name: string) => screen.getByRole('link', { name }).getAttribute('href');
@@ -71,7 +71,7 @@ test('the link of a rule opens the lab without that rule, and the lab links back
   await open();
   const link = hrefOf('See it in the lab') ?? '';
   cleanup();
-  arriveAt(link);
+  pushLinkFragment(link);
   await renderScreen(labScreen, {}, fakeServices(content));
   fireEvent.click(await screen.findByRole('button', { name: 'Configure' }));
   expect(screen.getByLabelText<HTMLSelectElement>('Rules').value).toBe('participantAbortsAlone');

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { knownWords } from '#view/screens/review/describe-score.ts';
+import { describeReviewScore } from '#view/screens/review/describe-score.ts';
 
 test('it says how many cards were known', () => {
-  expect(knownWords(['good', 'hard', 'again'])).toBe('You knew 2 of 3');
-  expect([1, 2, 200].map((count) => knownWords(Array(count).fill('good')))).toEqual([
+  expect(describeReviewScore(['good', 'hard', 'again'])).toBe('You knew 2 of 3');
+  expect([1, 2, 200].map((count) => describeReviewScore(Array(count).fill('good')))).toEqual([
     'You knew it',
     'You knew both',
     'You knew all 200',
   ]);
-  expect(knownWords(['again'])).toBe('You practised 1 card');
+  expect(describeReviewScore(['again'])).toBe('You practised 1 card');
 });

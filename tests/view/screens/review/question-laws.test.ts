@@ -1,18 +1,18 @@
 /** What holds for missed questions and for Undo, whatever a learner does in a review. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
-import { textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
+import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import { createReviewModel, type ReviewModel } from '#view/screens/review/review-model.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
-import { completeEvents } from '#device/services/journal/complete-event.ts';
-import { soundFamily } from '#tests/authoring/fixture.ts';
+import { completePendingEvents } from '#device/services/journal/complete-event.ts';
+import { validDrillFamily } from '#tests/authoring/fixture.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { append, grade } from '#tests/support/studying.ts';
-import { sampleOrWhole } from '#tests/support/sweep.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
+import { chooseSweepSize } from '#tests/support/sweep.ts';
 
 type Links = Record<string, string>;
 
@@ -41,7 +41,7 @@ const buildCourse = (cardCount: number, cardOfQuestion: Links) =>
     withManyCards(cardCount)(fixture);
     const teaches = fixture.cards[0]!.paragraph;
     fixture.items = Object.entries(cardOfQuestion).map(([id, card]) => ({ ...fixture.items[0]!, id, card, teaches }));
-    fixture.drills.push({ ...soundFamily(), cards: ['watch-3'] });
+    fixture.drills.push({ ...validDrillFamily(), cards: ['watch-3'] });
   });
 const courseBefore = buildCourse(6, cardsBefore);
 const courseAfter = buildCourse(5, cardsAfter);
@@ -58,13 +58,13 @@ async function createLearner({ misses, daysKnown }: { misses: string[]; daysKnow
   const services = fakeServices(courseBefore);
   const model = createReviewModel(services);
   const learner: Learner = { services, model, cardOfQuestion: cardsBefore, openMisses: new Set(misses) };
-  await append(
+  await appendTestEvents(
     services,
     { kind: 'settingChanged', name: 'newCardsPerDay', value: 0 },
     { kind: 'checkFinished', attempt: 'passed', module: '9.1', right: 8, of: 10, passed: true },
   );
   for (let day = 0; day < daysKnown; day++) {
-    for (const card of ['watch-1', 'watch-2', 'watch-3', 'watch-4', 'watch-6']) await grade(services, card);
+    for (const card of ['watch-1', 'watch-2', 'watch-3', 'watch-4', 'watch-6']) await appendGrade(services, card);
     services.pass({ days: 100 });
   }
   for (const item of misses) await answerInCheck(learner, item, false);
@@ -88,7 +88,7 @@ async function answerInCheck({ services, cardOfQuestion }: Learner, item: string
     confidence: 'think',
   } as const;
   const entry = { ...services.clock.now(), token: '', place: 0, events: [event] };
-  await append(services, ...(await valueOf(completeEvents(entry, services))));
+  await appendTestEvents(services, ...(await unwrapValue(completePendingEvents(entry, services))));
 }
 
 async function settle({ model }: Learner) {
@@ -121,7 +121,7 @@ async function answer(learner: Learner, isRight: boolean) {
   else if (question) await learner.model.answer(isRight);
   else if (card) {
     learner.model.show();
-    learner.services.pass({ ms: SHORTEST_READING_MS });
+    learner.services.pass({ ms: MIN_READING_MS });
     await learner.model.grade(isRight ? 'good' : 'again');
   }
   if (kind === 'missed' && !isAnswered && isRight) learner.openMisses.delete(question);
@@ -143,7 +143,10 @@ const actionsInReview: Record<string, Action> = {
   suspend: fromMenu(({ model }) => model.suspend()),
   edit: fromMenu(async (learner, key) => {
     const edit = { key, texts: { prompt: 'Mine?', answer: 'Yes' } };
-    await append(learner.services, ...textsWritten('wording', [edit], `edit-${learner.services.newSeed()}`));
+    await appendTestEvents(
+      learner.services,
+      ...buildTextsWrittenEvents('wording', [edit], `edit-${learner.services.newSeed()}`),
+    );
     await learner.model.refresh();
   }),
 };
@@ -173,7 +176,7 @@ const anyActions = (choices: Record<string, Action>) =>
   fc.array(fc.constantFrom(...Object.keys(choices), 'right', 'wrong', 'skip', 'undo'), { minLength: 4, maxLength: 20 });
 
 async function readSuspendedCards({ services }: Learner) {
-  const rows = await valueOf(services.progress.rows('card'));
+  const rows = await unwrapValue(services.progress.rows('card'));
   return rows.filter(({ isSuspended }) => isSuspended).map(({ card }) => card);
 }
 
@@ -206,19 +209,19 @@ test('a missed question comes back until it’s answered correctly or its card i
     expect(await finishReview(learner)).toEqual([]);
     returned += expected.length;
   });
-  await fc.assert(law, { seed: 1, numRuns: sampleOrWhole(60, 1000) });
+  await fc.assert(law, { seed: 1, numRuns: chooseSweepSize(60, 1000) });
   expect(returned).toBeGreaterThan(40);
 });
 
 /** What's on screen and in the log, leaving out the rows that an undo has emptied again. */
 async function takeSnapshot(learner: Learner) {
   const { progress } = learner.services;
-  const rows = await valueOf(progress.rows('card'));
+  const rows = await unwrapValue(progress.rows('card'));
   return {
     screen: describeScreen(learner),
     waiting: learner.model.state.value.session.waiting,
     cards: rows.filter(({ reps, isSuspended, buriedUntil }) => reps > 0 || isSuspended || buriedUntil !== null),
-    practice: await valueOf(progress.row('practice', 'all')),
+    practice: await unwrapValue(progress.row('practice', 'all')),
   };
 }
 
@@ -253,7 +256,7 @@ test('Undo takes back the last thing that the learner did, or is disabled', asyn
     { misses: [], daysKnown: 2 },
     [...toQuiz, 'undo', 'right', name, 'undo', 'undo'],
   ]);
-  await fc.assert(law, { seed: 1, numRuns: sampleOrWhole(60, 1000), examples });
+  await fc.assert(law, { seed: 1, numRuns: chooseSweepSize(60, 1000), examples });
   expect([...undone]).toEqual(
     expect.arrayContaining(['answer card', 'answer drill', 'skip missed', 'skip quiz', 'suspend missed']),
   );

@@ -1,18 +1,18 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
-import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
+import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { loadNewQuestion } from '#view/screens/review/load-questions.ts';
 import { reviewScreen } from '#view/screens/review/review-screen.tsx';
 import { ContentUnavailable } from '#device/services/content/content-service.ts';
-import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
+import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { readReview } from '#tests/support/read-review.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { append, grade } from '#tests/support/studying.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 
 const cards = ['watch-1', 'watch-2', 'watch-3'];
@@ -36,12 +36,12 @@ async function study({ daysKnown = 3, passed = true } = {}) {
   );
   const check = async () => ({ ...bank, items: withTwin });
   services = fakeServices({ ...content, check });
-  await append(services, { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 8, of: 10, passed });
+  await appendTestEvents(services, { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 8, of: 10, passed });
   for (let day = 0; day < daysKnown; day++) {
     for (const card of cards) {
-      await append(services, {
-        ...cardGraded(await valueOf(previewGrades(services, card, 1)), 'good', 'review', 0),
-        dueDay: studyDayOf(services.clock.now()) + 1,
+      await appendTestEvents(services, {
+        ...createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1)), 'good', 'review', 0),
+        dueDay: toStudyDay(services.clock.now()) + 1,
       });
     }
     services.pass({ days: 1 });
@@ -85,14 +85,14 @@ test.each<[string, EventBody[], number, string[]]>([
   ['an older attempt holds back their twins', leaveAttempt(['watch-2-b']), 1, ['watch-1-a']],
 ])('%s', async (_title, events, daysLater, ids) => {
   await study();
-  await append(services, ...events);
+  await appendTestEvents(services, ...events);
   services.pass({ days: daysLater });
   expect(await asked()).toEqual(ids);
 });
 
 test('only the day’s first sitting gets a question', async () => {
   await study();
-  await grade(services, 'watch-3');
+  await appendGrade(services, 'watch-3');
   expect(await asked()).toEqual([]);
 });
 
@@ -110,11 +110,11 @@ test('there is no question before a pass, or without the bank', async () => {
 async function press(name: string | RegExp) {
   const button = await screen.findByRole('button', { name });
   await waitFor(() => expect(button.getAttribute('aria-disabled')).toBeNull());
-  services.pass({ ms: SHORTEST_READING_MS });
+  services.pass({ ms: MIN_READING_MS });
   fireEvent.click(button);
 }
 
-const readLog = () => valueOf(services.progress.events());
+const readLog = () => unwrapValue(services.progress.events());
 const findUndo = () => screen.getByRole('button', { name: 'Undo' });
 
 async function reviewCards(count = cards.length) {

@@ -1,19 +1,19 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ok } from '#base/result.ts';
-import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
+import { getOwnCardKey } from '#content/own-cards/own-card-id.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import { grades } from '#study/scheduling/memory.ts';
-import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
+import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
 import { createReviewModel, type ReviewModel } from '#view/screens/review/review-model.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import type { Services } from '#device/services/services.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { holdWrites } from '#tests/support/held-writes.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const sectionRead: EventBody = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' };
 /** Waits until all reads and writes that have begun are done. */
@@ -34,7 +34,7 @@ async function opened(services: Services & Pick<FakeServices, 'pass'>): Promise<
   await settle();
   const show = () => {
     model.show();
-    services.pass({ ms: SHORTEST_READING_MS });
+    services.pass({ ms: MIN_READING_MS });
   };
   return { ...model, show };
 }
@@ -47,15 +47,15 @@ const answer = async (model: ReviewModel, grade: (typeof grades)[number]) => {
 const open = (model: ReviewModel) => model.card.value?.id;
 const waiting = (model: ReviewModel) => model.state.value.session.waiting.map(({ card }) => card);
 const rows = async (services: FakeServices) =>
-  new Map((await valueOf(services.progress.rows('card'))).map((row) => [row.card, row]));
+  new Map((await unwrapValue(services.progress.rows('card'))).map((row) => [row.card, row]));
 const kinds = async (services: FakeServices) =>
-  (await valueOf(services.progress.events())).map(({ kind }) => kind).filter((kind) => kind !== 'sectionRead');
+  (await unwrapValue(services.progress.events())).map(({ kind }) => kind).filter((kind) => kind !== 'sectionRead');
 
 test('if the learner leaves before a card that was graded Again returns, it is due the next study day', async () => {
   const { services, model } = await reviewOf(6);
   const first = open(model) ?? '';
   await answer(model, 'again');
-  expect((await rows(services)).get(first)?.dueDay).toBe(studyDayOf(services.clock.now()) + 1);
+  expect((await rows(services)).get(first)?.dueDay).toBe(toStudyDay(services.clock.now()) + 1);
   services.pass({ days: 1 });
   expect(waiting(await opened(services))[0]).toBe(first);
 });
@@ -131,7 +131,7 @@ test('an undo after the study day has ended still removes the grade from the day
   await late.undo();
   await settle();
   expect((await rows(services)).get('watch-1')?.memory ?? null).toBeNull();
-  expect((await valueOf(services.progress.rows('day'))).every(({ graded }) => graded === 0)).toBe(true);
+  expect((await unwrapValue(services.progress.rows('day'))).every(({ graded }) => graded === 0)).toBe(true);
   expect(model.state.value.error).toBeNull();
 });
 
@@ -185,7 +185,7 @@ test('an answer that could not be saved is reported, and is saved exactly once w
   void model.retry();
   await settle();
   expect(model.state.value).toMatchObject({ error: null, isWriting: false, counts: { at: 2 } });
-  const graded = (await valueOf(services.progress.events())).filter(({ kind }) => kind === 'cardGraded');
+  const graded = (await unwrapValue(services.progress.events())).filter(({ kind }) => kind === 'cardGraded');
   expect(graded).toMatchObject([{ card: first, at }]);
   expect(model.state.value.preview?.card).toBe(second);
 });
@@ -223,7 +223,7 @@ test('on a new day, the open card stays and its buttons count from that day', as
   services.pass({ days: 3 });
   await model.catchUp();
   expect(open(model)).toBe(card);
-  expect(model.state.value).toMatchObject({ isShown: true, preview: { today: studyDayOf(services.clock.now()) } });
+  expect(model.state.value).toMatchObject({ isShown: true, preview: { today: toStudyDay(services.clock.now()) } });
 });
 
 test('a finished review stays for its day, and then makes way for the cards that have become due', async () => {
@@ -257,7 +257,7 @@ test('a retry stays when the learner returns, unless it was done in another tab'
 async function withOwnCards(read: (key: string, row: () => Promise<unknown>) => Promise<unknown>) {
   const services = fakeServices(fixtureContent(withManyCards(0)));
   const edits = [...'abcde'].map((key) => ({ key, texts: { prompt: `Question ${key}`, answer: 'Answer' } }));
-  await services.progress.append(textsWritten('ownCard', edits, 'first'), services.clock.now());
+  await services.progress.append(buildTextsWrittenEvents('ownCard', edits, 'first'), services.clock.now());
   const row = (kind: 'ownCard', key: string) =>
     kind === 'ownCard' ? read(key, () => services.progress.row(kind, key)) : services.progress.row(kind, key);
   return { ...services, progress: { ...services.progress, row } as Services['progress'] };
@@ -286,6 +286,6 @@ test('the first own card does not wait for the texts of the later ones, and no c
 test.each(['a', 'e'])('an own card whose text is gone by the time it is read leaves the review: %s', async (gone) => {
   const model = await opened(await withOwnCards(async (key, row) => (key === gone ? ok(undefined) : row())));
   expect(model.state.value.counts).toEqual({ at: 1, of: 4, retry: 0 });
-  expect(waiting(model).map(keyOfOwnCard)).not.toContain(gone);
+  expect(waiting(model).map(getOwnCardKey)).not.toContain(gone);
   expect(model.state.value.preview?.card).toBe(waiting(model)[0]);
 });

@@ -1,21 +1,21 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
-import { hourWords, keptReminderHour } from '#view/features/reminder/reminder-hour.ts';
+import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
+import { formatHour, readReminderHour } from '#view/features/reminder/reminder-hour.ts';
 import { reviewScreen } from '#view/screens/review/review-screen.tsx';
-import type { Fixture } from '#tests/authoring/fixture.ts';
+import type { CourseFixture } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { append, grade } from '#tests/support/studying.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
 
 let services: FakeServices;
 
-const begin = async (change: (fixture: Fixture) => void = withManyCards(5)) => {
+const begin = async (change: (fixture: CourseFixture) => void = withManyCards(5)) => {
   services = fakeServices(fixtureContent(change));
-  await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  await appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
   services.pass({ days: 1 });
 };
 const show = () => renderScreen(reviewScreen, {}, services);
@@ -32,9 +32,9 @@ const ready = () =>
 /** Waits until the card can be graded, and lets enough time pass to read the answer. */
 const read = async () => {
   await ready();
-  services.pass({ ms: SHORTEST_READING_MS });
+  services.pass({ ms: MIN_READING_MS });
 };
-const kinds = async () => (await valueOf(services.progress.events())).map(({ kind }) => kind);
+const kinds = async () => (await unwrapValue(services.progress.events())).map(({ kind }) => kind);
 const answer = async (name: RegExp) => {
   press('Show answer');
   await read();
@@ -54,9 +54,9 @@ test.for([0, 8])(
       await screen.findByText(text);
     };
     await reload('1 of 5');
-    for (const number of [1, 2, 3, 4]) await grade(services, `watch-${number}`);
+    for (const number of [1, 2, 3, 4]) await appendGrade(services, `watch-${number}`);
     await reload('1 of 1');
-    await grade(services, 'watch-5');
+    await appendGrade(services, 'watch-5');
     await reload('Done for now');
     services.pass({ days: 1 });
     await reload('1 of 5');
@@ -67,7 +67,7 @@ test('the link to the retries asks no other card', async ({ onTestFinished }) =>
   history.pushState(null, '', '#retry');
   onTestFinished(() => history.replaceState(null, '', '/'));
   await begin();
-  await grade(services, 'watch-3', 'again');
+  await appendGrade(services, 'watch-3', 'again');
   await show();
   await screen.findByText('1 of 1');
   expect(await question()).toBe('watch-3');
@@ -186,7 +186,7 @@ test('the end of the review gets the focus, and says how many cards were known a
   await card();
   await answer(/^Hard/);
   const end = await screen.findByRole('heading', { name: 'You knew it' });
-  const row = await valueOf(services.progress.row('card', 'watch-1'));
+  const row = await unwrapValue(services.progress.row('card', 'watch-1'));
   expect(row?.dueDay).toBeTruthy();
   expect(screen.getByText(/^(Tomorrow: 1 card so far|So far, your next review is in \d+ days)\.$/)).toBeTruthy();
   await waitFor(() => expect(document.activeElement).not.toBe(document.body));
@@ -213,7 +213,7 @@ test('a learner who has not read any section is told that nothing is due', async
 
 test('a learner who comes back after today’s review gets the card that they missed, and is then told that it is done', async () => {
   await begin(withManyCards(1));
-  await grade(services, 'watch-1', 'again');
+  await appendGrade(services, 'watch-1', 'again');
   await show();
   expect(await question()).toBe('watch-1');
   await answer(/^Good/);
@@ -226,7 +226,7 @@ test('a learner who comes back after today’s review gets the card that they mi
 
 test('after the review, the learner can cram the cards that are not due yet', async () => {
   await begin(withManyCards(1));
-  await grade(services, 'watch-1', 'easy');
+  await appendGrade(services, 'watch-1', 'easy');
   await show();
   const link = await screen.findByRole('link', { name: /^Cram/ });
   expect(link.getAttribute('href')).toBe('/cards/cram/?show=started');
@@ -298,7 +298,7 @@ test('a card with a new major revision starts again, and the page says why', asy
       each.id === 'watch-2' ? { ...each, rev: '2.0', revReason: 'The watch was longer.' } : each,
     );
   });
-  await grade(services, 'watch-2', 'easy');
+  await appendGrade(services, 'watch-2', 'easy');
   await show();
   expect(await question()).toBe('watch-1');
   expect(screen.queryByText(/starts over/)).toBeNull();
@@ -311,7 +311,7 @@ test('a card with a new major revision starts again, and the page says why', asy
   await read();
   press(/^Good/);
   await screen.findByText('Today’s cards are done');
-  expect(await valueOf(services.progress.row('card', 'watch-2'))).toMatchObject({ major: 2, reps: 1 });
+  expect(await unwrapValue(services.progress.row('card', 'watch-2'))).toMatchObject({ major: 2, reps: 1 });
 });
 
 test('if the log cannot be read, the page says so, and the learner can try again', async () => {
@@ -363,7 +363,7 @@ test.each(['to my calendar', 'no answer'])('after "%s", a review does not offer 
   localStorage.clear();
   await finish();
   const offer = screen.getByText(/daily reminder/).textContent;
-  await waitFor(() => expect(offer).toContain(hourWords(keptReminderHour() ?? -1)));
+  await waitFor(() => expect(offer).toContain(formatHour(readReminderHour() ?? -1)));
   if (name !== 'no answer') {
     press(new RegExp(name));
     await waitFor(() => expect(screen.queryByText(/daily reminder/)).toBeNull());
@@ -429,7 +429,7 @@ test('the end has one node for each card, lights those that were known at once, 
 
 test('new cards that take the place of those put away are offered before the cards are called done', async () => {
   await begin();
-  await append(services, { kind: 'settingChanged', name: 'newCardsPerDay', value: 1 });
+  await appendTestEvents(services, { kind: 'settingChanged', name: 'newCardsPerDay', value: 1 });
   await show();
   await card();
   await option('Suspend');
@@ -444,7 +444,7 @@ test('after a break, the main button of the ending asks the rest of the five car
   location.hash = '1';
   onTestFinished(() => void (location.hash = ''));
   await begin(withManyCards(8));
-  for (const id of ['watch-1', 'watch-2']) await grade(services, id);
+  for (const id of ['watch-1', 'watch-2']) await appendGrade(services, id);
   services.pass({ days: 20 });
   await show();
   await card();
@@ -457,7 +457,7 @@ test('after a break, the main button of the ending asks the rest of the five car
 test('the notice on a course card that keeps being missed offers its lesson', async () => {
   await begin(withManyCards(1));
   for (let day = 0; day < 5; day++) {
-    await grade(services, 'watch-1', 'again');
+    await appendGrade(services, 'watch-1', 'again');
     services.pass({ days: 1 });
   }
   await show();
@@ -468,7 +468,7 @@ test('the notice on a course card that keeps being missed offers its lesson', as
 
 test('a review that runs out of time says that it has reached the limit', async () => {
   await begin();
-  await append(services, { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 });
+  await appendTestEvents(services, { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 });
   await show();
   await card();
   await answer(/^Good/);
@@ -477,11 +477,18 @@ test('a review that runs out of time says that it has reached the limit', async 
 
 test('the day’s last review offers a section again if its concept’s cards keep being missed', async () => {
   await begin(withManyCards(2));
-  await append(services, { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 9, of: 10, passed: true });
+  await appendTestEvents(services, {
+    kind: 'checkFinished',
+    attempt: 'one',
+    module: '9.1',
+    right: 9,
+    of: 10,
+    passed: true,
+  });
   for (const days of [0, 1]) {
     services.pass({ days });
     for (const id of ['watch-1', 'watch-2']) {
-      for (const given of ['again', 'good'] as const) await grade(services, id, given);
+      for (const given of ['again', 'good'] as const) await appendGrade(services, id, given);
     }
   }
   await show();

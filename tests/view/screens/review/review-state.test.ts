@@ -1,58 +1,58 @@
 import { expect, test } from 'vitest';
-import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
+import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
 import { answerQuestion, closeQuestion, skipQuestion } from '#view/screens/review/question-transitions.ts';
 import {
-  beginReview,
-  gradeCard,
-  setCardAside,
-  showAnswer,
-  shownSession,
-  stepSaved,
-  unloadedReview,
-  type PendingStep,
+  startReview,
+  gradeOpenCard,
+  suspendOrBuryCard,
+  revealCardAnswer,
+  getDisplayedSession,
+  markStepSaved,
+  initialReviewState,
+  type PendingReviewStep,
 } from '#view/screens/review/review-state.ts';
 import { previewGrades } from '#device/services/study/grading.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { readReview } from '#tests/support/read-review.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const services = fakeServices(fixtureContent(withManyCards(3)));
 const now = services.clock.now();
 await services.progress.append([{ kind: 'sectionRead', section: 'two-harbours', module: '9.1' }], now);
 const review = await readReview(services);
 const [first, second] = review.entries.map(({ card }) => card) as [string, string];
-const preview = await valueOf(previewGrades(services, first, 1));
+const preview = await unwrapValue(previewGrades(services, first, 1));
 
 const begun = (change = {}) => ({
-  ...beginReview(unloadedReview, { review, own: new Map(), questions: [], ...change }, 0),
+  ...startReview(initialReviewState, { review, own: new Map(), questions: [], ...change }, 0),
   preview,
 });
-const saved = (step: PendingStep | null) => stepSaved(step!.state, step!, []);
+const saved = (step: PendingReviewStep | null) => markStepSaved(step!.state, step!, []);
 
 test('a card is graded only after its answer has been shown long enough to be read', () => {
-  const shown = showAnswer(begun(), 1000);
-  expect(gradeCard(begun(), 'good', 5000, now)).toBeNull();
-  expect(gradeCard(shown, 'good', 999 + SHORTEST_READING_MS, now)).toBeNull();
-  expect(gradeCard(shown, 'good', 3000, now)?.events).toMatchObject([
+  const shown = revealCardAnswer(begun(), 1000);
+  expect(gradeOpenCard(begun(), 'good', 5000, now)).toBeNull();
+  expect(gradeOpenCard(shown, 'good', 999 + MIN_READING_MS, now)).toBeNull();
+  expect(gradeOpenCard(shown, 'good', 3000, now)?.events).toMatchObject([
     { kind: 'cardGraded', card: first, grade: 'good', elapsedMs: 3000, dueDay: preview.dueDays.good },
   ]);
 });
 
 test('after the last card, the review goes on waiting for the next due day', () => {
-  expect(saved(setCardAside(begun({ review: { ...review, entries: review.entries.slice(0, 1) } }), 0)).isWriting).toBe(
-    true,
-  );
+  expect(
+    saved(suspendOrBuryCard(begun({ review: { ...review, entries: review.entries.slice(0, 1) } }), 0)).isWriting,
+  ).toBe(true);
 });
 
 test('the counter stays with an answered drill until it is closed and its grade is saved, in either order', () => {
   const questions = [first, second].map((card) => ({ card, item: { id: card }, module: '9.1', kind: 'drill' }));
   const step = answerQuestion(begun({ questions }), true, 0, now)!;
-  expect([saved(step).counts.at, shownSession(saved(step)).waiting[0]?.card]).toEqual([1, first]);
+  expect([saved(step).counts.at, getDisplayedSession(saved(step)).waiting[0]?.card]).toEqual([1, first]);
   expect(closeQuestion(saved(step), 0)).toMatchObject({ counts: { at: 2 }, question: { card: second } });
   const closedEarly = closeQuestion(step.state, 0);
   expect(closedEarly.counts.at).toBe(1);
-  expect(stepSaved(closedEarly, step, []).counts.at).toBe(2);
+  expect(markStepSaved(closedEarly, step, []).counts.at).toBe(2);
   expect(skipQuestion(begun({ questions }), 0).counts.at).toBe(1);
 });

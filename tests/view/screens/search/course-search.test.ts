@@ -1,11 +1,11 @@
 /** Searches the real course in the way that people type. */
 import { expect, test } from 'vitest';
-import { answeringPassage } from '#study/text-search/best-passage.ts';
+import { findBestPassage } from '#study/text-search/best-passage.ts';
 import { searchCourse } from '#study/text-search/rank.ts';
-import { realCourseIndex } from '#tests/support/course-index.ts';
-import { isAnswered, publicQuestions } from '#tests/support/public-questions.ts';
+import { buildPinnedCourseIndex } from '#tests/support/course-index.ts';
+import { isAnsweredInTopThree, readPublicQuestions } from '#tests/support/public-questions.ts';
 
-const index = realCourseIndex();
+const index = buildPinnedCourseIndex();
 const firstFor = (query: string) => searchCourse(index, query).found[0]?.path.split('/').at(-2);
 
 test.each([
@@ -68,7 +68,7 @@ test.each([
 
 function previewsFor(query: string) {
   const { found, terms } = searchCourse(index, query);
-  return found.filter(({ kind }) => kind === 'section').map((findable) => answeringPassage(findable, terms)?.text);
+  return found.filter(({ kind }) => kind === 'section').map((findable) => findBestPassage(findable, terms)?.text);
 }
 
 test.each([
@@ -86,10 +86,10 @@ test.each(['N+1', 'n + 1'])('“%s” finds only the section that has it', (quer
 
 // The other 30 questions are held out: `npm run bench -- search` reports on them, and nothing is tuned to them.
 test('for nine of ten public questions, a page that answers is among the first three results', () => {
-  const questions = publicQuestions('tuning');
-  expect(questions.filter((question) => isAnswered(index, question)).length / questions.length).toBeGreaterThanOrEqual(
-    0.9,
-  );
+  const questions = readPublicQuestions('tuning');
+  expect(
+    questions.filter((question) => isAnsweredInTopThree(index, question)).length / questions.length,
+  ).toBeGreaterThanOrEqual(0.9);
 });
 
 test.each([

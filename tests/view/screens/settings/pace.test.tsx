@@ -7,7 +7,7 @@ import { readSettings } from '#device/services/study/read-settings.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
-import { append } from '#tests/support/studying.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
 
 /** Opens the settings on 22 November 2026, with 200 new cards. */
 async function open(services = fakeServices(fixtureContent(withManyCards(200)))) {
@@ -78,7 +78,7 @@ test('Today asks for the days until they’re chosen, and again after two misses
   chooseDate('2026-12-20');
   await screen.findByText(/^On a study day/);
   expect(await readCard()).toMatch(/Choose your days$/);
-  await append(services, { kind: 'settingChanged', name: 'readyByWeekdays', value: 0b000_0011 });
+  await appendTestEvents(services, { kind: 'settingChanged', name: 'readyByWeekdays', value: 0b000_0011 });
   expect(await readCard()).toMatch(/Sunday is a day off, so this can wait until Monday\.$/);
   services.pass({ days: 8 });
   expect(await readCard()).toMatch(/Check your days$/);

@@ -8,8 +8,8 @@ import { createBackupService } from '#device/services/backup/log-backup.ts';
 import type { Services } from '#device/services/services.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fakeShareSheet } from '#tests/support/fake-share-sheet.ts';
-import { backupOfOtherDevice } from '#tests/support/other-device.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { createOtherDeviceBackup } from '#tests/support/other-device.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 
 let services: FakeServices;
@@ -22,8 +22,8 @@ const open = async (changes: Partial<Services> = {}) => {
   await renderScreen(settingsScreen, {}, { ...services, ...changes });
   await screen.findByRole('group', { name: 'Theme' });
 };
-const append = (...bodies: EventBody[]) => valueOf(services.progress.append(bodies, services.clock.now()));
-const log = () => valueOf(services.progress.events()) as Promise<readonly ProgressEvent[]>;
+const append = (...bodies: EventBody[]) => unwrapValue(services.progress.append(bodies, services.clock.now()));
+const log = () => unwrapValue(services.progress.events()) as Promise<readonly ProgressEvent[]>;
 const part = (name: string) => within(screen.getByRole('region', { name }));
 const press = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
 
@@ -116,7 +116,7 @@ test('one tap saves a backup, which another device can add after a confirmation'
 });
 
 test('if another app has shared a file, the page asks at once whether to add it', async () => {
-  const text = await backupOfOtherDevice(services.clock, [grade('ferry-needs-two')]);
+  const text = await createOtherDeviceBackup(services.clock, [grade('ferry-needs-two')]);
   const takeReceivedFile = async () => new File([text], 'quorum.txt');
   await open({ backup: createBackupService(services), device: { ...services.device, takeReceivedFile } });
   await screen.findByRole('dialog', { name: 'Restore this backup?' });
@@ -124,7 +124,7 @@ test('if another app has shared a file, the page asks at once whether to add it'
 
 test('a restore can be undone, and keeps what the learner has done since then', async () => {
   await open({ backup: createBackupService(services) });
-  await choose(await backupOfOtherDevice(services.clock, [grade('ferry-needs-two'), grade('reply-is-lost')]));
+  await choose(await createOtherDeviceBackup(services.clock, [grade('ferry-needs-two'), grade('reply-is-lost')]));
   await add();
   await part('Backup').findByText('Progress restored (2 answers and changes).');
   await append({ kind: 'conceptKept', concept: 'crossing' });
@@ -135,7 +135,7 @@ test('a restore can be undone, and keeps what the learner has done since then', 
 
 test('a damaged line of a backup is reported and left out', async () => {
   await append(grade('ferry-needs-two'));
-  const { text } = await valueOf(createBackupService(services).exportBackup());
+  const { text } = await unwrapValue(createBackupService(services).exportBackup());
   services = fakeServices();
   await open({ backup: createBackupService(services) });
   await choose(text.replace('"cardGraded"', '"cardGraded'));
@@ -214,7 +214,7 @@ test('if the device has no room for a last copy, nothing is deleted, unless the 
 
 test('copies that the app has made are listed with a date and a reason, and can be restored', async () => {
   await append(grade('ferry-needs-two'));
-  const { text } = await valueOf(createBackupService(services).exportBackup());
+  const { text } = await unwrapValue(createBackupService(services).exportBackup());
   services = fakeServices();
   services.snapshots.add({ at: services.clock.now().at, reason: 'restore', device: 'token1', events: 1 }, text);
   services.pass({ days: 1 });

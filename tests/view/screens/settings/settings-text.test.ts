@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { byteWords } from '#view/screens/settings/format-bytes.ts';
-import { mistakeReport } from '#view/features/cards/mistake-report.ts';
+import { formatBytes } from '#view/screens/settings/format-bytes.ts';
+import { formatMistakeReport } from '#view/features/cards/mistake-report.ts';
 
 test('a number of bytes has at most three digits and a unit', () => {
-  expect([0, 640, 999, 1000, 1_234_567, 9_960_000, 999_600, 48_000_000_000].map(byteWords)).toEqual([
+  expect([0, 640, 999, 1000, 1_234_567, 9_960_000, 999_600, 48_000_000_000].map(formatBytes)).toEqual([
     '0 bytes',
     '640 bytes',
     '999 bytes',
@@ -16,7 +16,7 @@ test('a number of bytes has at most three digits and a unit', () => {
 });
 
 test('the report of a mistake contains the place and the version', () => {
-  const text = mistakeReport({
+  const text = formatMistakeReport({
     place: ' Slow or dead ',
     words: 'A word is missing.\n',
     build: 'c0ffee00',
@@ -25,5 +25,5 @@ test('the report of a mistake contains the place and the version', () => {
   expect(text).toBe(
     'A mistake in Quorum\n\nWhere: Slow or dead\nVersion: c0ffee00, at https://example.org\n\nA word is missing.\n',
   );
-  expect(mistakeReport({ place: '', words: 'x', build: 'b', origin: 'o' })).toMatch(/Where: not said/);
+  expect(formatMistakeReport({ place: '', words: 'x', build: 'b', origin: 'o' })).toMatch(/Where: not said/);
 });

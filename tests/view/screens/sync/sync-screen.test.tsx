@@ -5,26 +5,26 @@ import { failed } from '#base/result.ts';
 import { imageMarkdown } from '#content/own-cards/card-images.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { syncScreen } from '#view/screens/sync/sync-screen.tsx';
-import { codeOf, readCode } from '#device/services/sync/sync-code.ts';
-import { needsLearner } from '#device/services/sync/sync-status.ts';
+import { encodeSyncCode, decodeSyncCode } from '#device/services/sync/sync-code.ts';
+import { syncNeedsAttention } from '#device/services/sync/sync-status.ts';
 import type { Pairing } from '#device/sync/pairing.ts';
 import type { Remote, RemoteError } from '#device/sync/remote.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { testImage } from '#tests/support/images.ts';
-import { importCards, incoming } from '#tests/support/own-cards.ts';
+import { importCards, incomingCard } from '#tests/support/own-cards.ts';
 import { press } from '#tests/support/press.ts';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 import { fakeSync } from '#tests/support/sync/fake-sync.ts';
-import { memoryRemote } from '#tests/support/sync/memory-remote.ts';
-import { keyOf } from '#tests/support/sync/syncing-device.ts';
+import { createMemoryRemote } from '#tests/support/sync/memory-remote.ts';
+import { buildSyncKey } from '#tests/support/sync/syncing-device.ts';
 
 vi.stubGlobal('isSecureContext', true);
 
 const access = { kind: 'github', api: 'https://api.github.com', repository: 'you/progress', token: 'good' } as const;
-const pairing: Pairing = { key: keyOf(1), access };
+const pairing: Pairing = { key: buildSyncKey(1), access };
 
 /** A device whose storage is in memory and accepts only the token "good". */
-function device(remote = memoryRemote()) {
+function device(remote = createMemoryRemote()) {
   const base = fakeServices();
   const storage: { error: RemoteError | null; lists: number } = { error: null, lists: 0 };
   const sync = fakeSync(base, (at): Remote => ({
@@ -35,9 +35,10 @@ function device(remote = memoryRemote()) {
       return storage.error ? failed(storage.error) : remote.list();
     },
   }));
-  const keep = (concept: string) => valueOf(base.progress.append([{ kind: 'conceptKept', concept }], base.clock.now()));
+  const keep = (concept: string) =>
+    unwrapValue(base.progress.append([{ kind: 'conceptKept', concept }], base.clock.now()));
   const connect = async () => {
-    await valueOf(sync.service.connect(pairing, true));
+    await unwrapValue(sync.service.connect(pairing, true));
     await sync.service.syncChanges();
   };
   const show = () => renderScreen(syncScreen, {}, { ...base, sync });
@@ -62,7 +63,7 @@ test('the first device is asked to keep its code until it says so, and the saved
   screen.getByText('Save the code in your password manager.');
   await press('Show code');
   await press('Save as a file');
-  expect(readCode(savedFiles[0]?.text ?? '')).toEqual({ ok: true, value: sync.service.state.value.pairing });
+  expect(decodeSyncCode(savedFiles[0]?.text ?? '')).toEqual({ ok: true, value: sync.service.state.value.pairing });
   await press('I’ve saved it');
   await waitFor(() => expect(screen.queryByText('Save the code in your password manager.')).toBeNull());
 });
@@ -72,7 +73,7 @@ test('an old code whose token has expired still brings the progress back', async
   await lost.keep('lease');
   await lost.connect();
   await device(lost.remote).show();
-  await type('Or paste the code', codeOf({ ...pairing, access: { ...access, token: 'expired' } }));
+  await type('Or paste the code', encodeSyncCode({ ...pairing, access: { ...access, token: 'expired' } }));
   await press('Join');
   await heard(/rejected the token/);
   fireEvent.input(screen.getAllByLabelText('Token')[0] as Element, { target: { value: 'good' } });
@@ -159,10 +160,10 @@ test.each(refusals)('%j is tried once more before the learner is needed, and the
   await connect();
   storage.error = refusal;
   await service.syncAutomatically();
-  expect(needsLearner(service.state.value)).toBe(false);
+  expect(syncNeedsAttention(service.state.value)).toBe(false);
   for (const ms of [30_000, DAY_MS]) {
     await waitFully(ms);
-    expect(needsLearner(service.state.value)).toBe(true);
+    expect(syncNeedsAttention(service.state.value)).toBe(true);
   }
   storage.error = null;
   await waitFully(DAY_MS);
@@ -178,7 +179,7 @@ test.each(refusals)('%j is not confirmed by a sync that starts by itself a momen
   await service.syncAutomatically();
   pass({ ms: 1000 });
   for (const run of [service.syncChanges, service.syncAutomatically]) await run();
-  expect(needsLearner(service.state.value)).toBe(false);
+  expect(syncNeedsAttention(service.state.value)).toBe(false);
   storage.error = null;
   await service.syncAutomatically();
   expect(service.state.value.failed).toBeUndefined();
@@ -209,7 +210,7 @@ test('a refused token that an earlier release has noted is tried again at once',
 });
 
 test('one refusal does not keep a device from joining', async () => {
-  const remote = memoryRemote();
+  const remote = createMemoryRemote();
   vi.spyOn(remote, 'list').mockResolvedValueOnce(failed({ kind: 'bad-token' }));
   expect(await device(remote).sync.service.connect(pairing, true)).toMatchObject({ ok: true });
 });
@@ -222,7 +223,7 @@ test('switching off forgets the secrets, keeps the progress, and says so', async
   await press('Turn off sync…');
   await press('Turn off');
   await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^Sync is off on this device/));
-  expect([sync.kept.size, (await valueOf(progress.summary())).events]).toEqual([0, 1]);
+  expect([sync.kept.size, (await unwrapValue(progress.summary())).events]).toEqual([0, 1]);
 });
 
 test('the link for a token on GitHub asks for one that does not expire', async () => {
@@ -269,7 +270,7 @@ test('another host under GitHub is questioned, and the words of a server are sho
 });
 
 test('a stalled upload of pictures gives way to new answers, and is tried again', async () => {
-  const remote = memoryRemote();
+  const remote = createMemoryRemote();
   let stalls = 0;
   let isStalling = true;
   const laptop = device({
@@ -280,7 +281,7 @@ test('a stalled upload of pictures gives way to new answers, and is tried again'
   const { service, timers } = laptop.sync;
   const image = await testImage(1);
   await laptop.images.add([image]);
-  await importCards(laptop, [incoming({ markup: 'markdown', answer: imageMarkdown(image.id) })]);
+  await importCards(laptop, [incomingCard({ markup: 'markdown', answer: imageMarkdown(image.id) })]);
   await laptop.connect();
   await waitFor(() => expect(stalls).toBe(1));
   expect([...timers.values()]).not.toContain(10_000);
@@ -290,7 +291,7 @@ test('a stalled upload of pictures gives way to new answers, and is tried again'
   await waitFor(() => expect([...timers.values()]).toContain(10_000));
   for (const [run, ms] of [...timers]) if (ms === 10_000) run();
   await waitFor(() => expect(stalls).toBe(2));
-  expect(await valueOf(service.countUnsent())).toBe(1);
+  expect(await unwrapValue(service.countUnsent())).toBe(1);
   expect(service.state.value.failed).toBeUndefined();
 
   isStalling = false;

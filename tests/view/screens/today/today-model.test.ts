@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { createTodayModel } from '#view/screens/today/today-model.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
-import { valueOf } from '#tests/support/stores.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 test.each([365, -365])(
   'Today offers the section that was opened last, even if the clock was wrong by %d days in between',
@@ -20,7 +20,7 @@ test.each([365, -365])(
     const model = createTodayModel({ ...services, content: { ...services.content, track: async () => index } }, index);
     const reach = async (section: string) => {
       const reached: EventBody = { kind: 'sectionReached', section, module: '9.1', screen: 1 };
-      await valueOf(services.progress.append([reached], services.clock.now()));
+      await unwrapValue(services.progress.append([reached], services.clock.now()));
       await model.load();
       expect(model.state.value?.day?.plan.step).toMatchObject({ kind: 'section', section: { id: section } });
     };

@@ -2,20 +2,20 @@
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { outageFinished } from '#study/progress/course/outages.ts';
-import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { buildOutageFinishEvents } from '#study/progress/course/outages.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { todayScreen } from '#view/screens/today/today-screen.tsx';
-import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
+import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
 import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import type { Services } from '#device/services/services.ts';
-import { inSteps } from '#tests/authoring/steps-fixture.ts';
+import { convertToSteps } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { contentWithPuzzle, fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { buildPuzzleSolved } from '#tests/support/puzzle-events.ts';
-import { valueOf } from '#tests/support/stores.ts';
-import { grade } from '#tests/support/studying.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import { appendGrade } from '#tests/support/studying.ts';
 
 let services: FakeServices;
 beforeEach(() => {
@@ -25,7 +25,7 @@ beforeEach(() => {
 
 const show = (shown: Services = services) => renderScreen(todayScreen, {}, shown);
 const append = (...bodies: EventBody[]) =>
-  act(async () => void (await valueOf(services.progress.append(bodies, services.clock.now()))));
+  act(async () => void (await unwrapValue(services.progress.append(bodies, services.clock.now()))));
 const question = () => screen.queryByRole('heading', { name: 'Did the ferry arrive?' });
 const tap = (name: string) =>
   fireEvent.click(screen.getByRole('button', { name: new RegExp(`^${name.replace(' ', ' ?')}$`) }));
@@ -45,7 +45,7 @@ test('a new learner misses the first question, tries again, sees what happened, 
   await waitFor(() => expect(focused()).toBe('Not quite. You did not see that either. Try again, or show the answer.'));
   expect(screen.queryByText(/There was fog/)).toBeNull();
   expect(screen.queryByRole('link', { name: 'Start the first lesson' })).toBeNull();
-  await waitFor(async () => expect(await valueOf(services.progress.row('prompt', 'hook'))).toBeTruthy());
+  await waitFor(async () => expect(await unwrapValue(services.progress.row('prompt', 'hook'))).toBeTruthy());
   tap('Yes');
   expect(focused()).toContain('You did not see it.');
   tap('Wrong: No');
@@ -58,7 +58,7 @@ test('a new learner misses the first question, tries again, sees what happened, 
   expect((await screen.findByRole('link', { name: 'Start the first lesson' })).getAttribute('href')).toBe(
     '/learn/9.1/two-harbours/',
   );
-  expect(await valueOf(services.progress.row('prompt', 'hook'))).toEqual({
+  expect(await unwrapValue(services.progress.row('prompt', 'hook'))).toEqual({
     added: expect.anything(),
     prompt: 'hook',
     choice: 'no',
@@ -69,7 +69,7 @@ test('a new learner misses the first question, tries again, sees what happened, 
 
 test('the first question keeps its tries over a reload, until it is closed', async () => {
   const reload = async (): Promise<void> => {
-    await waitFor(async () => expect(await valueOf(services.progress.row('prompt', 'hook'))).toBeTruthy());
+    await waitFor(async () => expect(await unwrapValue(services.progress.row('prompt', 'hook'))).toBeTruthy());
     cleanup();
     const { container } = await show(services.reloaded());
     await waitFor(() => expect(container.querySelector('[data-visitor=first]')).toBeTruthy());
@@ -125,7 +125,7 @@ test.each([
   [{ screen: 1, stepIndex: 5 }, 'Step 6 of 8'],
   [{ screen: 3, stepIndex: 11 }, 'Wrap-up'],
 ])('the task counts the steps, whatever numbers their screens have: %o', async (saved, place) => {
-  services = fakeServices(fixtureContent(inSteps));
+  services = fakeServices(fixtureContent(convertToSteps));
   await append({ ...reached, ...saved });
   await show();
   expect(await screen.findByText(place)).toBeTruthy();
@@ -141,7 +141,7 @@ test('Today lists the day with its minutes, the button takes the first open task
   expect(await pathOf('Take check 9.1 10 questions 5 min')).toBe('/check/9.1/');
   expect(await pathOf('Review 3 cards')).toBe('/review/');
   for (const { id } of (await services.content.deck()).cards) {
-    await grade(services, id, id === 'ferry-needs-two' ? 'again' : 'good');
+    await appendGrade(services, id, id === 'ferry-needs-two' ? 'again' : 'good');
   }
   await screen.findByRole('link', { name: 'Today’s review 3 cards · 1 card to retry (done)' });
   screen.getByRole('heading', { name: '5 minutes left' });
@@ -223,7 +223,7 @@ test('if the answer to the first question cannot be saved, it is saved later', a
   await screen.findByRole('figure', { name: 'What happened' });
   services.breakStorage(null);
   await moveJournalToLog(services.reloaded());
-  expect(await valueOf(services.progress.row('prompt', 'hook'))).toMatchObject({ choice: 'no' });
+  expect(await unwrapValue(services.progress.row('prompt', 'hook'))).toMatchObject({ choice: 'no' });
 });
 
 test('a day is never called done or empty while the cards cannot be loaded', async () => {
@@ -241,7 +241,7 @@ test('a check that is still to be passed shows its last score', async () => {
   services.pass({ days: 1 });
   await show();
   await screen.findByRole('link', { name: /^Try check 9.1 again Last time 3 of 10/ });
-  for (const { id } of (await services.content.deck()).cards) await grade(services, id, 'good');
+  for (const { id } of (await services.content.deck()).cards) await appendGrade(services, id, 'good');
   expect((await screen.findByText('of 10')).previousSibling?.textContent).toBe('3');
 });
 
@@ -285,13 +285,13 @@ test('a card to retry counts as one of those five', async () => {
   services = fakeServices(fixtureContent(withManyCards(40)));
   await append(read, { kind: 'settingChanged', name: 'newCardsPerDay', value: 40 });
   services.pass({ days: 1 });
-  await grade(services, 'watch-1', 'again');
+  await appendGrade(services, 'watch-1', 'again');
   await show();
   expect((await screen.findByRole('link', { name: 'Just five cards' })).getAttribute('href')).toBe('/review/#4');
 });
 
 test('a finished review with nothing to retry isn’t a link', async () => {
-  await grade(services, 'ferry-needs-two');
+  await appendGrade(services, 'ferry-needs-two');
   await show();
   expect((await screen.findByText('Today’s review')).closest('a')).toBeNull();
 });
@@ -299,7 +299,7 @@ test('a finished review with nothing to retry isn’t a link', async () => {
 test('the ring has a node for each card of the day, and lights those that are done', async () => {
   services = fakeServices(fixtureContent(withManyCards(6)));
   await append(read);
-  await append(cardGraded(await valueOf(previewGrades(services, 'watch-1', 1)), 'good', 'review', 3000));
+  await append(createCardGradedEvent(await unwrapValue(previewGrades(services, 'watch-1', 1)), 'good', 'review', 3000));
   await show();
   const ring = (await screen.findByRole('link', { name: /5 new cards/ })).querySelector('svg');
   expect(ring?.querySelectorAll('circle[cx]:not([data-step])')).toHaveLength(6);
@@ -308,7 +308,7 @@ test('the ring has a node for each card of the day, and lights those that are do
 });
 
 const readyIn = (days: number): EventBody[] => [
-  { kind: 'settingChanged', name: 'readyBy', value: studyDayOf(services.clock.now()) + days },
+  { kind: 'settingChanged', name: 'readyBy', value: toStudyDay(services.clock.now()) + days },
   { kind: 'settingChanged', name: 'readyByModule', value: '9.1' },
 ];
 
@@ -370,7 +370,7 @@ test('after the course, a day without cards asks for nothing, and only offers th
       .getByRole('link')
       .getAttribute('href'),
   ).toMatch(/^\/outages\//);
-  await append(...outageFinished('fog', studyDayOf(services.clock.now())));
+  await append(...buildOutageFinishEvents('fog', toStudyDay(services.clock.now())));
   await waitFor(() => expect(screen.queryByText('If you have time')).toBeNull());
   expect((await screen.findByRole('list', { name: 'Done so far' })).textContent).toBe('1 section1 outage');
 });

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ambiguityWords, numberText, numberTyped } from '#view/ui/controls/number-input.ts';
+import { describeAmbiguousNumber, formatNumberInput, parseNumberInput } from '#view/ui/controls/number-input.ts';
 
 test.each([
   ['3', 3],
@@ -14,11 +14,11 @@ test.each([
   ['1 000 000', 1_000_000],
   ['2e3', 2000],
 ])('%j is read as the number %d', (typed, value) => {
-  expect(numberTyped(typed, { locale: 'en' })).toBe(value);
+  expect(parseNumberInput(typed, { locale: 'en' })).toBe(value);
 });
 
 test.each(['', 'three', '1.2.3', '--1', '5 ms', '1,2,3', 'Infinity'])('%j is not a number', (typed) => {
-  expect(numberTyped(typed)).toBeUndefined();
+  expect(parseNumberInput(typed)).toBeUndefined();
 });
 
 test.each([
@@ -38,7 +38,7 @@ test.each([
   '1800MS',
   '1800 milliseconds',
 ])('%j is 1800 ms in every locale', (typed) => {
-  for (const locale of ['en', 'de', 'fr', 'ar-EG']) expect(numberTyped(typed, { unit: 'ms', locale })).toBe(1800);
+  for (const locale of ['en', 'de', 'fr', 'ar-EG']) expect(parseNumberInput(typed, { unit: 'ms', locale })).toBe(1800);
 });
 
 test.each([
@@ -55,7 +55,7 @@ test.each([
   ['0.125', '', 0.125],
   ['1e999', '', undefined],
 ])('%j with the unit %j is %j', (typed, unit, value) => {
-  for (const locale of ['en', 'de']) expect(numberTyped(typed, { unit, locale })).toBe(value);
+  for (const locale of ['en', 'de']) expect(parseNumberInput(typed, { unit, locale })).toBe(value);
 });
 
 test.each([
@@ -65,8 +65,8 @@ test.each([
   ['2,000', 'en', 2000, 'Read as 2000. If you mean 2 with decimals, write 2.000.'],
   ['2,5', 'en', 2.5, undefined],
 ])('%j in the locale %s is %d, and the field says %j', (typed, locale, value, words) => {
-  expect(numberTyped(typed, { locale })).toBe(value);
-  expect(ambiguityWords(typed, { locale })).toBe(words);
+  expect(parseNumberInput(typed, { locale })).toBe(value);
+  expect(describeAmbiguousNumber(typed, { locale })).toBe(words);
 });
 
 test('a number is read back from the way that any of these locales writes it, and from its own text', () => {
@@ -94,8 +94,8 @@ test('a number is read back from the way that any of these locales writes it, an
   fc.assert(
     fc.property(locales, thousandths, (locale, count) => {
       const value = count / 1000;
-      expect(numberTyped(value.toLocaleString(locale), { locale })).toBe(value);
-      expect(numberTyped(numberText(value), { locale })).toBe(value);
+      expect(parseNumberInput(value.toLocaleString(locale), { locale })).toBe(value);
+      expect(parseNumberInput(formatNumberInput(value), { locale })).toBe(value);
     }),
     { numRuns: 500 },
   );

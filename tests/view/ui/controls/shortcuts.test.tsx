@@ -2,7 +2,7 @@
 import { fireEvent, render, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { trackClickedButton } from '#view/ui/controls/key-owner.ts';
-import { onEnter } from '#view/ui/controls/enter-key.ts';
+import { enterKeyProps } from '#view/ui/controls/enter-key.ts';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 
@@ -88,7 +88,7 @@ test('a clicked button gets its keys back once a screen reader presses it or mov
 });
 
 test('Enter doesn’t submit a field while it confirms a composed word, or while it’s held', () => {
-  render(<input {...onEnter('go', () => pressed.push('submit'))} />);
+  render(<input {...enterKeyProps('go', () => pressed.push('submit'))} />);
   for (const more of [{ isComposing: true }, { keyCode: 229 }, { repeat: true }, {}]) {
     key(screen.getByRole('textbox'), 'Enter', more);
   }

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen } from '@testing-library/preact';
 import { describe, expect, test, vi } from 'vitest';
-import { CodeBlock, commentIn } from '#view/ui/text/code-block.tsx';
+import { CodeBlock, findTrailingComment } from '#view/ui/text/code-block.tsx';
 
 describe('a comment', () => {
   test.each([
@@ -14,7 +14,7 @@ describe('a comment', () => {
     ["# Don't wait.", '#', "# Don't wait."],
     ['{ "size": 3 }', undefined, ''],
   ])('in `%s`, where %s begins one, is “%s”', (line, marker, expected) => {
-    expect(commentIn(line, marker)).toBe(expected);
+    expect(findTrailingComment(line, marker)).toBe(expected);
   });
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { directionOf } from '#view/ui/text/direction.ts';
+import { detectTextDirection } from '#view/ui/text/direction.ts';
 
 test.each([
   ['Paxos הוא אלגוריתם הסכמה', 'rtl'],
@@ -7,5 +7,5 @@ test.each([
   ['What does שלום mean?', 'ltr'],
   ['3*5*7', 'ltr'],
 ])('%s runs %s', (text, direction) => {
-  expect(directionOf(text)).toBe(direction);
+  expect(detectTextDirection(text)).toBe(direction);
 });

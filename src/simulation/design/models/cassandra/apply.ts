@@ -1,9 +1,9 @@
 /** What each move does to the copies of a Cassandra row. */
 import type { Move, NodeFailure } from './moves.ts';
 import type { Cluster } from './settings.ts';
-import { copyAt, type Copy, type State } from './state.ts';
+import { replicaAt, type RowReplica, type State } from './state.ts';
 
-export function apply(cluster: Cluster, state: State, move: Move): State {
+export function applyCassandraMove(cluster: Cluster, state: State, move: Move): State {
   const arrived = { holds: 'new', isOwed: false } as const;
   switch (move.kind) {
     case 'send': {
@@ -29,7 +29,7 @@ export function apply(cluster: Cluster, state: State, move: Move): State {
     case 'replace':
       return changed(state, move.nodes, {
         status: 'up',
-        holds: copyAt(state, move.from).holds === 'new' ? 'new' : 'old',
+        holds: replicaAt(state, move.from).holds === 'new' ? 'new' : 'old',
       });
     case 'cut':
     case 'heal':
@@ -50,7 +50,7 @@ function afterFailure(cluster: Cluster, state: State, { kind, nodes }: NodeFailu
   return { ...changed(next, cluster.replicas, { isOwed: false }), coordinator: null, isCut: false };
 }
 
-const changed = (state: State, nodes: readonly number[], change: Partial<Copy>): State => ({
+const changed = (state: State, nodes: readonly number[], change: Partial<RowReplica>): State => ({
   ...state,
   copies: state.copies.map((copy, at) => (nodes.includes(at) ? { ...copy, ...change } : copy)),
 });

@@ -1,25 +1,27 @@
 /** What the nodes of the Cassandra model hold. */
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import type { Cluster } from './settings.ts';
-import { copiesWhere, copyAt, type State } from './state.ts';
-import { nodeLetters, siteOf } from './describe-run.ts';
+import { findReplicas, replicaAt, type State } from './state.ts';
+import { formatNodeLetters, getSiteName } from './describe-run.ts';
 
-export function board(cluster: Cluster, state: State): BoardState {
+export function buildCassandraBoard(cluster: Cluster, state: State): BoardState {
   const { coordinator, lastRead } = state;
-  const owed = copiesWhere(state, ({ isOwed }) => isOwed);
-  return clusterBoard(cluster, {
-    down: copiesWhere(state, ({ status }) => status !== 'up'),
+  const owed = findReplicas(state, ({ isOwed }) => isOwed);
+  return buildClusterBoard(cluster, {
+    down: findReplicas(state, ({ status }) => status !== 'up'),
     cutOff: state.isCut ? [coordinator ?? 0] : [],
     coordinator,
     summary: (at) => {
-      const { holds, status } = copyAt(state, at);
+      const { holds, status } = replicaAt(state, at);
       const isOnDisk = holds === 'old' || cluster.syncsFirst;
       return {
         facts: [
           ...(cluster.replicas.includes(at) && status !== 'destroyed'
             ? [{ name: 'row is', value: holds, isOnDisk }]
             : []),
-          ...(at === coordinator && owed.length > 0 ? [{ name: 'yet to send to', value: nodeLetters(owed) }] : []),
+          ...(at === coordinator && owed.length > 0
+            ? [{ name: 'yet to send to', value: formatNodeLetters(owed) }]
+            : []),
         ],
       };
     },
@@ -44,7 +46,7 @@ interface ClusterView {
   readonly clients: readonly (readonly [name: string, role: string | null])[];
 }
 
-export function clusterBoard(cluster: Cluster, view: ClusterView): BoardState {
+export function buildClusterBoard(cluster: Cluster, view: ClusterView): BoardState {
   const { down = [], cutOff = [] } = view;
   const troubleOf = (at: number): string | null => {
     if (down.includes(at)) return 'down';
@@ -57,8 +59,8 @@ export function clusterBoard(cluster: Cluster, view: ClusterView): BoardState {
   const servers = cluster.nodes.map((at): BoardNode => {
     const trouble = troubleOf(at);
     return {
-      name: nodeLetters([at]),
-      zone: siteOf(cluster, at),
+      name: formatNodeLetters([at]),
+      zone: getSiteName(cluster, at),
       status: down.includes(at) ? 'down' : 'up',
       role: roleOf(at),
       troubles: trouble === null ? [] : [{ text: trouble, brief: trouble }],

@@ -6,22 +6,22 @@ import {
   message,
   NETWORK_CHANGE,
   partition,
-  replication,
+  replicationEvents,
   when,
   type StepEvent,
   type Transition,
 } from '#simulation/design/step-events.ts';
-import { zoneLoss } from '#simulation/design/zones.ts';
+import { zoneLossEvents } from '#simulation/design/zones.ts';
 import type { Move, NodeFailure } from './moves.ts';
 import type { Cluster } from './settings.ts';
-import { copiesWhere, copyAt, type State } from './state.ts';
-import { nodeLetters, siteOf } from './describe-run.ts';
+import { findReplicas, replicaAt, type State } from './state.ts';
+import { formatNodeLetters, getSiteName } from './describe-run.ts';
 
 type Step = Transition<State, Move>;
 
-export function eventsOf(cluster: Cluster, step: Step): readonly StepEvent[] {
+export function buildCassandraEvents(cluster: Cluster, step: Step): readonly StepEvent[] {
   const { before, after } = step;
-  const emptied = copiesWhere(after, ({ holds }, at) => holds === 'old' && copyAt(before, at).holds !== 'old');
+  const emptied = findReplicas(after, ({ holds }, at) => holds === 'old' && replicaAt(before, at).holds !== 'old');
   const dropsHints = after.coordinator === null && before.copies.some(({ isOwed }) => isOwed);
   return [
     ...moveEvents(cluster, step),
@@ -32,12 +32,12 @@ export function eventsOf(cluster: Cluster, step: Step): readonly StepEvent[] {
 
 export function failureEvents(cluster: Cluster, { kind, nodes }: NodeFailure): readonly StepEvent[] {
   const [first = 0] = nodes;
-  if (kind === 'lostZone') return zoneLoss(cluster.zones, cluster.zones[first] ?? 0, siteOf(cluster, first));
+  if (kind === 'lostZone') return zoneLossEvents(cluster.zones, cluster.zones[first] ?? 0, getSiteName(cluster, first));
   return [mark('stop', nodes, failureLabels[kind])];
 }
 
 /** A write that reaches every replica through the first one. */
-export const broadcast = ({ replicas }: Cluster, client: number, write: string): readonly StepEvent[] => [
+export const broadcastEvents = ({ replicas }: Cluster, client: number, write: string): readonly StepEvent[] => [
   message(client, 0, write),
   message(0, replicas.slice(1), write),
 ];
@@ -45,19 +45,19 @@ export const broadcast = ({ replicas }: Cluster, client: number, write: string):
 function moveEvents(cluster: Cluster, { before, move, after }: Step): readonly StepEvent[] {
   const coordinator = after.coordinator ?? 0;
   const client = cluster.nodes.length;
-  const reached = copiesWhere(after, ({ holds }, at) => holds === 'new' && copyAt(before, at).holds !== 'new');
+  const reached = findReplicas(after, ({ holds }, at) => holds === 'new' && replicaAt(before, at).holds !== 'new');
   const held = `write ${cluster.syncsFirst ? 'on disk' : 'in memory'}`;
   switch (move.kind) {
     case 'send': {
       const acceptors = move.accepting.filter((at) => at !== coordinator);
       return [
         message(client, coordinator, 'write'),
-        ...replication(coordinator, acceptors, 'propose', 'accepts'),
+        ...replicationEvents(coordinator, acceptors, 'propose', 'accepts'),
         mark('fact', reached, held),
       ];
     }
     case 'confirm':
-      return [...replication(coordinator, reached, 'write', held), message(coordinator, client, ACKNOWLEDGED)];
+      return [...replicationEvents(coordinator, reached, 'write', held), message(coordinator, client, ACKNOWLEDGED)];
     case 'hint':
       return [mark('fact', coordinator, 'keeps a hint'), message(coordinator, client, ACKNOWLEDGED)];
     case 'spread':
@@ -76,7 +76,7 @@ function moveEvents(cluster: Cluster, { before, move, after }: Step): readonly S
     case 'replace':
       return [mark('recovery', move.nodes, 'replaced'), NETWORK_CHANGE, ...streamEvents(after, move.from, move.nodes)];
     case 'cut':
-      return [partition(nodeLetters([coordinator]))];
+      return [partition(formatNodeLetters([coordinator]))];
     case 'heal':
       return [NETWORK_CHANGE];
     default:
@@ -85,11 +85,11 @@ function moveEvents(cluster: Cluster, { before, move, after }: Step): readonly S
 }
 
 function valueRead({ read }: Cluster, state: State, at: number): string {
-  const { holds } = copyAt(state, at);
+  const { holds } = replicaAt(state, at);
   return holds === 'new' || (holds === 'accepted' && read.endsWith('SERIAL')) ? 'new value' : 'old value';
 }
 
 function streamEvents(state: State, source: number, nodes: readonly number[]): readonly StepEvent[] {
   if (nodes.includes(source)) return [mark('fact', nodes, 'empty')];
-  return [message(source, nodes, 'stream'), mark('fact', nodes, `${copyAt(state, nodes[0] ?? 0).holds} value`)];
+  return [message(source, nodes, 'stream'), mark('fact', nodes, `${replicaAt(state, nodes[0] ?? 0).holds} value`)];
 }

@@ -2,19 +2,19 @@
 import { faultKinds } from '#simulation/design/faults.ts';
 import type { DesignModel, DesignSystem, HarmSearch } from '#simulation/design/model.ts';
 import { keyByZone } from '#simulation/design/zones.ts';
-import { apply } from './apply.ts';
-import { board } from './board.ts';
-import { eventsOf } from './events.ts';
-import { createMoves, type Focus, type Move } from './moves.ts';
-import { outageSearch } from './outage.ts';
-import { clusterOf, form, refusal, type Cluster } from './settings.ts';
+import { applyCassandraMove } from './apply.ts';
+import { buildCassandraBoard } from './board.ts';
+import { buildCassandraEvents } from './events.ts';
+import { createCassandraMoveGenerator, type CassandraSearchFocus, type Move } from './moves.ts';
+import { createOutageSearch } from './outage.ts';
+import { toCassandraCluster, cassandraSettings, validateCassandraSettings, type Cluster } from './settings.ts';
 import type { State } from './state.ts';
-import { incrementSearch, overwriteSearch } from './two-writes.ts';
-import { sentence } from './describe-run.ts';
+import { createIncrementSearch, createOverwriteSearch } from './two-writes.ts';
+import { describeCassandraMove } from './describe-run.ts';
 
 export const cassandraModel: DesignModel = {
   id: 'cassandra',
-  settings: form,
+  settings: cassandraSettings,
   faults: ['crash', 'powerLoss', 'lostDisk', 'pause', 'cut', 'lostMessage', 'skewedClock', 'lostZone'],
   questions: [
     {
@@ -85,18 +85,18 @@ export const cassandraModel: DesignModel = {
       isTradeOff: true,
     },
   ],
-  refusal,
+  refusal: validateCassandraSettings,
   searches: (settings) => {
-    const cluster = clusterOf(settings);
+    const cluster = toCassandraCluster(settings);
     const { statement = '', stamps, retry } = settings;
     return {
       ...oneWriteSearches(cluster),
       ...(statement === 'counter'
-        ? { doneTwice: incrementSearch(cluster, retry === 'yes') }
-        : { olderWins: overwriteSearch(cluster, statement, stamps === 'mixed') }),
-      writesStop: outageSearch(cluster, 'write', 'failures'),
-      readsStop: outageSearch(cluster, 'read', 'failures'),
-      splitStops: outageSearch(withSecondNode(cluster), 'write', 'cuts'),
+        ? { doneTwice: createIncrementSearch(cluster, retry === 'yes') }
+        : { olderWins: createOverwriteSearch(cluster, statement, stamps === 'mixed') }),
+      writesStop: createOutageSearch(cluster, 'write', 'failures'),
+      readsStop: createOutageSearch(cluster, 'read', 'failures'),
+      splitStops: createOutageSearch(withSecondNode(cluster), 'write', 'cuts'),
     };
   },
 };
@@ -126,7 +126,7 @@ const oneWriteSearches = (cluster: Cluster): Readonly<Record<string, HarmSearch<
   },
 });
 
-function systemFor(cluster: Cluster, focus: Focus): DesignSystem<State, Move> {
+function systemFor(cluster: Cluster, focus: CassandraSearchFocus): DesignSystem<State, Move> {
   const keyOf = (state: State, zones?: readonly number[]): string => {
     const copies = state.copies.map(({ holds, status, isOwed }, at) => {
       const centre = cluster.centres.findIndex((members) => members.includes(at));
@@ -142,16 +142,16 @@ function systemFor(cluster: Cluster, focus: Focus): DesignSystem<State, Move> {
       client: 'idle',
       lastRead: null,
     }),
-    moves: createMoves(cluster, focus, true),
-    allMoves: createMoves(cluster, focus, false),
-    apply: (state, move) => apply(cluster, state, move),
+    moves: createCassandraMoveGenerator(cluster, focus, true),
+    allMoves: createCassandraMoveGenerator(cluster, focus, false),
+    apply: (state, move) => applyCassandraMove(cluster, state, move),
     key: (state) => keyOf(state, cluster.zones),
     keyWithoutZones: (state) => keyOf(state),
     faultOf: (move) => faultKinds.find((kind) => kind === move.kind) ?? null,
     isRepair: ({ kind }) => kind === 'restart' || kind === 'replace' || kind === 'heal',
     hasSucceeded: ({ client }) => client === 'confirmed',
-    sentence: (move, state) => sentence(cluster, move, state),
-    board: (state) => board(cluster, state),
-    events: (step) => eventsOf(cluster, step),
+    sentence: (move, state) => describeCassandraMove(cluster, move, state),
+    board: (state) => buildCassandraBoard(cluster, state),
+    events: (step) => buildCassandraEvents(cluster, step),
   };
 }

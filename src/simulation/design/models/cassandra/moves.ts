@@ -1,14 +1,14 @@
 /** One write to a Cassandra row, the failures that follow it, and the reads that look for it. */
-import { quorumsAmong, quorumsFor, type Quorums } from './quorums.ts';
+import { filterReachableQuorums, listQuorums, type Quorums } from './quorums.ts';
 import type { Cluster } from './settings.ts';
-import { copiesWhere, copyAt, type State } from './state.ts';
+import { findReplicas, replicaAt, type State } from './state.ts';
 
 export interface NodeFailure {
   readonly kind: 'crash' | 'powerLoss' | 'lostDisk' | 'lostZone';
   readonly nodes: readonly number[];
 }
 
-export const nodeFailures = ({ zones, nodes }: Cluster, up: readonly number[]): readonly NodeFailure[] => [
+export const listNodeFailures = ({ zones, nodes }: Cluster, up: readonly number[]): readonly NodeFailure[] => [
   ...up.flatMap((at) => (['crash', 'powerLoss', 'lostDisk'] as const).map((kind) => ({ kind, nodes: [at] }))),
   ...[...new Set(zones)].map((zone) => ({
     kind: 'lostZone' as const,
@@ -28,24 +28,28 @@ export type Move =
   | { readonly kind: 'read'; readonly nodes: readonly number[]; readonly finds: 'new' | 'old' };
 
 /** What a search looks for: a lost write, an old value after the confirmation, or an old value after a new one. */
-export type Focus = 'loss' | 'stale' | 'backwards';
+export type CassandraSearchFocus = 'loss' | 'stale' | 'backwards';
 
 interface Search {
   readonly cluster: Cluster;
-  readonly focus: Focus;
+  readonly focus: CassandraSearchFocus;
   readonly isPruned: boolean;
   readonly writeQuorums: Quorums;
   readonly readQuorums: Quorums;
 }
 
 /** With `isPruned`, it leaves out the moves that cannot bring the harm about any sooner. */
-export function createMoves(cluster: Cluster, focus: Focus, isPruned: boolean): (state: State) => readonly Move[] {
-  const writeQuorums = quorumsFor(cluster, cluster.write, 0);
-  const readQuorums = cluster.readerCentres.flatMap((centre) => quorumsFor(cluster, cluster.read, centre));
+export function createCassandraMoveGenerator(
+  cluster: Cluster,
+  focus: CassandraSearchFocus,
+  isPruned: boolean,
+): (state: State) => readonly Move[] {
+  const writeQuorums = listQuorums(cluster, cluster.write, 0);
+  const readQuorums = cluster.readerCentres.flatMap((centre) => listQuorums(cluster, cluster.read, centre));
   const search: Search = { cluster, focus, isPruned, writeQuorums, readQuorums };
   return (state) => {
     if (state.lastRead === 'old') return [];
-    const up = copiesWhere(state, ({ status }) => status === 'up');
+    const up = findReplicas(state, ({ status }) => status === 'up');
     if (state.client === 'idle') return movesBeforeWrite(search, state, up);
     return [...clientMoves(search, state, up), ...catchingUp(search, state, up), ...faults(search, state, up)];
   };
@@ -54,11 +58,11 @@ export function createMoves(cluster: Cluster, focus: Focus, isPruned: boolean): 
 /** A replica that is down before the write does no more harm than a slow one. */
 function movesBeforeWrite({ cluster, isPruned }: Search, state: State, up: readonly number[]): readonly Move[] {
   if (isPruned) return sendings(cluster, up);
-  return [...sendings(cluster, up), ...returns(cluster, state, up), ...nodeFailures(cluster, up)];
+  return [...sendings(cluster, up), ...returns(cluster, state, up), ...listNodeFailures(cluster, up)];
 }
 
 /** Whether the client now counts on the write, because it was confirmed or because a read has returned it. */
-const isReliedOn = (focus: Focus, state: State): boolean =>
+const isReliedOn = (focus: CassandraSearchFocus, state: State): boolean =>
   focus === 'backwards' ? state.lastRead === 'new' : state.client === 'confirmed';
 
 const reachedByCoordinator = ({ isCut, coordinator }: State, up: readonly number[]): readonly number[] =>
@@ -69,18 +73,18 @@ function clientMoves(search: Search, state: State, up: readonly number[]): reado
   const moves: Move[] = [];
   const canConfirmationMatter = !isPruned || !isReliedOn(focus, state);
   if (canConfirmationMatter && state.client === 'waiting' && state.coordinator !== null) {
-    const quorums = quorumsAmong(writeQuorums, reachedByCoordinator(state, up));
+    const quorums = filterReachableQuorums(writeQuorums, reachedByCoordinator(state, up));
     moves.push(...confirmations(cluster, quorums, state.coordinator));
   }
   if (focus === 'backwards' || (focus === 'stale' && isReliedOn(focus, state))) {
-    moves.push(...reads(cluster, focus, state, quorumsAmong(readQuorums, up), isPruned));
+    moves.push(...reads(cluster, focus, state, filterReachableQuorums(readQuorums, up), isPruned));
   }
   return moves;
 }
 
 function catchingUp({ cluster, focus, isPruned }: Search, state: State, up: readonly number[]): readonly Move[] {
   if (isPruned && (focus === 'loss' || up.length === state.copies.length)) return [];
-  const owed = reachedByCoordinator(state, up).filter((at) => copyAt(state, at).isOwed);
+  const owed = reachedByCoordinator(state, up).filter((at) => replicaAt(state, at).isOwed);
   // A node takes far longer to start than a message takes to arrive.
   return owed.length > 0 ? [{ kind: 'spread', nodes: owed }] : returns(cluster, state, up);
 }
@@ -90,10 +94,10 @@ function faults({ cluster, focus, isPruned }: Search, state: State, up: readonly
   const moves: Move[] = [];
   // At ANY, a write is confirmed with a mere hint once every replica has failed.
   if (!isPruned || (cluster.write === 'ANY' && state.client === 'waiting')) {
-    moves.push(...nodeFailures(cluster, up));
+    moves.push(...listNodeFailures(cluster, up));
   } else if (isReliedOn(focus, state)) {
-    const involved = up.filter((at) => at === coordinator || copyAt(state, at).holds !== 'old');
-    moves.push(...nodeFailures(cluster, involved));
+    const involved = up.filter((at) => at === coordinator || replicaAt(state, at).holds !== 'old');
+    moves.push(...listNodeFailures(cluster, involved));
   }
   const canCutMatter = !isPruned || isReliedOn(focus, state) || cluster.write === 'ANY';
   if (coordinator !== null && canCutMatter) moves.push({ kind: isCut ? 'heal' : 'cut' });
@@ -102,7 +106,7 @@ function faults({ cluster, focus, isPruned }: Search, state: State, up: readonly
 
 function sendings(cluster: Cluster, up: readonly number[]): readonly Move[] {
   const local = up.filter((at) => !cluster.centres[1]?.includes(at));
-  const quorums = cluster.serial === null ? null : quorumsAmong(quorumsFor(cluster, cluster.serial, 0), up);
+  const quorums = cluster.serial === null ? null : filterReachableQuorums(listQuorums(cluster, cluster.serial, 0), up);
   return local.flatMap((at) =>
     (quorums?.filter((one) => one.includes(at)) ?? [[]]).map((accepting) => ({ kind: 'send', nodes: [at], accepting })),
   );
@@ -118,9 +122,15 @@ function confirmations({ replicas }: Cluster, quorums: Quorums, coordinator: num
 }
 
 /** Of the reads that find the new value, a pruned search only tries those that repair the fewest replicas. */
-function reads(cluster: Cluster, focus: Focus, state: State, quorums: Quorums, isPruned: boolean): readonly Move[] {
+function reads(
+  cluster: Cluster,
+  focus: CassandraSearchFocus,
+  state: State,
+  quorums: Quorums,
+  isPruned: boolean,
+): readonly Move[] {
   const isSerial = cluster.read.endsWith('SERIAL');
-  const knowing = copiesWhere(state, ({ holds }) => holds === 'new' || (isSerial && holds === 'accepted'));
+  const knowing = findReplicas(state, ({ holds }) => holds === 'new' || (isSerial && holds === 'accepted'));
   const count = (nodes: readonly number[]): number => nodes.filter((at) => knowing.includes(at)).length;
   const possible = quorums.filter(
     (nodes) => !state.isCut || nodes.length === 1 || !nodes.includes(state.coordinator ?? 0),
@@ -138,7 +148,7 @@ function reads(cluster: Cluster, focus: Focus, state: State, quorums: Quorums, i
  */
 function returns({ replicas, centres }: Cluster, state: State, up: readonly number[]): readonly Move[] {
   return replicas.flatMap((at): Move[] => {
-    const { status } = copyAt(state, at);
+    const { status } = replicaAt(state, at);
     if (status !== 'destroyed') return status === 'down' ? [{ kind: 'restart', nodes: [at] }] : [];
     const peers = up.filter((peer) => replicas.includes(peer) && !(state.isCut && peer === state.coordinator));
     const local = peers.filter((peer) => centres.some((centre) => centre.includes(at) && centre.includes(peer)));

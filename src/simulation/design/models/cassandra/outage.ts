@@ -2,12 +2,12 @@
 import type { HarmSearch } from '#simulation/design/model.ts';
 import { NETWORK_CHANGE, note } from '#simulation/design/step-events.ts';
 import { keyByZone } from '#simulation/design/zones.ts';
-import { clusterBoard } from './board.ts';
+import { buildClusterBoard } from './board.ts';
 import { failureEvents } from './events.ts';
-import { nodeFailures, type NodeFailure } from './moves.ts';
-import { quorumsAmong, quorumsFor } from './quorums.ts';
+import { listNodeFailures, type NodeFailure } from './moves.ts';
+import { filterReachableQuorums, listQuorums } from './quorums.ts';
 import type { Cluster } from './settings.ts';
-import { failureSentence, nodeLetters } from './describe-run.ts';
+import { describeNodeFailure, formatNodeLetters } from './describe-run.ts';
 
 interface Outage {
   readonly down: readonly number[];
@@ -23,7 +23,7 @@ type OutageMove =
   | { readonly kind: 'cut'; readonly nodes: readonly number[] }
   | { readonly kind: 'serve' };
 
-export function outageSearch(
+export function createOutageSearch(
   cluster: Cluster,
   request: 'write' | 'read',
   cause: 'failures' | 'cuts',
@@ -32,12 +32,14 @@ export function outageSearch(
   const levels = request === 'read' ? [cluster.read] : [cluster.serial ?? cluster.write, cluster.write];
   const reachable = ({ down, side }: Outage): readonly number[] =>
     (side.length > 0 ? side : nodes).filter((at) => !down.includes(at));
-  const quorums = levels.map((level) => centres.map((_, centre) => quorumsFor(cluster, level, centre)));
+  const quorums = levels.map((level) => centres.map((_, centre) => listQuorums(cluster, level, centre)));
   const unmetLevel = (state: Outage): string | undefined =>
     levels.find((level, index) =>
       level === 'ANY'
         ? reachable(state).length === 0
-        : state.origins.some((centre) => quorumsAmong(quorums[index]?.[centre] ?? [], reachable(state)).length === 0),
+        : state.origins.some(
+            (centre) => filterReachableQuorums(quorums[index]?.[centre] ?? [], reachable(state)).length === 0,
+          ),
     );
   const keyOf = ({ down, side, origins, isServed }: Outage, zones?: readonly number[]): string => {
     const parts = nodes.map(
@@ -61,17 +63,17 @@ export function outageSearch(
       hasSucceeded: ({ isServed }) => isServed,
       sentence: (move) => {
         if (move.kind === 'serve') return `Enough replicas respond to the ${request}`;
-        if (move.kind !== 'cut') return failureSentence(cluster, move);
+        if (move.kind !== 'cut') return describeNodeFailure(cluster, move);
         return move.nodes.length > 1
           ? 'A network partition separates the two data centres'
-          : `A network partition cuts the client and ${nodeLetters(move.nodes)} off from the other nodes`;
+          : `A network partition cuts the client and ${formatNodeLetters(move.nodes)} off from the other nodes`;
       },
       events: ({ move }) => {
         if (move.kind === 'serve') return [note(`the ${request} succeeds`)];
         return move.kind === 'cut' ? [NETWORK_CHANGE] : failureEvents(cluster, move);
       },
       board: (state) =>
-        clusterBoard(cluster, {
+        buildClusterBoard(cluster, {
           down: state.down,
           cutOff: state.side.length === 1 ? [...state.side, nodes.length] : state.side,
           summary: () => ({}),
@@ -81,7 +83,7 @@ export function outageSearch(
     isHarmed: (state) => unmetLevel(state) !== undefined,
     outcome: (state) => {
       const left = reachable(state).filter((at) => cluster.replicas.includes(at));
-      const reach = left.length === 0 ? 'No replica can be reached' : `Only ${nodeLetters(left)} can be reached`;
+      const reach = left.length === 0 ? 'No replica can be reached' : `Only ${formatNodeLetters(left)} can be reached`;
       return `${reach}, which isn’t enough for ${unmetLevel(state)}, so ${request}s of this row fail until a replica returns.`;
     },
   };
@@ -89,7 +91,7 @@ export function outageSearch(
 
 /** The node that is no replica stands for all other nodes of the cluster, so it does not fail alone. */
 const failures = (cluster: Cluster, { down }: Outage): readonly OutageMove[] =>
-  nodeFailures(
+  listNodeFailures(
     cluster,
     cluster.replicas.filter((at) => !down.includes(at)),
   );

@@ -2,7 +2,7 @@
 import type { Cluster } from './settings.ts';
 
 /** Every smallest set of replicas that satisfies a level. `centre` is the data centre of the coordinator. */
-export function quorumsFor({ replicas, centres }: Cluster, level: string, centre: number): Quorums {
+export function listQuorums({ replicas, centres }: Cluster, level: string, centre: number): Quorums {
   const groups = level === 'EACH_QUORUM' ? centres : [level.startsWith('LOCAL') ? (centres[centre] ?? []) : replicas];
   return groups.reduce<Quorums>(
     (earlier, group) => {
@@ -16,7 +16,7 @@ export function quorumsFor({ replicas, centres }: Cluster, level: string, centre
 
 export type Quorums = readonly (readonly number[])[];
 
-export const quorumsAmong = (quorums: Quorums, nodes: readonly number[]): Quorums =>
+export const filterReachableQuorums = (quorums: Quorums, nodes: readonly number[]): Quorums =>
   quorums.filter((quorum) => quorum.every((at) => nodes.includes(at)));
 
 const subsets = (nodes: readonly number[], size: number): Quorums =>

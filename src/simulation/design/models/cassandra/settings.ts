@@ -1,7 +1,7 @@
 /** The settings of a Cassandra keyspace, its table and its driver, with the defaults of Cassandra 5.0 and the Java driver. */
-import type { Setting, SettingValues } from '#simulation/design/model.ts';
+import type { DesignSetting, SettingValues } from '#simulation/design/model.ts';
 import { fixedSetting } from '#simulation/design/model-settings.ts';
-import { evenZonesSetting, zoneOfEachServer } from '#simulation/design/zones.ts';
+import { evenZonesSetting, parseZonePlacement } from '#simulation/design/zones.ts';
 
 export interface Cluster {
   /** The zone of each node. The replicas come first, and for the level `ANY`, a node that is no replica follows them. */
@@ -21,10 +21,10 @@ export interface Cluster {
   readonly ignoresRacks: boolean;
 }
 
-export function clusterOf(settings: SettingValues): Cluster {
+export function toCassandraCluster(settings: SettingValues): Cluster {
   const { replicas: local, remote, write = '', read = '', statement } = settings;
   const ignoresRacks = settings.strategy === 'simple';
-  const zones = zoneOfEachServer(ignoresRacks ? `${local}` : (settings.zones ?? `${local}+${remote}`));
+  const zones = parseZonePlacement(ignoresRacks ? `${local}` : (settings.zones ?? `${local}+${remote}`));
   const replicas = zones.map((_, at) => at);
   const centres = settings.zones ? [replicas] : [0, 1].map((centre) => replicas.filter((at) => zones[at] === centre));
   const serial = statement === 'conditional' ? (settings.serial ?? 'SERIAL') : null;
@@ -52,7 +52,7 @@ function levelSetting(
   id: 'write' | 'read',
   label: string,
   extra: (earlier: SettingValues) => readonly string[],
-): Setting {
+): DesignSetting {
   const levels = (earlier: SettingValues): readonly string[] => {
     const usual = hasTwoCentres(earlier)
       ? ['ONE', 'LOCAL_ONE', 'LOCAL_QUORUM', 'QUORUM', 'EACH_QUORUM', 'ALL']
@@ -75,7 +75,7 @@ function levelSetting(
   };
 }
 
-export const form: readonly Setting[] = [
+export const cassandraSettings: readonly DesignSetting[] = [
   fixedSetting(
     { id: 'remote', label: 'Second data centre', help: 'With two data centres, each counts as one zone.' },
     '0',
@@ -180,7 +180,7 @@ export const form: readonly Setting[] = [
   ),
 ];
 
-export function refusal({ replicas, statement, write, read }: SettingValues): string | null {
+export function validateCassandraSettings({ replicas, statement, write, read }: SettingValues): string | null {
   if (statement === 'counter' && write === 'ANY') return 'Cassandra rejects the consistency level ANY for counters.';
   return replicas === '1' && (write === 'TWO' || read === 'TWO')
     ? 'Consistency level TWO needs two replicas, so with only one, every such request fails as unavailable.'

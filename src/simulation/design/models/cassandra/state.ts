@@ -1,5 +1,5 @@
 /** What the nodes hold of one write to a Cassandra row. */
-export interface Copy {
+export interface RowReplica {
   /** `accepted` is a Paxos proposal that is not committed there yet, which only a serial read sees. */
   readonly holds: 'old' | 'accepted' | 'new';
   readonly status: 'up' | 'down' | 'destroyed';
@@ -8,7 +8,7 @@ export interface Copy {
 }
 
 export interface State {
-  readonly copies: readonly Copy[];
+  readonly copies: readonly RowReplica[];
   /** `null` before the write and after the coordinator has failed. */
   readonly coordinator: number | null;
   /** Whether the coordinator is cut off from all other nodes. */
@@ -17,7 +17,7 @@ export interface State {
   readonly lastRead: 'new' | 'old' | null;
 }
 
-export const copyAt = (state: State, at: number): Copy => state.copies[at] as Copy;
+export const replicaAt = (state: State, at: number): RowReplica => state.copies[at] as RowReplica;
 
-export const copiesWhere = (state: State, test: (copy: Copy, at: number) => boolean): number[] =>
-  state.copies.map((_, at) => at).filter((at) => test(copyAt(state, at), at));
+export const findReplicas = (state: State, test: (copy: RowReplica, at: number) => boolean): number[] =>
+  state.copies.map((_, at) => at).filter((at) => test(replicaAt(state, at), at));

@@ -2,15 +2,15 @@
 import type { HarmSearch } from '#simulation/design/model.ts';
 import {
   ACKNOWLEDGED,
-  briefOutage,
+  briefOutageEvents,
   failureLabels,
   lostMessage,
   mark,
   message,
   type StepEvent,
 } from '#simulation/design/step-events.ts';
-import { clusterBoard } from './board.ts';
-import { broadcast } from './events.ts';
+import { buildClusterBoard } from './board.ts';
+import { broadcastEvents } from './events.ts';
 import type { Cluster } from './settings.ts';
 
 interface Overwrite {
@@ -32,7 +32,7 @@ function secondClientRole(confirmed: number, skew: number): string | null {
  * Both writes reach every replica, so that the timestamps alone decide. The two are one second apart. With `isMixed`, the
  * first one is stamped by a clock, like the rows that a table had before its writers began to use versions.
  */
-export function overwriteSearch(
+export function createOverwriteSearch(
   cluster: Cluster,
   statement: string,
   isMixed: boolean,
@@ -78,13 +78,13 @@ export function overwriteSearch(
         const client = cluster.nodes.length + before.confirmed;
         const isApplied = row.value === confirmed;
         return [
-          ...broadcast(cluster, client, `x = ${confirmed}, stamp ${timestampOf(before)}`),
+          ...broadcastEvents(cluster, client, `x = ${confirmed}, stamp ${timestampOf(before)}`),
           mark(isApplied ? 'fact' : 'harm', cluster.replicas, `${isApplied ? 'stores' : 'keeps'} x = ${row.value}`),
           message(0, client, ACKNOWLEDGED),
         ];
       },
       board: ({ skew, confirmed, row }) =>
-        clusterBoard(cluster, {
+        buildClusterBoard(cluster, {
           summary: (at) => ({
             facts: cluster.replicas.includes(at)
               ? [
@@ -124,7 +124,7 @@ const timeouts = {
   cut: 'A brief network partition delays the response',
 } as const;
 
-export function incrementSearch(cluster: Cluster, retries: boolean): HarmSearch<Increment, IncrementMove> {
+export function createIncrementSearch(cluster: Cluster, retries: boolean): HarmSearch<Increment, IncrementMove> {
   const faults = Object.keys(timeouts) as (keyof typeof timeouts)[];
   return {
     system: {
@@ -148,7 +148,7 @@ export function incrementSearch(cluster: Cluster, retries: boolean): HarmSearch<
       },
       events: ({ move, after }) => incrementEvents(cluster, move, after),
       board: (state) =>
-        clusterBoard(cluster, {
+        buildClusterBoard(cluster, {
           coordinator: 0,
           summary: () => ({ facts: [{ name: 'count', value: `${state.count}` }] }),
           clients: [
@@ -168,7 +168,7 @@ function incrementEvents(cluster: Cluster, move: IncrementMove, { count }: Incre
   switch (move) {
     case 'send':
       return [
-        ...broadcast(cluster, client, 'add 1'),
+        ...broadcastEvents(cluster, client, 'add 1'),
         mark(count > 1 ? 'harm' : 'fact', cluster.replicas, `count = ${count}`),
       ];
     case 'confirm':
@@ -180,6 +180,6 @@ function incrementEvents(cluster: Cluster, move: IncrementMove, { count }: Incre
     case 'cut':
       return [{ kind: 'network', cuts: [[0, client]] }, timeout, { kind: 'network', cuts: [] }];
     default:
-      return [...briefOutage(0, failureLabels[move]), timeout];
+      return [...briefOutageEvents(0, failureLabels[move]), timeout];
   }
 }

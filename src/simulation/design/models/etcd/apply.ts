@@ -1,7 +1,7 @@
 /** What each step does to an etcd cluster. */
-import { isSleepingLeader, type Fault, type Move } from './moves.ts';
+import { isPausedStaleLeader, type Fault, type Move } from './moves.ts';
 import type { Config } from './settings.ts';
-import { committers, hasWrite, type Member, type State } from './state.ts';
+import { pickCommitQuorum, hasWrite, type Member, type State } from './state.ts';
 
 type Change = (member: Member, node: number) => Partial<Member> | false;
 
@@ -21,7 +21,7 @@ const interrupted = (state: State): State => (state.client === 'waiting' ? { ...
 const withMember = (state: State, node: number, change: Partial<Member>): State =>
   changed(interrupted(state), (_, one) => one === node && change);
 
-export function applyMove(config: Config, state: State, { kind, node }: Move): State {
+export function applyEtcdMove(config: Config, state: State, { kind, node }: Move): State {
   const member = state.members[node] as Member;
   switch (kind) {
     case 'put':
@@ -39,7 +39,7 @@ export function applyMove(config: Config, state: State, { kind, node }: Move): S
     case 'elect':
       return afterElection(state, node);
     case 'return':
-      if (isSleepingLeader(member)) return withMember(state, node, { status: 'up' });
+      if (isPausedStaleLeader(member)) return withMember(state, node, { status: 'up' });
       return withMember(state, node, { status: 'up', isLeader: false, term: state.term });
     case 'abandon':
       return changed(
@@ -102,6 +102,6 @@ function afterFault(config: Config, state: State, fault: Fault, node: number): S
 }
 
 function committed(config: Config, state: State, leader: number): State {
-  const holders = committers(config, state, leader);
+  const holders = pickCommitQuorum(config, state, leader);
   return changed(state, (_, node) => holders.includes(node) && { write: node === leader ? 'applied' : 'stored' });
 }

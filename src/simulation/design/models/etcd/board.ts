@@ -8,7 +8,7 @@ const clientWords = { idle: null, waiting: 'waiting', unsure: 'no response', con
 const troubleWords = { down: 'down', paused: 'paused', cut: 'cut off', wiped: 'disk lost', gone: 'lost' };
 const shownStatus = { up: 'up', cut: 'up', paused: 'paused', down: 'down', wiped: 'down', gone: 'down' } as const;
 
-export function boardOf(config: Config, state: State): BoardState {
+export function buildEtcdBoard(config: Config, state: State): BoardState {
   const { members } = state;
   const client: BoardNode = {
     name: 'Client',

@@ -1,15 +1,15 @@
 /** The steps and the outcomes of an etcd run as sentences. */
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import { zoneName } from '#simulation/design/zones.ts';
 import type { Fault, Move } from './moves.ts';
-import { committers, memberName, votersThat, hasWrite } from './state.ts';
+import { pickCommitQuorum, memberName, findVoters, hasWrite } from './state.ts';
 import type { Config } from './settings.ts';
 import type { Member, State } from './state.ts';
 
-export function sentenceOf(config: Config, { kind, node }: Move, state: State): string {
+export function describeEtcdMove(config: Config, { kind, node }: Move, state: State): string {
   const name = memberName(node);
   const member = state.members[node] as Member;
-  const holders = (): string => listed(committers(config, state, node).map(memberName));
+  const holders = (): string => formatList(pickCommitQuorum(config, state, node).map(memberName));
   switch (kind) {
     case 'put':
       return `The client sets x to 2, and ${name} acknowledges the write once it’s stored on ${holders()}`;
@@ -74,24 +74,25 @@ function faultSentence(config: Config, state: State, fault: Fault, node: number)
   }
 }
 
-export function lossOutcome({ rebuilt }: State): string {
+export function describeEtcdLoss({ rebuilt }: State): string {
   const lost = 'The write was acknowledged, but the cluster no longer has it.';
   if (rebuilt === 'restore') return `${lost} A restore discards everything written after the snapshot.`;
   if (rebuilt === 'force') return `${lost} Forcing a new cluster keeps only what this one member knew to be committed.`;
   return `${lost} Raft relies on members remembering what they’ve stored, but here a member voted after losing data.`;
 }
 
-export function staleOutcome(config: Config, state: State): string {
+export function describeEtcdStaleRead(config: Config, state: State): string {
   const node = state.staleAt ?? 0;
   const { isLeader, term } = state.members[node] as Member;
   const name = memberName(node);
-  if (isLeader && term === state.term) return `The read is stale only because the write is lost. ${lossOutcome(state)}`;
+  if (isLeader && term === state.term)
+    return `The read is stale only because the write is lost. ${describeEtcdLoss(state)}`;
   const why = isLeader ? `${name} has been replaced as the leader` : `${name} hasn’t applied the write yet`;
   return `The read missed an acknowledged write. ${why}, and a serializable read doesn’t check with any other member.`;
 }
 
-export function stopOutcome(config: Config, state: State): string {
-  const left = votersThat(config, state, ({ status }) => status === 'up').length;
+export function describeEtcdOutage(config: Config, state: State): string {
+  const left = findVoters(config, state, ({ status }) => status === 'up').length;
   const learner =
     config.zones.length > config.voters ? ' The learner can’t vote, and promoting it requires a majority.' : '';
   if (config.voters === 1) return `The only voting member is unavailable, so nothing can be written.${learner}`;

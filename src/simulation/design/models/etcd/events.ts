@@ -3,22 +3,22 @@ import {
   ACKNOWLEDGED,
   alert,
   failureLabels,
-  indicesWhere,
+  findIndices,
   lostMessage,
   mark,
   message,
   NETWORK_CHANGE,
   note,
   partition,
-  replication,
+  replicationEvents,
   when,
   type StepEvent,
   type Transition,
 } from '#simulation/design/step-events.ts';
-import { zoneLoss, zoneName } from '#simulation/design/zones.ts';
+import { zoneLossEvents, zoneName } from '#simulation/design/zones.ts';
 import type { Fault, Move } from './moves.ts';
 import type { Config } from './settings.ts';
-import { committers, hasWrite, memberName, type Member, type State } from './state.ts';
+import { pickCommitQuorum, hasWrite, memberName, type Member, type State } from './state.ts';
 
 type Step = Transition<State, Move>;
 
@@ -28,9 +28,9 @@ const isRunning = ({ status }: Member): boolean => status === 'up' || status ===
 
 /** The members that passed the test before the step, and no longer do. */
 const noLonger = ({ before, after }: Step, test: (member: Member) => boolean): readonly number[] =>
-  indicesWhere(before.members, (member, node) => test(member) && !test(memberIn(after, node)));
+  findIndices(before.members, (member, node) => test(member) && !test(memberIn(after, node)));
 
-export const eventsOf = (config: Config, step: Step): readonly StepEvent[] => [
+export const buildEtcdEvents = (config: Config, step: Step): readonly StepEvent[] => [
   ...moveEvents(config, step),
   mark('harm', noLonger(step, hasWrite), 'loses the write'),
 ];
@@ -68,9 +68,9 @@ function commitEvents(config: Config, { before, move: { node }, after }: Step, r
   const value = after.isDoneTwice ? 'x = 3' : 'x = 2';
   return [
     message(config.zones.length, node, request),
-    ...replication(
+    ...replicationEvents(
       node,
-      committers(config, before, node).slice(1),
+      pickCommitQuorum(config, before, node).slice(1),
       value,
       `${value} ${config.hasFsync ? 'on disk' : 'not flushed'}`,
     ),
@@ -113,13 +113,13 @@ const rebuildEvents = (step: Step): readonly StepEvent[] => [
 function faultEvents({ zones }: Config, fault: Fault, node: number): readonly StepEvent[] {
   switch (fault) {
     case 'lostZone':
-      return zoneLoss(zones, node);
+      return zoneLossEvents(zones, node);
     case 'blackout':
       return [
         alert(`${zoneName(node)} loses power`),
         mark(
           'stop',
-          indicesWhere(zones, (zone) => zone === node),
+          findIndices(zones, (zone) => zone === node),
           'down',
         ),
       ];

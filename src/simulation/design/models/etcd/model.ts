@@ -1,19 +1,19 @@
 /** etcd in large steps. Its rules and their sources are in the content, in `designs/etcd.json`. */
 import type { FaultKind } from '#simulation/design/faults.ts';
 import type { DesignModel, DesignSystem, HarmSearch, SettingValues } from '#simulation/design/model.ts';
-import { applyMove } from './apply.ts';
-import { boardOf } from './board.ts';
-import { eventsOf } from './events.ts';
-import { allRetryMoves, allWriteMoves, lastingMoves, worthTrying, type Move } from './moves.ts';
-import { configOf, form, refusal, type Config } from './settings.ts';
-import { firstState, keyOf, workingLeader, type State } from './state.ts';
-import { lossOutcome, sentenceOf, staleOutcome, stopOutcome } from './describe-run.ts';
+import { applyEtcdMove } from './apply.ts';
+import { buildEtcdBoard } from './board.ts';
+import { buildEtcdEvents } from './events.ts';
+import { listEtcdRetryMoves, listEtcdWriteMoves, listEtcdOutageMoves, pruneEtcdMoves, type Move } from './moves.ts';
+import { toEtcdConfig, etcdSettings, validateEtcdSettings, type Config } from './settings.ts';
+import { initialEtcdState, etcdStateKey, findWorkingLeader, type State } from './state.ts';
+import { describeEtcdLoss, describeEtcdMove, describeEtcdStaleRead, describeEtcdOutage } from './describe-run.ts';
 
 const faults: readonly FaultKind[] = ['crash', 'powerLoss', 'lostDisk', 'pause', 'cut', 'lostMessage', 'lostZone'];
 
 export const etcdModel: DesignModel = {
   id: 'etcd',
-  settings: form,
+  settings: etcdSettings,
   faults,
   questions: [
     {
@@ -50,17 +50,17 @@ export const etcdModel: DesignModel = {
       effect: 'cause a stale read',
     },
   ],
-  refusal,
+  refusal: validateEtcdSettings,
   searches,
 };
 
 const isConfirmed = ({ client }: State): boolean => client === 'confirmed';
 
 function searches(settings: SettingValues): Readonly<Record<string, HarmSearch<State, Move>>> {
-  const config = configOf(settings);
-  const oneWrite = prunedSystemWith(config, allWriteMoves);
+  const config = toEtcdConfig(settings);
+  const oneWrite = prunedSystemWith(config, listEtcdWriteMoves);
   const doneTwice: HarmSearch<State, Move> = {
-    system: prunedSystemWith(config, allRetryMoves),
+    system: prunedSystemWith(config, listEtcdRetryMoves),
     isHarmed: ({ isDoneTwice }) => isDoneTwice,
     outcome: () =>
       'The client meant to add 1, but x went from 1 to 3. The first attempt was committed even though it timed out, and etcd can’t tell a retry from a new request.',
@@ -68,39 +68,39 @@ function searches(settings: SettingValues): Readonly<Record<string, HarmSearch<S
   return {
     lostWrite: {
       system: oneWrite,
-      isHarmed: (state) => isConfirmed(state) && state.members[workingLeader(config, state)]?.write === 'missing',
-      outcome: lossOutcome,
+      isHarmed: (state) => isConfirmed(state) && state.members[findWorkingLeader(config, state)]?.write === 'missing',
+      outcome: describeEtcdLoss,
     },
     staleRead: {
       system: oneWrite,
       isHarmed: ({ staleAt }) => staleAt !== null,
-      outcome: (state) => staleOutcome(config, state),
+      outcome: (state) => describeEtcdStaleRead(config, state),
     },
     ...(config.retry !== 'none' && { doneTwice }),
     writesStop: {
-      system: systemWith(config, lastingMoves),
+      system: systemWith(config, listEtcdOutageMoves),
       isHarmed: (_, canReach) => !canReach(isConfirmed),
-      outcome: (state) => stopOutcome(config, state),
+      outcome: (state) => describeEtcdOutage(config, state),
     },
   };
 }
 
-const prunedSystemWith = (config: Config, moves: typeof lastingMoves): DesignSystem<State, Move> => ({
-  ...systemWith(config, (_, state) => worthTrying(config, state, moves(config, state))),
+const prunedSystemWith = (config: Config, moves: typeof listEtcdOutageMoves): DesignSystem<State, Move> => ({
+  ...systemWith(config, (_, state) => pruneEtcdMoves(config, state, moves(config, state))),
   allMoves: (state) => moves(config, state),
 });
 
-function systemWith(config: Config, moves: typeof lastingMoves): DesignSystem<State, Move> {
+function systemWith(config: Config, moves: typeof listEtcdOutageMoves): DesignSystem<State, Move> {
   return {
-    init: () => firstState(config),
+    init: () => initialEtcdState(config),
     moves: (state) => moves(config, state),
-    apply: (state, move) => applyMove(config, state, move),
-    key: (state) => keyOf(config, state),
+    apply: (state, move) => applyEtcdMove(config, state, move),
+    key: (state) => etcdStateKey(config, state),
     faultOf: ({ kind }) => (kind === 'blackout' ? 'powerLoss' : (faults.find((fault) => fault === kind) ?? null)),
     isRepair: ({ kind }) => ['return', 'abandon', 'restore', 'force'].includes(kind),
     hasSucceeded: isConfirmed,
-    sentence: (move, state) => sentenceOf(config, move, state),
-    board: (state) => boardOf(config, state),
-    events: (step) => eventsOf(config, step),
+    sentence: (move, state) => describeEtcdMove(config, move, state),
+    board: (state) => buildEtcdBoard(config, state),
+    events: (step) => buildEtcdEvents(config, step),
   };
 }

@@ -1,9 +1,9 @@
 /** What can be set in the etcd model. */
-import type { Setting, SettingValues } from '#simulation/design/model.ts';
+import type { DesignSetting, SettingValues } from '#simulation/design/model.ts';
 import { fixedSetting } from '#simulation/design/model-settings.ts';
-import { zoneOfEachServer, zonesSetting } from '#simulation/design/zones.ts';
+import { parseZonePlacement, zonesSetting } from '#simulation/design/zones.ts';
 
-export const form: readonly Setting[] = [
+export const etcdSettings: readonly DesignSetting[] = [
   fixedSetting({ id: 'members', label: 'Voting members' }, '3', [['1'], ['2'], ['3'], ['4'], ['5'], ['6'], ['7']]),
   zonesSetting(({ members }) => Number(members)),
   fixedSetting(
@@ -54,7 +54,7 @@ export const form: readonly Setting[] = [
   ]),
 ];
 
-export const refusal = ({ consistency, reads }: SettingValues): string | null =>
+export const validateEtcdSettings = ({ consistency, reads }: SettingValues): string | null =>
   consistency === 'linearizable' && reads === 'learner'
     ? 'A learner rejects linearizable reads. It serves only serializable reads and its own status.'
     : null;
@@ -71,9 +71,9 @@ export interface Config {
   readonly retry: string;
 }
 
-export function configOf(settings: SettingValues): Config {
+export function toEtcdConfig(settings: SettingValues): Config {
   const { zones = '1', learners, consistency, reads = 'any', repair = '', retry = '' } = settings;
-  const voterZones = zoneOfEachServer(zones);
+  const voterZones = parseZonePlacement(zones);
   return {
     zones: learners === '1' ? [...voterZones, Math.max(...voterZones)] : voterZones,
     voters: voterZones.length,

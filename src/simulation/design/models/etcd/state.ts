@@ -25,7 +25,7 @@ export interface State {
   readonly rebuilt: 'restore' | 'force' | null;
 }
 
-export const firstState = ({ zones }: Config): State => ({
+export const initialEtcdState = ({ zones }: Config): State => ({
   members: zones.map((_, node) => ({ status: 'up', isLeader: node === 0, term: 1, write: 'missing' })),
   term: 1,
   client: 'idle',
@@ -40,23 +40,23 @@ export const hasWrite = ({ write }: Member): boolean => write === 'stored' || wr
 export const memberName = (node: number): string => 'ABCDEFGH'.charAt(node);
 
 /** The voting members that pass the test. */
-export function votersThat(config: Config, state: State, test: (member: Member) => boolean): number[] {
+export function findVoters(config: Config, state: State, test: (member: Member) => boolean): number[] {
   const found: number[] = [];
   for (let node = 0; node < config.voters; node++) if (test(state.members[node] as Member)) found.push(node);
   return found;
 }
 
 /** The leader that a majority would still answer, because none of them is in a later term. Otherwise -1. */
-export function workingLeader(config: Config, state: State): number {
+export function findWorkingLeader(config: Config, state: State): number {
   const isFollowed = (leader: Member): boolean =>
     state.rebuilt !== null ||
-    votersThat(config, state, ({ status, term }) => status === 'up' && term <= leader.term).length >= config.majority;
+    findVoters(config, state, ({ status, term }) => status === 'up' && term <= leader.term).length >= config.majority;
   return state.members.findIndex((one) => one.isLeader && one.status === 'up' && isFollowed(one));
 }
 
 /** The bare majority that commits a write. It is as close to the leader's zone as it can be, which is the worst case. */
-export function committers(config: Config, state: State, leader: number): readonly number[] {
-  const others = votersThat(config, state, ({ status }) => status === 'up').filter((node) => node !== leader);
+export function pickCommitQuorum(config: Config, state: State, leader: number): readonly number[] {
+  const others = findVoters(config, state, ({ status }) => status === 'up').filter((node) => node !== leader);
   return [leader, ...others].slice(0, config.majority);
 }
 
@@ -64,14 +64,14 @@ export function committers(config: Config, state: State, leader: number): readon
  * Members with the same code are interchangeable. It makes no difference why a member is away, unless it is a leader
  * that has missed the write. Zones make none either, because a zone is only lost as the first fault.
  */
-export function memberCode(state: State, { status, isLeader, term, write }: Member): string {
+export function memberKey(state: State, { status, isLeader, term, write }: Member): string {
   if (status === 'gone' || status === 'wiped') return status;
   if (status !== 'up' && !(isLeader && write === 'missing')) return write;
   return `${status}${write}${isLeader ? 'L' : ''}${term === state.term ? '' : 'O'}`;
 }
 
-export function keyOf({ voters }: Config, state: State): string {
-  const codes = state.members.map((member) => memberCode(state, member));
+export function etcdStateKey({ voters }: Config, state: State): string {
+  const codes = state.members.map((member) => memberKey(state, member));
   const { term, client, isDoneTwice, staleAt, isAbandoned, rebuilt } = state;
   const learner = codes.splice(voters).join();
   return `${codes.sort().join()} ${learner} ${term === 1}${client}${isDoneTwice}${staleAt !== null}${isAbandoned}${rebuilt}`;

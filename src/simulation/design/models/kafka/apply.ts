@@ -1,20 +1,20 @@
 /** What each move does to a Kafka partition. */
-import type { Failure, Focus, Move } from './moves.ts';
+import type { BrokerFailure, KafkaSearchFocus, Move } from './moves.ts';
 import type { Config } from './settings.ts';
 import {
   brokerAt,
-  brokersWhere,
+  findBrokers,
   inSyncSet,
-  isServed,
+  isVisibleToConsumers,
   reachesController,
   withBrokers,
-  type Election,
+  type ElectionKind,
   type State,
 } from './state.ts';
 
 const failed = { isDown: true, isCut: false, isDeposed: false };
 
-export function apply(config: Config, focus: Focus, state: State, move: Move): State {
+export function applyKafkaMove(config: Config, focus: KafkaSearchFocus, state: State, move: Move): State {
   switch (move.kind) {
     case 'send':
       return afterSending(config, state);
@@ -31,7 +31,7 @@ export function apply(config: Config, focus: Focus, state: State, move: Move): S
     case 'read':
       return { ...state, missedAt: move.at };
     case 'fence':
-      return afterFencing(config, state, move.at);
+      return fenceBroker(config, state, move.at);
     case 'elect':
       return afterElection(config, state, move.at, move.by);
     case 'restart':
@@ -63,18 +63,18 @@ function afterSending(config: Config, state: State): State {
   return { ...next, producer: config.acks === '0' ? 'confirmed' : 'waiting' };
 }
 
-function afterRejoining(config: Config, focus: Focus, state: State, at: number): State {
-  const isVisible = focus === 'read' && isServed(config, state);
+function afterRejoining(config: Config, focus: KafkaSearchFocus, state: State, at: number): State {
+  const isVisible = focus === 'read' && isVisibleToConsumers(config, state);
   return { ...afterJoining(config, caughtUp(state, [at]), at), isVisible };
 }
 
-function afterFailure(config: Config, state: State, at: number, failure: Failure): State {
+function afterFailure(config: Config, state: State, at: number, failure: BrokerFailure): State {
   const keepsLog = failure === 'crash' || (failure === 'powerLoss' && config.flushes);
   const copies = keepsLog ? brokerAt(state, at).copies : 0;
   return withBrokers(state, [at], { ...failed, isWiped: failure === 'lostDisk', copies });
 }
 
-function afterLostZone(config: Config, focus: Focus, state: State, brokers: readonly number[]): State {
+function afterLostZone(config: Config, focus: KafkaSearchFocus, state: State, brokers: readonly number[]): State {
   const next = withBrokers(state, brokers, { ...failed, isWiped: true, copies: 0 });
   if (focus !== 'outage') return next;
   const lostZone = config.zones[brokers[0] ?? 0];
@@ -87,12 +87,12 @@ function afterLostZone(config: Config, focus: Focus, state: State, brokers: read
 const healed = (state: State): State =>
   withBrokers(
     state,
-    brokersWhere(state, (broker) => !reachesController(broker)),
+    findBrokers(state, (broker) => !reachesController(broker)),
     { isCut: false, isDeposed: false },
   );
 
 /** Below `min.insync.replicas` nothing more is committed, so a broker that leaves then has every committed record. */
-export function afterFencing(config: Config, state: State, at: number): State {
+export function fenceBroker(config: Config, state: State, at: number): State {
   const left = inSyncSet(state).length - 1;
   const isEligible = left < (config.tracksEligible ? config.minInSync : 1);
   const next = withBrokers(state, [at], {
@@ -109,7 +109,7 @@ function afterJoining(config: Config, state: State, at: number): State {
   return inSyncSet(next).length < config.minInSync ? next : withoutEligible(next);
 }
 
-function afterElection(config: Config, state: State, at: number, by: Election): State {
+function afterElection(config: Config, state: State, at: number, by: ElectionKind): State {
   const next = afterJoining(config, { ...state, leader: at, lastLeader: null }, at);
   return by === 'unclean' ? withoutEligible(next) : next;
 }
@@ -117,6 +117,6 @@ function afterElection(config: Config, state: State, at: number, by: Election): 
 const withoutEligible = (state: State): State =>
   withBrokers(
     state,
-    brokersWhere(state, ({ standing }) => standing === 'eligible'),
+    findBrokers(state, ({ standing }) => standing === 'eligible'),
     { standing: 'out' },
   );

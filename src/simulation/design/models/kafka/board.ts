@@ -1,21 +1,21 @@
 /** What the nodes of the Kafka model hold. */
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { zoneName } from '#simulation/design/zones.ts';
-import { controllerCount, controllersDown } from './controllers.ts';
-import type { Focus } from './moves.ts';
+import { controllerCount, countControllersDown } from './controllers.ts';
+import type { KafkaSearchFocus } from './moves.ts';
 import type { Config } from './settings.ts';
-import { brokersWhere, type Broker, type State } from './state.ts';
-import { name } from './describe-run.ts';
+import { findBrokers, type Broker, type State } from './state.ts';
+import { brokerName } from './describe-run.ts';
 
 const producerRoles = { idle: null, waiting: 'waiting', unsure: 'no response', confirmed: 'got an ack' } as const;
 
-export function board(config: Config, focus: Focus, client: string, state: State): BoardState {
+export function buildKafkaBoard(config: Config, focus: KafkaSearchFocus, client: string, state: State): BoardState {
   const nodes = state.brokers.map((broker, at): BoardNode => {
     const { copies, isDown, isCut } = broker;
     const cells = Array.from({ length: copies }, () => ({ text: 'record' }));
-    const role = at === state.leader ? 'leader' : standingOf(config, broker);
+    const role = at === state.leader ? 'leader' : formatIsrStatus(config, broker);
     return {
-      name: name(at),
+      name: brokerName(at),
       zone: zoneName(config.zones[at] ?? 0),
       status: isDown ? 'down' : 'up',
       role: isDown ? null : role,
@@ -29,14 +29,14 @@ export function board(config: Config, focus: Focus, client: string, state: State
   });
   if (focus === 'outage') {
     const count = controllerCount(config.controllers);
-    const role = `${count - controllersDown(config.controllers, state)} of ${count} up`;
+    const role = `${count - countControllersDown(config.controllers, state)} of ${count} up`;
     nodes.push({ name: 'Controllers', status: 'up', role, troubles: [], summary: {} });
   }
   const isAssumed = config.acks === '0' && state.producer === 'confirmed';
   nodes.push(clientNode(client, isAssumed ? 'assumes success' : producerRoles[state.producer]));
   if (focus === 'read') nodes.push(clientNode('Consumer', state.missedAt === null ? null : 'got no record'));
-  const cutOff = brokersWhere(state, ({ isCut }) => isCut);
-  const rest = brokersWhere(state, ({ isCut }) => !isCut);
+  const cutOff = findBrokers(state, ({ isCut }) => isCut);
+  const rest = findBrokers(state, ({ isCut }) => !isCut);
   return {
     nodes,
     cuts: cutOff.flatMap((one) => rest.map((other) => [one, other] as const)),
@@ -45,9 +45,10 @@ export function board(config: Config, focus: Focus, client: string, state: State
 }
 
 /** The node of the client that writes. The consumer of a stale read comes after it. */
-export const clientOf = ({ zones }: Config, focus: Focus): number => zones.length + Number(focus === 'outage');
+export const getClientNodeIndex = ({ zones }: Config, focus: KafkaSearchFocus): number =>
+  zones.length + Number(focus === 'outage');
 
-export const standingOf = ({ tracksEligible }: Config, { standing }: Broker): string =>
+export const formatIsrStatus = ({ tracksEligible }: Config, { standing }: Broker): string =>
   ({ inSync: 'in sync', eligible: tracksEligible ? 'eligible' : 'last in sync', out: 'out of sync' })[standing];
 
 const clientNode = (title: string, role: string | null): BoardNode => ({

@@ -1,7 +1,7 @@
 /** Where Kafka's controllers stand. */
 import type { SettingValues } from '#simulation/design/model.ts';
 
-export interface Controllers {
+export interface ControllerPlacement {
   /** The brokers of the partition that are controllers too. Some partition usually lies on exactly those. */
   readonly onBrokers: readonly number[];
   /** The zone of each controller that holds no replica of the partition. */
@@ -9,10 +9,10 @@ export interface Controllers {
 }
 
 /** `zones` has the zone of each broker. */
-export function placedControllers(
+export function placeControllers(
   { controllers, controllerZones }: SettingValues,
   zones: readonly number[],
-): Controllers {
+): ControllerPlacement {
   if (controllers === 'few') return { onBrokers: [0], elsewhere: [] };
   if (controllers === 'five') return { onBrokers: [], elsewhere: [0, 0, 1, 1, 2] };
   const isSpread = controllerZones === 'spread';

@@ -1,11 +1,12 @@
 /** Whether enough of Kafka's controllers are up to elect a leader or change the in-sync set. */
-import type { Controllers } from './controller-placement.ts';
+import type { ControllerPlacement } from './controller-placement.ts';
 import { brokerAt, type State } from './state.ts';
 
-export const controllerCount = ({ onBrokers, elsewhere }: Controllers): number => onBrokers.length + elsewhere.length;
+export const controllerCount = ({ onBrokers, elsewhere }: ControllerPlacement): number =>
+  onBrokers.length + elsewhere.length;
 
-export const controllersDown = ({ onBrokers }: Controllers, state: State): number =>
+export const countControllersDown = ({ onBrokers }: ControllerPlacement, state: State): number =>
   onBrokers.filter((at) => brokerAt(state, at).isDown).length + state.downControllers.length;
 
-export const hasMajority = (controllers: Controllers, state: State): boolean =>
-  controllersDown(controllers, state) * 2 < controllerCount(controllers);
+export const hasControllerMajority = (controllers: ControllerPlacement, state: State): boolean =>
+  countControllersDown(controllers, state) * 2 < controllerCount(controllers);

@@ -1,17 +1,17 @@
 /** How the runs of the Kafka model are told. */
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import { zoneName } from '#simulation/design/zones.ts';
-import { afterFencing } from './apply.ts';
-import { controllerCount, controllersDown } from './controllers.ts';
-import type { Failure, Move } from './moves.ts';
-import { brokerAt, brokersWhere, inSyncSet, silentBrokers, type Election, type State } from './state.ts';
+import { fenceBroker } from './apply.ts';
+import { controllerCount, countControllersDown } from './controllers.ts';
+import type { BrokerFailure, Move } from './moves.ts';
+import { brokerAt, findBrokers, inSyncSet, findSilentBrokers, type ElectionKind, type State } from './state.ts';
 import type { Config } from './settings.ts';
 
-export const name = (at: number | null): string => 'ABCDE'.charAt(at ?? 0);
-export const names = (brokers: readonly number[]): string => listed(brokers.map(name));
+export const brokerName = (at: number | null): string => 'ABCDE'.charAt(at ?? 0);
+export const formatBrokerNames = (brokers: readonly number[]): string => formatList(brokers.map(brokerName));
 
-export function sentence(config: Config, move: Move, state: State): string {
-  const leader = name(state.leader);
+export function describeKafkaMove(config: Config, move: Move, state: State): string {
+  const leader = brokerName(state.leader);
   switch (move.kind) {
     case 'send':
       return sendSentence(config, state);
@@ -24,13 +24,13 @@ export function sentence(config: Config, move: Move, state: State): string {
     case 'fetch':
       return fetchSentence(state, move.brokers);
     case 'rejoin':
-      return `${name(move.at)} reconciles its log with ${leader}’s and rejoins the in-sync set`;
+      return `${brokerName(move.at)} reconciles its log with ${leader}’s and rejoins the in-sync set`;
     case 'read':
-      return `A consumer fetches from ${name(move.at)} and doesn’t get the record`;
+      return `A consumer fetches from ${brokerName(move.at)} and doesn’t get the record`;
     case 'fence':
-      return `The controller misses ${name(move.at)}’s heartbeats and ${fencing(config, state, move.at)}`;
+      return `The controller misses ${brokerName(move.at)}’s heartbeats and ${fencing(config, state, move.at)}`;
     case 'elect':
-      return `The controller makes ${name(move.at)} the leader, ${electionReason(config, move.by)}`;
+      return `The controller makes ${brokerName(move.at)} the leader, ${electionReason(config, move.by)}`;
     case 'controllerFails':
       return `${state.downControllers.length > 0 ? 'Another' : 'A'} controller ${failureWords[move.by]}`;
     case 'restart':
@@ -51,7 +51,7 @@ export function sentence(config: Config, move: Move, state: State): string {
 const leaderHasRecord = (state: State): boolean => brokerAt(state, state.leader ?? 0).copies > 0;
 
 function sendSentence(config: Config, state: State): string {
-  const leader = name(state.leader);
+  const leader = brokerName(state.leader);
   if (config.acks === '0') return `The producer sends a record to the leader, ${leader}, and counts it as written`;
   if (state.producer === 'idle') return `The producer sends a record, and the leader, ${leader}, appends it`;
   const retry = `The producer retries after getting no response, and ${leader}`;
@@ -61,7 +61,7 @@ function sendSentence(config: Config, state: State): string {
 }
 
 function confirmSentence(config: Config, state: State): string {
-  const confirmation = `${name(state.leader)} acknowledges the record`;
+  const confirmation = `${brokerName(state.leader)} acknowledges the record`;
   if (config.acks === '1') return `${confirmation} without waiting for any follower`;
   if (inSyncSet(state).length === 1) return `${confirmation}, because it’s the only in-sync replica`;
   return `${confirmation}, because every in-sync replica has it`;
@@ -69,12 +69,12 @@ function confirmSentence(config: Config, state: State): string {
 
 function fetchSentence(state: State, followers: readonly number[]): string {
   if (!leaderHasRecord(state)) {
-    return `The record is truncated on ${names(followers)}, because the leader doesn’t have it`;
+    return `The record is truncated on ${formatBrokerNames(followers)}, because the leader doesn’t have it`;
   }
-  return `${names(followers)} ${followers.length === 1 ? 'fetches' : 'fetch'} the record from ${name(state.leader)}`;
+  return `${formatBrokerNames(followers)} ${followers.length === 1 ? 'fetches' : 'fetch'} the record from ${brokerName(state.leader)}`;
 }
 
-function electionReason({ tracksEligible }: Config, election: Election): string {
+function electionReason({ tracksEligible }: Config, election: ElectionKind): string {
   switch (election) {
     case 'inSync':
       return 'because it’s in the in-sync set';
@@ -89,21 +89,21 @@ function electionReason({ tracksEligible }: Config, election: Election): string 
 
 function restartSentence(config: Config, state: State, at: number): string {
   const { isWiped, copies, standing } = brokerAt(state, at);
-  let words = `${name(at)} restarts`;
+  let words = `${brokerName(at)} restarts`;
   if (isWiped) words += ' with an empty volume';
   else if (state.producer === 'confirmed' && copies === 0) words += ' without the record';
   if (config.tracksEligible && standing === 'eligible') words += ', and its unclean shutdown makes it ineligible';
   return words;
 }
 
-const failureWords: Readonly<Record<Failure, string>> = {
+const failureWords: Readonly<Record<BrokerFailure, string>> = {
   crash: 'crashes',
   powerLoss: 'loses power',
   lostDisk: 'fails and loses its disk',
 };
 
-function failureSentence(config: Config, state: State, at: number, failure: Failure): string {
-  const words = `${name(at)} ${failureWords[failure]}`;
+function failureSentence(config: Config, state: State, at: number, failure: BrokerFailure): string {
+  const words = `${brokerName(at)} ${failureWords[failure]}`;
   if (failure === 'lostDisk' || brokerAt(state, at).copies === 0) return words;
   if (failure === 'crash') return `${words}, but its machine keeps the record`;
   if (config.flushes) return `${words} with the record on its disk`;
@@ -111,56 +111,56 @@ function failureSentence(config: Config, state: State, at: number, failure: Fail
 }
 
 const lostZoneSentence = ({ zones }: Config, brokers: readonly number[]): string =>
-  `${zoneName(zones[brokers[0] ?? 0] ?? 0)} is lost, along with ${names(brokers)}`;
+  `${zoneName(zones[brokers[0] ?? 0] ?? 0)} is lost, along with ${formatBrokerNames(brokers)}`;
 
 function cutSentence(state: State, cutOff: readonly number[]): string {
-  const others = brokersWhere(state, ({ isDown }, at) => !isDown && !cutOff.includes(at));
+  const others = findBrokers(state, ({ isDown }, at) => !isDown && !cutOff.includes(at));
   const subject = state.brokers.some(({ isCut }) => isCut)
     ? 'That network partition heals, but a new one'
     : 'A network partition';
-  return `${subject} separates ${names(cutOff)} from ${listed([...others.map(name), 'the controller'])}`;
+  return `${subject} separates ${formatBrokerNames(cutOff)} from ${formatList([...others.map(brokerName), 'the controller'])}`;
 }
 
 function fencing(config: Config, state: State, at: number): string {
-  const next = afterFencing(config, state, at);
+  const next = fenceBroker(config, state, at);
   const left = inSyncSet(next);
   if (left.length === 0) return 'takes the topic partition offline, because no other replica is in sync';
   const isEligible = brokerAt(next, at).standing === 'eligible';
-  return `shrinks the in-sync set to ${names(left)}${isEligible ? `, but keeps ${name(at)} as an eligible leader` : ''}`;
+  return `shrinks the in-sync set to ${formatBrokerNames(left)}${isEligible ? `, but keeps ${brokerName(at)} as an eligible leader` : ''}`;
 }
 
-export function lossOutcome(state: State): string {
-  const holders = brokersWhere(state, ({ copies }) => copies > 0);
+export function describeKafkaLoss(state: State): string {
+  const holders = findBrokers(state, ({ copies }) => copies > 0);
   if (holders.length === 0) return 'The producer counts the record as written, but no broker has it.';
-  return `The record was acknowledged, but the leader, ${name(state.leader)}, doesn’t have it. Followers truncate their logs to match the leader’s, so it will be deleted from ${names(holders)} too.`;
+  return `The record was acknowledged, but the leader, ${brokerName(state.leader)}, doesn’t have it. Followers truncate their logs to match the leader’s, so it will be deleted from ${formatBrokerNames(holders)} too.`;
 }
 
-export function readOutcome(state: State): string {
+export function describeKafkaStaleRead(state: State): string {
   const at = state.missedAt ?? 0;
   if (brokerAt(state, at).isCut) {
-    return `The record was acknowledged, but ${name(at)} doesn’t know that it’s no longer the leader. The consumer will get the record once it finds the new leader.`;
+    return `The record was acknowledged, but ${brokerName(at)} doesn’t know that it’s no longer the leader. The consumer will get the record once it finds the new leader.`;
   }
   const delay =
     at === state.leader
       ? 'only moves past a record once the leader has seen every in-sync replica fetch it'
       : 'advances later on a follower than on the leader';
-  return `The record was acknowledged, but ${name(at)} only serves records below its high watermark, which ${delay}. Unless the record is lost, a later fetch will return it.`;
+  return `The record was acknowledged, but ${brokerName(at)} only serves records below its high watermark, which ${delay}. Unless the record is lost, a later fetch will return it.`;
 }
 
 /** `isForConsumers` says what the stop means for a consumer group instead of a producer. */
-export function stopOutcome(config: Config, state: State, isForConsumers: boolean): string {
+export function describeKafkaOutage(config: Config, state: State, isForConsumers: boolean): string {
   const effect = isForConsumers ? effectOnConsumers(config) : 'no records are acknowledged';
   const partition = config.topic === 'own' ? 'the topic partition' : 'the group’s partition of __consumer_offsets';
   if (state.brokers.every(({ isDown }) => isDown)) {
     return `${config.zones.length === 1 ? 'The only' : 'Every'} replica of ${partition} is down, so ${effect} until a broker returns.`;
   }
-  if (silentBrokers(state).length > 0 || (state.leader === null && inSyncSet(state).length > 0)) {
+  if (findSilentBrokers(state).length > 0 || (state.leader === null && inSyncSet(state).length > 0)) {
     return `${lostMajority(config, state)} The cluster can’t elect a leader for ${partition} or shrink its in-sync set, so ${effect} until a server returns.`;
   }
   if (state.leader === null) {
     return `None of the remaining brokers is allowed to lead ${partition}, so ${effect} until a broker that can lead it returns.`;
   }
-  return `The in-sync set of ${partition} has shrunk to ${names(inSyncSet(state))}, but min.insync.replicas requires ${config.minInSync}, so ${effect} until another replica has caught up.`;
+  return `The in-sync set of ${partition} has shrunk to ${formatBrokerNames(inSyncSet(state))}, but min.insync.replicas requires ${config.minInSync}, so ${effect} until another replica has caught up.`;
 }
 
 const effectOnConsumers = ({ topic }: Config): string =>
@@ -170,7 +170,7 @@ function lostMajority({ controllers }: Config, state: State): string {
   const count = controllerCount(controllers);
   const combined = controllers.onBrokers.filter((at) => brokerAt(state, at).isDown);
   if (count === 1) {
-    return `${names(combined)} was also a controller, and a cluster with only one or two controllers can’t afford to lose any.`;
+    return `${formatBrokerNames(combined)} was also a controller, and a cluster with only one or two controllers can’t afford to lose any.`;
   }
-  return `Of the ${count} controllers, ${controllersDown(controllers, state)} are down${combined.length > 0 ? `, including ${names(combined)}` : ''}.`;
+  return `Of the ${count} controllers, ${countControllersDown(controllers, state)} are down${combined.length > 0 ? `, including ${formatBrokerNames(combined)}` : ''}.`;
 }

@@ -12,18 +12,18 @@ import {
   type StepEvent,
   type Transition,
 } from '#simulation/design/step-events.ts';
-import { zoneLoss } from '#simulation/design/zones.ts';
-import { clientOf, standingOf } from './board.ts';
-import type { Focus, Move } from './moves.ts';
+import { zoneLossEvents } from '#simulation/design/zones.ts';
+import { getClientNodeIndex, formatIsrStatus } from './board.ts';
+import type { KafkaSearchFocus, Move } from './moves.ts';
 import type { Config } from './settings.ts';
-import { brokerAt, brokersWhere, type State } from './state.ts';
-import { names } from './describe-run.ts';
+import { brokerAt, findBrokers, type State } from './state.ts';
+import { formatBrokerNames } from './describe-run.ts';
 
 type Step = Transition<State, Move>;
 
-export function eventsOf(config: Config, focus: Focus, step: Step): readonly StepEvent[] {
-  const emptied = brokersWhere(step.after, ({ copies }, at) => copies === 0 && brokerAt(step.before, at).copies > 0);
-  return [...moveEvents(config, clientOf(config, focus), step), mark('harm', emptied, 'loses the record')];
+export function buildKafkaEvents(config: Config, focus: KafkaSearchFocus, step: Step): readonly StepEvent[] {
+  const emptied = findBrokers(step.after, ({ copies }, at) => copies === 0 && brokerAt(step.before, at).copies > 0);
+  return [...moveEvents(config, getClientNodeIndex(config, focus), step), mark('harm', emptied, 'loses the record')];
 }
 
 function moveEvents(config: Config, client: number, step: Step): readonly StepEvent[] {
@@ -56,7 +56,7 @@ function moveEvents(config: Config, client: number, step: Step): readonly StepEv
       ];
     }
     case 'fence':
-      return [mark('fact', move.at, `fenced, ${standingOf(config, brokerAt(after, move.at))}`)];
+      return [mark('fact', move.at, `fenced, ${formatIsrStatus(config, brokerAt(after, move.at))}`)];
     case 'elect': {
       const isLacking = after.producer === 'confirmed' && brokerAt(after, move.at).copies === 0;
       return [
@@ -70,15 +70,15 @@ function moveEvents(config: Config, client: number, step: Step): readonly StepEv
     case 'controllerFails':
       return [alert(`a controller ${failureLabels[move.by]}`)];
     case 'lostZone':
-      return zoneLoss(config.zones, config.zones[move.brokers[0] ?? 0] ?? 0);
+      return zoneLossEvents(config.zones, config.zones[move.brokers[0] ?? 0] ?? 0);
     case 'cut':
-      return [partition(names(move.brokers))];
+      return [partition(formatBrokerNames(move.brokers))];
     case 'heal':
       return [
         NETWORK_CHANGE,
         mark(
           'fact',
-          brokersWhere(before, ({ isCut }) => isCut),
+          findBrokers(before, ({ isCut }) => isCut),
           'reaches controller',
         ),
       ];

@@ -1,20 +1,26 @@
 /** One record in one partition of a Kafka topic, with the controllers and the offsets topic that it depends on. */
 import type { DesignModel, DesignSystem, HarmSearch } from '#simulation/design/model.ts';
 import { keyByZone } from '#simulation/design/zones.ts';
-import { apply } from './apply.ts';
-import { board } from './board.ts';
-import { eventsOf } from './events.ts';
-import type { Controllers } from './controller-placement.ts';
-import { allMovesOf, faultOf, movesOf, type Focus, type Move } from './moves.ts';
-import { configOf, consumersConfigOf, form, refusal, type Config } from './settings.ts';
+import { applyKafkaMove } from './apply.ts';
+import { buildKafkaBoard } from './board.ts';
+import { buildKafkaEvents } from './events.ts';
+import type { ControllerPlacement } from './controller-placement.ts';
+import {
+  listAllKafkaMoves,
+  getKafkaFaultKind,
+  listPrunedKafkaMoves,
+  type KafkaSearchFocus,
+  type Move,
+} from './moves.ts';
+import { toKafkaConfig, toConsumerGroupConfig, kafkaSettings, validateKafkaSettings, type Config } from './settings.ts';
 import { brokerAt, reachesController, type State } from './state.ts';
-import { lossOutcome, readOutcome, sentence, stopOutcome } from './describe-run.ts';
+import { describeKafkaLoss, describeKafkaStaleRead, describeKafkaMove, describeKafkaOutage } from './describe-run.ts';
 
 type Search = HarmSearch<State, Move>;
 
 export const kafkaModel: DesignModel = {
   id: 'kafka',
-  settings: form,
+  settings: kafkaSettings,
   faults: ['crash', 'powerLoss', 'lostDisk', 'cut', 'lostMessage', 'lostZone'],
   questions: [
     {
@@ -70,17 +76,17 @@ export const kafkaModel: DesignModel = {
       isTradeOff: true,
     },
   ],
-  refusal,
+  refusal: validateKafkaSettings,
   searches: (settings) => {
-    const config = configOf(settings);
+    const config = toKafkaConfig(settings);
     return {
-      lostWrite: { system: systemFor(config, 'loss'), isHarmed: isLost, outcome: lossOutcome },
+      lostWrite: { system: systemFor(config, 'loss'), isHarmed: isLost, outcome: describeKafkaLoss },
       // With acks=0, no broker confirms anything.
       ...(config.acks !== '0' && {
         staleRead: {
           system: systemFor(config, 'read'),
           isHarmed: ({ missedAt }) => missedAt !== null,
-          outcome: readOutcome,
+          outcome: describeKafkaStaleRead,
         } satisfies Search,
       }),
       doneTwice: {
@@ -90,7 +96,7 @@ export const kafkaModel: DesignModel = {
           'The log contains the record twice, so consumers will get it twice. Without idempotence, the leader can’t tell a retry from a new record.',
       } satisfies Search,
       writesStop: stopSearch(config, 'outage', 'Producer'),
-      consumersStop: stopSearch(consumersConfigOf(settings), 'outage', 'Consumer'),
+      consumersStop: stopSearch(toConsumerGroupConfig(settings), 'outage', 'Consumer'),
       splitStops: stopSearch(config, 'split', 'Producer'),
     };
   },
@@ -102,7 +108,7 @@ function isLost(state: State): boolean {
   return (leader?.copies === 0 && reachesController(leader)) || state.brokers.every(({ copies }) => copies === 0);
 }
 
-function stopSearch(config: Config, focus: Focus, client: 'Producer' | 'Consumer'): Search {
+function stopSearch(config: Config, focus: KafkaSearchFocus, client: 'Producer' | 'Consumer'): Search {
   // Duplicates make no difference to an outage.
   const system = systemFor({ ...config, isIdempotent: true }, focus, client);
   return {
@@ -110,12 +116,12 @@ function stopSearch(config: Config, focus: Focus, client: 'Producer' | 'Consumer
     // The run goes on until the controller has reacted, so that the board shows why the work has stopped.
     isHarmed: (state, canReach) =>
       !canReach(system.hasSucceeded) && system.moves(state).every(({ kind }) => kind !== 'fence' && kind !== 'elect'),
-    outcome: (state) => stopOutcome(config, state, client === 'Consumer'),
+    outcome: (state) => describeKafkaOutage(config, state, client === 'Consumer'),
   };
 }
 
-function systemFor(config: Config, focus: Focus, client = 'Producer'): DesignSystem<State, Move> {
-  const { onBrokers, elsewhere }: Controllers =
+function systemFor(config: Config, focus: KafkaSearchFocus, client = 'Producer'): DesignSystem<State, Move> {
+  const { onBrokers, elsewhere }: ControllerPlacement =
     focus === 'outage' ? config.controllers : { onBrokers: [], elsewhere: [] };
   const allZones = [...config.zones, ...elsewhere];
   const leaderLetter = (state: State, at: number, isDeposed: boolean): string => {
@@ -148,17 +154,17 @@ function systemFor(config: Config, focus: Focus, client = 'Producer'): DesignSys
       isVisible: false,
       missedAt: null,
     }),
-    moves: (state) => movesOf(config, focus, state),
-    allMoves: (state) => allMovesOf(config, focus, state),
-    apply: (state, move) => apply(config, focus, state, move),
+    moves: (state) => listPrunedKafkaMoves(config, focus, state),
+    allMoves: (state) => listAllKafkaMoves(config, focus, state),
+    apply: (state, move) => applyKafkaMove(config, focus, state, move),
     key: (state) => keyOf(state, allZones),
     keyWithoutZones: (state) => keyOf(state),
-    faultOf,
+    faultOf: getKafkaFaultKind,
     isRepair: ({ kind }) => kind === 'restart' || kind === 'heal',
     hasSucceeded: ({ producer }) => producer === 'confirmed',
-    sentence: (move, state) => sentence(config, move, state),
-    board: (state) => board(config, focus, client, state),
-    events: (step) => eventsOf(config, focus, step),
+    sentence: (move, state) => describeKafkaMove(config, move, state),
+    board: (state) => buildKafkaBoard(config, focus, client, state),
+    events: (step) => buildKafkaEvents(config, focus, step),
   };
 }
 

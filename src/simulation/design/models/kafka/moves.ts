@@ -2,43 +2,43 @@
 import type { FaultKind } from '#simulation/design/faults.ts';
 import {
   brokerAt,
-  brokersWhere,
+  findBrokers,
   inSyncSet,
-  isServed,
-  leaderCandidates,
-  silentBrokers,
-  type Election,
+  isVisibleToConsumers,
+  findLeaderCandidates,
+  findSilentBrokers,
+  type ElectionKind,
   type State,
 } from './state.ts';
-import { hasMajority } from './controllers.ts';
+import { hasControllerMajority } from './controllers.ts';
 import type { Config } from './settings.ts';
 
-export type Failure = 'crash' | 'powerLoss' | 'lostDisk';
+export type BrokerFailure = 'crash' | 'powerLoss' | 'lostDisk';
 
 export type Move =
   | { readonly kind: 'send' | 'lostRecord' | 'confirm' | 'lostReply' | 'heal' }
-  | { readonly kind: 'fence' | 'rejoin' | 'restart' | 'read' | Failure; readonly at: number }
-  | { readonly kind: 'controllerFails'; readonly controller: number; readonly by: Failure }
-  | { readonly kind: 'elect'; readonly at: number; readonly by: Election }
+  | { readonly kind: 'fence' | 'rejoin' | 'restart' | 'read' | BrokerFailure; readonly at: number }
+  | { readonly kind: 'controllerFails'; readonly controller: number; readonly by: BrokerFailure }
+  | { readonly kind: 'elect'; readonly at: number; readonly by: ElectionKind }
   | { readonly kind: 'fetch' | 'cut' | 'lostZone'; readonly brokers: readonly number[] };
 
 /** What a search looks for. An outage comes from failed servers, and a split from cuts in the network. */
-export type Focus = 'loss' | 'read' | 'duplicate' | 'outage' | 'split';
+export type KafkaSearchFocus = 'loss' | 'read' | 'duplicate' | 'outage' | 'split';
 
 /** Controllers only fail in the search for an outage, because their failure stops elections and cannot cause a wrong one. */
-const canElect = ({ controllers }: Config, focus: Focus, state: State): boolean =>
-  focus !== 'outage' || hasMajority(controllers, state);
+const canElect = ({ controllers }: Config, focus: KafkaSearchFocus, state: State): boolean =>
+  focus !== 'outage' || hasControllerMajority(controllers, state);
 
-export function allMovesOf(config: Config, focus: Focus, state: State): readonly Move[] {
+export function listAllKafkaMoves(config: Config, focus: KafkaSearchFocus, state: State): readonly Move[] {
   if (state.missedAt !== null || (state.producer === 'confirmed' && focus !== 'loss' && focus !== 'read')) return [];
   const isControlled = canElect(config, focus, state);
   if (state.leader === null && isControlled) {
     // The controller elects a leader in the same step that makes the election possible.
-    const [by, candidates] = leaderCandidates(config, state);
+    const [by, candidates] = findLeaderCandidates(config, state);
     if (candidates.length > 0) return candidates.map((at) => ({ kind: 'elect', at, by }));
   }
   return [
-    ...(isControlled ? silentBrokers(state).map((at) => ({ kind: 'fence', at }) as const) : []),
+    ...(isControlled ? findSilentBrokers(state).map((at) => ({ kind: 'fence', at }) as const) : []),
     ...leaderMoves(config, focus, state),
     ...(isControlled ? repairs(state) : []),
     ...(focus === 'split' ? [] : failures(config, state)),
@@ -47,24 +47,26 @@ export function allMovesOf(config: Config, focus: Focus, state: State): readonly
 }
 
 /** Leaves out the moves that cannot bring the harm about any sooner than the same move at another moment. */
-export function movesOf(config: Config, focus: Focus, state: State): readonly Move[] {
+export function listPrunedKafkaMoves(config: Config, focus: KafkaSearchFocus, state: State): readonly Move[] {
   const isAboutRecord = focus === 'loss' || focus === 'read';
-  const silent = state.leader !== null && canElect(config, focus, state) ? silentBrokers(state) : [];
+  const silent = state.leader !== null && canElect(config, focus, state) ? findSilentBrokers(state) : [];
   if (silent.length > 0) {
     // Several machines can fail at once. Anything else may as well wait until the controller has reacted.
     const isBurst = isAboutRecord && state.producer === 'confirmed' && !state.brokers.some(({ isCut }) => isCut);
-    const holders = isBurst ? brokersWhere(state, ({ isDown, copies }) => !isDown && copies > 0) : [];
+    const holders = isBurst ? findBrokers(state, ({ isDown, copies }) => !isDown && copies > 0) : [];
     return [
       ...silent.map((at) => ({ kind: 'fence', at }) as const),
       ...holders.flatMap((at) => [{ kind: 'powerLoss', at } as const, { kind: 'lostDisk', at } as const]),
     ];
   }
-  return allMovesOf(config, focus, state).filter((move) => {
+  return listAllKafkaMoves(config, focus, state).filter((move) => {
     if (move.kind === 'restart' || move.kind === 'heal') {
       return focus === 'duplicate' || (isAboutRecord && state.leader === null);
     }
     if (move.kind === 'rejoin') return focus !== 'loss';
-    return faultOf(move) === null || faultOf(move) === 'lostMessage' || isWorthTrying(focus, state, move);
+    return (
+      getKafkaFaultKind(move) === null || getKafkaFaultKind(move) === 'lostMessage' || isWorthTrying(focus, state, move)
+    );
   });
 }
 
@@ -78,10 +80,10 @@ const faultsOfMoves: Readonly<Partial<Record<Move['kind'], FaultKind>>> = {
   lostReply: 'lostMessage',
 };
 
-export const faultOf = (move: Move): FaultKind | null =>
+export const getKafkaFaultKind = (move: Move): FaultKind | null =>
   move.kind === 'controllerFails' ? move.by : (faultsOfMoves[move.kind] ?? null);
 
-function isWorthTrying(focus: Focus, state: State, move: Move): boolean {
+function isWorthTrying(focus: KafkaSearchFocus, state: State, move: Move): boolean {
   const struck = brokersStruckBy(move);
   const strikesLeader = struck.some((at) => at === state.leader);
   const hasRecord = struck.some((at) => brokerAt(state, at).copies > 0);
@@ -107,7 +109,7 @@ function brokersStruckBy(move: Move): readonly number[] {
   return 'at' in move ? [move.at] : [];
 }
 
-function leaderMoves(config: Config, focus: Focus, state: State): readonly Move[] {
+function leaderMoves(config: Config, focus: KafkaSearchFocus, state: State): readonly Move[] {
   if (state.leader === null) return [];
   const leader = brokerAt(state, state.leader);
   if (leader.isDown) return [];
@@ -116,7 +118,7 @@ function leaderMoves(config: Config, focus: Focus, state: State): readonly Move[
     at: state.leader,
     inSync,
     behind: inSync.filter((at) => brokerAt(state, at).copies !== leader.copies),
-    connected: brokersWhere(state, ({ isDown, isCut }) => !isDown && isCut === leader.isCut),
+    connected: findBrokers(state, ({ isDown, isCut }) => !isDown && isCut === leader.isCut),
   };
   return [
     ...producerMoves(config, focus, state, view),
@@ -138,7 +140,7 @@ interface LeaderView {
 /** A second copy is already a duplicate, so further retries would show nothing new. */
 const MOST_COPIES = 2;
 
-function producerMoves(config: Config, focus: Focus, state: State, leader: LeaderView): readonly Move[] {
+function producerMoves(config: Config, focus: KafkaSearchFocus, state: State, leader: LeaderView): readonly Move[] {
   if (config.acks === 'all' && leader.inSync.length < config.minInSync) return [];
   const moves: Move[] = [];
   const wantsToSend = state.producer === 'idle' || state.producer === 'unsure';
@@ -153,7 +155,7 @@ function producerMoves(config: Config, focus: Focus, state: State, leader: Leade
   return moves;
 }
 
-function followerMoves(config: Config, focus: Focus, state: State, leader: LeaderView): readonly Move[] {
+function followerMoves(config: Config, focus: KafkaSearchFocus, state: State, leader: LeaderView): readonly Move[] {
   const moves: Move[] = [];
   const fetching = leader.behind.filter((at) => leader.connected.includes(at));
   if (fetching.length > 0) moves.push({ kind: 'fetch', brokers: fetching });
@@ -166,8 +168,8 @@ function followerMoves(config: Config, focus: Focus, state: State, leader: Leade
 /** The fetches of a consumer that would miss the confirmed record. */
 function missingReads(config: Config, state: State, leader: LeaderView): readonly Move[] {
   const moves: Move[] = [];
-  if (!isServed(config, state)) moves.push({ kind: 'read', at: leader.at });
-  for (const at of brokersWhere(state, ({ isDeposed, copies }) => isDeposed && copies === 0)) {
+  if (!isVisibleToConsumers(config, state)) moves.push({ kind: 'read', at: leader.at });
+  for (const at of findBrokers(state, ({ isDeposed, copies }) => isDeposed && copies === 0)) {
     moves.push({ kind: 'read', at });
   }
   // A follower only learns the high watermark from a later fetch.
@@ -178,21 +180,21 @@ function missingReads(config: Config, state: State, leader: LeaderView): readonl
 
 /** A broker can only register again once its old session has expired, which takes it out of the ISR. */
 const repairs = (state: State): readonly Move[] => [
-  ...brokersWhere(state, ({ isDown, standing }) => isDown && standing !== 'inSync').map(
+  ...findBrokers(state, ({ isDown, standing }) => isDown && standing !== 'inSync').map(
     (at) => ({ kind: 'restart', at }) as const,
   ),
   ...(state.brokers.some(({ isCut }) => isCut) ? [{ kind: 'heal' } as const] : []),
 ];
 
-const failureKinds: readonly Failure[] = ['crash', 'powerLoss', 'lostDisk'];
+const failureKinds: readonly BrokerFailure[] = ['crash', 'powerLoss', 'lostDisk'];
 
 function failures({ zones }: Config, state: State): readonly Move[] {
   const moves: Move[] = [];
-  for (const at of brokersWhere(state, ({ isDown }) => !isDown)) {
+  for (const at of findBrokers(state, ({ isDown }) => !isDown)) {
     moves.push(...failureKinds.map((kind) => ({ kind, at })));
   }
   for (const zone of new Set(zones)) {
-    moves.push({ kind: 'lostZone', brokers: brokersWhere(state, (_, at) => zones[at] === zone) });
+    moves.push({ kind: 'lostZone', brokers: findBrokers(state, (_, at) => zones[at] === zone) });
   }
   return moves;
 }
@@ -204,7 +206,7 @@ const controllerFailures = ({ controllers }: Config, { downControllers }: State)
 
 /** A cut takes one broker away from the controller, or all but one. It replaces an earlier cut. */
 function cuts(state: State): readonly Move[] {
-  const up = brokersWhere(state, ({ isDown }) => !isDown);
+  const up = findBrokers(state, ({ isDown }) => !isDown);
   // With two brokers, all but one is the same as one.
   const allButOne = up.length > 2 ? up.map((at) => up.filter((other) => other !== at)) : [];
   return [...up.map((at) => [at]), ...allButOne].map((brokers) => ({ kind: 'cut', brokers }));

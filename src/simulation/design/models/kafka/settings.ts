@@ -1,15 +1,15 @@
 /** The settings of a Kafka cluster, a topic, its producer and its consumer, with the defaults of Kafka 4.1. */
-import type { Setting, SettingValues } from '#simulation/design/model.ts';
+import type { DesignSetting, SettingValues } from '#simulation/design/model.ts';
 import { fixedSetting } from '#simulation/design/model-settings.ts';
-import { evenZonesSetting, zoneOfEachServer } from '#simulation/design/zones.ts';
-import { placedControllers, type Controllers } from './controller-placement.ts';
+import { evenZonesSetting, parseZonePlacement } from '#simulation/design/zones.ts';
+import { placeControllers, type ControllerPlacement } from './controller-placement.ts';
 
 export interface Config {
   /** Whether the partition is one of the learner's topic, or that of `__consumer_offsets` which holds a group's position. */
   readonly topic: 'own' | 'offsets';
   /** The zone of each broker that has a replica. */
   readonly zones: readonly number[];
-  readonly controllers: Controllers;
+  readonly controllers: ControllerPlacement;
   readonly acks: string;
   /** Kafka caps `min.insync.replicas` at the replication factor. */
   readonly minInSync: number;
@@ -20,12 +20,12 @@ export interface Config {
   readonly readsFollowers: boolean;
 }
 
-export function configOf(settings: SettingValues): Config {
-  const zones = zoneOfEachServer(settings.zones as string);
+export function toKafkaConfig(settings: SettingValues): Config {
+  const zones = parseZonePlacement(settings.zones as string);
   return {
     topic: 'own',
     zones,
-    controllers: placedControllers(settings, zones),
+    controllers: placeControllers(settings, zones),
     acks: settings.acks as string,
     minInSync: Math.min(Number(settings.minInSync), zones.length),
     isIdempotent: settings.idempotence === 'true',
@@ -40,10 +40,10 @@ export function configOf(settings: SettingValues): Config {
  * A consumer group needs its topic to commit records and the offsets topic to commit its position, and both do so when
  * `acks=all` would be confirmed. The one that can spare fewer replicas stops first, so this describes that one.
  */
-export function consumersConfigOf(settings: SettingValues): Config {
-  const own = configOf({ ...settings, acks: 'all' });
+export function toConsumerGroupConfig(settings: SettingValues): Config {
+  const own = toKafkaConfig({ ...settings, acks: 'all' });
   const spread = ['3', '2+1', '1+1+1'][new Set(own.zones).size - 1] as string;
-  const offsets = configOf({
+  const offsets = toKafkaConfig({
     ...settings,
     acks: 'all',
     zones: settings.offsets === '1' ? '1' : spread,
@@ -61,7 +61,7 @@ const isTopicBelowMinimum = ({ acks, minInSync, replicas }: SettingValues): bool
 /** A group's position is written with `acks=all`, whatever the producer of the topic uses. */
 const areOffsetsBelowMinimum = ({ offsets, minInSync }: SettingValues): boolean => offsets === '1' && minInSync !== '1';
 
-export const form: readonly Setting[] = [
+export const kafkaSettings: readonly DesignSetting[] = [
   fixedSetting(
     { id: 'replicas', label: 'Replication factor', help: 'A topic has only one replica unless you ask for more.' },
     '1',
@@ -203,7 +203,7 @@ export const form: readonly Setting[] = [
   ),
 ];
 
-export function refusal(settings: SettingValues): string | null {
+export function validateKafkaSettings(settings: SettingValues): string | null {
   if (settings.idempotence === 'forced') {
     return 'The producer wouldn’t start, because enable.idempotence=true requires acks=all. Any other value throws a ConfigException.';
   }

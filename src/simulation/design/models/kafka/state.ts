@@ -32,23 +32,23 @@ export interface State {
   readonly missedAt: number | null;
 }
 
-export type Election = 'inSync' | 'eligible' | 'lastLeader' | 'unclean';
+export type ElectionKind = 'inSync' | 'eligible' | 'lastLeader' | 'unclean';
 
 export const brokerAt = (state: State, at: number): Broker => state.brokers[at] as Broker;
 
-export function brokersWhere(state: State, test: (broker: Broker, at: number) => boolean): number[] {
+export function findBrokers(state: State, test: (broker: Broker, at: number) => boolean): number[] {
   const found: number[] = [];
   state.brokers.forEach((broker, at) => test(broker, at) && found.push(at));
   return found;
 }
 
-export const inSyncSet = (state: State): number[] => brokersWhere(state, ({ standing }) => standing === 'inSync');
+export const inSyncSet = (state: State): number[] => findBrokers(state, ({ standing }) => standing === 'inSync');
 
 export const reachesController = ({ isDown, isCut }: Broker): boolean => !isDown && !isCut;
 
 /** The members of the ISR whose heartbeats have stopped, and which the controller has yet to fence. */
-export const silentBrokers = (state: State): number[] =>
-  brokersWhere(state, (broker) => broker.standing === 'inSync' && !reachesController(broker));
+export const findSilentBrokers = (state: State): number[] =>
+  findBrokers(state, (broker) => broker.standing === 'inSync' && !reachesController(broker));
 
 export const withBrokers = (state: State, which: readonly number[], change: Partial<Broker>): State => ({
   ...state,
@@ -56,16 +56,16 @@ export const withBrokers = (state: State, which: readonly number[], change: Part
 });
 
 /** A leader that is in sync all by itself moves its high watermark at once, if the minimum allows that. */
-export const isServed = (config: Config, state: State): boolean =>
+export const isVisibleToConsumers = (config: Config, state: State): boolean =>
   state.isVisible ||
   (inSyncSet(state).length === 1 && config.minInSync === 1 && brokerAt(state, state.leader ?? 0).copies > 0);
 
 /** Whom the controller may elect. It never compares logs, and the order of the replicas differs between partitions. */
-export function leaderCandidates(config: Config, state: State): readonly [Election, number[]] {
+export function findLeaderCandidates(config: Config, state: State): readonly [ElectionKind, number[]] {
   const inSync = inSyncSet(state);
   if (inSync.length > 0) return ['inSync', inSync];
-  const present = brokersWhere(state, reachesController);
-  const eligible = brokersWhere(state, ({ standing }) => standing === 'eligible');
+  const present = findBrokers(state, reachesController);
+  const eligible = findBrokers(state, ({ standing }) => standing === 'eligible');
   const ready = eligible.filter((at) => present.includes(at));
   if (ready.length > 0) return ['eligible', ready];
   const last = present.filter((at) => at === state.lastLeader);

@@ -1,45 +1,45 @@
 /** What the steps of a lock's run draw on the timeline. Tokens are left out unless the store checks them. */
 import type { SettingValues } from '#simulation/design/model.ts';
 import { mark, message, when, type StepEvent } from '#simulation/design/step-events.ts';
-import { lockService, store, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
+import { lockServiceNode, storeNode, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
 import type { World } from '#simulation/simulator/world.ts';
 
 const withToken = ({ fencing }: SettingValues, label: string, token = 0): string =>
   fencing === 'checked' ? `${label}, token ${token}` : label;
 
-const isLent = ({ nodes }: World<LeaseLock>): boolean => Boolean(nodes[lockService]?.durable.lease);
+const isLent = ({ nodes }: World<LeaseLock>): boolean => Boolean(nodes[lockServiceNode]?.durable.lease);
 
-export const lockChanges = (before: World<LeaseLock>, after: World<LeaseLock>): readonly StepEvent[] =>
-  when(isLent(before) && !isLent(after), mark('fact', lockService, 'lock is free'));
+export const lockChangeEvents = (before: World<LeaseLock>, after: World<LeaseLock>): readonly StepEvent[] =>
+  when(isLent(before) && !isLent(after), mark('fact', lockServiceNode, 'lock is free'));
 
-export const takingEvents = (
+export const lockAcquireEvents = (
   settings: SettingValues,
   { nodes }: World<LeaseLock>,
   client: number,
 ): readonly StepEvent[] => [
-  message(client, lockService, 'acquire'),
-  message(lockService, client, withToken(settings, 'granted', (nodes[lockService]?.durable.token ?? 0) + 1)),
+  message(client, lockServiceNode, 'acquire'),
+  message(lockServiceNode, client, withToken(settings, 'granted', (nodes[lockServiceNode]?.durable.token ?? 0) + 1)),
   mark('crown', client, 'has the lock'),
 ];
 
-export function writingEvents(
+export function storeWriteEvents(
   settings: SettingValues,
   { nodes }: World<LeaseLock>,
   client: number,
   isRejected: boolean,
 ): readonly StepEvent[] {
   const { job, token } = nodes[client]?.volatile ?? {};
-  const old = nodes[store]?.durable.written?.value;
-  const isHolder = nodes[lockService]?.durable.lease?.client === client;
+  const old = nodes[storeNode]?.durable.written?.value;
+  const isHolder = nodes[lockServiceNode]?.durable.lease?.client === client;
   return [
-    message(client, store, withToken(settings, `write ${job?.value}`, token)),
+    message(client, storeNode, withToken(settings, `write ${job?.value}`, token)),
     ...when(
       !isRejected,
       old && !isHolder
-        ? mark('harm', store, `${job?.value} overwrites ${old}`)
-        : mark('fact', store, `holds ${job?.value}`),
+        ? mark('harm', storeNode, `${job?.value} overwrites ${old}`)
+        : mark('fact', storeNode, `holds ${job?.value}`),
     ),
-    message(store, client, isRejected ? 'rejected' : 'written'),
+    message(storeNode, client, isRejected ? 'rejected' : 'written'),
     ...when(isHolder, mark('action', client, 'releases the lock')),
   ];
 }

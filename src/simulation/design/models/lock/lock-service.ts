@@ -1,7 +1,7 @@
 /** How each kind of lock service fails. The protocol has a single service that never does, so this acts on it from outside. */
-import { lockService, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
+import { lockServiceNode, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
-import { withDisk, type PatternState, type PatternStep } from '#simulation/design/patterns/protocol-steps.ts';
+import { withDurableState, type PatternState, type PatternStep } from '#simulation/design/patterns/protocol-steps.ts';
 import { mark } from '#simulation/design/step-events.ts';
 
 export interface LockNotes {
@@ -19,7 +19,7 @@ export type LockStep = PatternStep<LeaseLock, LockNotes>;
 /** How many of its servers have to be down before a service gives out no lock. */
 const OUTAGE: Readonly<Record<string, number>> = { redis: 1, failover: 2, redlock: 3, consensus: 2 };
 
-export const firstLockNotes = ({ service }: SettingValues): LockNotes => ({
+export const initialLockNotes = ({ service }: SettingValues): LockNotes => ({
   serversDown: 0,
   serversToForget: service === 'redlock' ? 3 : 1,
   isHolderCutOff: false,
@@ -30,7 +30,7 @@ export const isServiceUp = ({ service = '' }: SettingValues, { serversDown }: Lo
   serversDown < (OUTAGE[service] ?? 1);
 
 export const withFreeLock = ({ world, notes }: LockState, whyFree: string): LockState => ({
-  world: withDisk(world, lockService, { lease: null }),
+  world: withDurableState(world, lockServiceNode, { lease: null }),
   notes: { ...notes, whyFree },
 });
 
@@ -44,24 +44,26 @@ const forgettingLabels = {
 };
 
 /** The faults of the service. `isHeld` says whether it has lent the lock to the first client. */
-export function serviceFaults(
+export function listLockServiceFaults(
   settings: SettingValues,
   state: LockState,
   isHeld: boolean,
 ): readonly (LockStep | false)[] {
   const { service, appendfsync, lease } = settings;
   const { world, notes } = state;
-  const isUnused = world.nodes[lockService]?.durable.token === 0;
+  const isUnused = world.nodes[lockServiceNode]?.durable.token === 0;
   const server = service === 'redlock' ? 'One of the five Redis servers' : 'Redis';
   const forgets = (sentence: string, fault: keyof typeof forgettingLabels, why: string): LockStep => ({
     sentence,
     fault,
-    cause: [mark('trouble', lockService, (service === 'redlock' ? 'one server ' : '') + forgettingLabels[fault])],
+    cause: [mark('trouble', lockServiceNode, (service === 'redlock' ? 'one server ' : '') + forgettingLabels[fault])],
     next: () => {
       if (notes.serversToForget > 1) return { world, notes: { ...notes, serversToForget: notes.serversToForget - 1 } };
       const free = withFreeLock(state, why);
       // The counter behind the tokens is a write like the lock, so it is lost with it.
-      return fault === 'skewedClock' ? free : { ...free, world: withDisk(free.world, lockService, { token: 0 }) };
+      return fault === 'skewedClock'
+        ? free
+        : { ...free, world: withDurableState(free.world, lockServiceNode, { token: 0 }) };
     },
   });
   return [
@@ -72,7 +74,7 @@ export function serviceFaults(
             ? 'Redis crashes'
             : `${notes.serversDown > 0 ? 'Another' : 'One'} of the lock service’s servers crashes`,
         fault: 'crash',
-        cause: [mark('trouble', lockService, service === 'redis' ? 'crashes' : 'one server crashes')],
+        cause: [mark('trouble', lockServiceNode, service === 'redis' ? 'crashes' : 'one server crashes')],
         next: () => ({
           world,
           notes: {
@@ -86,7 +88,7 @@ export function serviceFaults(
       notes.serversToForget > 1 && {
         sentence: 'Client 1 can’t reach two of the five Redis servers',
         fault: 'cut',
-        cause: [mark('trouble', lockService, 'two servers cut off from Client 1')],
+        cause: [mark('trouble', lockServiceNode, 'two servers cut off from Client 1')],
         next: () => ({ world, notes: { ...notes, serversToForget: 1 } }),
       },
     isHeld &&

@@ -3,23 +3,28 @@
  * faults, and the second one takes it as soon as it can.
  */
 import { leaseLockConfig } from '#simulation/protocols/lease-lock/entry.ts';
-import { lockService, store, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
+import { lockServiceNode, storeNode, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import type { RunConfig } from '#simulation/simulator/world.ts';
 import type { CanReach, DesignModel, SettingValues } from '#simulation/design/model.ts';
-import { afterMoves, anyFaults, packetTo, patternSystem } from '#simulation/design/patterns/protocol-steps.ts';
-import { mark, NETWORK_CHANGE } from '#simulation/design/step-events.ts';
-import { lockChanges, takingEvents, writingEvents } from './events.ts';
 import {
-  firstLockNotes,
+  applyMoveSequence,
+  unlimitedFaultBudget,
+  deliverPacketTo,
+  createPatternSystem,
+} from '#simulation/design/patterns/protocol-steps.ts';
+import { mark, NETWORK_CHANGE } from '#simulation/design/step-events.ts';
+import { lockChangeEvents, lockAcquireEvents, storeWriteEvents } from './events.ts';
+import {
+  initialLockNotes,
   isServiceUp,
-  serviceFaults,
+  listLockServiceFaults,
   withFreeLock,
   type LockNotes,
   type LockState,
   type LockStep,
 } from './lock-service.ts';
-import { lockRefusal, lockSettings } from './settings.ts';
+import { validateLockSettings, lockSettings } from './settings.ts';
 
 const first = 2;
 const second = 3;
@@ -32,7 +37,7 @@ const hasSecondWritten = ({ world }: LockState): boolean =>
 export const lockModel: DesignModel = {
   id: 'lock',
   settings: lockSettings,
-  refusal: lockRefusal,
+  refusal: validateLockSettings,
   faults: ['crash', 'powerLoss', 'lostDisk', 'pause', 'cut', 'skewedClock'],
   questions: [
     {
@@ -65,20 +70,20 @@ export const lockModel: DesignModel = {
   searches: (settings) => {
     const isFenced = settings['fencing'] === 'checked';
     const options = { duration: 1, broken: isFenced ? undefined : ('noFencingToken' as const) };
-    const config = { ...leaseLockConfig(options, ['x', 'y'], anyFaults), comparesHistory: true };
-    const system = patternSystem({
+    const config = { ...leaseLockConfig(options, ['x', 'y'], unlimitedFaultBudget), comparesHistory: true };
+    const system = createPatternSystem({
       config,
-      notes: firstLockNotes(settings),
+      notes: initialLockNotes(settings),
       steps: (state: LockState) => stepsOf(config, settings, state),
       hasSucceeded: hasSecondWritten,
-      changes: lockChanges,
+      changes: lockChangeEvents,
       redraw: (board, notes) => redrawn(board, settings, notes),
     });
     return {
       lostWrite: {
         system,
         isHarmed: (state: LockState) =>
-          hasSecondWritten(state) && state.world.nodes[store]?.durable.written?.value === 'x',
+          hasSecondWritten(state) && state.world.nodes[storeNode]?.durable.written?.value === 'x',
         outcome: ({ notes }: LockState) =>
           `Client 1 has overwritten what Client 2 wrote under the lock. ${notes.whyFree}` +
           (isFenced ? ' The token counter was lost too, so both clients had the same token.' : ''),
@@ -110,34 +115,39 @@ function stepsOf(
   state: LockState,
 ): readonly (LockStep | false)[] {
   const { world, notes } = state;
-  const { lease: lent } = world.nodes[lockService]?.durable ?? {};
+  const { lease: lent } = world.nodes[lockServiceNode]?.durable ?? {};
   const isHeld = lent?.client === first;
   const canTake = (client: number): boolean =>
     lent === null && isServiceUp(settings, notes) && world.requestsMade[client] === 0;
   const takes = (client: number): LockStep => ({
-    sentence: `Client ${client - store} takes the lock and starts its work`,
-    cause: takingEvents(settings, world, client),
+    sentence: `Client ${client - storeNode} takes the lock and starts its work`,
+    cause: lockAcquireEvents(settings, world, client),
     next: () => ({
       notes,
-      world: afterMoves(config, world, [
+      world: applyMoveSequence(config, world, [
         { kind: 'request', node: client },
-        packetTo(lockService),
-        packetTo(client),
+        deliverPacketTo(lockServiceNode),
+        deliverPacketTo(client),
         { kind: 'fire', node: client, timer: 'check' },
       ]),
     }),
   });
   const writes = (client: number): LockStep | false => {
     if (!isWorking(state, client) || world.nodes[client]?.status !== 'up') return false;
-    const answered = afterMoves(config, world, [{ kind: 'fire', node: client, timer: 'write' }, packetTo(store)]);
+    const answered = applyMoveSequence(config, world, [
+      { kind: 'fire', node: client, timer: 'write' },
+      deliverPacketTo(storeNode),
+    ]);
     const isRefused = answered.network.some(({ message }) => message.kind === 'Refused');
-    const done = afterMoves(config, answered, [packetTo(client)]);
+    const done = applyMoveSequence(config, answered, [deliverPacketTo(client)]);
     // A client only releases a lock that is still its own.
     const after =
-      lent?.client === client ? afterMoves(config, done, [packetTo(lockService)]) : { ...done, network: [] };
+      lent?.client === client
+        ? applyMoveSequence(config, done, [deliverPacketTo(lockServiceNode)])
+        : { ...done, network: [] };
     return {
-      sentence: `Client ${client - store} writes ${config.requests[client]?.[0]}, and the store ${isRefused ? 'rejects its stale token' : 'accepts it'}`,
-      cause: writingEvents(settings, world, client, isRefused),
+      sentence: `Client ${client - storeNode} writes ${config.requests[client]?.[0]}, and the store ${isRefused ? 'rejects its stale token' : 'accepts it'}`,
+      cause: storeWriteEvents(settings, world, client, isRefused),
       next: () => ({ world: after, notes }),
     };
   };
@@ -147,7 +157,7 @@ function stepsOf(
     writes(first),
     writes(second),
     ...(isWorking(state, first) || isHeld ? holderSteps(config, settings, state, isHeld) : []),
-    ...serviceFaults(settings, state, isHeld),
+    ...listLockServiceFaults(settings, state, isHeld),
   ];
 }
 
@@ -161,7 +171,7 @@ function holderSteps(
   const { world, notes } = state;
   const status = world.nodes[first]?.status;
   const holder = (kind: 'pause' | 'resume' | 'crash') => (): LockState => ({
-    world: afterMoves(config, world, [{ kind, node: first }]),
+    world: applyMoveSequence(config, world, [{ kind, node: first }]),
     notes,
   });
   const isLongWork = Number(work) >= Number(lease);
@@ -201,7 +211,7 @@ function holderSteps(
       lease !== 'none' &&
       (status !== 'up' || runsOut) && {
         sentence: 'Client 1’s lease expires',
-        cause: [mark('action', lockService, 'lease expires')],
+        cause: [mark('action', lockServiceNode, 'lease expires')],
         next: () => withFreeLock(state, why),
       },
   ];
@@ -214,15 +224,15 @@ function redrawn(board: BoardState, settings: SettingValues, notes: LockNotes): 
   const nodes = board.nodes.map((node, index): BoardNode => {
     const facts = (node.summary.facts ?? [])
       .filter(({ name }) => !hidden.test(name))
-      .map((fact) => (index === lockService ? { ...fact, isOnDisk: isPersisted } : fact))
+      .map((fact) => (index === lockServiceNode ? { ...fact, isOnDisk: isPersisted } : fact))
       .map((fact) => (fact.name === 'writes' ? { ...fact, name: 'will write' } : fact));
     const down = `${notes.serversDown} down`;
     return {
       ...node,
-      role: index > store && node.summary.isInCharge ? 'thinks it holds the lock' : null,
-      ...(index === lockService && notes.serversDown > 0 && { troubles: [{ text: `has ${down}`, brief: down }] }),
+      role: index > storeNode && node.summary.isInCharge ? 'thinks it holds the lock' : null,
+      ...(index === lockServiceNode && notes.serversDown > 0 && { troubles: [{ text: `has ${down}`, brief: down }] }),
       summary: { ...node.summary, facts },
     };
   });
-  return { ...board, nodes, cuts: notes.isHolderCutOff ? [[lockService, first]] : [] };
+  return { ...board, nodes, cuts: notes.isHolderCutOff ? [[lockServiceNode, first]] : [] };
 }

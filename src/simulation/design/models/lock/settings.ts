@@ -1,4 +1,4 @@
-import type { Setting, SettingValues } from '#simulation/design/model.ts';
+import type { DesignSetting, SettingValues } from '#simulation/design/model.ts';
 import { fixedSetting } from '#simulation/design/model-settings.ts';
 
 /** In seconds. */
@@ -12,7 +12,7 @@ const durations = [
 
 const expires = ({ lease }: SettingValues): boolean => lease !== 'none';
 
-export const lockSettings: readonly Setting[] = [
+export const lockSettings: readonly DesignSetting[] = [
   fixedSetting({ id: 'service', label: 'The lock is kept in' }, 'redis', [
     ['redis', 'One Redis server'],
     ['failover', 'Redis with a replica and failover'],
@@ -59,7 +59,7 @@ export const lockSettings: readonly Setting[] = [
   ),
 ];
 
-export function lockRefusal({ service, fencing, lease }: SettingValues): string | null {
+export function validateLockSettings({ service, fencing, lease }: SettingValues): string | null {
   if (service === 'redlock' && fencing === 'checked') {
     return 'Redlock uses random values rather than a number that increases with each holder, so it has no fencing token.';
   }

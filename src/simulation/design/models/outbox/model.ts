@@ -1,28 +1,28 @@
 /** A database and a queue, on the protocol in which a shop tells a warehouse about an order. */
-import { outbox, shop, queue, warehouse, type Outbox } from '#simulation/protocols/outbox/protocol.ts';
+import { outbox, shopNode, queueNode, warehouseNode, type Outbox } from '#simulation/protocols/outbox/protocol.ts';
 import type { Packet, RunConfig, World } from '#simulation/simulator/world.ts';
 import type { CanReach, DesignModel, SettingValues } from '#simulation/design/model.ts';
 import {
-  afterMoves,
-  anyFaults,
+  applyMoveSequence,
+  unlimitedFaultBudget,
   hasTimer,
-  patternSystem,
-  simulatorStep,
-  withDisk,
+  createPatternSystem,
+  toPatternStep,
+  withDurableState,
   type PatternState,
   type PatternStep,
 } from '#simulation/design/patterns/protocol-steps.ts';
-import { briefOutage, mark, when, type StepEvent } from '#simulation/design/step-events.ts';
+import { briefOutageEvents, mark, when, type StepEvent } from '#simulation/design/step-events.ts';
 import { outboxSettings } from './settings.ts';
 
 /** `isIdMissing`: the warehouse has packed, but has not saved the id of the event. */
 type State = PatternState<Outbox, { readonly isIdMissing: boolean }>;
 type OutboxMove = PatternStep<Outbox, State['notes']>;
 
-const isStored = ({ world }: State): boolean => world.nodes[shop]?.durable.orders.length === 1;
-const parcelsOf = ({ world }: State): number => world.nodes[warehouse]?.durable.packed.length ?? 0;
+const isStored = ({ world }: State): boolean => world.nodes[shopNode]?.durable.orders.length === 1;
+const parcelsOf = ({ world }: State): number => world.nodes[warehouseNode]?.durable.packed.length ?? 0;
 const isPacked = (state: State): boolean => parcelsOf(state) > 0;
-const eventsOf = ({ world }: State): number => world.nodes[queue]?.durable.events.length ?? 0;
+const eventsOf = ({ world }: State): number => world.nodes[queueNode]?.durable.events.length ?? 0;
 
 export const outboxModel: DesignModel = {
   id: 'outbox',
@@ -65,7 +65,7 @@ export const outboxModel: DesignModel = {
   ],
   searches: (settings) => {
     const configs = { checking: configOf(settings, true), blind: configOf(settings, false) };
-    const system = patternSystem({
+    const system = createPatternSystem({
       config: configs.checking,
       notes: { isIdMissing: false },
       steps: (state: State) =>
@@ -119,10 +119,10 @@ function configOf({ publish }: SettingValues, checksIds: boolean): RunConfig<Out
     protocol: {
       ...producer,
       step: (durable, volatile, event, context) =>
-        (context.self === warehouse ? consumer : producer).step(durable, volatile, event, context),
+        (context.self === warehouseNode ? consumer : producer).step(durable, volatile, event, context),
     },
     size: 3,
-    budget: anyFaults,
+    budget: unlimitedFaultBudget,
     requests: [['shoes'], [], []],
     comparesHistory: false,
   };
@@ -137,17 +137,23 @@ function changesOf(before: World<Outbox>, after: World<Outbox>): readonly StepEv
       ({ ...nodes[node]?.durable, ...nodes[node]?.volatile })[list]?.length ?? 0;
     return lengthIn(after) - lengthIn(before);
   };
-  const isRepeat = Boolean(before.nodes[warehouse]?.durable.packed.length);
+  const isRepeat = Boolean(before.nodes[warehouseNode]?.durable.packed.length);
   return [
-    ...when(growth(shop, 'orders') > 0, mark('fact', shop, 'order stored')),
-    ...when(growth(shop, 'uncommitted') + growth(shop, 'orders') < 0, mark('harm', shop, 'order rolled back')),
-    ...when(growth(shop, 'outbox') > 0, mark('fact', shop, 'event in the outbox')),
-    ...when(growth(shop, 'unpublished') > 0, mark('fact', shop, 'event not persisted')),
-    ...when(growth(shop, 'outbox') + growth(shop, 'unpublished') < 0, mark('fact', shop, 'nothing left to publish')),
-    ...when(growth(queue, 'events') > 0, mark('fact', queue, 'event stored')),
+    ...when(growth(shopNode, 'orders') > 0, mark('fact', shopNode, 'order stored')),
     ...when(
-      growth(warehouse, 'packed') > 0,
-      isRepeat ? mark('harm', warehouse, 'packs it again') : mark('fact', warehouse, 'packs the order'),
+      growth(shopNode, 'uncommitted') + growth(shopNode, 'orders') < 0,
+      mark('harm', shopNode, 'order rolled back'),
+    ),
+    ...when(growth(shopNode, 'outbox') > 0, mark('fact', shopNode, 'event in the outbox')),
+    ...when(growth(shopNode, 'unpublished') > 0, mark('fact', shopNode, 'event not persisted')),
+    ...when(
+      growth(shopNode, 'outbox') + growth(shopNode, 'unpublished') < 0,
+      mark('fact', shopNode, 'nothing left to publish'),
+    ),
+    ...when(growth(queueNode, 'events') > 0, mark('fact', queueNode, 'event stored')),
+    ...when(
+      growth(warehouseNode, 'packed') > 0,
+      isRepeat ? mark('harm', warehouseNode, 'packs it again') : mark('fact', warehouseNode, 'packs the order'),
     ),
   ];
 }
@@ -158,23 +164,24 @@ function stepsOf(config: RunConfig<Outbox>, settings: SettingValues, state: Stat
   const { world, notes } = state;
   const isTalking = (node: number): boolean => world.network.some(({ from, to }) => from === node || to === node);
   const fire = (node: number, timer: 'publish' | 'commit' | 'deliver'): OutboxMove | false =>
-    hasTimer(world, node, timer) && simulatorStep(config, state, { kind: 'fire', node, timer }, timerActions[timer]);
+    hasTimer(world, node, timer) && toPatternStep(config, state, { kind: 'fire', node, timer }, timerActions[timer]);
   return [
-    world.requestsMade[shop] === 0 && simulatorStep(config, state, { kind: 'request', node: shop }, 'takes an order'),
-    fire(shop, 'commit'),
+    world.requestsMade[shopNode] === 0 &&
+      toPatternStep(config, state, { kind: 'request', node: shopNode }, 'takes an order'),
+    fire(shopNode, 'commit'),
     // A sender only repeats itself once the message or its answer is lost.
-    !isTalking(shop) && fire(shop, 'publish'),
-    !isTalking(warehouse) && fire(queue, 'deliver'),
-    world.requestsMade[shop] === 1 && {
+    !isTalking(shopNode) && fire(shopNode, 'publish'),
+    !isTalking(warehouseNode) && fire(queueNode, 'deliver'),
+    world.requestsMade[shopNode] === 1 && {
       sentence: 'Shop crashes and restarts',
       fault: 'crash',
-      cause: briefOutage(shop),
-      next: () => ({ world: restarted(config, world, shop), notes }),
+      cause: briefOutageEvents(shopNode),
+      next: () => ({ world: restarted(config, world, shopNode), notes }),
     },
     ...world.network.flatMap((packet) => [
-      simulatorStep(config, state, { kind: 'deliver', packet }),
-      simulatorStep(config, state, { kind: 'drop', packet }),
-      ...(packet.to === warehouse ? interruptedWork(config, settings, state, packet) : []),
+      toPatternStep(config, state, { kind: 'deliver', packet }),
+      toPatternStep(config, state, { kind: 'drop', packet }),
+      ...(packet.to === warehouseNode ? interruptedWork(config, settings, state, packet) : []),
     ]),
   ];
 }
@@ -186,16 +193,18 @@ function interruptedWork(
   { world, notes }: State,
   packet: Packet<Outbox>,
 ): readonly OutboxMove[] {
-  const { packed = [] } = world.nodes[warehouse]?.durable ?? {};
-  const delivered = afterMoves(config, world, [{ kind: 'deliver', packet }]);
-  const crash = { fault: 'crash', delivers: packet, sequel: briefOutage(warehouse) } as const;
+  const { packed = [] } = world.nodes[warehouseNode]?.durable ?? {};
+  const delivered = applyMoveSequence(config, world, [{ kind: 'deliver', packet }]);
+  const crash = { fault: 'crash', delivers: packet, sequel: briefOutageEvents(warehouseNode) } as const;
   if (acknowledge === 'before') {
     const sentence = 'Warehouse acknowledges the event, but crashes before packing the order';
-    return [{ sentence, ...crash, next: () => ({ world: withDisk(delivered, warehouse, { packed }), notes }) }];
+    return [
+      { sentence, ...crash, next: () => ({ world: withDurableState(delivered, warehouseNode, { packed }), notes }) },
+    ];
   }
-  const isNew = delivered.nodes[warehouse]?.durable.packed.length !== packed.length;
+  const isNew = delivered.nodes[warehouseNode]?.durable.packed.length !== packed.length;
   const next = (): State => ({
-    world: { ...delivered, network: delivered.network.filter(({ from }) => from !== warehouse) },
+    world: { ...delivered, network: delivered.network.filter(({ from }) => from !== warehouseNode) },
     notes: { isIdMissing: ids === 'after' && isNew },
   });
   const left = ids === 'after' ? 'saving its ID' : 'acknowledging it';
@@ -205,7 +214,7 @@ function interruptedWork(
       sentence: `Warehouse handles the event, but stalls before ${left}`,
       fault: 'pause',
       delivers: packet,
-      sequel: [mark('trouble', warehouse, 'stalls')],
+      sequel: [mark('trouble', warehouseNode, 'stalls')],
       next,
     },
   ];
@@ -213,7 +222,7 @@ function interruptedWork(
 
 /** The answers to a process that has crashed reach nobody, because its connections are gone. */
 function restarted(config: RunConfig<Outbox>, world: World<Outbox>, node: number): World<Outbox> {
-  const after = afterMoves(config, world, [
+  const after = applyMoveSequence(config, world, [
     { kind: 'crash', node },
     { kind: 'restart', node },
   ]);

@@ -1,7 +1,7 @@
-import type { Setting } from '#simulation/design/model.ts';
+import type { DesignSetting } from '#simulation/design/model.ts';
 import { fixedSetting } from '#simulation/design/model-settings.ts';
 
-export const outboxSettings: readonly Setting[] = [
+export const outboxSettings: readonly DesignSetting[] = [
   fixedSetting({ id: 'publish', label: 'The event is published' }, 'afterCommit', [
     ['beforeCommit', 'Before the commit (dual write)'],
     ['afterCommit', 'After the commit (dual write)'],

@@ -1,10 +1,10 @@
 /** What a move does to a PostgreSQL cluster. */
-import { stepsDown } from './failover.ts';
+import { willPrimaryStepDown } from './failover.ts';
 import type { Move, ServerMove, ZoneMove } from './moves.ts';
 import type { Config } from './settings.ts';
-import { awaitedStage, primaryIn, repliesNeeded, walStages, type Cluster, type Server } from './state.ts';
+import { requiredWalStage, getPrimary, countRepliesNeeded, walStages, type Cluster, type Server } from './state.ts';
 
-export function afterMove(config: Config, cluster: Cluster, move: Move): Cluster {
+export function applyPostgresMove(config: Config, cluster: Cluster, move: Move): Cluster {
   const servers = cluster.servers.map((server) => {
     const change = changeOf(config, cluster, move, server);
     if (change === null) return server;
@@ -18,7 +18,7 @@ export function afterMove(config: Config, cluster: Cluster, move: Move): Cluster
     case 'write':
       return { ...next, client: 'waiting', at: move.server };
     case 'confirm': {
-      const isAlone = repliesNeeded(config, cluster, servers[move.server] as Server) === 0;
+      const isAlone = countRepliesNeeded(config, cluster, servers[move.server] as Server) === 0;
       return { ...next, client: 'confirmed', at: null, confirmedBy: isAlone ? 'primaryAlone' : 'replies' };
     }
     case 'cancel':
@@ -88,8 +88,8 @@ function afterChoosingVoters(
   server: Server,
 ): Partial<Server> {
   const isVoter = voters.includes(server.id);
-  const catchesUp = isVoter && config.isManaged && primaryIn(cluster).wal >= walStages.flushed;
-  return { isVoter, wal: catchesUp ? Math.max(server.wal, awaitedStage(config)) : server.wal };
+  const catchesUp = isVoter && config.isManaged && getPrimary(cluster).wal >= walStages.flushed;
+  return { isVoter, wal: catchesUp ? Math.max(server.wal, requiredWalStage(config)) : server.wal };
 }
 
 function afterServerMove(config: Config, kind: ServerMove['kind'], server: Server): Partial<Server> | null {
@@ -97,7 +97,7 @@ function afterServerMove(config: Config, kind: ServerMove['kind'], server: Serve
     case 'write':
       return { wal: config.commit === 'off' ? walStages.inMemory : walStages.flushed };
     case 'copy':
-      return { wal: awaitedStage(config) };
+      return { wal: requiredWalStage(config) };
     case 'crash':
       return afterStopping(config, server, walStages.written);
     case 'powerLoss':
@@ -142,6 +142,6 @@ function afterPromotion(config: Config, cluster: Cluster, server: Server, promot
 }
 
 function statusOfReplaced(config: Config, cluster: Cluster, { status }: Server): Server['status'] {
-  if (status === 'up' && (config.isFenced || stepsDown(config, cluster))) return 'stopped';
+  if (status === 'up' && (config.isFenced || willPrimaryStepDown(config, cluster))) return 'stopped';
   return status === 'empty' ? 'gone' : status;
 }

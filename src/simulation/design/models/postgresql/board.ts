@@ -1,10 +1,10 @@
 /** A PostgreSQL cluster and its client as they stand on the board. */
 import { zoneName } from '#simulation/design/zones.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
-import type { Fact } from '#simulation/simulator/node-summary.ts';
-import { areLinked, showsWrite, walStages, type Cluster, type Server } from './state.ts';
-import { reachesArbiter, stepsDown } from './failover.ts';
-import { nameOf, type Config } from './settings.ts';
+import type { NodeFact } from '#simulation/simulator/node-summary.ts';
+import { areLinked, isWriteVisible, walStages, type Cluster, type Server } from './state.ts';
+import { reachesArbiter, willPrimaryStepDown } from './failover.ts';
+import { postgresServerName, type Config } from './settings.ts';
 
 const clientRoles = {
   idle: null,
@@ -14,7 +14,7 @@ const clientRoles = {
   missed: 'can’t see its write',
 };
 
-export function boardOf(config: Config, cluster: Cluster): BoardState {
+export function buildPostgresBoard(config: Config, cluster: Cluster): BoardState {
   const { servers, client } = cluster;
   return {
     nodes: [
@@ -33,7 +33,7 @@ export function boardOf(config: Config, cluster: Cluster): BoardState {
 function serverNode(config: Config, cluster: Cluster, server: Server): BoardNode {
   const { id, role, status, cut, isVoter, isHung } = server;
   const isUp = status === 'up';
-  const isDemoted = role === 'primary' && cluster.client === 'blocked' && stepsDown(config, cluster);
+  const isDemoted = role === 'primary' && cluster.client === 'blocked' && willPrimaryStepDown(config, cluster);
   const troubles = [
     { up: '', down: 'down', out: 'down', stopped: 'stopped', gone: 'disk lost', empty: 'disk lost' }[status],
     cut === 'no' ? '' : 'cut off',
@@ -42,7 +42,7 @@ function serverNode(config: Config, cluster: Cluster, server: Server): BoardNode
     isUp && config.dcs !== 'none' && cut === 'no' && !reachesArbiter(config, cluster, server) ? 'no etcd' : '',
   ];
   return {
-    name: nameOf(id),
+    name: postgresServerName(id),
     zone: zoneName(config.zones[id] ?? 0),
     status: isUp ? 'up' : 'down',
     role: isUp
@@ -60,7 +60,7 @@ function serverNode(config: Config, cluster: Cluster, server: Server): BoardNode
   };
 }
 
-function writeFacts({ reads }: Config, server: Server): readonly Fact[] {
+function writeFacts({ reads }: Config, server: Server): readonly NodeFact[] {
   const inMemory = writeInMemory(server);
   // Whether a standby has replayed the write only matters if somebody reads there.
   const isWorthShowing = server.wal !== walStages.missing && (inMemory !== 'not replayed' || reads !== 'primary');
@@ -77,6 +77,6 @@ function writeOnDisk({ status, wal }: Server): string {
 }
 
 function writeInMemory(server: Server): string {
-  if (showsWrite(server)) return 'visible';
+  if (isWriteVisible(server)) return 'visible';
   return server.wal === walStages.written ? 'not flushed' : 'not replayed';
 }

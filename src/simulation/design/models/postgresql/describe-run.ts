@@ -1,26 +1,26 @@
 /** The moves and the outcomes of the PostgreSQL model as sentences. */
-import { capitalized } from '#base/capitalise.ts';
+import { capitalise } from '#base/capitalise.ts';
 import { zoneName } from '#simulation/design/zones.ts';
-import { promotable, reachesArbiter, stepsDown } from './failover.ts';
+import { findPromotableStandbys, reachesArbiter, willPrimaryStepDown } from './failover.ts';
 import {
   DCS_MAJORITY,
   DCS_SERVERS,
-  primaryIn,
-  repliesNeeded,
-  synchronousTo,
+  getPrimary,
+  countRepliesNeeded,
+  findSyncStandbys,
   walStages,
   type Cluster,
   type Server,
 } from './state.ts';
 import type { Move, ServerMove, ZoneMove } from './moves.ts';
-import { nameOf, waitsForStandbys, type Config } from './settings.ts';
+import { postgresServerName, waitsForStandbys, type Config } from './settings.ts';
 
 const joined = (names: readonly string[]): string => names.join(', ').replace(/, ([^,]+)$/, ' and $1');
-const listed = (ids: readonly number[]): string => joined(ids.map(nameOf));
+const listed = (ids: readonly number[]): string => joined(ids.map(postgresServerName));
 const managerOf = ({ failover }: Config): string => (failover === 'cnpg' ? 'CloudNativePG' : 'Patroni');
 const dcsWords = { crash: 'crashes', powerLoss: 'loses power', lostDisk: 'loses its disk', cut: 'is cut off' };
 
-export function sentenceOf(config: Config, cluster: Cluster, move: Move): string {
+export function describePostgresMove(config: Config, cluster: Cluster, move: Move): string {
   if (move.kind === 'chooseVoters') return votersSentence(config, cluster, move.voters);
   if (move.kind === 'dcsFails') {
     return `${cluster.dcsLeft === DCS_SERVERS ? 'One' : 'Another'} of etcd’s three servers ${dcsWords[move.fault]}`;
@@ -30,7 +30,7 @@ export function sentenceOf(config: Config, cluster: Cluster, move: Move): string
 }
 
 function zoneSentence(config: Config, { dcsZone }: Cluster, { kind, zone, hasDcs }: ZoneMove): string {
-  const parts = config.zones.flatMap((each, id) => (each === zone ? nameOf(id) : []));
+  const parts = config.zones.flatMap((each, id) => (each === zone ? postgresServerName(id) : []));
   const isOnlyZone = !config.zones.includes(1);
   const hasMajority = config.dcs === 'zone' && (hasDcs === true || isOnlyZone || zone === dcsZone);
   if (hasMajority) parts.push('etcd’s majority');
@@ -43,7 +43,7 @@ function zoneSentence(config: Config, { dcsZone }: Cluster, { kind, zone, hasDcs
 const roleWords = { former: 'the old primary', primary: 'the primary', standby: 'standby' };
 
 function serverSentence(config: Config, cluster: Cluster, kind: ServerMove['kind'], server: Server): string {
-  const name = nameOf(server.id);
+  const name = postgresServerName(server.id);
   const roleAndName = `${roleWords[server.role]} ${name}`;
   switch (kind) {
     case 'write':
@@ -59,11 +59,11 @@ function serverSentence(config: Config, cluster: Cluster, kind: ServerMove['kind
     case 'stall':
       return stallSentence(config, cluster, server);
     case 'crash':
-      return `${capitalized(roleAndName)} crashes${unflushedWords(server, walStages.written)}`;
+      return `${capitalise(roleAndName)} crashes${unflushedWords(server, walStages.written)}`;
     case 'powerLoss':
-      return `${capitalized(roleAndName)} loses power${unflushedWords(server, walStages.flushed)}`;
+      return `${capitalise(roleAndName)} loses power${unflushedWords(server, walStages.flushed)}`;
     case 'lostDisk':
-      return `${capitalized(roleAndName)} loses its disk`;
+      return `${capitalise(roleAndName)} loses its disk`;
     case 'cut':
       return `A network partition cuts ${roleAndName} off from the other servers`;
     case 'hang':
@@ -80,14 +80,15 @@ function serverSentence(config: Config, cluster: Cluster, kind: ServerMove['kind
 }
 
 function confirmSentence(config: Config, cluster: Cluster, server: Server): string {
-  const confirmation = `${nameOf(server.id)} acknowledges the write`;
-  if (repliesNeeded(config, cluster, server) > 0 || cluster.servers.length === 1) return confirmation;
+  const confirmation = `${postgresServerName(server.id)} acknowledges the write`;
+  if (countRepliesNeeded(config, cluster, server) > 0 || cluster.servers.length === 1) return confirmation;
   return `${confirmation} before any standby has it`;
 }
 
 function stallSentence(config: Config, cluster: Cluster, { id, status }: Server): string {
-  if (status !== 'up' || stepsDown(config, cluster)) return 'The client tries to write, but can’t find a primary';
-  return `The client tries to write, but its commit on ${nameOf(id)} never returns`;
+  if (status !== 'up' || willPrimaryStepDown(config, cluster))
+    return 'The client tries to write, but can’t find a primary';
+  return `The client tries to write, but its commit on ${postgresServerName(id)} never returns`;
 }
 
 /** `safeStage` is how far the write must have come to survive the fault. */
@@ -95,7 +96,7 @@ const unflushedWords = ({ wal }: Server, safeStage: number): string =>
   wal !== walStages.missing && wal < safeStage ? ' before the write is flushed' : '';
 
 function restartSentence({ id, role, wal }: Server): string {
-  const restart = `${nameOf(id)} restarts`;
+  const restart = `${postgresServerName(id)} restarts`;
   if (role === 'former') return `${restart} and still acts as a primary`;
   if (wal === walStages.missing) return `${restart} without the write`;
   return `${restart} and serves reads before it has replayed all of its WAL`;
@@ -109,17 +110,17 @@ const copyWords: Readonly<Record<string, string>> = {
 function votersSentence(config: Config, cluster: Cluster, voters: readonly number[]): string {
   if (voters.length === 0) return `${managerOf(config)} can’t find a standby, so it disables synchronous replication`;
   const who = `${listed(voters)} the ${voters.length > 1 ? 'synchronous standbys' : 'only synchronous standby'}`;
-  return `${managerOf(config)} makes ${who}${config.isManaged && primaryIn(cluster).wal >= walStages.flushed ? ', once the write has been replicated there' : ''}`;
+  return `${managerOf(config)} makes ${who}${config.isManaged && getPrimary(cluster).wal >= walStages.flushed ? ', once the write has been replicated there' : ''}`;
 }
 
 function promotionSentence(config: Config, cluster: Cluster, name: string): string {
-  const { id, status, isHung } = primaryIn(cluster);
-  const old = nameOf(id);
+  const { id, status, isHung } = getPrimary(cluster);
+  const old = postgresServerName(id);
   if (config.failover === 'patroni') {
     return `${status === 'up' && !isHung ? `${old} can’t renew its leader key and steps down, and ` : ''}Patroni promotes ${name}`;
   }
   if (config.failover === 'cnpg') {
-    const fate = stepsDown(config, cluster)
+    const fate = willPrimaryStepDown(config, cluster)
       ? 'is isolated and shuts down'
       : 'can still reach another instance and keeps running';
     return `${status === 'up' ? `${old} ${fate}, and ` : ''}CloudNativePG promotes ${name}`;
@@ -130,16 +131,16 @@ function promotionSentence(config: Config, cluster: Cluster, name: string): stri
   return `The failover tool ${fences}promotes ${name}, because no standby it can reach is further ahead`;
 }
 
-export function lostWriteOutcome(config: Config, cluster: Cluster): string {
+export function describePostgresLoss(config: Config, cluster: Cluster): string {
   const promotion = config.isManaged ? promotionRule(cluster) : '';
   return [whereWriteIs(cluster), whyAcknowledgedEarly(config, cluster), promotion].filter(Boolean).join(' ');
 }
 
 /** Empty unless a wait was cancelled, or the primary confirmed alone although a manager chooses its standbys. */
 function whyAcknowledgedEarly(config: Config, cluster: Cluster): string {
-  const { id, status } = primaryIn(cluster);
+  const { id, status } = getPrimary(cluster);
   if (cluster.confirmedBy === 'cancelling') {
-    const target = status === 'up' && !cluster.hasStartedEmpty ? nameOf(id) : 'enough standbys';
+    const target = status === 'up' && !cluster.hasStartedEmpty ? postgresServerName(id) : 'enough standbys';
     return `The acknowledgement went out before ${target} had the write, because the wait for replication was cancelled.`;
   }
   if (cluster.confirmedBy !== 'primaryAlone' || !config.dropsVoters) return '';
@@ -149,9 +150,9 @@ function whyAcknowledgedEarly(config: Config, cluster: Cluster): string {
 }
 
 function promotionRule(cluster: Cluster): string {
-  const { id, status } = primaryIn(cluster);
+  const { id, status } = getPrimary(cluster);
   const rule = 'Patroni never automatically promotes a standby that wasn’t synchronous, even without strict mode';
-  return status === 'up' ? `${rule}, and ${nameOf(id)} was synchronous.` : `${rule}.`;
+  return status === 'up' ? `${rule}, and ${postgresServerName(id)} was synchronous.` : `${rule}.`;
 }
 
 function whereWriteIs(cluster: Cluster): string {
@@ -160,28 +161,29 @@ function whereWriteIs(cluster: Cluster): string {
   if (cluster.hasStartedEmpty) {
     return `The primary has none of the old data. The write is still on ${listed(holders)}, but no standby can follow the new database, so you must give up either the old data or the writes since the restart.`;
   }
-  return `The new primary ${nameOf(primaryIn(cluster).id)} doesn’t have the acknowledged write. The write exists only on ${listed(holders)}, and is erased when ${holders.length > 1 ? 'those servers are' : 'that server is'} rewound or rebuilt to rejoin the cluster.`;
+  return `The new primary ${postgresServerName(getPrimary(cluster).id)} doesn’t have the acknowledged write. The write exists only on ${listed(holders)}, and is erased when ${holders.length > 1 ? 'those servers are' : 'that server is'} rewound or rebuilt to rejoin the cluster.`;
 }
 
-export function staleReadOutcome(cluster: Cluster): string {
+export function describePostgresStaleRead(cluster: Cluster): string {
   const { id, role, wal } = cluster.servers[cluster.at ?? 0] as Server;
   const lag = wal === walStages.missing ? 'hasn’t received it yet' : 'hasn’t replayed it from its WAL yet';
   const reason = role === 'standby' ? lag : 'doesn’t know it’s been replaced and serves stale data';
-  return `The write was acknowledged before the read began, but ${nameOf(id)} ${reason}.`;
+  return `The write was acknowledged before the read began, but ${postgresServerName(id)} ${reason}.`;
 }
 
-export function stallOutcome(config: Config, cluster: Cluster): string {
-  const primary = primaryIn(cluster);
+export function describePostgresOutage(config: Config, cluster: Cluster): string {
+  const primary = getPrimary(cluster);
   const hasNoDcs = cluster.dcsLeft < DCS_MAJORITY || cluster.dcsZone !== null || config.dcs === 'servers';
   const isAdrift = hasNoDcs && !cluster.servers.some((one) => reachesArbiter(config, cluster, one));
   if (isAdrift && config.failover === 'patroni' && !primary.isHung) {
     return 'Without an etcd majority, no server can hold the leader key, so Patroni won’t let any of them be the primary.';
   }
-  if (primary.status === 'up' && !stepsDown(config, cluster)) {
-    const connected = synchronousTo(config, cluster, primary).length;
+  if (primary.status === 'up' && !willPrimaryStepDown(config, cluster)) {
+    const connected = findSyncStandbys(config, cluster, primary).length;
     return `Every commit waits for ${cluster.needed === 1 ? 'a synchronous standby' : `${cluster.needed} synchronous standbys`}, but ${connected === 0 ? 'none' : `only ${connected}`} can reply. PostgreSQL has no timeout for this wait.`;
   }
-  if (promotable(config, cluster).length > 0) return 'Nothing can be written until an operator promotes a standby.';
+  if (findPromotableStandbys(config, cluster).length > 0)
+    return 'Nothing can be written until an operator promotes a standby.';
   if (isAdrift) return 'Without an etcd majority, no standby can be promoted.';
   if (
     !cluster.servers.some((one) => one.role === 'standby' && reachesArbiter(config, cluster, one)) ||

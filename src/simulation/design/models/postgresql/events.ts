@@ -3,21 +3,21 @@ import {
   ACKNOWLEDGED,
   alert,
   failureLabels,
-  indicesWhere,
+  findIndices,
   mark,
   message,
   note,
   partition,
-  replication,
+  replicationEvents,
   when,
   type StepEvent,
   type Transition,
 } from '#simulation/design/step-events.ts';
-import { zoneLoss, zoneName } from '#simulation/design/zones.ts';
-import { reachesArbiter, stepsDown } from './failover.ts';
+import { zoneLossEvents, zoneName } from '#simulation/design/zones.ts';
+import { reachesArbiter, willPrimaryStepDown } from './failover.ts';
 import type { Move, ServerMove, ZoneMove } from './moves.ts';
-import { nameOf, waitsForStandbys, type Config } from './settings.ts';
-import { primaryIn, walStages, type Cluster, type Server } from './state.ts';
+import { postgresServerName, waitsForStandbys, type Config } from './settings.ts';
+import { getPrimary, walStages, type Cluster, type Server } from './state.ts';
 
 /** By the stage of the write. */
 const heldLabels = [
@@ -32,10 +32,10 @@ const heldBy = ({ wal }: Server): string => heldLabels[wal] ?? '';
 
 const hasWrite = ({ servers }: Cluster, id: number): boolean => servers[id]?.wal !== walStages.missing;
 
-export function eventsOf(config: Config, step: Transition<Cluster, Move>): readonly StepEvent[] {
+export function buildPostgresEvents(config: Config, step: Transition<Cluster, Move>): readonly StepEvent[] {
   const { before, after } = step;
-  const emptied = indicesWhere(after.servers, ({ id }) => hasWrite(before, id) && !hasWrite(after, id));
-  const adrift = indicesWhere(
+  const emptied = findIndices(after.servers, ({ id }) => hasWrite(before, id) && !hasWrite(after, id));
+  const adrift = findIndices(
     after.servers,
     (server, id) =>
       server.status === 'up' &&
@@ -59,7 +59,7 @@ function moveEvents(config: Config, { before, move, after }: Transition<Cluster,
 
 function zoneEvents({ zones }: Config, { kind, zone, hasDcs }: ZoneMove): readonly StepEvent[] {
   const name = zoneName(zone) + (hasDcs ? ' (with etcd’s majority)' : '');
-  return kind === 'lostZone' ? zoneLoss(zones, zone, name) : [partition(name)];
+  return kind === 'lostZone' ? zoneLossEvents(zones, zone, name) : [partition(name)];
 }
 
 function voterEvents(before: Cluster, after: Cluster): readonly StepEvent[] {
@@ -69,7 +69,7 @@ function voterEvents(before: Cluster, after: Cluster): readonly StepEvent[] {
     ...voters.flatMap((voter) =>
       when(
         voter.wal !== before.servers[voter.id]?.wal,
-        ...replication(primaryIn(after).id, [voter.id], 'write', heldBy(voter)),
+        ...replicationEvents(getPrimary(after).id, [voter.id], 'write', heldBy(voter)),
       ),
     ),
     mark(
@@ -89,7 +89,7 @@ function serverEvents(config: Config, step: Transition<Cluster, ServerMove>): re
     case 'write':
       return [message(client, id, 'COMMIT'), mark('fact', id, heldBy(server))];
     case 'copy':
-      return replication(before.at ?? 0, [id], 'write', heldBy(server));
+      return replicationEvents(before.at ?? 0, [id], 'write', heldBy(server));
     case 'confirm':
       return [
         ...when(!waitsForStandbys(config.commit), note(`synchronous_commit = ${config.commit}`)),
@@ -100,7 +100,7 @@ function serverEvents(config: Config, step: Transition<Cluster, ServerMove>): re
     case 'read':
       return [message(client, id, 'read'), message(id, client, 'no such row'), mark('harm', client, 'stale read')];
     case 'stall':
-      if (server.status === 'up' && !stepsDown(config, before)) {
+      if (server.status === 'up' && !willPrimaryStepDown(config, before)) {
         return [message(client, id, 'COMMIT'), mark('harm', id, 'commit hangs')];
       }
       return [
@@ -108,7 +108,7 @@ function serverEvents(config: Config, step: Transition<Cluster, ServerMove>): re
         mark('harm', client, 'finds no primary'),
       ];
     case 'cut':
-      return [partition(nameOf(id))];
+      return [partition(postgresServerName(id))];
     case 'hang':
       return [mark('trouble', id, 'Patroni hangs')];
     case 'lag':
@@ -128,7 +128,7 @@ function promotionEvents(
   { failover }: Config,
   { before, move, after }: Transition<Cluster, ServerMove>,
 ): readonly StepEvent[] {
-  const { id } = primaryIn(before);
+  const { id } = getPrimary(before);
   const { status } = after.servers[id] as Server;
   return [
     ...when(status === 'stopped', mark('stop', id, failover === 'patroni' ? 'steps down' : 'shut down')),

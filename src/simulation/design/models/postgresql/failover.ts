@@ -3,10 +3,10 @@ import type { Config } from './settings.ts';
 import {
   areLinked,
   DCS_MAJORITY,
-  primaryIn,
-  repliesNeeded,
-  standbysOf,
-  synchronousTo,
+  getPrimary,
+  countRepliesNeeded,
+  findStreamingStandbys,
+  findSyncStandbys,
   walStages,
   type Cluster,
   type Server,
@@ -27,23 +27,24 @@ export function reachesArbiter(config: Config, { servers, dcsLeft, dcsZone }: Cl
  * Whether the primary will stop by itself. Under Patroni it does so when it cannot renew its leader key, and under
  * CloudNativePG only when it reaches no other instance either.
  */
-export function stepsDown(config: Config, cluster: Cluster): boolean {
-  const primary = primaryIn(cluster);
+export function willPrimaryStepDown(config: Config, cluster: Cluster): boolean {
+  const primary = getPrimary(cluster);
   if (primary.isHung || reachesArbiter(config, cluster, primary)) return false;
   return (
-    config.failover === 'patroni' || (config.failover === 'cnpg' && standbysOf(config, cluster, primary).length === 0)
+    config.failover === 'patroni' ||
+    (config.failover === 'cnpg' && findStreamingStandbys(config, cluster, primary).length === 0)
   );
 }
 
 export function canCommit(config: Config, cluster: Cluster): boolean {
-  const primary = primaryIn(cluster);
-  if (primary.status !== 'up' || stepsDown(config, cluster)) return false;
-  return synchronousTo(config, cluster, primary).length >= repliesNeeded(config, cluster, primary);
+  const primary = getPrimary(cluster);
+  if (primary.status !== 'up' || willPrimaryStepDown(config, cluster)) return false;
+  return findSyncStandbys(config, cluster, primary).length >= countRepliesNeeded(config, cluster, primary);
 }
 
 /** The standbys of which one may be promoted now. */
-export function promotable(config: Config, cluster: Cluster): readonly Server[] {
-  const primary = primaryIn(cluster);
+export function findPromotableStandbys(config: Config, cluster: Cluster): readonly Server[] {
+  const primary = getPrimary(cluster);
   if (config.failover === 'nobody' || cluster.isLagging) return [];
   if (reachesArbiter(config, cluster, primary) && !primary.isHung) return [];
   const candidates = cluster.servers.filter(
@@ -57,10 +58,10 @@ export function promotable(config: Config, cluster: Cluster): readonly Server[] 
 }
 
 /** The lists of voters of which Patroni or CloudNativePG would now put one in place of the present list. */
-export function nextVoters(config: Config, cluster: Cluster): readonly (readonly number[])[] {
-  const primary = primaryIn(cluster);
+export function listNextVoterSets(config: Config, cluster: Cluster): readonly (readonly number[])[] {
+  const primary = getPrimary(cluster);
   if (!config.dropsVoters || primary.isHung || !reachesArbiter(config, cluster, primary)) return [];
-  const connected = standbysOf(config, cluster, primary);
+  const connected = findStreamingStandbys(config, cluster, primary);
   if (config.isStrict && connected.length === 0) return [];
   const size = config.isQuorum ? connected.length : Math.min(config.needed, connected.length);
   const kept = connected.filter(({ isVoter }) => isVoter);
@@ -73,8 +74,11 @@ export function nextVoters(config: Config, cluster: Cluster): readonly (readonly
 
 /** A failed primary without the write is judged after the failover. If there is none, any copy can save the write. */
 export function isWriteLost(config: Config, cluster: Cluster): boolean {
-  const primary = primaryIn(cluster);
+  const primary = getPrimary(cluster);
   if (cluster.client !== 'confirmed' || primary.wal !== walStages.missing) return false;
   if (primary.status === 'up') return true;
-  return cluster.servers.every(({ wal }) => wal === walStages.missing) && promotable(config, cluster).length === 0;
+  return (
+    cluster.servers.every(({ wal }) => wal === walStages.missing) &&
+    findPromotableStandbys(config, cluster).length === 0
+  );
 }

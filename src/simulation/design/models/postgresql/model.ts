@@ -1,18 +1,29 @@
 /** PostgreSQL's streaming replication, alone or under Patroni or CloudNativePG. The rules and their sources are in `designs/postgresql.json`. */
 import type { FaultKind } from '#simulation/design/faults.ts';
 import type { DesignModel, DesignSystem, HarmSearch } from '#simulation/design/model.ts';
-import { boardOf } from './board.ts';
-import { eventsOf } from './events.ts';
+import { buildPostgresBoard } from './board.ts';
+import { buildPostgresEvents } from './events.ts';
 import { canCommit, isWriteLost } from './failover.ts';
-import { firstCluster, hasDroppedOut, type Cluster } from './state.ts';
-import { afterMove } from './apply.ts';
-import { everyMove, movesOfRead, movesOfStall, movesOfWrite, type Move } from './moves.ts';
-import { configOf, form, type Config } from './settings.ts';
-import { lostWriteOutcome, sentenceOf, staleReadOutcome, stallOutcome } from './describe-run.ts';
+import { initialPostgresCluster, hasDroppedOut, type Cluster } from './state.ts';
+import { applyPostgresMove } from './apply.ts';
+import {
+  listAllPostgresMoves,
+  listPostgresReadMoves,
+  listPostgresOutageMoves,
+  listPostgresWriteMoves,
+  type Move,
+} from './moves.ts';
+import { toPostgresConfig, postgresqlSettings, type Config } from './settings.ts';
+import {
+  describePostgresLoss,
+  describePostgresMove,
+  describePostgresStaleRead,
+  describePostgresOutage,
+} from './describe-run.ts';
 
 export const postgresqlModel: DesignModel = {
   id: 'postgresql',
-  settings: form,
+  settings: postgresqlSettings,
   faults: ['crash', 'powerLoss', 'lostDisk', 'pause', 'cut', 'cancelledWait', 'lostZone'],
   questions: [
     {
@@ -41,22 +52,31 @@ export const postgresqlModel: DesignModel = {
     },
   ],
   searches(settings) {
-    const config = configOf(settings);
+    const config = toPostgresConfig(settings);
     const withoutReads = { ...config, reads: 'primary' };
     const lostWrite: Search = {
-      system: { ...systemOf(withoutReads, movesOfWrite), allMoves: (cluster) => everyMove(withoutReads, cluster) },
+      system: {
+        ...systemOf(withoutReads, listPostgresWriteMoves),
+        allMoves: (cluster) => listAllPostgresMoves(withoutReads, cluster),
+      },
       isHarmed: (cluster) => isWriteLost(config, cluster),
-      outcome: (cluster) => lostWriteOutcome(config, cluster),
+      outcome: (cluster) => describePostgresLoss(config, cluster),
     };
     const staleRead: Search = {
-      system: { ...systemOf(config, movesOfRead), allMoves: (cluster) => everyMove(config, cluster) },
+      system: {
+        ...systemOf(config, listPostgresReadMoves),
+        allMoves: (cluster) => listAllPostgresMoves(config, cluster),
+      },
       isHarmed: ({ client }) => client === 'missed',
-      outcome: staleReadOutcome,
+      outcome: describePostgresStaleRead,
     };
     const writesStop: Search = {
-      system: { ...systemOf(withoutReads, movesOfStall), hasSucceeded: (cluster) => canCommit(config, cluster) },
+      system: {
+        ...systemOf(withoutReads, listPostgresOutageMoves),
+        hasSucceeded: (cluster) => canCommit(config, cluster),
+      },
       isHarmed: ({ client }) => client === 'blocked',
-      outcome: (cluster) => stallOutcome(config, cluster),
+      outcome: (cluster) => describePostgresOutage(config, cluster),
     };
     return { lostWrite, ...(config.zones.length > 1 && { staleRead }), writesStop };
   },
@@ -75,17 +95,17 @@ const faultOfMove: Partial<Record<Move['kind'], FaultKind>> = {
   lostZone: 'lostZone',
 };
 
-const systemOf = (config: Config, moves: typeof movesOfWrite): DesignSystem<Cluster, Move> => ({
-  init: () => firstCluster(config),
+const systemOf = (config: Config, moves: typeof listPostgresWriteMoves): DesignSystem<Cluster, Move> => ({
+  init: () => initialPostgresCluster(config),
   moves: (cluster) => moves(config, cluster),
-  apply: (cluster, move) => afterMove(config, cluster, move),
+  apply: (cluster, move) => applyPostgresMove(config, cluster, move),
   key: (cluster) => keyOf(config, cluster),
   faultOf: (move) => (move.kind === 'dcsFails' ? move.fault : (faultOfMove[move.kind] ?? null)),
   isRepair: ({ kind }) => kind === 'restart' || (kind === 'promote' && config.isByHand),
   hasSucceeded: ({ client }) => client === 'confirmed',
-  sentence: (move, cluster) => sentenceOf(config, cluster, move),
-  board: (cluster) => boardOf(config, cluster),
-  events: (step) => eventsOf(config, step),
+  sentence: (move, cluster) => describePostgresMove(config, cluster, move),
+  board: (cluster) => buildPostgresBoard(config, cluster),
+  events: (step) => buildPostgresEvents(config, step),
 });
 
 const roles = { primary: 0, standby: 1, former: 2 };

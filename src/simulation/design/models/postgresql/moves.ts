@@ -3,20 +3,20 @@
  * that a commit waits for. A fault during a commit ends like one before or after it, so nothing interrupts a commit.
  * `everyMove` does without these shortcuts, so that the laws can check them.
  */
-import { canCommit, nextVoters, promotable, reachesArbiter } from './failover.ts';
+import { canCommit, listNextVoterSets, findPromotableStandbys, reachesArbiter } from './failover.ts';
 import type { Config } from './settings.ts';
 import {
   DCS_MAJORITY,
   DCS_SERVERS,
   hasDroppedOut,
-  primaryIn,
-  readableIn,
-  repliesNeeded,
-  showsWrite,
-  standbysOf,
-  synchronousTo,
+  getPrimary,
+  findReadableServers,
+  countRepliesNeeded,
+  isWriteVisible,
+  findStreamingStandbys,
+  findSyncStandbys,
   walStages,
-  writableIn,
+  findWritableServers,
   type Cluster,
   type Server,
 } from './state.ts';
@@ -39,10 +39,10 @@ const on = (kind: ServerMove['kind'], servers: readonly Server[]) =>
   servers.map(({ id }): Move => ({ kind, server: id }));
 
 /** The moves around one write. */
-export function movesOfWrite(config: Config, cluster: Cluster): readonly Move[] {
+export function listPostgresWriteMoves(config: Config, cluster: Cluster): readonly Move[] {
   if (cluster.client === 'waiting') return movesOfCommit(config, cluster);
   return [
-    ...on('write', cluster.client === 'idle' ? writableIn(cluster) : []),
+    ...on('write', cluster.client === 'idle' ? findWritableServers(cluster) : []),
     ...reactions(config, cluster),
     ...restarts(cluster),
     ...faults(config, cluster),
@@ -56,21 +56,24 @@ export function movesOfWrite(config: Config, cluster: Cluster): readonly Move[] 
 }
 
 /** The moves up to a read that misses a write which the primary has. A lost write is another question. */
-export function movesOfRead(config: Config, cluster: Cluster): readonly Move[] {
+export function listPostgresReadMoves(config: Config, cluster: Cluster): readonly Move[] {
   if (cluster.client === 'missed') return [];
-  if (cluster.client !== 'confirmed') return movesOfWrite(config, cluster);
-  if (primaryIn(cluster).wal === walStages.missing) return [];
-  const behind = readableIn(config, cluster).filter((server) => !showsWrite(server));
+  if (cluster.client !== 'confirmed') return listPostgresWriteMoves(config, cluster);
+  if (getPrimary(cluster).wal === walStages.missing) return [];
+  const behind = findReadableServers(config, cluster).filter((server) => !isWriteVisible(server));
   // A primary that fails from now on has the write, so only those that were replaced earlier can lack it.
-  return [...on('read', behind), ...(config.reads === 'primary' ? restarts(cluster) : movesOfWrite(config, cluster))];
+  return [
+    ...on('read', behind),
+    ...(config.reads === 'primary' ? restarts(cluster) : listPostgresWriteMoves(config, cluster)),
+  ];
 }
 
 /** The moves up to a write that cannot succeed, although everything that happens by itself has happened. */
-export function movesOfStall(config: Config, cluster: Cluster): readonly Move[] {
+export function listPostgresOutageMoves(config: Config, cluster: Cluster): readonly Move[] {
   if (cluster.client !== 'idle') return [];
   const automatic = config.isByHand ? [] : reactions(config, cluster);
   const isStalled = automatic.length === 0 && !canCommit(config, cluster);
-  const primary = primaryIn(cluster);
+  const primary = getPrimary(cluster);
   if (isStalled) return on('stall', [primary]);
   // Standbys judge their lag by the position that the primary has last published.
   const mayLag = config.limitsLag && !cluster.isLagging && !primary.isHung && reachesArbiter(config, cluster, primary);
@@ -83,26 +86,29 @@ export function movesOfStall(config: Config, cluster: Cluster): readonly Move[] 
 }
 
 /** What `movesOfWrite` and `movesOfRead` offer, and also what they leave out because it cannot matter. */
-export function everyMove(config: Config, cluster: Cluster): readonly Move[] {
+export function listAllPostgresMoves(config: Config, cluster: Cluster): readonly Move[] {
   const { client, servers, at } = cluster;
-  const primary = primaryIn(cluster);
+  const primary = getPrimary(cluster);
   if (client === 'missed') return [];
   const isReadable = client === 'confirmed' && primary.wal !== walStages.missing;
   const isSending = primary.status === 'up' && primary.wal >= walStages.flushed;
   return [
-    ...(client === 'waiting' && servers[at ?? 0]?.status !== 'up' ? [] : movesOfWrite(config, cluster)),
+    ...(client === 'waiting' && servers[at ?? 0]?.status !== 'up' ? [] : listPostgresWriteMoves(config, cluster)),
     ...(client === 'waiting' ? [...reactions(config, cluster), ...faults(config, cluster)] : []),
-    ...on('copy', isSending ? standbysOf(config, cluster, primary).filter(({ wal }) => wal === walStages.missing) : []),
-    ...on('read', isReadable ? readableIn(config, cluster).filter((server) => !showsWrite(server)) : []),
+    ...on(
+      'copy',
+      isSending ? findStreamingStandbys(config, cluster, primary).filter(({ wal }) => wal === walStages.missing) : [],
+    ),
+    ...on('read', isReadable ? findReadableServers(config, cluster).filter((server) => !isWriteVisible(server)) : []),
     ...dcsFaults(config, cluster),
   ];
 }
 
 function movesOfCommit(config: Config, cluster: Cluster): readonly Move[] {
   const source = cluster.servers[cluster.at ?? 0] as Server;
-  const voters = synchronousTo(config, cluster, source);
+  const voters = findSyncStandbys(config, cluster, source);
   const silent = voters.filter(({ wal }) => wal === walStages.missing);
-  if (voters.length - silent.length >= repliesNeeded(config, cluster, source)) return on('confirm', [source]);
+  if (voters.length - silent.length >= countRepliesNeeded(config, cluster, source)) return on('confirm', [source]);
   return [...on('copy', silent), ...on('cancel', config.trustsCancelled ? [source] : [])];
 }
 
@@ -114,8 +120,8 @@ const restarts = ({ servers }: Cluster): readonly Move[] =>
   );
 
 const reactions = (config: Config, cluster: Cluster): readonly Move[] => [
-  ...on('promote', promotable(config, cluster)),
-  ...nextVoters(config, cluster).map((voters): Move => ({ kind: 'chooseVoters', voters })),
+  ...on('promote', findPromotableStandbys(config, cluster)),
+  ...listNextVoterSets(config, cluster).map((voters): Move => ({ kind: 'chooseVoters', voters })),
 ];
 
 const dcsFaults = ({ dcs }: Config, { dcsLeft }: Cluster): readonly Move[] =>

@@ -1,7 +1,7 @@
 /** The settings of PostgreSQL, Patroni and CloudNativePG that the form offers, and the config that the rules read from them. */
-import type { Setting, SettingChoice, SettingValues } from '#simulation/design/model.ts';
+import type { DesignSetting, SettingChoice, SettingValues } from '#simulation/design/model.ts';
 import { fixedSetting } from '#simulation/design/model-settings.ts';
-import { zoneOfEachServer, zonesSetting } from '#simulation/design/zones.ts';
+import { parseZonePlacement, zonesSetting } from '#simulation/design/zones.ts';
 
 export interface Config {
   /** The zone of each server. The first server, A, starts as the primary. */
@@ -34,7 +34,7 @@ export interface Config {
   readonly reads: string;
 }
 
-export const nameOf = (server: number): string => 'ABCDE'.charAt(server);
+export const postgresServerName = (server: number): string => 'ABCDE'.charAt(server);
 
 const standbys = (settings: SettingValues): number => Number(settings['standbys']);
 const hasPatroni = ({ failover }: SettingValues): boolean => failover === 'patroni';
@@ -58,7 +58,7 @@ const standbyLists: readonly (readonly string[])[] = [
   ['any-1-BCDE', 'any-2-BCDE', 'first-2-BCDE', 'any-3-BCDE'],
 ];
 
-export function standbyNamesText(value: string): string {
+export function formatStandbyNames(value: string): string {
   const [method = '', count, names = ''] = value.split('-');
   return value === 'none' ? '' : `${method.toUpperCase()} ${count} (${names.split('').join(', ')})`;
 }
@@ -66,7 +66,7 @@ export function standbyNamesText(value: string): string {
 const placements = zonesSetting((earlier) => standbys(earlier) + 1, 'The primary');
 const usualPlacements = ['4', '2+2', '2+1+1', '5', '3+2', '2+2+1'];
 
-export const form: readonly Setting[] = [
+export const postgresqlSettings: readonly DesignSetting[] = [
   fixedSetting({ id: 'standbys', label: 'Standbys', help: 'A is the primary, and B is the first standby.' }, '1', [
     ['0'],
     ['1'],
@@ -116,7 +116,7 @@ export const form: readonly Setting[] = [
         ? []
         : [
             { value: 'none', label: 'Empty' },
-            ...(standbyLists[standbys(earlier)] ?? []).map((value) => ({ value, label: standbyNamesText(value) })),
+            ...(standbyLists[standbys(earlier)] ?? []).map((value) => ({ value, label: formatStandbyNames(value) })),
           ],
     // With another number of standbys, the same rule applies to all of them.
     initial: (earlier, lost = 'none') => {
@@ -293,14 +293,14 @@ export const form: readonly Setting[] = [
 
 export const waitsForStandbys = (commit?: string): boolean => commit !== 'off' && commit !== 'local';
 
-export function configOf(settings: SettingValues): Config {
+export function toPostgresConfig(settings: SettingValues): Config {
   const { zones = '1', failover = 'nobody', commit = 'on', names = 'none', mode, reads = 'primary' } = settings;
   const [method, count = '0', listed = ''] = names.split('-');
   const isQuorum = method === 'any' || mode === 'quorum' || anyCount(settings) > 0;
   const needed = isManaged(settings) ? Number(settings['count'] ?? 1) : anyCount(settings) || Number(count);
   const chosen = 'BCDE'.slice(0, isQuorum ? standbys(settings) : needed);
   return {
-    zones: zoneOfEachServer(zones),
+    zones: parseZonePlacement(zones),
     failover,
     isByHand: failover === 'hand' || failover === 'compared',
     commit,

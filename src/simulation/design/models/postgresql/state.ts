@@ -46,7 +46,7 @@ export interface Cluster {
   readonly confirmedBy: 'replies' | 'cancelling' | 'primaryAlone' | null;
 }
 
-export function firstCluster({ zones, voters, needed }: Config): Cluster {
+export function initialPostgresCluster({ zones, voters, needed }: Config): Cluster {
   const servers = zones.map((_, id): Server => ({
     id,
     role: id === 0 ? 'primary' : 'standby',
@@ -69,10 +69,10 @@ export function firstCluster({ zones, voters, needed }: Config): Cluster {
   };
 }
 
-export const primaryIn = ({ servers }: Cluster): Server => servers.find(({ role }) => role === 'primary') as Server;
+export const getPrimary = ({ servers }: Cluster): Server => servers.find(({ role }) => role === 'primary') as Server;
 
 /** The stage that a standby must report before a commit returns. */
-export function awaitedStage({ commit }: Config): number {
+export function requiredWalStage({ commit }: Config): number {
   if (commit === 'remote_write') return walStages.written;
   return commit === 'remote_apply' ? walStages.applied : walStages.flushed;
 }
@@ -82,38 +82,38 @@ export const areLinked = ({ zones }: Config, one: Server, other: Server): boolea
   (one.cut === other.cut && (one.cut === 'no' || (one.cut === 'zone' && zones[one.id] === zones[other.id])));
 
 /** The standbys that stream from a server. A former primary keeps only those that cannot reach the new one. */
-export function standbysOf(config: Config, cluster: Cluster, source: Server): Server[] {
-  if (source.role === 'former' && (config.isManaged || areLinked(config, source, primaryIn(cluster)))) return [];
+export function findStreamingStandbys(config: Config, cluster: Cluster, source: Server): Server[] {
+  if (source.role === 'former' && (config.isManaged || areLinked(config, source, getPrimary(cluster)))) return [];
   return cluster.servers.filter(
     (one) => one.role === 'standby' && one.status === 'up' && areLinked(config, source, one),
   );
 }
 
 /** The standbys whose replies count now. */
-export function synchronousTo(config: Config, cluster: Cluster, source: Server): Server[] {
-  const voters = standbysOf(config, cluster, source).filter(({ isVoter }) => isVoter);
+export function findSyncStandbys(config: Config, cluster: Cluster, source: Server): Server[] {
+  const voters = findStreamingStandbys(config, cluster, source).filter(({ isVoter }) => isVoter);
   return config.isQuorum ? voters : voters.slice(0, cluster.needed);
 }
 
-export function repliesNeeded(config: Config, { needed }: Cluster, source: Server): number {
+export function countRepliesNeeded(config: Config, { needed }: Cluster, source: Server): number {
   if (!waitsForStandbys(config.commit)) return 0;
   // What Patroni changes after a failover never reaches the former primary.
   return source.role === 'former' ? config.needed : needed;
 }
 
 /** The servers that take writes. Clients can still find a former primary that runs. */
-export const writableIn = ({ servers }: Cluster): readonly Server[] =>
+export const findWritableServers = ({ servers }: Cluster): readonly Server[] =>
   servers.filter(({ role, status }) => role !== 'standby' && status === 'up');
 
-export function readableIn(config: Config, cluster: Cluster): readonly Server[] {
-  if (config.reads === 'sync' && !config.isManaged) return synchronousTo(config, cluster, primaryIn(cluster));
-  if (config.reads === 'primary') return writableIn(cluster);
+export function findReadableServers(config: Config, cluster: Cluster): readonly Server[] {
+  if (config.reads === 'sync' && !config.isManaged) return findSyncStandbys(config, cluster, getPrimary(cluster));
+  if (config.reads === 'primary') return findWritableServers(cluster);
   return cluster.servers.filter(
     ({ role, status, isVoter }) => role === 'standby' && status === 'up' && (isVoter || config.reads === 'standby'),
   );
 }
 
-export const showsWrite = ({ role, wal }: Server): boolean =>
+export const isWriteVisible = ({ role, wal }: Server): boolean =>
   role === 'standby' ? wal === walStages.applied : wal !== walStages.missing;
 
 /** Whether it has dropped out, so that it no longer matters how, or what else happens to it. */

@@ -1,13 +1,13 @@
 /** What each step does to a Redis set-up. */
 import type { Move } from './moves.ts';
 import type { Config } from './settings.ts';
-import { EMPTY, masterOf, WITH_WRITE, WITHOUT_WRITE, type Data, type Machine, type State } from './state.ts';
+import { EMPTY, findMaster, WITH_WRITE, WITHOUT_WRITE, type DataVersion, type Machine, type State } from './state.ts';
 
-export function applyMove(config: Config, state: State, move: Move): State {
+export function applyRedisMove(config: Config, state: State, move: Move): State {
   const next = afterMove(config, state, move);
   if (next.client !== 'waiting') return next;
   // The client loses its connection when its master dies or is made a replica.
-  return next.machines[masterOf(next, next.writtenIn)]?.status === 'up' ? next : { ...next, client: 'failed' };
+  return next.machines[findMaster(next, next.writtenIn)]?.status === 'up' ? next : { ...next, client: 'failed' };
 }
 
 const gone = { status: 'gone', isSentinelUp: false, memory: EMPTY, disk: EMPTY } as const;
@@ -65,7 +65,7 @@ function afterWrite(config: Config, state: State, node: number, client: State['c
 
 /** A replica takes over whatever the master of its epoch has, even if that is less. */
 function asReplicaIn(config: Config, state: State, machine: Machine, epoch: number): Partial<Machine> {
-  const { memory } = state.machines[masterOf(state, epoch)] as Machine;
+  const { memory } = state.machines[findMaster(state, epoch)] as Machine;
   return { ...holding(config, state, machine, memory), epoch, isMaster: false, hasOffset: true };
 }
 
@@ -90,7 +90,12 @@ const crashed = (config: Config, machine: Machine, node: number): Partial<Machin
 });
 
 /** The write reaches the disk only if something waits for that, since the next snapshot or fsync may come too late. */
-function holding(config: Config, state: State, { disk }: Machine, memory: Data): Pick<Machine, 'memory' | 'disk'> {
+function holding(
+  config: Config,
+  state: State,
+  { disk }: Machine,
+  memory: DataVersion,
+): Pick<Machine, 'memory' | 'disk'> {
   const isFlushed = config.persistence === 'always' || (config.waitsForFsync && state.client !== 'confirmed');
   const savedEarlier = config.persistence === 'none' || disk === WITH_WRITE ? disk : WITHOUT_WRITE;
   return { memory, disk: isFlushed || memory < savedEarlier ? memory : savedEarlier };

@@ -1,14 +1,14 @@
 /** A Redis set-up as the board shows it. */
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { zoneName } from '#simulation/design/zones.ts';
-import { applyMove } from './apply.ts';
+import { applyRedisMove } from './apply.ts';
 import type { Config } from './settings.ts';
-import { linkedReplicas, masterOf, type Machine, type State } from './state.ts';
+import { findLinkedReplicas, findMaster, type Machine, type State } from './state.ts';
 
 const dataWords = ['no data', 'x = 1', 'x = 2'] as const;
 const clientWords = { idle: null, waiting: 'waiting', confirmed: 'got an ack', failed: 'no response' };
 
-export function boardOf(config: Config, state: State): BoardState {
+export function buildRedisBoard(config: Config, state: State): BoardState {
   const { machines, staleAt } = state;
   const read = staleAt === null ? [] : [{ name: 'read', value: dataWords[machines[staleAt]?.memory ?? 0] }];
   const client: BoardNode = {
@@ -31,10 +31,10 @@ export function boardOf(config: Config, state: State): BoardState {
 }
 
 /** A `serve` move ends its run, so the search doesn't record the copies that WAIT has counted. This adds them for drawing. */
-export function withAwaitedCopies(config: Config, state: State): State {
+export function replicateToAwaitedReplicas(config: Config, state: State): State {
   if (state.client !== 'confirmed') return state;
-  const awaited = linkedReplicas(config, state, masterOf(state, state.writtenIn)).slice(0, config.waitCount);
-  const { machines } = awaited.reduce<State>((now, node) => applyMove(config, now, { kind: 'copy', node }), {
+  const awaited = findLinkedReplicas(config, state, findMaster(state, state.writtenIn)).slice(0, config.waitCount);
+  const { machines } = awaited.reduce<State>((now, node) => applyRedisMove(config, now, { kind: 'copy', node }), {
     ...state,
     client: 'waiting',
   });

@@ -1,30 +1,30 @@
 /** The steps and the outcomes of a Redis run as sentences. */
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import { zoneName } from '#simulation/design/zones.ts';
 import type { Move } from './moves.ts';
 import type { Config } from './settings.ts';
 import {
   EMPTY,
-  linkedReplicas,
-  masterOf,
-  waitCountOf,
+  findLinkedReplicas,
+  findMaster,
+  countWaitAcks,
   WITH_WRITE,
   WITHOUT_WRITE,
   type Machine,
   type State,
 } from './state.ts';
 
-export const nameIn = (config: Config, node: number): string => config.machines[node]?.name ?? '';
+export const machineName = (config: Config, node: number): string => config.machines[node]?.name ?? '';
 
-export function sentenceOf(config: Config, move: Move, state: State): string {
+export function describeRedisMove(config: Config, move: Move, state: State): string {
   if ('zone' in move) return `${zoneName(move.zone)} is lost with all its machines`;
   if ('nodes' in move) {
-    const names = listed(move.nodes.map((node) => nameIn(config, node)));
+    const names = formatList(move.nodes.map((node) => machineName(config, node)));
     if (move.kind === 'heal') return `The other machines can reach ${names} again`;
     return `A network partition cuts ${names} off from the other machines`;
   }
   const { node } = move;
-  const name = nameIn(config, node);
+  const name = machineName(config, node);
   const machine = state.machines[node] as Machine;
   switch (move.kind) {
     case 'write':
@@ -53,8 +53,8 @@ export function sentenceOf(config: Config, move: Move, state: State): string {
 }
 
 function writeSentence(config: Config, state: State, node: number, kind: 'write' | 'serve' | 'serveEarly'): string {
-  const name = nameIn(config, node);
-  const isReplaced = (state.machines[node] as Machine).isMaster && node !== masterOf(state, state.epoch);
+  const name = machineName(config, node);
+  const isReplaced = (state.machines[node] as Machine).isMaster && node !== findMaster(state, state.epoch);
   const client = isReplaced ? `A client that still thinks ${name} is the master` : 'The client';
   if (kind === 'serve') return `${client} sets x to 2 much later, and ${name} acknowledges the write`;
   if (kind === 'serveEarly') {
@@ -65,21 +65,21 @@ function writeSentence(config: Config, state: State, node: number, kind: 'write'
 }
 
 function confirmSentence(config: Config, state: State): string {
-  const count = waitCountOf(config, state);
+  const count = countWaitAcks(config, state);
   if (count < config.waitCount) return `WAIT times out and returns ${count}, but the client carries on`;
   return `${config.waitsForFsync ? 'WAITAOF returns 1 and' : 'WAIT returns'} ${count}, so the write is acknowledged`;
 }
 
 function copySentence(config: Config, state: State, node: number): string {
-  const name = nameIn(config, node);
+  const name = machineName(config, node);
   const replica = state.machines[node] as Machine;
-  const source = masterOf(state, replica.epoch);
+  const source = findMaster(state, replica.epoch);
   const { memory, side } = state.machines[source] as Machine;
-  const sourceName = nameIn(config, source);
+  const sourceName = machineName(config, source);
   if (memory === EMPTY) return `${name} resyncs from the empty master ${sourceName} and deletes all its own data`;
   if (memory < replica.memory) return `${name} resyncs from ${sourceName} and drops the write`;
   if (memory === WITHOUT_WRITE) return `${name} resyncs from ${sourceName}`;
-  const isLate = source !== masterOf(state, state.epoch) && side === 'main';
+  const isLate = source !== findMaster(state, state.epoch) && side === 'main';
   return `${name}${isLate ? ', which Sentinel hasn’t reconfigured yet,' : ''} receives the write from ${sourceName}`;
 }
 
@@ -87,25 +87,25 @@ const whoFailsOver = ({ failover }: Config): string => (failover === 'sentinel' 
 
 function promotionSentence(config: Config, state: State, node: number): string {
   const { memory } = state.machines[node] as Machine;
-  const oldMaster = nameIn(config, masterOf(state, state.epoch));
-  const promotion = `${whoFailsOver(config)} gives up on ${oldMaster} and promotes ${nameIn(config, node)}`;
+  const oldMaster = machineName(config, findMaster(state, state.epoch));
+  const promotion = `${whoFailsOver(config)} gives up on ${oldMaster} and promotes ${machineName(config, node)}`;
   if (memory === EMPTY) return `${promotion}, which is empty`;
   if (memory === WITHOUT_WRITE && state.client !== 'idle') return `${promotion}, which doesn’t have the write`;
   return promotion;
 }
 
 function followSentence(config: Config, state: State, node: number): string {
-  const name = nameIn(config, node);
-  const master = masterOf(state, state.epoch);
+  const name = machineName(config, node);
+  const master = findMaster(state, state.epoch);
   const masterData = state.machines[master]?.memory ?? EMPTY;
-  const redirection = `${whoFailsOver(config)} makes ${name} a replica of ${nameIn(config, master)}`;
+  const redirection = `${whoFailsOver(config)} makes ${name} a replica of ${machineName(config, master)}`;
   if (masterData >= (state.machines[node] as Machine).memory) return redirection;
   return `${redirection}, and ${name} drops ${masterData === EMPTY ? 'all its data' : 'the write'}`;
 }
 
 function restartSentence(config: Config, state: State, node: number): string {
-  const restart = `${nameIn(config, node)} restarts ${loadedWords(config, state, state.machines[node] as Machine)}`;
-  const isEarly = node === masterOf(state, state.epoch) && config.failover === 'sentinel' && config.restartsAtOnce;
+  const restart = `${machineName(config, node)} restarts ${loadedWords(config, state, state.machines[node] as Machine)}`;
+  const isEarly = node === findMaster(state, state.epoch) && config.failover === 'sentinel' && config.restartsAtOnce;
   return isEarly ? `${restart}, before Sentinel has replaced it` : restart;
 }
 
@@ -120,9 +120,9 @@ function powerLossSentence(name: string, { memory, disk }: Machine): string {
   return `${name} loses power`;
 }
 
-export function lossOutcome(config: Config, state: State): string {
-  const master = masterOf(state, state.epoch);
-  const name = nameIn(config, master);
+export function describeRedisWriteLoss(config: Config, state: State): string {
+  const master = findMaster(state, state.epoch);
+  const name = machineName(config, master);
   const lost = 'The write was acknowledged, but no server has it any more.';
   if (state.machines[master]?.status !== 'up') return `${lost} Every copy was on a machine that failed.`;
   if (state.epoch > state.writtenIn) {
@@ -135,36 +135,36 @@ export function lossOutcome(config: Config, state: State): string {
   return `${lost} ${name} came back as the master without it, and replicas resync from their master even if they have newer data.`;
 }
 
-export function emptyOutcome(config: Config, state: State): string {
+export function describeRedisDataLoss(config: Config, state: State): string {
   const gone = 'Every key is gone, however long ago it was written.';
-  const master = masterOf(state, state.epoch);
+  const master = findMaster(state, state.epoch);
   if (state.machines[master]?.status !== 'up') return `${gone} No machine with a copy is left.`;
-  const empty = `${nameIn(config, master)} ${state.epoch === 0 ? 'has restarted empty' : 'is the master now, and is empty'}`;
-  const hasReplica = linkedReplicas(config, state, master).length > 0;
+  const empty = `${machineName(config, master)} ${state.epoch === 0 ? 'has restarted empty' : 'is the master now, and is empty'}`;
+  const hasReplica = findLinkedReplicas(config, state, master).length > 0;
   const copies = hasReplica
     ? 'Replicas discard their own data and resync even from an empty master'
     : 'No other copy is left';
   return `${gone} ${empty}. ${copies}, so only a backup stored elsewhere can help.`;
 }
 
-export function twoMastersOutcome(config: Config, state: State): string {
-  const isStopping = linkedReplicas(config, state, masterOf(state, state.writtenIn)).length < config.minReplicas;
+export function describeTwoMasters(config: Config, state: State): string {
+  const isStopping = findLinkedReplicas(config, state, findMaster(state, state.writtenIn)).length < config.minReplicas;
   const time = isStopping ? 'until min-replicas-max-lag has passed' : 'for as long as the network partition lasts';
   return `Two masters acknowledge writes ${time}. When the partition heals, the old master becomes a replica and discards every write it has accepted since it was cut off.`;
 }
 
-export function staleOutcome(config: Config, state: State): string {
+export function describeRedisStaleRead(config: Config, state: State): string {
   const node = state.staleAt ?? 0;
   const { isMaster, epoch } = state.machines[node] as Machine;
-  const name = nameIn(config, node);
+  const name = machineName(config, node);
   const stale = 'The read began after the write was acknowledged, but still missed it.';
   if (!isMaster) return `${stale} A replica such as ${name} serves reads from its own data, however stale that is.`;
   if (epoch < state.epoch) return `${stale} ${name} doesn’t know it’s been replaced, so it keeps serving reads.`;
   return `${stale} ${name} is the master now, but it doesn’t have the write.`;
 }
 
-export function stopOutcome(config: Config, state: State): string {
-  const master = masterOf(state, state.epoch);
+export function describeRedisOutage(config: Config, state: State): string {
+  const master = findMaster(state, state.epoch);
   const { status, side } = state.machines[master] as Machine;
   const tooFew = `Too few replicas are left for ${
     config.minReplicas > 0 && (config.ignoresCount || config.minReplicas >= config.waitCount)
@@ -172,7 +172,7 @@ export function stopOutcome(config: Config, state: State): string {
       : `${config.waitCommand}, so no writes are acknowledged`
   } until a replica is back.`;
   if (status === 'up' && side === 'main') return tooFew;
-  const away = `Clients can’t write to ${nameIn(config, master)}`;
+  const away = `Clients can’t write to ${machineName(config, master)}`;
   if (config.failover === 'none') return `${away}, and nothing takes its place until it’s back.`;
   if (config.failover === 'manual') return `${away}, and nothing replaces it until someone intervenes.`;
   if (state.machines.filter((one) => one.isSentinelUp && one.side === 'main').length < config.sentinelMajority) {

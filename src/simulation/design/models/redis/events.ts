@@ -1,33 +1,33 @@
 /** What each step of a Redis run draws on the timeline. */
-import { listed } from '#base/format-list.ts';
+import { formatList } from '#base/format-list.ts';
 import {
   ACKNOWLEDGED,
   failureLabels,
-  indicesWhere,
+  findIndices,
   mark,
   message,
   NETWORK_CHANGE,
   note,
   partition,
-  replication,
+  replicationEvents,
   when,
   type StepEvent,
   type Transition,
 } from '#simulation/design/step-events.ts';
-import { zoneLoss } from '#simulation/design/zones.ts';
+import { zoneLossEvents } from '#simulation/design/zones.ts';
 import type { Move } from './moves.ts';
 import type { Config } from './settings.ts';
 import {
   EMPTY,
-  linkedReplicas,
-  masterOf,
-  waitCountOf,
+  findLinkedReplicas,
+  findMaster,
+  countWaitAcks,
   WITH_WRITE,
-  type Data,
+  type DataVersion,
   type Machine,
   type State,
 } from './state.ts';
-import { nameIn } from './describe-run.ts';
+import { machineName } from './describe-run.ts';
 
 type NodeStep = Transition<State, Extract<Move, { node: number }>>;
 
@@ -37,17 +37,20 @@ const machineIn = ({ machines }: State, node: number): Machine => machines[node]
 
 const newestOn = ({ memory, disk }: Machine): number => Math.max(memory, disk);
 
-const valueOf = (data: Data): string => (data === EMPTY ? 'no data' : `x = ${data}`);
+const valueOf = (data: DataVersion): string => (data === EMPTY ? 'no data' : `x = ${data}`);
 
-export function eventsOf(config: Config, { before, move, after }: Transition<State, Move>): readonly StepEvent[] {
+export function buildRedisEvents(
+  config: Config,
+  { before, move, after }: Transition<State, Move>,
+): readonly StepEvent[] {
   if ('nodes' in move) {
-    if (move.kind === 'cut') return [partition(listed(move.nodes.map((node) => nameIn(config, node))))];
+    if (move.kind === 'cut') return [partition(formatList(move.nodes.map((node) => machineName(config, node))))];
     const isAlone = before.machines.every(({ side }) => side !== 'main');
     return [NETWORK_CHANGE, ...when(isAlone, mark('action', move.nodes, 'is reachable again'))];
   }
   if ('node' in move) return nodeEvents(config, { before, move, after });
   return [
-    ...zoneLoss(
+    ...zoneLossEvents(
       config.machines.map(({ zone }) => zone),
       move.zone,
     ),
@@ -66,7 +69,7 @@ function nodeEvents(config: Config, step: NodeStep): readonly StepEvent[] {
     case 'serveEarly':
       return writeEvents(config, step);
     case 'confirm': {
-      const count = waitCountOf(config, before);
+      const count = countWaitAcks(config, before);
       if (count >= config.waitCount) return [message(node, client, ACKNOWLEDGED)];
       return [message(node, client, `timeout, returns ${count}`), mark('fact', client, IGNORES)];
     }
@@ -80,18 +83,18 @@ function nodeEvents(config: Config, step: NodeStep): readonly StepEvent[] {
       return copyEvents(step);
     case 'follow':
       return [
-        mark('action', node, `now a replica of ${nameIn(config, masterOf(after, after.epoch))}`),
+        mark('action', node, `now a replica of ${machineName(config, findMaster(after, after.epoch))}`),
         ...copyEvents(step),
       ];
     case 'promote': {
-      const old = masterOf(before, before.epoch);
+      const old = findMaster(before, before.epoch);
       return [
         mark('crown', node, 'new master'),
         holding(after, node),
         ...when(
           machineIn(after, old).status === 'up',
           mark('crown', old, 'still master'),
-          mark('fact', linkedReplicas(config, after, old), `follows ${nameIn(config, old)}`),
+          mark('fact', findLinkedReplicas(config, after, old), `follows ${machineName(config, old)}`),
         ),
       ];
     }
@@ -111,13 +114,13 @@ function writeEvents(
   { move: { kind, node }, after }: NodeStep,
 ): readonly StepEvent[] {
   const client = after.machines.length;
-  const replicas = indicesWhere(after.machines, ({ memory }, other) => memory === WITH_WRITE && other !== node);
+  const replicas = findIndices(after.machines, ({ memory }, other) => memory === WITH_WRITE && other !== node);
   return [
     ...when(kind === 'serve', note('much later')),
     message(client, node, 'SET x 2'),
     holding(after, node),
     ...when(waitCommand !== null, message(node, client, 'OK'), message(client, node, `${waitCommand}`)),
-    ...replication(node, replicas, 'x = 2', 'has x = 2'),
+    ...replicationEvents(node, replicas, 'x = 2', 'has x = 2'),
     ...when(
       after.client === 'confirmed',
       ignoresCount ? mark('fact', client, IGNORES) : message(node, client, ACKNOWLEDGED),
@@ -128,7 +131,7 @@ function writeEvents(
 function copyEvents({ before, move: { node }, after }: NodeStep): readonly StepEvent[] {
   const { memory, epoch } = machineIn(after, node);
   return [
-    message(masterOf(after, epoch), node, memory === WITH_WRITE ? valueOf(memory) : `resync: ${valueOf(memory)}`),
+    message(findMaster(after, epoch), node, memory === WITH_WRITE ? valueOf(memory) : `resync: ${valueOf(memory)}`),
     ...(memory < machineIn(before, node).memory ? losses(before, after) : [holding(after, node)]),
   ];
 }
@@ -144,7 +147,7 @@ function losses(before: State, after: State): readonly StepEvent[] {
   return ['loses all data', 'loses x = 2'].map((label, left) =>
     mark(
       'harm',
-      indicesWhere(
+      findIndices(
         after.machines,
         (machine, node) => newestOn(machine) === left && newestOn(machineIn(before, node)) > left,
       ),

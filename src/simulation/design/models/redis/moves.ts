@@ -1,7 +1,7 @@
 /** Which steps are possible in a Redis set-up. */
 import type { FaultKind } from '#simulation/design/faults.ts';
 import type { Config } from './settings.ts';
-import { linkedReplicas, masterOf, waitCountOf, WITH_WRITE, type Machine, type State } from './state.ts';
+import { findLinkedReplicas, findMaster, countWaitAcks, WITH_WRITE, type Machine, type State } from './state.ts';
 
 type NodeStep = 'write' | 'serve' | 'serveEarly' | 'confirm' | 'read' | 'copy' | 'promote' | 'follow' | 'restart';
 type NodeFault = 'crash' | 'powerLoss' | 'lostDisk';
@@ -16,14 +16,14 @@ export type Move =
   | { readonly kind: 'lostZone'; readonly zone: number };
 
 /** Follows one write. */
-export const allWriteMoves = (config: Config, state: State): readonly Move[] =>
+export const listAllRedisWriteMoves = (config: Config, state: State): readonly Move[] =>
   state.client === 'failed' || state.staleAt !== null
     ? []
     : [...clientMoves(config, state), ...faults(config, state), ...sequels(config, state)];
 
 /** Leaves out the steps that can only help, and faults that would do the same harm later. */
-export function writeMoves(config: Config, state: State): readonly Move[] {
-  const moves = allWriteMoves(config, state);
+export function listPrunedRedisWriteMoves(config: Config, state: State): readonly Move[] {
+  const moves = listAllRedisWriteMoves(config, state);
   if (state.client === 'confirmed') return moves.filter((move) => !spreadsWrite(state, move));
   if (state.client === 'waiting' && config.ignoresCount) return moves;
   // Before the confirmation, a fault matters only if it makes a second master or lets WAIT time out.
@@ -33,41 +33,41 @@ export function writeMoves(config: Config, state: State): readonly Move[] {
 function spreadsWrite(state: State, move: Move): boolean {
   if (move.kind !== 'copy' && move.kind !== 'follow') return false;
   const epoch = move.kind === 'copy' ? (state.machines[move.node] as Machine).epoch : state.epoch;
-  return state.machines[masterOf(state, epoch)]?.memory === WITH_WRITE;
+  return state.machines[findMaster(state, epoch)]?.memory === WITH_WRITE;
 }
 
 /** Lets faults strike and last, and then tries a write. By then, `min-replicas-max-lag` has passed. */
-export function lastingMoves(config: Config, state: State): readonly Move[] {
+export function listRedisOutageMoves(config: Config, state: State): readonly Move[] {
   if (state.client !== 'idle') return [];
-  const failover = recoveryMoves(config, state).filter(({ kind }) => kind !== 'restart');
+  const failover = listRedisRecoveryMoves(config, state).filter(({ kind }) => kind !== 'restart');
   return [...serves(config, state), ...faults(config, state), ...sentinelFaults(config, state), ...failover];
 }
 
 /** The same, and a write in the seconds before a replaced master misses its replicas. */
-export function allTwoMasterMoves(config: Config, state: State): readonly Move[] {
+export function listAllTwoMasterMoves(config: Config, state: State): readonly Move[] {
   if (state.client !== 'idle') return [];
   const early = config.failsOverEarly ? mastersWith(config, state, awaitedReplicas(config)) : [];
-  const replaced = early.filter((node) => node !== masterOf(state, state.epoch));
-  return [...lastingMoves(config, state), ...at('serveEarly', replaced)];
+  const replaced = early.filter((node) => node !== findMaster(state, state.epoch));
+  return [...listRedisOutageMoves(config, state), ...at('serveEarly', replaced)];
 }
 
 /** Keeps only the cuts between servers, because no other fault leaves a replaced master running. */
-export const twoMasterMoves = (config: Config, state: State): readonly Move[] =>
-  allTwoMasterMoves(config, state).filter((move) =>
+export const listPrunedTwoMasterMoves = (config: Config, state: State): readonly Move[] =>
+  listAllTwoMasterMoves(config, state).filter((move) =>
     'nodes' in move ? move.nodes.every((node) => node < config.servers) : !isFault(move),
   );
 
 /** Follows the data that was there all along. */
-export const oldDataMoves = (config: Config, state: State): readonly Move[] =>
+export const listDataLossMoves = (config: Config, state: State): readonly Move[] =>
   state.client === 'idle' ? [...serves(config, state), ...faults(config, state), ...sequels(config, state)] : [];
 
-export const faultKinds: readonly FaultKind[] = ['crash', 'powerLoss', 'lostDisk', 'cut', 'lostZone'];
+export const redisFaultKinds: readonly FaultKind[] = ['crash', 'powerLoss', 'lostDisk', 'cut', 'lostZone'];
 
-const isFault = ({ kind }: Move): boolean => faultKinds.some((fault) => fault === kind);
+const isFault = ({ kind }: Move): boolean => redisFaultKinds.some((fault) => fault === kind);
 
 /** What the servers, the operator and the network do after a write or a fault. */
 const sequels = (config: Config, state: State): readonly Move[] => [
-  ...recoveryMoves(config, state),
+  ...listRedisRecoveryMoves(config, state),
   ...copies(config, state),
   ...heals(state),
 ];
@@ -94,16 +94,16 @@ const mastersWith = (config: Config, state: State, replicas: number): readonly n
     config,
     state,
     ({ isMaster, status }, node) =>
-      isMaster && status === 'up' && linkedReplicas(config, state, node).length >= replicas,
+      isMaster && status === 'up' && findLinkedReplicas(config, state, node).length >= replicas,
   );
 
 function clientMoves(config: Config, state: State): readonly Move[] {
   // A write in the seconds after a cut is the same as one before it that is not copied, so the lag needs no clock.
   if (state.client === 'idle') return at('write', mastersWith(config, state, config.minReplicas));
   if (state.client === 'waiting') {
-    const master = masterOf(state, state.writtenIn);
-    const timesOut = linkedReplicas(config, state, master).length < config.waitCount;
-    const isDone = waitCountOf(config, state) >= config.waitCount || (timesOut && config.ignoresCount);
+    const master = findMaster(state, state.writtenIn);
+    const timesOut = findLinkedReplicas(config, state, master).length < config.waitCount;
+    const isDone = countWaitAcks(config, state) >= config.waitCount || (timesOut && config.ignoresCount);
     return at('confirm', isDone ? [master] : []);
   }
   const isStale = ({ status, isMaster, memory }: Machine): boolean =>
@@ -117,14 +117,14 @@ function copies(config: Config, state: State): readonly Move[] {
   return mastersWith(config, state, 0).flatMap((master) =>
     at(
       'copy',
-      linkedReplicas(config, state, master).filter((node) => differs(state.machines[node] as Machine, master)),
+      findLinkedReplicas(config, state, master).filter((node) => differs(state.machines[node] as Machine, master)),
     ),
   );
 }
 
 /** Restarts, promotions, and the redirection of the other servers after a promotion. */
-export function recoveryMoves(config: Config, state: State): readonly Move[] {
-  const master = state.machines[masterOf(state, state.epoch)] as Machine;
+export function listRedisRecoveryMoves(config: Config, state: State): readonly Move[] {
+  const master = state.machines[findMaster(state, state.epoch)] as Machine;
   const isLast = serversThat(config, state, ({ status }) => status !== 'gone').length === 1;
   const startsAsMaster = config.restartsAtOnce && (config.startsEmpty || master.disk > 0);
   const mayRestart = (one: Machine): boolean => one.status === 'down' && (one !== master || startsAsMaster || isLast);
@@ -179,8 +179,8 @@ const sentinelFaults = ({ servers }: Config, { machines }: State): readonly Move
 /** One partition can take the master away together with a replica, and leave the Sentinels their majority. */
 function groupCuts(config: Config, state: State): readonly Move[] {
   if (config.servers < 3 || state.machines.some(({ side, status }) => side !== 'main' && status !== 'gone')) return [];
-  const master = masterOf(state, state.epoch);
-  return linkedReplicas(config, state, master)
+  const master = findMaster(state, state.epoch);
+  return findLinkedReplicas(config, state, master)
     .map((replica) => [master, replica])
     .filter(
       (nodes) =>

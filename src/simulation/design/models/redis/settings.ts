@@ -1,7 +1,7 @@
 /** What can be set in the Redis model. The names and defaults are those of redis.conf. */
-import type { Setting, SettingChoice, SettingValues } from '#simulation/design/model.ts';
+import type { DesignSetting, SettingChoice, SettingValues } from '#simulation/design/model.ts';
 import { fixedSetting } from '#simulation/design/model-settings.ts';
-import { zoneOfEachServer, zonesSetting } from '#simulation/design/zones.ts';
+import { parseZonePlacement, zonesSetting } from '#simulation/design/zones.ts';
 
 const replicasOf = (settings: SettingValues): number => Number(settings['replicas']);
 const hasReplicas = (settings: SettingValues): boolean => replicasOf(settings) > 0;
@@ -29,7 +29,7 @@ function sentinelChoices(earlier: SettingValues): readonly SettingChoice[] {
   ];
 }
 
-export const form: readonly Setting[] = [
+export const redisSettings: readonly DesignSetting[] = [
   fixedSetting({ id: 'replicas', label: 'Replicas' }, '2', [['0'], ['1'], ['2']]),
   zonesSetting((earlier) => replicasOf(earlier) + 1, 'The master'),
   fixedSetting(
@@ -163,10 +163,10 @@ export interface Config {
   readonly sentinelMajority: number;
 }
 
-export function configOf(settings: SettingValues): Config {
+export function toRedisConfig(settings: SettingValues): Config {
   const { persistence = '', wait = 'none', failover = 'none', sentinels, zones = '1' } = settings;
   const [command, count = '0'] = wait.split('-');
-  const serverZones = zoneOfEachServer(zones);
+  const serverZones = parseZonePlacement(zones);
   const zoneCount = zones.split('+').length;
   const hasSentinel = sentinels === 'beside' || sentinels === 'witness';
   const otherZones = sentinels === 'apart' ? [0, 1, 2].map((n) => n % zoneCount) : [];

@@ -2,7 +2,7 @@
 import type { Config } from './settings.ts';
 
 /** What a server holds. More data has a higher number, which is also the value of x. */
-export type Data = typeof EMPTY | typeof WITHOUT_WRITE | typeof WITH_WRITE;
+export type DataVersion = typeof EMPTY | typeof WITHOUT_WRITE | typeof WITH_WRITE;
 
 export const EMPTY = 0;
 export const WITHOUT_WRITE = 1;
@@ -17,9 +17,9 @@ export interface Machine {
   readonly isMaster: boolean;
   /** Every failover starts an epoch. A replica copies the master that has the same epoch. */
   readonly epoch: number;
-  readonly memory: Data;
+  readonly memory: DataVersion;
   /** What would survive a power failure. */
-  readonly disk: Data;
+  readonly disk: DataVersion;
   /** Only an RDB file keeps the replication offset, so any other restart looks to Sentinel like having no data. */
   readonly hasOffset: boolean;
 }
@@ -34,7 +34,7 @@ export interface State {
   readonly staleAt: number | null;
 }
 
-export function firstState({ machines, servers, persistence }: Config): State {
+export function initialRedisState({ machines, servers, persistence }: Config): State {
   return {
     machines: machines.map(({ hasSentinel }, index) => ({
       status: 'up',
@@ -54,11 +54,11 @@ export function firstState({ machines, servers, persistence }: Config): State {
 }
 
 /** The master of an epoch, or -1 if it has become a replica. */
-export const masterOf = ({ machines }: State, epoch: number): number =>
+export const findMaster = ({ machines }: State, epoch: number): number =>
   machines.findIndex((one) => one.isMaster && one.epoch === epoch);
 
 /** The replicas that follow this master and can reach it. */
-export function linkedReplicas({ servers }: Config, { machines }: State, node: number): number[] {
+export function findLinkedReplicas({ servers }: Config, { machines }: State, node: number): number[] {
   const master = machines[node];
   const linked: number[] = [];
   if (master?.status !== 'up' || master.side === 'alone') return linked;
@@ -70,14 +70,14 @@ export function linkedReplicas({ servers }: Config, { machines }: State, node: n
 }
 
 /** How many replicas WAIT or WAITAOF would report. */
-export const waitCountOf = (config: Config, state: State): number =>
-  linkedReplicas(config, state, masterOf(state, state.writtenIn)).filter((index) => {
+export const countWaitAcks = (config: Config, state: State): number =>
+  findLinkedReplicas(config, state, findMaster(state, state.writtenIn)).filter((index) => {
     const { memory, hasOffset } = state.machines[index] as Machine;
     return memory === WITH_WRITE && hasOffset;
   }).length;
 
 /** Machines in one zone are interchangeable, and so are whole zones. */
-export function keyOf({ machines: fixed, servers }: Config, state: State): string {
+export function redisStateKey({ machines: fixed, servers }: Config, state: State): string {
   const zones: number[][] = [[], [], []];
   state.machines.forEach((machine, node) => zones[fixed[node]?.zone ?? 0]?.push(machineCode(machine, node < servers)));
   const codes = zones.map((zone) => String.fromCharCode(...zone.sort((one, other) => one - other)));

@@ -1,20 +1,20 @@
 /** A call that is repeated after a timeout, on the protocol in which a customer pays a shop. */
-import { chargedTwice, hasGivenUp } from '#simulation/protocols/request-response/entry.ts';
-import { requestResponse, server, type RequestResponse } from '#simulation/protocols/request-response/protocol.ts';
+import { findDoubleCharges, hasGivenUp } from '#simulation/protocols/request-response/entry.ts';
+import { requestResponse, serverNode, type RequestResponse } from '#simulation/protocols/request-response/protocol.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
 import type { RunConfig, World } from '#simulation/simulator/world.ts';
 import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
 import {
-  afterMoves,
-  anyFaults,
+  applyMoveSequence,
+  unlimitedFaultBudget,
   hasTimer,
-  patternSystem,
-  simulatorStep,
-  withDisk,
+  createPatternSystem,
+  toPatternStep,
+  withDurableState,
   type PatternState,
   type PatternStep,
 } from '#simulation/design/patterns/protocol-steps.ts';
-import { briefOutage, mark, when, type StepEvent } from '#simulation/design/step-events.ts';
+import { briefOutageEvents, mark, when, type StepEvent } from '#simulation/design/step-events.ts';
 import { retrySettings } from './settings.ts';
 
 type State = PatternState<RequestResponse, { readonly hasKeyExpired: boolean }>;
@@ -54,7 +54,7 @@ export const retryModel: DesignModel = {
   ],
   searches: (settings) => {
     const config = configOf(settings);
-    const system = patternSystem({
+    const system = createPatternSystem({
       config,
       notes: { hasKeyExpired: false },
       steps: (state: State) => stepsOf(config, settings, state),
@@ -65,7 +65,7 @@ export const retryModel: DesignModel = {
     return {
       doneTwice: {
         system,
-        isHarmed: ({ world }: State) => chargedTwice(world).length > 0,
+        isHarmed: ({ world }: State) => findDoubleCharges(world).length > 0,
         outcome: ({ notes }: State) => `The customer has paid twice. ${whyTwice(settings, notes.hasKeyExpired)}`,
       },
       lostWrite: {
@@ -84,7 +84,7 @@ export const retryModel: DesignModel = {
   },
 };
 
-const chargesIn = ({ nodes }: World<RequestResponse>): number => nodes[server]?.durable.charges.length ?? 0;
+const chargesIn = ({ nodes }: World<RequestResponse>): number => nodes[serverNode]?.durable.charges.length ?? 0;
 
 const isConfirmed = ({ history }: World<RequestResponse>): boolean =>
   history.some((event) => event.kind === 'returned' && event.response === 'charged');
@@ -94,16 +94,16 @@ function changesOf(
   before: World<RequestResponse>,
   after: World<RequestResponse>,
 ): readonly StepEvent[] {
-  const [hadKey, hasKey] = [before, after].map(({ nodes }) => Boolean(nodes[server]?.durable.keys.length));
+  const [hadKey, hasKey] = [before, after].map(({ nodes }) => Boolean(nodes[serverNode]?.durable.keys.length));
   const charges = chargesIn(after);
   const kept = saved === 'memory' ? 'remembers the key' : 'saves the key';
   return [
     ...when(
       charges > chargesIn(before),
-      charges > 1 ? mark('harm', server, 'charges again') : mark('fact', server, 'charges 20'),
+      charges > 1 ? mark('harm', serverNode, 'charges again') : mark('fact', serverNode, 'charges 20'),
     ),
-    ...when(hadKey !== hasKey, mark('fact', server, hasKey ? kept : 'key is gone')),
-    ...when(isConfirmed(after) && !isConfirmed(before) && charges === 0, mark('harm', server, 'never charged')),
+    ...when(hadKey !== hasKey, mark('fact', serverNode, hasKey ? kept : 'key is gone')),
+    ...when(isConfirmed(after) && !isConfirmed(before) && charges === 0, mark('harm', serverNode, 'never charged')),
     ...when(hasGivenUp(after) && !hasGivenUp(before), mark('harm', customer, 'gives up')),
   ];
 }
@@ -138,7 +138,7 @@ function configOf({ retries, key, saved }: SettingValues): RunConfig<RequestResp
   return {
     protocol: saved === 'after' ? blindToRunningCalls(protocol) : protocol,
     size: 2,
-    budget: anyFaults,
+    budget: unlimitedFaultBudget,
     requests: [[], [20]],
     comparesHistory: true,
   };
@@ -148,7 +148,8 @@ function configOf({ retries, key, saved }: SettingValues): RunConfig<RequestResp
 const blindToRunningCalls = (protocol: RequestResponse): RequestResponse => ({
   ...protocol,
   step: (durable, volatile, event, context) => {
-    if (event.kind !== 'message' || context.self !== server) return protocol.step(durable, volatile, event, context);
+    if (event.kind !== 'message' || context.self !== serverNode)
+      return protocol.step(durable, volatile, event, context);
     const step = protocol.step(durable, { ...volatile, unanswered: [] }, event, context);
     return { ...step, volatile: { ...volatile, unanswered: [...volatile.unanswered, ...step.volatile.unanswered] } };
   },
@@ -160,64 +161,68 @@ function stepsOf(
   state: State,
 ): readonly (RetryMove | false)[] {
   const { world, notes } = state;
-  const isWorking = hasTimer(world, server, 'finish');
+  const isWorking = hasTimer(world, serverNode, 'finish');
   const isWaiting = hasTimer(world, customer, 'retry');
   const isQuiet = !isWorking && world.network.length === 0;
-  const timeout = simulatorStep(config, state, { kind: 'fire', node: customer, timer: 'retry' }, 'times out');
-  const hasSavedKey = (world.nodes[server]?.durable.keys.length ?? 0) > 0;
+  const timeout = toPatternStep(config, state, { kind: 'fire', node: customer, timer: 'retry' }, 'times out');
+  const hasSavedKey = (world.nodes[serverNode]?.durable.keys.length ?? 0) > 0;
   const canExpire = hasSavedKey && Number(settings['lastRetry']) > Number(settings['lifetime']);
   // Another instance takes over at once, so a crash costs one attempt.
   const restarted = (from: World<RequestResponse>): State => {
-    const after = afterMoves(config, from, [
-      { kind: 'crash', node: server },
-      { kind: 'restart', node: server },
+    const after = applyMoveSequence(config, from, [
+      { kind: 'crash', node: serverNode },
+      { kind: 'restart', node: serverNode },
     ]);
-    return { world: settings['saved'] === 'memory' ? withDisk(after, server, { keys: [] }) : after, notes };
+    return { world: settings['saved'] === 'memory' ? withDurableState(after, serverNode, { keys: [] }) : after, notes };
   };
   return [
-    world.requestsMade[customer] === 0 && simulatorStep(config, state, { kind: 'request', node: customer }),
+    world.requestsMade[customer] === 0 && toPatternStep(config, state, { kind: 'request', node: customer }),
     isWaiting && {
       sentence: 'Shop is unreachable until all retries have timed out',
       fault: 'cut',
-      cause: [mark('trouble', server, 'is unreachable for every retry')],
+      cause: [mark('trouble', serverNode, 'is unreachable for every retry')],
       next: () => outlasted(config, state),
     },
     ...world.network.flatMap((packet) => [
-      simulatorStep(config, state, { kind: 'deliver', packet }),
-      simulatorStep(config, state, { kind: 'drop', packet }),
+      toPatternStep(config, state, { kind: 'deliver', packet }),
+      toPatternStep(config, state, { kind: 'drop', packet }),
       settings['saved'] === 'before' &&
-        packet.to === server &&
+        packet.to === serverNode &&
         !hasSavedKey && {
           sentence: `Shop saves the key for attempt ${packet.message.attempt}, but crashes before charging`,
           fault: 'crash' as const,
           delivers: packet,
-          sequel: briefOutage(server),
+          sequel: briefOutageEvents(serverNode),
           next: () => {
-            const { charges = [] } = world.nodes[server]?.durable ?? {};
-            return restarted(withDisk(afterMoves(config, world, [{ kind: 'deliver', packet }]), server, { charges }));
+            const { charges = [] } = world.nodes[serverNode]?.durable ?? {};
+            return restarted(
+              withDurableState(applyMoveSequence(config, world, [{ kind: 'deliver', packet }]), serverNode, {
+                charges,
+              }),
+            );
           },
         },
     ]),
-    isWorking && simulatorStep(config, state, { kind: 'fire', node: server, timer: 'finish' }),
+    isWorking && toPatternStep(config, state, { kind: 'fire', node: serverNode, timer: 'finish' }),
     isWaiting && isQuiet && timeout,
     isWaiting &&
       !isQuiet && {
         ...timeout,
         sentence: `Shop is slow, and ${timeout.sentence}`,
         fault: 'pause',
-        cause: [mark('trouble', server, 'is slow'), ...(timeout.cause ?? [])],
+        cause: [mark('trouble', serverNode, 'is slow'), ...(timeout.cause ?? [])],
       },
     isWorking && {
       sentence: 'Shop crashes before responding, and restarts',
       fault: 'crash',
-      cause: briefOutage(server),
+      cause: briefOutageEvents(serverNode),
       next: () => restarted(world),
     },
     isWaiting &&
       isQuiet &&
       canExpire && {
         sentence: 'The key expires, and Shop deletes it',
-        next: () => ({ world: withDisk(world, server, { keys: [] }), notes: { hasKeyExpired: true } }),
+        next: () => ({ world: withDurableState(world, serverNode, { keys: [] }), notes: { hasKeyExpired: true } }),
       },
   ];
 }
@@ -225,7 +230,7 @@ function stepsOf(
 function outlasted(config: RunConfig<RequestResponse>, { world, notes }: State): State {
   let after = world;
   while (hasTimer(after, customer, 'retry')) {
-    after = afterMoves(config, after, [{ kind: 'fire', node: customer, timer: 'retry' }]);
+    after = applyMoveSequence(config, after, [{ kind: 'fire', node: customer, timer: 'retry' }]);
   }
   return { world: { ...after, network: [] }, notes };
 }

@@ -1,4 +1,4 @@
-import type { Setting, SettingValues } from '#simulation/design/model.ts';
+import type { DesignSetting, SettingValues } from '#simulation/design/model.ts';
 import { fixedSetting } from '#simulation/design/model-settings.ts';
 
 const hasKey = ({ key }: SettingValues): boolean => key === 'same';
@@ -20,7 +20,7 @@ const separateWrites = [
   { value: 'memory', label: 'In memory or in a cache' },
 ];
 
-export const retrySettings: readonly Setting[] = [
+export const retrySettings: readonly DesignSetting[] = [
   fixedSetting({ id: 'work', label: 'The work is' }, 'own', [
     ['own', 'A change in your own database'],
     ['outside', 'A call to another service'],

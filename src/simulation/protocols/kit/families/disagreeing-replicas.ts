@@ -2,7 +2,7 @@
  * How many of `replicas` know the same as an earlier replica, but show something else. Exchanging more messages would
  * not make them agree.
  */
-export function countDisagreeing<Replica>(
+export function countDisagreeingReplicas<Replica>(
   replicas: readonly Replica[],
   knows: (replica: Replica) => string,
   shows: (replica: Replica) => string,

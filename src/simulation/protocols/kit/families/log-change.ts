@@ -1,5 +1,5 @@
 /** What a step has done to a log, such as "stores z" or "replaces q with z". Entries at one index are equal if `keyOf` is. */
-export function logChange<Entry extends { readonly value: string }>(
+export function describeLogChange<Entry extends { readonly value: string }>(
   before: readonly Entry[],
   after: readonly Entry[],
   keyOf: (entry: Entry) => unknown,

@@ -21,16 +21,18 @@ export interface ObjectStore<Value> {
  * The HTTP status of a write. 409 means a conflict: the name already exists, or the expected version is not the
  * object's current one.
  */
-export interface WriteResult<Value> {
+export interface ObjectWriteResult<Value> {
   readonly status: 200 | 404 | 409;
   readonly store: ObjectStore<Value>;
 }
 
-export const objectIn = <Value>({ objects }: ObjectStore<Value>, name: string): StoredObject<Value> | undefined =>
-  objects.find((object) => object.name === name);
+export const findStoredObject = <Value>(
+  { objects }: ObjectStore<Value>,
+  name: string,
+): StoredObject<Value> | undefined => objects.find((object) => object.name === name);
 
-export function createObject<Value>(store: ObjectStore<Value>, name: string, value: Value): WriteResult<Value> {
-  if (objectIn(store, name)) return { status: 409, store };
+export function createObject<Value>(store: ObjectStore<Value>, name: string, value: Value): ObjectWriteResult<Value> {
+  if (findStoredObject(store, name)) return { status: 409, store };
   const version = store.version + 1;
   return { status: 200, store: { version, objects: [...store.objects, { name, version, value }] } };
 }
@@ -41,8 +43,8 @@ export function updateObject<Value>(
   name: string,
   value: Value,
   expected: number | null,
-): WriteResult<Value> {
-  const found = objectIn(store, name);
+): ObjectWriteResult<Value> {
+  const found = findStoredObject(store, name);
   if (!found) return { status: 404, store };
   if (expected !== null && expected !== found.version) return { status: 409, store };
   const version = store.version + 1;
@@ -50,8 +52,8 @@ export function updateObject<Value>(
   return { status: 200, store: { version, objects } };
 }
 
-export function deleteObject<Value>(store: ObjectStore<Value>, name: string): WriteResult<Value> {
-  if (!objectIn(store, name)) return { status: 404, store };
+export function deleteObject<Value>(store: ObjectStore<Value>, name: string): ObjectWriteResult<Value> {
+  if (!findStoredObject(store, name)) return { status: 404, store };
   const objects = store.objects.filter((object) => object.name !== name);
   return { status: 200, store: { version: store.version + 1, objects } };
 }

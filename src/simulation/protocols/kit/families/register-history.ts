@@ -1,5 +1,10 @@
 /** What the clients of a replicated register request and are told, and what their history shows. */
-import { eventsOf, operationsOf, type Operation, type RecordedEvent } from '#simulation/simulator/checkers/history.ts';
+import {
+  toRecordedEvents,
+  toRecordedOperations,
+  type RecordedOperation,
+  type RecordedEvent,
+} from '#simulation/simulator/checkers/history.ts';
 import { linearizable } from '#simulation/simulator/checkers/linearizable.ts';
 import { register, type RegisterOp } from '#simulation/simulator/checkers/specs.ts';
 import type { Protocol } from '#simulation/simulator/protocol.ts';
@@ -11,7 +16,7 @@ export type RegisterResponse =
   | { readonly kind: 'read'; readonly value: string | null }
   | { readonly kind: 'written' }
   | { readonly kind: 'refused' };
-export const registerRequestSentence = (request: RegisterRequest, client: string): string =>
+export const describeRegisterRequest = (request: RegisterRequest, client: string): string =>
   request.kind === 'read' ? `${client} reads the value` : `${client} writes ${request.value}`;
 
 // oxlint-disable-next-line typescript/no-explicit-any -- any states and messages, as long as clients speak of a register
@@ -19,8 +24,8 @@ export type RegisterProtocol = Protocol<any, any, any, any, RegisterRequest, Reg
 type History = Pick<World<RegisterProtocol>, 'history'>;
 
 /** The log of a register's clients, for the checkers. */
-export const eventsOfRegister = (world: History): RecordedEvent<RegisterOp>[] =>
-  eventsOf<RegisterProtocol, RegisterOp>(
+export const toRegisterEvents = (world: History): RecordedEvent<RegisterOp>[] =>
+  toRecordedEvents<RegisterProtocol, RegisterOp>(
     world,
     (request) => request,
     (request, response) => {
@@ -35,10 +40,10 @@ const knownViolations = new WeakMap<object, string | null>();
  * Says why no order of the operations explains what the clients saw, or `null` if there is such an order. Many worlds
  * share a history, so the result is remembered for each history.
  */
-export function linearizabilityViolation({ history }: History): string | null {
+export function findLinearizabilityViolation({ history }: History): string | null {
   const known = knownViolations.get(history);
   if (known !== undefined) return known;
-  const result = linearizable(register, eventsOfRegister({ history }));
+  const result = linearizable(register, toRegisterEvents({ history }));
   const violation = result.kind === 'violation' ? contradictionIn(result.operations, result.cannotPlace) : null;
   knownViolations.set(history, violation);
   return violation;
@@ -58,7 +63,7 @@ function contradictionIn(operations: readonly RegisterOperation[], cannotPlace: 
     );
     if (earlier) return `${returned}, although an earlier read had already returned ${valueOf(earlier)}`;
   }
-  return `no order of the reads and writes explains ${operationText(cannotPlace)}`;
+  return `no order of the reads and writes explains ${describeRegisterOperation(cannotPlace)}`;
 }
 
 /** Whether the value that `newer` has read had certainly replaced the value of `read` by then. */
@@ -73,13 +78,13 @@ function replaces(
 
 const valueOf = ({ op }: RegisterOperation): string => String(('value' in op ? op.value : null) ?? 'nothing');
 
-export function operationText(operation: Operation<RegisterOp>): string {
+export function describeRegisterOperation(operation: RecordedOperation<RegisterOp>): string {
   if (operation.op.kind === 'read') return `the read that returned ${valueOf(operation)}`;
   if (operation.op.kind === 'write') return `the write of ${valueOf(operation)}`;
   return 'the exchange';
 }
 
-type RegisterOperation = Operation<RegisterOp>;
+type RegisterOperation = RecordedOperation<RegisterOp>;
 const isBefore = (one: RegisterOperation, other: RegisterOperation): boolean =>
   one.returnedAt !== null && one.returnedAt < other.invokedAt;
 
@@ -87,37 +92,38 @@ const isBefore = (one: RegisterOperation, other: RegisterOperation): boolean =>
  * Reads that returned a value older than a write that was acknowledged before they began. All written values must be
  * different.
  */
-export function staleReads(world: History): readonly RegisterOperation[] {
-  const operations = operationsOf(eventsOfRegister(world));
+export function findStaleReads(world: History): readonly RegisterOperation[] {
+  const operations = toRecordedOperations(toRegisterEvents(world));
   return readsOf(operations).filter((read) =>
     operations.some((write) => write.op.kind === 'write' && isBefore(write, read) && isOlder(operations, read, write)),
   );
 }
 
 /** What can be observed of any register through its clients. Searches need `comparesHistory` for this. */
-export const observationsOfRegister = {
-  linearizable: (world: History) => linearizabilityViolation(world) === null,
-  staleReads: (world: History) => staleReads(world).length,
-  readsGoneBack: (world: History) => readsGoneBack(world).length,
+export const registerObservations = {
+  linearizable: (world: History) => findLinearizabilityViolation(world) === null,
+  staleReads: (world: History) => findStaleReads(world).length,
+  readsGoneBack: (world: History) => findNonMonotonicReads(world).length,
   writesAcknowledged: (world: History) => countOf(world, ({ op }) => op.kind === 'write'),
   readsAnswered: (world: History) => countOf(world, ({ op }) => op.kind === 'read'),
 };
 
 /** What the order of the requests shows, which no client and no replica knows. */
-export function notesOfRegister(world: History): readonly string[] {
-  const [pair] = readsGoneBack(world);
+export function describeRegisterAnomalies(world: History): readonly string[] {
+  const [pair] = findNonMonotonicReads(world);
   const values = pair?.map(({ op }) => (op.kind === 'read' ? op.value : null) ?? 'nothing');
   if (values) return [`one read returned ${values[0]}, and a later one ${values[1]}`];
-  return staleReads(world).length > 0 ? ['a later read missed the acknowledged write'] : [];
+  return findStaleReads(world).length > 0 ? ['a later read missed the acknowledged write'] : [];
 }
 
 const countOf = (world: History, isMeant: (operation: RegisterOperation) => boolean): number =>
-  operationsOf(eventsOfRegister(world)).filter((operation) => operation.returnedAt !== null && isMeant(operation))
-    .length;
+  toRecordedOperations(toRegisterEvents(world)).filter(
+    (operation) => operation.returnedAt !== null && isMeant(operation),
+  ).length;
 
 /** Pairs of successive reads in which the later one returned the older value. */
-export function readsGoneBack(world: History): readonly (readonly [RegisterOperation, RegisterOperation])[] {
-  const operations = operationsOf(eventsOfRegister(world));
+export function findNonMonotonicReads(world: History): readonly (readonly [RegisterOperation, RegisterOperation])[] {
+  const operations = toRecordedOperations(toRegisterEvents(world));
   const reads = readsOf(operations);
   return reads.flatMap((first) => {
     const write = writeOf(operations, first);
@@ -129,8 +135,8 @@ export function readsGoneBack(world: History): readonly (readonly [RegisterOpera
 }
 
 /** Answered reads that began after another client's write was acknowledged. */
-export function readsAfterWrites(world: History): readonly RegisterOperation[] {
-  const operations = operationsOf(eventsOfRegister(world));
+export function findReadsAfterWrites(world: History): readonly RegisterOperation[] {
+  const operations = toRecordedOperations(toRegisterEvents(world));
   return readsOf(operations).filter((read) =>
     operations.some((write) => write.op.kind === 'write' && write.process !== read.process && isBefore(write, read)),
   );

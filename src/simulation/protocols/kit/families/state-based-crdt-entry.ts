@@ -3,14 +3,14 @@ import { canonicalJson } from '#simulation/simulator/digest.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
 import type { CatalogEntry, Observations } from '../catalog-entry.ts';
-import { countDisagreeing } from './disagreeing-replicas.ts';
+import { countDisagreeingReplicas } from './disagreeing-replicas.ts';
 import {
   hasConverged,
   type CrdtProtocol,
   crdtProtocol,
   type StateBasedCrdt,
   strongConvergence,
-  valuesOf,
+  formatReplicaValues,
 } from './state-based-crdt.ts';
 
 interface EntryParts<State, Update> {
@@ -30,7 +30,7 @@ interface EntryParts<State, Update> {
  * The catalog entry of a state-based CRDT. It has a replica for each client, and optionally one more. A search allows
  * three syncs, one duplicated message and one lost message.
  */
-export function stateBasedEntry<State, Update>({
+export function createCrdtEntry<State, Update>({
   crdt,
   requests: updates,
   invariants,
@@ -43,7 +43,7 @@ export function stateBasedEntry<State, Update>({
     observations: {
       /** Replicas that have seen the same updates as another replica, but show something else. */
       disagreeingReplicas: ({ nodes }) =>
-        countDisagreeing(
+        countDisagreeingReplicas(
           nodes,
           ({ durable }) => durable.seen.join(),
           ({ durable }) => canonicalJson(value(durable.state)),
@@ -51,7 +51,7 @@ export function stateBasedEntry<State, Update>({
       /** How many different values the replicas show. */
       differentValues: ({ nodes }) => new Set(nodes.map(({ durable }) => canonicalJson(value(durable.state)))).size,
       /** What each replica shows, such as "2, 3" or "{milk}, {}". */
-      shown: (world) => valuesOf(crdt(), world).join(', '),
+      shown: (world) => formatReplicaValues(crdt(), world).join(', '),
       ...rest.observations,
     },
     sizes: [updates.length, updates.length + 1],
@@ -75,7 +75,7 @@ export function stateBasedEntry<State, Update>({
 }
 
 /** An invariant that each replica's state must satisfy on its own. */
-export const atEachReplica = <State, Update>(
+export const perReplicaInvariant = <State, Update>(
   name: string,
   violation: (state: State, seen: readonly number[], node: NodeId) => string | null,
 ): Invariant<World<CrdtProtocol<State, Update>>> => ({

@@ -2,7 +2,7 @@
  * Replicas that update their own copy and send the whole copy to the others, which merge it into theirs. Every
  * state-based CRDT here runs on this protocol. The model leaves out deltas, and replicas that join or leave.
  */
-import { counted } from '#base/plural.ts';
+import { formatCount } from '#base/plural.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import { respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
@@ -73,15 +73,15 @@ export function crdtProtocol<State, Update>(crdt: StateBasedCrdt<State, Update>)
         const text = valueText(value);
         const updates = seen.reduce((sum, count) => sum + count, 0);
         // Different states can have the same value, but then they include different numbers of updates.
-        const after = `after ${counted(updates, 'update')}`;
+        const after = `after ${formatCount(updates, 'update')}`;
         if (typeof value === 'number') {
           return { brief: text.length > 6 ? text : `count ${text}`, noun: `count of ${text} ${after}` };
         }
         if (typeof value === 'string') {
-          return { brief: counted(value.split(' ').length, 'word'), noun: `text “${value}” ${after}` };
+          return { brief: formatCount(value.split(' ').length, 'word'), noun: `text “${value}” ${after}` };
         }
         if (value.length === 0) return { brief: crdt.remark?.(state) ?? 'empty set', noun: `empty set ${after}` };
-        return { brief: text.length > 12 ? counted(value.length, 'element') : text, noun: `set ${text} ${after}` };
+        return { brief: text.length > 12 ? formatCount(value.length, 'element') : text, noun: `set ${text} ${after}` };
       },
       messageOnBoard: ({ state, seen }) => partsText(crdt.parts(state), seen),
       timer: () => 'sync timer',
@@ -126,7 +126,7 @@ function partsText({ cells }: Pick<CellRow, 'cells'>, seen: readonly number[]): 
 const valueText = (value: Value): string => (typeof value === 'object' ? `{${value.join(', ')}}` : `${value}`);
 
 /** What a client of each replica would read now. */
-export const valuesOf = <State, Update>(
+export const formatReplicaValues = <State, Update>(
   { value }: StateBasedCrdt<State, Update>,
   { nodes }: World<CrdtProtocol<State, Update>>,
 ): readonly string[] => nodes.map(({ durable }) => valueText(value(durable.state)));
@@ -140,7 +140,7 @@ export const strongConvergence = <State, Update>(
 ): Invariant<World<CrdtProtocol<State, Update>>> => ({
   name: 'Replicas that saw the same updates agree',
   violation: (world) => {
-    const values = valuesOf(crdt, world);
+    const values = formatReplicaValues(crdt, world);
     const seen = world.nodes.map(({ durable }) => durable.seen.join());
     const other = values.findIndex((value, node) =>
       seen.some((same, earlier) => earlier < node && same === seen[node] && values[earlier] !== value),
@@ -158,5 +158,5 @@ export const hasConverged = <State, Update>(
   world: World<CrdtProtocol<State, Update>>,
 ): boolean =>
   requests.every((asks, node) => world.requestsMade[node] === asks.length) &&
-  new Set(valuesOf(crdt, world)).size === 1 &&
+  new Set(formatReplicaValues(crdt, world)).size === 1 &&
   new Set(world.nodes.map(({ durable }) => durable.seen.join())).size === 1;

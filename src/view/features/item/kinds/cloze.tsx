@@ -1,23 +1,23 @@
-import type { ShownParts } from '#study/assessment/item-rules.ts';
-import type { AnswerTo } from '#study/assessment/item-kinds.ts';
-import { rightIds } from '#study/assessment/kinds/options.ts';
+import type { ArrangedChoices } from '#study/assessment/item-rules.ts';
+import type { ItemAnswer } from '#study/assessment/item-kinds.ts';
+import { getCorrectOptionIds } from '#study/assessment/kinds/options.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { FoldedOptions } from '#view/ui/answers/other-options.tsx';
+import { CollapsibleOptions } from '#view/ui/answers/other-options.tsx';
 import { ChoiceBlank, FilledBlank } from '#view/ui/answers/choice-blank.tsx';
-import type { AnswerProps, DrawnKind } from '../item-renderer.ts';
-import { drawnOptions, optionReasons, rightTexts } from './one-option.tsx';
+import type { AnswerProps, ItemRenderer } from '../item-renderer.ts';
+import { renderOptions, getOptionReasons, getCorrectOptionTexts } from './one-option.tsx';
 
 type ClozeProps = AnswerProps<ItemOf<'cloze'>>;
 
-export const drawnCloze: DrawnKind<ItemOf<'cloze'>, AnswerTo<'cloze'>> = {
+export const clozeRenderer: ItemRenderer<ItemOf<'cloze'>, ItemAnswer<'cloze'>> = {
   Answer: (props) => (props.isAnswered ? <Reasons {...props} /> : <Choices {...props} />),
   answerIn: ({ pairs: filled }, { blanks }) =>
     blanks.every(({ id }) => filled[id] !== undefined) ? { filled } : undefined,
-  rightAnswer: ({ blanks }) => blanks.flatMap(({ options }) => rightTexts(options)),
+  rightAnswer: ({ blanks }) => blanks.flatMap(({ options }) => getCorrectOptionTexts(options)),
   reasons: ({ blanks }, { pairs: filled }) => {
-    const ofBlanks = blanks.map(({ id, options }) => optionReasons(options, [filled[id] ?? '']));
+    const ofBlanks = blanks.map(({ id, options }) => getOptionReasons(options, [filled[id] ?? '']));
     return {
       mistakes: ofBlanks.flatMap(({ mistakes }) => mistakes),
       corrections: ofBlanks.flatMap(({ corrections }) => corrections),
@@ -36,7 +36,7 @@ function Sentence({ item, shown, draft, isAnswered }: ClozeProps) {
         number={blanks.length > 1 ? index + 1 : undefined}
         options={plainOptions(shown, id)}
         chosen={draft.pairs[id] ?? null}
-        right={isAnswered ? rightIds(blanks[index]?.options ?? [])[0] : undefined}
+        right={isAnswered ? getCorrectOptionIds(blanks[index]?.options ?? [])[0] : undefined}
       />
     );
   };
@@ -62,8 +62,8 @@ function Choices({ item: { blanks }, shown, draft, onChange }: ClozeProps) {
 }
 
 /** The options of a gap as plain text, because a `<select>` cannot show markup. */
-const plainOptions = ({ blanks }: ShownParts, id: string) =>
-  (blanks[id] ?? []).map((option) => ({ id: option.id, text: plainText(option.text) }));
+const plainOptions = ({ blanks }: ArrangedChoices, id: string) =>
+  (blanks[id] ?? []).map((option) => ({ id: option.id, text: markupToPlainText(option.text) }));
 
 /** Why each option of each gap is right or wrong. */
 function Reasons({ item: { blanks }, shown, draft }: ClozeProps) {
@@ -76,10 +76,10 @@ function Reasons({ item: { blanks }, shown, draft }: ClozeProps) {
               Blank {index + 1} of {blanks.length}
             </p>
           )}
-          <FoldedOptions
-            options={drawnOptions(blank.options, { parts: shown.blanks[blank.id] ?? [] })}
+          <CollapsibleOptions
+            options={renderOptions(blank.options, { parts: shown.blanks[blank.id] ?? [] })}
             chosen={[draft.pairs[blank.id] ?? '']}
-            right={rightIds(blank.options)}
+            right={getCorrectOptionIds(blank.options)}
           />
         </section>
       ))}

@@ -1,14 +1,14 @@
-import type { OneChosen } from '#study/assessment/kinds/options.ts';
+import type { SingleChoiceAnswer } from '#study/assessment/kinds/options.ts';
 import type { ItemOf } from '#content/questions/item.ts';
 import { HotSpotList, HotSpotRun } from '#view/figures/player/hot-spot-question.tsx';
 import styles from '../item.module.css';
-import type { AnswerProps, DrawnKind } from '../item-renderer.ts';
-import { arranged, oneOption, optionReasons, rightTexts } from './one-option.tsx';
+import type { AnswerProps, ItemRenderer } from '../item-renderer.ts';
+import { sortByDisplayOrder, singleChoiceBehaviour, getOptionReasons, getCorrectOptionTexts } from './one-option.tsx';
 
-export const drawnHotSpot: DrawnKind<ItemOf<'hot-spot'>, OneChosen> = {
-  ...oneOption,
-  rightAnswer: ({ spots }) => rightTexts(spots),
-  reasons: ({ spots }, { chosen }) => optionReasons(spots, chosen),
+export const hotSpotRenderer: ItemRenderer<ItemOf<'hot-spot'>, SingleChoiceAnswer> = {
+  ...singleChoiceBehaviour,
+  rightAnswer: ({ spots }) => getCorrectOptionTexts(spots),
+  reasons: ({ spots }, { chosen }) => getOptionReasons(spots, chosen),
   Diagram: (props) => (
     <div class={styles.run}>
       <HotSpotRun {...spotsOf(props)} run={props.item.run} title="Diagram for this question" />
@@ -18,7 +18,7 @@ export const drawnHotSpot: DrawnKind<ItemOf<'hot-spot'>, OneChosen> = {
 };
 
 const spotsOf = ({ item, shown, draft, onChange, isAnswered }: AnswerProps<ItemOf<'hot-spot'>>) => ({
-  spots: arranged(item.spots, shown.parts),
+  spots: sortByDisplayOrder(item.spots, shown.parts),
   chosen: draft.chosen[0] ?? null,
   onChoose: (id: string): void => onChange({ chosen: [id] }),
   isAnswered,

@@ -1,10 +1,10 @@
-import type { AnswerTo } from '#study/assessment/item-kinds.ts';
+import type { ItemAnswer } from '#study/assessment/item-kinds.ts';
 import type { ItemOf } from '#content/questions/item.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { MatchList } from '#view/ui/answers/match-list.tsx';
-import type { AnswerProps, DrawnKind } from '../item-renderer.ts';
+import type { AnswerProps, ItemRenderer } from '../item-renderer.ts';
 
-export const drawnMatching: DrawnKind<ItemOf<'matching'>, AnswerTo<'matching'>> = {
+export const matchingRenderer: ItemRenderer<ItemOf<'matching'>, ItemAnswer<'matching'>> = {
   Answer: Pairs,
   rightAnswer: ({ pairs }) => pairs.map(({ left, right }) => `${left}: ${right}`),
   reasons: ({ pairs, spares = [] }, { pairs: matches }) => ({

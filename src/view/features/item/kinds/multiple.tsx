@@ -1,19 +1,19 @@
-import type { AnswerTo } from '#study/assessment/item-kinds.ts';
-import { rightIds } from '#study/assessment/kinds/options.ts';
+import type { ItemAnswer } from '#study/assessment/item-kinds.ts';
+import { getCorrectOptionIds } from '#study/assessment/kinds/options.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import { CheckboxList, toggled } from '#view/ui/answers/checkbox-list.tsx';
-import type { DrawnKind } from '../item-renderer.ts';
-import { drawnOptions, optionReasons, rightTexts } from './one-option.tsx';
+import { CheckboxList, toggleOptionId } from '#view/ui/answers/checkbox-list.tsx';
+import type { ItemRenderer } from '../item-renderer.ts';
+import { renderOptions, getOptionReasons, getCorrectOptionTexts } from './one-option.tsx';
 
-export const drawnMultiple: DrawnKind<ItemOf<'multiple'>, AnswerTo<'multiple'>> = {
-  rightAnswer: ({ options }) => rightTexts(options),
-  reasons: ({ options }, { chosen }) => optionReasons(options, chosen),
+export const multipleRenderer: ItemRenderer<ItemOf<'multiple'>, ItemAnswer<'multiple'>> = {
+  rightAnswer: ({ options }) => getCorrectOptionTexts(options),
+  reasons: ({ options }, { chosen }) => getOptionReasons(options, chosen),
   Answer: ({ item, shown, draft, onChange, isAnswered, labelledBy }) => {
-    const right = rightIds(item.options);
+    const right = getCorrectOptionIds(item.options);
     return (
       <CheckboxList
         labelledBy={labelledBy}
-        options={drawnOptions(item.options, shown)}
+        options={renderOptions(item.options, shown)}
         chosen={draft.chosen}
         onChoose={(chosen) => onChange({ chosen })}
         count={right.length}
@@ -22,6 +22,7 @@ export const drawnMultiple: DrawnKind<ItemOf<'multiple'>, AnswerTo<'multiple'>> 
       />
     );
   },
-  answerIn: ({ chosen }, { options }) => (chosen.length === rightIds(options).length ? { chosen } : undefined),
-  press: ({ chosen }, option) => ({ chosen: toggled(chosen, option) }),
+  answerIn: ({ chosen }, { options }) =>
+    chosen.length === getCorrectOptionIds(options).length ? { chosen } : undefined,
+  press: ({ chosen }, option) => ({ chosen: toggleOptionId(chosen, option) }),
 };

@@ -1,24 +1,24 @@
-import type { AnswerTo } from '#study/assessment/item-kinds.ts';
+import type { ItemAnswer } from '#study/assessment/item-kinds.ts';
 import { findTrap, numericRules } from '#study/assessment/kinds/numeric.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import { withUnit } from '#content/questions/append-unit.ts';
+import { appendUnit } from '#content/questions/append-unit.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { AnsweredOptions } from '#view/ui/answers/answered-options.tsx';
 import { NumberField } from '#view/ui/controls/number-field.tsx';
-import { numberTyped } from '#view/ui/controls/number-input.ts';
-import type { AnswerProps, DrawnKind } from '../item-renderer.ts';
+import { parseNumberInput } from '#view/ui/controls/number-input.ts';
+import type { AnswerProps, ItemRenderer } from '../item-renderer.ts';
 
-export const drawnNumeric: DrawnKind<ItemOf<'numeric'>, AnswerTo<'numeric'>> = {
+export const numericRenderer: ItemRenderer<ItemOf<'numeric'>, ItemAnswer<'numeric'>> = {
   Answer: NumericAnswer,
-  rightAnswer: ({ answer, unit }) => [withUnit(formatted(answer), unit)],
+  rightAnswer: ({ answer, unit }) => [appendUnit(formatted(answer), unit)],
   reasons: (item, { typed }) => {
-    const value = numberTyped(typed, { unit: item.unit });
+    const value = parseNumberInput(typed, { unit: item.unit });
     const mistakes =
-      value === undefined ? [] : [{ text: withUnit(formatted(value), item.unit), why: findTrap(item, value)?.why }];
+      value === undefined ? [] : [{ text: appendUnit(formatted(value), item.unit), why: findTrap(item, value)?.why }];
     return { mistakes, corrections: [item.why] };
   },
   answerIn: ({ typed }, { unit }) => {
-    const value = numberTyped(typed, { unit });
+    const value = parseNumberInput(typed, { unit });
     return value === undefined ? undefined : { value };
   },
 };
@@ -34,7 +34,7 @@ function formatted(number: number): string {
  * learner's own, if it is a common one.
  */
 function NumericAnswer({ item, draft, onChange, onSubmit, isAnswered }: AnswerProps<ItemOf<'numeric'>>) {
-  const value = numberTyped(draft.typed, { unit: item.unit });
+  const value = parseNumberInput(draft.typed, { unit: item.unit });
   if (isAnswered && value !== undefined) return <NumericReasons item={item} value={value} />;
   return (
     <NumberField
@@ -57,7 +57,7 @@ interface NumericReasonsProps {
 
 function NumericReasons({ item, value }: NumericReasonsProps) {
   const { answer, tolerance, unit, why } = item;
-  const words = (number: number) => withUnit(formatted(number), unit);
+  const words = (number: number) => appendUnit(formatted(number), unit);
   const right = { id: 'answer', value: answer, why };
   const isRight = numericRules.score(item, { value }) === 1;
   const typed = { id: 'typed', value, why: findTrap(item, value)?.why };

@@ -1,27 +1,27 @@
 /** What the kinds that are answered with one option have in common. */
-import { type OneChosen, rightIds } from '#study/assessment/kinds/options.ts';
-import type { ShownParts } from '#study/assessment/item-rules.ts';
-import type { ItemOf, Option } from '#content/questions/item.ts';
+import { type SingleChoiceAnswer, getCorrectOptionIds } from '#study/assessment/kinds/options.ts';
+import type { ArrangedChoices } from '#study/assessment/item-rules.ts';
+import type { ItemOf, ItemOption } from '#content/questions/item.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import type { AnswerDraft } from '../answer-draft.ts';
-import type { AnswerProps, Reasons } from '../item-renderer.ts';
+import type { AnswerProps, WrongAnswerReasons } from '../item-renderer.ts';
 
-export const rightTexts = (options: readonly Option[]): readonly string[] =>
+export const getCorrectOptionTexts = (options: readonly ItemOption[]): readonly string[] =>
   options.filter(({ isRight }) => isRight).map(({ text }) => text);
 
-export const optionReasons = (options: readonly Option[], chosen: readonly string[]): Reasons => ({
+export const getOptionReasons = (options: readonly ItemOption[], chosen: readonly string[]): WrongAnswerReasons => ({
   mistakes: options.filter(({ id, isRight }) => !isRight && chosen.includes(id)),
   corrections: options.filter(({ id, isRight }) => isRight && !chosen.includes(id)).map(({ why }) => why),
 });
 
-export const oneOption = {
-  answerIn: ({ chosen: [chosen] }: AnswerDraft): OneChosen | undefined =>
+export const singleChoiceBehaviour = {
+  answerIn: ({ chosen: [chosen] }: AnswerDraft): SingleChoiceAnswer | undefined =>
     chosen === undefined ? undefined : { chosen },
   press: (_: AnswerDraft, option: string) => ({ chosen: [option] }),
 };
 
-export function Options({
+export function SingleChoiceOptions({
   item,
   shown,
   draft,
@@ -32,21 +32,25 @@ export function Options({
   return (
     <OptionList
       labelledBy={labelledBy}
-      options={drawnOptions(item.options, shown)}
+      options={renderOptions(item.options, shown)}
       chosen={draft.chosen[0] ?? null}
       onChoose={(id) => onChange({ chosen: [id] })}
-      right={isAnswered ? rightIds(item.options) : undefined}
+      right={isAnswered ? getCorrectOptionIds(item.options) : undefined}
       hasKeys
     />
   );
 }
 
 /** Puts the parts of an item into the order in which they are shown. */
-export const arranged = <Part extends { readonly id: string }>(
+export const sortByDisplayOrder = <Part extends { readonly id: string }>(
   parts: readonly Part[],
   shown: readonly { readonly id: string }[],
 ) => shown.flatMap(({ id }) => parts.filter((part) => part.id === id));
 
 /** The options in the order of this attempt, with their text and reasons as elements. */
-export const drawnOptions = (options: readonly Option[], { parts }: Pick<ShownParts, 'parts'>) =>
-  arranged(options, parts).map(({ id, text, why }) => ({ id, text: <Prose text={text} />, why: <Prose text={why} /> }));
+export const renderOptions = (options: readonly ItemOption[], { parts }: Pick<ArrangedChoices, 'parts'>) =>
+  sortByDisplayOrder(options, parts).map(({ id, text, why }) => ({
+    id,
+    text: <Prose text={text} />,
+    why: <Prose text={why} />,
+  }));

@@ -1,14 +1,14 @@
-import type { AnswerTo } from '#study/assessment/item-kinds.ts';
+import type { ItemAnswer } from '#study/assessment/item-kinds.ts';
 import type { ItemOf } from '#content/questions/item.ts';
 import { OrderList } from '#view/ui/answers/order-list.tsx';
-import type { DrawnKind } from '../item-renderer.ts';
-import { drawnOptions } from './one-option.tsx';
+import type { ItemRenderer } from '../item-renderer.ts';
+import { renderOptions } from './one-option.tsx';
 
-export const drawnOrdering: DrawnKind<ItemOf<'ordering'>, AnswerTo<'ordering'>> = {
+export const orderingRenderer: ItemRenderer<ItemOf<'ordering'>, ItemAnswer<'ordering'>> = {
   Answer: ({ item: { steps }, shown, draft, onChange, isAnswered, labelledBy }) => (
     <OrderList
       labelledBy={labelledBy}
-      steps={drawnOptions(steps, shown)}
+      steps={renderOptions(steps, shown)}
       order={draft.order.length > 0 ? draft.order : shown.parts.map(({ id }) => id)}
       onReorder={(order) => onChange({ order })}
       right={isAnswered ? steps.map(({ id }) => id) : undefined}

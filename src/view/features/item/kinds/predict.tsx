@@ -1,18 +1,18 @@
-import type { OneChosen } from '#study/assessment/kinds/options.ts';
+import type { SingleChoiceAnswer } from '#study/assessment/kinds/options.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import { RunBeforeAnswer } from '#view/figures/player/prediction-run.tsx';
+import { PredictionRun } from '#view/figures/player/prediction-run.tsx';
 import styles from '../item.module.css';
-import type { DrawnKind } from '../item-renderer.ts';
-import { oneOption, Options, optionReasons, rightTexts } from './one-option.tsx';
+import type { ItemRenderer } from '../item-renderer.ts';
+import { singleChoiceBehaviour, SingleChoiceOptions, getOptionReasons, getCorrectOptionTexts } from './one-option.tsx';
 
-export const drawnPredict: DrawnKind<ItemOf<'predict'>, OneChosen> = {
-  ...oneOption,
-  rightAnswer: ({ options }) => rightTexts(options),
-  reasons: ({ options }, { chosen }) => optionReasons(options, chosen),
-  Answer: Options,
+export const predictRenderer: ItemRenderer<ItemOf<'predict'>, SingleChoiceAnswer> = {
+  ...singleChoiceBehaviour,
+  rightAnswer: ({ options }) => getCorrectOptionTexts(options),
+  reasons: ({ options }, { chosen }) => getOptionReasons(options, chosen),
+  Answer: SingleChoiceOptions,
   Diagram: (props) => (
     <div class={styles.run}>
-      <RunBeforeAnswer
+      <PredictionRun
         run={props.item.run}
         title="Diagram for this question"
         shownBefore={props.item.shownBefore}

@@ -1,11 +1,11 @@
-import type { OneChosen } from '#study/assessment/kinds/options.ts';
+import type { SingleChoiceAnswer } from '#study/assessment/kinds/options.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import type { DrawnKind } from '../item-renderer.ts';
-import { oneOption, Options, optionReasons, rightTexts } from './one-option.tsx';
+import type { ItemRenderer } from '../item-renderer.ts';
+import { singleChoiceBehaviour, SingleChoiceOptions, getOptionReasons, getCorrectOptionTexts } from './one-option.tsx';
 
-export const drawnSingle: DrawnKind<ItemOf<'single'>, OneChosen> = {
-  ...oneOption,
-  rightAnswer: ({ options }) => rightTexts(options),
-  reasons: ({ options }, { chosen }) => optionReasons(options, chosen),
-  Answer: Options,
+export const singleRenderer: ItemRenderer<ItemOf<'single'>, SingleChoiceAnswer> = {
+  ...singleChoiceBehaviour,
+  rightAnswer: ({ options }) => getCorrectOptionTexts(options),
+  reasons: ({ options }, { chosen }) => getOptionReasons(options, chosen),
+  Answer: SingleChoiceOptions,
 };

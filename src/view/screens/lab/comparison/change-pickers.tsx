@@ -1,25 +1,25 @@
 /** What the reader chooses before a comparison. */
 import { useId } from 'preact/hooks';
-import type { Change } from '#simulation/lab/comparison/lab-changes.ts';
-import { nodesText } from '#simulation/lab/comparison/comparison-text.ts';
-import { nodeGroupsOf, type Original } from '#simulation/lab/comparison/original-run.ts';
+import type { LabChange } from '#simulation/lab/comparison/lab-changes.ts';
+import { formatNodeList } from '#simulation/lab/comparison/comparison-text.ts';
+import { groupNodesByPartition, type OriginalRun } from '#simulation/lab/comparison/original-run.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import styles from '../lab-screen.module.css';
 
 interface ChangeListProps {
-  readonly original: Original;
-  readonly changes: readonly Change[];
+  readonly original: OriginalRun;
+  readonly changes: readonly LabChange[];
   readonly isOtherOnBoard: boolean;
-  readonly onChoose: (change: Change) => void;
+  readonly onChoose: (change: LabChange) => void;
 }
 
-export function ChangeList({ original, changes, isOtherOnBoard, onChoose }: ChangeListProps) {
+export function LabChangePicker({ original, changes, isOtherOnBoard, onChoose }: ChangeListProps) {
   const id = useId();
   const intro = useFocus<HTMLParagraphElement>();
-  const has = (group: Change['group']): boolean => changes.some((change) => change.group === group);
-  const list = (group: Change['group']) => (
+  const has = (group: LabChange['group']): boolean => changes.some((change) => change.group === group);
+  const list = (group: LabChange['group']) => (
     <div class={styles.choices}>
       {changes
         .filter((change) => change.group === group)
@@ -49,14 +49,14 @@ export function ChangeList({ original, changes, isOtherOnBoard, onChoose }: Chan
 }
 
 interface SideQuestionProps {
-  readonly original: Original;
+  readonly original: OriginalRun;
   /** The name of the node that is added. */
   readonly newcomer: string;
   /** Called with a node of the chosen side. */
   readonly onChoose: (node: number) => void;
 }
 
-export function SideQuestion({ original, newcomer, onChoose }: SideQuestionProps) {
+export function PartitionSidePicker({ original, newcomer, onChoose }: SideQuestionProps) {
   const question = useFocus<HTMLParagraphElement>(newcomer);
   return (
     <>
@@ -64,9 +64,9 @@ export function SideQuestion({ original, newcomer, onChoose }: SideQuestionProps
         <b>Which side does {newcomer} join?</b> It loses and regains the same links as the nodes on that side.
       </p>
       <div class={styles.choices}>
-        {nodeGroupsOf(original).map((side) => (
+        {groupNodesByPartition(original).map((side) => (
           <Button key={`${newcomer} ${side[0]}`} onClick={() => onChoose(side[0] ?? 0)}>
-            {newcomer} joins {nodesText(original.setUp, side)}
+            {newcomer} joins {formatNodeList(original.setUp, side)}
           </Button>
         ))}
       </div>

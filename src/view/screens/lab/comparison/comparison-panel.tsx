@@ -1,19 +1,19 @@
 import { useMemo } from 'preact/hooks';
 import { CopyLink } from '#view/features/page/copy-link.tsx';
-import type { Comparison } from '#simulation/lab/comparison/compare.ts';
-import { comparisonSettings } from '#simulation/lab/comparison/comparison-link.ts';
+import type { RunComparison } from '#simulation/lab/comparison/compare.ts';
+import { toComparisonSettings } from '#simulation/lab/comparison/comparison-link.ts';
 import {
-  caveatsOf,
-  timelineEntries,
-  findingOf,
-  runNames,
-  comparedTotals,
+  listComparisonCaveats,
+  listTimelineEntries,
+  summariseComparison,
+  comparedRunLabels,
+  listComparisonTotals,
 } from '#simulation/lab/comparison/comparison-text.ts';
-import type { Side } from '#simulation/lab/comparison/divergence.ts';
-import type { Mark } from '#simulation/lab/comparison/timeline.ts';
-import { warningOf } from '#simulation/lab/comparison/warning.ts';
-import type { LabSetUp } from '#simulation/lab/lab-config.ts';
-import { linkText } from '#simulation/lab/settings-params.ts';
+import type { ComparisonSide } from '#simulation/lab/comparison/divergence.ts';
+import type { TimelineMark } from '#simulation/lab/comparison/timeline.ts';
+import { getComparisonWarning } from '#simulation/lab/comparison/warning.ts';
+import type { LabConfig } from '#simulation/lab/lab-config.ts';
+import { serialiseLabSettings } from '#simulation/lab/settings-params.ts';
 import { siteOrigin } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
@@ -21,33 +21,34 @@ import { useFocus } from '#view/ui/layout/focus.ts';
 import styles from '../lab-screen.module.css';
 import { labHref } from '../settings-link.ts';
 import css from './comparison.module.css';
-import { Timelines } from './timelines.tsx';
+import { ComparisonTimelines } from './timelines.tsx';
 
 interface ComparisonPartProps {
-  readonly comparison: Comparison;
-  readonly onOpen: (side: Side, mark: Mark) => void;
-  readonly onBreakingRun: (unsafe: LabSetUp) => void;
+  readonly comparison: RunComparison;
+  readonly onOpen: (side: ComparisonSide, mark: TimelineMark) => void;
+  readonly onBreakingRun: (unsafe: LabConfig) => void;
 }
 
 /** What is known about the change, its result, the timelines as a picture and as sentences, and what they add up to. */
-export function ComparisonPart({ comparison, onOpen, onBreakingRun }: ComparisonPartProps) {
-  const { sentence, cause, mark, side } = findingOf(comparison);
+export function ComparisonPanel({ comparison, onOpen, onBreakingRun }: ComparisonPartProps) {
+  const { sentence, cause, mark, side } = summariseComparison(comparison);
   const entries = useMemo(
-    () => ({ own: timelineEntries(comparison, 'own'), changed: timelineEntries(comparison, 'changed') }),
+    () => ({ own: listTimelineEntries(comparison, 'own'), changed: listTimelineEntries(comparison, 'changed') }),
     [comparison],
   );
-  const makeLink = (): string => new URL(labHref(linkText(comparisonSettings(comparison))), siteOrigin()).href;
-  const told = [cause, ...caveatsOf(comparison)].filter((each) => each !== null);
+  const makeLink = (): string =>
+    new URL(labHref(serialiseLabSettings(toComparisonSettings(comparison))), siteOrigin()).href;
+  const told = [cause, ...listComparisonCaveats(comparison)].filter((each) => each !== null);
   return (
     <>
       <Headline {...{ comparison, sentence, onBreakingRun }} />
-      <Timelines {...{ comparison, entries, onOpen }} found={mark && { side, at: mark.at }} />
+      <ComparisonTimelines {...{ comparison, entries, onOpen }} found={mark && { side, at: mark.at }} />
       {told.length > 0 && <p class={css.told}>{told.join(' ')}</p>}
       <Totals comparison={comparison} />
       <Disclosure summary="The timelines, as text">
         {(['own', 'changed'] as const).map((each) => (
           <div key={each}>
-            <h3 class={css.listName}>{runNames[each]}</h3>
+            <h3 class={css.listName}>{comparedRunLabels[each]}</h3>
             <ol class={css.entries}>
               {entries[each].map((entry) => (
                 <li key={entry.at}>
@@ -74,7 +75,7 @@ type HeadlineProps = Omit<ComparisonPartProps, 'onOpen'> & { readonly sentence: 
 function Headline({ comparison, sentence, onBreakingRun }: HeadlineProps) {
   const words = useFocus<HTMLParagraphElement>(comparison);
   const name = <b>{comparison.change.name.replace(/\.$/, '')}. </b>;
-  const warning = warningOf(comparison);
+  const warning = getComparisonWarning(comparison);
   if (warning === null) {
     return (
       <p class={css.finding} ref={words}>
@@ -103,8 +104,8 @@ function Headline({ comparison, sentence, onBreakingRun }: HeadlineProps) {
   );
 }
 
-function Totals({ comparison }: { readonly comparison: Comparison }) {
-  const totals = comparedTotals(comparison);
+function Totals({ comparison }: { readonly comparison: RunComparison }) {
+  const totals = listComparisonTotals(comparison);
   if (totals.length === 0) return null;
   return (
     <table class={css.totals}>

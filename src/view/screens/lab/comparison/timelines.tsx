@@ -1,22 +1,31 @@
 /** The two runs on one axis of time. The picture is for eyes and fingers, and the same entries are also listed as buttons. */
 import type { VNode } from 'preact';
-import type { Comparison } from '#simulation/lab/comparison/compare.ts';
-import { faultsText, runNames, type Entry } from '#simulation/lab/comparison/comparison-text.ts';
-import { topicOf } from '#simulation/lab/comparison/lanes.ts';
-import type { Side } from '#simulation/lab/comparison/divergence.ts';
-import { firstFaultOf, type Mark, type Stretch, type Timeline } from '#simulation/lab/comparison/timeline.ts';
-import { timeText } from '#simulation/lab/lab-text.ts';
+import type { RunComparison } from '#simulation/lab/comparison/compare.ts';
+import {
+  describeFaultsAt,
+  comparedRunLabels,
+  type LabTimelineEntry,
+} from '#simulation/lab/comparison/comparison-text.ts';
+import { getTimelineTopic } from '#simulation/lab/comparison/lanes.ts';
+import type { ComparisonSide } from '#simulation/lab/comparison/divergence.ts';
+import {
+  getFirstFaultMark,
+  type TimelineMark,
+  type LaneSegment,
+  type LabTimeline,
+} from '#simulation/lab/comparison/timeline.ts';
+import { formatVirtualTime } from '#simulation/lab/lab-text.ts';
 import { Crown } from '#view/ui/drawing/shapes.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { hueOfTerm } from '#content/figures/term-hues.ts';
+import { getTermHue } from '#content/figures/term-hues.ts';
 import styles from './comparison.module.css';
 
 interface TimelinesProps {
-  readonly comparison: Comparison;
-  readonly entries: Readonly<Record<Side, readonly Entry[]>>;
+  readonly comparison: RunComparison;
+  readonly entries: Readonly<Record<ComparisonSide, readonly LabTimelineEntry[]>>;
   /** The moment that the sentence above the picture is about. */
-  readonly found: { readonly side: Side; readonly at: number } | null;
-  readonly onOpen: (side: Side, mark: Mark) => void;
+  readonly found: { readonly side: ComparisonSide; readonly at: number } | null;
+  readonly onOpen: (side: ComparisonSide, mark: TimelineMark) => void;
 }
 
 /** Where a time lies on the axis, from 0 to 1. */
@@ -30,7 +39,7 @@ const LETTER = 0.026;
 /** What a node holds can be long, and its beginning is worth showing. Any other label is shown whole or not at all. */
 const LEAST_LETTERS = 5;
 
-export function Timelines({ comparison, entries, found, onOpen }: TimelinesProps) {
+export function ComparisonTimelines({ comparison, entries, found, onOpen }: TimelinesProps) {
   const { original, setUp, span, own, changed } = comparison;
   const [from, until] = span;
   const scale: Scale = (at) => Math.max(0, Math.min(1, (at - from) / (until - from)));
@@ -45,8 +54,8 @@ export function Timelines({ comparison, entries, found, onOpen }: TimelinesProps
     ({ hasFailed, client }) => hasFailed && lanes.some(({ name }) => name === client),
   );
   const longestName = Math.max(...lanes.map(({ name }) => name.length));
-  const openNearest = (side: Side, share: number): void => {
-    const distance = ({ at }: Mark): number => Math.abs(scale(at) - share);
+  const openNearest = (side: ComparisonSide, share: number): void => {
+    const distance = ({ at }: TimelineMark): number => Math.abs(scale(at) - share);
     const [nearest] = entries[side].toSorted((one, other) => distance(one) - distance(other));
     if (nearest) onOpen(side, nearest);
   };
@@ -56,7 +65,7 @@ export function Timelines({ comparison, entries, found, onOpen }: TimelinesProps
       style={{ '--names': longestName === 0 ? '0px' : `${Math.min(longestName, 9) + 1.5}ch` }}
     >
       <p class={styles.topic}>
-        {topicOf(setUp).title}
+        {getTimelineTopic(setUp).title}
         {held.length > 1 && ', where equal states share a colour'}.
         {showsOutcomes && ' A request succeeds at ✓, and is rejected or times out at ✕.'} Tap to watch.
       </p>
@@ -66,10 +75,10 @@ export function Timelines({ comparison, entries, found, onOpen }: TimelinesProps
             type="button"
             data-print="yes"
             class={styles.name}
-            onClick={() => onOpen(side, firstFaultOf(comparison[side]))}
+            onClick={() => onOpen(side, getFirstFaultMark(comparison[side]))}
           >
             <span class="hidden-text">Watch: </span>
-            {runNames[side]}
+            {comparedRunLabels[side]}
             <Icon name="chevron" />
           </button>
           <Lanes
@@ -86,8 +95,8 @@ export function Timelines({ comparison, entries, found, onOpen }: TimelinesProps
             {index + 1}
           </b>
         ))}
-        <span>{timeText(from, setUp.entry)}</span>
-        <span>{timeText(until, setUp.entry)}</span>
+        <span>{formatVirtualTime(from, setUp.entry)}</span>
+        <span>{formatVirtualTime(until, setUp.entry)}</span>
       </div>
       {faults.length > 0 && (
         <ol class={styles.faults} aria-label="Faults in both runs">
@@ -96,7 +105,9 @@ export function Timelines({ comparison, entries, found, onOpen }: TimelinesProps
               <b class={styles.number} aria-hidden="true">
                 {index + 1}
               </b>
-              {group.map(({ at }) => `${timeText(at, setUp.entry)}: ${faultsText(original, at)}.`).join(' ')}
+              {group
+                .map(({ at }) => `${formatVirtualTime(at, setUp.entry)}: ${describeFaultsAt(original, at)}.`)
+                .join(' ')}
             </li>
           ))}
         </ol>
@@ -106,7 +117,7 @@ export function Timelines({ comparison, entries, found, onOpen }: TimelinesProps
 }
 
 interface LanesProps {
-  readonly timeline: Timeline;
+  readonly timeline: LabTimeline;
   readonly scale: Scale;
   /** All values of both runs, so that equal ones get the same colour. */
   readonly held: readonly string[];
@@ -161,7 +172,7 @@ function Lanes({
   );
 }
 
-const Outcomes = ({ requests, scale }: Pick<Timeline, 'requests'> & Pick<LanesProps, 'scale'>): VNode => (
+const Outcomes = ({ requests, scale }: Pick<LabTimeline, 'requests'> & Pick<LanesProps, 'scale'>): VNode => (
   <>
     {requests.map(
       ({ endedAt, hasFailed }, index) =>
@@ -176,7 +187,7 @@ const Outcomes = ({ requests, scale }: Pick<Timeline, 'requests'> & Pick<LanesPr
 );
 
 interface BarProps {
-  readonly stretch: Stretch;
+  readonly stretch: LaneSegment;
   readonly held: readonly string[];
   readonly from: number;
   readonly until: number;
@@ -189,7 +200,7 @@ function Bar({ stretch: { label, tone }, held, from, until }: BarProps) {
     <span
       class={styles.bar}
       data-tone={tone}
-      data-hue={tone === 'held' ? hueOfTerm(3 + held.indexOf(label)) : undefined}
+      data-hue={tone === 'held' ? getTermHue(3 + held.indexOf(label)) : undefined}
       style={{ left: percent(from), width: percent(until - from) }}
     >
       {until - from >= (letters + 1) * LETTER && <span>{label}</span>}
@@ -198,8 +209,8 @@ function Bar({ stretch: { label, tone }, held, from, until }: BarProps) {
 }
 
 /** Faults that follow each other closely share one number. */
-function grouped(faults: readonly Mark[], scale: Scale): readonly (readonly Mark[])[] {
-  const groups: Mark[][] = [];
+function grouped(faults: readonly TimelineMark[], scale: Scale): readonly (readonly TimelineMark[])[] {
+  const groups: TimelineMark[][] = [];
   for (const fault of faults) {
     const last = groups.at(-1);
     if (last?.[0] && scale(fault.at) - scale(last[0].at) < CLOSEST) last.push(fault);

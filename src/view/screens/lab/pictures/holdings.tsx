@@ -1,7 +1,7 @@
-import { factOf, roleOf, summaryOf } from '#simulation/lab/guides/guide.ts';
-import type { Moment } from '#simulation/lab/moment.ts';
+import { findFactValue, getNodeRole, getNodeSummary } from '#simulation/lab/guides/guide.ts';
+import type { LabMoment } from '#simulation/lab/moment.ts';
 import type { FactColumn, NodeSummary } from '#simulation/simulator/node-summary.ts';
-import { hueOfTerm } from '#content/figures/term-hues.ts';
+import { getTermHue } from '#content/figures/term-hues.ts';
 import styles from './pictures.module.css';
 
 /** So many cells of a row are shown, the newest last. */
@@ -12,12 +12,12 @@ const MOST_CELLS_BESIDE_FACTS = 3;
  * What each node holds. Replicas stand in a table with a column for each fact, and those that hold the same have the
  * same colour. Other nodes hold different things, so each gets a line of its own.
  */
-export function Holdings({ moment, isCompared }: { readonly moment: Moment; readonly isCompared: boolean }) {
+export function HoldingsPicture({ moment, isCompared }: { readonly moment: LabMoment; readonly isCompared: boolean }) {
   const { setUp, world } = moment;
   const { config, names, order, clients, guide } = setUp;
   const nodes = order
     .filter((node) => !isCompared || !clients.includes(node))
-    .map((node) => ({ node, summary: summaryOf(config, world, node) }));
+    .map((node) => ({ node, summary: getNodeSummary(config, world, node) }));
   if (!isCompared) {
     return (
       <dl class={styles.holdings}>
@@ -38,7 +38,9 @@ export function Holdings({ moment, isCompared }: { readonly moment: Moment; read
                   {summary.row.name} <Cells summary={summary} isShort />
                 </span>
               )}
-              {!summary.row && !summary.facts?.length && <span>{roleOf(config, world, node) ?? 'holds nothing'}</span>}
+              {!summary.row && !summary.facts?.length && (
+                <span>{getNodeRole(config, world, node) ?? 'holds nothing'}</span>
+              )}
             </dd>
           </div>
         ))}
@@ -49,7 +51,7 @@ export function Holdings({ moment, isCompared }: { readonly moment: Moment; read
   const columns = Object.keys(headings) as FactColumn[];
   const rowName = nodes.find(({ summary }) => summary.row)?.summary.row?.name;
   const states = nodes.map(({ summary }) =>
-    JSON.stringify([columns.map((column) => factOf(summary, column)), summary.row?.cells]),
+    JSON.stringify([columns.map((column) => findFactValue(summary, column)), summary.row?.cells]),
   );
   const groups = [...new Set(states)];
   return (
@@ -74,10 +76,10 @@ export function Holdings({ moment, isCompared }: { readonly moment: Moment; read
         </thead>
         <tbody>
           {nodes.map(({ node, summary }, index) => (
-            <tr key={node} data-hue={hueOfTerm(3 + groups.indexOf(states[index] ?? ''))}>
+            <tr key={node} data-hue={getTermHue(3 + groups.indexOf(states[index] ?? ''))}>
               <th scope="row">{names[node]}</th>
               {columns.map((column) => {
-                const value = factOf(summary, column);
+                const value = findFactValue(summary, column);
                 return (
                   <td key={column}>
                     {value === undefined ? (

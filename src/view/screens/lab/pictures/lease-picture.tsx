@@ -1,15 +1,15 @@
-import { leaseBarsAt, type Bar } from '#simulation/lab/pictures/lease-bars.ts';
+import { layOutLeaseBars, type LeaseBar } from '#simulation/lab/pictures/lease-bars.ts';
 import type { LabModel } from '../lab-model.ts';
-import { useMovingMoment } from '../use-frames.ts';
+import { useAnimatedMoment } from '../use-frames.ts';
 import styles from './pictures.module.css';
 
 const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
 
 /** A row for each node: what it believes now, over a bar of what it has believed. A dashed end is what is left of a timer. */
 export function LeasePicture({ model }: { readonly model: LabModel }) {
-  const moment = useMovingMoment(model);
+  const moment = useAnimatedMoment(model);
   if (moment === null) return null;
-  const { now, rows } = leaseBarsAt(moment);
+  const { now, rows } = layOutLeaseBars(moment);
   return (
     <>
       <dl class={styles.leases}>
@@ -40,7 +40,7 @@ export function LeasePicture({ model }: { readonly model: LabModel }) {
   );
 }
 
-function earlierText(bars: readonly Bar[], now: number): string {
+function earlierText(bars: readonly LeaseBar[], now: number): string {
   const earlier = bars.filter(({ label, until }) => label && until < now).map(({ label }) => label);
   return earlier.length > 0 ? `. Before: ${earlier.slice(-2).join('; ')}.` : '';
 }

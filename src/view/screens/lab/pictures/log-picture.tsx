@@ -1,32 +1,32 @@
-import { standingOf } from '#simulation/lab/guides/guide.ts';
-import type { Moment } from '#simulation/lab/moment.ts';
-import { logGridAt, type LogRow } from '#simulation/lab/pictures/log-grid.ts';
-import type { Cell } from '#simulation/simulator/node-summary.ts';
+import { getLeadershipStatus } from '#simulation/lab/guides/guide.ts';
+import type { LabMoment } from '#simulation/lab/moment.ts';
+import { layOutLogGrid, type LogGridRow } from '#simulation/lab/pictures/log-grid.ts';
+import type { SummaryCell } from '#simulation/simulator/node-summary.ts';
 import { useIsWide } from '#view/ui/layout/use-media-query.ts';
-import { LogEntry } from '#view/figures/stage/log-entry.tsx';
-import { termHuesAt } from '../moment-term-hues.ts';
+import { LogEntryCell } from '#view/figures/stage/log-entry.tsx';
+import { getMomentTermHues } from '../moment-term-hues.ts';
 import styles from './pictures.module.css';
 
 /** A row for each server and a column for each index. Below the logs stand the entries that they have lost, struck out. */
-export function LogPicture({ moment }: { readonly moment: Moment }) {
+export function LogPicture({ moment }: { readonly moment: LabMoment }) {
   const { setUp, world } = moment;
   const hasLongNames = setUp.order.some(
     (node) => !setUp.clients.includes(node) && (setUp.names[node]?.length ?? 0) > 2,
   );
   const columnsOnPhone = hasLongNames ? 5 : 6;
   const mostColumns = useIsWide() ? 9 : columnsOnPhone;
-  const { columns, rows } = logGridAt(moment, mostColumns);
-  const standings = rows.flatMap(({ node }) => standingOf(setUp, world, node) ?? []);
+  const { columns, rows } = layOutLogGrid(moment, mostColumns);
+  const standings = rows.flatMap(({ node }) => getLeadershipStatus(setUp, world, node) ?? []);
   const leader = standings.filter(({ followers }) => followers).toSorted((one, other) => other.term - one.term)[0];
-  const hues = termHuesAt(moment);
+  const hues = getMomentTermHues(moment);
   const hasTerms = standings.length > 0;
   const losers = rows.filter(({ struck }) => columns.some((index) => struck.has(index ?? 0)));
   // Columns that no log has reached yet only keep the grid steady, so screen readers are spared them.
   const longest = Math.max(0, ...rows.flatMap(({ cells, struck }) => [cells.length, ...struck.keys()]));
   const hiddenIfUnused = (index: number | null | undefined) => (index ?? 0) > longest || undefined;
   // Servers that have lost the same entries share a row.
-  const lost = (row: LogRow): string => JSON.stringify([...row.struck]);
-  const cellsOf = (row: LogRow, isStruck: boolean) => {
+  const lost = (row: LogGridRow): string => JSON.stringify([...row.struck]);
+  const cellsOf = (row: LogGridRow, isStruck: boolean) => {
     const match = leader?.followers?.find(({ node }) => node === row.node)?.match;
     const cells = columns.map((index) => (isStruck ? row.struck.get(index ?? 0) : row.cells[(index ?? 0) - 1]));
     if (!isStruck && row.cells.length > 0 && !cells.some(Boolean)) {
@@ -43,7 +43,7 @@ export function LogPicture({ moment }: { readonly moment: Moment }) {
         data-match={!isStruck && columns[place] === match}
       >
         {cell && (
-          <LogEntry
+          <LogEntryCell
             key={`${cell.text} ${cell.tag}`}
             hue={hues[cell.term ?? cell.tag ?? 0]}
             isFilled={!isStruck && (!hasTerms || cell.mark === 'committed')}
@@ -54,7 +54,7 @@ export function LogPicture({ moment }: { readonly moment: Moment }) {
             )}
             {cell.text}
             {(hasTerms || isStruck) && <span class="hidden-text">{stateWords(cell, isStruck)}</span>}
-          </LogEntry>
+          </LogEntryCell>
         )}
       </td>
     ));
@@ -109,7 +109,7 @@ export function LogPicture({ moment }: { readonly moment: Moment }) {
 }
 
 /** A server learns only from the leader what is committed, and forgets it in a crash. */
-function stateWords({ tag, mark }: Cell, isStruck: boolean): string {
+function stateWords({ tag, mark }: SummaryCell, isStruck: boolean): string {
   const known = mark === 'committed' ? 'committed' : 'not known to be committed';
   return `${tag === undefined ? '' : `, term ${tag}`}, ${isStruck ? 'overwritten' : known}`;
 }

@@ -1,39 +1,46 @@
 /** What is drawn anew in every frame: the rings of the timers, and the messages on their wires. */
-import { countdownAt } from '#simulation/lab/moment.ts';
+import { getNodeCountdown } from '#simulation/lab/moment.ts';
 import { Cross } from '#view/ui/drawing/shapes.tsx';
 import type { LabModel } from '../lab-model.ts';
-import { useMovingMoment } from '../use-frames.ts';
-import { messagesAt, pillSize, type DrawnMessage } from './drawn-messages.ts';
+import { useAnimatedMoment } from '../use-frames.ts';
+import { layOutStageMessages, pillSize, type DrawnMessage } from './drawn-messages.ts';
 import { MessageShape } from './message-shape.tsx';
-import type { NodeLook } from './node-appearance.ts';
-import { along, degreesOf, outline, RIM, wirePath, type StageRoom } from '#view/figures/stage/stage-geometry.ts';
+import type { LabNodeAppearance } from './node-appearance.ts';
+import {
+  getPointBetweenNodes,
+  getAngleDegrees,
+  nodeOutlinePath,
+  NODE_OUTER_RADIUS,
+  wirePath,
+  type StageSize,
+} from '#view/figures/stage/stage-geometry.ts';
 import styles from './lab-stage.module.css';
 
 interface MovingProps {
   readonly model: LabModel;
-  readonly looks: readonly NodeLook[];
-  readonly room: StageRoom;
+  readonly looks: readonly LabNodeAppearance[];
+  readonly room: StageSize;
   readonly onMessage: (key: string) => void;
 }
 
-export function Moving({ model, looks, room, onMessage }: MovingProps) {
-  const moment = useMovingMoment(model);
+export function AnimationLayer({ model, looks, room, onMessage }: MovingProps) {
+  const moment = useAnimatedMoment(model);
   // Another cluster may have been put on the board since the looks were made.
   if (moment?.world.nodes.length !== looks.length) return null;
-  const messages = messagesAt(moment, looks, room, !model.isPlaying.value && !model.isQuiet.value);
+  const messages = layOutStageMessages(moment, looks, room, !model.isPlaying.value && !model.isQuiet.value);
   // Labels are drawn last, so that no envelope covers them.
   const stacked = messages.toReversed().sort((one, other) => Number(one.label !== null) - Number(other.label !== null));
   return (
     <>
       {looks.map(({ node, place, hue }) => {
-        const share = countdownAt(moment, node)?.share ?? 0;
+        const share = getNodeCountdown(moment, node)?.share ?? 0;
         return (
           share > 0 && (
             <path
               key={node}
               class={styles.timer}
               data-hue={hue}
-              d={outline(place, RIM - 1)}
+              d={nodeOutlinePath(place, NODE_OUTER_RADIUS - 1)}
               pathLength={1}
               stroke-dasharray={`${share.toFixed(3)} 2`}
             />
@@ -78,15 +85,18 @@ function Wire({ from, to, state }: Pick<DrawnMessage, 'from' | 'to' | 'state'>) 
       <path
         class={styles.carrying}
         data-state={state}
-        d={`M${along(from, to, 0).join(' ')}L${along(from, to, 0.5).join(' ')}`}
+        d={`M${getPointBetweenNodes(from, to, 0).join(' ')}L${getPointBetweenNodes(from, to, 0.5).join(' ')}`}
       />
     );
   }
-  const degrees = degreesOf(from.at, to.at);
+  const degrees = getAngleDegrees(from.at, to.at);
   return (
     <g class={styles.carrying} data-state={state}>
       <path d={wirePath(from, to)} />
-      <path d="M-6-4L0 0l-6 4" transform={`translate(${along(from, to, 1, [4, 4]).join(' ')}) rotate(${degrees})`} />
+      <path
+        d="M-6-4L0 0l-6 4"
+        transform={`translate(${getPointBetweenNodes(from, to, 1, [4, 4]).join(' ')}) rotate(${degrees})`}
+      />
     </g>
   );
 }

@@ -1,15 +1,21 @@
 /** Which messages are drawn where, and which of them have room for a label. */
 import type { Point } from '#content/figures/drawing.ts';
-import { kindOf, messageLabelOf, type ShownKind } from '#simulation/lab/guides/guide.ts';
-import { flightsAt, type Flight, type Moment } from '#simulation/lab/moment.ts';
-import { boxesOf, type NodeLook } from './node-appearance.ts';
-import { along, overlap, type StageBox, type Place, type StageRoom } from '#view/figures/stage/stage-geometry.ts';
+import { classifyMessage, getMessageLabel, type MessageDisplayKind } from '#simulation/lab/guides/guide.ts';
+import { listInFlightMessages, type InFlightMessage, type LabMoment } from '#simulation/lab/moment.ts';
+import { getNodeBoundingBoxes, type LabNodeAppearance } from './node-appearance.ts';
+import {
+  getPointBetweenNodes,
+  boxesOverlap,
+  type StageBox,
+  type NodePlacement,
+  type StageSize,
+} from '#view/figures/stage/stage-geometry.ts';
 
 export interface DrawnMessage {
   readonly key: string;
-  readonly kind: ShownKind;
-  readonly from: Place;
-  readonly to: Place;
+  readonly kind: MessageDisplayKind;
+  readonly from: NodePlacement;
+  readonly to: NodePlacement;
   readonly at: Point;
   readonly label: string | null;
   /** The cause has just arrived or got lost. A message that a script leaves waiting is stale, and is drawn faintly. */
@@ -24,35 +30,38 @@ export const pillSize = (label: string): Point => [31 + 6 * label.length, 20];
  * The message that has just arrived stays on its wire, because it is what the sentence below speaks of. Of messages that
  * say the same, one gets a label, if that covers nothing.
  */
-export function messagesAt(
-  moment: Moment,
-  looks: readonly NodeLook[],
-  room: StageRoom,
+export function layOutStageMessages(
+  moment: LabMoment,
+  looks: readonly LabNodeAppearance[],
+  room: StageSize,
   showsAnyArrival: boolean,
 ): readonly DrawnMessage[] {
   const { setUp, run, cursor } = moment;
   const last = run.kept()[cursor];
   const before = run.kept()[cursor - 1]?.world ?? run.before();
-  const taken = looks.flatMap(boxesOf);
+  const taken = looks.flatMap(getNodeBoundingBoxes);
   const said = new Set<string>();
   const drawn: DrawnMessage[] = [];
   const isFree = (box: StageBox): boolean =>
     Math.abs(box[0][0] - room.width / 2) < (room.width - box[1][0]) / 2 + 10 &&
-    !taken.some((other) => overlap(other, box));
-  const add = ({ packet, kind, way }: Flight, state: DrawnMessage['state']): void => {
-    const [from, to] = [packet.from, packet.to].map((node) => (looks[node] as NodeLook).place) as [Place, Place];
-    const brief = messageLabelOf(setUp, packet.message);
+    !taken.some((other) => boxesOverlap(other, box));
+  const add = ({ packet, kind, way }: InFlightMessage, state: DrawnMessage['state']): void => {
+    const [from, to] = [packet.from, packet.to].map((node) => (looks[node] as LabNodeAppearance).place) as [
+      NodePlacement,
+      NodePlacement,
+    ];
+    const brief = getMessageLabel(setUp, packet.message);
     const size = pillSize(brief);
     const isCause = state === 'cause' || state === 'lost';
     const wantsLabel = state === 'moving' && kind !== 'routine' && !said.has(brief) && said.size < MOST_LABELS;
-    const onWire = wantsLabel ? [along(from, to, way, size, 4)] : [];
+    const onWire = wantsLabel ? [getPointBetweenNodes(from, to, way, size, 4)] : [];
     const places = isCause ? placesOfCause(from, to, size) : onWire;
     const pill = places.find((at) => isFree([at, size])) ?? (isCause ? places[0] : undefined);
     if (pill) {
       taken.push([pill, [size[0] + 4, size[1] + 4]]);
       said.add(brief);
     }
-    const at = pill ?? along(from, to, way, SHAPE, 4);
+    const at = pill ?? getPointBetweenNodes(from, to, way, SHAPE, 4);
     drawn.push({
       key: isCause ? `cause ${packet.key}` : packet.key,
       kind,
@@ -64,12 +73,12 @@ export function messagesAt(
     });
   };
   if (last && 'packet' in last.move && (last.event !== null || (showsAnyArrival && last.at === moment.at))) {
-    const kind = kindOf(setUp, before, last.move.packet);
+    const kind = classifyMessage(setUp, before, last.move.packet);
     const flight = { packet: last.move.packet, kind: kind === 'routine' && last.event ? 'data' : kind, way: 0.5 };
     add(flight, last.move.kind === 'drop' ? 'lost' : 'cause');
   }
   const isCrowded = moment.at === 0 && moment.world.network.length > setUp.order.length;
-  for (const flight of flightsAt(moment)) {
+  for (const flight of listInFlightMessages(moment)) {
     if (isCrowded && before.network.includes(flight.packet)) add({ ...flight, kind: 'routine' }, 'stale');
     else add(flight, 'moving');
   }
@@ -77,7 +86,7 @@ export function messagesAt(
 }
 
 /** The middle of the wire if that is free, then other places on it, and then places beside it. */
-const placesOfCause = (from: Place, to: Place, size: Point): readonly Point[] =>
+const placesOfCause = (from: NodePlacement, to: NodePlacement, size: Point): readonly Point[] =>
   [0, 12, -12, 24, -24, 36, -36, 50, -50].flatMap((aside) =>
-    [0.5, 0.25, 0.75].map((way) => along(from, to, way, size, aside)),
+    [0.5, 0.25, 0.75].map((way) => getPointBetweenNodes(from, to, way, size, aside)),
   );

@@ -4,7 +4,7 @@ import { onWindowEvents } from '#view/ui/layout/window-event.ts';
  * Keeps screen readers and the focus out of everything around `layer`, until the returned function is called. `inert`
  * would do both, but it makes the browser style the whole page again, so it waits until the focus might leave.
  */
-export function coverPage(layer: HTMLElement): () => void {
+export function hideOtherElements(layer: HTMLElement): () => void {
   const line = withAncestors(layer);
   const marks: (readonly [Element, string])[] = [];
   const mark = (attribute: string, value: string): void => {

@@ -1,20 +1,20 @@
 /** The cluster as nodes on a ring, each of which is a button. */
 import { useRef } from 'preact/hooks';
 import { Stage } from '#view/figures/stage/stage.tsx';
-import { useStageRoom } from '#view/figures/stage/use-stage-size.ts';
-import type { Moment } from '#simulation/lab/moment.ts';
-import { momentText } from '#simulation/lab/lab-text.ts';
-import { canvas } from '#view/ui/drawing/canvas.ts';
+import { useStageSize } from '#view/figures/stage/use-stage-size.ts';
+import type { LabMoment } from '#simulation/lab/moment.ts';
+import { formatLabMoment } from '#simulation/lab/lab-text.ts';
+import { svgCanvasClass } from '#view/ui/drawing/canvas.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import type { LabModel } from '../lab-model.ts';
 import styles from './lab-stage.module.css';
-import { Moving } from './animation-layer.tsx';
-import { looksAt, type NodeLook } from './node-appearance.ts';
-import { Islands, wiresAt } from './wires.tsx';
+import { AnimationLayer } from './animation-layer.tsx';
+import { computeNodeAppearances, type LabNodeAppearance } from './node-appearance.ts';
+import { Islands, selectVisibleWires } from './wires.tsx';
 
 interface LabStageProps {
   readonly model: LabModel;
-  readonly moment: Moment;
+  readonly moment: LabMoment;
   readonly onNode: (node: number) => void;
   /** With the key of the message that was tapped, or `null` for all of them. */
   readonly onMessage: (key: string | null) => void;
@@ -22,10 +22,10 @@ interface LabStageProps {
 
 export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
   const frame = useRef<HTMLDivElement>(null);
-  const room = useStageRoom(frame);
+  const room = useStageSize(frame);
   const { setUp, world } = moment;
-  const looks = looksAt(moment, room);
-  const { time, move } = momentText(moment);
+  const looks = computeNodeAppearances(moment, room);
+  const { time, move } = formatLabMoment(moment);
   return (
     <div
       class={styles.stage}
@@ -35,16 +35,20 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
       aria-label="The cluster"
       data-nodes={looks.length}
     >
-      <Stage nodes={looks} {...wiresAt(moment)} ground={<Islands moment={moment} looks={looks} room={room} />}>
+      <Stage
+        nodes={looks}
+        {...selectVisibleWires(moment)}
+        ground={<Islands moment={moment} looks={looks} room={room} />}
+      >
         {looks.map((look) => (
           <Caption key={look.node} {...look} />
         ))}
       </Stage>
-      <svg class={classNames(canvas, styles.moving)} aria-hidden="true">
-        <Moving model={model} looks={looks} room={room} onMessage={onMessage} />
+      <svg class={classNames(svgCanvasClass, styles.moving)} aria-hidden="true">
+        <AnimationLayer model={model} looks={looks} room={room} onMessage={onMessage} />
       </svg>
       {setUp.order.map((node) => {
-        const { place, says } = looks[node] as NodeLook;
+        const { place, says } = looks[node] as LabNodeAppearance;
         return (
           <button
             key={node}
@@ -69,7 +73,7 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
   );
 }
 
-const Caption = ({ caption, hue, status }: NodeLook) =>
+const Caption = ({ caption, hue, status }: LabNodeAppearance) =>
   caption && (
     <text class={styles.caption} x={caption.box[0][0]} y={caption.box[0][1]} data-hue={hue} data-status={status}>
       {caption.text}

@@ -1,6 +1,6 @@
 import { useRef } from 'preact/hooks';
 import { Dialog, type DialogProps } from '#view/ui/controls/dialog.tsx';
-import { coverPage } from './hide-others.ts';
+import { hideOtherElements } from './hide-others.ts';
 import styles from './lightweight-dialog.module.css';
 
 /** Safari and older browsers do not have it. */
@@ -10,7 +10,7 @@ declare const CloseWatcher: (new () => EventTarget & { destroy: () => void }) | 
  * Behaves like a modal dialog that closes with a tap beside it. A real one makes the browser style the whole page again
  * whenever it opens or closes, which is most of the time that a tap in the lab would take.
  */
-export function QuickDialog(props: Pick<DialogProps, 'title' | 'onClose' | 'children'>) {
+export function LightweightDialog(props: Pick<DialogProps, 'title' | 'onClose' | 'children'>) {
   const layer = useRef<HTMLDivElement>(null);
   return (
     <div class={styles.layer} ref={layer}>
@@ -35,7 +35,7 @@ function showAbovePage(dialog: HTMLDialogElement): () => void {
   dialog.setAttribute('aria-modal', 'true');
   // This takes the focus, which has to leave the page first, because Chromium does not hide what has the focus.
   dialog.show();
-  const uncover = coverPage(dialog.parentElement ?? dialog);
+  const uncover = hideOtherElements(dialog.parentElement ?? dialog);
   const stopWatching = onCloseRequest(() => cancel(dialog));
   return () => {
     stopWatching();

@@ -1,11 +1,11 @@
-import type { ShownKind } from '#simulation/lab/guides/guide.ts';
+import type { MessageDisplayKind } from '#simulation/lab/guides/guide.ts';
 import styles from './lab-stage.module.css';
 
 type Shape = readonly [outline: string, sign: string];
 
 const envelope: Shape = ['M-8-6h16v12h-16z', 'M-7-5l7 5.5 7-5.5'];
 
-const shapes: Readonly<Record<ShownKind, Shape>> = {
+const shapes: Readonly<Record<MessageDisplayKind, Shape>> = {
   routine: envelope,
   question: envelope,
   data: envelope,
@@ -14,7 +14,7 @@ const shapes: Readonly<Record<ShownKind, Shape>> = {
 };
 
 /** An envelope, a tick or a stop sign, drawn around the origin. An envelope is filled for data, and small if it's routine. */
-export function MessageShape({ kind }: { readonly kind: ShownKind }) {
+export function MessageShape({ kind }: { readonly kind: MessageDisplayKind }) {
   const [outline, sign] = shapes[kind];
   return (
     <g class={styles.shape} data-kind={kind}>

@@ -1,17 +1,17 @@
 import { useState } from 'preact/hooks';
-import { listed } from '#base/format-list.ts';
-import { roleOf, standingOf, summaryOf } from '#simulation/lab/guides/guide.ts';
-import { linkMove, nodeMoves, splitting, type LabMove } from '#simulation/lab/lab-moves.ts';
-import { countdownAt, type Moment } from '#simulation/lab/moment.ts';
-import { holdingsText, timeText } from '#simulation/lab/lab-text.ts';
-import { isCut } from '#simulation/simulator/world.ts';
+import { formatList } from '#base/format-list.ts';
+import { getNodeRole, getLeadershipStatus, getNodeSummary } from '#simulation/lab/guides/guide.ts';
+import { toggleLinkMove, listNodeMoves, buildPartitionMoves, type LabMove } from '#simulation/lab/lab-moves.ts';
+import { getNodeCountdown, type LabMoment } from '#simulation/lab/moment.ts';
+import { formatNodeState, formatVirtualTime } from '#simulation/lab/lab-text.ts';
+import { isLinkCut } from '#simulation/simulator/world.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import form from '../lab-fields.module.css';
 import styles from '../lab-screen.module.css';
-import { QuickDialog } from './lightweight-dialog.tsx';
+import { LightweightDialog } from './lightweight-dialog.tsx';
 
 interface NodeDialogProps {
-  readonly moment: Moment;
+  readonly moment: LabMoment;
   readonly node: number;
   readonly onMove: (move: LabMove) => void;
   readonly onClose: () => void;
@@ -25,10 +25,10 @@ export function NodeDialog({ moment, node, onMove, onClose }: NodeDialogProps) {
   const toggle = (wanted: typeof part) => () => setPart(part === wanted ? null : wanted);
   const others = order.filter((other) => other !== node);
   return (
-    <QuickDialog title={names[node] ?? ''} onClose={onClose}>
+    <LightweightDialog title={names[node] ?? ''} onClose={onClose}>
       <p class={styles.about}>{aboutOf(moment, node)}</p>
       <div class={form.buttons}>
-        {nodeMoves(setUp, world, node).map((move) => (
+        {listNodeMoves(setUp, world, node).map((move) => (
           <Button key={move.verb} onClick={() => onMove(move)}>
             {move.verb}
           </Button>
@@ -47,10 +47,10 @@ export function NodeDialog({ moment, node, onMove, onClose }: NodeDialogProps) {
       {part === 'link' && (
         <div class={styles.short}>
           {others.map((other) => {
-            const act = isCut(world, node, other) ? 'Repair' : 'Cut';
+            const act = isLinkCut(world, node, other) ? 'Repair' : 'Cut';
             const verb = `${act} the link to ${names[other]}`;
             return (
-              <Button key={other} onClick={() => onMove({ verb, moves: [linkMove(world, node, other)] })}>
+              <Button key={other} onClick={() => onMove({ verb, moves: [toggleLinkMove(world, node, other)] })}>
                 <span class={act === 'Cut' ? 'hidden-text' : undefined}>{act} </span>
                 <span class="hidden-text">the link </span>to {names[other]}
               </Button>
@@ -59,15 +59,15 @@ export function NodeDialog({ moment, node, onMove, onClose }: NodeDialogProps) {
         </div>
       )}
       {part === 'split' && <Split moment={moment} node={node} onMove={onMove} />}
-    </QuickDialog>
+    </LightweightDialog>
   );
 }
 
 function Split({ moment: { setUp, world }, node, onMove }: Omit<NodeDialogProps, 'onClose'>) {
   const { names, order } = setUp;
   const [side, setSide] = useState<readonly number[]>([node]);
-  const moves = splitting(setUp, world, side);
-  const verb = `Split ${listed(side.map((each) => names[each] ?? ''))} from the rest`;
+  const moves = buildPartitionMoves(setUp, world, side);
+  const verb = `Split ${formatList(side.map((each) => names[each] ?? ''))} from the rest`;
   const flip = (other: number) => setSide(order.filter((each) => side.includes(each) !== (each === other)));
   return (
     <>
@@ -90,23 +90,23 @@ function Split({ moment: { setUp, world }, node, onMove }: Omit<NodeDialogProps,
   );
 }
 
-function aboutOf(moment: Moment, node: number): string {
+function aboutOf(moment: LabMoment, node: number): string {
   const { setUp, world } = moment;
   const { config, names } = setUp;
-  const { facts = [], row } = summaryOf(config, world, node);
+  const { facts = [], row } = getNodeSummary(config, world, node);
   const held = (isOnDisk: boolean): string =>
-    holdingsText({
+    formatNodeState({
       facts: facts.filter((fact) => (fact.isOnDisk ?? false) === isOnDisk),
       ...(row && (row.isOnDisk ?? false) === isOnDisk && { row }),
     });
   const status = world.nodes[node]?.status;
-  const countdown = countdownAt(moment, node);
-  const followers = standingOf(setUp, world, node)?.followers;
+  const countdown = getNodeCountdown(moment, node);
+  const followers = getLeadershipStatus(setUp, world, node)?.followers;
   return [
-    ['Now', [status !== 'up' && status, roleOf(config, world, node)].filter(Boolean).join(', ')],
+    ['Now', [status !== 'up' && status, getNodeRole(config, world, node)].filter(Boolean).join(', ')],
     ['On disk', held(true)],
     ['In memory', held(false)],
-    [`Time left on its ${countdown?.name}`, countdown && timeText(countdown.left, setUp.entry)],
+    [`Time left on its ${countdown?.name}`, countdown && formatVirtualTime(countdown.left, setUp.entry)],
     [
       'Match/next index',
       followers?.map(({ node: peer, match, next }) => `${names[peer]}\u00a0${match}/${next}`).join(', '),

@@ -1,29 +1,29 @@
 import type { VNode } from 'preact';
 import type { Figure } from '#content/figures/figure.ts';
-import { blocksOfLesson, type Lesson } from '#content/lessons/lesson.ts';
-import { predictionOf } from '#content/lessons/blocks.ts';
-import { repeatedSteps } from '#content/figures/second-run.ts';
+import { getLessonBlocks, type Lesson } from '#content/lessons/lesson.ts';
+import { getBlockPrediction } from '#content/lessons/blocks.ts';
+import { countRepeatedSteps } from '#content/figures/second-run.ts';
 import type { ScreenBlock } from '#content/lessons/section.ts';
 import { RunFigure } from '#view/figures/player/run-figure.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import type { LessonModel } from '../lesson-model.ts';
-import type { ReadContent } from '../lesson-positions.ts';
-import { recordOf } from '../lesson-state.ts';
-import { missingFigure, TextBlock } from '../text-block.tsx';
+import type { LessonContent } from '../lesson-positions.ts';
+import { getStepRecord } from '../lesson-state.ts';
+import { renderFigurePlaceholder, TextBlock } from '../text-block.tsx';
 import styles from './article.module.css';
-import { KeysWhileFocused } from './shortcut-scope.tsx';
+import { ShortcutScope } from './shortcut-scope.tsx';
 import { loadHashRing, loadModelMap, loadOwnWords } from './load-figures.ts';
-import { Question } from './article-question.tsx';
+import { ArticleQuestion } from './article-question.tsx';
 
 interface ArticleBlockProps {
   readonly block: ScreenBlock;
-  readonly content: ReadContent;
+  readonly content: LessonContent;
   readonly model: LessonModel;
 }
 
 export function ArticleBlock({ block, content, model }: ArticleBlockProps): VNode {
-  const isAnswered = recordOf(model.state.value, block.id).answer !== undefined;
+  const isAnswered = getStepRecord(model.state.value, block.id).answer !== undefined;
   const question = (ending: string): VNode | null => questionOf(block, model, ending);
   switch (block.kind) {
     case 'figure':
@@ -31,22 +31,22 @@ export function ArticleBlock({ block, content, model }: ArticleBlockProps): VNod
     case 'hash-ring':
       return (
         <div id={block.id} class={styles.figure}>
-          <Deferred load={loadHashRing} props={{ block }} ifMissing={missingFigure('A hash ring')} />
+          <Deferred load={loadHashRing} props={{ block }} ifMissing={renderFigurePlaceholder('A hash ring')} />
         </div>
       );
     case 'models':
       return (
         <div id={block.id} class={styles.figure}>
-          <KeysWhileFocused>
+          <ShortcutScope>
             <Deferred load={loadModelMap} props={{ block }} />
-          </KeysWhileFocused>
+          </ShortcutScope>
         </div>
       );
     case 'own-words':
       return (
-        <KeysWhileFocused>
+        <ShortcutScope>
           <Deferred load={loadOwnWords} props={{ block, model }} />
-        </KeysWhileFocused>
+        </ShortcutScope>
       );
     default:
       return (
@@ -59,16 +59,16 @@ export function ArticleBlock({ block, content, model }: ArticleBlockProps): VNod
 }
 
 /** A paragraph doesn't need to link to a run that the article shows, and the link's title could answer a question. */
-function withoutShownRecords(content: ReadContent, section: Lesson): ReadContent {
-  const shown = blocksOfLesson(section).flatMap(({ kind, id }) => (kind === 'record' ? id : []));
+function withoutShownRecords(content: LessonContent, section: Lesson): LessonContent {
+  const shown = getLessonBlocks(section).flatMap(({ kind, id }) => (kind === 'record' ? id : []));
   return { ...content, records: content.records.filter(({ id }) => !shown.includes(id)) };
 }
 
 function questionOf(block: ScreenBlock, model: LessonModel, ending: string): VNode | null {
-  const prediction = predictionOf(block);
+  const prediction = getBlockPrediction(block);
   if (!prediction) return null;
   const options = prediction.options.map((option) => ({ ...option, isRight: option.id === prediction.answer }));
-  return <Question id={block.id} prompt={prediction.prompt} {...{ options, model, ending }} />;
+  return <ArticleQuestion id={block.id} prompt={prediction.prompt} {...{ options, model, ending }} />;
 }
 
 interface PredictedFigureProps {
@@ -89,7 +89,7 @@ function PredictedFigure({ figure, isAnswered, question }: PredictedFigureProps)
         <RunFigure
           run={again}
           title={/^Run\b/.test(again.title) ? again.title : `Second run: ${again.title}`}
-          replaysFrom={repeatedSteps(figure, again)}
+          replaysFrom={countRepeatedSteps(figure, again)}
         />
       )}
       {isAnswered && <Prose as="p" class="read" text={outcome} />}

@@ -1,10 +1,10 @@
 /** The parts of an article: its opening question, the module's case study, and the text under each heading. */
 import { Fragment, type VNode } from 'preact';
-import { rulesOf } from '#content/actions/actions.ts';
-import { blocksOfLesson, type Lesson, type LessonStep } from '#content/lessons/lesson.ts';
+import { getActionRules } from '#content/actions/actions.ts';
+import { getLessonBlocks, type Lesson, type LessonStep } from '#content/lessons/lesson.ts';
 import type { OpeningCase as Case } from '#content/lessons/opening-case.ts';
 import type { ScreenBlock } from '#content/lessons/section.ts';
-import { CaseText } from '#view/features/reading/case-study-text.tsx';
+import { CaseStudyText } from '#view/features/reading/case-study-text.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Banner } from '#view/ui/drawing/banner.tsx';
@@ -15,7 +15,7 @@ import type { LessonData } from '../lesson-positions.ts';
 import type { OnePageProps } from '../one-page.tsx';
 import { ArticleBlock } from './article-block.tsx';
 import styles from './article.module.css';
-import { Question } from './article-question.tsx';
+import { ArticleQuestion } from './article-question.tsx';
 
 interface StepProps extends OnePageProps {
   readonly step: LessonStep;
@@ -24,14 +24,14 @@ interface StepProps extends OnePageProps {
 export function OpeningQuestion({ section, step, model, bookmarks }: StepProps): VNode | null {
   const { id, text, ask, why } = step;
   if (!ask) return null;
-  const written = rulesOf(ask).marking?.options?.(ask) ?? [];
+  const written = getActionRules(ask).marking?.options?.(ask) ?? [];
   const options = written.map((option) => (option.isRight ? { ...option, why } : option));
   return (
     <div class={`stack ${styles.part}`} data-lesson-text>
       {bannerOf(step)}
       <div id={id} class="stack loose">
         {text && <Prose as="p" class="read" text={text} />}
-        <Question id={id} prompt={ask.prompt} options={options} model={model} />
+        <ArticleQuestion id={id} prompt={ask.prompt} options={options} model={model} />
       </div>
       <Bookmark section={section} block={{ ...step, kind: 'step' }} bookmarks={bookmarks} />
     </div>
@@ -39,21 +39,21 @@ export function OpeningQuestion({ section, step, model, bookmarks }: StepProps):
 }
 
 /** A learner who follows Today never opens the module's page, so its first article tells the case. One in frames is already a part. */
-export const caseOpening = ({ content: { module }, section }: LessonData): Case | undefined =>
+export const findOpeningCase = ({ content: { module }, section }: LessonData): Case | undefined =>
   section.id === module.sections[0] && !module.openingCase?.frames ? module.openingCase : undefined;
 
-export function OpeningCase(data: LessonData): VNode | null {
-  const opening = caseOpening(data);
+export function OpeningCaseStudy(data: LessonData): VNode | null {
+  const opening = findOpeningCase(data);
   if (!opening) return null;
   return (
     <Sheet>
       <h2>Case study: {opening.title}</h2>
-      <CaseText openingCase={opening} />
+      <CaseStudyText openingCase={opening} />
     </Sheet>
   );
 }
 
-export function Part(props: StepProps & { readonly page: NonNullable<LessonStep['page']> }): VNode {
+export function ArticlePart(props: StepProps & { readonly page: NonNullable<LessonStep['page']> }): VNode {
   const { content, section, step, page, model, bookmarks } = props;
   const recalled = page.recallsCase && content.module.openingCase;
   const show = (block: ScreenBlock): VNode => (
@@ -68,7 +68,7 @@ export function Part(props: StepProps & { readonly page: NonNullable<LessonStep[
       {bannerOf(step)}
       {recalled && (
         <Disclosure summary={`Case study: ${recalled.title}`}>
-          <CaseText openingCase={recalled} />
+          <CaseStudyText openingCase={recalled} />
         </Disclosure>
       )}
       {page.blocks.map(show)}
@@ -91,7 +91,7 @@ export function Part(props: StepProps & { readonly page: NonNullable<LessonStep[
 
 /** The heading is wrapped in an anchor for each removed block that its part replaces. A block with the same ID keeps it. */
 function headingOf(section: Lesson, step: LessonStep): VNode {
-  const blocks = blocksOfLesson(section);
+  const blocks = getLessonBlocks(section);
   const unlessTaken = (id: string): string | undefined => (blocks.some((block) => block.id === id) ? undefined : id);
   return (step.replaces ?? []).reduce(
     (inner, id) => <div id={unlessTaken(id)}>{inner}</div>,

@@ -1,21 +1,21 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useId, useRef, useState } from 'preact/hooks';
 import type { StepOption } from '#content/actions/action-rules.ts';
-import { rightOptionsInWords } from '#content/actions/options.ts';
-import { plainText } from '#content/text/markup.ts';
+import { describeCorrectOptions } from '#content/actions/options.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import { splitPrompt } from '#content/questions/split-prompt.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import type { AnswerOption } from '#view/ui/answers/option-row.tsx';
 import { OtherOptions } from '#view/ui/answers/other-options.tsx';
-import { TryList } from '#view/ui/answers/answer-buttons.tsx';
+import { AnswerButtons } from '#view/ui/answers/answer-buttons.tsx';
 import { bringIntoView } from '#view/ui/layout/bring-into-view.ts';
 import { useFocus } from '#view/ui/layout/focus.ts';
-import { FootAction } from '#view/ui/layout/study-footer.tsx';
-import { useHeldPlace } from '#view/ui/layout/use-scroll-anchor.ts';
+import { FooterAction } from '#view/ui/layout/study-footer.tsx';
+import { useScrollAnchor } from '#view/ui/layout/use-scroll-anchor.ts';
 import type { LessonModel } from '../lesson-model.ts';
-import { recordOf, type StepRecord } from '../lesson-state.ts';
+import { getStepRecord, type StepRecord } from '../lesson-state.ts';
 import styles from './article.module.css';
-import { KeysWhileFocused } from './shortcut-scope.tsx';
+import { ShortcutScope } from './shortcut-scope.tsx';
 
 interface QuestionProps {
   /** The ID that the answer is stored under. */
@@ -28,14 +28,14 @@ interface QuestionProps {
 }
 
 /** The opening question or a prediction. As in a step, a miss gets another try, unless only one option is left. */
-export function Question(props: QuestionProps): VNode {
+export function ArticleQuestion(props: QuestionProps): VNode {
   const { id, prompt, options, model, ending } = props;
-  const record = recordOf(model.state.value, id);
+  const record = getStepRecord(model.state.value, id);
   const isOpen = record.answer === undefined;
   const { facts, question } = splitPrompt(prompt);
   const promptId = useId();
   const box = useRef<HTMLDivElement>(null);
-  const hold = useHeldPlace();
+  const hold = useScrollAnchor();
   const [turn, setTurn] = useState(0);
   const answer = (choice?: string): void => {
     // The figure above is about to grow.
@@ -48,23 +48,23 @@ export function Question(props: QuestionProps): VNode {
   const rows = rowsOf(props, record, turn);
   const folded = options.filter((option) => !rows.some((row) => row.id === option.id));
   return (
-    <KeysWhileFocused>
+    <ShortcutScope>
       <div class={styles.question} ref={box} data-predicts={isOpen && ending !== undefined}>
         {facts && <Prose as="p" class="read" text={facts} />}
         <p class="ask">
           <Prose as="span" id={promptId} text={question} />
         </p>
-        <TryList labelledBy={promptId} options={rows} onTap={isOpen ? answer : undefined} />
+        <AnswerButtons labelledBy={promptId} options={rows} onTap={isOpen ? answer : undefined} />
         {isOpen && (
           <div class={styles.showAnswer}>
-            <FootAction describedBy={promptId} onClick={() => answer()}>
+            <FooterAction describedBy={promptId} onClick={() => answer()}>
               Show answer
-            </FootAction>
+            </FooterAction>
           </div>
         )}
         <OtherOptions options={folded.map(rendered)} />
       </div>
-    </KeysWhileFocused>
+    </ShortcutScope>
   );
 }
 
@@ -79,7 +79,7 @@ function rowsOf({ options, ending = '' }: QuestionProps, record: StepRecord, tur
   const { answer, misses = [] } = record;
   const latest = options.find(({ id }) => id === (answer ? answer.choice : misses.at(-1)));
   const missed = latest?.isRight ? undefined : latest;
-  const solution = `The answer is: ${rightOptionsInWords(options, 'or')}`;
+  const solution = `The answer is: ${describeCorrectOptions(options, 'or')}`;
   return options.flatMap((option): readonly AnswerOption[] => {
     const row = rendered(option);
     const judged = (isRight: boolean, words: Omit<VerdictProps, 'children'>): readonly AnswerOption[] => [
@@ -116,9 +116,9 @@ function Verdict({ turn, before, after, children }: VerdictProps): VNode {
   return (
     <div class={styles.verdict} ref={words} data-verdict="">
       <p>
-        <span class="hidden-text">{plainText(before)} </span>
+        <span class="hidden-text">{markupToPlainText(before)} </span>
         {children}
-        <span class="hidden-text"> {plainText(after)}</span>
+        <span class="hidden-text"> {markupToPlainText(after)}</span>
       </p>
     </div>
   );

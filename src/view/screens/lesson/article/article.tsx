@@ -1,39 +1,41 @@
 /** A prose section as one scrolling page. Its flashcards and its ending are the same as those of any other section. */
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
-import { citedOrder } from '#view/features/reading/cited-sources.ts';
-import { References } from '#view/features/reading/references-provider.tsx';
+import { formatCount } from '#base/plural.ts';
+import { listCitedSources } from '#view/features/reading/cited-sources.ts';
+import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FootAction } from '#view/ui/layout/study-footer.tsx';
+import { FooterAction } from '#view/ui/layout/study-footer.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { ONE_PAGE_ID } from '../lesson-positions.ts';
 import styles from '../lesson-screen.module.css';
-import { hasEnded } from '../lesson-state.ts';
+import { hasLessonEnded } from '../lesson-state.ts';
 import type { OnePageProps } from '../one-page.tsx';
 import css from './article.module.css';
-import { caseOpening, OpeningCase, OpeningQuestion, Part } from './article-parts.tsx';
+import { findOpeningCase, OpeningCaseStudy, OpeningQuestion, ArticlePart } from './article-parts.tsx';
 import { ReadingProgress } from './reading-progress.tsx';
-import { useReadingPlace } from './use-reading-position.ts';
+import { useReadingPosition } from './use-reading-position.ts';
 
 export function Article(props: OnePageProps): VNode {
   const { content, section, model, bookmarks } = props;
   const isLoaded = model.state.value.isLoaded && bookmarks.isLoaded;
-  useReadingPlace(model, isLoaded);
+  useReadingPosition(model, isLoaded);
   const sources = useMemo(() => {
     const parts = section.steps.map((step) => [step.page?.recallsCase && content.module.openingCase, step]);
-    return citedOrder([caseOpening(props), parts, section.takeaway], content.sources);
+    return listCitedSources([findOpeningCase(props), parts, section.takeaway], content.sources);
   }, []);
   return (
-    <References sources={sources} meanings={content.meanings}>
+    <ReferencesProvider sources={sources} meanings={content.meanings}>
       <article class={`prose stack ${styles.text} ${css.article}`} data-article={isLoaded ? 'loaded' : 'loading'}>
         <ReadingProgress />
         <Title {...props} />
         {section.steps.map((step) => step.isGuess && <OpeningQuestion key={step.id} {...props} step={step} />)}
         <Contents {...props} />
-        <OpeningCase {...props} />
-        {section.steps.map((step) => step.page && <Part key={step.id} {...props} step={step} page={step.page} />)}
+        <OpeningCaseStudy {...props} />
+        {section.steps.map(
+          (step) => step.page && <ArticlePart key={step.id} {...props} step={step} page={step.page} />,
+        )}
         <Ending {...props} />
         {sources.length > 0 && (
           <section class={`stack ${css.sources}`}>
@@ -42,7 +44,7 @@ export function Article(props: OnePageProps): VNode {
           </section>
         )}
       </article>
-    </References>
+    </ReferencesProvider>
   );
 }
 
@@ -50,7 +52,7 @@ function Title({ content: { summary }, section, model, turnPage }: OnePageProps)
   const all = [...summary.sections, ...summary.deeper];
   const index = all.findIndex(({ id }) => id === section.id);
   const required = summary.sections.length;
-  const isDone = hasEnded(model.state.value);
+  const isDone = hasLessonEnded(model.state.value);
   return (
     <div class={css.title}>
       <p class="kicker">
@@ -59,9 +61,9 @@ function Title({ content: { summary }, section, model, turnPage }: OnePageProps)
       <h1 id={ONE_PAGE_ID} tabIndex={-1}>
         {section.title}
       </h1>
-      <FootAction onClick={() => turnPage(isDone ? model.goToEnd : () => model.markKnown(true))}>
+      <FooterAction onClick={() => turnPage(isDone ? model.goToEnd : () => model.markKnown(true))}>
         {isDone ? 'Go to wrap-up' : 'Skip section'}
-      </FootAction>
+      </FooterAction>
     </div>
   );
 }
@@ -106,7 +108,7 @@ function Ending({ section: { takeaway }, model, turnPage }: OnePageProps): VNode
         </section>
       )}
       <Button variant="go" onClick={() => turnPage(model.goToCards)}>
-        {cards > 0 ? `Finish with ${counted(cards, 'flashcard')}` : 'Continue'}
+        {cards > 0 ? `Finish with ${formatCount(cards, 'flashcard')}` : 'Continue'}
       </Button>
     </div>
   );

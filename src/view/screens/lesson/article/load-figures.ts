@@ -1,18 +1,18 @@
-import { leftOut } from '#base/excluded-import.ts';
-import { blocksOfLesson } from '#content/lessons/lesson.ts';
+import { rejectExcludedImport } from '#base/excluded-import.ts';
+import { getLessonBlocks } from '#content/lessons/lesson.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
-import { loadAhead } from '#view/ui/layout/deferred.tsx';
+import { preloadComponent } from '#view/ui/layout/deferred.tsx';
 import { loadBookmarkNote } from '../bookmarks.tsx';
 import type { LessonData } from '../lesson-positions.ts';
-import { loadRecord } from '../text-block.tsx';
+import { loadRecordInText } from '../text-block.tsx';
 
 export const loadOwnWords = async () => (await import('../own-words.tsx')).OwnWordsQuestion;
 export const loadModelMap = import.meta.env.WITHOUT_LAB
-  ? leftOut
+  ? rejectExcludedImport
   : async () => (await import('#view/figures/model-map/model-map.tsx')).ModelMap;
 export const loadHashRing = import.meta.env.WITHOUT_LAB
-  ? leftOut
+  ? rejectExcludedImport
   : async () => (await import('#view/figures/hash-ring/hash-ring.tsx')).HashRing;
 
 /**
@@ -20,15 +20,15 @@ export const loadHashRing = import.meta.env.WITHOUT_LAB
  * downloads, and the article still opens without them.
  */
 export async function loadFigures({ content, section }: LessonData, files: ContentService): Promise<LessonData> {
-  const kinds = new Set(blocksOfLesson(section).map(({ kind }) => kind));
+  const kinds = new Set(getLessonBlocks(section).map(({ kind }) => kind));
   const [recordPages] = await Promise.all([
     kinds.has('record') ? files.records().catch(nullIfUnavailable) : null,
     Promise.allSettled([
-      loadAhead(loadBookmarkNote),
-      kinds.has('record') && loadAhead(loadRecord),
-      kinds.has('own-words') && loadAhead(loadOwnWords),
-      kinds.has('models') && loadAhead(loadModelMap),
-      kinds.has('hash-ring') && loadAhead(loadHashRing),
+      preloadComponent(loadBookmarkNote),
+      kinds.has('record') && preloadComponent(loadRecordInText),
+      kinds.has('own-words') && preloadComponent(loadOwnWords),
+      kinds.has('models') && preloadComponent(loadModelMap),
+      kinds.has('hash-ring') && preloadComponent(loadHashRing),
     ]),
   ]);
   return { section, content: { ...content, recordPages } };

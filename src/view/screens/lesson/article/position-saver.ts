@@ -11,7 +11,7 @@ interface PlaceSaver {
 }
 
 /** Saves a part once the reader has stayed in it or leaves the page, so that scrolling up and down doesn't fill the log. */
-export function createPlaceSaver(save: (part: number) => void): PlaceSaver {
+export function createPositionSaver(save: (part: number) => void): PlaceSaver {
   let waiting: number | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const note = (part: number | null): void => {

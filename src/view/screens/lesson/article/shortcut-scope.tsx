@@ -1,10 +1,10 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { HasKeys } from '#view/ui/controls/shortcuts.ts';
+import { ShortcutsActiveContext } from '#view/ui/controls/shortcuts.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
 /** An article shows several questions at once, so a question's shortcuts only work while it has the focus. */
-export function KeysWhileFocused({ children }: { readonly children: ComponentChildren }): VNode {
+export function ShortcutScope({ children }: { readonly children: ComponentChildren }): VNode {
   const box = useRef<HTMLDivElement>(null);
   const [hasFocus, setHasFocus] = useState(false);
   useLayoutEffect(() => {
@@ -14,7 +14,7 @@ export function KeysWhileFocused({ children }: { readonly children: ComponentChi
   }, []);
   return (
     <div ref={box}>
-      <HasKeys.Provider value={hasFocus}>{children}</HasKeys.Provider>
+      <ShortcutsActiveContext.Provider value={hasFocus}>{children}</ShortcutsActiveContext.Provider>
     </div>
   );
 }

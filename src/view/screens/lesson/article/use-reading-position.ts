@@ -1,15 +1,15 @@
 import { useLayoutEffect } from 'preact/hooks';
-import type { EntryKey, NavigationService } from '#device/services/device/navigation-service.ts';
+import type { HistoryStateKey, NavigationService } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { afterLayout } from '#view/ui/layout/after-layout.ts';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import type { LessonModel } from '../lesson-model.ts';
-import type { LessonState, Place } from '../lesson-state.ts';
-import { createPlaceSaver } from './position-saver.ts';
+import type { LessonState, LessonPosition } from '../lesson-state.ts';
+import { createPositionSaver } from './position-saver.ts';
 
 /** The ID of the article that this history entry has shown. */
-const OPENED: EntryKey<string> = { name: 'wasArticleOpened' };
+const OPENED: HistoryStateKey<string> = { name: 'wasArticleOpened' };
 
 /** Scrolling less than this after arriving is only a nudge. */
 const READING_ON_PX = 100;
@@ -18,7 +18,7 @@ const READING_ON_PX = 100;
  * Opens the article at the linked block or the saved heading, and then tells the model which part is being read. It
  * waits for the answers and notes, because they change the height of what's above.
  */
-export function useReadingPlace(model: LessonModel, isLoaded: boolean): void {
+export function useReadingPosition(model: LessonModel, isLoaded: boolean): void {
   const { navigation } = useServices();
   useLayoutEffect(() => {
     if (!isLoaded) return undefined;
@@ -47,7 +47,7 @@ function openAtPlace({ at, isMoved }: LessonState, navigation: NavigationService
 
 function followScrolling(model: LessonModel, navigation: NavigationService): () => void {
   const { id } = model.state.value.section;
-  const saver = createPlaceSaver(model.readPart);
+  const saver = createPositionSaver(model.readPart);
   let { fragment } = navigation.address();
   let hasReadOn = watchArrival(fragment);
   const markEntry = (): void => navigation.setEntryState(OPENED, id);
@@ -82,7 +82,7 @@ function watchArrival(fragment: string): () => boolean {
   return () => (hasLeft ||= Math.abs(landmark.getBoundingClientRect().top - top) >= READING_ON_PX);
 }
 
-const headingOf = (part: Place): HTMLElement | null => document.querySelector(`[data-heading="${part}"]`);
+const headingOf = (part: LessonPosition): HTMLElement | null => document.querySelector(`[data-heading="${part}"]`);
 
 /** The last part whose heading is above the middle of the window. The opening question is part 0. */
 function partInView(): number {

@@ -1,29 +1,29 @@
-import { positionsAsOptions } from '#content/actions/dial.ts';
-import type { Picked } from '#content/actions/options.ts';
-import { changedPicture } from '#content/figures/picture-changes.ts';
-import type { AskOf } from '#content/lessons/step.ts';
+import { dialPositionsToOptions } from '#content/actions/dial.ts';
+import type { PickedIds } from '#content/actions/options.ts';
+import { applyPictureChange } from '#content/figures/picture-changes.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
 import { PictureView } from '#view/figures/pictures/picture-view.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import styles from './dial.module.css';
 import { Dial } from './dial.tsx';
-import { pickingOf } from './option-picker.tsx';
+import { createOptionPicker } from './option-picker.tsx';
 import { StepFrame } from './step-frame.tsx';
 import type { ActionWidget, WidgetProps } from './widget.ts';
 
-export const dialWidget: ActionWidget<AskOf<'dial'>, Picked> = { View: DialStep };
+export const dialWidget: ActionWidget<StepActionOf<'dial'>, PickedIds> = { View: DialStep };
 
 /** The dial is a prediction until its first check. From then on, the picture and the readings show what each position leads to. */
-function DialStep(props: WidgetProps<AskOf<'dial'>, Picked>) {
+function DialStep(props: WidgetProps<StepActionOf<'dial'>, PickedIds>) {
   const { step, ask, pictures, answer, misses, draft, onDraft, onAnswer } = props;
   const { name, readings = [] } = ask;
-  const options = positionsAsOptions(ask);
-  const optionOf = (picked: Picked | undefined) => options.find(({ id }) => picked?.includes(id));
+  const options = dialPositionsToOptions(ask);
+  const optionOf = (picked: PickedIds | undefined) => options.find(({ id }) => picked?.includes(id));
   const right = options.filter(({ isRight }) => isRight);
   const solution = right.find(({ id }) => answer?.given.includes(id)) ?? right[0];
   const chosen = optionOf(draft) ?? (answer ? solution : (optionOf(misses.at(-1)) ?? options[0]));
   if (!chosen || !pictures) return null;
 
-  const { isRight: judged } = pickingOf(options, false, props);
+  const { isRight: judged } = createOptionPicker(options, false, props);
   const isChecked = answer !== undefined || misses.length > 0;
   const figuresAt = (index: number) =>
     readings.map((reading, at) => [isChecked ? ask.positions[index]?.values?.[at] : '?', reading]);
@@ -35,8 +35,8 @@ function DialStep(props: WidgetProps<AskOf<'dial'>, Picked>) {
       : '',
     isRight: judged({ id, isRight }),
   }));
-  const dialled = changedPicture(pictures.opening, isChecked ? chosen.picture : undefined);
-  const shown = answer && chosen.isRight ? changedPicture(dialled, step.after) : dialled;
+  const dialled = applyPictureChange(pictures.opening, isChecked ? chosen.picture : undefined);
+  const shown = answer && chosen.isRight ? applyPictureChange(dialled, step.after) : dialled;
   const missed = optionOf(misses.at(-1));
   return (
     <StepFrame

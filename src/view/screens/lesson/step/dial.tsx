@@ -2,7 +2,7 @@ import { useId, useRef } from 'preact/hooks';
 import { KeyHint } from '#view/ui/controls/key-hint.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { withUnits } from '#view/ui/text/unit-breaks.tsx';
+import { preventUnitBreaks } from '#view/ui/text/unit-breaks.tsx';
 import styles from './dial.module.css';
 
 interface Position {
@@ -54,7 +54,7 @@ export function Dial({ name, positions, chosen, onTurn }: DialProps) {
             <input type="radio" name={group} checked={id === chosen} onChange={() => onTurn(id)} />
             <span>
               {isRight !== undefined && <span class="hidden-text">{isRight ? 'Correct: ' : 'Wrong: '}</span>}
-              {withUnits(label)}
+              {preventUnitBreaks(label)}
               {spoken && <span class="hidden-text">, {spoken}</span>}
             </span>
             <KeyHint name={keys[index] ?? ''} />

@@ -14,7 +14,7 @@ const isFixed = (element: Element | null): boolean =>
   element !== null && getComputedStyle(element).position === 'fixed';
 
 /** Tells the browser how much of the window the picture covers, so that it scrolls nothing to a place behind it. */
-export function usePinnedPicture(picture: RefObject<HTMLElement | null>): void {
+export function useStickyPicture(picture: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const { style } = document.documentElement;
     const unpad = (): void => {

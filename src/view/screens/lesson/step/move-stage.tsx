@@ -1,19 +1,24 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { counted } from '#base/plural.ts';
-import { type MadeMoves, movesOfSolution } from '#content/actions/move.ts';
-import type { AskOf } from '#content/lessons/step.ts';
-import { lastMoveWords } from '#view/figures/play/describe-last-move.ts';
-import { replayOf, replyTo, standingAfter, stepBoard } from '#view/figures/play/step-play.ts';
+import { formatCount } from '#base/plural.ts';
+import { type MoveAnswer, getSolutionMoveIndexes } from '#content/actions/move.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import { describeLastMove } from '#view/figures/play/describe-last-move.ts';
+import {
+  replayStepMoves,
+  findMistakeFeedback,
+  computeStepGoalStatus,
+  buildStepBoard,
+} from '#view/figures/play/step-play.ts';
 import { useMoveAnnouncer } from '#view/figures/board/move-list.tsx';
-import { stepStory } from '#view/figures/timeline/step-story.ts';
+import { buildStepStory } from '#view/figures/timeline/step-story.ts';
 import { TimelineBoard } from '#view/figures/timeline/timeline-board.tsx';
-import { WhatToTap } from '#view/figures/timeline/caption.tsx';
+import { TapHint } from '#view/figures/timeline/caption.tsx';
 import type { MovePath } from '#simulation/puzzles/play.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { useIsSplit } from '#view/ui/layout/use-media-query.ts';
-import { loadSetUp, type MoveSetUp } from './prepare-move-step.ts';
+import { prepareMoveStep, type PreparedMoveStep } from './prepare-move-step.ts';
 import { StepFrame, type StepFrameProps } from './step-frame.tsx';
 import styles from './step.module.css';
 import type { WidgetProps } from './widget.ts';
@@ -22,36 +27,36 @@ const NO_MOVES = [] as const;
 
 const loadStageBoard = async () => (await import('#view/figures/stage/board.tsx')).Board;
 
-type MoveStageProps = WidgetProps<AskOf<'move'>, MadeMoves> & Pick<StepFrameProps, 'layout'>;
+type MoveStageProps = WidgetProps<StepActionOf<'move'>, MoveAnswer> & Pick<StepFrameProps, 'layout'>;
 
 /** The reader makes a few moves on the board, and the simulator says whether they have reached the goal. */
 export function MoveStage(props: MoveStageProps) {
   // Even a prepared board takes several times as long to draw as the words, so these get a frame of their own.
-  const [setUp, keepSetUp] = useState<MoveSetUp>();
+  const [setUp, keepSetUp] = useState<PreparedMoveStep>();
   useEffect(() => {
     // If the protocol cannot be loaded, the app offers to reload the page, and the answer can still be shown.
-    loadSetUp(props.ask).then(keepSetUp, () => {});
+    prepareMoveStep(props.ask).then(keepSetUp, () => {});
   }, []);
   const { picture, ...parts } = useMoves(props, setUp);
   return <StepFrame {...props} {...parts} diagram="board" picture={<div class={styles.stage}>{picture}</div>} />;
 }
 
 /** The board has the moves so far, or a lost attempt until the reader undoes a move, and in the end a way to the goal. */
-function movesShown({ ask, answer, draft, misses }: MoveStageProps, setUp: MoveSetUp | undefined): MovePath {
+function movesShown({ ask, answer, draft, misses }: MoveStageProps, setUp: PreparedMoveStep | undefined): MovePath {
   if (!answer) return (draft ?? misses.at(-1))?.moves ?? NO_MOVES;
   // The log may have moves that were made before the step was rewritten.
-  const hasWon = answer.isRight && setUp && standingAfter(setUp, answer.given.moves) === 'won';
-  return hasWon ? answer.given.moves : movesOfSolution(ask);
+  const hasWon = answer.isRight && setUp && computeStepGoalStatus(setUp, answer.given.moves) === 'won';
+  return hasWon ? answer.given.moves : getSolutionMoveIndexes(ask);
 }
 
-function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<StepFrameProps> {
+function useMoves(props: MoveStageProps, setUp: PreparedMoveStep | undefined): Partial<StepFrameProps> {
   const { ask, answer, misses, draft, onDraft, onAnswer } = props;
   const made = movesShown(props, setUp);
   const isLost = !answer && !draft && misses.length > 0;
   const isMoving = !answer && !isLost;
-  const board = useMemo(() => setUp && stepBoard(setUp, made), [setUp, made.join()]);
+  const board = useMemo(() => setUp && buildStepBoard(setUp, made), [setUp, made.join()]);
   const story = useMemo(
-    () => (setUp && board && !setUp.scenery ? stepStory(setUp, made, board.state) : undefined),
+    () => (setUp && board && !setUp.scenery ? buildStepStory(setUp, made, board.state) : undefined),
     [board],
   );
   const loss = useMemo(() => (setUp && isLost ? whereItWentWrong(setUp, made) : undefined), [board, isLost]);
@@ -59,7 +64,7 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
   const isSplit = useIsSplit();
   const [tapWords, setTapWords] = useState<string>();
   const movesLeft = (count: number): string =>
-    count === 0 ? `Up to ${counted(ask.moves, 'move')}.` : `${counted(ask.moves - count, 'move')} left.`;
+    count === 0 ? `Up to ${formatCount(ask.moves, 'move')}.` : `${formatCount(ask.moves - count, 'move')} left.`;
   const hint = isMoving ? movesLeft(made.length) : undefined;
   const undo = (): void => {
     onDraft({ moves: made.slice(0, -1), hasReachedGoal: false });
@@ -74,10 +79,10 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
   );
   if (!setUp || !board) return { hint, confirm };
 
-  const told = (moves: MovePath): string => `${lastMoveWords(setUp.game, replayOf(setUp, moves))}.`;
+  const told = (moves: MovePath): string => `${describeLastMove(setUp.game, replayStepMoves(setUp, moves))}.`;
   const move = (index: number): void => {
     const moves = [...made, index];
-    const standing = standingAfter(setUp, moves);
+    const standing = computeStepGoalStatus(setUp, moves);
     const given = { moves, hasReachedGoal: standing === 'won' };
     onDraft(standing === 'open' ? given : undefined);
     if (standing !== 'open') onAnswer(given);
@@ -103,7 +108,7 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
       ),
     };
   }
-  const caption = made.length > 0 ? told(made) : <WhatToTap {...board} />;
+  const caption = made.length > 0 ? told(made) : <TapHint {...board} />;
   return {
     ...parts,
     picture: story && (
@@ -121,7 +126,7 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
 }
 
 /** An attempt ends as soon as the goal is out of reach, so the move that the board narrates is the one that lost it. */
-function whereItWentWrong(setUp: MoveSetUp, made: MovePath): Pick<StepFrameProps, 'lead' | 'mistake'> {
-  const effect = standingAfter(setUp, made) === 'lost' ? 'put the goal out of reach' : 'left you too few moves';
-  return { lead: `Your last move ${effect}.`, mistake: { why: replyTo(setUp, made) ?? setUp.ask.missed } };
+function whereItWentWrong(setUp: PreparedMoveStep, made: MovePath): Pick<StepFrameProps, 'lead' | 'mistake'> {
+  const effect = computeStepGoalStatus(setUp, made) === 'lost' ? 'put the goal out of reach' : 'left you too few moves';
+  return { lead: `Your last move ${effect}.`, mistake: { why: findMistakeFeedback(setUp, made) ?? setUp.ask.missed } };
 }

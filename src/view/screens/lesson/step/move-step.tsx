@@ -1,16 +1,18 @@
 /** The stage needs the simulator, so it is loaded only for a step with moves. */
-import { leftOut } from '#base/excluded-import.ts';
-import type { MadeMoves } from '#content/actions/move.ts';
-import type { AskOf } from '#content/lessons/step.ts';
-import { Deferred, loadAhead } from '#view/ui/layout/deferred.tsx';
+import { rejectExcludedImport } from '#base/excluded-import.ts';
+import type { MoveAnswer } from '#content/actions/move.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import { Deferred, preloadComponent } from '#view/ui/layout/deferred.tsx';
 import { StepFrame } from './step-frame.tsx';
 import styles from './step.module.css';
 import type { ActionWidget } from './widget.ts';
 
-const loadStage = import.meta.env.WITHOUT_LAB ? leftOut : async () => (await import('./move-stage.tsx')).MoveStage;
-const loadMoveSetUp = import.meta.env.WITHOUT_LAB ? leftOut : () => import('./prepare-move-step.ts');
+const loadStage = import.meta.env.WITHOUT_LAB
+  ? rejectExcludedImport
+  : async () => (await import('./move-stage.tsx')).MoveStage;
+const loadMoveSetUp = import.meta.env.WITHOUT_LAB ? rejectExcludedImport : () => import('./prepare-move-step.ts');
 
-export const moveWidget: ActionWidget<AskOf<'move'>, MadeMoves> = {
+export const moveWidget: ActionWidget<StepActionOf<'move'>, MoveAnswer> = {
   View: (props) => {
     const framed = { ...props, layout: 'picture' } as const;
     return (
@@ -20,7 +22,7 @@ export const moveWidget: ActionWidget<AskOf<'move'>, MadeMoves> = {
     );
   },
   prepare: async (ask) => {
-    const [{ loadSetUp }] = await Promise.all([loadMoveSetUp(), loadAhead(loadStage)]);
-    await loadSetUp(ask);
+    const [{ prepareMoveStep }] = await Promise.all([loadMoveSetUp(), preloadComponent(loadStage)]);
+    await prepareMoveStep(ask);
   },
 };

@@ -1,13 +1,13 @@
 /** What the widgets share in which the reader picks one answer with a tap, or marks several and then checks them. */
 import type { StepOption } from '#content/actions/action-rules.ts';
-import { blamedOption, type Picked } from '#content/actions/options.ts';
+import { findFeedbackOption, type PickedIds } from '#content/actions/options.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { toggled } from '#view/ui/answers/checkbox-list.tsx';
+import { toggleOptionId } from '#view/ui/answers/checkbox-list.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import type { StepFrameProps } from './step-frame.tsx';
-import type { Answering } from './widget.ts';
+import type { AnsweringProps } from './widget.ts';
 
-export interface Picking {
+export interface OptionPicker {
   /** Absent once the question is closed. */
   readonly onTap: ((id: string) => void) | undefined;
   /** Absent until the option has been judged. */
@@ -17,14 +17,18 @@ export interface Picking {
   readonly frame: Pick<StepFrameProps, 'confirm' | 'lead'>;
 }
 
-export function pickingOf(options: readonly StepOption[], isSeveral: boolean, answering: Answering<Picked>): Picking {
+export function createOptionPicker(
+  options: readonly StepOption[],
+  isSeveral: boolean,
+  answering: AnsweringProps<PickedIds>,
+): OptionPicker {
   const { answer, misses, draft = [], onDraft, onAnswer } = answering;
   const latest = misses.at(-1);
-  const blamed = latest && blamedOption(options, latest, isSeveral);
+  const blamed = latest && findFeedbackOption(options, latest, isSeveral);
   // Of several marks, only the one whose reason is shown is called wrong, so that the reader still has the rest to judge.
   const isWrong = (id: string): boolean =>
     isSeveral ? id === blamed?.id && (answer?.given ?? draft).includes(id) : misses.flat().includes(id);
-  const tap = (id: string): void => (isSeveral ? onDraft(toggled(draft, id)) : onAnswer([id]));
+  const tap = (id: string): void => (isSeveral ? onDraft(toggleOptionId(draft, id)) : onAnswer([id]));
   return {
     onTap: answer ? undefined : tap,
     isRight: ({ id, isRight }) => {
@@ -43,7 +47,7 @@ export function pickingOf(options: readonly StepOption[], isSeveral: boolean, an
   };
 }
 
-function leadOf(options: readonly StepOption[], picked: Picked, blamed: StepOption): string {
+function leadOf(options: readonly StepOption[], picked: PickedIds, blamed: StepOption): string {
   if (!blamed.isRight) return `You selected “${blamed.text}”.`;
   const right = options.filter(({ isRight }) => isRight);
   return `You’ve found ${right.filter(({ id }) => picked.includes(id)).length} of ${right.length}. About “${blamed.text}”:`;

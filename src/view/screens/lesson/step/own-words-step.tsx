@@ -1,16 +1,16 @@
-import type { AskOf } from '#content/lessons/step.ts';
-import { Deferred, loadAhead } from '#view/ui/layout/deferred.tsx';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import { Deferred, preloadComponent } from '#view/ui/layout/deferred.tsx';
 import { StepFrame } from './step-frame.tsx';
 import type { ActionWidget, WidgetProps } from './widget.ts';
 
 const loadQuestion = async () => (await import('../own-words.tsx')).OwnWordsQuestion;
 
-export const ownWordsWidget: ActionWidget<AskOf<'own-words'>, never> = {
+export const ownWordsWidget: ActionWidget<StepActionOf<'own-words'>, never> = {
   View: OwnWordsStep,
-  prepare: () => loadAhead(loadQuestion),
+  prepare: () => preloadComponent(loadQuestion),
 };
 
-function OwnWordsStep(props: WidgetProps<AskOf<'own-words'>, never>) {
+function OwnWordsStep(props: WidgetProps<StepActionOf<'own-words'>, never>) {
   const { step, ask, model } = props;
   const block = { ...ask, id: step.id };
   // Whether the question was answered before is known only after the log has been read.

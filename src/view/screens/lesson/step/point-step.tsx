@@ -1,19 +1,19 @@
-import type { Picked } from '#content/actions/options.ts';
-import { targetsAsOptions } from '#content/actions/point.ts';
-import type { AskOf, Target } from '#content/lessons/step.ts';
+import type { PickedIds } from '#content/actions/options.ts';
+import { targetsToOptions } from '#content/actions/point.ts';
+import type { StepActionOf, PointTarget } from '#content/lessons/step.ts';
 import { PictureView } from '#view/figures/pictures/picture-view.tsx';
-import type { Look } from '#view/figures/pictures/targets.tsx';
-import { type Picking, pickingOf } from './option-picker.tsx';
+import type { TargetAppearance } from '#view/figures/pictures/targets.tsx';
+import { type OptionPicker, createOptionPicker } from './option-picker.tsx';
 import { StepFrame } from './step-frame.tsx';
 import type { ActionWidget, WidgetProps } from './widget.ts';
 
-export const pointWidget: ActionWidget<AskOf<'point'>, Picked> = { View: PointStep };
+export const pointWidget: ActionWidget<StepActionOf<'point'>, PickedIds> = { View: PointStep };
 
 /** The picture is the answer sheet. */
-function PointStep(props: WidgetProps<AskOf<'point'>, Picked>) {
+function PointStep(props: WidgetProps<StepActionOf<'point'>, PickedIds>) {
   const { ask, pictures, answer } = props;
   if (!pictures) return null;
-  const picking = pickingOf(targetsAsOptions(ask), ask.isSeveral === true, props);
+  const picking = createOptionPicker(targetsToOptions(ask), ask.isSeveral === true, props);
   const { onTap } = picking;
   const targets = ask.targets.map((target) => ({
     ...target,
@@ -33,7 +33,7 @@ function PointStep(props: WidgetProps<AskOf<'point'>, Picked>) {
   );
 }
 
-function lookOf(target: Target, { isRight, isMarked, onTap }: Picking): Look {
+function lookOf(target: PointTarget, { isRight, isMarked, onTap }: OptionPicker): TargetAppearance {
   if (isRight(target) !== undefined) return isRight(target) ? 'right' : 'wrong';
   if (!onTap) return 'unchosen';
   return isMarked(target.id) ? 'marked' : 'open';

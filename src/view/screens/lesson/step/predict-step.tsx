@@ -1,9 +1,9 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Picked } from '#content/actions/options.ts';
-import { plainText } from '#content/text/markup.ts';
-import type { AskOf } from '#content/lessons/step.ts';
+import type { PickedIds } from '#content/actions/options.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
 import { useRunPlayer } from '#view/figures/player/use-run-player.ts';
-import { FootAction } from '#view/ui/layout/study-footer.tsx';
+import { FooterAction } from '#view/ui/layout/study-footer.tsx';
 import { scrollBehavior } from '#view/ui/layout/bring-into-view.ts';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { RunDiagram } from '#view/figures/player/run-diagram.tsx';
@@ -13,10 +13,10 @@ import type { ActionWidget, WidgetProps } from './widget.ts';
 
 const loadRunDialog = async () => (await import('#view/figures/player/run-dialog.tsx')).RunDialog;
 
-export const predictWidget: ActionWidget<AskOf<'predict'>, Picked> = { View: PredictStep };
+export const predictWidget: ActionWidget<StepActionOf<'predict'>, PickedIds> = { View: PredictStep };
 
 /** The start of a run, which plays on once the reader has found out how it will end. */
-function PredictStep(props: WidgetProps<AskOf<'predict'>, Picked>) {
+function PredictStep(props: WidgetProps<StepActionOf<'predict'>, PickedIds>) {
   const { ask, answer } = props;
   const { run, title, shownBefore, options } = ask;
   const [isLookedAt, setLookedAt] = useState(false);
@@ -39,12 +39,12 @@ function PredictStep(props: WidgetProps<AskOf<'predict'>, Picked>) {
             <RunDiagram {...{ run, until }} isOpen={!answer} selected={until > 0 ? until - 1 : null} title={title} />
             <ol class="hidden-text" aria-label="What happened">
               {run.events.slice(0, answer ? undefined : shownBefore).map(({ text }, index) => (
-                <li key={index}>{plainText(text)}</li>
+                <li key={index}>{markupToPlainText(text)}</li>
               ))}
             </ol>
           </div>
         }
-        more={<FootAction onClick={() => setLookedAt(true)}>Replay</FootAction>}
+        more={<FooterAction onClick={() => setLookedAt(true)}>Replay</FooterAction>}
       />
       {isLookedAt && <Deferred load={loadRunDialog} props={{ run, title, onClose: () => setLookedAt(false) }} />}
     </>

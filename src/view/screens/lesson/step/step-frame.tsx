@@ -1,18 +1,18 @@
 /** What all kinds of step share: where the picture, the words, the verdict and the controls stand, and the buttons. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useId, useRef } from 'preact/hooks';
-import { isJudged } from '#content/lessons/step-answers.ts';
+import { hasStepVerdict } from '#content/lessons/step-answers.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
-import { usePinnedPicture } from './keep-in-view.ts';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
+import { useStickyPicture } from './keep-in-view.ts';
 import styles from './step.module.css';
-import { AnswerVerdict, type Judged, MissVerdict } from './verdicts.tsx';
+import { AnswerVerdict, type StepVerdictState, MissVerdict } from './verdicts.tsx';
 
 /** Where the buttons below a step lead. */
-export interface Exits {
+export interface StepNavigation {
   readonly onNext: () => void;
   /** Absent on the first step. */
   readonly onBack: (() => void) | undefined;
@@ -20,12 +20,12 @@ export interface Exits {
   readonly onSkipSection: (() => void) | undefined;
 }
 
-export interface StepProps extends Judged {
+export interface StepProps extends StepVerdictState {
   /** The step's picture, in which a mistake or the right answer plays out. */
   readonly picture: ComponentChildren;
   readonly onShowAnswer: () => void;
   readonly onAgain: () => void;
-  readonly exits: Exits;
+  readonly exits: StepNavigation;
 }
 
 export interface StepFrameProps extends StepProps {
@@ -53,10 +53,10 @@ export interface StepFrameProps extends StepProps {
 
 export function StepFrame(props: StepFrameProps) {
   const { step, answer, mistake, picture, controls, layout, placesVerdicts = false, diagram = 'picture' } = props;
-  const ask = isJudged(step) ? step.ask : undefined;
+  const ask = hasStepVerdict(step) ? step.ask : undefined;
   const hasVerdict = answer !== undefined || mistake !== undefined;
   const pinned = useRef<HTMLDivElement>(null);
-  usePinnedPicture(pinned);
+  useStickyPicture(pinned);
   const isOpen = ask !== undefined && !answer;
   const state = answer && (answer.isRight === null ? 'shown' : 'answered');
   return (
@@ -88,7 +88,7 @@ export function StepFrame(props: StepFrameProps) {
 /** A question without a story opens its step itself, so that the focus is never on nothing. */
 function Words({ step, hint, layout, hasVerdict }: StepFrameProps & { readonly hasVerdict: boolean }) {
   const questionId = useId();
-  const ask = isJudged(step) ? step.ask : undefined;
+  const ask = hasStepVerdict(step) ? step.ask : undefined;
   const hadVerdict = useRef(false);
   hadVerdict.current ||= hasVerdict;
   // The button that asks again disappears, so the words take the focus.
@@ -119,7 +119,7 @@ function Words({ step, hint, layout, hasVerdict }: StepFrameProps & { readonly h
 /** Show answer goes below the answers, where Next will be, unless Submit is there. */
 function StepFoot(props: StepFrameProps & { readonly isOpen: boolean }): VNode {
   const { exits, answer, confirm, more, isOpen, isUnfinished } = props;
-  const showAnswer = <FootAction onClick={props.onShowAnswer}>Show answer</FootAction>;
+  const showAnswer = <FooterAction onClick={props.onShowAnswer}>Show answer</FooterAction>;
   const next = (
     <Button key="next" variant={isUnfinished ? 'plain' : 'go'} onClick={exits.onNext}>
       Next
@@ -127,15 +127,15 @@ function StepFoot(props: StepFrameProps & { readonly isOpen: boolean }): VNode {
   );
   const secondary = (
     <>
-      {exits.onSkipSection && <FootAction onClick={exits.onSkipSection}>Skip section</FootAction>}
+      {exits.onSkipSection && <FooterAction onClick={exits.onSkipSection}>Skip section</FooterAction>}
       {isOpen && confirm && showAnswer}
       {answer && <IconButton icon="undo" label="Ask me again" onClick={props.onAgain} />}
       {answer && more}
     </>
   );
   return (
-    <StudyFoot onBack={exits.onBack} secondary={secondary}>
+    <StudyFooter onBack={exits.onBack} secondary={secondary}>
       {isOpen ? confirm || showAnswer : next}
-    </StudyFoot>
+    </StudyFooter>
   );
 }

@@ -1,23 +1,23 @@
 import { useState } from 'preact/hooks';
-import { plainText } from '#content/text/markup.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 import type { Lesson } from '#content/lessons/lesson.ts';
-import { textsOfStep } from '#content/lessons/step-answers.ts';
+import { getStepTexts } from '#content/lessons/step-answers.ts';
 import type { Step } from '#content/lessons/step.ts';
 import { BookmarkNote } from '#view/features/notes/bookmark-note.tsx';
-import type { Note } from '#view/features/notes/note.ts';
+import type { LearnerNote } from '#view/features/notes/note.ts';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 
 interface StepNoteProps {
   readonly section: Lesson;
   readonly step: Step;
   /** The notes on this step and on the paragraphs that it has replaced. Without one, the step is bookmarked now. */
-  readonly notes: readonly Note[];
+  readonly notes: readonly LearnerNote[];
   readonly onClose: () => void;
 }
 
 /** A step has no room for a note, so its bookmarks open above it. */
 export function StepNote({ section: { id, module, title }, step, notes, onClose }: StepNoteProps) {
-  const quote = textsOfStep(step).map(plainText).join(' ');
+  const quote = getStepTexts(step).map(markupToPlainText).join(' ');
   const [opened] = useState(notes);
   return (
     <Dialog title="Bookmark" isOpen onClose={onClose}>

@@ -1,15 +1,15 @@
 import type { StepOption } from '#content/actions/action-rules.ts';
-import type { Picked } from '#content/actions/options.ts';
+import type { PickedIds } from '#content/actions/options.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { Choices } from '#view/ui/answers/option-list.tsx';
-import { TryList } from '#view/ui/answers/answer-buttons.tsx';
+import { ChoiceGroup } from '#view/ui/answers/option-list.tsx';
+import { AnswerButtons } from '#view/ui/answers/answer-buttons.tsx';
 import { OtherOptions } from '#view/ui/answers/other-options.tsx';
-import { pickingOf } from './option-picker.tsx';
+import { createOptionPicker } from './option-picker.tsx';
 import { StepFrame, type StepFrameProps } from './step-frame.tsx';
 import { AnswerVerdict, MissVerdict } from './verdicts.tsx';
-import type { Answering } from './widget.ts';
+import type { AnsweringProps } from './widget.ts';
 
-interface StepWithOptionsProps extends Omit<StepFrameProps, 'answer' | 'layout'>, Answering<Picked> {
+interface StepWithOptionsProps extends Omit<StepFrameProps, 'answer' | 'layout'>, AnsweringProps<PickedIds> {
   readonly options: readonly StepOption[];
   readonly isSeveral?: boolean;
 }
@@ -17,7 +17,7 @@ interface StepWithOptionsProps extends Omit<StepFrameProps, 'answer' | 'layout'>
 /** A step with a list of options. If one tap answers, each verdict opens inside the option that it is about. */
 export function StepWithOptions({ options, isSeveral = false, ...props }: StepWithOptionsProps) {
   const { answer, mistake, misses, draft = [] } = props;
-  const { onTap, isRight, frame } = pickingOf(options, isSeveral, props);
+  const { onTap, isRight, frame } = createOptionPicker(options, isSeveral, props);
   const missed = mistake && options.find(({ id }) => misses.at(-1)?.includes(id));
   // A stored miss may name an option that an edit has removed or made right.
   const placesVerdicts = !isSeveral && (!mistake || (missed !== undefined && !missed.isRight));
@@ -45,9 +45,9 @@ export function StepWithOptions({ options, isSeveral = false, ...props }: StepWi
       controls={
         <>
           {isSeveral && onTap ? (
-            <Choices type="checkbox" label="Your answer" options={tried} chosen={draft} onChoose={onTap} hasKeys />
+            <ChoiceGroup type="checkbox" label="Your answer" options={tried} chosen={draft} onChoose={onTap} hasKeys />
           ) : (
-            <TryList options={tried} onTap={onTap} />
+            <AnswerButtons options={tried} onTap={onTap} />
           )}
           <OtherOptions
             options={folded.map(({ id, text, why }) => ({

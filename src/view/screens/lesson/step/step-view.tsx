@@ -1,32 +1,32 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { Marking } from '#content/actions/action-rules.ts';
-import { rulesOf } from '#content/actions/actions.ts';
-import { changedPicture } from '#content/figures/picture-changes.ts';
+import { getActionRules } from '#content/actions/actions.ts';
+import { applyPictureChange } from '#content/figures/picture-changes.ts';
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts';
-import { openingPicture, statesOfPicture } from '#content/lessons/step-pictures.ts';
-import type { Ask, Step } from '#content/lessons/step.ts';
+import { buildOpeningPicture, listPictureStates } from '#content/lessons/step-pictures.ts';
+import type { StepAction, Step } from '#content/lessons/step.ts';
 import { PictureView, preparePicture } from '#view/figures/pictures/picture-view.tsx';
-import { LONGEST_NAME_CHARACTERS } from '#study/progress/log/log-limits.ts';
+import { MAX_IDENTIFIER_CHARACTERS } from '#study/progress/log/log-limits.ts';
 import { whenIdle } from '#device/services/device/when-idle.ts';
 import type { LessonModel } from '../lesson-model.ts';
-import { recordOf, type StepRecord } from '../lesson-state.ts';
+import { getStepRecord, type StepRecord } from '../lesson-state.ts';
 import { StepFrame, type StepProps } from './step-frame.tsx';
-import type { Judged } from './verdicts.tsx';
-import type { Answering, StepPictures } from './widget.ts';
-import { widgetOf } from './widgets.ts';
+import type { StepVerdictState } from './verdicts.tsx';
+import type { AnsweringProps, StepPictures } from './widget.ts';
+import { getActionWidget } from './widgets.ts';
 
 /** Fetches what the widget of a step needs and lays out its picture, while the reader is still at the step before it. */
 export async function prepareStep(section: Lesson, step: Step): Promise<void> {
   whenIdle(() => preparePicture(statesOf(section, step)));
-  if (step.ask) await widgetOf(step.ask).prepare?.(step.ask);
+  if (step.ask) await getActionWidget(step.ask).prepare?.(step.ask);
 }
 
 const knownStates = new WeakMap<Step, StepPictures['states']>();
 
 /** Always the same list for one step, because that's how a prepared picture is recognised. */
 function statesOf({ steps }: Lesson, step: Step): StepPictures['states'] {
-  const first = openingPicture(steps, step);
-  const states = knownStates.get(step) ?? (first ? statesOfPicture(first, step) : []);
+  const first = buildOpeningPicture(steps, step);
+  const states = knownStates.get(step) ?? (first ? listPictureStates(first, step) : []);
   knownStates.set(step, states);
   return states;
 }
@@ -39,9 +39,9 @@ interface StepViewProps extends Pick<StepProps, 'exits'> {
 /** One step, with the widget of its action. */
 export function StepView({ step, model, exits }: StepViewProps) {
   const { ask } = step;
-  const marking = (ask && rulesOf(ask).marking) ?? undefined;
+  const marking = (ask && getActionRules(ask).marking) ?? undefined;
   const state = model.state.value;
-  const record = recordOf(state, step.id);
+  const record = getStepRecord(state, step.id);
   const work = useMemo(() => workOn(step, marking, record), [step, record]);
   const [turn, setTurn] = useState(0);
   const pictures = usePictures(state.section, step, work);
@@ -60,21 +60,21 @@ export function StepView({ step, model, exits }: StepViewProps) {
   const onAnswer = (given: unknown): void => {
     if (!marking) return;
     // A backup or a sync would refuse a longer answer.
-    const choice = marking.toLog(given).slice(0, LONGEST_NAME_CHARACTERS);
+    const choice = marking.toLog(given).slice(0, MAX_IDENTIFIER_CHARACTERS);
     const isRight = marking.isRight(ask, given);
     const hasAnotherTry = !isRight && !marking.hasOneTry?.(ask);
     setTurn(turn + 1);
     if (!hasAnotherTry) onDraft(undefined);
     model.answerStep(step, { choice, isRight }, hasAnotherTry);
   };
-  const { View } = widgetOf(ask);
+  const { View } = getActionWidget(ask);
   return <View {...props} {...work} {...{ ask, pictures, model, onDraft, onAnswer }} />;
 }
 
-type Work = Pick<Answering<unknown>, 'answer' | 'misses' | 'draft'> & Pick<Judged, 'mistake'>;
+type Work = Pick<AnsweringProps<unknown>, 'answer' | 'misses' | 'draft'> & Pick<StepVerdictState, 'mistake'>;
 
 /** Even a fresh answer is read from its stored form, so a step looks the same after a reload. */
-function workOn({ ask }: Step, marking: Marking<Ask, unknown> | undefined, record: StepRecord): Work {
+function workOn({ ask }: Step, marking: Marking<StepAction, unknown> | undefined, record: StepRecord): Work {
   if (!ask || !marking) return { answer: undefined, misses: [], draft: undefined, mistake: undefined };
   const { answer: closing, draft } = record;
   // The log keeps a miss from another device or an earlier version, of which this visit knows nothing else.
@@ -96,5 +96,5 @@ function usePictures(section: Lesson, step: Step, { answer, mistake }: Work): St
   const states = useMemo(() => statesOf(section, step), [step]);
   const [opening] = states;
   if (!opening) return undefined;
-  return { opening, states, shown: (answer && states.at(-1)) ?? changedPicture(opening, mistake?.change) };
+  return { opening, states, shown: (answer && states.at(-1)) ?? applyPictureChange(opening, mistake?.change) };
 }

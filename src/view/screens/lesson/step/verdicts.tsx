@@ -1,29 +1,29 @@
 /** What a step says about a wrong answer, and about the right one. A verdict that is new takes the focus and comes into view. */
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { Mistake } from '#content/actions/action-rules.ts';
-import { rightAnswerOf } from '#content/lessons/step-answers.ts';
+import type { MistakeFeedback } from '#content/actions/action-rules.ts';
+import { describeStepAnswer } from '#content/lessons/step-answers.ts';
 import type { Step } from '#content/lessons/step.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { scrollToVerdict } from './keep-in-view.ts';
 
-export interface Answered<Answer> {
+export interface FinalStepAnswer<Answer> {
   readonly given: Answer;
   /** `null` if the answer was shown, and `given` is then the solution. `false` if a miss has closed the question. */
   readonly isRight: boolean | null;
 }
 
-export interface Judged {
+export interface StepVerdictState {
   readonly step: Step;
-  readonly answer: Answered<unknown> | undefined;
+  readonly answer: FinalStepAnswer<unknown> | undefined;
   /** The reply to the latest wrong answer, until the right one is found or shown. */
-  readonly mistake: Mistake | undefined;
+  readonly mistake: MistakeFeedback | undefined;
   /** Counts the verdicts that the reader has asked for since the step appeared. */
   readonly turn: number;
 }
 
-interface VerdictProps extends Judged {
+interface VerdictProps extends StepVerdictState {
   /** Whether the verdict stands in an option, whose mark shows the rest. Only a screen reader then says that. */
   readonly isInOption?: boolean;
 }
@@ -57,7 +57,11 @@ export function AnswerVerdict({ step, answer, turn, isInOption = false }: Verdic
     <div id={answerIdOf(step)} data-verdict={isRight === false ? undefined : verdict} ref={words}>
       <p>
         <span class={isInOption ? 'hidden-text' : undefined}>
-          {isRight ? <strong>Correct.</strong> : ask && <Prose text={`The answer is: ${rightAnswerOf(ask)}`} />}{' '}
+          {isRight ? (
+            <strong>Correct.</strong>
+          ) : (
+            ask && <Prose text={`The answer is: ${describeStepAnswer(ask)}`} />
+          )}{' '}
         </span>
         <Prose text={why} />
         {after && <DiagramChange meaning={after.meaning} why={why} />}

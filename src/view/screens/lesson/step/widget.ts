@@ -1,12 +1,12 @@
 /** What the lesson needs in order to draw an action. */
 import type { ComponentType } from 'preact';
 import type { StepPicture } from '#content/figures/picture.ts';
-import type { Ask } from '#content/lessons/step.ts';
+import type { StepAction } from '#content/lessons/step.ts';
 import type { LessonModel } from '../lesson-model.ts';
 import type { StepProps } from './step-frame.tsx';
-import type { Answered } from './verdicts.tsx';
+import type { FinalStepAnswer } from './verdicts.tsx';
 
-export interface ActionWidget<Asked extends Ask, Answer> {
+export interface ActionWidget<Asked extends StepAction, Answer> {
   /** Draws the whole step, by passing its props on to a `StepFrame` together with its own parts. */
   readonly View: ComponentType<WidgetProps<Asked, Answer>>;
   /**
@@ -16,9 +16,9 @@ export interface ActionWidget<Asked extends Ask, Answer> {
   readonly prepare?: (ask: Asked) => Promise<unknown>;
 }
 
-export interface Answering<Answer> {
+export interface AnsweringProps<Answer> {
   /** Absent while the question is open, which it still is after a miss. */
-  readonly answer: Answered<Answer> | undefined;
+  readonly answer: FinalStepAnswer<Answer> | undefined;
   /** The wrong answers so far, with the latest one last. */
   readonly misses: readonly Answer[];
   /** What the reader has entered and not submitted. It is kept with the visit, until the question is closed. */
@@ -36,7 +36,8 @@ export interface StepPictures {
   readonly states: readonly StepPicture[];
 }
 
-export interface WidgetProps<Asked extends Ask, Answer> extends Omit<StepProps, 'answer'>, Answering<Answer> {
+export interface WidgetProps<Asked extends StepAction, Answer>
+  extends Omit<StepProps, 'answer'>, AnsweringProps<Answer> {
   readonly ask: Asked;
   readonly pictures: StepPictures | undefined;
   /** For a widget that stores something by itself. */

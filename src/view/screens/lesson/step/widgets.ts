@@ -1,6 +1,6 @@
 /** How each action is drawn. docs/how-to/add-a-step-action.md says how to add one. */
-import type { AnswerTo } from '#content/actions/actions.ts';
-import type { ActionKind, Ask, AskOf } from '#content/lessons/step.ts';
+import type { ActionAnswer } from '#content/actions/actions.ts';
+import type { ActionKind, StepAction, StepActionOf } from '#content/lessons/step.ts';
 import { chooseWidget } from './choose-step.tsx';
 import { dialWidget } from './dial-step.tsx';
 import { moveWidget } from './move-step.tsx';
@@ -9,7 +9,7 @@ import { pointWidget } from './point-step.tsx';
 import { predictWidget } from './predict-step.tsx';
 import type { ActionWidget } from './widget.ts';
 
-const widgets: { readonly [Kind in ActionKind]: ActionWidget<AskOf<Kind>, AnswerTo<Kind>> } = {
+const widgets: { readonly [Kind in ActionKind]: ActionWidget<StepActionOf<Kind>, ActionAnswer<Kind>> } = {
   choose: chooseWidget,
   point: pointWidget,
   dial: dialWidget,
@@ -18,4 +18,4 @@ const widgets: { readonly [Kind in ActionKind]: ActionWidget<AskOf<Kind>, Answer
   'own-words': ownWordsWidget,
 };
 
-export const widgetOf = ({ kind }: Ask) => widgets[kind] as ActionWidget<Ask, unknown>;
+export const getActionWidget = ({ kind }: StepAction) => widgets[kind] as ActionWidget<StepAction, unknown>;

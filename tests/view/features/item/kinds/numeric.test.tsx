@@ -1,12 +1,12 @@
 // @vitest-environment happy-dom
 import { render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { emptyDraft } from '#view/features/item/answer-draft.ts';
-import { drawnNumeric } from '#view/features/item/kinds/numeric.tsx';
-import { samples } from '#tests/study/assessment/sample-items.ts';
+import { emptyAnswerDraft } from '#view/features/item/answer-draft.ts';
+import { numericRenderer } from '#view/features/item/kinds/numeric.tsx';
+import { sampleItems } from '#tests/study/assessment/sample-items.ts';
 
 const item = {
-  ...samples.numeric,
+  ...sampleItems.numeric,
   answer: 30,
   tolerance: 1,
   unit: 'million calls',
@@ -18,10 +18,10 @@ const item = {
 
 function answered(typed: string, unit = item.unit): readonly string[] {
   render(
-    <drawnNumeric.Answer
+    <numericRenderer.Answer
       item={{ ...item, unit }}
       shown={{ parts: [], blanks: {} }}
-      draft={{ ...emptyDraft, typed }}
+      draft={{ ...emptyAnswerDraft, typed }}
       onChange={() => {}}
       isAnswered
       labelledBy="question"
