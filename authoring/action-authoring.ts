@@ -21,13 +21,13 @@ export interface ActionAuthoring<Asked extends StepAction, Answer> {
   readonly askForReason?: (ask: Asked, answer: Answer) => string;
 
   /** Replaces what it quotes from the simulator in former words, while the course is read. Runs need no such help. */
-  readonly inPresentWords?: (ask: Asked) => Asked;
+  readonly migrateWording?: (ask: Asked) => Asked;
   /** Lets the simulator decide the answer while the course is read, and so before it is checked. */
-  readonly decided?: (ask: Asked, runSimulation: RunSimulation) => Result<Asked, string>;
+  readonly resolveAnswers?: (ask: Asked, runSimulation: RunSimulation) => Result<Asked, string>;
   /** Puts the parts into the order in which all readers see them, when the course is compiled. */
   readonly shuffled?: (ask: Asked, seed: string) => Asked;
   /** Adds what pages should not have to compute, when the course is compiled. */
-  readonly solved?: (ask: Asked) => Asked;
+  readonly addSolution?: (ask: Asked) => Asked;
 
   /** The shared tests ask it under a picture that has the nodes `north` and `south`. */
   readonly sample: Asked;
@@ -38,7 +38,7 @@ export interface ActionAuthoring<Asked extends StepAction, Answer> {
   /** What a reader does after a miss, before entering another answer. */
   readonly retry?: (reader: StepDriver, ask: Asked) => Promise<void>;
   /** Playwright's selector for a part that may come late, and that has to be in view before the reader answers. */
-  readonly awaited?: string;
+  readonly readySelector?: string;
 }
 
 /** What a test can do in a step. A name is the whole name that a screen reader says, without markup. */

@@ -6,8 +6,8 @@ import postcss, { type AtRule, type ChildNode, type Rule } from 'postcss';
  * `added` are the classes of what a script may add to the page before the app runs.
  */
 export interface Stylesheet {
-  readonly whole: string;
-  readonly criticalOf: (html: string, added?: readonly string[]) => string;
+  readonly fullText: string;
+  readonly extractCritical: (html: string, added?: readonly string[]) => string;
 }
 
 /** What a page with these classes needs of one part of the stylesheet. */
@@ -16,7 +16,7 @@ type Part = (classes: ReadonlySet<string>) => string;
 /** Reads the stylesheet only once, because hundreds of pages ask for their parts of it. */
 export function parseSiteStylesheet(whole: string): Stylesheet {
   const needed = joined(postcss.parse(whole).nodes);
-  return { whole, criticalOf: (html, added = []) => needed(new Set([...classesIn(html), ...added])) };
+  return { fullText: whole, extractCritical: (html, added = []) => needed(new Set([...classesIn(html), ...added])) };
 }
 
 function classesIn(html: string): ReadonlySet<string> {

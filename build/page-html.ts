@@ -38,8 +38,8 @@ export function createPageTemplate(
   stylesheetUrl: string,
   headLinks: readonly string[],
 ): PageTemplate {
-  if (/<\/style/i.test(stylesheet.whole)) throw new Error('the stylesheet holds </style');
-  if (/url\((?!["']?(data:|#))/i.test(stylesheet.whole)) {
+  if (/<\/style/i.test(stylesheet.fullText)) throw new Error('the stylesheet holds </style');
+  if (/url\((?!["']?(data:|#))/i.test(stylesheet.fullText)) {
     throw new Error('the stylesheet names a file by url(): it would be looked for beside each page');
   }
   const html = replaceOnce(template, /<link rel="stylesheet"[^>]*>/, '')
@@ -83,7 +83,7 @@ export function buildPageHtml(
   { title, description, modules, data, returning, body }: PageHtmlOptions,
 ): string {
   const { template, stylesheet, stylesheetUrl } = framed;
-  const style = stylesheet.criticalOf(body?.html ?? '', body?.addedClasses);
+  const style = stylesheet.extractCritical(body?.html ?? '', body?.addedClasses);
   const named = [
     `<title>${escapeHtml(title)}</title>`,
     `<meta name="description" content="${escapeHtml(description)}">`,

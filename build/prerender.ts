@@ -49,7 +49,7 @@ export async function prerender({
 
   /** Writes the part of the stylesheet that these source files need, and returns its URL. */
   const writeStylesOf = (sources: readonly string[]): string => {
-    const text = framed.stylesheet.criticalOf('', sources.flatMap(client.classesOf));
+    const text = framed.stylesheet.extractCritical('', sources.flatMap(client.classesOf));
     const file = `assets/daily-${createHash('sha256').update(text).digest('hex').slice(0, 8)}.css`;
     write(file, text);
     return base + file;

@@ -14,7 +14,7 @@ export function formatSizeTable(weights: readonly FileSize[]): string {
 /** Prints the sizes of the build in `dist`. */
 export function main(root: string): number {
   const site = measureSiteBytes(join(root, 'dist'));
-  const pages = site.pages.map((page) => ({ file: page, gzipBytes: sumGzipBytes(site.startOf(page)) }));
+  const pages = site.pages.map((page) => ({ file: page, gzipBytes: sumGzipBytes(site.listStartupScripts(page)) }));
   const parts: [string, readonly FileSize[]][] = [
     ['JavaScript that each page starts with', pages],
     ['Chunks', site.chunks],

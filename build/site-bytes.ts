@@ -24,7 +24,7 @@ export interface SiteBytes {
   /** What it keeps once a learner has needed it. No limit applies to these. */
   readonly onDemand: readonly FileSize[];
   /** The JavaScript that a page starts with: its scripts, its preloads, and all static imports of these. */
-  readonly startOf: (page: string) => readonly FileSize[];
+  readonly listStartupScripts: (page: string) => readonly FileSize[];
   /** The chunks that a chunk imports. */
   readonly importsOf: (chunk: string) => { readonly static: readonly string[]; readonly dynamic: readonly string[] };
   readonly read: (file: string) => string;
@@ -84,7 +84,7 @@ export function measureSiteBytes(dist: string): SiteBytes {
     precache: kept.filter(({ file }) => !isOptionalFile(file) && !getOnDemandFileName(file)),
     optional: kept.filter(({ file }) => isOptionalFile(file)),
     onDemand: kept.filter(({ file }) => getOnDemandFileName(file)),
-    startOf,
+    listStartupScripts: startOf,
     importsOf,
     read,
   };

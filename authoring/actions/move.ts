@@ -15,8 +15,8 @@ export const moveAuthoring: ActionAuthoring<StepActionOf<'move'>, MoveAnswer> = 
     const solution = solveMoveStep(ask.value);
     return solution.ok ? [] : [issueAt(ask, '', solution.error)];
   },
-  inPresentWords: migrateMoveAskWording,
-  solved: (ask) => {
+  migrateWording: migrateMoveAskWording,
+  addSolution: (ask) => {
     const solution = solveMoveStep(ask);
     return solution.ok ? { ...ask, solution: solution.value } : ask;
   },
@@ -44,5 +44,5 @@ export const moveAuthoring: ActionAuthoring<StepActionOf<'move'>, MoveAnswer> = 
   retry: async (reader, ask) => {
     for (let left = findLosingMoves(ask).moves.length; left > 0; left--) await reader.press('Undo');
   },
-  awaited: '[data-board]',
+  readySelector: '[data-board]',
 };

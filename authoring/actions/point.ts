@@ -17,7 +17,7 @@ export const pointAuthoring: ActionAuthoring<StepActionOf<'point'>, PickedIds> =
     ...checkUnseenOptionPictures(ask, targetsToOptions(ask.value), ask.value.isSeveral === true),
   ],
   askForReason: (ask, picked) => describeMissingReason(targetsToOptions(ask), picked, ask.isSeveral === true),
-  decided: (ask, runSimulation) => {
+  resolveAnswers: (ask, runSimulation) => {
     const targets = resolveCorrectOptions(ask.targets, ask.decidedBy, runSimulation);
     return targets.ok ? ok({ ...ask, decidedBy: undefined, targets: targets.value }) : targets;
   },

@@ -31,7 +31,7 @@ export const predictAuthoring: ActionAuthoring<StepActionOf<'predict'>, PickedId
       ...issueIf(shownBefore >= run.events.length, ask, '', 'nothing is left to predict'),
     ];
   },
-  decided: (ask, runSimulation) => {
+  resolveAnswers: (ask, runSimulation) => {
     const options = resolveCorrectOptions(ask.options, ask.run.simulation, runSimulation);
     return options.ok ? ok({ ...ask, options: options.value }) : options;
   },
@@ -46,5 +46,5 @@ export const predictAuthoring: ActionAuthoring<StepActionOf<'predict'>, PickedId
       { id: 'no', text: 'No', isRight: true },
     ],
   },
-  awaited: 'text=your prediction',
+  readySelector: 'text=your prediction',
 };

@@ -107,7 +107,7 @@ function provePuzzle(root: string, written: ContentFile, options: Options): bool
   const repairs = repair && !options.guide ? proveRepairs(puzzle, repair, options) : [];
   const rounds = puzzle.rounds.map((round, index) => migrateRoundWording({ ...round, truth: truths[index] }));
   const only = options.guide ? options.round : undefined;
-  const { proofs, isSound } = provePuzzleGuides(
+  const { proofs, isValid } = provePuzzleGuides(
     { ...puzzle, rounds },
     { limit: options.limit, isVerbose: options.guide, only },
   );
@@ -115,7 +115,7 @@ function provePuzzle(root: string, written: ContentFile, options: Options): bool
   const proven = rounds.map((round, index) => ({ ...round, guideProof: proofs[index] ?? round.guideProof }));
   const issues = checkPuzzleGames({ file, path: '', value: { ...puzzle, rounds: proven, repair: undefined } });
   for (const issue of issues) console.error(formatIssue(issue));
-  return truths.every((truth) => truth !== undefined) && repairs.every(isSettled) && isSound && issues.length === 0;
+  return truths.every((truth) => truth !== undefined) && repairs.every(isSettled) && isValid && issues.length === 0;
 }
 
 /** Returns whether the round has a game. */

@@ -79,6 +79,6 @@ export const addStepSolutions = (section: Section): Section =>
   section.steps ? { ...section, steps: section.steps.map(solved) } : section;
 
 function solved(step: Step): Step {
-  const ask = step.ask && getActionAuthoring(step.ask).solved?.(step.ask);
+  const ask = step.ask && getActionAuthoring(step.ask).addSolution?.(step.ask);
   return ask ? { ...step, ask } : step;
 }

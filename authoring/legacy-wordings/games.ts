@@ -98,7 +98,7 @@ function withPresentPositions(written: Round): Round {
     ...(why && {
       why: why.flatMap((entry) => {
         const meant = new Set(
-          turnsMeant(system, game, entry.of, turns).map(({ state, move }) => game.say(state, move)),
+          turnsMeant(system, game, entry.of, turns).map(({ state, move }) => game.describeMove(state, move)),
         );
         return meant.size === 0 ? [entry] : [...meant].map((of) => ({ ...entry, of }));
       }),
@@ -129,7 +129,7 @@ function presentSentences(system: QuotedSystem, game: Game, quotes: readonly str
     const possible = game.system.moves(before).map((move) => ({ state: before, move }));
     const [turn] = turnsMeant(system, game, quote, possible);
     if (!turn) break;
-    sentences.push(game.say(before, turn.move));
+    sentences.push(game.describeMove(before, turn.move));
     state = game.system.apply(before, turn.move);
   }
   return [...sentences, ...quotes.slice(sentences.length)];
@@ -141,7 +141,7 @@ function turnsMeant(system: QuotedSystem, game: Game, quote: string, turns: read
     const meant = findCurrentPhrases(system, kind, quote, turns.map(wordsOf));
     return turns.filter((turn) => meant.includes(wordsOf(turn)));
   };
-  const said = among('sentence', ({ state, move }) => game.say(state, move));
+  const said = among('sentence', ({ state, move }) => game.describeMove(state, move));
   const { picture } = game;
   if (said.length > 0 || picture.kind !== 'worlds') return said;
   return among('line', ({ state, move }) =>

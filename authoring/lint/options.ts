@@ -105,11 +105,11 @@ export function checkOneCorrectOption(
 
 function answerIssues(located: Located<Item>): readonly ContentIssue[] {
   const { value: item } = located;
-  const { hasSeveralRight, errors } = itemAuthoring[item.kind] as ItemAuthoring<Item, AnswerForm>;
+  const { hasMultipleCorrect, errors } = itemAuthoring[item.kind] as ItemAuthoring<Item, AnswerForm>;
   const lists = findItemPartLists(item);
   return [
     ...lists
-      .filter(({ hasRightParts }) => hasRightParts && !hasSeveralRight)
+      .filter(({ hasRightParts }) => hasRightParts && !hasMultipleCorrect)
       .flatMap(({ path, parts }) => checkOneCorrectOption({ ...located, value: parts }, path)),
     ...markAsFlaw(lists.flatMap(({ path, parts }) => distinct(located, path, parts))),
     ...(errors?.(item) ?? []).map(({ path, reason }) => issueAt(located, path, reason)),

@@ -16,8 +16,8 @@ export function resolveStepAnswers(
   const decided = steps.map((step, index) => {
     if (!step.ask) return step;
     const action = getActionAuthoring(step.ask);
-    const present = action.inPresentWords?.(step.ask) ?? step.ask;
-    const ask = action.decided?.(present, runSimulation) ?? ok(present);
+    const present = action.migrateWording?.(step.ask) ?? step.ask;
+    const ask = action.resolveAnswers?.(present, runSimulation) ?? ok(present);
     if (ask.ok) return { ...step, ask: ask.value };
     errors.push({ path: `steps[${index}].ask`, reason: ask.error });
     return step;

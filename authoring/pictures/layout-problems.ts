@@ -42,11 +42,12 @@ function tableFlaws(
   states: readonly TableOrLogsPicture[],
   targets: readonly PointTarget[],
 ): readonly string[] {
-  const { leastPx } = layOutTable(picture, states, 0, targets);
-  if (leastPx <= NARROW_PICTURE_WIDTH_PX) return [];
-  const cause = leastPx > layOutTable(picture, states, 0, []).leastPx ? ` with targets of ${MIN_TAP_TARGET_PX} px` : '';
+  const { minWidthPx } = layOutTable(picture, states, 0, targets);
+  if (minWidthPx <= NARROW_PICTURE_WIDTH_PX) return [];
+  const cause =
+    minWidthPx > layOutTable(picture, states, 0, []).minWidthPx ? ` with targets of ${MIN_TAP_TARGET_PX} px` : '';
   return [
-    `the table needs ${Math.ceil(leastPx)} px${cause}, and a small phone has ${NARROW_PICTURE_WIDTH_PX}. Shorten its longest words, or use fewer columns.`,
+    `the table needs ${Math.ceil(minWidthPx)} px${cause}, and a small phone has ${NARROW_PICTURE_WIDTH_PX}. Shorten its longest words, or use fewer columns.`,
   ];
 }
 

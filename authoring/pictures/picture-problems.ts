@@ -112,7 +112,7 @@ function errorsOfChanges(opening: StepPicture, { ask, after }: Step): readonly s
       isStructuredPicture(before) ? `in the change ${quoteValue(change.meaning)}: ${error}` : error,
     );
   const rules = ask && getActionRules(ask);
-  const told = after && salvagePicture(applyPictureChange(opening, ask && rules?.told(ask).change));
+  const told = after && salvagePicture(applyPictureChange(opening, ask && rules?.describe(ask).change));
   return [
     ...((ask && rules?.changes?.(ask)) ?? []).flatMap((change) => named(opening, change)),
     ...(told ? named(told, after) : []),

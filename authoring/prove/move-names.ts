@@ -38,11 +38,11 @@ function namesIn(system: PuzzleSystem, limit: number, wanted?: string): Readonly
   const names = new Set<string>();
   const game = createGameSync(system);
   if (!game.ok) return names;
-  const { system: played, namesOf } = game.value;
+  const { system: played, listMoveNames } = game.value;
   search(played, () => wanted !== undefined && names.has(wanted), {
     limit,
     allow: (move) => {
-      for (const name of namesOf(move)) names.add(name);
+      for (const name of listMoveNames(move)) names.add(name);
       return true;
     },
   });

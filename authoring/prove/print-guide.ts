@@ -51,7 +51,9 @@ export function formatGuideReport(play: RoundInPlay, check: GuideCheckResult): r
     ],
     'fewest taps': runs(taps.nodes.filter(({ isGoal }) => isGoal).slice(0, 1)),
     'FALSE ALARMS': moveLines(play, judged.filter(isFalseAlarm), ({ mistake }) => mistake?.why ?? ''),
-    'losing moves without an explanation': moveLines(play, missed, ({ from, move }) => game.say(from.state, move)),
+    'losing moves without an explanation': moveLines(play, missed, ({ from, move }) =>
+      game.describeMove(from.state, move),
+    ),
     'losing taps without an explanation': runs(silent),
     'winnable, but only with moves under More': runs(
       taps.nodes.filter((node) => isWinnable(node) && !hopeful.has(node)),
@@ -96,12 +98,12 @@ function moveLines(
 ): readonly string[] {
   const { game } = play;
   const wayTo = ({ origin }: PositionNode): readonly string[] =>
-    origin ? [...wayTo(origin.from), game.say(origin.from.state, origin.move)] : [];
+    origin ? [...wayTo(origin.from), game.describeMove(origin.from.state, origin.move)] : [];
   return [...groupBy(moves, titleOf)].slice(0, 3 * EXAMPLES).flatMap(([title, all]) => {
     const { from, move, to } = all[0] as JudgedMove;
     return [
       `• ${title} (${all.length} times, ${all.filter(({ isAlongSolution }) => isAlongSolution).length} along shortest solutions)`,
-      `  moves: ${[...wayTo(from), game.say(from.state, move)].join(' / ')}`,
+      `  moves: ${[...wayTo(from), game.describeMove(from.state, move)].join(' / ')}`,
       `  facts: ${factLine(play, to.state)}`,
       ...(to.distance === Infinity ? [] : [`  still won by: ${wayToGoal(game, to).join(' / ')}`]),
     ];
@@ -111,5 +113,5 @@ function moveLines(
 function wayToGoal(game: RoundInPlay['game'], { state, next, distance }: PositionNode): readonly string[] {
   const index = next.findIndex((to) => to?.distance === distance - 1);
   const to = next[index];
-  return to ? [game.say(state, game.system.moves(state)[index]), ...wayToGoal(game, to)] : [];
+  return to ? [game.describeMove(state, game.system.moves(state)[index]), ...wayToGoal(game, to)] : [];
 }

@@ -28,7 +28,7 @@ export function formatNearMissReport(
     'CANNOT BE PLAYED': written.slice(made, made + 1),
     'last caption': made === 0 ? [] : [describeLastMove(game, replay)],
     targets: listBoardTargets(state, scenery.hides).map((words) => words + answerTo(words)),
-    'moves from here': game.system.moves(end).map((step) => game.say(end, step)),
+    'moves from here': game.system.moves(end).map((step) => game.describeMove(end, step)),
     'evidence to quote': [...new Set(listQuotableEvidence(game, replay))],
   };
   return Object.entries(sections).flatMap(([title, lines]) =>

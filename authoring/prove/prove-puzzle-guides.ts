@@ -20,7 +20,7 @@ interface Options {
 export interface PuzzleGuideProofs {
   /** One for each round. It's absent if the round has no guide, wasn't checked or failed. */
   readonly proofs: readonly (GuideProof | undefined)[];
-  readonly isSound: boolean;
+  readonly isValid: boolean;
 }
 
 export function provePuzzleGuides(puzzle: Puzzle, options: Options): PuzzleGuideProofs {
@@ -33,7 +33,7 @@ export function provePuzzleGuides(puzzle: Puzzle, options: Options): PuzzleGuide
       console.error(`\n${puzzle.id}, never used in any round: ${JSON.stringify(entry)}`);
     }
   }
-  return { proofs: checks.map((check) => check?.proof), isSound };
+  return { proofs: checks.map((check) => check?.proof), isValid: isSound };
 }
 
 function checkAndPrint({ id }: Puzzle, round: Round, { limit, isVerbose }: Options): GuideCheckResult | undefined {

@@ -103,7 +103,7 @@ function startIssues(located: Located<Round>, game: Game): readonly ContentIssue
   const path = resolveNearMissPath(game, located.value);
   if (path.length === start.length + nearMiss.length) return [];
   const state = lastState(replayAll(game.system, path).replay);
-  const possible = game.system.moves(state).map((step) => game.say(state, step));
+  const possible = game.system.moves(state).map((step) => game.describeMove(state, step));
   const key = path.length < start.length ? `start[${path.length}]` : `nearMiss[${path.length - start.length}]`;
   return [issueAt(located, key, `no move says this here; the moves: ${possible.join('; ')}`)];
 }

@@ -114,5 +114,5 @@ function endsOf(game: Game, isGoal: (state: unknown) => boolean, first: Way, mov
 const possibleIn = (game: Game, state: unknown): string =>
   game.system
     .moves(state)
-    .map((step) => game.say(state, step))
+    .map((step) => game.describeMove(state, step))
     .join('; ');

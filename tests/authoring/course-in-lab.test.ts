@@ -39,7 +39,7 @@ test('the lab can take over at the end of every figure, with the same moves and 
     expect(error, path).toBeNull();
     expect(setUp?.faults.length, path).toBeGreaterThanOrEqual(figure.timed?.faults?.length ?? 0);
     // The link leads to the last event of the diagram, and a clock that ticks after it draws nothing.
-    const left = figure.moves?.slice(run?.past().made.length).filter((move) => !move.endsWith('clock ticks'));
+    const left = figure.moves?.slice(run?.currentPath().made.length).filter((move) => !move.endsWith('clock ticks'));
     expect(left ?? [], path).toEqual([]);
   }
 });
@@ -56,6 +56,6 @@ test('the lab can take over at the end of every puzzle that is played with a pro
     const { replay } = replayAll(game.value.system, truth?.kind === 'possible' ? truth.path : []);
     const { error, run } = opened(buildPuzzleLabLink(system, replayToScript(game.value, replay)));
     expect(error, id).toBeNull();
-    expect(run?.past().made.length, id).toBe(replay.moves.length);
+    expect(run?.currentPath().made.length, id).toBe(replay.moves.length);
   }
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseSiteStylesheet } from '#build/critical-css.ts';
 
 function check(css: string, html: string, expected: string) {
-  expect(parseSiteStylesheet(css).criticalOf(html)).toBe(expected);
+  expect(parseSiteStylesheet(css).extractCritical(html)).toBe(expected);
 }
 
 const page = '<main class="page wide"><p class="read">…</p></main>';

@@ -13,7 +13,7 @@ export interface EngineDevice {
   /** Waits until a download is complete, and returns the path of the file. */
   readonly download: () => Promise<string>;
   /** A screenshot as PNG. */
-  readonly picture: () => Promise<Buffer>;
+  readonly screenshot: () => Promise<Buffer>;
 }
 
 /** Creates a device that stores everything in `folder`, which must not exist yet. */
@@ -32,7 +32,7 @@ export async function createEngineDevice(
     },
     closeBrowser: () => browser.close(),
     download: () => wholeFileIn(folders.downloads),
-    picture: () => browser.picture(),
+    screenshot: () => browser.screenshot(),
   };
 }
 

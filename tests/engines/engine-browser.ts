@@ -12,7 +12,7 @@ export interface EngineBrowser {
   /** Chooses a file from the disk. `element` is an expression that returns the file input. */
   readonly chooseFile: (element: string, path: string) => Promise<void>;
   /** A screenshot as PNG. */
-  readonly picture: () => Promise<Buffer>;
+  readonly screenshot: () => Promise<Buffer>;
   /** Closes the browser normally, and waits until nothing writes to its profile any more. */
   readonly close: () => Promise<void>;
 }

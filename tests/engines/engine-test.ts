@@ -38,8 +38,8 @@ export const test = base.extend<EngineOptions & EngineFixtures>({
         return device;
       });
       if (testInfo.status !== testInfo.expectedStatus) {
-        for (const [index, { picture }] of devices.entries()) {
-          await writeFile(testInfo.outputPath(`device-${index + 1}.png`), await picture());
+        for (const [index, { screenshot }] of devices.entries()) {
+          await writeFile(testInfo.outputPath(`device-${index + 1}.png`), await screenshot());
         }
       }
     } finally {

@@ -71,7 +71,7 @@ async function seeAnswer(screen: ScreenDriver): Promise<void> {
 
 /** Steps through the run to its end. */
 async function playToTheEnd(screen: ScreenDriver): Promise<void> {
-  while (!(await screen.isOff('Next step'))) await screen.tap('button', 'Next step');
+  while (!(await screen.isDisabled('Next step'))) await screen.tap('button', 'Next step');
 }
 
 /** Grades the first card of the review, and waits until the counter shows that the grade is saved. */

@@ -42,7 +42,7 @@ async function start(options: LaunchOptions): Promise<EngineBrowser> {
     tap: async (element) => (await elementOf(element)).click(),
     chooseFile: async (element, path) =>
       ((await elementOf(element)) as ElementHandle<HTMLInputElement>).uploadFile(path),
-    picture: async () => Buffer.from(await page.screenshot()),
+    screenshot: async () => Buffer.from(await page.screenshot()),
     close: () => browser.close(),
   };
 }

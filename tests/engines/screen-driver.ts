@@ -25,7 +25,7 @@ export interface ScreenDriver {
   /** Whether there is an element with this role and name at the moment. */
   readonly has: (role: Role, name: string | RegExp) => Promise<boolean>;
   /** Whether the button is disabled at the moment. */
-  readonly isOff: (name: string) => Promise<boolean>;
+  readonly isDisabled: (name: string) => Promise<boolean>;
   readonly waitFor: (role: Role, name: string | RegExp) => Promise<void>;
   readonly waitForText: (text: string | RegExp) => Promise<void>;
   /** The visible text of the page. */
@@ -66,7 +66,7 @@ export function createScreenDriver(browser: () => EngineBrowser): ScreenDriver {
       if (await evaluate<boolean>(`${found} !== null`)) await browser().tap(tappable(found));
     },
     has,
-    isOff: async (name) => {
+    isDisabled: async (name) => {
       await waitFor('button', name);
       return evaluate(`${first('button', name)}.getAttribute('aria-disabled') === 'true'`);
     },

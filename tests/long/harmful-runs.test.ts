@@ -18,6 +18,6 @@ test.each(sampleUntilRelease(rules, 12))(
     expect(model.error.value).toBeNull();
     const { run } = getRunProgress(model);
     expect(run.violation()).not.toBeNull();
-    expect(run.count()).toBeLessThan(45);
+    expect(run.moveCount()).toBeLessThan(45);
   },
 );

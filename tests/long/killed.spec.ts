@@ -60,7 +60,7 @@ const UNTIL_SHOWN_MS = 10_000;
  */
 async function goOn(activity: KillTestActivity, sitting: Omit<ActivityContext, 'onShown'>): Promise<readonly string[]> {
   const isWhenShown = sitting.random() < 0.5;
-  const ms = isWhenShown ? UNTIL_SHOWN_MS : sitting.random() * activity.longestMs;
+  const ms = isWhenShown ? UNTIL_SHOWN_MS : sitting.random() * activity.maxDurationMs;
   const shown: string[] = [];
   let isTime = (): void => {};
   const onShown = (words: string) => {
@@ -68,12 +68,12 @@ async function goOn(activity: KillTestActivity, sitting: Omit<ActivityContext, '
     if (isWhenShown) isTime();
   };
   await activity.begin?.(sitting.page);
-  if (activity.promise) await watchElementText(sitting.page, activity.promise, onShown);
+  if (activity.savedIndicator) await watchElementText(sitting.page, activity.savedIndicator, onShown);
   await new Promise<void>((resolve, reject) => {
     isTime = resolve;
     setTimeout(resolve, ms);
     // The kill interrupts the activity, but by then the promise is settled, so this rejection has no effect.
-    activity.go({ ...sitting, onShown }).catch(reject);
+    activity.perform({ ...sitting, onShown }).catch(reject);
   });
   return shown;
 }
@@ -120,7 +120,7 @@ for (const seed of seeds) {
         expectAgreement(after);
         expect(writtenTwice(after)).toEqual([]);
         const running = (await runningScript(again).getAttribute('href')) ?? '';
-        const missing = activity.lost({ shown, before, after, running });
+        const missing = activity.describeLoss({ shown, before, after, running });
         if (missing !== '') lost.push(`kill ${kill}, while ${activity.name}: ${missing}`);
         before = after;
       }

@@ -260,7 +260,7 @@ const keys: KeyboardDriver = {
     await orca.press('space');
   },
   // In its browse mode Orca keeps the arrow keys, and goes from one radio button to the next with R.
-  turn: async (radios, from, to) => {
+  selectRadio: async (radios, from, to) => {
     await reach(radios.nth(from));
     for (let at = from; at !== to;) {
       at += Math.sign(to - from);
@@ -275,7 +275,7 @@ const hearReason = (reason: string): Promise<void> => hear(markupToPlainText(rea
 
 const allSaid = (): string =>
   orca
-    .said()
+    .getUtterances()
     .map(({ words }) => words)
     .join(' ');
 
@@ -375,9 +375,9 @@ async function hear(text: string): Promise<void> {
   const words = opening(text);
   expect(words).not.toBe('');
   await expect(() => {
-    const heard = orca.said().flatMap((utterance) => (utterance.isCutOff ? [] : utterance.words));
+    const heard = orca.getUtterances().flatMap((utterance) => (utterance.isCutOff ? [] : utterance.words));
     const times = lettersOf(heard.join('')).split(words).length - 1;
-    expect(times, `how often “${text}” is in ${JSON.stringify(orca.said())}`).toBe(1);
+    expect(times, `how often “${text}” is in ${JSON.stringify(orca.getUtterances())}`).toBe(1);
   }).toPass({ timeout: 60_000, intervals: [100] });
 }
 

@@ -13,7 +13,7 @@ function shortestWay(game: Game, round: ProvenRound): readonly number[] {
   const made = resolveOpeningPath(game, round);
   if (truth.kind === 'possible' && made.every((index, position) => truth.path[position] === index)) return truth.path;
   const init = () => lastState(replayAll(game.system, made).replay);
-  const later = { ...game, system: { ...game.system, init }, searched: { ...game.searched, init } };
+  const later = { ...game, system: { ...game.system, init }, searchSystem: { ...game.searchSystem, init } };
   const { proof } = proveRound(later, { goal, traps: [] }, { limit: MAX_PROOF_STATES });
   if (proof.kind !== 'possible') throw new Error(`${round.id} cannot be solved from its start`);
   return [...made, ...proof.path];

@@ -25,7 +25,7 @@ function openLab(hash: string) {
   const settings = parseLabFragment(hash);
   if (settings === undefined) throw new Error(`${hash} names no protocol`);
   const { error, started } = startLabRun(entries, settings);
-  return { error, movesByHand: started?.run.past().made.length };
+  return { error, movesByHand: started?.run.currentPath().made.length };
 }
 
 /** These two reach other states than in the first release, so the lab must refuse its moves. */

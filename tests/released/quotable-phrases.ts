@@ -33,8 +33,8 @@ export const quotablePhrases: Readonly<Record<ListedPhraseKind, (game: Game, rep
   },
   event: (game, replay) => eventsOf(game, replay as Cluster),
   timer: (game, replay) => timersOf(game, movesAfter(game, replay) as Cluster['moves']),
-  sentence: (game, replay) => movesAfter(game, replay).map((move) => game.say(lastState(replay), move)),
-  move: (game, replay) => movesAfter(game, replay).flatMap((move) => game.namesOf(move)),
+  sentence: (game, replay) => movesAfter(game, replay).map((move) => game.describeMove(lastState(replay), move)),
+  move: (game, replay) => movesAfter(game, replay).flatMap((move) => game.listMoveNames(move)),
   mark: (game, replay) => game.board(lastState(replay)).nodes.flatMap(listMarkablePhrases),
   evidence: (game, replay) => {
     const board = game.board(lastState(replay));

@@ -19,7 +19,7 @@ function check(what: string, weights: readonly FileSize[], limitBytes: number): 
 }
 
 test('the first route starts with at most 32 KB of JavaScript', () => {
-  check('the first route', site.startOf('index.html'), 32 * kilobyte);
+  check('the first route', site.listStartupScripts('index.html'), 32 * kilobyte);
 });
 
 test('the script that runs before the first paint has at most 1.6 KB', () => {
@@ -27,7 +27,7 @@ test('the script that runs before the first paint has at most 1.6 KB', () => {
 });
 
 test('the review route loads at most 58 KB for its first card, including the store', () => {
-  const start = site.startOf('review/index.html');
+  const start = site.listStartupScripts('review/index.html');
   expect(start.some(({ file }) => site.read(file).includes('indexedDB'))).toBe(true);
   check('the review route', start, 58 * kilobyte);
 });
@@ -74,7 +74,7 @@ test('only the pages that show recorded runs, deeper sections, design models or 
 
 test('no page loads zod at the start, because only importing a backup needs it', () => {
   const withZod = new Set(
-    site.pages.flatMap((page) => site.startOf(page).filter(({ file }) => site.read(file).includes('_zod'))),
+    site.pages.flatMap((page) => site.listStartupScripts(page).filter(({ file }) => site.read(file).includes('_zod'))),
   );
   expect([...withZod].map(({ file }) => file)).toEqual([]);
 });
@@ -94,7 +94,7 @@ test('the only web font is fetched with the first formula, and no page waits for
 test('only the design pages start with the code of the design models, and no model’s code is shipped twice', () => {
   const isOfDesign = ({ file }: FileSize) => /design-(engine|patterns|databases)-/.test(file);
   const others = site.pages.filter((page) => !page.startsWith('design/'));
-  expect(others.filter((page) => site.startOf(page).some(isOfDesign))).toEqual([]);
+  expect(others.filter((page) => site.listStartupScripts(page).some(isOfDesign))).toEqual([]);
   const patterns = site.chunks.find(({ file }) => file.includes('design-patterns-'))?.file ?? '';
   expect(site.importsOf(patterns).static.join()).toContain('assets/protocols-');
   const worker = site.chunks.find(({ file }) => file.includes('design-search-'))?.file ?? '';

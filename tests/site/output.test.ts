@@ -60,7 +60,7 @@ test('the app can load every chunk, so the code that prerenders pages is not dep
       );
     [...needed, ...dynamic, ...workers].forEach(visit);
   };
-  site.startOf('shell.html').forEach(({ file }) => visit(file));
+  site.listStartupScripts('shell.html').forEach(({ file }) => visit(file));
   expect(site.chunks.map(({ file }) => file).filter((file) => !reached.has(file))).toEqual([]);
 });
 

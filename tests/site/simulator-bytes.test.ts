@@ -84,7 +84,7 @@ test('only the lab, the puzzles and the design models load code of the simulator
   const isOfSimulator = ({ file }: { readonly file: string }) => /\/(simulator|protocols|protocol-search)-/.test(file);
   expect(site.chunks.some(isOfSimulator)).toBe(true);
   const isPlayed = (page: string) => /^(puzzles\/.+|design\/.+|lab)\/index\.html$/.test(page);
-  expect(site.pages.filter((page) => !isPlayed(page) && site.startOf(page).some(isOfSimulator))).toEqual([]);
+  expect(site.pages.filter((page) => !isPlayed(page) && site.listStartupScripts(page).some(isOfSimulator))).toEqual([]);
 });
 
 test('the drills hold the runs of the design models, and load none of the models', () => {

@@ -16,7 +16,7 @@ export interface FakeSearch<Question = ProtocolSearchRequest, Outcome = SearchOu
   readonly progress: SearchOptions['onProgress'];
   readonly end: (outcome: Outcome) => void;
   /** Makes the search fail, as it does if its code cannot be loaded. */
-  readonly breakOff: (error: Error) => void;
+  readonly fail: (error: Error) => void;
 }
 
 type Stopped = Extract<SearchOutcome, { kind: 'stopped' }>;
@@ -35,7 +35,7 @@ export function fakeSearches(): SearchService & {
     (question: Question, { onProgress, signal }: SearchOptions) =>
       new Promise<Outcome | Stopped>((resolve, reject) => {
         signal.addEventListener('abort', () => resolve({ kind: 'stopped' }), { once: true });
-        list.push({ question, signal, progress: onProgress, end: resolve, breakOff: reject });
+        list.push({ question, signal, progress: onProgress, end: resolve, fail: reject });
       });
   return { asked, proofs, paths, run: heldIn(asked), prove: heldIn(proofs), findPath: heldIn(paths) };
 }

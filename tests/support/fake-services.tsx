@@ -28,15 +28,15 @@ export interface FakeServices extends Services {
   readonly searches: ReturnType<typeof fakeSearches>;
   readonly snapshots: ReturnType<typeof fakeSnapshots>;
   /** Lets time pass. */
-  readonly pass: (time: { readonly days?: number; readonly ms?: number }) => void;
+  readonly advanceTime: (time: { readonly days?: number; readonly ms?: number }) => void;
   /** Makes every access to storage fail in this way, until it is called with `null`. */
   readonly breakStorage: (error: StorageError | null) => void;
   /** The services after a reload of the page. Whatever was only in the memory of the page is lost. */
   readonly reloaded: () => FakeServices;
   /** The paths that the app has navigated to, in order. */
-  readonly visited: readonly string[];
+  readonly visitedPaths: readonly string[];
   /** How many screens are holding back an update of the app at the moment. */
-  readonly holds: () => number;
+  readonly countUpdateHolds: () => number;
   readonly savedFiles: readonly { readonly name: string; readonly text: string }[];
 }
 
@@ -102,15 +102,15 @@ export function fakeServices(content: ContentService = fixtureContent()): FakeSe
         return () => void held--;
       },
     },
-    pass: ({ days = 0, ms = 0 }) => {
+    advanceTime: ({ days = 0, ms = 0 }) => {
       now = { ...now, at: now.at + days * DAY_MS + ms };
     },
     breakStorage: (next) => {
       error = next;
     },
     reloaded: () => ({ ...services, journal: openJournal() }),
-    visited,
-    holds: () => held,
+    visitedPaths: visited,
+    countUpdateHolds: () => held,
     savedFiles,
   };
   return services;

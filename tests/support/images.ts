@@ -36,7 +36,7 @@ export function createMemoryImageStore(): ImageStore {
   return {
     get: async (id) => ok(stored.get(id)),
     sizes: async () => ok(new Map(Array.from(stored, ([id, { bytes }]) => [id, bytes.length]))),
-    checkRoom: async () => ok(undefined),
+    checkCapacity: async () => ok(undefined),
     add: async (images) => {
       const added = new Map<string, CardImage>();
       for await (const image of images) if (!stored.has(image.id)) added.set(image.id, image);

@@ -9,7 +9,7 @@ export interface BenchContext {
   readonly root: string;
   /** A temporary folder, which is deleted at the end. */
   readonly folder: string;
-  readonly patience: BenchEffort;
+  readonly effort: BenchEffort;
   /** The commits to take turns with. If this is absent, each part uses the commit that its goals name. */
   readonly against?: readonly string[] | undefined;
 }

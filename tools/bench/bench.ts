@@ -54,7 +54,7 @@ export async function main(root: string): Promise<number> {
   else console.log('A time is a median. A ratio is the median of the turns, with the range of their middle half.');
   console.log(`\n${formatBenchResult({ what: 'what', measured: 'measured', budget: 'budget' })}`);
 
-  const failed = await runBenchmarks(chosen, { root, folder, patience, against }, console.log);
+  const failed = await runBenchmarks(chosen, { root, folder, effort: patience, against }, console.log);
   await removeProfiles(folder);
   console.log(`\n${chosen.length - failed.length} of ${chosen.length} parts ran, load ${minuteLoad()}`);
   if (failed.length === 0) return 0;

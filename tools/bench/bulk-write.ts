@@ -13,13 +13,13 @@ const BARE = 'bare writing';
 
 /** `work` fills the empty database `quorum`, and resolves with the processor time of the part that counts. */
 export async function measureBulkWrite(
-  { folder, patience }: BenchContext,
+  { folder, effort }: BenchContext,
   site: string,
   what: string,
   work: (page: Page, url: string) => Promise<number>,
 ): Promise<readonly BenchResult[]> {
   const turns = await withServedFolder(site, (url) =>
-    repeatSequentially(patience.runs, async () => {
+    repeatSequentially(effort.runs, async () => {
       // A private window would keep the databases in memory, and a service worker would download files meanwhile.
       const options = { ...(await getBenchLaunchOptions()), ...phonePageOptions, serviceWorkers: 'block' } as const;
       const context = await chromium.launchPersistentContext(mkdtempSync(join(folder, 'bulk-')), options);

@@ -13,12 +13,12 @@ export function benchBytes(): readonly BenchResult[] {
     budget,
   });
   return [
-    row('JS on the first route', site.startOf('index.html'), '≤ 32 KB'),
-    row('JS on the review route', site.startOf('review/index.html'), '≤ 58 KB'),
+    row('JS on the first route', site.listStartupScripts('index.html'), '≤ 32 KB'),
+    row('JS on the review route', site.listStartupScripts('review/index.html'), '≤ 58 KB'),
     row(`heaviest chunk, ${heaviest?.file.replace(/^assets\//, '') ?? 'none'}`, heaviest ? [heaviest] : [], '≤ 58 KB'),
     row(
       'boot.js',
-      site.startOf('index.html').filter(({ file }) => file === 'boot.js'),
+      site.listStartupScripts('index.html').filter(({ file }) => file === 'boot.js'),
       '≤ 1.6 KB',
     ),
     row('sw.js', [site.serviceWorker], '≤ 20 KB'),

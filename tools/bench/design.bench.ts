@@ -15,7 +15,7 @@ import { CPU_SLOWDOWN_FACTOR } from './throttle.ts';
 const RANDOM_SET_UPS_PER_RUN = 4;
 
 /** Runs the built app's own worker on the defaults, on random set-ups and on the largest set-up of every model. */
-export function benchDesign({ patience: { runs, scale } }: BenchContext): AsyncIterable<BenchResult> {
+export function benchDesign({ effort: { runs, scale } }: BenchContext): AsyncIterable<BenchResult> {
   const file = measureSiteBytes(distFolder).files.find((each) => /^assets\/design-search-.*\.js$/.test(each));
   return measureInChromium(distFolder, async function* (browser, url) {
     const page = await browser.newPage({ serviceWorkers: 'block' });

@@ -13,7 +13,7 @@ import { CPU_SLOWDOWN_FACTOR } from './throttle.ts';
 import { OWN_CARD_COUNT, createYearLearnerBackup } from './year-learner.ts';
 
 export function benchImport(bench: BenchContext): AsyncIterable<BenchResult> {
-  const cards = OWN_CARD_COUNT * bench.patience.scale;
+  const cards = OWN_CARD_COUNT * bench.effort.scale;
   return importRows(
     bench,
     `a sheet of ${formatRoundedNumber(cards)} cards`,
@@ -25,7 +25,7 @@ export function benchImport(bench: BenchContext): AsyncIterable<BenchResult> {
 /** The cards are due over a year, and a tenth of them are overdue. */
 export function benchPackages(bench: BenchContext): AsyncIterable<BenchResult> {
   const today = Math.floor(Date.now() / DAY_MS) - ANKI_CREATION_DAY;
-  const notes = Array.from({ length: OWN_CARD_COUNT * bench.patience.scale }, (_, index) => ({
+  const notes = Array.from({ length: OWN_CARD_COUNT * bench.effort.scale }, (_, index) => ({
     fields: [
       `What is <b>service ${index}</b> for, and who gets paged when it fails?`,
       'It keeps a part of the state. '.repeat(5),

@@ -21,8 +21,8 @@ interface Graded {
 /** Measures the time from a tap on Good to the next card, many times, with a slowed-down processor. */
 export async function* benchGrading(bench: BenchContext): AsyncIterable<BenchResult> {
   const backup = await createReturningLearnerBackup(bench.root);
-  const turns = Math.min(bench.patience.loads, MOST_TURNS);
-  const count = Math.ceil(bench.patience.grades / turns);
+  const turns = Math.min(bench.effort.loads, MOST_TURNS);
+  const count = Math.ceil(bench.effort.grades / turns);
   const browser = await chromium.launch(await getBenchLaunchOptions());
   try {
     const series = await measureInTurns(prepareBenchSites(bench), turns, ({ root }) =>

@@ -18,7 +18,7 @@ import type { BenchContext } from './bench-run.ts';
 import type { BenchResult } from './measure.ts';
 
 /** Lets each simulated learner study for 90 days with the default settings, once with Quorum and once with SM-2. */
-export async function* benchLearners({ patience: { scale } }: BenchContext): AsyncIterable<BenchResult> {
+export async function* benchLearners({ effort: { scale } }: BenchContext): AsyncIterable<BenchResult> {
   for (const name of simulatedLearnerNames.slice(0, Math.ceil(scale * simulatedLearnerNames.length))) {
     const one = createSimulatedLearner(name, 1);
     const same = createSimulatedLearner(name, 1);

@@ -13,7 +13,7 @@ export const benchOwnCards = (bench: BenchContext): AsyncIterable<BenchResult> =
     await page.goto(`${url}cards/?all`);
     await page.getByRole('button', { name: 'Select', exact: true }).waitFor();
     await throttleCpu(page);
-    const text = bench.patience.scale < 1 ? 'qu' : 'question 12 topic3';
+    const text = bench.effort.scale < 1 ? 'qu' : 'question 12 topic3';
     yield buildTapRow(
       'a key in Cards after a year',
       await page.evaluate((typed) => stopwatch.timedKeys(typed), text),

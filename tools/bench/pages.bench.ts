@@ -26,7 +26,7 @@ const otherPages = {
 };
 
 export async function* benchPages(bench: BenchContext): AsyncIterable<BenchResult> {
-  const { loads, scale } = bench.patience;
+  const { loads, scale } = bench.effort;
   const folders = [
     ...prepareBenchSites(bench),
     { name: BARE, root: await buildBenchPage(bench.root, bench.folder, 'floor') },

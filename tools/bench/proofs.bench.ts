@@ -19,7 +19,7 @@ interface Proven {
 }
 
 /** Measures the longest proofs that a learner's device has to make, on the screen of the puzzle. */
-export async function* benchProofs({ root, patience: { runs, scale } }: BenchContext): AsyncIterable<BenchResult> {
+export async function* benchProofs({ root, effort: { runs, scale } }: BenchContext): AsyncIterable<BenchResult> {
   const claims = (await claimsOf(root)).toSorted((one, other) => other.round.truth.states - one.round.truth.states);
   const mostStates = scale * (claims[0]?.round.truth.states ?? 0);
   const longest = claims.filter(({ round }) => round.truth.states <= mostStates).slice(0, runs);

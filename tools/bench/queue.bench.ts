@@ -16,7 +16,7 @@ const TODAY = 20_500;
 /**
  * Measures how long it takes to order 100,000 due cards: on a usual day, after a pause, and if all of them are asked.
  */
-export function* benchQueue({ patience: { runs, scale } }: BenchContext): Iterable<BenchResult> {
+export function* benchQueue({ effort: { runs, scale } }: BenchContext): Iterable<BenchResult> {
   const cards = CARDS * scale;
   const usual = requestOf(cards);
   const row = (when: string, request: QueueRequest): BenchResult => ({

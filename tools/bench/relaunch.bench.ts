@@ -25,7 +25,7 @@ const BARE = 'a bare page';
 const goals = { [LAST_RELEASE]: 1 };
 
 export async function* benchRelaunch(bench: BenchContext): AsyncIterable<BenchResult> {
-  const { loads } = bench.patience;
+  const { loads } = bench.effort;
   const sites = [...prepareBenchSites(bench), { name: BARE, root: join(bench.root, 'tools/bench/bare') }];
   const devices = await installAll(join(bench.folder, 'usual'), sites, await createReturningLearnerBackup(bench.root));
   // The first start does not count, because the browser compiles the scripts then and keeps the result.
@@ -40,7 +40,7 @@ export async function* benchRelaunch(bench: BenchContext): AsyncIterable<BenchRe
 }
 
 export async function* benchLongLog(bench: BenchContext): AsyncIterable<BenchResult> {
-  const turns = Math.min(bench.patience.loads, 5);
+  const turns = Math.min(bench.effort.loads, 5);
   const devices = await installAll(
     join(bench.folder, 'year'),
     prepareBenchSites(bench),

@@ -60,7 +60,7 @@ function replayMs(reviews: number): number {
   return Math.min(...times);
 }
 
-export function benchReplay({ patience: { scale } }: BenchContext): readonly BenchResult[] {
+export function benchReplay({ effort: { scale } }: BenchContext): readonly BenchResult[] {
   const reviews = 100_000 * scale;
   const what = `replay of ${formatRoundedNumber(reviews)} reviews, in Node`;
   return [{ what, measured: formatBenchMs(replayMs(reviews)), budget: '' }];

@@ -33,7 +33,7 @@ const exported = (text: CardText): string =>
   exportCards(
     listCardVariants(text).map((part) => ({ id: ownCardId('key', part), text, concept: '', module: '' })),
     new Map(),
-  ).textWith(new Map());
+  ).buildText(new Map());
 
 const shapes: readonly (readonly [what: string, characters: number, work: (length: number) => unknown])[] = [
   ['reading HTML with List<T>', FILE_CHARACTERS, html('List<T> ')],
@@ -60,7 +60,7 @@ const shapes: readonly (readonly [what: string, characters: number, work: (lengt
   ['exporting a text with 999 gaps', MAX_CARD_CHARACTERS, (length) => exported(textOf(gaps(999, length), ''))],
 ];
 
-export async function* benchShapes({ patience: { scale } }: BenchContext): AsyncIterable<BenchResult> {
+export async function* benchShapes({ effort: { scale } }: BenchContext): AsyncIterable<BenchResult> {
   for (const [what, characters, work] of shapes) {
     const large = Math.round(characters * scale);
     // The first run also compiles the code.

@@ -31,7 +31,7 @@ const filesOfExports = {
 };
 
 export async function* compareSimulators(bench: BenchContext): AsyncIterable<BenchResult> {
-  const { loads, scale } = bench.patience;
+  const { loads, scale } = bench.effort;
   const versions = await Promise.all(
     prepareBenchVersions(bench, '6194620').map(async (version, index) => ({
       name: version.name,

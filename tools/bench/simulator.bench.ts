@@ -19,7 +19,7 @@ const rate = (what: string, value: number, unit: string, budget = ''): BenchResu
 
 /** Measures how many events and states the simulator handles each second. Each figure is the median of several runs. */
 export async function* benchSimulator(bench: BenchContext): AsyncIterable<BenchResult> {
-  const { patience } = bench;
+  const { effort } = bench;
   const link = { latency: [1, 5], loss: 0.01, duplication: 0.01 } as const;
   const counter = toyConfig(4, {
     requests: [[], ...Array.from({ length: 4 }, () => Array.from({ length: 100 }, () => 1))],
@@ -28,21 +28,21 @@ export async function* benchSimulator(bench: BenchContext): AsyncIterable<BenchR
   const raft = raftEntry.example();
   const messages = systemOf(raftConfig({ servers: 3 }, { fires: 2 }, ['x']), ({ network }) => network.length <= 5);
   const faulty = systemOf(toyConfig(3, { budget: { ...noFaults, crashes: 1, drops: 1, fires: 3 } }));
-  const states = 100_000 * patience.scale;
-  const counterEvents = eventsASecond(counter, { link, thinkTime: [1, 5] }, patience);
+  const states = 100_000 * effort.scale;
+  const counterEvents = eventsASecond(counter, { link, thinkTime: [1, 5] }, effort);
   yield rate('timed run of a counter with four clients, with history', counterEvents, 'events');
-  yield rate('timed run of Raft', eventsASecond(raft.config, raft.timed, patience), 'events', '≥ 500,000 events/s');
+  yield rate('timed run of Raft', eventsASecond(raft.config, raft.timed, effort), 'events', '≥ 500,000 events/s');
   const searched = <State, Step>(what: string, system: System<State, Step>, limit: number, budget?: string) =>
     rate(
       `search, ${what}, up to ${formatRoundedNumber(limit)} states`,
-      edgesASecond(system, limit, patience),
+      edgesASecond(system, limit, effort),
       'edges',
       budget,
     );
   yield searched('Raft at message level', messages, states, '≥ 150,000 edges/s');
   yield searched('counter with faults', faulty, states);
   yield searched('two-phase commit with 7 managers', createTwoPhaseSpec(7), 3 * states);
-  yield twoPhaseOfEight(patience);
+  yield twoPhaseOfEight(effort);
   yield* compareSimulators(bench);
 }
 

@@ -31,7 +31,7 @@ export async function* benchSize(bench: BenchContext): AsyncIterable<BenchResult
       await submitSyncAccess(year.page, (await github.newStorage()).access);
       await syncStatusRegion(year.page).filter({ hasText: 'Synced' }).waitFor();
       for (const { page } of [year, beginner]) await weeklyCopyMade(page, url);
-      const all = await measureInTurns([year, beginner], bench.patience.loads, ({ page }) => timePages(page, url));
+      const all = await measureInTurns([year, beginner], bench.effort.loads, ({ page }) => timePages(page, url));
       for (const [key, name] of Object.entries(pages) as [keyof Times, string][]) {
         const goals = key === 'card' ? { [BEGINNER]: 1.2 } : {};
         yield* buildComparisonRows(`after a year, with sync, 4× CPU: ${name}`, all, (times) => times[key], goals);

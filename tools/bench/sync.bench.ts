@@ -42,7 +42,7 @@ export async function* benchSync(bench: BenchContext): AsyncIterable<BenchResult
       const page = await browser.newPage();
       await page.goto(url);
       const grades = history.filter(({ kind }) => kind === 'cardGraded').map(bodyOf);
-      yield* measureDays(page, github, pairing, grades, bench.patience.scale === 1 ? 6 : 1);
+      yield* measureDays(page, github, pairing, grades, bench.effort.scale === 1 ? 6 : 1);
     });
   } finally {
     await github.stop();

@@ -33,9 +33,9 @@ const rows = [
 export async function benchBoard(bench: BenchContext): Promise<readonly BenchResult[]> {
   const browser = await chromium.launch(await getBenchLaunchOptions());
   try {
-    const turns = Math.min(bench.patience.loads, MOST_TURNS);
+    const turns = Math.min(bench.effort.loads, MOST_TURNS);
     const series = await measureInTurns(prepareBenchSites(bench), turns, ({ root }) => timeTaps(browser, root));
-    const moves = await measureInTurns(prepareBenchSites(bench), bench.patience.loads, ({ root }) =>
+    const moves = await measureInTurns(prepareBenchSites(bench), bench.effort.loads, ({ root }) =>
       timeMoves(browser, root),
     );
     return [

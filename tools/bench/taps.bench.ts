@@ -18,7 +18,7 @@ const sections = ['5.2/what-counts-as-committed', '5.1/why-the-last-tenth-is-slo
 const STEPS_OF_SECTION = 4;
 
 export async function* benchTaps(bench: BenchContext): AsyncIterable<BenchResult> {
-  const { scale } = bench.patience;
+  const { scale } = bench.effort;
   const backup = await createReturningLearnerBackup(bench.root);
   yield* measureInChromium(distFolder, async function* (browser, url) {
     yield* compareVersions(bench, browser);
@@ -55,7 +55,7 @@ async function* compareVersions(bench: BenchContext, browser: Browser): AsyncIte
   // An early release lacks these sections or has them as texts, so it gets no ratio.
   const sites = prepareBenchSites(bench).filter(({ root }) => sections.every((section) => isInSteps(root, section)));
   if (sites[0]?.name !== THIS_VERSION_NAME) throw new Error(`The bench needs ${sections.join(' and ')} in steps.`);
-  const { loads } = bench.patience;
+  const { loads } = bench.effort;
   const steps = await measureInTurns(sites, loads, ({ root }) =>
     withServedFolder(root, (url) => timeSteps(browser, url)),
   );

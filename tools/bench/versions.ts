@@ -35,7 +35,7 @@ export interface BenchSite {
  */
 export function prepareBenchSites(bench: BenchContext, usual: string = LAST_RELEASE): readonly BenchSite[] {
   const root = join(bench.root, 'dist');
-  const copies = bench.patience.loads > 1 ? [{ name: 'its unchanged copy', root }] : [];
+  const copies = bench.effort.loads > 1 ? [{ name: 'its unchanged copy', root }] : [];
   const [, ...commits] = prepareBenchVersions(bench, usual);
   return [
     { name: THIS_VERSION_NAME, root },

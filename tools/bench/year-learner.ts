@@ -19,7 +19,7 @@ const STARTED_SHARE = 0.05;
 const REVIEWS_PER_DAY = 22;
 
 /** Resolves with the learner's backup. */
-export async function createYearLearnerBackup({ root, patience: { scale } }: BenchContext): Promise<string> {
+export async function createYearLearnerBackup({ root, effort: { scale } }: BenchContext): Promise<string> {
   const { cards } = await loadContentFromDisk(root).visit().content.deck();
   return withOwnCards(
     withReviews(await createReturningLearnerBackup(root), Math.ceil(365 * scale), cards),

@@ -48,19 +48,19 @@ const attack =
 /** A puzzle, with everything that can be opened on it. */
 export const boardScenes: readonly ScreenshotScene[] = [
   // One sentence on the board is all the practice that there is, but the name of this scene is released.
-  { name: 'puzzle-practice', path: puzzle, act: startRound, shows: 'Tap an action to start.' },
-  { name: 'puzzle-on-stage', path: 'puzzles/committed-and-gone/', act: startRound, shows: 'Impossible' },
+  { name: 'puzzle-practice', path: puzzle, act: startRound, readyText: 'Tap an action to start.' },
+  { name: 'puzzle-on-stage', path: 'puzzles/committed-and-gone/', act: startRound, readyText: 'Impossible' },
   {
     name: 'puzzle-guess',
     path: puzzle,
     act: async (page) => {
       await page.getByRole('button', { name: /^Guess first/ }).click();
     },
-    shows: 'You’ll find out at the end of the round.',
+    readyText: 'You’ll find out at the end of the round.',
   },
-  { name: 'puzzle-start', path: puzzle, shows: 'Guess first' },
-  { name: 'puzzle-situation-first', path: 'puzzles/where-to-lead/', shows: 'Guess first' },
-  { name: 'puzzle', path: puzzle, act: ask, shows: 'The customer pays 20.' },
+  { name: 'puzzle-start', path: puzzle, readyText: 'Guess first' },
+  { name: 'puzzle-situation-first', path: 'puzzles/where-to-lead/', readyText: 'Guess first' },
+  { name: 'puzzle', path: puzzle, act: ask, readyText: 'The customer pays 20.' },
   {
     name: 'puzzle-mistake',
     path: puzzle,
@@ -68,9 +68,9 @@ export const boardScenes: readonly ScreenshotScene[] = [
       await ask(page);
       await tapMessage(page, 'Drop');
     },
-    shows: 'Try another way',
+    readyText: 'Try another way',
   },
-  { name: 'puzzle-solved', path: puzzle, act: solve, shows: /^You took 3 moves/ },
+  { name: 'puzzle-solved', path: puzzle, act: solve, readyText: /^You took 3 moves/ },
   {
     name: 'puzzle-proof',
     path: puzzle,
@@ -78,42 +78,42 @@ export const boardScenes: readonly ScreenshotScene[] = [
       await solve(page);
       await page.getByText('Replay and proof').click();
     },
-    shows: 'Prove it on this device',
+    readyText: 'Prove it on this device',
   },
-  { name: 'puzzle-story', path: puzzle, act: pressing('Story'), shows: /^Round limits/ },
-  { name: 'puzzle-hints', path: puzzle, act: onBoard('Hint'), shows: 'Can I still get there?' },
+  { name: 'puzzle-story', path: puzzle, act: pressing('Story'), readyText: /^Round limits/ },
+  { name: 'puzzle-hints', path: puzzle, act: onBoard('Hint'), readyText: 'Can I still get there?' },
   {
     name: 'puzzle-impossible',
     path: claimed,
     act: onBoard('Impossible'),
-    shows: 'This example attempt gets stuck here.',
+    readyText: 'This example attempt gets stuck here.',
   },
   {
     name: 'puzzle-wrong-tap',
     path: claimed,
     act: onBoard('Impossible', 'Timing out starts a server’s next term'),
-    shows: 'Back to the board',
+    readyText: 'Back to the board',
   },
   {
     name: 'puzzle-near-miss',
     path: claimed,
     act: onBoard('Impossible', 'A voter sticks with its first choice'),
-    shows: /diagram shows the example attempt/,
+    readyText: /diagram shows the example attempt/,
   },
-  { name: 'puzzle-repair', path: repaired, act: openRepair, shows: '0 of 5 spent' },
+  { name: 'puzzle-repair', path: repaired, act: openRepair, readyText: '0 of 5 spent' },
   {
     name: 'puzzle-repair-chosen',
     path: 'puzzles/where-to-lead/',
     act: openRepair,
-    shows: 'Choose a fix',
+    readyText: 'Choose a fix',
   },
   {
     name: 'puzzle-repair-broken',
     path: repaired,
     act: attack(/30 days/),
-    shows: 'Move 4 of 4:',
+    readyText: 'Move 4 of 4:',
   },
-  { name: 'puzzle-repair-holds', path: repaired, act: attack(/order number/, /^Reject/), shows: 'What it costs' },
+  { name: 'puzzle-repair-holds', path: repaired, act: attack(/order number/, /^Reject/), readyText: 'What it costs' },
   {
     name: 'puzzle-moves',
     path: puzzle,
@@ -121,6 +121,6 @@ export const boardScenes: readonly ScreenshotScene[] = [
       await ask(page);
       await page.getByRole('button', { name: 'More', exact: true }).click();
     },
-    shows: 'Copy a link to this position',
+    readyText: 'Copy a link to this position',
   },
 ];

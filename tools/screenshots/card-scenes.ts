@@ -71,13 +71,13 @@ async function importLocks(page: Page): Promise<void> {
 }
 
 export const cardScenes: readonly ScreenshotScene[] = [
-  { name: 'cards-import', path: 'cards/import/', study: noExtraStudy, shows: 'Choose a file' },
+  { name: 'cards-import', path: 'cards/import/', study: noExtraStudy, readyText: 'Choose a file' },
   {
     name: 'cards-import-preview',
     path: 'cards/import/',
     study: noExtraStudy,
     act: pasteSheet,
-    shows: 'Import 3 cards',
+    readyText: 'Import 3 cards',
   },
   {
     name: 'cards-import-package',
@@ -94,7 +94,7 @@ export const cardScenes: readonly ScreenshotScene[] = [
       const [chooser] = await Promise.all([page.waitForEvent('filechooser'), clickButton(page, 'Choose a file')]);
       await chooser.setFiles({ name: 'on-call.apkg', mimeType: 'application/zip', buffer });
     },
-    shows: 'Is it yours?',
+    readyText: 'Is it yours?',
   },
   {
     name: 'cards-import-markdown',
@@ -107,7 +107,7 @@ export const cardScenes: readonly ScreenshotScene[] = [
       const [chooser] = await Promise.all([page.waitForEvent('filechooser'), clickButton(page, 'Choose a file')]);
       await chooser.setFiles({ name: 'locks.md', mimeType: 'text/markdown', buffer });
     },
-    shows: 'Card style',
+    readyText: 'Card style',
   },
   {
     name: 'cards-import-columns',
@@ -117,7 +117,7 @@ export const cardScenes: readonly ScreenshotScene[] = [
       await pasteSheet(page);
       await page.getByText('Choose columns').click();
     },
-    shows: 'Below the answer',
+    readyText: 'Below the answer',
   },
   {
     name: 'cards-import-again',
@@ -127,14 +127,14 @@ export const cardScenes: readonly ScreenshotScene[] = [
       await pasteSheet(page);
       await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
     },
-    shows: 'Keep mine',
+    readyText: 'Keep mine',
   },
   {
     name: 'cards-imported-deck',
     path: 'cards/import/',
     study: noExtraStudy,
     act: importLocks,
-    shows: 'Update from a file',
+    readyText: 'Update from a file',
   },
   {
     name: 'cards-import-pairs',
@@ -146,14 +146,14 @@ export const cardScenes: readonly ScreenshotScene[] = [
       await page.getByText('Choose the newer version').waitFor();
       await chooseLocks(page, 'lock');
     },
-    shows: 'This is the same card',
+    readyText: 'This is the same card',
   },
-  { name: 'cards-decks', path: 'cards/', study: wroteCards, shows: 'Cards you wrote' },
+  { name: 'cards-decks', path: 'cards/', study: wroteCards, readyText: 'Cards you wrote' },
   {
     name: 'cards-deck',
     path: 'cards/?deck=concept:partial-failure',
     study: noExtraStudy,
-    shows: 'See the concept card',
+    readyText: 'See the concept card',
   },
   {
     name: 'cards-deck-options',
@@ -164,9 +164,9 @@ export const cardScenes: readonly ScreenshotScene[] = [
       await page.getByText('Update from a file').waitFor();
       await clickButton(page, 'Deck options');
     },
-    shows: 'Remove deck',
+    readyText: 'Remove deck',
   },
-  { name: 'cards', path: 'cards/?all', study: wroteCards, shows: 'Show 100 more' },
+  { name: 'cards', path: 'cards/?all', study: wroteCards, readyText: 'Show 100 more' },
   {
     name: 'cards-filters',
     path: 'cards/?from=core',
@@ -176,16 +176,16 @@ export const cardScenes: readonly ScreenshotScene[] = [
         .locator('main details')
         .first()
         .evaluate((fold) => fold.setAttribute('open', '')),
-    shows: 'Your own cards',
+    readyText: 'Your own cards',
   },
   {
     name: 'cards-figure',
     path: 'cards/cram/?q=fencing+token+first+read',
     study: noExtraStudy,
     act: (page) => clickButton(page, 'Show answer'),
-    shows: 'has seen 34',
+    readyText: 'has seen 34',
   },
-  { name: 'cards-selecting', path: 'cards/?module=5.1', study: noExtraStudy, act: selectAll, shows: 'Actions' },
+  { name: 'cards-selecting', path: 'cards/?module=5.1', study: noExtraStudy, act: selectAll, readyText: 'Actions' },
   {
     name: 'cards-actions',
     path: 'cards/?all',
@@ -194,9 +194,9 @@ export const cardScenes: readonly ScreenshotScene[] = [
       await selectAll(page);
       await clickButton(page, 'Actions');
     },
-    shows: /^Suspend \(/,
+    readyText: /^Suspend \(/,
   },
-  { name: 'cards-own', path: 'cards/?card=own.card1.1', study: wroteCards, shows: 'Tags: on-call' },
+  { name: 'cards-own', path: 'cards/?card=own.card1.1', study: wroteCards, readyText: 'Tags: on-call' },
   {
     name: 'cards-details',
     path: 'cards/?show=started',
@@ -205,7 +205,7 @@ export const cardScenes: readonly ScreenshotScene[] = [
       await page.getByRole('list', { name: 'Cards' }).getByRole('button').first().click();
       await page.getByText('History', { exact: true }).click();
     },
-    shows: 'Memory lasts',
+    readyText: 'Memory lasts',
   },
   {
     name: 'cards-new',
@@ -215,7 +215,7 @@ export const cardScenes: readonly ScreenshotScene[] = [
       await clickButton(page, 'New card');
       await page.getByLabel('Question', { exact: true }).fill('Our gateway waits {{c1::2 seconds}} for `payments`.');
     },
-    shows: 'Note (optional)',
+    readyText: 'Note (optional)',
   },
   {
     name: 'cards-formatted',
@@ -228,7 +228,7 @@ export const cardScenes: readonly ScreenshotScene[] = [
       await page.getByLabel('Use Markdown').check();
       await page.locator('[data-formula]:has(math)').scrollIntoViewIfNeeded();
     },
-    shows: 'Add image',
+    readyText: 'Add image',
   },
   {
     name: 'cards-report',
@@ -238,13 +238,13 @@ export const cardScenes: readonly ScreenshotScene[] = [
       await clickButton(page, 'Show answer');
       await clickButton(page, 'Report');
     },
-    shows: 'What’s wrong?',
+    readyText: 'What’s wrong?',
   },
   {
     name: 'cards-cram',
     path: 'cards/cram/?module=5.1',
     study: noExtraStudy,
     act: (page) => clickButton(page, 'Show answer'),
-    shows: 'Got it',
+    readyText: 'Got it',
   },
 ];

@@ -21,9 +21,9 @@ const atEnd =
 
 /** The models, a set-up with its answers, and a finding on the timeline. */
 export const designScenes: readonly ScreenshotScene[] = [
-  { name: 'design-guess', path: retry, shows: /^Guess first if you like/ },
-  { name: 'design-answers', path: 'design/postgresql/', act: showAnswers, shows: /isks outside the model$/ },
-  { name: 'design-alternative', path: 'design/redis/#v=1', shows: 'Before you change this' },
+  { name: 'design-guess', path: retry, readyText: /^Guess first if you like/ },
+  { name: 'design-answers', path: 'design/postgresql/', act: showAnswers, readyText: /isks outside the model$/ },
+  { name: 'design-alternative', path: 'design/redis/#v=1', readyText: 'Before you change this' },
   {
     name: 'design-changed',
     path: retry,
@@ -31,7 +31,7 @@ export const designScenes: readonly ScreenshotScene[] = [
       await showAnswers(page);
       await clickButton(page, 'Test this configuration');
     },
-    shows: 'Undo the change',
+    readyText: 'Undo the change',
   },
   {
     name: 'design-refused',
@@ -40,22 +40,22 @@ export const designScenes: readonly ScreenshotScene[] = [
       await page.getByLabel('The lock is kept in').selectOption('redlock');
       await page.getByLabel('Fencing token').selectOption('checked');
     },
-    shows: 'These settings can’t be tested.',
+    readyText: 'These settings can’t be tested.',
   },
-  { name: 'design-damaged-link', path: `${retry}#work=own&retr`, shows: 'This link can’t be opened.' },
-  { name: 'design-share', path: retry, act: (page) => clickButton(page, 'Share'), shows: 'Copy link' },
-  { name: 'design-run', path: run, act: stepThroughFinding, shows: 'Compare' },
+  { name: 'design-damaged-link', path: `${retry}#work=own&retr`, readyText: 'This link can’t be opened.' },
+  { name: 'design-share', path: retry, act: (page) => clickButton(page, 'Share'), readyText: 'Copy link' },
+  { name: 'design-run', path: run, act: stepThroughFinding, readyText: 'Compare' },
   {
     name: 'design-zones',
     path: 'design/etcd/run/?question=lostWrite&with=zone#members=7&zones=3%2B2%2B2&v=1',
     act: (page) => clickButton(page, 'Next'),
-    shows: 'Zone 3',
+    readyText: 'Zone 3',
   },
   {
     name: 'design-partition',
     path: 'design/kafka/run/?question=lostWrite&with=cut#replicas=3&acks=1&v=1',
     act: stepThroughFinding,
-    shows: 'Compare',
+    readyText: 'Compare',
   },
-  { name: 'design-compare', path: run, act: atEnd('Compare'), shows: /^An idempotency key, saved/ },
+  { name: 'design-compare', path: run, act: atEnd('Compare'), readyText: /^An idempotency key, saved/ },
 ];

@@ -13,24 +13,29 @@ const pressing =
 
 /** The lab with each of its pictures, and everything that can be opened on it. */
 export const labScenes: readonly ScreenshotScene[] = [
-  { name: 'lab-intro', path: 'lab/', shows: 'Start your own run' },
-  { name: 'lab-protocols', path: lab, act: pressing('Protocol: Raft'), shows: 'Choose a protocol' },
-  { name: 'lab', path: lab, shows: /· move \d/ },
-  { name: 'lab-server', path: lab, act: (page) => tapNode(page, 'D', 'Split the network'), shows: 'Who stays with D?' },
-  { name: 'lab-question', path: lab, act: pressing('What if?', 'Cut off two of five'), shows: 'Yes' },
-  { name: 'lab-history', path: lab, act: pressing('History'), shows: 'Copy a link to this moment' },
-  { name: 'lab-set-up', path: lab, act: pressing('Configure'), shows: 'New seed' },
+  { name: 'lab-intro', path: 'lab/', readyText: 'Start your own run' },
+  { name: 'lab-protocols', path: lab, act: pressing('Protocol: Raft'), readyText: 'Choose a protocol' },
+  { name: 'lab', path: lab, readyText: /· move \d/ },
+  {
+    name: 'lab-server',
+    path: lab,
+    act: (page) => tapNode(page, 'D', 'Split the network'),
+    readyText: 'Who stays with D?',
+  },
+  { name: 'lab-question', path: lab, act: pressing('What if?', 'Cut off two of five'), readyText: 'Yes' },
+  { name: 'lab-history', path: lab, act: pressing('History'), readyText: 'Copy a link to this moment' },
+  { name: 'lab-set-up', path: lab, act: pressing('Configure'), readyText: 'New seed' },
   {
     name: 'lab-again',
     path: `${lab}&faults=600~cut~1~2`,
     act: pressing('Compare', 'Turn on Pre-Vote'),
-    shows: 'Another change',
+    readyText: 'Another change',
   },
-  { name: 'lab-leases', path: 'lab/#protocol=lease-lock&seed=1&faults=1~pause~3&time=6', shows: 'time left' },
-  { name: 'lab-holdings', path: 'lab/#protocol=outbox&seed=1&time=20', shows: /· move \d/ },
+  { name: 'lab-leases', path: 'lab/#protocol=lease-lock&seed=1&faults=1~pause~3&time=6', readyText: 'time left' },
+  { name: 'lab-holdings', path: 'lab/#protocol=outbox&seed=1&time=20', readyText: /· move \d/ },
   {
     name: 'lab-broken-rule',
     path: 'lab/#protocol=quorum-register&without=versionIsNotAsked&seed=1&rounds=3&time=500',
-    shows: /That violates/,
+    readyText: /That violates/,
   },
 ];

@@ -23,10 +23,10 @@ async function takeNote(page: Page): Promise<void> {
 }
 
 export const learnerScenes: readonly ScreenshotScene[] = [
-  { name: 'attempt-answer', path: 'check/5.1/', study: failed('answers'), shows: 'See the lesson' },
-  { name: 'attempt-retry', path: 'check/5.1/', study: failed('retry'), shows: 'Retry 1 of 3' },
-  { name: 'today-passed', path: '', study: passAllChecks, shows: 'See where you stand' },
-  { name: 'course-end', path: 'you/finished/', study: passAllChecks, shows: 'Next steps' },
+  { name: 'attempt-answer', path: 'check/5.1/', study: failed('answers'), readyText: 'See the lesson' },
+  { name: 'attempt-retry', path: 'check/5.1/', study: failed('retry'), readyText: 'Retry 1 of 3' },
+  { name: 'today-passed', path: '', study: passAllChecks, readyText: 'See where you stand' },
+  { name: 'course-end', path: 'you/finished/', study: passAllChecks, readyText: 'Next steps' },
   {
     name: 'today-finished',
     path: '',
@@ -40,17 +40,17 @@ export const learnerScenes: readonly ScreenshotScene[] = [
       learner.goTo(0);
       await learner.append({ kind: 'settingChanged', name: 'newCardsPerDay', value: 0 });
     },
-    shows: /days of study$/,
+    readyText: /days of study$/,
   },
-  { name: 'course-record', path: 'you/record/', study: noExtraStudy, shows: 'This record is self-assessed' },
+  { name: 'course-record', path: 'you/record/', study: noExtraStudy, readyText: 'This record is self-assessed' },
   {
     name: 'reader-known',
     path: lesson,
     act: (page) => clickButton(page, 'Skip section'),
-    shows: 'You marked this section as known',
+    readyText: 'You marked this section as known',
   },
-  { name: 'reader-note', path: lesson, act: takeNote, shows: 'Your note' },
-  { name: 'notes-empty', path: 'you/notes/', study: noExtraStudy, shows: 'No notes yet' },
+  { name: 'reader-note', path: lesson, act: takeNote, readyText: 'Your note' },
+  { name: 'notes-empty', path: 'you/notes/', study: noExtraStudy, readyText: 'No notes yet' },
   {
     name: 'notes',
     path: lesson,
@@ -58,6 +58,6 @@ export const learnerScenes: readonly ScreenshotScene[] = [
       await takeNote(page);
       await page.goto(new URL('../../../you/notes/', page.url()).href);
     },
-    shows: 'Export as Markdown',
+    readyText: 'Export as Markdown',
   },
 ];

@@ -8,25 +8,25 @@ async function meetNewVersion(page: Page, { publishNewVersion }: SceneHost): Pro
 }
 
 export const otherScenes: readonly ScreenshotScene[] = [
-  { name: 'concepts', path: 'concepts/', study: noExtraStudy, shows: 'Partial failure' },
-  { name: 'concept', path: 'concepts/partial-failure/', study: noExtraStudy, shows: 'The catch' },
+  { name: 'concepts', path: 'concepts/', study: noExtraStudy, readyText: 'Partial failure' },
+  { name: 'concept', path: 'concepts/partial-failure/', study: noExtraStudy, readyText: 'The catch' },
   {
     name: 'concept-memory',
     path: 'concepts/partial-failure/',
     study: noExtraStudy,
     act: (page) => page.getByText('Your flashcards').click(),
-    shows: 'Each dot is a review',
+    readyText: 'Each dot is a review',
   },
-  { name: 'concept-first-visit', path: 'concepts/distributed-lock/', shows: /^Read “/ },
-  { name: 'concept-without-cards', path: 'concepts/fencing-token/', shows: 'Often confused with' },
-  { name: 'reference', path: 'reference/raft/', shows: 'currentTerm' },
-  { name: 'design-reviews', path: 'questions/review/', study: noExtraStudy, shows: 'Checkout of the web shop' },
+  { name: 'concept-first-visit', path: 'concepts/distributed-lock/', readyText: /^Read “/ },
+  { name: 'concept-without-cards', path: 'concepts/fencing-token/', readyText: 'Often confused with' },
+  { name: 'reference', path: 'reference/raft/', readyText: 'currentTerm' },
+  { name: 'design-reviews', path: 'questions/review/', study: noExtraStudy, readyText: 'Checkout of the web shop' },
   {
     name: 'design-review',
     path: 'questions/review/',
     study: noExtraStudy,
     act: (page) => page.getByRole('button', { name: /^Checkout of the web shop/ }).click(),
-    shows: 'Which system?',
+    readyText: 'Which system?',
   },
   {
     name: 'design-review-with-findings',
@@ -37,12 +37,12 @@ export const otherScenes: readonly ScreenshotScene[] = [
       }
       await page.getByRole('link', { name: 'Open the review' }).click();
     },
-    shows: /\d open risks/,
+    readyText: /\d open risks/,
   },
-  { name: 'search-empty', path: 'search/', shows: 'Search the whole course' },
-  { name: 'search', path: 'search/?q=why+was+a+customer+charged+twice', shows: /\d+ results/ },
-  { name: 'search-nothing', path: 'search/?q=blockchain', shows: /Nothing found/ },
-  { name: 'settings', path: 'you/settings/', study: noExtraStudy, shows: /^Deadline/ },
+  { name: 'search-empty', path: 'search/', readyText: 'Search the whole course' },
+  { name: 'search', path: 'search/?q=why+was+a+customer+charged+twice', readyText: /\d+ results/ },
+  { name: 'search-nothing', path: 'search/?q=blockchain', readyText: /Nothing found/ },
+  { name: 'settings', path: 'you/settings/', study: noExtraStudy, readyText: /^Deadline/ },
   {
     name: 'settings-date-too-soon',
     path: 'you/settings/',
@@ -52,7 +52,7 @@ export const otherScenes: readonly ScreenshotScene[] = [
       const field = page.getByLabel('Ready by');
       await field.fill((await field.getAttribute('min')) ?? '');
     },
-    shows: /^On a study day/,
+    readyText: /^On a study day/,
   },
   {
     name: 'settings-delete',
@@ -64,16 +64,16 @@ export const otherScenes: readonly ScreenshotScene[] = [
       await page.getByText(/ready for offline use/).waitFor();
       await clickButton(page, 'Delete everything…');
     },
-    shows: 'Delete everything?',
+    readyText: 'Delete everything?',
   },
-  { name: 'sources', path: 'you/sources/', shows: 'Sources' },
-  { name: 'not-found', path: 'no-such-page/', shows: /not|no/i },
+  { name: 'sources', path: 'you/sources/', readyText: 'Sources' },
+  { name: 'not-found', path: 'no-such-page/', readyText: /not|no/i },
   {
     name: 'new-version',
     path: '',
     study: noExtraStudy,
     act: meetNewVersion,
     hasServiceWorker: true,
-    shows: 'Update now',
+    readyText: 'Update now',
   },
 ];

@@ -38,7 +38,7 @@ const itemScenes = allItemKinds.flatMap((kind): readonly ScreenshotScene[] => [
     prepare: (page, course) => serveBankWith(kind, page, course),
     // An attempt without an answer is not mentioned, but the button goes on with it.
     act: (page) => clickButton(page, 'New attempt'),
-    shows: /how sure (you are|are you)/i,
+    readyText: /how sure (you are|are you)/i,
   },
   {
     name: `check-${kind}-missed`,
@@ -49,7 +49,7 @@ const itemScenes = allItemKinds.flatMap((kind): readonly ScreenshotScene[] => [
       return `#${items[0]?.id}`;
     },
     prepare: (page, course) => serveBankWith(kind, page, course),
-    shows: 'See the lesson',
+    readyText: 'See the lesson',
   },
 ]);
 
@@ -144,8 +144,8 @@ const standsIn = 'in place of a card you know';
 
 export const practiceScenes: readonly ScreenshotScene[] = [
   ...cardScenes,
-  { name: 'drill-start', path: drills, shows: 'Start' },
-  { name: 'drill-open', path: drills, act: (page) => clickButton(page, 'Start'), shows: 'Level 1 of 3' },
+  { name: 'drill-start', path: drills, readyText: 'Start' },
+  { name: 'drill-open', path: drills, act: (page) => clickButton(page, 'Start'), readyText: 'Level 1 of 3' },
   {
     name: 'drill-pause',
     path: drills,
@@ -156,30 +156,30 @@ export const practiceScenes: readonly ScreenshotScene[] = [
         await clickButton(page, 'Next');
       }
     },
-    shows: 'of 5 right',
+    readyText: 'of 5 right',
   },
   {
     name: 'review-drill',
     path: 'review/',
     study: studyDrilledCards,
     act: (page) => gradeCardsUntil(page, standsIn),
-    shows: standsIn,
+    readyText: standsIn,
   },
-  { name: 'review-missed', path: 'review/', study: missedYesterday, shows: 'A question you missed' },
+  { name: 'review-missed', path: 'review/', study: missedYesterday, readyText: 'A question you missed' },
   {
     name: 'review-quiz',
     path: 'review/',
     study: isReadyForQuiz,
     act: (page) => gradeCardsUntil(page, 'an optional question'),
-    shows: 'an optional question',
+    readyText: 'an optional question',
   },
-  { name: 'review-front', path: 'review/', study: noExtraStudy, shows: 'Show answer' },
+  { name: 'review-front', path: 'review/', study: noExtraStudy, readyText: 'Show answer' },
   {
     name: 'review-back',
     path: 'review/',
     study: noExtraStudy,
     act: (page) => clickButton(page, 'Show answer'),
-    shows: 'See the lesson',
+    readyText: 'See the lesson',
   },
   {
     name: 'review-figure',
@@ -194,14 +194,14 @@ export const practiceScenes: readonly ScreenshotScene[] = [
       await clickButton(page, 'Show answer');
       await page.getByRole('group', { name: 'Card' }).getByRole('img').waitFor();
     },
-    shows: 'See the lesson',
+    readyText: 'See the lesson',
   },
   {
     name: 'review-card-menu',
     path: 'review/',
     study: noExtraStudy,
     act: (page) => clickButton(page, 'Card options'),
-    shows: 'Suspend',
+    readyText: 'Suspend',
   },
   {
     name: 'review-reword',
@@ -211,22 +211,22 @@ export const practiceScenes: readonly ScreenshotScene[] = [
       await clickButton(page, 'Card options');
       await clickButton(page, 'Edit');
     },
-    shows: 'In your words',
+    readyText: 'In your words',
   },
-  { name: 'review-done', path: 'review/', study: noExtraStudy, act: answerAll, shows: CARDS_DONE },
+  { name: 'review-done', path: 'review/', study: noExtraStudy, act: answerAll, readyText: CARDS_DONE },
   {
     name: 'review-done-one',
     path: 'review/#1',
     study: noExtraStudy,
     act: (page) => gradeCardsUntil(page, 'You knew it'),
-    shows: 'You knew it',
+    readyText: 'You knew it',
   },
-  { name: 'review-many', path: 'review/', study: hasManyCards, shows: 'Show answer' },
-  { name: 'today-many', path: '', study: hasManyCards, shows: /days of study$/ },
-  { name: 'review-done-many', path: 'review/', study: reviewedManyCards, shows: CARDS_DONE },
-  { name: 'review-nothing-due', path: 'review/', shows: 'Nothing is due' },
-  { name: 'check-start-first', path: check, shows: 'Start' },
-  { name: 'check-start', path: check, study: noExtraStudy, shows: 'Your attempts' },
+  { name: 'review-many', path: 'review/', study: hasManyCards, readyText: 'Show answer' },
+  { name: 'today-many', path: '', study: hasManyCards, readyText: /days of study$/ },
+  { name: 'review-done-many', path: 'review/', study: reviewedManyCards, readyText: CARDS_DONE },
+  { name: 'review-nothing-due', path: 'review/', readyText: 'Nothing is due' },
+  { name: 'check-start-first', path: check, readyText: 'Start' },
+  { name: 'check-start', path: check, study: noExtraStudy, readyText: 'Your attempts' },
   ...itemScenes,
   {
     name: 'check-right',
@@ -236,9 +236,9 @@ export const practiceScenes: readonly ScreenshotScene[] = [
       await learner.takeCheck(course.bank, { items, answered: 1 });
       return `#${items[0]?.id}`;
     },
-    shows: 'See the lesson',
+    readyText: 'See the lesson',
   },
-  { name: 'check-perfect', path: check, study: finished([]), shows: 'A perfect score' },
-  { name: 'check-passed', path: check, study: finished([2]), shows: '9 of 10' },
-  { name: 'check-not-passed', path: check, study: finished([0, 2, 5, 7]), shows: '6 of 10' },
+  { name: 'check-perfect', path: check, study: finished([]), readyText: 'A perfect score' },
+  { name: 'check-passed', path: check, study: finished([2]), readyText: '9 of 10' },
+  { name: 'check-not-passed', path: check, study: finished([0, 2, 5, 7]), readyText: '6 of 10' },
 ];

@@ -18,7 +18,7 @@ const election: ScreenshotScene = {
     for (const server of ['A', 'C']) await boardAction(page, `${server} times out`).click();
     await waitingMessages(page).and(page.locator('[data-lane="1"]')).first().click();
   },
-  shows: /becomes leader in term 1/,
+  readyText: /becomes leader in term 1/,
 };
 
 /** The pictures that the manifest and the README show. */

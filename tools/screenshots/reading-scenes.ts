@@ -58,14 +58,14 @@ async function recallAll(page: Page): Promise<void> {
 }
 
 export const readingScenes: readonly ScreenshotScene[] = [
-  { name: 'today-first-visit', path: '', shows: 'Were you charged?' },
+  { name: 'today-first-visit', path: '', readyText: 'Were you charged?' },
   {
     name: 'today-first-visit-missed',
     path: '',
     act: (page) => firstQuestionOption(page, false).click(),
-    shows: 'Show answer',
+    readyText: 'Show answer',
   },
-  { name: 'section-at-work', path: 'learn/5.1/doing-it-twice-safely/#claim-the-key', shows: 'Claim the key' },
+  { name: 'section-at-work', path: 'learn/5.1/doing-it-twice-safely/#claim-the-key', readyText: 'Claim the key' },
   {
     name: 'today-first-visit-answered',
     path: '',
@@ -73,14 +73,14 @@ export const readingScenes: readonly ScreenshotScene[] = [
       await firstQuestionOption(page, true).click();
       await stepRunToEnd(page);
     },
-    shows: 'Start the first lesson',
+    readyText: 'Start the first lesson',
   },
-  { name: 'today', path: '', study: noExtraStudy, shows: /days of study$/ },
+  { name: 'today', path: '', study: noExtraStudy, readyText: /days of study$/ },
   {
     name: 'today-reviewed',
     path: '',
     study: (learner) => learner.review(),
-    shows: /minutes? left$/,
+    readyText: /minutes? left$/,
   },
   {
     name: 'today-done',
@@ -89,7 +89,7 @@ export const readingScenes: readonly ScreenshotScene[] = [
       await learner.review();
       await learner.read(module, module.module.sections[4] ?? '');
     },
-    shows: 'Done for today',
+    readyText: 'Done for today',
   },
   {
     name: 'today-after-failed-check',
@@ -103,7 +103,7 @@ export const readingScenes: readonly ScreenshotScene[] = [
         missed: [1, 3, 5, 8],
       });
     },
-    shows: 'Try check 5.1 again',
+    readyText: 'Try check 5.1 again',
   },
   {
     name: 'today-after-pause',
@@ -113,34 +113,34 @@ export const readingScenes: readonly ScreenshotScene[] = [
       await page.clock.setFixedTime(new Date('2026-04-07T09:30:00+02:00'));
       await page.reload();
     },
-    shows: 'Just five cards',
+    readyText: 'Just five cards',
   },
-  { name: 'step', path: slowOrDead, shows: 'Show answer' },
-  { name: 'step-missed', path: slowOrDead, act: inStep('choose', false), shows: 'Not quite.' },
-  { name: 'step-point', path: firstSection, act: inStep('point'), shows: 'in the diagram.' },
-  { name: 'step-answered', path: firstSection, act: inStep('point', true), shows: 'Correct.' },
-  { name: 'step-dial', path: slowOrDead, act: inStep('dial'), shows: /^Submit$/ },
-  { name: 'step-dial-missed', path: committed, act: inStep('dial', false), shows: 'Not quite.' },
-  { name: 'step-table', path: committed, act: inStep('point'), shows: 'in the diagram.' },
-  { name: 'step-table-missed', path: committed, act: inStep('point', false), shows: 'Not quite.' },
-  { name: 'step-own-words', path: slowOrDead, act: inStep('own-words'), shows: 'In your own words' },
-  { name: 'step-move', path: election, act: inStep('move'), shows: /Up to \d+ moves?/ },
-  { name: 'step-move-missed', path: election, act: inStep('move', false), shows: /^Not quite/ },
-  { name: 'step-linked', path: `${slowOrDead}#two-in-one-role`, shows: 'split brain' },
-  { name: 'step-summary', path: `${committed}summary/`, shows: 'Open the lesson' },
-  { name: 'step-extra', path: 'learn/5.2/paxos-in-two-phases/#extra-steps', shows: 'Show answer' },
-  { name: 'one-page', path: `${slowOrDead}#one-page`, shows: 'At work' },
-  { name: 'reader-guess', path: text, shows: 'Show answer' },
+  { name: 'step', path: slowOrDead, readyText: 'Show answer' },
+  { name: 'step-missed', path: slowOrDead, act: inStep('choose', false), readyText: 'Not quite.' },
+  { name: 'step-point', path: firstSection, act: inStep('point'), readyText: 'in the diagram.' },
+  { name: 'step-answered', path: firstSection, act: inStep('point', true), readyText: 'Correct.' },
+  { name: 'step-dial', path: slowOrDead, act: inStep('dial'), readyText: /^Submit$/ },
+  { name: 'step-dial-missed', path: committed, act: inStep('dial', false), readyText: 'Not quite.' },
+  { name: 'step-table', path: committed, act: inStep('point'), readyText: 'in the diagram.' },
+  { name: 'step-table-missed', path: committed, act: inStep('point', false), readyText: 'Not quite.' },
+  { name: 'step-own-words', path: slowOrDead, act: inStep('own-words'), readyText: 'In your own words' },
+  { name: 'step-move', path: election, act: inStep('move'), readyText: /Up to \d+ moves?/ },
+  { name: 'step-move-missed', path: election, act: inStep('move', false), readyText: /^Not quite/ },
+  { name: 'step-linked', path: `${slowOrDead}#two-in-one-role`, readyText: 'split brain' },
+  { name: 'step-summary', path: `${committed}summary/`, readyText: 'Open the lesson' },
+  { name: 'step-extra', path: 'learn/5.2/paxos-in-two-phases/#extra-steps', readyText: 'Show answer' },
+  { name: 'one-page', path: `${slowOrDead}#one-page`, readyText: 'At work' },
+  { name: 'reader-guess', path: text, readyText: 'Show answer' },
   {
     name: 'reader-guessed',
     path: text,
     act: (page) => clickButton(page, 'Not yet, because the card may still be charged'),
-    shows: /^Why not the other/,
+    readyText: /^Why not the other/,
   },
-  { name: 'reader-frames', path: 'learn/5.3/splitting-the-data/#range-or-hash', shows: 'hash' },
-  { name: 'reader-screen', path: `${text}#same-id-again`, shows: 'What to store after a timeout' },
-  { name: 'reader-figure', path: figure, shows: 'your prediction' },
-  { name: 'reader-figure-played', path: figure, act: predict, shows: /^Run B/ },
+  { name: 'reader-frames', path: 'learn/5.3/splitting-the-data/#range-or-hash', readyText: 'hash' },
+  { name: 'reader-screen', path: `${text}#same-id-again`, readyText: 'What to store after a timeout' },
+  { name: 'reader-figure', path: figure, readyText: 'your prediction' },
+  { name: 'reader-figure-played', path: figure, act: predict, readyText: /^Run B/ },
   {
     name: 'reader-figure-as-text',
     path: figure,
@@ -148,7 +148,7 @@ export const readingScenes: readonly ScreenshotScene[] = [
       await predict(page);
       await page.getByRole('button', { name: 'As text' }).last().click();
     },
-    shows: /^Run B/,
+    readyText: /^Run B/,
   },
   {
     name: 'reader-figure-proof',
@@ -158,12 +158,12 @@ export const readingScenes: readonly ScreenshotScene[] = [
       await page.getByRole('button', { name: 'Replay' }).last().click();
       await clickButton(page, 'Can the customer be charged twice?');
     },
-    shows: /^No, not in any/,
+    readyText: /^No, not in any/,
   },
   {
     name: 'reader-models',
     path: 'learn/5.3/orders-a-reader-may-see/#models-and-promises',
-    shows: 'A map of consistency models',
+    readyText: 'A map of consistency models',
   },
   {
     name: 'reader-ring',
@@ -172,31 +172,37 @@ export const readingScenes: readonly ScreenshotScene[] = [
       await clickButton(page, 'Add D');
       await clickButton(page, 'Ring');
     },
-    shows: 'A key belongs to the next server clockwise.',
+    readyText: 'A key belongs to the next server clockwise.',
   },
-  { name: 'reader-dynamo', path: 'learn/5.3/building-dynamo/#ring-and-copies', shows: 'Where a cart lives' },
-  { name: 'records', path: 'learn/records/', shows: 'PostgreSQL' },
-  { name: 'record', path: 'learn/records/cut-leader/', shows: 'Try it yourself' },
+  { name: 'reader-dynamo', path: 'learn/5.3/building-dynamo/#ring-and-copies', readyText: 'Where a cart lives' },
+  { name: 'records', path: 'learn/records/', readyText: 'PostgreSQL' },
+  { name: 'record', path: 'learn/records/cut-leader/', readyText: 'Try it yourself' },
   {
     name: 'reader-incident',
     path: 'learn/5.1/two-versions-at-once/#gitlab-required-column',
-    shows: 'Finish each step first',
+    readyText: 'Finish each step first',
   },
-  { name: 'reader-table', path: `${text}#errors-and-outcomes`, shows: 'What an error tells you' },
-  { name: 'reader-recall', path, study: at(5), shows: 'From memory' },
-  { name: 'reader-recall-shown', path, study: at(5), act: (page) => clickButton(page, 'Show answer'), shows: 'Got it' },
-  { name: 'reader-end', path, study: at(5), act: recallAll, shows: 'Go deeper' },
+  { name: 'reader-table', path: `${text}#errors-and-outcomes`, readyText: 'What an error tells you' },
+  { name: 'reader-recall', path, study: at(5), readyText: 'From memory' },
+  {
+    name: 'reader-recall-shown',
+    path,
+    study: at(5),
+    act: (page) => clickButton(page, 'Show answer'),
+    readyText: 'Got it',
+  },
+  { name: 'reader-end', path, study: at(5), act: recallAll, readyText: 'Go deeper' },
   {
     name: 'ending-with-card',
     path: 'learn/5.1/doing-it-twice-safely/',
     act: (page) => clickButton(page, 'Skip section'),
-    shows: 'The catch',
+    readyText: 'The catch',
   },
   {
     name: 'ending-with-puzzle',
     path: slowOrDead,
     act: (page) => clickButton(page, 'Skip section'),
-    shows: /^Puzzle: /,
+    readyText: /^Puzzle: /,
   },
   {
     name: 'reader-end-of-module',
@@ -208,6 +214,6 @@ export const readingScenes: readonly ScreenshotScene[] = [
       await at(5)(learner, course);
     },
     act: recallAll,
-    shows: /^(Take|Try) check 5.1/,
+    readyText: /^(Take|Try) check 5.1/,
   },
 ];

@@ -27,7 +27,7 @@ export interface ScreenshotScene {
   /** Whether the scene needs a service worker. */
   readonly hasServiceWorker?: true;
   /** A text that is visible once the screen is ready. */
-  readonly shows: string | RegExp;
+  readonly readyText: string | RegExp;
 }
 
 export interface SceneHost {

@@ -67,5 +67,5 @@ async function setScene(
 ): Promise<void> {
   await openApp(page, url + scene.path + hash);
   await scene.act?.(page, { publishNewVersion: () => appendFileSync(join(site, 'sw.js'), '\n// newer') });
-  await page.getByText(scene.shows).filter({ visible: true }).first().waitFor();
+  await page.getByText(scene.readyText).filter({ visible: true }).first().waitFor();
 }

@@ -24,7 +24,7 @@ async function switchOn(page: Page): Promise<void> {
 }
 
 export const syncScenes: readonly ScreenshotScene[] = [
-  { name: 'sync', path: 'you/sync/', shows: 'Create a fine-grained token' },
+  { name: 'sync', path: 'you/sync/', readyText: 'Create a fine-grained token' },
   {
     name: 'sync-bucket',
     path: 'you/sync/',
@@ -33,9 +33,9 @@ export const syncScenes: readonly ScreenshotScene[] = [
       await page.getByLabel('Bucket URL').fill('http://storage.example/my-bucket');
       await clickButton(page, 'Test and enable');
     },
-    shows: /^Quorum syncs only over HTTPS/,
+    readyText: /^Quorum syncs only over HTTPS/,
   },
-  { name: 'sync-expired', path: 'you/sync/', study: noExtraStudy, act: switchOn, shows: /rejected the token/ },
+  { name: 'sync-expired', path: 'you/sync/', study: noExtraStudy, act: switchOn, readyText: /rejected the token/ },
   {
     name: 'sync-code',
     path: 'you/sync/',
@@ -44,7 +44,7 @@ export const syncScenes: readonly ScreenshotScene[] = [
       await switchOn(page);
       await clickButton(page, 'Show code');
     },
-    shows: /^Scan it in Quorum/,
+    readyText: /^Scan it in Quorum/,
   },
-  { name: 'sync-today', path: '', study: noExtraStudy, act: switchOn, shows: /needs a new token$/ },
+  { name: 'sync-today', path: '', study: noExtraStudy, act: switchOn, readyText: /needs a new token$/ },
 ];

@@ -5,12 +5,12 @@ export interface CodeBlockRun {
   /** As `section-id#block-id`. */
   readonly block: string;
   /** The programs whose versions the block will name. */
-  readonly on: readonly [FieldProgram, ...FieldProgram[]];
+  readonly programs: readonly [FieldProgram, ...FieldProgram[]];
   /**
    * Bash that sets the scene and runs the file `$BLOCK`, which holds the printed lines. It starts in an empty folder and
    * a network of its own, can use the functions of `servers.sh`, and stops at the first command that fails.
    */
   readonly script: string;
   /** What the script has to print, so that the block does what its section says. */
-  readonly shows: RegExp;
+  readonly expectedOutput: RegExp;
 }

@@ -2,9 +2,9 @@ import type { CodeBlockRun } from './block-run.ts';
 
 const onPostgres = (block: string, tables: string, script: string, shows: RegExp): CodeBlockRun => ({
   block,
-  on: ['PostgreSQL'],
+  programs: ['PostgreSQL'],
   script: `start_postgresql -c shared_preload_libraries=pg_stat_statements; psql -q -c "${tables}"\n${script}`,
-  shows,
+  expectedOutput: shows,
 });
 
 const payments = `create table payments

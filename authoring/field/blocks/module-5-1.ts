@@ -14,15 +14,15 @@ export const fundamentalsBlocks: readonly CodeBlockRun[] = [
   ...fundamentalsQueries,
   {
     block: 'two-machines-is-enough#list-connections',
-    on: ['iproute2'],
+    programs: ['iproute2'],
     script: `start_redis; redis-cli subscribe news > /dev/null & sleep 1
       if [ "$(id -u)" != 0 ]; then sudo() { "$@"; }; fi
       . "$BLOCK"`,
-    shows: /127\.0\.0\.1:6379 +users:\(\("redis-cli"/,
+    expectedOutput: /127\.0\.0\.1:6379 +users:\(\("redis-cli"/,
   },
   {
     block: 'slow-or-dead#find-the-percentile',
-    on: ['Prometheus'],
+    programs: ['Prometheus'],
     // Of 10,000 charges a minute, 9,980 take up to half a second, and the others up to a second, so their p99.9 is 750 ms.
     // The other 99 % of the requests are cheap, and lower the result to 461 ms if the query does not leave them out.
     script: `bucket() {
@@ -34,24 +34,24 @@ export const fundamentalsBlocks: readonly CodeBlockRun[] = [
       echo "tests: [{interval: 1m, input_series: [$(calls POST /charges 0 9980 10000; cheap POST /quotes; cheap GET /charges)],
         promql_expr_test: [$(gives 750 < "$BLOCK"; sed 's/, http_route.*//' "$BLOCK" | gives 461)]}]" > test.yml
       promtool test rules test.yml`,
-    shows: /SUCCESS/,
+    expectedOutput: /SUCCESS/,
   },
   {
     block: 'no-clock-to-agree-on#measure-a-duration',
-    on: ['Python'],
+    programs: ['Python'],
     script: python('import time\ndef send_request(): time.sleep(0.2)', 'print(0.2 <= seconds < 5)'),
-    shows: /^True/,
+    expectedOutput: /^True/,
   },
   {
     block: 'when-the-network-splits#two-kinds-of-read',
-    on: ['etcd'],
+    programs: ['etcd'],
     script: `start_etcd 3; etcdctl put seats/12 free; etcdctl put programme Bach; sleep 1
       bash "$BLOCK"; kill -9 \${ETCD_PIDS[2]} \${ETCD_PIDS[3]}; bash "$BLOCK"`,
-    shows: /seats\/12\nfree\nprogramme\nBach\n.*Error: [^\n]*\nprogramme\nBach\n/s,
+    expectedOutput: /seats\/12\nfree\nprogramme\nBach\n.*Error: [^\n]*\nprogramme\nBach\n/s,
   },
   {
     block: 'the-silence-has-three-meanings#store-before-the-call',
-    on: ['Python'],
+    programs: ['Python'],
     script: python(
       `import http.server, requests, threading, time
 class Payments(http.server.BaseHTTPRequestHandler):
@@ -69,11 +69,11 @@ block = '''`,
 for payment_id in ["200", "402", "400", "504", "silent"]: exec(block)
 print(*stored.values())`,
     ),
-    shows: /alert 400\npaid declined unknown unknown unknown/,
+    expectedOutput: /alert 400\npaid declined unknown unknown unknown/,
   },
   {
     block: 'the-slowest-reply-decides#hedge-in-python',
-    on: ['Python', 'Redis'],
+    programs: ['Python', 'Redis'],
     script: `start_redis; redis-server --port 6380 > /dev/null & wait_until redis-cli -p 6380 set shoes second
       redis-cli set shoes first
       ${python(
@@ -86,31 +86,31 @@ print(*stored.values())`,
     print("paused", await ask([first, second], 0.015))
 asyncio.run(main())`,
       )}`,
-    shows: /healthy b'first' refused b'second'\npaused b'second'/,
+    expectedOutput: /healthy b'first' refused b'second'\npaused b'second'/,
   },
   {
     block: 'what-a-design-assumes#the-small-shop',
-    on: ['Python'],
+    programs: ['Python'],
     script: `python3 "$BLOCK" & wait_until curl -X POST 127.0.0.1:27461/order-7
       curl -sS -X POST 127.0.0.1:27461/order-7; echo "charges: $(< charges.txt)."`,
-    shows: /charges: charged \/order-7\./,
+    expectedOutput: /charges: charged \/order-7\./,
   },
   {
     block: 'what-a-design-assumes#freeze-and-continue',
-    on: ['Python', 'curl'],
+    programs: ['Python', 'curl'],
     script: `${saveShop}; bash "$BLOCK"`,
-    shows: /\(28\).*\ncharged \/order-7\ncharged \/order-7\n$/s,
+    expectedOutput: /\(28\).*\ncharged \/order-7\ncharged \/order-7\n$/s,
   },
   {
     block: 'what-a-design-assumes#kill-and-restart',
-    on: ['Python', 'curl'],
+    programs: ['Python', 'curl'],
     script: `${saveShop}; bash "$BLOCK"`,
-    shows: /\(7\).*charged \/order-7\ncharged \/order-7\n/s,
+    expectedOutput: /\(7\).*charged \/order-7\ncharged \/order-7\n/s,
   },
   {
     block: 'work-nobody-waits-for#pass-the-context',
-    on: ['Go'],
+    programs: ['Go'],
     script: scene('deadline'),
-    shows: /left for the stock service: 2s\n&\{7\} <nil>/,
+    expectedOutput: /left for the stock service: 2s\n&\{7\} <nil>/,
   },
 ];

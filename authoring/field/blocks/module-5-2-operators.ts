@@ -4,7 +4,7 @@ import type { CodeBlockRun } from './block-run.ts';
 export const operatorBlocks: readonly CodeBlockRun[] = [
   {
     block: 'agreeing-on-one-value#two-alerts',
-    on: ['etcd', 'Prometheus'],
+    programs: ['etcd', 'Prometheus'],
     script: `start_etcd 3; start_prometheus
       firing() { echo "$1: $(count_series "$(query_at 1)") $(count_series "$(query_at 2)")"; }
       firing healthy
@@ -14,11 +14,11 @@ export const operatorBlocks: readonly CodeBlockRun[] = [
       done
       wait_until prints 3 count_series "$(query_at 2)"; firing restless
       kill -9 \${ETCD_PIDS[2]} \${ETCD_PIDS[3]}; wait_until prints 1 count_series "$(query_at 1)"; firing alone`,
-    shows: /healthy: 0 0\n.*Leadership transferred.*restless: 0 3\n.*alone: 1 /s,
+    expectedOutput: /healthy: 0 0\n.*Leadership transferred.*restless: 0 3\n.*alone: 1 /s,
   },
   {
     block: 'snapshots-and-slow-followers#has-it-caught-up',
-    on: ['etcd'],
+    programs: ['etcd'],
     script: `start_etcd 3 --logger=zap --snapshot-count=100; kill -9 \${ETCD_PIDS[3]}; wait_until etcdctl put x 1
       curl -sZ -d '{"key": "eA=="}' '127.0.0.1:2379/v3/kv/put?[1-6000]' > /dev/null 2>&1
       etcdctl snapshot save backup.db > /dev/null 2>&1
@@ -26,25 +26,25 @@ export const operatorBlocks: readonly CodeBlockRun[] = [
         --listen-client-urls http://127.0.0.1:32379 --advertise-client-urls http://127.0.0.1:32379 2> /dev/null &
       wait_until etcdctl endpoint health --cluster; cat m1.log m2.log > both.log
       LOG=both.log bash -e "$BLOCK"`,
-    shows: /^(?!.*to client).*RAFT APPLIED INDEX.*"sending database snapshot"/s,
+    expectedOutput: /^(?!.*to client).*RAFT APPLIED INDEX.*"sending database snapshot"/s,
   },
   {
     block: 'from-symptom-to-cause#ask-every-member',
-    on: ['etcd'],
+    programs: ['etcd'],
     script: `start_etcd 3 --quota-backend-bytes=4000000; export MEMBERS; fill_etcd; bash "$BLOCK"
       kill -9 \${ETCD_PIDS[2]} \${ETCD_PIDS[3]}; wait_until prints 'no leader' etcdctl endpoint status
       bash "$BLOCK" || true`,
-    shows: /IS LEADER.*alarm:NOSPACE.*unhealthy cluster.*no\s+(\|\s+)*leader/s,
+    expectedOutput: /IS LEADER.*alarm:NOSPACE.*unhealthy cluster.*no\s+(\|\s+)*leader/s,
   },
   {
     block: 'from-symptom-to-cause#four-queries',
-    on: ['etcd', 'Prometheus'],
+    programs: ['etcd', 'Prometheus'],
     script: `start_etcd 3; start_prometheus
       strace -qq -f -o /dev/null -e trace=fdatasync -e inject=fdatasync:delay_enter=600000 -p \${ETCD_PIDS[3]} &
       for n in $(seq 36); do etcdctl put x $n > /dev/null || true; sleep 1; done
       echo "Slow disks: $(count_series "$(query_at 1) > 0.5") $(count_series "$(query_at 2) > 0.5")"
       echo "Fast links: $(count_series "$(query_at 3) < 0.5")"
       echo "Writes: $(count_series "$(query_at 4) > 0 and on (grpc_method) grpc_server_started_total{grpc_method='Put'}")"`,
-    shows: /Slow disks: 1 1\nFast links: 6\nWrites: 1\n/,
+    expectedOutput: /Slow disks: 1 1\nFast links: 6\nWrites: 1\n/,
   },
 ];

@@ -8,34 +8,34 @@ const shop = `start_postgresql
 export const conflictBlocks: readonly CodeBlockRun[] = [
   {
     block: 'when-writes-collide#update-if-version',
-    on: ['PostgreSQL'],
+    programs: ['PostgreSQL'],
     script: `${shop}
       sql_with "'Ann'"; sql_with "'Ben'"; rows 'select text, version from product'`,
-    shows: /UPDATE 1\nUPDATE 0\nAnn\|8/,
+    expectedOutput: /UPDATE 1\nUPDATE 0\nAnn\|8/,
   },
   {
     block: 'when-writes-collide#sell-if-in-stock',
-    on: ['PostgreSQL'],
+    programs: ['PostgreSQL'],
     script: `start_postgresql; rows 'create table stock as select 42 id, 1 pieces'
       (for _ in 1 2 3 4; do sql_with & done; wait) | sort; rows 'select pieces from stock'`,
-    shows: /(UPDATE 0\n){3}UPDATE 1\n0\n/,
+    expectedOutput: /(UPDATE 0\n){3}UPDATE 1\n0\n/,
   },
   {
     block: 'orders-a-reader-may-see#serializable-in-postgresql',
-    on: ['PostgreSQL'],
+    programs: ['PostgreSQL'],
     script: `start_postgresql; sed '/^--/a SHOW transaction_isolation;' "$BLOCK" | psql -XAt`,
-    shows: /BEGIN\nserializable\nCOMMIT/,
+    expectedOutput: /BEGIN\nserializable\nCOMMIT/,
   },
   {
     block: 'isolation-and-write-skew#retry-loop',
-    on: ['PostgreSQL', 'psycopg'],
+    programs: ['PostgreSQL', 'psycopg'],
     script: `${shop}
       /usr/bin/python3 "$ROOT/authoring/field/blocks/programs/coupon.py"`,
-    shows: /attempts: 2, added: False, coupons: 0/,
+    expectedOutput: /attempts: 2, added: False, coupons: 0/,
   },
   {
     block: 'isolation-and-write-skew#lock-first',
-    on: ['PostgreSQL'],
+    programs: ['PostgreSQL'],
     script: `${shop}
       mkfifo ben; psql -Xq < ben > /dev/null & exec 3> ben
       echo 'begin; select from product for update; insert into coupon values (42, 15);' >&3
@@ -43,26 +43,26 @@ export const conflictBlocks: readonly CodeBlockRun[] = [
       psql -XAtf "$BLOCK" & ann=$!
       wait_until is_true "select count(*) = 1 from pg_stat_activity where wait_event_type = 'Lock'"
       echo 'commit;' >&3; wait $ann`,
-    shows: /BEGIN\n50\n15\n/,
+    expectedOutput: /BEGIN\n50\n15\n/,
   },
   {
     block: 'data-that-merges#cart-in-yjs',
-    on: ['Yjs'],
+    programs: ['Yjs'],
     script: `with_yjs "const ann = new Y.Doc(), ben = new Y.Doc(), both = [ann, ben];
       const send = (from, to) => Y.applyUpdate(to, Y.encodeStateAsUpdate(from));
       ann.getMap('cart').set('tea', 1); send(ann, ben);" "
       for (const doc of both) console.log([...doc.getMap('cart').keys()].sort().join());
       for (const doc of both) doc.getMap('cart').set('nuts', 2);
       send(ann, ben); send(ben, ann); console.log(both.map((doc) => doc.getMap('cart').get('nuts')).join());"`,
-    shows: /jam,nuts\njam,nuts\n2,2/,
+    expectedOutput: /jam,nuts\njam,nuts\n2,2/,
   },
   {
     block: 'a-text-for-two#undo-in-yjs',
-    on: ['Yjs'],
+    programs: ['Yjs'],
     script: `with_yjs "const doc = new Y.Doc(), ben = new Y.Doc();
       ben.getText('description').insert(0, 'shoes'); const update = Y.encodeStateAsUpdate(ben);" "
       doc.getText('description').insert(0, 'new '); undoManager.undo();
       console.log('left: ' + doc.getText('description'));"`,
-    shows: /left: shoes\n/,
+    expectedOutput: /left: shoes\n/,
   },
 ];

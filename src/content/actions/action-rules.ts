@@ -8,7 +8,7 @@ import type { StepAction, PointTarget } from '#content/lessons/step.ts';
 export interface ActionRules<Asked extends StepAction, Answer> {
   /** `null` if readers judge themselves. Such a step has no `text`, no `why` and no verdict. */
   readonly marking: Marking<Asked, Answer> | null;
-  readonly told: (ask: Asked) => ActionDescription;
+  readonly describe: (ask: Asked) => ActionDescription;
   /** Every way in which the action can change the picture, so that the picture can leave room for all of them. */
   readonly changes?: (ask: Asked) => readonly PictureChange[];
   /** What can be tapped in the picture. */

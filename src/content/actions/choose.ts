@@ -8,5 +8,5 @@ export const chooseRules: ActionRules<StepActionOf<'choose'>, PickedIds> = {
     ({ isSeveral }) => isSeveral === true,
   ),
   changes: ({ options }) => listOptionPictureChanges(options),
-  told: ({ options }) => ({ answer: describeCorrectOptions(options, 'and') }),
+  describe: ({ options }) => ({ answer: describeCorrectOptions(options, 'and') }),
 };

@@ -9,7 +9,7 @@ type Dial = StepActionOf<'dial'>;
 export const dialRules: ActionRules<Dial, PickedIds> = {
   marking: createOptionMarking(dialPositionsToOptions),
   changes: (ask) => listOptionPictureChanges(dialPositionsToOptions(ask)),
-  told: (ask) => ({
+  describe: (ask) => ({
     answer: describeCorrectOptions(dialPositionsToOptions(ask), 'or'),
     change: dialPositionsToOptions(ask).find(({ isRight }) => isRight)?.picture,
   }),

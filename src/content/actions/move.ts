@@ -18,7 +18,7 @@ export const moveRules: ActionRules<StepActionOf<'move'>, MoveAnswer> = {
     toLog: ({ moves }) => moves.join(' '),
     fromLog: (choice, isRight) => ({ moves: choice.split(' ').filter(Boolean).map(Number), hasReachedGoal: isRight }),
   },
-  told: ({ solution = [] }) => ({ answer: solution.map(({ sentence }) => `${sentence}.`).join(' ') }),
+  describe: ({ solution = [] }) => ({ answer: solution.map(({ sentence }) => `${sentence}.`).join(' ') }),
 };
 
 export const getSolutionMoveIndexes = ({ solution = [] }: StepActionOf<'move'>): readonly number[] =>

@@ -4,6 +4,6 @@ import type { StepActionOf } from '#content/lessons/step.ts';
 /** The question is the same block as in a text, which stores the typed answer and grades its card. */
 export const ownWordsRules: ActionRules<StepActionOf<'own-words'>, never> = {
   marking: null,
-  told: ({ points }) => ({ answer: '', points }),
+  describe: ({ points }) => ({ answer: '', points }),
   asBlock: (ask, id) => ({ ...ask, id }),
 };

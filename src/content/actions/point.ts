@@ -6,7 +6,7 @@ export const pointRules: ActionRules<StepActionOf<'point'>, PickedIds> = {
   marking: createOptionMarking(targetsToOptions, ({ isSeveral }) => isSeveral === true),
   changes: (ask) => listOptionPictureChanges(targetsToOptions(ask)),
   targets: ({ targets }) => targets,
-  told: (ask) => ({ answer: describeCorrectOptions(targetsToOptions(ask), 'and') }),
+  describe: (ask) => ({ answer: describeCorrectOptions(targetsToOptions(ask), 'and') }),
 };
 
 export function targetsToOptions({ targets }: StepActionOf<'point'>): readonly StepOption[] {

@@ -4,5 +4,5 @@ import { createOptionMarking, type PickedIds, describeCorrectOptions } from './o
 
 export const predictRules: ActionRules<StepActionOf<'predict'>, PickedIds> = {
   marking: createOptionMarking(({ options }) => options),
-  told: ({ options, title, run }) => ({ answer: describeCorrectOptions(options, 'and'), diagram: { title, run } }),
+  describe: ({ options, title, run }) => ({ answer: describeCorrectOptions(options, 'and'), diagram: { title, run } }),
 };

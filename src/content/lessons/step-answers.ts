@@ -3,7 +3,7 @@ import { getActionRules } from '#content/actions/actions.ts';
 import type { StepAction, Step } from './step.ts';
 
 /** The right answer with a full stop. */
-export const describeStepAnswer = (ask: StepAction): string => getActionRules(ask).told(ask).answer;
+export const describeStepAnswer = (ask: StepAction): string => getActionRules(ask).describe(ask).answer;
 
 /** Whether the step gives a verdict on what the reader does. */
 export const hasStepVerdict = ({ ask }: Step): boolean => ask !== undefined && getActionRules(ask).marking !== null;

@@ -21,7 +21,7 @@ export function buildOpeningPicture(steps: readonly Step[], { id, picture }: Ste
 
 /** The picture of a step after the right answer. */
 export const buildAnsweredPicture = (opening: StepPicture, { ask, after }: Step): StepPicture =>
-  applyPictureChange(applyPictureChange(opening, ask && getActionRules(ask).told(ask).change), after);
+  applyPictureChange(applyPictureChange(opening, ask && getActionRules(ask).describe(ask).change), after);
 
 /** Every picture that a step can show, beginning with the one that it opens with. */
 export function listPictureStates(opening: StepPicture, step: Step): readonly StepPicture[] {

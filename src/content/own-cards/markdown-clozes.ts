@@ -10,9 +10,9 @@ const CLOSE = '\u2e21';
 export interface MarkedClozes {
   readonly source: string;
   /** Splits a text that the parser has found. A gap may go on in the next text, so pass them in their order. */
-  readonly runsIn: (text: string) => readonly TextRun[];
+  readonly splitIntoRuns: (text: string) => readonly TextRun[];
   /** Whether a gap begins or ends in this encoded address. */
-  readonly hasMark: (address: string) => boolean;
+  readonly hasClozeMarker: (address: string) => boolean;
 }
 
 export function markClozes(runs: readonly TextRun[], isShown: boolean): MarkedClozes {
@@ -20,7 +20,7 @@ export function markClozes(runs: readonly TextRun[], isShown: boolean): MarkedCl
   let isAtLineStart = true;
   const pieceOf = (run: TextRun): string => {
     const text = run.text.replaceAll(OPEN, '⊢').replaceAll(CLOSE, '⊣');
-    if (!run.isGap) return text;
+    if (!run.isCloze) return text;
     return isShown ? marked(text, isAtLineStart) : `${OPEN}${hints.push(text) - 1}${CLOSE}`;
   };
   const pieces = runs.map((run) => {
@@ -28,16 +28,16 @@ export function markClozes(runs: readonly TextRun[], isShown: boolean): MarkedCl
     if (piece !== '') isAtLineStart = piece.endsWith('\n');
     return piece;
   });
-  let isGap = false;
+  let isCloze = false;
   return {
     source: pieces.join(''),
-    runsIn: (found) =>
+    splitIntoRuns: (found) =>
       found.split(/([\u2e20\u2e21])/).flatMap((text) => {
-        if (text === OPEN || text === CLOSE) isGap = text === OPEN;
-        else if (text !== '') return { text: isGap && !isShown ? (hints[Number(text)] ?? text) : text, isGap };
+        if (text === OPEN || text === CLOSE) isCloze = text === OPEN;
+        else if (text !== '') return { text: isCloze && !isShown ? (hints[Number(text)] ?? text) : text, isCloze };
         return [];
       }),
-    hasMark: (address) => /%E2%B8%A[01]/i.test(address),
+    hasClozeMarker: (address) => /%E2%B8%A[01]/i.test(address),
   };
 }
 

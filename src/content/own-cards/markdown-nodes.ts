@@ -53,7 +53,7 @@ const hasOnlyMarkers = (block: CardNode): boolean =>
   block.kind === 'element' && ['ul', 'ol', 'blockquote', 'heading'].includes(block.tag) && isBlank(block);
 
 function isBlank(node: CardNode): boolean {
-  if (node.kind === 'words') return !node.isGap && node.text.trim() === '';
+  if (node.kind === 'words') return !node.isCloze && node.text.trim() === '';
   return node.kind === 'element' && node.tag !== 'hr' && node.marker === undefined && node.children.every(isBlank);
 }
 
@@ -98,7 +98,7 @@ const element = (tag: CardElement['tag'], children: readonly CardNode[] = []): C
 });
 
 const wordsOf = (text: string, gaps: MarkedClozes): readonly CardNode[] =>
-  gaps.runsIn(text).map((run) => ({ kind: 'words', ...run }));
+  gaps.splitIntoRuns(text).map((run) => ({ kind: 'words', ...run }));
 
 function leavesOf(token: Token, gaps: MarkedClozes): readonly CardNode[] {
   const { type, content } = token;
@@ -106,11 +106,12 @@ function leavesOf(token: Token, gaps: MarkedClozes): readonly CardNode[] {
   if (type === 'softbreak' || type === 'hardbreak') return [element('br')];
   if (type === 'hr') return [element('hr')];
   if (type === 'image') return imageNodes(token, gaps);
-  if (type === 'formula') return [{ kind: 'formula', runs: gaps.runsIn(content), isBlock: token.markup === '$$' }];
+  if (type === 'formula')
+    return [{ kind: 'formula', runs: gaps.splitIntoRuns(content), isBlock: token.markup === '$$' }];
   if (type === 'code_inline') return [element('code', wordsOf(content, gaps))];
   if (type !== 'fence' && type !== 'code_block') return wordsOf(content, gaps);
   // The name of the language is not shown, but a gap may begin in it.
-  gaps.runsIn(token.info);
+  gaps.splitIntoRuns(token.info);
   return [element('pre', wordsOf(content.replace(/\n$/, ''), gaps))];
 }
 
@@ -143,7 +144,7 @@ function withMarker(item: CardElement): CardElement | null {
   const [paragraph, ...below] = item.children;
   if (paragraph?.kind !== 'element' || !['p', 'span'].includes(paragraph.tag)) return null;
   const [first, ...others] = paragraph.children;
-  if (first?.kind !== 'words' || first.isGap) return null;
+  if (first?.kind !== 'words' || first.isCloze) return null;
   const marker = MARKER.exec(first.text)?.[0];
   if (marker === undefined) return null;
   const text = first.text.slice(marker.length + 1);
@@ -159,21 +160,21 @@ const takesTaps = (node: CardNode): boolean =>
   node.kind === 'image' || (node.kind === 'element' && (node.tag === 'a' || node.children.some(takesTaps)));
 
 function linkOf(href: string, children: readonly CardNode[], gaps: MarkedClozes): CardElement {
-  if (!/^https?:\/\/[^/]/i.test(href) || gaps.hasMark(href) || children.some(takesTaps)) {
+  if (!/^https?:\/\/[^/]/i.test(href) || gaps.hasClozeMarker(href) || children.some(takesTaps)) {
     return element('span', children);
   }
-  return { ...element('a', children.length > 0 ? children : [{ kind: 'words', text: href, isGap: false }]), href };
+  return { ...element('a', children.length > 0 ? children : [{ kind: 'words', text: href, isCloze: false }]), href };
 }
 
 /** An image that is only an address is never fetched, because that would tell its host when somebody studies. */
 function imageNodes(token: Token, gaps: MarkedClozes): readonly CardNode[] {
   const address = String(token.attrGet('src'));
-  const runs = gaps.runsIn((token.children ?? []).map(({ content }) => content).join(''));
+  const runs = gaps.splitIntoRuns((token.children ?? []).map(({ content }) => content).join(''));
   const description = runs.map(({ text }) => text).join('');
   const id = parseImageUrl(address);
   if (id !== undefined) return [{ kind: 'image', id, description }];
   const host = /^https?:\/\/(?:[^/?#]*@)?([^/?#]+)/i.exec(address)?.[1];
   const name = description || (/^[^:]*$/.test(address) ? address.replaceAll('%20', ' ') : '');
   const text = `${host ? `Picture at ${host}` : 'Picture not included'}${name && `: ${name}`}`;
-  return [linkOf(address, [element('em', [{ kind: 'words', text, isGap: false }])], gaps)];
+  return [linkOf(address, [element('em', [{ kind: 'words', text, isCloze: false }])], gaps)];
 }

@@ -21,7 +21,7 @@ export function diffCardSides(side: SideVersion, other: SideVersion): CardSideDi
   const ours = tokensOf(markdownOf(side));
   const theirs = tokensOf(markdownOf(other));
   const shown = runsOf(ours, theirs);
-  if ([...shown, ...runsOf(theirs, ours)].some(({ isGap }) => isGap) || side.text === other.text) return { shown };
+  if ([...shown, ...runsOf(theirs, ours)].some(({ isCloze }) => isCloze) || side.text === other.text) return { shown };
   return { shown, typed: runsOf(typedTokensOf(side), typedTokensOf(other)) };
 }
 
@@ -68,8 +68,8 @@ function runsOf(tokens: readonly Token[], others: readonly Token[]): readonly Te
   const runs: TextRun[] = [];
   for (const [at, { text }] of tokens.entries()) {
     const isGap = isMarked(at) || (text === ' ' && isMarked(at - 1) && isMarked(at + 1));
-    const before = runs.at(-1)?.isGap === isGap ? runs.pop() : undefined;
-    runs.push({ text: (before?.text ?? '') + text, isGap });
+    const before = runs.at(-1)?.isCloze === isGap ? runs.pop() : undefined;
+    runs.push({ text: (before?.text ?? '') + text, isCloze: isGap });
   }
   return runs;
 }

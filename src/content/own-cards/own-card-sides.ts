@@ -7,7 +7,7 @@ import type { OwnCard } from './own-card.ts';
 /** Words that are either all inside the gap that the card asks for, or all outside it. */
 export interface TextRun {
   readonly text: string;
-  readonly isGap: boolean;
+  readonly isCloze: boolean;
 }
 
 /** A part of a side that is all text, all code within a line, or one block of code, or else a whole side in Markdown. */
@@ -24,7 +24,7 @@ export function buildCardSides({ id, text }: Pick<OwnCard, 'id' | 'text'>, isSho
     text.markup === 'markdown' && hasMarkdownSyntax(source) ? [{ kind: 'markdown', runs }] : stretchesOf(runs);
   return {
     prompt: sideOf(prompt, runsOf(parseClozes(prompt), part, isShown)),
-    answer: sideOf(answer, [{ text: answer, isGap: false }]),
+    answer: sideOf(answer, [{ text: answer, isCloze: false }]),
     hasGap: typeof part === 'number',
   };
 }
@@ -32,9 +32,9 @@ export function buildCardSides({ id, text }: Pick<OwnCard, 'id' | 'text'>, isSho
 /** A hidden gap keeps only its hint, or a space so that it has a place in the text. */
 function runsOf(nodes: readonly ClozeNode[], part: CardVariant, isShown: boolean): readonly TextRun[] {
   return nodes.flatMap((node) => {
-    if (typeof node === 'string') return { text: node, isGap: false };
+    if (typeof node === 'string') return { text: node, isCloze: false };
     if (!node.numbers.some((number) => number === part)) return runsOf(node.children, part, isShown);
-    return { text: isShown ? fillClozes(node.children) : node.hint || ' ', isGap: true };
+    return { text: isShown ? fillClozes(node.children) : node.hint || ' ', isCloze: true };
   });
 }
 
@@ -66,7 +66,7 @@ function slicerOf(runs: readonly TextRun[]): (from: number, to: number) => reado
     const slice: TextRun[] = [];
     for (let run = runs[index]; run !== undefined; run = runs[++index]) {
       const text = run.text.slice(Math.max(0, from - start), to - start);
-      if (text !== '') slice.push({ text, isGap: run.isGap });
+      if (text !== '') slice.push({ text, isCloze: run.isCloze });
       if (start + run.text.length >= to) break;
       start += run.text.length;
     }

@@ -24,7 +24,7 @@ export interface ImageStore {
   /** Reads no image. */
   readonly sizes: () => Promise<Result<ImageSizes, StorageError>>;
   /** Says at once whether adding these would pass a limit or, as far as the browser tells, fill the disk. */
-  readonly checkRoom: (wanted: ImageSizes) => Promise<Result<void, ImageError>>;
+  readonly checkCapacity: (wanted: ImageSizes) => Promise<Result<void, ImageError>>;
   /**
    * Stores the images that are not there yet, and resolves with their ids, which `remove` takes to undo it. It holds only
    * a few of them in memory. After an error, even one that `images` throws, it removes what it has stored.
@@ -106,7 +106,7 @@ export function openImageStore(name: string): ImageStore {
   return {
     get: (id) => run((database) => database.get('images', id)),
     sizes,
-    checkRoom: async (wanted) => {
+    checkCapacity: async (wanted) => {
       const stored = await sizes();
       if (!stored.ok) return stored;
       const all = new Map([...stored.value, ...wanted]);

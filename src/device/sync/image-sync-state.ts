@@ -10,8 +10,8 @@ import {
 } from './sync-types.ts';
 
 export interface ImageSyncState {
-  readonly parts: SyncDependencies;
-  readonly mostBundles: number;
+  readonly dependencies: SyncDependencies;
+  readonly maxBundles: number;
   readonly onTransfer: (fraction: number, soFar: ImageSyncReport) => void;
   /** The bytes of each image on this device, by its id. */
   readonly sizes: Map<string, number>;
@@ -31,16 +31,16 @@ export const getRemoteImageIds = ({ bundles }: ImageSyncState): ReadonlySet<stri
 
 /** Returns false if this sync has transferred its share of bundles, so that the rest waits for the next one. */
 export function tryStartTransfer(state: ImageSyncState): boolean {
-  if (state.transfers >= state.mostBundles) {
+  if (state.transfers >= state.maxBundles) {
     state.report.hasMore = true;
     return false;
   }
-  state.onTransfer(state.transfers++ / state.mostBundles, { ...state.report, hasMore: true });
+  state.onTransfer(state.transfers++ / state.maxBundles, { ...state.report, hasMore: true });
   return true;
 }
 
 export async function recordBundle(state: ImageSyncState, bundle: KnownFile): Promise<Result<void, SyncError>> {
   state.bundles.set(bundle.name, bundle);
-  const noted = await state.parts.knownBundles.change([bundle]);
+  const noted = await state.dependencies.knownBundles.change([bundle]);
   return noted.ok ? noted : failed(toDeviceSyncError(noted.error));
 }

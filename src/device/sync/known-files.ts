@@ -13,7 +13,7 @@ interface Schema extends DBSchema {
 
 export interface StoredKnownFiles extends KnownFiles {
   /** Whether any of these events is in the storage, or may be. */
-  readonly holdsAny: (ids: readonly string[]) => Promise<Result<boolean, StorageError>>;
+  readonly hasAnyEvent: (ids: readonly string[]) => Promise<Result<boolean, StorageError>>;
   /** How many events the storage has confirmed or sent. */
   readonly countStored: () => Promise<Result<number, StorageError>>;
   readonly clear: () => Promise<Result<unknown, StorageError>>;
@@ -54,7 +54,7 @@ export function openKnownFiles(name: string): StoredKnownFiles {
         await Promise.all([...forget.map((file) => store.delete(file)), ...put.map((file) => store.put(file)), done]);
       });
     },
-    holdsAny: (ids) =>
+    hasAnyEvent: (ids) =>
       run(async (database) => {
         const stored = new Set((await database.getAll('files')).flatMap(getKnownFileIds));
         return ids.some((id) => stored.has(id));

@@ -26,7 +26,7 @@ interface ImageOptions {
   readonly isThorough: boolean;
   readonly nowMs: number;
   /** How many bundles may be transferred. The report says whether more are waiting. */
-  readonly mostBundles: number;
+  readonly maxBundles: number;
   /** Called before each transfer, with what has been done so far. */
   readonly onTransfer: ImageSyncState['onTransfer'];
 }
@@ -56,7 +56,7 @@ export async function syncImages(
 
   const state: ImageSyncState = {
     ...options,
-    parts,
+    dependencies: parts,
     sizes: new Map(sizes.value),
     bundles: new Map([...current].filter(([name]) => isBundleForKey(key, name))),
     refusedBytes: Number(current.get(UPLOAD_LIMIT_NOTE)?.version ?? Number.POSITIVE_INFINITY),
@@ -104,7 +104,7 @@ function hasUnstoredImages(state: ImageSyncState): boolean {
 }
 
 async function transfer(state: ImageSyncState, files: readonly RemoteFile[], deck: unknown): Outcome<void> {
-  const { log, knownBundles } = state.parts;
+  const { log, knownBundles } = state.dependencies;
   const rows = await log.rows('ownCard');
   if (!rows.ok) return failed(toDeviceSyncError(rows.error));
   const shown = collectCardImageIds(rows.value.filter(hasWritingContent));
@@ -152,7 +152,7 @@ async function downloadBundle(
   file: RemoteFile,
   isLacking: (id: string) => boolean,
 ): Outcome<void> {
-  const { remote, key, images } = state.parts;
+  const { remote, key, images } = state.dependencies;
   const { name } = file;
   if (file.bytes > MAX_SYNC_DOWNLOAD_BYTES) {
     return recordBundle(state, { name, version: file.version, ids: '', trouble: 'too-large' });

@@ -79,7 +79,7 @@ async function syncOnce(
     isThorough,
     nowMs,
     // The page should hear of new events before it waits for their images.
-    mostBundles: counts.received > 0 ? 0 : BUNDLES_PER_SYNC,
+    maxBundles: counts.received > 0 ? 0 : BUNDLES_PER_SYNC,
     onTransfer: (fraction, soFar) =>
       parts.onProgress({ step: 'images', fraction, soFar: { ...logReport, images: soFar } }),
   });

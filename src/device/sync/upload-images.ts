@@ -34,7 +34,7 @@ export async function uploadImages(
   state: ImageSyncState,
   unsent: readonly string[],
 ): Outcome<readonly TooLargeImage[]> {
-  const { remote, network, knownBundles } = state.parts;
+  const { remote, network, knownBundles } = state.dependencies;
   // The small images go first, so that they do not wait behind a large one that stalls.
   let waiting = unsent
     .map((id) => ({ id, bytes: state.sizes.get(id) ?? 0 }))
@@ -65,8 +65,8 @@ export async function uploadImages(
 
 /** Takes at least the first waiting image. It replaces a damaged bundle, or else adds to a small one of this device. */
 function nextDraft(state: ImageSyncState, waiting: readonly TooLargeImage[]): Draft {
-  const { sizes, parts, refusedBytes } = state;
-  const mostBytes = Math.min(parts.remote.bundleLimits?.bytes ?? MAX_SYNC_DOWNLOAD_BYTES, refusedBytes / 2);
+  const { sizes, dependencies, refusedBytes } = state;
+  const mostBytes = Math.min(dependencies.remote.bundleLimits?.bytes ?? MAX_SYNC_DOWNLOAD_BYTES, refusedBytes / 2);
   // An image that was removed from this device cannot be written again, so its bundle counts as full.
   const bytesOf = (ids: readonly string[]): number => estimateBundleBytes(ids.map((id) => sizes.get(id) ?? Infinity));
   const firstId = waiting.slice(0, 1).map(({ id }) => id);
@@ -92,7 +92,7 @@ function nextDraft(state: ImageSyncState, waiting: readonly TooLargeImage[]): Dr
 }
 
 async function uploadBundle(state: ImageSyncState, { ids, replaced }: Draft): Outcome<void> {
-  const { images, key, remote } = state.parts;
+  const { images, key, remote } = state.dependencies;
   if (!replaced && state.bundles.size >= MOST_BUNDLES) return failed({ kind: 'storage-full' });
   const found: CardImage[] = [];
   for (const id of ids) {

@@ -11,7 +11,7 @@ export interface ActiveFault {
   /** Such as "B is down". For a cut, what stands on each side of it. */
   readonly text: string | readonly [string, string];
   /** What the reader does by repairing it, such as "Restart B". */
-  readonly repair: string;
+  readonly repairLabel: string;
   readonly moves: readonly Move<AnyProtocol>[];
   /** The faults of the network that end. Absent if moves repair everything. */
   readonly ends?: readonly NetworkFault[];
@@ -31,20 +31,22 @@ export function listActiveFaults(
       const { status } = world.nodes[node] ?? {};
       if (status === 'down') {
         return [
-          { text: `${names[node]} is down`, repair: `Restart ${names[node]}`, moves: [{ kind: 'restart', node }] },
+          { text: `${names[node]} is down`, repairLabel: `Restart ${names[node]}`, moves: [{ kind: 'restart', node }] },
         ];
       }
       if (status !== 'paused') return [];
-      return [{ text: `${names[node]} is paused`, repair: `Resume ${names[node]}`, moves: [{ kind: 'resume', node }] }];
+      return [
+        { text: `${names[node]} is paused`, repairLabel: `Resume ${names[node]}`, moves: [{ kind: 'resume', node }] },
+      ];
     }),
     ...cutOff.map((node) => ({
       text: `${names[node]} is cut off`,
-      repair: `Reconnect ${names[node]}`,
+      repairLabel: `Reconnect ${names[node]}`,
       moves: toHealMoves(findLinksToReconnect(world, node, order)),
     })),
     ...findNetworkSplits(world, connected).map(({ sides: [ones, others], links }) => ({
       text: [list(ones), list(others)] as const,
-      repair: `Repair the network between ${list(ones)} and ${list(others)}`,
+      repairLabel: `Repair the network between ${list(ones)} and ${list(others)}`,
       moves: toHealMoves(links),
     })),
     ...networkFault(
@@ -63,5 +65,5 @@ function networkFault(ends: readonly NetworkFault[], shares: Readonly<Record<Net
   );
   return ends.length === 0
     ? []
-    : [{ text: `Messages: ${parts.join(', ')}`, repair: 'Deliver every message once', moves: [], ends }];
+    : [{ text: `Messages: ${parts.join(', ')}`, repairLabel: 'Deliver every message once', moves: [], ends }];
 }

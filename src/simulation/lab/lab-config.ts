@@ -26,7 +26,7 @@ export interface LabConfig {
   readonly observations: ProtocolExample<AnyProtocol>['observations'];
   readonly names: readonly string[];
   /** Nodes whose clients may ask. */
-  readonly askers: readonly number[];
+  readonly requestingNodes: readonly number[];
   /** The nodes in the order in which the board shows them. Clients that are nodes themselves come first. */
   readonly order: readonly number[];
   /** The nodes that never crash, which in most protocols are the clients. They stand apart from the others. */
@@ -75,7 +75,7 @@ export function buildLabConfig(entry: CatalogEntry, settings: LabSettings): Resu
     invariants,
     observations: { ...entry.observations, ...observations },
     names: nodes.map((node) => nodeName(example, node)),
-    askers,
+    requestingNodes: askers,
     order: [...clients, ...nodes.filter((node) => !clients.includes(node))],
     clients,
     faults,

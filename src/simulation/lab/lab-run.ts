@@ -33,17 +33,17 @@ export interface LabRun {
   /** Whether time has passed since the last move, in which case no other move is due. */
   readonly hasWaited: () => boolean;
   /** How many moves have been made, without the ticks of clocks. */
-  readonly count: () => number;
+  readonly moveCount: () => number;
   /** The latest happenings, the oldest first. */
-  readonly kept: () => readonly RunHistoryEntry[];
+  readonly history: () => readonly RunHistoryEntry[];
   /** The world before the first happening that is kept. */
-  readonly before: () => World<AnyProtocol>;
+  readonly worldBeforeHistory: () => World<AnyProtocol>;
   readonly world: () => World<AnyProtocol>;
-  readonly past: () => RunPath;
+  readonly currentPath: () => RunPath;
   /** How many events of this kind there have been, or of any kind. */
-  readonly events: (kind?: LabEvent['kind']) => number;
+  readonly countEvents: (kind?: LabEvent['kind']) => number;
   /** When a packet was sent and when it arrives, or when a timer was set and when it fires. */
-  readonly spanOf: (thing: object) => NumericRange | undefined;
+  readonly getTimeSpan: (thing: object) => NumericRange | undefined;
   /** Whether a move is planned until that time. */
   readonly isDue: (until: number) => boolean;
   /** The first violation. The run stops there once, and can then be continued. */
@@ -59,7 +59,7 @@ export interface LabRun {
   /** Like `advance`, but it stops at the next event. Returns whether there was one. */
   readonly advanceToEvent: (until: number, mayGoOn: () => boolean) => boolean;
   /** Makes a move of the reader, if it is possible. */
-  readonly make: (move: Move<AnyProtocol>) => void;
+  readonly makeMove: (move: Move<AnyProtocol>) => void;
   /** Ends a fault of the network for all messages that are sent from now on. */
   readonly repairNetwork: (fault: NetworkFault) => void;
 }
@@ -160,13 +160,13 @@ export function createLabRun(
   return {
     now: () => now,
     hasWaited: () => now > movedAt,
-    count: () => count,
-    kept: () => kept,
-    before: () => before,
+    moveCount: () => count,
+    history: () => kept,
+    worldBeforeHistory: () => before,
     world: () => world,
-    past: () => ({ steps, made }),
-    events: (kind) => events.get(kind) ?? 0,
-    spanOf: (thing) => spans.get(thing),
+    currentPath: () => ({ steps, made }),
+    countEvents: (kind) => events.get(kind) ?? 0,
+    getTimeSpan: (thing) => spans.get(thing),
     isDue: run.isDue,
     violation: () => violation,
     hasEnded: () => run.hasEnded() || isIdle,
@@ -204,7 +204,7 @@ export function createLabRun(
       isIdle = true;
       return false;
     },
-    make: (move) => makeAt(listPossibleMoves(config, world).findIndex((possible) => isSame(possible, move))),
+    makeMove: (move) => makeAt(listPossibleMoves(config, world).findIndex((possible) => isSame(possible, move))),
     repairNetwork,
   };
 }

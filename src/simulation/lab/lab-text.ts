@@ -28,7 +28,7 @@ export interface MomentText {
 
 /** The moment that is looked at. */
 export function formatLabMoment({ setUp, run, cursor, at }: LabMoment): MomentText {
-  const move = run.count() - run.kept().length + cursor + 1;
+  const move = run.moveCount() - run.history().length + cursor + 1;
   return {
     time: at === 0 && move > 0 ? null : formatVirtualTime(at, setUp.entry),
     move: `move ${move.toLocaleString('en')}`,
@@ -65,9 +65,9 @@ export function describeLabFault({ at, kind, node, other }: LabFault, { names, e
 export interface OperationLine {
   readonly operation: number;
   readonly client: string;
-  readonly asked: string;
+  readonly request: string;
   /** `null` while it waits. */
-  readonly answered: string | null;
+  readonly response: string | null;
 }
 
 /** What clients asked and were told up to a world, the latest first. */
@@ -85,12 +85,12 @@ export function listOperationLines(
       lines.set(operation, {
         operation,
         client: names[event.node] ?? '',
-        asked: request(event.request),
-        answered: null,
+        request: request(event.request),
+        response: null,
       });
     } else {
       const line = lines.get(operation);
-      if (line) lines.set(operation, { ...line, answered: response(event.response) });
+      if (line) lines.set(operation, { ...line, response: response(event.response) });
     }
   }
   return [...lines.values()].slice(-most).toReversed();

@@ -15,23 +15,29 @@ export interface LabMoment extends StartedRun {
 
 /** `looked` is `null` for the latest moment. */
 export function getLabMoment({ setUp, run }: StartedRun, looked: number | null, at?: number): LabMoment {
-  if (looked === null) return { setUp, run, cursor: run.kept().length - 1, world: run.world(), at: run.now() };
-  const happening = run.kept()[looked];
-  return { setUp, run, cursor: looked, world: happening?.world ?? run.before(), at: at ?? happening?.at ?? 0 };
+  if (looked === null) return { setUp, run, cursor: run.history().length - 1, world: run.world(), at: run.now() };
+  const happening = run.history()[looked];
+  return {
+    setUp,
+    run,
+    cursor: looked,
+    world: happening?.world ?? run.worldBeforeHistory(),
+    at: at ?? happening?.at ?? 0,
+  };
 }
 
 export interface InFlightMessage {
   readonly packet: Packet<AnyProtocol>;
   readonly kind: MessageDisplayKind;
   /** How much of its way it has come, from 0 to 1. */
-  readonly way: number;
+  readonly progress: number;
 }
 
 export const listInFlightMessages = ({ setUp, run, world, at }: LabMoment): readonly InFlightMessage[] =>
   world.network.map((packet) => {
-    const [sent, arrives] = run.spanOf(packet) ?? [at, at];
+    const [sent, arrives] = run.getTimeSpan(packet) ?? [at, at];
     const way = arrives > sent ? share((at - sent) / (arrives - sent)) : 1;
-    return { packet, kind: classifyMessage(setUp, world, packet), way };
+    return { packet, kind: classifyMessage(setUp, world, packet), progress: way };
   });
 
 export interface Countdown {
@@ -53,7 +59,7 @@ export function getNodeCountdown({ setUp, run, world, at }: LabMoment, self: Nod
     return { name: deadline.name, left, share: share(deadline.left / deadline.of) };
   }
   const [first] = node.timers
-    .map((armed) => ({ armed, span: run.spanOf(armed) ?? [at, at] }))
+    .map((armed) => ({ armed, span: run.getTimeSpan(armed) ?? [at, at] }))
     .toSorted((one, other) => other.armed.most - one.armed.most || one.span[1] - other.span[1]);
   if (first === undefined || first.armed.most === 0) return null;
   const left = Math.max(0, first.span[1] - at);

@@ -67,11 +67,11 @@ export function restoreLabRun(
 
 /** What a link needs to lead to a kept happening, or with `null` to the latest moment. */
 export function getRunLocation({ setUp, run }: StartedRun, index: number | null): RunLocation {
-  const world = index === null ? run.world() : (run.kept()[index]?.world ?? run.before());
-  const past = (index === null ? run.past() : run.kept()[index]?.past) ?? emptyRunPath;
+  const world = index === null ? run.world() : (run.history()[index]?.world ?? run.worldBeforeHistory());
+  const past = (index === null ? run.currentPath() : run.history()[index]?.past) ?? emptyRunPath;
   const position = { ...past, end: shortDigest(systemOf(setUp.config), world) };
   // A run that was paused between two moves shows a later time than its last move has.
-  const hasWaited = run.hasWaited() && (index === null || index === run.kept().length - 1);
+  const hasWaited = run.hasWaited() && (index === null || index === run.history().length - 1);
   return { position, ...(hasWaited && { time: Math.floor(run.now() * 100) / 100 }) };
 }
 
@@ -86,7 +86,7 @@ function playScript({ config }: LabConfig, run: LabRun, script: readonly string[
     const move = listPossibleMoves(config, run.world()).find(
       (possible) => formatScriptLine(config, run.world(), possible) === line,
     );
-    if (move) run.make(move);
+    if (move) run.makeMove(move);
     return move !== undefined;
   });
 }

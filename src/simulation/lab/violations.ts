@@ -30,7 +30,7 @@ export interface HistoryViolation {
   /** The position of each operation in an order of the longest part that has one, from 1. */
   readonly order: ReadonlyMap<RecordedOperation<RegisterOp>, number>;
   readonly cannotPlace: RecordedOperation<RegisterOp>;
-  readonly words: string;
+  readonly explanation: string;
 }
 
 /** The invariant that is broken by a history that has no order. */
@@ -56,7 +56,7 @@ function historyViolation(world: AnyWorld): HistoryViolation | null {
     operations,
     order: new Map(prefix.map((operation, index) => [operation, index + 1])),
     cannotPlace,
-    words: `${sequence(prefix)} It would then hold ${state ?? 'nothing'}, and no other order explains ${describeRegisterOperation(cannotPlace)} either.`,
+    explanation: `${sequence(prefix)} It would then hold ${state ?? 'nothing'}, and no other order explains ${describeRegisterOperation(cannotPlace)} either.`,
   };
 }
 

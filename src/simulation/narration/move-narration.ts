@@ -31,7 +31,7 @@ export interface NodeMove<P extends AnyProtocol = AnyProtocol> {
   readonly sender: string;
   readonly names: readonly string[];
   /** The message, as in "A’s request for a vote in term 1". Empty after a timer or a request. */
-  readonly mail: string;
+  readonly messageNoun: string;
   /** The sentence of the move, as in "A proposes x". */
   readonly sentence: string;
   readonly was: RunningNode<P>;
@@ -67,10 +67,10 @@ export const markRoutine = (text: string): NarrationSentence => ({ text, isRouti
 export const markRecurring = (text: string, topic: string = text): NarrationSentence => ({ text, topic });
 
 export const describeIgnoredMessage = (
-  { name, mail }: Pick<NodeMove, 'name' | 'mail'>,
+  { name, messageNoun }: Pick<NodeMove, 'name' | 'messageNoun'>,
   reason: string,
-): NarrationSentence => markRoutine(`${name} ignores ${mail}, because ${reason}`);
+): NarrationSentence => markRoutine(`${name} ignores ${messageNoun}, because ${reason}`);
 
 /** For an answer that comes too late, or for a second time. */
-export const describeLateReply = (step: Pick<NodeMove, 'name' | 'mail'>): NarrationSentence =>
+export const describeLateReply = (step: Pick<NodeMove, 'name' | 'messageNoun'>): NarrationSentence =>
   describeIgnoredMessage(step, 'it’s no longer needed');

@@ -85,7 +85,7 @@ function stepOf(
     from,
     sender: names[from] ?? '',
     names,
-    mail: 'packet' in move ? describePacket(config, move.packet) : '',
+    messageNoun: 'packet' in move ? describePacket(config, move.packet) : '',
     sentence: moveSentence(config, before, move),
     was: before.nodes[self] as NodeState<AnyProtocol>,
     is: after.nodes[self] as NodeState<AnyProtocol>,

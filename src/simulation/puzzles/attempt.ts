@@ -28,7 +28,7 @@ export interface RoundAttempt {
   /** How many of the round’s hints the player has opened on this visit. */
   readonly hints: number;
   /** All other help: questions to the solver, starting from a shared link, and whatever was used on earlier visits. */
-  readonly otherHelp: number;
+  readonly otherHelpCount: number;
   /** How often the player has called a possible round impossible, or has named the wrong obstacle. */
   readonly wrongClaims: number;
   /** Whether the player has solved the round by saying that it is impossible. */
@@ -65,7 +65,7 @@ export function startRoundAttempt(
     lostRuns: [],
     // The log doesn't say which kind of help was used, so a hint only opens on a tap.
     hints: 0,
-    otherHelp: kept.hints,
+    otherHelpCount: kept.hints,
     wrongClaims: kept.wrongClaims,
     isClaimed: false,
   };
@@ -82,7 +82,7 @@ export function startSharedAttempt(roundInPlay: RoundInPlay, path: MovePath): Ro
   const isSolution = compileCondition(round.goal, game)(lastState(attempt.play.replay));
   return path.length === 0 || isSolution || isAtRoundStart(roundInPlay, attempt)
     ? startRoundAttempt(roundInPlay)
-    : { ...attempt, otherHelp: 1 };
+    : { ...attempt, otherHelpCount: 1 };
 }
 
 export const getSolutionPath = ({ truth }: ProvenRound): MovePath => (truth.kind === 'possible' ? truth.path : []);
@@ -122,7 +122,7 @@ export function applyAttemptAction(
     case 'readHint':
       return { ...attempt, hints: Math.min(round.hints.length, attempt.hints + 1) };
     case 'useHelp':
-      return { ...attempt, otherHelp: attempt.otherHelp + 1 };
+      return { ...attempt, otherHelpCount: attempt.otherHelpCount + 1 };
     // This counts before any answer, because otherwise one could study the try for free and then back out.
     case 'openClaim':
       return { ...attempt, wrongClaims: attempt.wrongClaims + (isRoundImpossible(round) ? 0 : 1) };
@@ -166,4 +166,4 @@ export function countOpeningMoves({ start }: RoundInPlay, { play }: RoundAttempt
   return parting < 0 ? start.length : parting;
 }
 
-export const countHelpUsed = ({ hints, otherHelp }: RoundAttempt): number => hints + otherHelp;
+export const countHelpUsed = ({ hints, otherHelpCount }: RoundAttempt): number => hints + otherHelpCount;

@@ -20,7 +20,7 @@ export function listBoardMoves(
   isGoal: (state: unknown) => boolean = () => false,
 ): readonly BoardMove[] {
   const steps = game.system.moves(state);
-  const sentences = steps.map((step) => game.say(state, step));
+  const sentences = steps.map((step) => game.describeMove(state, step));
   return steps.flatMap((step, index) => {
     const after = game.system.apply(state, step);
     if (!game.isWithin(after) && !isGoal(after)) return [];

@@ -14,7 +14,7 @@ export function withForbiddenMoves(game: Game, { goal, refusals = [] }: Pick<Rou
   const ruleAmong = (among: typeof refusals, step: unknown, after: unknown): string | undefined =>
     among.find(
       ({ moves, when }) =>
-        (moves === undefined || createMoveFilter(moves, game.namesOf)(step)) &&
+        (moves === undefined || createMoveFilter(moves, game.listMoveNames)(step)) &&
         (when === undefined || compileCondition(when, game)(after)),
     )?.rule;
   const shown = (state: unknown, step: unknown, rule: string | undefined): readonly ForbiddenMove[] =>
@@ -28,7 +28,7 @@ export function withForbiddenMoves(game: Game, { goal, refusals = [] }: Pick<Rou
   // Nobody misses most of the moves that a round leaves out, so only those are shown that a refusal names in any state.
   const always = refusals.filter(({ moves, when }) => moves !== undefined && when === undefined);
   const withheld = (state: unknown) =>
-    (game.withheld?.(state) ?? []).flatMap((step) => shown(state, step, ruleAmong(always, step, state)));
+    (game.listWithheldMoves?.(state) ?? []).flatMap((step) => shown(state, step, ruleAmong(always, step, state)));
   return {
     ...game,
     forbidden: (state) => [...(game.forbidden?.(state) ?? []), ...beyondLimits(state), ...withheld(state)],

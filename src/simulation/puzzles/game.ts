@@ -18,7 +18,7 @@ export interface Game<State = unknown, GameMove = unknown>
    * The system that is searched. It is the same, except that equivalent states may share a key. Its paths can also be
    * played in `system`.
    */
-  readonly searched: System<State, GameMove>;
+  readonly searchSystem: System<State, GameMove>;
   /** For searches: removes everything from a state that can no longer make a difference. */
   readonly representative?: ((state: State) => State) | undefined;
   /** Whether a state is within the bounds of the search. A state outside them has no moves. */
@@ -28,7 +28,7 @@ export interface Game<State = unknown, GameMove = unknown>
   /** The limits within which proofs in this game hold, one limit each. */
   readonly bounds: readonly string[];
   /** The moves that the system has at the moment, but which the puzzle does not give to the player. */
-  readonly withheld?: (state: State) => readonly GameMove[];
+  readonly listWithheldMoves?: (state: State) => readonly GameMove[];
   /** How to draw a run: either from its worlds, or from what each step draws. */
   readonly picture:
     | { readonly kind: 'worlds'; readonly config: RunConfig<AnyProtocol>; readonly variant: PuzzleSystem }

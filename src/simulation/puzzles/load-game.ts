@@ -51,11 +51,11 @@ function handGame(entry: GameEntry, puzzle: PuzzleSystem): GameResult {
     ...system,
     moves: (state: unknown) => (within.value(state) ? system.moves(state) : []),
   };
-  const played = restrictMoves(bounded, puzzle.moves, rest.namesOf);
+  const played = restrictMoves(bounded, puzzle.moves, rest.listMoveNames);
   return ok({
     ...rest,
     system: played,
-    searched: played,
+    searchSystem: played,
     isWithin: within.value,
     names: nodes,
     bounds: [...bounds, ...(puzzle.bounds ?? []), ...describeMoveRestriction(puzzle)],

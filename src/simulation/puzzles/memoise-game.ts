@@ -11,7 +11,7 @@ export function memoiseGame(game: Game): Game {
     ...game,
     system: { ...system, moves: perObject(system.moves), apply: perMove(system.apply) },
     board: perObject(game.board),
-    say: perMove(game.say),
+    describeMove: perMove(game.describeMove),
     handles: perMove(game.handles),
   };
 }

@@ -53,5 +53,5 @@ export function* pathToGoalInSlices(
 function startingAfter(game: Game, made: readonly number[]): Game {
   const state = lastState(replayAll(game.system, made).replay);
   const init = (): unknown => state;
-  return { ...game, system: { ...game.system, init }, searched: { ...game.searched, init } };
+  return { ...game, system: { ...game.system, init }, searchSystem: { ...game.searchSystem, init } };
 }

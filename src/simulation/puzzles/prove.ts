@@ -52,12 +52,12 @@ export function* proveTrapInSlices(
   { moves, without }: Pick<PuzzleTrap, 'moves' | 'without'>,
   options: ProofOptions,
 ): Generator<SearchProgress, ProofResult> {
-  const isKept = moves === undefined ? () => true : createMoveFilter(moves, game.namesOf);
+  const isKept = moves === undefined ? () => true : createMoveFilter(moves, game.listMoveNames);
   const isLeft = without === undefined ? () => false : compileCondition(without, game);
   const isGoal = compileCondition(goal, game);
   // A strategy may name a node that the game treats as interchangeable with others, so search the system itself.
   // States that the strategy avoids are still found, but the search does not continue from them.
-  const named = moves === undefined ? game : { ...game, searched: game.system };
+  const named = moves === undefined ? game : { ...game, searchSystem: game.system };
   return yield* searchGame(named, (state) => isGoal(state) && !isLeft(state), {
     ...options,
     allow: (step, state) => isKept(step) && !isLeft(state),
@@ -69,11 +69,11 @@ interface Search extends ProofOptions {
 }
 
 function* searchGame(
-  { system, searched, representative }: Game,
+  { system, searchSystem, representative }: Game,
   isGoal: (state: unknown) => boolean,
   options: Search,
 ): Generator<SearchProgress, ProofResult> {
-  const result = yield* searchInSlices(searched, isGoal, {
+  const result = yield* searchInSlices(searchSystem, isGoal, {
     ...options,
     ...(representative && { representative }),
   });
@@ -94,5 +94,5 @@ export function pathReachesGoal(game: Game, goal: Condition, path: readonly numb
 /** The moves of a path as sentences, up to the first move that cannot be played. */
 export function describeMovePath(game: Game, path: readonly number[]): readonly string[] {
   const { states, moves } = replayAll(game.system, path).replay;
-  return moves.map((step, index) => game.say(states[index], step));
+  return moves.map((step, index) => game.describeMove(states[index], step));
 }

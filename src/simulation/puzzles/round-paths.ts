@@ -16,7 +16,7 @@ function pathSaying(game: Game, sentences: readonly string[]): readonly number[]
   for (const sentence of sentences) {
     const before = state;
     const steps = game.system.moves(before);
-    const index = steps.findIndex((step) => game.say(before, step) === sentence);
+    const index = steps.findIndex((step) => game.describeMove(before, step) === sentence);
     if (index < 0) break;
     path.push(index);
     state = game.system.apply(before, steps[index]);

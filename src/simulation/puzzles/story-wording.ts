@@ -24,7 +24,7 @@ export function applyStoryWording<State, Move>(game: Game<State, Move>, system: 
   return {
     ...game,
     bounds: replacePhrasesDeep(game.bounds, words),
-    say: (state, move) => replacePhrasesDeep(game.say(state, move), words),
+    describeMove: (state, move) => replacePhrasesDeep(game.describeMove(state, move), words),
     handles: (state, move) => replacePhrasesDeep(game.handles(state, move), words),
     board: (state) => shownBoard(replacePhrasesDeep(game.board(state), words)),
   };

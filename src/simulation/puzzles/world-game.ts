@@ -47,7 +47,7 @@ export function createWorldGame(entry: CatalogEntry, puzzle: PuzzleSystem): Game
   const game: Game<AnyWorld, AnyMove> = {
     ...scope,
     system,
-    searched: searchedSystem(system, example, puzzle),
+    searchSystem: searchedSystem(system, example, puzzle),
     representative: puzzle.withoutIdle ? example.withoutIdlePackets : undefined,
     isWithin: within.value,
     names,
@@ -55,14 +55,14 @@ export function createWorldGame(entry: CatalogEntry, puzzle: PuzzleSystem): Game
       ...describeSearchBounds({ config, bounds: puzzle.bounds ?? example.bounds ?? [] }),
       ...describeMoveRestriction(puzzle),
     ],
-    say: (world, move) => moveSentence(config, world, move),
+    describeMove: (world, move) => moveSentence(config, world, move),
     board: (world) => ({
       ...buildPuzzleBoard(example, world, isGiven, usual),
       notes: entry.notes?.(world, names).slice(0, MOST_NOTES) ?? [],
     }),
-    withheld: (world) => whole.moves(world).filter((move) => !isGiven(move)),
+    listWithheldMoves: (world) => whole.moves(world).filter((move) => !isGiven(move)),
     handles: (world, move) => listMoveHandles(config, world, move),
-    namesOf,
+    listMoveNames: namesOf,
     picture: { kind: 'worlds', config, variant: puzzle },
   };
   return ok(applyStoryWording(game, puzzle));

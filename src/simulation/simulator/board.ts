@@ -130,7 +130,7 @@ export function buildBoardState<P extends AnyProtocol>(
       from: packet.from,
       to: packet.to,
       kind: labels.messageKind?.(packet.message) ?? 'data',
-      brief: labels.messageOnBoard?.(packet.message) ?? labels.messageWords(packet.message).brief,
+      brief: labels.messageOnBoard?.(packet.message) ?? labels.describeMessage(packet.message).brief,
       noun: describePacket(config, packet),
     })),
   };

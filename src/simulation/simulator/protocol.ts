@@ -70,7 +70,7 @@ export interface ProtocolLabels<Durable, Volatile, Message, Timer, Request, Resp
    * The same for learners. `brief` has the value that matters, as in "vote? term 2", in 24 characters. `noun` follows
    * the sender’s name in sentences: "request for a vote in term 2" as in "A’s request for a vote in term 2 reaches B".
    */
-  readonly messageWords: (message: Message) => { readonly brief: string; readonly noun: string };
+  readonly describeMessage: (message: Message) => { readonly brief: string; readonly noun: string };
   /** Decides the shape and the colour of a message on the board. The default is `data`. */
   readonly messageKind?: (message: Message) => MessageKind;
   /** What a message says on the board, where `brief` leaves out a value that a player needs. */

@@ -50,7 +50,7 @@ export function moveSentence<P extends AnyProtocol>(
 
 /** Such as "A’s request for a vote in term 1". */
 export const describePacket = <P extends AnyProtocol>(config: RunConfig<P>, { from, message }: Packet<P>): string =>
-  `${possessive(nodeName(config, from))} ${config.protocol.labels.messageWords(message).noun}`;
+  `${possessive(nodeName(config, from))} ${config.protocol.labels.describeMessage(message).noun}`;
 
 /** "Shop’s", but "Orders’". */
 const possessive = (name: string): string => `${name}’${name.endsWith('s') ? '' : 's'}`;

@@ -32,7 +32,7 @@ export interface ItemAuthoring<OfKind extends Item, Answer extends AnswerForm> {
   /** A right or a wrong answer to any item of this kind. */
   readonly answer: (item: OfKind, isRight: boolean) => Answer;
   /** Usually, exactly one option of a list is right. */
-  readonly hasSeveralRight?: true;
+  readonly hasMultipleCorrect?: true;
   /** Mistakes that an author can make only with this kind. `authoring/lint/options.ts` finds those of all kinds. */
   readonly errors?: (item: OfKind) => readonly ItemError[];
 }

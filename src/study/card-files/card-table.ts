@@ -53,7 +53,7 @@ export interface CardTable extends Required<Omit<TableChoices, 'notation'>>, Pic
   /** Whether the file or the learner says that it has no HTML. */
   readonly isPlainText: boolean;
   /** Its first row, if that may be a card just as well as the names of the columns. */
-  readonly doubtfulRow: readonly string[] | undefined;
+  readonly ambiguousFirstRow: readonly string[] | undefined;
   /** One for each column, and empty where a column has no name. */
   readonly names: readonly string[];
   /** Only for a header that releases up to 1.6.0 took for a card. The cells below it are still parsed as they were then. */
@@ -61,7 +61,7 @@ export interface CardTable extends Required<Omit<TableChoices, 'notation'>>, Pic
   /** What a JSON file calls the deck around its cards. */
   readonly title?: string;
   /** The number of cells that a row usually has. */
-  readonly usualWidth: number;
+  readonly typicalColumnCount: number;
   /** Whether there is text beyond the last column that is read. */
   readonly hasMoreColumns: boolean;
   readonly rows: readonly SourceRow[];
@@ -130,7 +130,7 @@ export function buildCardTable(file: FileRows, choices: TableChoices): CardTable
     separators,
     hasKeys: keys !== undefined,
     isMarkdown: isMarkdown && choices.isHtml !== true,
-    doubtfulRow: isMarkdown || keys ? undefined : doubtfulRowOf(all, first, headers),
+    ambiguousFirstRow: isMarkdown || keys ? undefined : doubtfulRowOf(all, first, headers),
     separator,
     hasNames,
     sideColumns,
@@ -139,7 +139,7 @@ export function buildCardTable(file: FileRows, choices: TableChoices): CardTable
     isPlainText: !(choices.isHtml ?? html !== 'false'),
     notation: choices.notation,
     names: Array.from({ length: Math.min(width, MAX_IMPORT_COLUMNS) }, (_, index) => named[index]?.trim() ?? ''),
-    usualWidth: (sideColumns ? declared?.length : named.length) || (findMostCommon(widths) ?? 1),
+    typicalColumnCount: (sideColumns ? declared?.length : named.length) || (findMostCommon(widths) ?? 1),
     rows,
     remarks,
     hasMoreColumns:

@@ -11,7 +11,7 @@ export interface CollapsibleQuestion {
   readonly shown: ParsedSide;
   /** Empty if no fold can be moved. */
   readonly folded: readonly ParsedSide[];
-  readonly hasFoldLeft: boolean;
+  readonly hasUnmovedCollapsible: boolean;
 }
 
 /** Resolves to `null` if the question has no closed fold. */
@@ -22,10 +22,10 @@ export async function readCollapsibleQuestion(
   const split = splitAtCollapsibles(source);
   if (!split) return null;
   const shown = await read(split.shown);
-  if (isEmptySide(shown)) return { shown, folded: [], hasFoldLeft: true };
+  if (isEmptySide(shown)) return { shown, folded: [], hasUnmovedCollapsible: true };
   const folded: ParsedSide[] = [];
   for (const content of split.folded) folded.push(await read(content));
-  return { shown, folded, hasFoldLeft: split.hasFoldLeft };
+  return { shown, folded, hasUnmovedCollapsible: split.hasUnmovedCollapsible };
 }
 
 /** `whole` shows the folds in its question, as releases up to 1.5.0 did. It's returned itself if nothing moves. */
@@ -56,6 +56,6 @@ export function buildCollapsibleWarnings(
   text: CardText,
 ): readonly ImportWarning[] {
   const isInReverse = text.isReversed && (text.answer !== whole.answer || splitAtCollapsibles(back) !== null);
-  if (question?.hasFoldLeft || isInReverse) return [{ row, kind: 'openFold' }];
+  if (question?.hasUnmovedCollapsible || isInReverse) return [{ row, kind: 'openFold' }];
   return text.prompt === whole.prompt ? [] : [{ row, kind: 'movedFold' }];
 }

@@ -8,7 +8,7 @@ export interface CollapsibleSplit {
   readonly shown: string;
   readonly folded: readonly string[];
   /** Whether a fold had to stay in `shown`, because it contains a cloze deletion. */
-  readonly hasFoldLeft: boolean;
+  readonly hasUnmovedCollapsible: boolean;
 }
 
 export const isClosedDetails = ({ name, attributes }: HtmlElement): boolean =>
@@ -29,7 +29,7 @@ export function splitAtCollapsibles(side: string): CollapsibleSplit | null {
   return {
     shown: around.map((text, at) => text + (parts[at] ? parts[at].shown || ' ' : '')).join(''),
     folded: parts.map(({ folded }) => folded),
-    hasFoldLeft: movable.length < folds.length,
+    hasUnmovedCollapsible: movable.length < folds.length,
   };
 }
 

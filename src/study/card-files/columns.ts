@@ -120,7 +120,7 @@ function guessTags(table: CardTable, { fields, namedTags, cellsOf }: Clues, last
   const declared = getDeclaredColumn(table.headers, 'tags');
   if (declared >= 0) return declared;
   if (namedTags !== undefined) return namedTags;
-  const last = table.separator === '\t' ? table.names.length - 1 : table.usualWidth - 1;
+  const last = table.separator === '\t' ? table.names.length - 1 : table.typicalColumnCount - 1;
   return !hasSheetHeader(table) && last > lastSide && fields.includes(last) && areTags(cellsOf(last)) ? last : -1;
 }
 
@@ -138,7 +138,7 @@ export function findUnusedColumns(
   // In other files, cells beyond the usual ones get a remark of their own.
   const isRagged = table.separator === '\t' || getDeclaredColumn(table.headers, 'notetype') >= 0;
   return listFieldColumns(table)
-    .filter((column) => isRagged || column < table.usualWidth)
+    .filter((column) => isRagged || column < table.typicalColumnCount)
     .filter((column) => table.rows.some((row) => row.cells[column]?.trim() && !isUsed(row, column)));
 }
 

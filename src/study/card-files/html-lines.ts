@@ -10,7 +10,7 @@ export interface FieldContext {
   /** The id of each picture that was found, by its `src`. */
   readonly images: ReadonlyMap<string, string>;
   /** Without tags for line breaks, those of the text are meant. */
-  readonly keepsBreaks: boolean;
+  readonly preservesNewlines: boolean;
   /** A block of code holds nothing but lines, and a cell of a table cannot hold a block of code. */
   readonly within?: 'code' | 'cell';
 }
@@ -37,7 +37,7 @@ export function layOutHtmlLines(
   outer: TextStyle,
   field: FieldContext,
 ): readonly HtmlLine[] {
-  const page = new Page(field.keepsBreaks);
+  const page = new Page(field.preservesNewlines);
   for (const node of nodes) layOut(node, outer, field, page);
   page.endLine();
   return page.lines;
@@ -57,10 +57,10 @@ class Page {
   private margin = 0;
   /** A space that can collapse is dropped at the start of a line, and after another such space. */
   private dropsSpace = true;
-  private readonly keepsBreaks: boolean;
+  private readonly preservesNewlines: boolean;
 
-  constructor(keepsBreaks: boolean) {
-    this.keepsBreaks = keepsBreaks;
+  constructor(preservesNewlines: boolean) {
+    this.preservesNewlines = preservesNewlines;
   }
 
   addRun(run: LineRun, { margin }: TextStyle): void {
@@ -71,11 +71,11 @@ class Page {
   }
 
   addText(text: string, look: TextStyle): void {
-    const { kind, marks, keeps } = look;
-    const parts = keeps !== 'nothing' || this.keepsBreaks ? text.split(/\r\n?|\n/) : [text];
+    const { kind, marks, preservedWhitespace } = look;
+    const parts = preservedWhitespace !== 'nothing' || this.preservesNewlines ? text.split(/\r\n?|\n/) : [text];
     for (const [index, part] of parts.entries()) {
       if (index > 0) this.breakLine();
-      if (keeps === 'spaces') this.addRun({ kind, marks, text: part }, look);
+      if (preservedWhitespace === 'spaces') this.addRun({ kind, marks, text: part }, look);
       else this.addCollapsed(part.replaceAll(/[ \t\r\n]+/g, ' '), look);
     }
   }
@@ -118,7 +118,7 @@ function layOut(node: HtmlNode, outer: TextStyle, field: FieldContext, page: Pag
   if (field.within !== 'code' && OWN_BLOCK.test(name)) return page.addLine({ kind: 'block', element: node, look });
   // A text export comes without the rule that kept the spaces of such code.
   if (name === 'code' && outer.kind !== 'code' && extractVerbatimText(children).trim().includes('\n')) {
-    return page.addLine({ kind: 'block', element: node, look: { ...look, keeps: 'spaces' } });
+    return page.addLine({ kind: 'block', element: node, look: { ...look, preservedWhitespace: 'spaces' } });
   }
   const edge = (): void => {
     if (name === 'p') page.addLine({ kind: 'space' });

@@ -24,7 +24,7 @@ import {
 
 /** The result still has the seams of `cloze-escapes.ts`. `nodes` are those that `html` shows. */
 export function htmlToMarkdown(html: string, nodes: readonly HtmlNode[], images: FieldContext['images']): string {
-  const field = { images, keepsBreaks: !hasLineBreakTags(html) };
+  const field = { images, preservesNewlines: !hasLineBreakTags(html) };
   const chunks = chunksOf(layOutHtmlLines(nodes, defaultTextStyle, field), field);
   const common = leastMargin(chunks.filter(({ text }) => text !== ''));
   return written(chunks.map((chunk) => ({ ...chunk, margin: chunk.margin - common })));

@@ -7,14 +7,20 @@ export interface TextStyle {
   readonly kind: Exclude<LineRun['kind'], 'markdown'>;
   readonly marks: InlineMarks;
   /** What is shown as it was typed, while other white space counts as one space. */
-  readonly keeps: 'nothing' | 'breaks' | 'spaces';
+  readonly preservedWhitespace: 'nothing' | 'breaks' | 'spaces';
   /** By how many spaces the margins of the blocks around it indent its lines. */
   readonly margin: number;
   /** The value of `list-style-type`. */
   readonly listType: string;
 }
 
-export const defaultTextStyle: TextStyle = { kind: 'text', marks: {}, keeps: 'nothing', margin: 0, listType: 'disc' };
+export const defaultTextStyle: TextStyle = {
+  kind: 'text',
+  marks: {},
+  preservedWhitespace: 'nothing',
+  margin: 0,
+  listType: 'disc',
+};
 
 /** The attribute of an element whose colour is shown as a highlight. If it is empty, the highlight ends there. */
 export const HIGHLIGHT_ATTRIBUTE = 'data-marked';
@@ -52,7 +58,7 @@ export function computeTextStyle(element: HtmlElement, outer: TextStyle): TextSt
   return {
     kind: kindOf(name, style, outer.kind),
     marks: marksOf(element, outer.marks),
-    keeps: keptBy(style['white-space'] ?? 'inherit', outer.keeps),
+    preservedWhitespace: keptBy(style['white-space'] ?? 'inherit', outer.preservedWhitespace),
     margin: Math.min(WIDEST_MARGIN, outer.margin + marginOf(name, style)),
     listType: inherited(style['list-style-type'], outer.listType),
   };
@@ -82,7 +88,7 @@ function marksOf({ name, attributes, style = {} }: HtmlElement, outer: InlineMar
   return marks;
 }
 
-function keptBy(whiteSpace: string, outer: TextStyle['keeps']): TextStyle['keeps'] {
+function keptBy(whiteSpace: string, outer: TextStyle['preservedWhitespace']): TextStyle['preservedWhitespace'] {
   if (/^(?:pre-line|preserve-breaks)/.test(whiteSpace)) return 'breaks';
   if (/^(?:pre|break-spaces)/.test(whiteSpace)) return 'spaces';
   return /^(?:normal|nowrap|collapse|initial)/.test(whiteSpace) ? 'nothing' : outer;

@@ -17,7 +17,7 @@ export function splitAtSimilarSeparators(rows: readonly SourceRow[], separator: 
     const line = row.cells.join(separator);
     if (row.cells.length === 1) {
       const cells = !continuesText(line, above?.cells[0] ?? '') && splitAt(similar, line);
-      return cells ? { ...row, cells, unsplit: line } : row;
+      return cells ? { ...row, cells, originalLine: line } : row;
     }
     above = row;
     // A separator without its usual spaces may be a hyphen in a word, or the start of a longer dash.

@@ -19,7 +19,7 @@ export function ownCardToAnkiNote(key: string, text: CardText, fileNames: ImageF
   const cellOf = (side: string): string => {
     if (!isFormatted || side === '') return htmlOf(side);
     return embedMarkdown(
-      renderSideHtml([{ kind: 'markdown', runs: [{ text: side, isGap: false }] }], true, fileNames),
+      renderSideHtml([{ kind: 'markdown', runs: [{ text: side, isCloze: false }] }], true, fileNames),
       side,
     );
   };

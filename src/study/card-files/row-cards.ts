@@ -70,12 +70,13 @@ export async function buildCardsFromRows(
     }
     if (!columns) continue;
     // Releases up to 1.5.0 added such a line to the answer above it.
-    if (last && row.unsplit) cards[cards.length - 1] = { ...last, formerText: withLine(last.text, row.unsplit) };
+    if (last && row.originalLine)
+      cards[cards.length - 1] = { ...last, formerText: withLine(last.text, row.originalLine) };
     const { card, remarks: own } = await readRow(row, type, columns, reading);
     remarks.push(...own);
     if (!card) continue;
-    if (row.unsplit) remarks.push({ row, kind: 'otherSeparator' });
-    cards.push(row.unsplit ? { ...card, formerIdentities: [`${type}\n${row.unsplit.trim()}`] } : card);
+    if (row.originalLine) remarks.push({ row, kind: 'otherSeparator' });
+    cards.push(row.originalLine ? { ...card, formerIdentities: [`${type}\n${row.originalLine.trim()}`] } : card);
     count += listCardVariants(card.text).length;
     if (count > MAX_IMPORT_CARDS) return null;
   }
@@ -159,7 +160,7 @@ async function foldsOf(cell: string, { table, findImage }: Reading): Promise<Col
   const folds = await readCollapsibleQuestion(cell, (part) => parseGuessedHtmlSide(part, findImage));
   return !folds || /<\/details>(?:\s|<\/\w+>)*$/i.test(cell.slice(-200))
     ? folds
-    : { ...folds, folded: [], hasFoldLeft: true };
+    : { ...folds, folded: [], hasUnmovedCollapsible: true };
 }
 
 function wasMisread({ cells, formerCells }: SourceRow, { isMarkdown, isHtmlGuessed }: CardTable): boolean {
@@ -274,14 +275,14 @@ function identitiesOf(
 }
 
 /** A row with more cells than the others has an unquoted comma, most likely in its answer. */
-function withSurplus({ separator, usualWidth, headers }: CardTable, row: SourceRow, columns: ColumnMapping) {
+function withSurplus({ separator, typicalColumnCount, headers }: CardTable, row: SourceRow, columns: ColumnMapping) {
   const { cells } = row;
   if (row.isJoined) return { cells, surplus: { row, kind: 'joined' } satisfies ImportWarning };
-  const rest = dropBlankCells(cells.slice(usualWidth));
-  const isChosen = Object.values(columns).some((column) => column >= usualWidth);
+  const rest = dropBlankCells(cells.slice(typicalColumnCount));
+  const isChosen = Object.values(columns).some((column) => column >= typicalColumnCount);
   if (rest.length === 0 || isChosen || separator === '\t' || getDeclaredColumn(headers, 'notetype') >= 0)
     return { cells };
-  const last = usualWidth - 1;
+  const last = typicalColumnCount - 1;
   if (last !== columns.answer && last !== columns.tags) {
     return { cells, surplus: { row, kind: 'cut', detail: rest.join(separator) } satisfies ImportWarning };
   }

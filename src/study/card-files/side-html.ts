@@ -9,8 +9,8 @@ export const escapeCardHtml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
 
 export function renderSideHtml(stretches: readonly SideSegment[], isShown: boolean, fileNames: ImageFileNames): string {
-  const runHtml = ({ text, isGap }: TextRun): string => {
-    if (!isGap) return escapeCardHtml(text);
+  const runHtml = ({ text, isCloze }: TextRun): string => {
+    if (!isCloze) return escapeCardHtml(text);
     return isShown ? `<b>${escapeCardHtml(text)}</b>` : `[${escapeCardHtml(text.trim()) || '…'}]`;
   };
   const nodeHtml = (node: CardNode): string => {
@@ -19,7 +19,7 @@ export function renderSideHtml(stretches: readonly SideSegment[], isShown: boole
       return `<img src="${fileNames.get(node.id) ?? node.id}" alt="${escapeCardHtml(node.description)}">`;
     }
     if (node.kind === 'formula') {
-      const tex = node.runs.map((run) => runHtml({ ...run, isGap: run.isGap && !isShown })).join('');
+      const tex = node.runs.map((run) => runHtml({ ...run, isCloze: run.isCloze && !isShown })).join('');
       // On one line, a comment would hide the rest of the formula. One with a brace may hold the end of a gap.
       const line = tex.replaceAll(/(\\[^])|%[^\n{}%]*(?=\n)/g, '$1').replaceAll('\n', ' ');
       return node.isBlock ? `\\[${line}\\]` : `\\(${line}\\)`;

@@ -16,7 +16,7 @@ export interface SourceRow {
   /** Whether it has more cells than the head of such a table, so that the last ones were joined. */
   readonly isJoined?: boolean;
   /** Its line, if that lacks the file's separator and was split at a similar one. */
-  readonly unsplit?: string;
+  readonly originalLine?: string;
   /** Its options, if it's a multiple-choice question. */
   readonly quiz?: QuizItem | undefined;
 }

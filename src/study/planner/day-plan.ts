@@ -27,7 +27,7 @@ export const findOpenReviewTask = (collection: Collection): ReviewTask | undefin
 /** The cards of the day's review, including retries. There are none once it's finished. */
 export const getPlannedReviewCards = memoisePerCollection((collection): readonly QueuedCard[] => {
   const task = findOpenReviewTask(collection);
-  return task ? buildReview(collection, { most: task.cards }).entries : [];
+  return task ? buildReview(collection, { maxCards: task.cards }).entries : [];
 });
 
 export const isInPlannedReview = (collection: Collection, card: string): boolean =>

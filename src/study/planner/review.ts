@@ -35,15 +35,15 @@ export interface Review {
 
 export interface ReviewOptions {
   /** Stops after this many cards, not counting retries. */
-  readonly most?: number | undefined;
+  readonly maxCards?: number | undefined;
   /** An extra review has the day's minutes once more and no new cards, and doesn't wait for a weekly review. */
   readonly isExtra?: boolean;
 }
 
-export function buildReview(collection: Collection, { most, isExtra }: ReviewOptions = {}): Review {
+export function buildReview(collection: Collection, { maxCards, isExtra }: ReviewOptions = {}): Review {
   const { entries, due, time } = isExtra ? buildQueue(collection, true) : getReviewQueue(collection);
   return {
-    entries: insertRetryCards(entries.slice(0, most), listCardsToRetry(collection), time.leftMs),
+    entries: insertRetryCards(entries.slice(0, maxCards), listCardsToRetry(collection), time.leftMs),
     missed: due.missed,
     leftMs: time.leftMs,
     forgetting: computeForgettingRatio(collection.studyRows.cardRows),

@@ -12,13 +12,13 @@ export interface ReviewTimeBudget {
   /** What is left of the day's minutes. */
   readonly leftMs: number;
   /** The slots of the whole day, those that are left, and those that the course's cards have used. */
-  readonly wholeDay: number;
+  readonly totalSlots: number;
   readonly slots: number;
-  readonly courseDone: number;
+  readonly courseSlotsUsed: number;
 }
 
 export function createTimeBudget(leftMs: number): ReviewTimeBudget {
-  return { leftMs, wholeDay: countCardSlots(leftMs), slots: countCardSlots(leftMs), courseDone: 0 };
+  return { leftMs, totalSlots: countCardSlots(leftMs), slots: countCardSlots(leftMs), courseSlotsUsed: 0 };
 }
 
 export const getFullDayBudget = ({ settings, today }: Collection): ReviewTimeBudget =>
@@ -28,20 +28,23 @@ export const getFullDayBudget = ({ settings, today }: Collection): ReviewTimeBud
 export function getRemainingBudget(collection: Collection): ReviewTimeBudget {
   const { studyRows, today } = collection;
   const { reviewMs = 0, graded = 0 } = studyRows.days.find(({ day }) => day === today) ?? {};
-  const { leftMs, wholeDay } = getFullDayBudget(collection);
+  const { leftMs, totalSlots } = getFullDayBudget(collection);
   const postponed = getPostponedCardRows(collection);
   const cardMs = SECONDS_PER_CARD * 1000;
   return {
     leftMs: leftMs - reviewMs,
-    wholeDay,
+    totalSlots,
     slots: countCardSlots(leftMs - Math.max(reviewMs, graded * cardMs) - postponed.length * cardMs),
-    courseDone: getCourseCardRows(collection).filter((row) => row.lastDay === today || postponed.includes(row)).length,
+    courseSlotsUsed: getCourseCardRows(collection).filter((row) => row.lastDay === today || postponed.includes(row))
+      .length,
   };
 }
 
 /** The course keeps half of the day however many own cards wait, and they get whatever it doesn't need. */
-export const countOwnCardSlots = ({ wholeDay, slots, courseDone }: ReviewTimeBudget, courseWaiting: number): number =>
-  Math.max(0, slots - Math.min(courseWaiting, Math.max(0, Math.floor(wholeDay / 2) - courseDone)));
+export const countOwnCardSlots = (
+  { totalSlots, slots, courseSlotsUsed }: ReviewTimeBudget,
+  courseWaiting: number,
+): number => Math.max(0, slots - Math.min(courseWaiting, Math.max(0, Math.floor(totalSlots / 2) - courseSlotsUsed)));
 
 export interface ReviewCandidates {
   readonly due: readonly ReviewCard[];

@@ -14,7 +14,7 @@ export interface SearchResults {
 export interface OwnTextSearch {
   readonly hasWord: HasWord;
   /** Those that may match the terms. */
-  readonly closestTo: (terms: readonly WeightedTerm[]) => readonly SearchDocument[];
+  readonly findCandidates: (terms: readonly WeightedTerm[]) => readonly SearchDocument[];
 }
 
 export interface WeightedTerm {
@@ -56,7 +56,7 @@ const SHORT_QUERY = 2;
 /** What a thing has of a query: for each of its parts, the score of each term. */
 type Matches = Map<SearchDocument, Map<IndexedField, number[]>>;
 
-const noOwnTexts: OwnTextSearch = { hasWord: () => false, closestTo: () => [] };
+const noOwnTexts: OwnTextSearch = { hasWord: () => false, findCandidates: () => [] };
 
 export function searchCourse(index: CourseSearchIndex, query: string, own: OwnTextSearch = noOwnTexts): SearchResults {
   const words = parseSearchQuery(index, query, own.hasWord);
@@ -73,7 +73,7 @@ export function searchCourse(index: CourseSearchIndex, query: string, own: OwnTe
     for (const [part, score] of scores) note(part, position, score);
     return { forms: term, rarity: Math.log(1 + index.parts.length / (scores.size + 1)) };
   });
-  for (const of of own.closestTo(terms)) {
+  for (const of of own.findCandidates(terms)) {
     const part: IndexedField = {
       of,
       role: 'passage',

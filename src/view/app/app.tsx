@@ -36,7 +36,7 @@ function Pages({ services, navigation, first }: AppProps) {
   const [cameFrom, setCameFrom] = useState<string>();
   const [crash, forget] = useErrorBoundary((error) => console.error(error));
   const screenServices = useMemo(
-    (): Services => ({ ...services, navigation: { ...navigation, ...navigation.entryWritersOf(page.path) } }),
+    (): Services => ({ ...services, navigation: { ...navigation, ...navigation.createEntryWriters(page.path) } }),
     [page.path],
   );
 
@@ -64,7 +64,7 @@ function Pages({ services, navigation, first }: AppProps) {
   useEffect(() => {
     // The new page is not ready yet, so the old one is still shown.
     if (page.path !== path) return;
-    const { fragment } = navigation.address();
+    const { fragment } = navigation.currentUrl();
     const isNewScreen = path !== shownPath.current;
     if (isNewScreen) {
       // If the learner has come from a review or from questions to look up a paragraph, remember that in the history entry.
@@ -81,7 +81,7 @@ function Pages({ services, navigation, first }: AppProps) {
     if (!isNewScreen && !move?.isNewEntry && !move?.isOtherQuery) {
       return isInClosedDetails(fragment) ? scrollToFragment(fragment) : undefined;
     }
-    if (move?.viewpoint) return restorePagePosition(move.viewpoint);
+    if (move?.pagePosition) return restorePagePosition(move.pagePosition);
     if (move || fragment) scrollToFragment(fragment);
   }, [page, move]);
 

@@ -25,7 +25,7 @@ export function ErrorScreen({ error }: { readonly error: Error }) {
       <Button variant="go" onClick={() => location.assign(href('/'))}>
         Reload
       </Button>
-      <Button isOff={isBusy} onClick={() => void model.save()}>
+      <Button isDisabled={isBusy} onClick={() => void model.save()}>
         Save a backup
       </Button>
       <BackupOutcome model={model} />

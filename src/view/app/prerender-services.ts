@@ -36,7 +36,7 @@ export function createPrerenderServices(content: ContentService): { services: Se
   const services: Services = {
     content,
     progress,
-    images: { get: denied, sizes: denied, checkRoom: denied, add: denied, remove: denied },
+    images: { get: denied, sizes: denied, checkCapacity: denied, add: denied, remove: denied },
     journal: createJournal({ name: '', storage: noStorage, newToken: () => '' }),
     navigation,
     clock: { now: () => ({ at: 0, offset: 0 }) },

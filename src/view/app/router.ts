@@ -15,7 +15,7 @@ export interface HistoryMove {
   /** Whether Back or Forward has led to another query of the same screen, which then shows something else. */
   readonly isOtherQuery?: boolean;
   /** Where the learner was when they left the entry that they now return to. */
-  readonly viewpoint: PagePosition | undefined;
+  readonly pagePosition: PagePosition | undefined;
 }
 
 export interface Router extends Omit<NavigationService, 'holdUpdates'> {
@@ -25,11 +25,11 @@ export interface Router extends Omit<NavigationService, 'holdUpdates'> {
   readonly listen: () => () => void;
   readonly setShownPath: (path: string) => void;
   /** The writers for the screen at `path`. They do nothing once it has been left, because its data may arrive after that. */
-  readonly entryWritersOf: (path: string) => EntryWriters;
+  readonly createEntryWriters: (path: string) => EntryWriters;
 }
 
 /** The functions that change the current entry. */
-type EntryWriters = Pick<NavigationService, 'replace' | 'rewriteAddress' | 'setEntryState'>;
+type EntryWriters = Pick<NavigationService, 'replace' | 'rewriteUrl' | 'setEntryState'>;
 
 /** What `history.state` holds. An entry that the browser has made, for example for a footnote, has no id at first. */
 type EntryState = Readonly<Record<string, unknown>> & { readonly id?: number | undefined };
@@ -41,7 +41,7 @@ interface Entry {
 }
 
 interface LeftEntry extends Entry {
-  readonly viewpoint: PagePosition;
+  readonly pagePosition: PagePosition;
 }
 
 /** The minifier would turn the length of a constant into a number, which is wrong once an export has replaced the base path. */
@@ -68,7 +68,7 @@ export function createRouter(): Router {
     if (!isShown(entry.path)) return;
     // Deleting first keeps the map in the order of leaving.
     leftEntries.delete(entry.state.id);
-    leftEntries.set(entry.state.id, { ...entry, viewpoint: capturePagePosition(control) });
+    leftEntries.set(entry.state.id, { ...entry, pagePosition: capturePagePosition(control) });
   };
 
   /** A link that names only the path of another screen leads back to whichever query that screen was left with. */
@@ -89,7 +89,7 @@ export function createRouter(): Router {
     // The way back to a search or a review is one step in the history, so it does not hold for this new entry.
     enter({ ...earlier?.state, [CAME_FROM.name]: undefined, ...handedOver, id: undefined });
     handedOver = {};
-    lastMove.value = { path, isNewEntry: true, viewpoint: earlier?.viewpoint };
+    lastMove.value = { path, isNewEntry: true, pagePosition: earlier?.pagePosition };
     for (const listener of listeners) listener();
   };
 
@@ -109,7 +109,7 @@ export function createRouter(): Router {
       path: entry.path,
       isNewEntry: false,
       isOtherQuery,
-      viewpoint: leftEntries.get(entry.state.id)?.viewpoint,
+      pagePosition: leftEntries.get(entry.state.id)?.pagePosition,
     };
     if (isOtherQuery) for (const listener of listeners) listener();
   };
@@ -128,7 +128,7 @@ export function createRouter(): Router {
       if (mayWrite()) open(href(path), 'replaceState');
       else handedOver = {};
     },
-    rewriteAddress: ({ query = address().query, fragment = address().fragment }) => {
+    rewriteUrl: ({ query = address().query, fragment = address().fragment }) => {
       const ending = query + (fragment && `#${fragment}`);
       if (!mayWrite() || ending === location.search + location.hash) return;
       history.replaceState(history.state, '', location.pathname + ending);
@@ -159,11 +159,11 @@ export function createRouter(): Router {
     },
     go,
     ...entryWriters(isShown),
-    entryWritersOf: (path) => entryWriters(() => isShown() && path === shownPath),
+    createEntryWriters: (path) => entryWriters(() => isShown() && path === shownPath),
     back,
     reload: () => location.reload(),
-    address,
-    onAddressChange: (listener) => {
+    currentUrl: address,
+    onUrlChange: (listener) => {
       const tell = (): void => {
         if (isShown()) listener(address());
       };
@@ -179,7 +179,7 @@ export function createRouter(): Router {
       const held = inMemory.get(name);
       return held?.id === entry.state.id ? held?.value : undefined;
     },
-    handOver: ({ name }, value) => {
+    setNextEntryState: ({ name }, value) => {
       handedOver = { ...handedOver, [name]: value };
     },
   };

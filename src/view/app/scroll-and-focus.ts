@@ -13,7 +13,7 @@ interface Locator {
 export interface PagePosition {
   readonly scrollTop: number;
   /** The folds that were open. */
-  readonly folds: readonly Locator[];
+  readonly openDetails: readonly Locator[];
   readonly control: Locator | null;
 }
 
@@ -39,7 +39,7 @@ export function capturePagePosition(control: Element | null): PagePosition {
   const folds = foldsOnPage()
     .filter(({ open }) => open)
     .map((fold) => ({ name: titleOf(fold), index: foldsNamed(titleOf(fold)).indexOf(fold) }));
-  return { scrollTop: window.scrollY, folds, control: index < 0 ? null : { name, index } };
+  return { scrollTop: window.scrollY, openDetails: folds, control: index < 0 ? null : { name, index } };
 }
 
 /**
@@ -70,11 +70,11 @@ export function scrollToFragment(fragment: string): void {
  * appears once the screen has loaded, the title has the focus until then. What loads late also changes the height of the
  * page, so the position is held until the learner does something. Returns a function that stops this.
  */
-export function restorePagePosition({ scrollTop, folds, control }: PagePosition): () => void {
+export function restorePagePosition({ scrollTop, openDetails, control }: PagePosition): () => void {
   const find = () => (control ? (controlsNamed(control.name)[control.index] as HTMLElement | undefined) : undefined);
   /** Returns whether the control took the focus. It can't while it's missing, or hidden as part of a placeholder. */
   const restore = (): boolean => {
-    for (const { name, index } of folds) foldsNamed(name)[index]?.toggleAttribute('open', true);
+    for (const { name, index } of openDetails) foldsNamed(name)[index]?.toggleAttribute('open', true);
     const found = find();
     moveFocus(found);
     window.scrollTo(0, scrollTop);

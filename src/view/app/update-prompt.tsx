@@ -43,7 +43,7 @@ export function UpdatePrompt({ updates }: { readonly updates: Pick<AppUpdates, '
     <aside class={styles.prompt} aria-label="New version" data-step={step}>
       <span role="status">{messages[step]}</span>
       {step === 'wouldLose' && <Button onClick={() => void accept(updates.applyAnyway)}>Reload and lose them</Button>}
-      <Button variant="go" isOff={isSwitching} onClick={() => void accept(updates.apply)}>
+      <Button variant="go" isDisabled={isSwitching} onClick={() => void accept(updates.apply)}>
         {buttonLabels[step]}
       </Button>
       {step === 'offered' && <IconButton icon="cross" label="Update later" onClick={close} />}

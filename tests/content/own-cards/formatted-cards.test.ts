@@ -15,7 +15,7 @@ function shown(prompt: string, part: CardVariant = 'front', isShown = true, mark
   const card = { id: ownCardId('key', part), text: { ...emptyCardText, markup, prompt } };
   return renderSideHtml(buildCardSides(card, isShown).prompt, isShown, new Map([[ID, 'a.png']]));
 }
-const nodesOf = (text: string) => parseCardMarkdown([{ text, isGap: false }], true);
+const nodesOf = (text: string) => parseCardMarkdown([{ text, isCloze: false }], true);
 const flat = (nodes: readonly CardNode[]): CardNode[] =>
   nodes.flatMap((node) => (node.kind === 'element' ? [node, ...flat(node.children)] : node));
 /** What a person reads, with any amount of space as one space. */
@@ -154,7 +154,7 @@ test('no text shows a hidden word, leaves a mark of a gap, or links to anything 
     fc.property(around, around, around, fc.boolean(), (before, inside, after, isShown) => {
       const runs = [before, isShown ? `secret${inside}` : ' ', after].map((text, index) => ({
         text,
-        isGap: index === 1,
+        isCloze: index === 1,
       }));
       const nodes = parseCardMarkdown(runs, isShown);
       expect(JSON.stringify(nodes)).not.toMatch(/[\u2e20\u2e21]/);

@@ -7,7 +7,7 @@ import type { TextRun } from '#content/own-cards/own-card-sides.ts';
 const inMarkdown = (text: string) => ({ text, markup: 'markdown' as const });
 const compare = (text: string, other: string) => diffCardSides(inMarkdown(text), inMarkdown(other));
 const htmlOf = (runs: readonly TextRun[]) => renderSideHtml([{ kind: 'markdown', runs }], true, new Map());
-const marksOf = (runs: readonly TextRun[] = []) => runs.filter(({ isGap }) => isGap).map(({ text }) => text);
+const marksOf = (runs: readonly TextRun[] = []) => runs.filter(({ isCloze }) => isCloze).map(({ text }) => text);
 
 test.each([
   [
@@ -49,7 +49,7 @@ test('of two long texts that are too costly to compare, the common beginning and
   const [one = '', other = ''] = ['a', 'b'].map((word) => `Start ${`${word} `.repeat(15_000)}end`);
   expect(
     compare(one, other)
-      .shown.filter(({ isGap }) => !isGap)
+      .shown.filter(({ isCloze }) => !isCloze)
       .map(({ text }) => text),
   ).toEqual(['Start ', ' end']);
 });

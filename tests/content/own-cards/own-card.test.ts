@@ -10,7 +10,7 @@ function asked(prompt: string, part: CardVariant, isShown = false, answer = ''):
   const card = { id: ownCardId('key', part), text: { ...emptyCardText, prompt, answer } };
   return buildCardSides(card, isShown)
     .prompt.map(({ kind, runs }) => {
-      const words = runs.map(({ text, isGap }) => (isGap ? `[${text}]` : text)).join('');
+      const words = runs.map(({ text, isCloze }) => (isCloze ? `[${text}]` : text)).join('');
       return kind === 'text' ? words : `<${kind} ${words}>`;
     })
     .join('');

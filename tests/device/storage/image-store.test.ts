@@ -71,9 +71,9 @@ test('nothing stays when the disk fills up', async () => {
 test('too many images, too many bytes and a full disk are refused before anything is read', async () => {
   const store = newStore();
   const many = (count: number) => new Map(Array.from({ length: count }, (_, index) => [String(index), 1]));
-  expect(await store.checkRoom(many(MAX_IMAGE_COUNT))).toEqual(ok(undefined));
-  expect(await store.checkRoom(many(MAX_IMAGE_COUNT + 1))).toMatchObject(failed({ kind: 'too-many-images' }));
-  expect(await store.checkRoom(new Map([['', MAX_TOTAL_IMAGE_BYTES + 1]]))).toMatchObject(failed({ count: 1 }));
+  expect(await store.checkCapacity(many(MAX_IMAGE_COUNT))).toEqual(ok(undefined));
+  expect(await store.checkCapacity(many(MAX_IMAGE_COUNT + 1))).toMatchObject(failed({ kind: 'too-many-images' }));
+  expect(await store.checkCapacity(new Map([['', MAX_TOTAL_IMAGE_BYTES + 1]]))).toMatchObject(failed({ count: 1 }));
   vi.stubGlobal('navigator', { storage: { estimate: async () => ({ quota: 100, usage: 95 }) } });
-  expect(await store.checkRoom(many(6))).toEqual(failed({ kind: 'quota' }));
+  expect(await store.checkCapacity(many(6))).toEqual(failed({ kind: 'quota' }));
 });

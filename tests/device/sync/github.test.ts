@@ -20,8 +20,8 @@ beforeAll(async () => {
 });
 afterAll(() => github.stop());
 
-async function remoteWith(interfere: FakeGitHub['interfere'], network: Partial<SyncNetwork> = {}) {
-  github.interfere = interfere;
+async function remoteWith(interfere: FakeGitHub['intercept'], network: Partial<SyncNetwork> = {}) {
+  github.intercept = interfere;
   return openRemote((await github.newStorage()).access, { ...loopbackNetwork, nowMs: () => NOW_MS, ...network });
 }
 
@@ -97,7 +97,7 @@ test('nothing is uploaded once the repository has been made public', async () =>
   const device = await createSyncingDevice(await remoteWith(() => undefined));
   await unwrapValue(device.sync());
   const isPublic = { status: 200, body: { private: false, default_branch: 'main' } };
-  github.interfere = ({ url = '' }) => (/progress-\d+$/.test(url) ? isPublic : undefined);
+  github.intercept = ({ url = '' }) => (/progress-\d+$/.test(url) ? isPublic : undefined);
   github.requests.length = 0;
   await device.keep('lease');
   expect(await unwrapError(device.sync())).toEqual({ kind: 'public-repository' });
@@ -120,7 +120,7 @@ test('many pictures go in files of at most 1 MB, with at most six commits in any
   let nowMs = 0;
   const writesMs: number[] = [];
   const { access } = await github.newStorage();
-  github.interfere = ({ method }) => void (method === 'PUT' && writesMs.push(nowMs));
+  github.intercept = ({ method }) => void (method === 'PUT' && writesMs.push(nowMs));
   const network = { ...loopbackNetwork, wait: async (ms: number) => void (nowMs += ms) };
   const device = await createSyncingDevice(openRemote(access, network), { network });
   await device.writeCard('many', await Promise.all(Array.from({ length: 16 }, (_, seed) => testImage(seed, 720, 720))));

@@ -56,7 +56,7 @@ test('a large collection goes in parts, and no bundle is larger than a device re
         syncImages(laptop.parts, await unwrapValue(remote.list()), {
           isThorough: false,
           nowMs: MORNING_MS,
-          mostBundles: 1,
+          maxBundles: 1,
           onTransfer: () => {},
         }),
       )

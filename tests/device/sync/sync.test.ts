@@ -148,9 +148,9 @@ test('a restore counts as uploaded as soon as the upload begins, even if its ans
   const { addedIds } = await unwrapValue(phone.store.merge(buildPastGrades(5)));
   const lost = async () => failed({ kind: 'unreachable' } as const);
   await unwrapError(sync({ ...phone.parts, remote: { ...remote, list: lost } }, { isThorough: false, nowMs: 0 }));
-  expect(await unwrapValue(phone.parts.knownFiles.holdsAny(addedIds))).toBe(false);
+  expect(await unwrapValue(phone.parts.knownFiles.hasAnyEvent(addedIds))).toBe(false);
   await unwrapError(sync({ ...phone.parts, remote: { ...remote, write: lost } }, { isThorough: false, nowMs: 0 }));
-  expect(await unwrapValue(phone.parts.knownFiles.holdsAny(addedIds))).toBe(true);
+  expect(await unwrapValue(phone.parts.knownFiles.hasAnyEvent(addedIds))).toBe(true);
 });
 
 test('a thorough sync notices events that left the log behind its back', async () => {

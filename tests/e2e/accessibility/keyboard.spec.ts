@@ -61,7 +61,7 @@ const keysOf = (page: Page): KeyboardDriver => ({
     await tabTo(page, checkbox);
     await page.keyboard.press('Space');
   },
-  turn: async (radios, from, to) => {
+  selectRadio: async (radios, from, to) => {
     await tabTo(page, radios);
     for (let turn = 0; turn < Math.abs(to - from); turn++) {
       await page.keyboard.press(to > from ? 'ArrowRight' : 'ArrowLeft');
@@ -117,7 +117,7 @@ test('a dial turns with the arrow keys, and once it is checked says what its fig
   const [reading] = (ask?.kind === 'dial' && ask.readings) || [];
   const radios = page.getByRole('radiogroup').getByRole('radio');
   await pressWithKeyboard(page, button(page, 'Submit'));
-  await keysOf(page).turn(radios, 0, 1);
+  await keysOf(page).selectRadio(radios, 0, 1);
   await expect(radios.nth(1).and(page.getByRole('radio', { name: reading!, checked: true }))).toBeFocused();
 });
 

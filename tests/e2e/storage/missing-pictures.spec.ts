@@ -127,7 +127,7 @@ test('behind a proxy with a limit, the picture that is too large is named and th
   github,
 }) => {
   // Like nginx, the proxy sends its refusal without the CORS headers of the server behind it.
-  github.interfere = ({ headers }) =>
+  github.intercept = ({ headers }) =>
     Number(headers['content-length']) > 1_000_000
       ? { status: 413, headers: { 'access-control-allow-origin': '' } }
       : undefined;
@@ -148,7 +148,7 @@ test('a picture whose upload is dropped twice is not blamed, and goes with the n
   github,
   code,
 }) => {
-  github.interfere = ({ method, url, socket }) =>
+  github.intercept = ({ method, url, socket }) =>
     method === 'PUT' && url?.endsWith('.img') ? new Promise(() => void socket.destroy()) : undefined;
   await joinSync(page, code);
   await open(page, 'cards/import/');
@@ -158,7 +158,7 @@ test('a picture whose upload is dropped twice is not blamed, and goes with the n
   await open(page, 'you/sync/');
   await expect(syncStatusRegion(page)).toContainText('Quorum will try again soon');
   await expect(syncStatusRegion(page)).not.toContainText('too large');
-  github.interfere = () => undefined;
+  github.intercept = () => undefined;
   await page.evaluate(() => dispatchEvent(new Event('online')));
   await expect(syncStatusRegion(page)).toContainText('Sent 2 images.');
 });
@@ -166,7 +166,7 @@ test('a picture whose upload is dropped twice is not blamed, and goes with the n
 test('a new answer is sent while the upload of a picture stalls', async ({ page, github, code }) => {
   const logWrites = () => github.requests.filter(({ method, url }) => method === 'PUT' && url.endsWith('.bin')).length;
   let stalls = 0;
-  github.interfere = ({ url }) => (url?.endsWith('.img') ? new Promise(() => void stalls++) : undefined);
+  github.intercept = ({ url }) => (url?.endsWith('.img') ? new Promise(() => void stalls++) : undefined);
   await open(page, 'cards/import/');
   await choose(page, deckWith(createNoisePng(1, 900, 900), createNoisePng(2)));
   await buttonNamed(page, 'Import 2 cards').tap();

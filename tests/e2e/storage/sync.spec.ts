@@ -126,7 +126,7 @@ test('it syncs by itself after studying and when the network is back, and a sile
   await waitForInstall(page);
   const { promise: released, resolve: release } = held();
   let asked = 0;
-  github.interfere = () => {
+  github.intercept = () => {
     asked++;
     return released;
   };
@@ -183,11 +183,11 @@ test('missing CORS, a server that is down and an expired token each get their se
   await expect(syncStatusRegion(page)).toContainText('Synced');
 
   github.hasCors = false;
-  github.interfere = () => ({ status: 502 });
+  github.intercept = () => ({ status: 502 });
   await syncNow(page);
   await expect(syncStatusRegion(page)).toContainText('may be down, because it worked before');
   github.hasCors = true;
-  github.interfere = () => undefined;
+  github.intercept = () => undefined;
 
   github.tokens.clear();
   await syncNow(page);
@@ -210,7 +210,7 @@ test('one stray 401 asks for no repair, and sync goes on by itself', async ({ pa
   await seedStudiedWeeks(page, site.url);
   await joinSync(page, code);
   await openReview(page);
-  github.interfere = ({ method }) =>
+  github.intercept = ({ method }) =>
     method === 'PUT' ? { status: 401, body: { message: 'Bad credentials' } } : undefined;
   await gradeCard(page, 'Good');
   await goToToday(page);
@@ -222,7 +222,7 @@ test('one stray 401 asks for no repair, and sync goes on by itself', async ({ pa
   await expect.poll(() => page.evaluate(async () => (await navigator.locks.query()).held)).toEqual([]);
   await expect(page.getByRole('link', { name: /^Synced today at .* will try again$/ })).toBeVisible();
   await expect(page.getByText(/Sync has stopped|Sync needs your attention/)).toBeHidden();
-  github.interfere = () => undefined;
+  github.intercept = () => undefined;
   await page.evaluate(() => dispatchEvent(new Event('online')));
   await expect(page.getByRole('link', { name: /^Synced today at [\d:]+$/ })).toBeVisible();
 });
@@ -239,10 +239,10 @@ test('Today begins with a text that has two versions and with a refused token, a
   const phone = await browser.newPage({ baseURL: site.url });
   await phone.clock.setFixedTime(studiedMorning);
   await joinSync(phone, code);
-  github.interfere = () => ({ status: 403 });
+  github.intercept = () => ({ status: 403 });
   await renameDesignReview(page, 'Named on the laptop');
   await renameDesignReview(phone, 'Named on the phone');
-  github.interfere = () => undefined;
+  github.intercept = () => undefined;
   for (const each of [phone, page]) {
     await open(each, 'you/sync/');
     await syncNow(each);

@@ -40,7 +40,7 @@ async function show(all: readonly NoteOrCard[], ownStyles: string): Promise<void
     if ('html' in shown) side.innerHTML = shown.html;
     else {
       const { prompt } = buildCardSides({ id: ownCardId('key', 'front'), text: shown.text }, true);
-      render(h(OwnCardSide, { stretches: prompt, isShown: true }), side);
+      render(h(OwnCardSide, { segments: prompt, isShown: true }), side);
     }
   }
 }

@@ -12,7 +12,7 @@ export interface KeyboardDriver {
   readonly press: (button: Locator) => Promise<void>;
   readonly toggle: (checkbox: Locator) => Promise<void>;
   /** Goes from the radio button that is checked to another one of its group, and checks that. */
-  readonly turn: (radios: Locator, from: number, to: number) => Promise<void>;
+  readonly selectRadio: (radios: Locator, from: number, to: number) => Promise<void>;
 }
 
 /** `onVerdict` is called once each verdict has the focus, with the reason that the course has for it. */
@@ -38,7 +38,7 @@ export async function missThenSolve(
   await answer(true);
 }
 
-function readerOf(page: Page, { press, toggle, turn }: KeyboardDriver): StepDriver {
+function readerOf(page: Page, { press, toggle, selectRadio }: KeyboardDriver): StepDriver {
   const named = (name: string) => page.getByRole('button', { name, exact: true });
   const options = page.locator('[data-option] > button');
   return {
@@ -58,7 +58,7 @@ function readerOf(page: Page, { press, toggle, turn }: KeyboardDriver): StepDriv
     turn: async (position) => {
       const radios = page.getByRole('radiogroup').getByRole('radio');
       const from = await radios.evaluateAll((all) => all.findIndex((radio) => radio.matches(':checked')));
-      await turn(radios, from, position);
+      await selectRadio(radios, from, position);
       await expect(radios.nth(position)).toBeChecked();
     },
     move: (sentence) =>

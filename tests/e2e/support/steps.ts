@@ -11,7 +11,7 @@ export const stepVerdict = (page: Page) => page.locator('[data-verdict]');
 
 /** The part of an open step that its action tells the tests to wait for, if there is one. */
 export function findAwaitedElement(page: Page, { ask }: Step): Locator | undefined {
-  const selector = ask && getActionAuthoring(ask).awaited;
+  const selector = ask && getActionAuthoring(ask).readySelector;
   return selector === undefined ? undefined : page.locator(selector);
 }
 

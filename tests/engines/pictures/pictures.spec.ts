@@ -17,9 +17,9 @@ type Photograph = (name: string) => Promise<void>;
 
 const noPhotograph: Photograph = () => Promise.resolve();
 const photographOf =
-  ({ picture }: EngineDevice): Photograph =>
+  ({ screenshot }: EngineDevice): Photograph =>
   async (name) =>
-    writeFile(test.info().outputPath(`${name}.png`), await picture());
+    writeFile(test.info().outputPath(`${name}.png`), await screenshot());
 
 /** Presses one of these buttons until the page has what the selector finds, and then lets it come to rest. */
 async function reach(screen: ScreenDriver, selector: string, buttons: readonly string[] = []): Promise<void> {

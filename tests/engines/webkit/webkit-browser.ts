@@ -40,7 +40,7 @@ export async function startWebKit({ profile, downloads }: BrowserFolders): Promi
       evaluate: session.evaluate,
       tap: session.click,
       chooseFile: session.sendKeys,
-      picture: session.screenshot,
+      screenshot: session.screenshot,
       close: async () => {
         await session.end();
         await endAll();

@@ -39,21 +39,21 @@ export interface KillTestActivity {
   /** What the learner does before the browser may be killed. */
   readonly begin?: (page: Page) => Promise<void>;
   /** Where the screen says that something is saved, and how the text looks. */
-  readonly promise?: { readonly selector: string; readonly words: RegExp };
+  readonly savedIndicator?: { readonly selector: string; readonly words: RegExp };
   /** The latest time for a kill, because the activity is usually finished by then. */
-  readonly longestMs: number;
-  readonly go: (sitting: ActivityContext) => Promise<void>;
+  readonly maxDurationMs: number;
+  readonly perform: (sitting: ActivityContext) => Promise<void>;
   /** Describes what was shown as saved but is lost. Empty if nothing is lost. */
-  readonly lost: (aftermath: Aftermath) => string;
+  readonly describeLoss: (aftermath: Aftermath) => string;
 }
 
 const reading: KillTestActivity = {
   name: 'reading a section',
   path: (before) => `learn/${openSection(before).module}/${openSection(before).id}/`,
-  promise: { selector: '[data-foot] a[data-primary]', words: /\w/ },
-  longestMs: 3000,
-  go: ({ page, random }) => startRandomInput(page, random),
-  lost: ({ shown, before, after }) => {
+  savedIndicator: { selector: '[data-foot] a[data-primary]', words: /\w/ },
+  maxDurationMs: 3000,
+  perform: ({ page, random }) => startRandomInput(page, random),
+  describeLoss: ({ shown, before, after }) => {
     if (shown.length === 0) return '';
     const section = openSection(before);
     const news = added(before, after);
@@ -67,8 +67,8 @@ const reading: KillTestActivity = {
 const reviewing: KillTestActivity = {
   name: 'reviewing',
   path: () => 'review/',
-  promise: { selector: 'main header p', words: /^\d+ of \d+( · retry \d+)?/ },
-  longestMs: 2000,
+  savedIndicator: { selector: 'main header p', words: /^\d+ of \d+( · retry \d+)?/ },
+  maxDurationMs: 2000,
   begin: async (page) => {
     // After a check, the review starts with a question that was missed.
     const instead = page.getByRole('button', { name: 'Show the card instead' });
@@ -76,8 +76,8 @@ const reviewing: KillTestActivity = {
     if (await instead.isVisible()) await instead.click();
     await expect(currentReviewCard(page)).toBeVisible();
   },
-  go: ({ page, random }) => startRandomInput(page, random),
-  lost: ({ shown, before, after }) => {
+  perform: ({ page, random }) => startRandomInput(page, random),
+  describeLoss: ({ shown, before, after }) => {
     // The counter moves with each grade and with each undo, once they are saved.
     const kept = added(before, after).filter(({ kind }) => kind === 'cardGraded' || kind === 'gradeUndone').length;
     return kept < shown.length ? `${shown.length - kept} of ${shown.length} answers` : '';
@@ -87,15 +87,15 @@ const reviewing: KillTestActivity = {
 const checking: KillTestActivity = {
   name: 'taking a check',
   path: ({ events }) => `check/${modules[events.length % modules.length]}/`,
-  promise: { selector: 'main [role=img]', words: /^Question/m },
-  longestMs: 2000,
+  savedIndicator: { selector: 'main [role=img]', words: /^Question/m },
+  maxDurationMs: 2000,
   begin: (page) =>
     page
       .getByRole('button', { name: /^(Start|Continue|New attempt)$/ })
       .last()
       .click(),
-  go: ({ page, random }) => startRandomInput(page, random),
-  lost: ({ shown, before, after }) => {
+  perform: ({ page, random }) => startRandomInput(page, random),
+  describeLoss: ({ shown, before, after }) => {
     const module = modules[before.events.length % modules.length];
     const attempts = selectDumpRows(after, 'check').filter((row) => row.module === module);
     const latest = attempts.toSorted((one, other) => other.startedAt - one.startedAt)[0];
@@ -112,14 +112,14 @@ const answersPromised = (words: string): number =>
 const merging: KillTestActivity = {
   name: 'merging a backup',
   path: () => 'you/settings/',
-  promise: { selector: 'main', words: /Progress restored \(\d+ answers/ },
-  longestMs: 1500,
-  go: async ({ page, random }) => {
+  savedIndicator: { selector: 'main', words: /Progress restored \(\d+ answers/ },
+  maxDurationMs: 1500,
+  perform: async ({ page, random }) => {
     const file = { name: 'quorum.jsonl', mimeType: 'text/plain', buffer: Buffer.from(await otherPhone(random)) };
     await page.locator('input[type=file]').setInputFiles(file);
     await page.getByRole('dialog').getByRole('button', { name: 'Restore progress' }).click();
   },
-  lost: ({ shown, before, after }) => {
+  describeLoss: ({ shown, before, after }) => {
     const promised = Math.max(
       0,
       ...shown.map((words) => Number(/Progress restored \((\d+) answers/.exec(words)?.[1] ?? 0)),
@@ -145,10 +145,10 @@ async function otherPhone(random: () => number): Promise<string> {
 const updating: KillTestActivity = {
   name: 'updating',
   path: () => '',
-  longestMs: 4000,
+  maxDurationMs: 4000,
   // The kills before may all have come too early for that, and a page that is not installed reloads after a release.
   begin: waitForInstall,
-  go: async ({ page, release, onShown }) => {
+  perform: async ({ page, release, onShown }) => {
     const version = readStartScriptUrl(await release());
     await checkForNewVersion(page);
     await updatePrompt(page).click();
@@ -156,7 +156,8 @@ const updating: KillTestActivity = {
     await started(page);
     onShown(version);
   },
-  lost: ({ shown, running }) => (shown.includes(running) || shown.length === 0 ? '' : `version ${shown.join()}`),
+  describeLoss: ({ shown, running }) =>
+    shown.includes(running) || shown.length === 0 ? '' : `version ${shown.join()}`,
 };
 
 export const killTestActivities = [reading, reviewing, checking, merging, updating] as const;

@@ -17,7 +17,7 @@ export interface Utterance {
 export interface Orca {
   readonly page: Page;
   /** What Orca has said since the last key. */
-  readonly said: () => readonly Utterance[];
+  readonly getUtterances: () => readonly Utterance[];
   /** All keys so far, each with what Orca said after it. */
   readonly transcript: () => string;
   /** Presses a key, named as xdotool does: `Return`, `space`, `shift+Tab`. Orca sees it first, and may keep it. */
@@ -44,7 +44,7 @@ export async function startOrca(): Promise<Orca> {
     return {
       page,
       transcript: () => [...earlier, ...lines()].join('\n'),
-      said: () => said,
+      getUtterances: () => said,
       press: async (key) => {
         earlier.push(...lines(), `[${key}]`);
         said.length = 0;

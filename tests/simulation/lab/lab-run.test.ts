@@ -16,7 +16,7 @@ test('the same settings give the same run, however many frames it takes', async 
   whole.advance(3000, always);
   let looks = 0;
   for (let until = 10; until <= 3000; until += 10) while (!sliced.advance(until, () => ++looks % 3 !== 0));
-  expect(sliced.count()).toBe(whole.count());
+  expect(sliced.moveCount()).toBe(whole.moveCount());
   expect(sliced.world()).toEqual(whole.world());
 });
 
@@ -24,11 +24,11 @@ test('a long run keeps only its latest moves, and the world before them', async 
   const setUp = await loadTestLabConfig({ protocol: 'raft', seed: 1 });
   const run = createLabRun(setUp);
   run.advance(60_000, always);
-  const kept = run.kept();
-  expect(run.count()).toBeGreaterThan(2 * RUN_HISTORY_SIZE);
+  const kept = run.history();
+  expect(run.moveCount()).toBeGreaterThan(2 * RUN_HISTORY_SIZE);
   expect(kept.length).toBeLessThan(2 * RUN_HISTORY_SIZE);
   expect(kept.at(-1)?.world).toBe(run.world());
-  expect(applyMove(setUp.config, run.before(), kept[0]!.move)).toEqual(kept[0]!.world);
+  expect(applyMove(setUp.config, run.worldBeforeHistory(), kept[0]!.move)).toEqual(kept[0]!.world);
 });
 
 test('no protocol breaks an invariant in the lab, even if its clients ask three times', async () => {
@@ -55,10 +55,10 @@ test('a run stops when an invariant breaks and says which one, but can be contin
     run.advance(100_000, always);
     const violation = run.violation();
     if (violation === null) continue;
-    expect(violation).toMatchObject({ invariant: 'Linearizability', step: run.count(), at: run.now() });
+    expect(violation).toMatchObject({ invariant: 'Linearizability', step: run.moveCount(), at: run.now() });
     const { history } = violation;
     expect(violation.why).toMatch(/^a read returned \w+, although (the write of|an earlier read)/);
-    expect(history?.words).toMatch(/no other order explains the read that returned /);
+    expect(history?.explanation).toMatch(/no other order explains the read that returned /);
     expect(history?.operations).toContain(history?.cannotPlace);
     expect([...(history?.order.values() ?? [])]).toEqual(
       Array.from({ length: history?.order.size ?? 0 }, (_, at) => at + 1),
@@ -107,13 +107,13 @@ test('what the reader does changes nothing that has happened before, and is kept
   const alone = createLabRun(setUp);
   const touched = createLabRun(setUp);
   for (let made = 0; made < 60; made++) expect(touched.step()).toBe(alone.step());
-  touched.make({ kind: 'crash', node: 1 });
-  expect(touched.kept().slice(0, 60)).toEqual(alone.kept());
-  expect(touched.kept()[60]).toMatchObject({ at: alone.now(), move: { kind: 'crash', node: 1 } });
-  expect(touched.past().made).toEqual([{ after: touched.past().steps, index: expect.any(Number) }]);
+  touched.makeMove({ kind: 'crash', node: 1 });
+  expect(touched.history().slice(0, 60)).toEqual(alone.history());
+  expect(touched.history()[60]).toMatchObject({ at: alone.now(), move: { kind: 'crash', node: 1 } });
+  expect(touched.currentPath().made).toEqual([{ after: touched.currentPath().steps, index: expect.any(Number) }]);
   // A crashed server cannot crash again.
-  touched.make({ kind: 'crash', node: 1 });
-  expect(touched.count()).toBe(61);
+  touched.makeMove({ kind: 'crash', node: 1 });
+  expect(touched.moveCount()).toBe(61);
 });
 
 test('the picture ends at the chosen moment, and tapping its last event leads to the same moment', async () => {
@@ -132,7 +132,7 @@ test('the highlighted event is the message that the caption describes', async ()
   const setUp = await loadTestLabConfig({ protocol: 'raft', seed: 3, size: 5 });
   const run = createLabRun(setUp);
   for (let made = 0; made < 300; made++) run.step();
-  for (const [cursor, { move }] of run.kept().entries()) {
+  for (const [cursor, { move }] of run.history().entries()) {
     if (move.kind !== 'deliver') continue;
     const picture = buildDiagramWindow(getLabMoment({ setUp, run }, cursor));
     const { from, to } = move.packet;

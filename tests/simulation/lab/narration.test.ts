@@ -29,7 +29,7 @@ const answered = (id: string) => {
   const { protocol, system, seed, faults, until } = whatIfs.find((whatIf) => whatIf.id === id)!;
   return ran({ protocol, ...system, seed, told: faults }, until);
 };
-const told = ({ run }: StartedRun) => run.kept().flatMap(({ event }) => event?.text ?? []);
+const told = ({ run }: StartedRun) => run.history().flatMap(({ event }) => event?.text ?? []);
 const awayAndBack = (node: number, from: number, until: number): LabSettings => ({
   ...initialLabSettings,
   faults: [
@@ -50,7 +50,7 @@ test.each(Object.keys(protocolCatalog))(
     expect(sentences.filter((text) => /, (so|because) /.test(text))).not.toEqual([]);
     const facts = runs.flatMap(({ setUp, run }) =>
       run
-        .kept()
+        .history()
         .flatMap(({ world }) => setUp.order.flatMap((node) => getNodeSummary(setUp.config, world, node).facts ?? [])),
     );
     const { guide } = runs[0]!.setUp;
@@ -100,7 +100,7 @@ test('a node that is named by a common noun gets its article, unless the run giv
 test.each(Object.keys(protocolCatalog))('on a phone, no two nodes or labels of %s cover each other', async (id) => {
   const room = { width: 324, height: 244 };
   const started = await answered(whatIfs.find(({ protocol }) => protocol === id)!.id);
-  for (const [index, { event }] of started.run.kept().entries()) {
+  for (const [index, { event }] of started.run.history().entries()) {
     if (event === null) continue;
     const moment = getLabMoment(started, index);
     const looks = computeNodeAppearances(moment, room);
@@ -118,8 +118,8 @@ test('the entry of a leader that was cut off is told and shown as overwritten, h
   const started = await ran({ ...initialLabSettings, faults: [...cuts(900, 'cut'), ...cuts(4000, 'heal')] }, 4400);
   const overwrite = told(started).find((text) => text.includes('overwrites'));
   const { columns, rows } = layOutLogGrid(getLabMoment(started, null), 7);
-  expect(rows.map(({ struck }) => struck.size)).toEqual([0, 1, 0, 0, 0]);
-  const [index, cell] = [...rows[1]!.struck][0]!;
+  expect(rows.map(({ overwritten }) => overwritten.size)).toEqual([0, 1, 0, 0, 0]);
+  const [index, cell] = [...rows[1]!.overwritten][0]!;
   expect(cell.tag).toBe('1');
   expect(overwrite).toContain(` ${cell.text}`);
   expect(columns).toHaveLength(7);
@@ -138,7 +138,9 @@ test('a ring runs down to the moment at which its timer fires, and a message mov
   started.run.advanceToEvent(300, () => true);
   expect(started.run.now()).toBe(Math.min(...lefts));
   const ways = () =>
-    listInFlightMessages(getLabMoment(started, null)).flatMap(({ packet, way }) => (packet.from === 1 ? way : []));
+    listInFlightMessages(getLabMoment(started, null)).flatMap(({ packet, progress }) =>
+      packet.from === 1 ? progress : [],
+    );
   expect(ways()).toEqual([0, 0, 0, 0]);
   advanceRunTo(started.run, started.run.now() + 4);
   for (const way of ways()) expect(way).toBeGreaterThan(0.25);
@@ -161,7 +163,9 @@ test.each(['raft', 'primary-backup'])('the diagram of %s has no heartbeats and n
   const { setUp, run } = started;
   run.advanceToEvent(3000, () => true);
   expect(
-    run.kept().some(({ move, world }) => 'packet' in move && classifyMessage(setUp, world, move.packet) === 'routine'),
+    run
+      .history()
+      .some(({ move, world }) => 'packet' in move && classifyMessage(setUp, world, move.packet) === 'routine'),
   ).toBe(true);
   const labels = buildDiagramWindow(getLabMoment(started, null)).run.events.flatMap((event) =>
     'label' in event ? event.label : [],

@@ -16,7 +16,7 @@ describe('a game', () => {
   test('offers only the moves that the puzzle allows, and says so in its bounds', () => {
     const game = createShopGame({ moves: ['request', 'fire: retry timer'] });
     const { states } = playSentences(game, ['Customer pays 20']);
-    expect(game.system.moves(states[1]).map((step) => game.say(states[1], step))).toEqual([
+    expect(game.system.moves(states[1]).map((step) => game.describeMove(states[1], step))).toEqual([
       'Customer’s request times out',
     ]);
     expect(game.bounds).toContain('no moves except this round’s requests and timers');
@@ -26,7 +26,7 @@ describe('a game', () => {
   test('gives each move names for its kind, its message or timer, and its nodes', () => {
     const game = createShopGame();
     const { states } = playSentences(game, ['Customer pays 20']);
-    expect(game.system.moves(states[1]).flatMap(game.namesOf)).toEqual(
+    expect(game.system.moves(states[1]).flatMap(game.listMoveNames)).toEqual(
       expect.arrayContaining(['deliver', 'deliver: Pay', 'deliver to Shop', 'drop from Customer', 'fire at Customer']),
     );
   });
@@ -66,7 +66,7 @@ test.each(systems.map((system) => [system.protocol, system.broken ?? 'all its ru
   (_, _rule, system) => {
     const game = createGameSync(system);
     if (!game.ok) throw new Error(game.error.reason);
-    const { system: played, observations, namesOf } = game.value;
+    const { system: played, observations, listMoveNames } = game.value;
     const seenByKey = new Map<string, string>();
     fc.assert(
       fc.property(fc.array(fc.nat(50), { maxLength: 25 }), (choices) => {
@@ -77,7 +77,7 @@ test.each(systems.map((system) => [system.protocol, system.broken ?? 'all its ru
           expect(seenByKey.get(key) ?? seen).toBe(seen);
           seenByKey.set(key, seen);
         }
-        for (const step of moves) expect(namesOf(step)[0]).toMatch(/^[a-z]+$/i);
+        for (const step of moves) expect(listMoveNames(step)[0]).toMatch(/^[a-z]+$/i);
       }),
       { numRuns: 20 },
     );

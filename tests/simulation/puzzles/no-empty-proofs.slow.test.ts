@@ -132,8 +132,8 @@ const controls: Readonly<Record<string, Control>> = {
 };
 
 function expectReached(game: Game, goal: Condition): void {
-  const { searched, representative } = game;
-  const result = search(searched, compileCondition(goal, game), {
+  const { searchSystem, representative } = game;
+  const result = search(searchSystem, compileCondition(goal, game), {
     limit: 100_000,
     ...(representative && { representative }),
   });

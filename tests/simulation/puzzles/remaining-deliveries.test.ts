@@ -19,7 +19,7 @@ test('the rest consists of deliveries, which are released moves, and on a shorte
   expect(offers.length).toBeGreaterThan(5);
   for (const { name, game, isGoal, path, position, rest } of offers) {
     const { replay } = replayAll(game.system, [...path.slice(0, position), ...rest]);
-    const kinds = replay.moves.map((step, index) => game.namesOf(step)[0] === 'deliver' || index < position);
+    const kinds = replay.moves.map((step, index) => game.listMoveNames(step)[0] === 'deliver' || index < position);
     expect(kinds, name).toEqual(Array.from({ length: position + rest.length }, () => true));
     if (isGoal(lastState(replay))) expect(replay.moves.length, name).toBe(path.length);
     else expect(replay.indexes, name).toEqual(path.slice(0, position + rest.length));

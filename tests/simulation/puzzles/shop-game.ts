@@ -31,7 +31,7 @@ export const playChoices = ({ system }: Game, choices: readonly number[]): AnyRe
 export const playSentences = (game: Game, said: readonly string[]): AnyReplay =>
   said.reduce<AnyReplay>((replay, wanted) => {
     const state = replay.states.at(-1);
-    const sentences = game.system.moves(state).map((step) => game.say(state, step));
+    const sentences = game.system.moves(state).map((step) => game.describeMove(state, step));
     const next = extendReplay(game.system, replay, sentences.indexOf(wanted));
     if (!next) throw new Error(`“${wanted}” is none of: ${sentences.join('; ')}`);
     return next;

@@ -104,7 +104,7 @@ const roundOf = (id: string) => courseRounds.find((each) => each[1] === id)?.[2]
 /** The ends of all shortest solutions. */
 function shortestEnds(game: Game, goal: Condition): readonly unknown[] {
   const isGoal = compileCondition(goal, game);
-  const { moves, apply, key, init } = game.searched;
+  const { moves, apply, key, init } = game.searchSystem;
   const seen = new Set<string>();
   let layer = [init()];
   while (layer.length > 0 && !layer.some(isGoal)) {
@@ -165,7 +165,7 @@ test('a leader is told why it may not commit an entry from an earlier term', () 
     (before, said) =>
       game.system.apply(
         before,
-        game.system.moves(before).find((step) => game.say(before, step) === said),
+        game.system.moves(before).find((step) => game.describeMove(before, step) === said),
       ),
     game.system.init(),
   );

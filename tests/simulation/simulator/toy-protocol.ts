@@ -59,7 +59,7 @@ export function createToyProtocol({ broken }: { readonly broken?: 'countsTwice' 
     },
     labels: {
       message: (message) => (message.kind === 'add' ? `Add(${message.amount})` : `Added(total ${message.total})`),
-      messageWords: (message) =>
+      describeMessage: (message) =>
         message.kind === 'add'
           ? { brief: `add ${message.amount}`, noun: `request to add ${message.amount}` }
           : { brief: `total ${message.total}`, noun: `answer “total ${message.total}”` },

@@ -50,7 +50,7 @@ const fileOf = (some: readonly CardText[]) =>
   exportCards(
     some.map((text, index) => ({ id: ownCardId(`key${index}`, 'front'), text, concept: '', module: '' })),
     new Map(),
-  ).textWith(new Map());
+  ).buildText(new Map());
 const runs = { seed: 1, numRuns: 1000 };
 
 async function readBack(file: string) {

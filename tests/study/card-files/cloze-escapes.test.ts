@@ -12,7 +12,7 @@ async function asked(field: string, head = '#separator:tab\n#html:true\n') {
     listCardVariants(text).flatMap((part) =>
       [false, true].map((isShown) =>
         buildCardSides({ id: ownCardId('key', part), text }, isShown)
-          .prompt.flatMap(({ runs }) => runs.map((run) => (run.isGap ? `[${run.text}]` : run.text)))
+          .prompt.flatMap(({ runs }) => runs.map((run) => (run.isCloze ? `[${run.text}]` : run.text)))
           .join(''),
       ),
     ),

@@ -83,7 +83,7 @@ const marksByTag: Readonly<Record<string, string>> = {
   ...Object.fromEntries(MARKS.map((mark) => [mark, mark])),
 };
 function shownSigns(node: CardNode, marks: readonly string[]): Sample['signs'] {
-  if (node.kind === 'words') return signsOf(node.text, node.isGap ? [...marks, 'gap'] : marks);
+  if (node.kind === 'words') return signsOf(node.text, node.isCloze ? [...marks, 'gap'] : marks);
   if (node.kind !== 'element') return [[node.kind]];
   const mark = marksByTag[node.tag];
   return node.children.flatMap((child) => shownSigns(child, mark === undefined ? marks : [...marks, mark]));

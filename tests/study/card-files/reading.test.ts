@@ -169,7 +169,7 @@ test.each([
   ['#separator:comma\nHund,dog', false],
 ])('the first row of %j is asked about: %s', async (text, isAsked) => {
   const table = await readTable(text, {}, async () => {});
-  expect(table.ok && table.value.doubtfulRow !== undefined).toBe(isAsked);
+  expect(table.ok && table.value.ambiguousFirstRow !== undefined).toBe(isAsked);
 });
 
 test.each([

@@ -27,7 +27,7 @@ test('of 100 due cards the day takes 45, and going on asks exactly the 55 that w
   };
   await progress.append([{ kind: 'sectionRead', section: 'two-harbours', module: '9.1' }], clock.now());
   await grade((await services.content.deck()).cards.slice(0, 100).map(({ id }) => id));
-  services.pass({ days: 60 });
+  services.advanceTime({ days: 60 });
 
   expect(await review()).toEqual({ asked: 45, due: 55 });
   expect(await review()).toEqual({ asked: 0, due: 55 });

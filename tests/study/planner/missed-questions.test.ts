@@ -37,10 +37,10 @@ beforeEach(async () => {
 
 test('recalling the card only puts its missed question off until the next day', async () => {
   await miss();
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await appendGrade(services, card, 'easy');
   expect(await readMissed()).toEqual([]);
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   expect(await readMissed()).toEqual([item]);
 });
 
@@ -49,17 +49,17 @@ test.each<[string, Grade[], string[]]>([
   ['Good on the retry after Again doesn’t settle a miss', ['again', 'good'], [item]],
 ])('an earlier release’s %s, however late it arrives', async (_name, grades, left) => {
   await miss();
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   // This device comes first, and shows the card instead of the question.
   await appendGrade(services, card, 'hard');
   const syncs = [];
   for (const given of grades) {
-    services.pass({ ms: 60_000 });
+    services.advanceTime({ ms: 60_000 });
     syncs.push(await gradeOnOldDevice(given));
   }
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await appendGrade(services, card, 'again');
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   expect(await readMissed()).toEqual([item]);
   for (const sync of syncs) await sync();
   await appendTestEvents(services, { kind: 'cardReset', card });
@@ -68,29 +68,29 @@ test.each<[string, Grade[], string[]]>([
 
 test('a miss that an earlier release settled through a card that’s now retired stays settled, until the next miss', async () => {
   await miss({ card: 'retired' });
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   expect(await readMissed()).toEqual([item]);
   const sync = await gradeOnOldDevice('good', 'retired');
   await sync();
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   expect(await readMissed()).toEqual([]);
   await miss();
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   expect(await readMissed()).toEqual([item]);
 });
 
 test('a retired question stops once its card is recalled', async () => {
   await miss({ item: 'retired' });
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await appendGrade(services, card, 'easy');
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   expect((await readReview(services)).entries).toEqual([]);
 });
 
 test('a miss under a clock that was a year ahead doesn’t wait for a year', async () => {
-  services.pass({ days: 365 });
+  services.advanceTime({ days: 365 });
   await miss();
-  services.pass({ days: -364 });
+  services.advanceTime({ days: -364 });
   expect(await readMissed()).toEqual([item]);
 });
 
@@ -98,7 +98,7 @@ test('a question’s card is asked once although it’s also new, and only count
   services = fakeServices(content);
   await appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
   await miss({ card: 'retired' });
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   const { entries, collection } = await readReview(services);
   expect(entries.filter((entry) => entry.card === card)).toHaveLength(1);
   const countIn = (id: string) => countDueCards(narrowCollection(collection, new Set([id])));

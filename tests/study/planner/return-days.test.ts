@@ -96,7 +96,7 @@ async function studyAfter({ deadlineIn, hasRead, twoWayCards, imported, steps, .
   }
   if (imported.length > 0) await study.importDue(imported);
   for (const step of steps) {
-    if (step.kind === 'pass') services.pass({ days: step.days });
+    if (step.kind === 'pass') services.advanceTime({ days: step.days });
     else if (step.kind === 'review') await study.review(await study.collection());
     else if (step.kind === 'grade') await study.grade(step.card, step.grade);
     else if (step.kind === 'miss') await study.miss(step.card);
@@ -114,7 +114,7 @@ test('a day brings what was announced for it, if the learner does nothing in bet
     const before = await collection();
     const days: Collection[] = [];
     for (let ahead = 1; ahead <= 16; ahead++) {
-      services.pass({ days: 1 });
+      services.advanceTime({ days: 1 });
       days.push(await collection());
     }
     const firstWith = (id: string) => days.find((day) => cardsIn(day).includes(id));
@@ -155,7 +155,7 @@ test.each(['?tag=net', '?tag=net&show=new', '?show=new', '?q=late', '?tag=net&q=
     expect(first.entries).toHaveLength(3);
     for (const { card: id } of first.entries) await grade(id, 'good');
     expect((await unwrapValue(readFilteredReview(services, query))).entries).toEqual([]);
-    services.pass({ days: 1 });
+    services.advanceTime({ days: 1 });
     expect((await unwrapValue(readFilteredReview(services, query))).entries.filter(({ isNew }) => isNew)).toHaveLength(
       3,
     );

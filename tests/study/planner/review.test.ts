@@ -87,7 +87,7 @@ test('there are ten new cards a day, including those that were asked while readi
   expect(await asked(services)).toHaveLength(7);
   for (const card of await asked(services)) await appendGrade(services, card, 'easy');
   expect(await asked(services)).toEqual([]);
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   expect(await asked(services)).toHaveLength(10);
 });
 
@@ -96,11 +96,11 @@ test('a date spreads the new cards evenly over the days that are left, and has n
   const value = toStudyDay(services.clock.now()) + 9;
   await appendTestEvents(services, sectionRead, { kind: 'settingChanged', name: 'readyBy', value });
   expect(await asked(services)).toHaveLength(3);
-  services.pass({ days: 4 });
+  services.advanceTime({ days: 4 });
   expect(await asked(services)).toHaveLength(5);
   for (const card of ['watch-1', 'watch-2']) await appendGrade(services, card, 'easy');
   expect(await asked(services)).toHaveLength(3);
-  services.pass({ days: 6 });
+  services.advanceTime({ days: 6 });
   expect(getReviewQueue(await unwrapValue(readCollection(services))).entries.filter(({ isNew }) => isNew)).toHaveLength(
     10,
   );
@@ -113,7 +113,7 @@ test.each([
 ])('only a miss on time shortens later intervals: a card is missed %s', async (_when, days, isCounted) => {
   const services = fakeServices();
   await appendGrade(services, 'reply-is-lost', 'again');
-  services.pass({ days });
+  services.advanceTime({ days });
   await appendGrade(services, 'reply-is-lost', 'again');
   expect((await readReview(services)).forgetting > 1).toBe(isCounted);
 });
@@ -124,10 +124,10 @@ test('a card is asked again on the day it is due, and not before', async () => {
   await appendGrade(services, 'reply-is-lost');
   await appendGrade(services, 'ferry-needs-two', 'again');
   expect(await asked(services)).toEqual([]);
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   expect(await asked(services)).toEqual(['ferry-needs-two']);
   const row = await unwrapValue(services.progress.row('card', 'reply-is-lost'));
-  services.pass({ days: (row?.dueDay ?? 0) - toStudyDay(services.clock.now()) });
+  services.advanceTime({ days: (row?.dueDay ?? 0) - toStudyDay(services.clock.now()) });
   expect(await asked(services)).toContain('reply-is-lost');
 });
 
@@ -138,7 +138,7 @@ test.each(['new', 'due'])(
     await appendTestEvents(services, sectionRead);
     if (which === 'due') {
       await appendGrade(services, 'reply-is-lost', 'again');
-      services.pass({ days: 1 });
+      services.advanceTime({ days: 1 });
     }
     expect(await asked(services)).toContain('reply-is-lost');
     await appendTestEvents(services, {
@@ -147,10 +147,10 @@ test.each(['new', 'due'])(
       until: toStudyDay(services.clock.now()) + 1,
     });
     expect(await asked(services)).not.toContain('reply-is-lost');
-    services.pass({ days: 1 });
+    services.advanceTime({ days: 1 });
     expect(await asked(services)).toContain('reply-is-lost');
     await appendTestEvents(services, { kind: 'cardSuspended', card: 'reply-is-lost' });
-    services.pass({ days: 9 });
+    services.advanceTime({ days: 9 });
     expect(await asked(services)).not.toContain('reply-is-lost');
     await appendTestEvents(services, { kind: 'cardResumed', card: 'reply-is-lost' });
     expect(await asked(services)).toContain('reply-is-lost');
@@ -214,7 +214,7 @@ test('after a pause, a missed question comes last, so that the first five cards 
     isRight: false,
   });
   await appendGrade(services, card, 'again');
-  services.pass({ days: 20 });
+  services.advanceTime({ days: 20 });
   const cards = await asked(services);
   expect(cards.length).toBeGreaterThan(5);
   expect(cards.at(-1)).toBe(card);

@@ -43,32 +43,32 @@ test.each(weekdays)('the reviews of somebody who has chosen %s fall on that week
 test('nothing is asked or called overdue until the chosen day, which brings the cards of the week and new ones', async () => {
   const { services, collection, count } = await weeklyLearner();
   for (let day = 1; day < 7; day++) {
-    services.pass({ days: 1 });
+    services.advanceTime({ days: 1 });
     expect([await count(), countDueCards(await collection())]).toEqual([0, 0]);
   }
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   expect(await count()).toBe(20);
 });
 
 test('a weekly review that was missed waits until it is done', async () => {
   const { services, review, count } = await weeklyLearner();
-  services.pass({ days: 9 });
+  services.advanceTime({ days: 9 });
   expect(await count()).toBe(20);
   await review();
-  services.pass({ days: 3 });
+  services.advanceTime({ days: 3 });
   expect(await count()).toBe(0);
 });
 
 test('a weekly review has the minutes of the whole week', async () => {
   const { services, append, count } = await weeklyLearner();
   await append({ kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 });
-  services.pass({ days: 7 });
+  services.advanceTime({ days: 7 });
   expect(await count()).toBe(20);
 });
 
 test('the waiting cards can be asked early, and a deadline or another choice brings back daily reviews', async () => {
   const { services, append, count } = await weeklyLearner();
-  services.pass({ days: 4 });
+  services.advanceTime({ days: 4 });
   expect(buildStudyMoreReview(await unwrapValue(readCollection(services))).entries).toHaveLength(10);
   await append({ kind: 'settingChanged', name: 'readyBy', value: toStudyDay(services.clock.now()) + 9 });
   expect(await count()).toBe(12);

@@ -17,7 +17,7 @@ const findables = texts.map((text, at): SearchDocument => ({
 const index = buildIndexAtOnce(findables, [['harbour', 'safe haven']]);
 
 function outcomeOf(query: string, ownText = '') {
-  const own = { hasWord: (word: string) => hasWord(ownText, word), closestTo: () => [] };
+  const own = { hasWord: (word: string) => hasWord(ownText, word), findCandidates: () => [] };
   const { found, words } = searchCourse(index, query, own);
   const missing = words.filter(({ isMissing }) => isMissing).map(({ word, replacement }) => [word, replacement]);
   return { results: found.length, missing };

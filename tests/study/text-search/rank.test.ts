@@ -81,7 +81,7 @@ test('kinds are mixed by how well they match, and so are the learner’s own tex
   ];
   const { found } = searchCourse(buildIndexAtOnce(entries, []), 'where do I anchor a ferry in a storm', {
     hasWord: () => false,
-    closestTo: () => own,
+    findCandidates: () => own,
   });
   expect(titles(found.slice(0, 3))).toEqual(['Mine', 'Tides', 'Harbour']);
   expect(titles(found)).not.toContain('Other');

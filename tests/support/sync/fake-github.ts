@@ -24,7 +24,7 @@ export interface FakeGitHub extends StorageServer {
   readonly tokens: Map<string, 'read' | 'write'>;
   hasCors: boolean;
   /** If this returns an answer, it is sent in place of the usual one. */
-  interfere: (request: IncomingMessage) => FakeReply | undefined | Promise<FakeReply | undefined>;
+  intercept: (request: IncomingMessage) => FakeReply | undefined | Promise<FakeReply | undefined>;
 }
 
 /** Neither `Cache-Control` nor `X-GitHub-Api-Version` is allowed, and `Retry-After` is not exposed. */
@@ -89,7 +89,7 @@ export async function startFakeGitHub(): Promise<FakeGitHub> {
         const isPreflight = request.method === 'OPTIONS';
         const given: FakeReply = isPreflight
           ? { status: 204 }
-          : ((await fake.interfere(request)) ?? answer(fake, request, sent));
+          : ((await fake.intercept(request)) ?? answer(fake, request, sent));
         const text = given.body === undefined ? '' : JSON.stringify(given.body);
         fake.requests.push({
           method: request.method ?? '',
@@ -118,7 +118,7 @@ export async function startFakeGitHub(): Promise<FakeGitHub> {
       ['token-that-reads', 'read'],
     ]),
     hasCors: true,
-    interfere: () => undefined,
+    intercept: () => undefined,
     newStorage: async () => {
       const repository = `learner/progress-${fake.repositories.size + 1}`;
       const files = new Map<string, Buffer>();

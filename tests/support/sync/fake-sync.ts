@@ -19,7 +19,7 @@ import { newToken } from '#device/storage/new-token.ts';
 
 export interface FakeSync extends LazySync {
   readonly service: SyncScheduler;
-  readonly kept: Map<string, string>;
+  readonly savedValues: Map<string, string>;
   /** The timers that are waiting, with their delays. */
   readonly timers: Map<() => void, number>;
 }
@@ -38,7 +38,7 @@ export function fakeSync(
     ...services,
     build: 'this version',
     knownFiles,
-    kept: {
+    sharedStorage: {
       read: (name) => kept.get(name) ?? null,
       write: (name, text) => {
         if (text === null) kept.delete(name);
@@ -47,7 +47,7 @@ export function fakeSync(
       },
     },
     finishWriting: async () => {},
-    alone: (work) => (turn = turn.then(work)) as ReturnType<typeof work>,
+    withSyncLock: (work) => (turn = turn.then(work)) as ReturnType<typeof work>,
     setTimer: (run, ms) => {
       timers.set(run, ms);
       return () => timers.delete(run);
@@ -76,5 +76,5 @@ export function fakeSync(
       return Promise.race([stopped, task === 'test' ? testConnection(parts) : sync(parts, task)]);
     },
   });
-  return { service, kept, timers, isOn: () => kept.has('syncCode'), open: async () => service };
+  return { service, savedValues: kept, timers, isOn: () => kept.has('syncCode'), open: async () => service };
 }

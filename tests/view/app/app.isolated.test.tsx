@@ -157,10 +157,10 @@ test('each entry of the history has its own state, and a screen that is being le
   navigation.setEntryState(stored, 1);
   navigation.setEntryState(held, 2);
   const goBack = entryNow();
-  navigation.handOver(stored, 3);
+  navigation.setNextEntryState(stored, 3);
   navigation.go('/questions/');
   navigation.setEntryState(stored, 4);
-  navigation.rewriteAddress({ fragment: 'late' });
+  navigation.rewriteUrl({ fragment: 'late' });
   come();
   await heading('Questions to ask');
   expect([...values(), location.hash]).toEqual([3, undefined, '']);
@@ -188,9 +188,9 @@ test.each(['is still loading', 'is shown'])(
     }
     const before = [location.href, history.state];
     const key = { name: 'late' };
-    left.rewriteAddress({ query: '?late' });
+    left.rewriteUrl({ query: '?late' });
     left.setEntryState(key, 1);
-    left.handOver(key, 2);
+    left.setNextEntryState(key, 2);
     left.replace('/practise/');
     expect([location.href, history.state]).toEqual(before);
     follow('Learn');

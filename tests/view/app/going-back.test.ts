@@ -38,7 +38,7 @@ test.each([
   const earlier: unknown = history.state;
   router.go('/cards/?all');
   const listener = vi.fn();
-  onTestFinished(router.onAddressChange(listener));
+  onTestFinished(router.onUrlChange(listener));
   history.replaceState(earlier, '', `/cards/${query}`);
   dispatchEvent(new Event('popstate'));
   expect(listener.mock.calls).toEqual(Array.from({ length: times }, () => [{ query, fragment: '' }]));

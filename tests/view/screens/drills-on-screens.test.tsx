@@ -44,7 +44,7 @@ const grades = async () =>
 async function press(name: string | RegExp) {
   const button = await screen.findByRole('button', { name });
   await waitFor(() => expect(button.getAttribute('aria-disabled')).toBeNull());
-  services.pass({ ms: MIN_READING_MS });
+  services.advanceTime({ ms: MIN_READING_MS });
   fireEvent.click(button);
 }
 
@@ -110,7 +110,7 @@ test('the next review asks the missed questions themselves, and two about one ca
   for (const { id } of missed) {
     await appendTestEvents(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
   }
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await renderScreen(reviewScreen, {}, services);
   for (const prompt of missed.map(getFullQuestionText)) {
     await screen.findByRole('heading', { name: prompt });
@@ -132,7 +132,7 @@ test.each([
     const { id, card } = (await services.content.check('9.1'))!.items[0]!;
     await appendGrade(services, card, 'again');
     await appendTestEvents(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
-    services.pass({ days: 1 });
+    services.advanceTime({ days: 1 });
     await renderScreen(reviewScreen, {}, services);
     fireEvent.click(await screen.findByRole('radio', { name: /Engines astern/ }));
     if (isAnswered) {
@@ -160,7 +160,7 @@ test('a missed twin returns as itself, so the same mistake is wrong again, and i
     createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1)), 'again', 'recall', 0),
   );
   await appendTestEvents(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await renderScreen(reviewScreen, {}, services);
   await screen.findByRole('heading', { name: getFullQuestionText(missed!) });
   expect(screen.getByText('A question you missed')).toBeTruthy();
@@ -203,9 +203,9 @@ test('Mixed five offers a drill after a miss, and has drills among its questions
 /** The learner has known three cards often enough for a drill, and now reviews the first of them. */
 async function reviewUntilDrill() {
   await appendGrade(services, 'reply-is-lost', 'good');
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   for (const card of family.cards) await appendGrade(services, card, 'good');
-  services.pass({ days: 30 });
+  services.advanceTime({ days: 30 });
   await renderScreen(reviewScreen, {}, services);
   await press('Show answer');
   await vi.dynamicImportSettled();
@@ -232,7 +232,7 @@ test('in a review, a drill grades its card as soon as it is answered, and undoin
 
 test('missed drills all return, and their review gets no further one', async () => {
   for (const card of family.cards) await appendGrade(services, card, 'good');
-  services.pass({ days: 4 });
+  services.advanceTime({ days: 4 });
   expect(await loadNewQuestion(services, await readReview(services))).toHaveLength(1);
   const [card] = family.cards;
   await appendTestEvents(
@@ -248,7 +248,7 @@ test('missed drills all return, and their review gets no further one', async () 
       isRight: false,
     });
   }
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   const queue = await readReview(services);
   expect(await loadMissedQuestions(services, queue)).toHaveLength(2);
   expect(await loadNewQuestion(services, queue)).toEqual([]);

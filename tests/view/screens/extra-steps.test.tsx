@@ -76,7 +76,7 @@ test.each(Object.entries({ read, skipped, passed }))(
 
 test('a card that was begun stays in the reviews, although its step is extra now and not played', async () => {
   await grade('reply-is-lost');
-  services.pass({ days: 30 });
+  services.advanceTime({ days: 30 });
   expect(await asked()).toEqual(['reply-is-lost']);
 });
 
@@ -90,9 +90,9 @@ test('the page of a key concept offers only the main cards that it lists, and co
   const model = createConceptModel(services, validFixture().concepts[0]!);
   const stop = model.watch();
   await waitFor(() => expect(model.items.value).toBe(1));
-  await waitFor(() => expect(model.state.value?.waiting).toBe(model.state.value!.cards.length));
+  await waitFor(() => expect(model.state.value?.untaughtCardCount).toBe(model.state.value!.cards.length));
   await append(...read);
-  await waitFor(() => expect(model.state.value?.waiting).toBe(0));
+  await waitFor(() => expect(model.state.value?.untaughtCardCount).toBe(0));
   stop();
 });
 

@@ -60,7 +60,7 @@ async function finish(place: Place): Promise<void> {
 }
 
 async function log(...events: readonly EventBody[]): Promise<void> {
-  services.pass({ ms: 60_000 });
+  services.advanceTime({ ms: 60_000 });
   await appendTestEvents(services, ...events);
 }
 
@@ -100,7 +100,7 @@ async function review(actions: readonly CardAction[], mostCards?: number): Promi
     const action = actions[turn] ?? 'good';
     model.skipQuestion();
     model.show();
-    services.pass({ ms: 5000 });
+    services.advanceTime({ ms: 5000 });
     await (action === 'good' || action === 'again' ? model.grade(action) : model[action]());
   }
   await holds(() => expect(model.state.value.isWriting).toBe(false));
@@ -189,7 +189,7 @@ test('after any history, the endings, Learn, the module and You lead where Today
       await log({ kind: 'sectionRead', ...places[0]! });
       for (const { daysLater, work, place, actions, mostCards } of days) {
         cleanup();
-        services.pass({ days: daysLater });
+        services.advanceTime({ days: daysLater });
         await workOn(work, place);
         met.add(await expectReviewToAgree(await review(actions, mostCards)));
       }
@@ -230,7 +230,7 @@ test('the day’s section leads to the review if that is open, and otherwise end
   services = fakeServices(content);
   await finish(places[0]!);
   expect([aheadPath(), mainButton()?.textContent]).toEqual([`/learn/5.1/${places[1]!.section}/`, 'Done for today']);
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await finish(places[1]!);
   expect([aheadPath(), mainPath()]).toEqual([`/learn/5.1/${places[2]!.section}/`, '/review/']);
 });
@@ -245,7 +245,7 @@ test('after the course, a module can be read again in order, without reopening t
 test('the ending of a review and Today both ask for the cards that are left of yesterday’s pass', async () => {
   services = fakeServices(content);
   await takeCheck('5.1', 9);
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await expectReviewToAgree(await review([], 4));
   expect(text()).toContain('Today’s review has 6 cards left.');
   await show(todayScreen);
@@ -307,9 +307,9 @@ test.each([undefined, 6])(
   'an attempt under a clock a year ahead (score %s) does not end a later one',
   async (right) => {
     services = fakeServices(content);
-    services.pass({ days: 365 });
+    services.advanceTime({ days: 365 });
     await takeCheck('5.1', right);
-    services.pass({ days: -365 });
+    services.advanceTime({ days: -365 });
     await takeCheck('5.1');
     await show(checkScreen, { module: '5.1' });
     await screen.findByText('Check in progress: 1 of 2 answered.');

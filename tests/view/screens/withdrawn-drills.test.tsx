@@ -111,7 +111,7 @@ test('the page of a family asks another drill, and resumes it after a reload', a
 
 test('a review asks another drill', async () => {
   for (const card of family.cards) await appendGrade(services, card, 'good');
-  services.pass({ days: 4 });
+  services.advanceTime({ days: 4 });
   const [drill] = await loadNewQuestion(services, await readReview(services));
   expectSoundDrill(drill?.item);
 });
@@ -122,7 +122,7 @@ test('a miss at the end of a deeper section offers another drill', async () => {
   const View = () => <SectionQuestions bank={{ ...bank, drills: [] }} model={model} />;
   await renderScreen({ ...mixedScreen, View }, {}, services);
   fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));
-  services.pass({ ms: MIN_READING_MS });
+  services.advanceTime({ ms: MIN_READING_MS });
   fireEvent.click(await screen.findByRole('button', { name: 'Submit' }));
   await screen.findByRole('button', { name: 'Try a similar question' });
   expectSoundDrill(model.state.value.questions?.drill);

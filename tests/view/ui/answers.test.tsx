@@ -56,7 +56,14 @@ test('a list of checkboxes says how many options to choose, and how many are cho
   function Asked() {
     const [chosen, setChosen] = useState<readonly string[]>([]);
     return (
-      <CheckboxList legend="Which two?" options={options} chosen={chosen} onChoose={setChosen} count={2} hasKeys />
+      <CheckboxList
+        legend="Which two?"
+        options={options}
+        chosen={chosen}
+        onChoose={setChosen}
+        count={2}
+        hasDigitShortcuts
+      />
     );
   }
   render(<Asked />);

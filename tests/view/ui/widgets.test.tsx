@@ -13,7 +13,7 @@ test('a disabled button keeps the focus, but does nothing and submits no form', 
   const done: string[] = [];
   render(
     <form onSubmit={() => done.push('submitted')}>
-      <Button type="submit" isOff onClick={() => done.push('clicked')}>
+      <Button type="submit" isDisabled onClick={() => done.push('clicked')}>
         Run it
       </Button>
     </form>,
@@ -48,7 +48,7 @@ test('each of the four grades says when the card returns', () => {
 test('progress is also described in words', () => {
   render(
     <>
-      <ProgressDots beads={[{ isLit: true }]} label="Screen 3 of 5" />
+      <ProgressDots dots={[{ isLit: true }]} label="Screen 3 of 5" />
       <ProgressBar value={1.4} label="Read of 5.2" />
     </>,
   );
@@ -82,7 +82,7 @@ test('a dialog notices when the browser closes it, but ignores a late event from
 test('a click beside a dialog closes it, but a drag across its edge doesn’t', () => {
   let closings = 0;
   render(
-    <Dialog title="Source" isOpen closesBeside onClose={() => closings++}>
+    <Dialog title="Source" isOpen closesOnBackdropClick onClose={() => closings++}>
       <p>Text</p>
     </Dialog>,
   );

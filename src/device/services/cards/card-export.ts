@@ -11,7 +11,7 @@ import type { CardRow } from '#study/progress/projections/rows.ts';
 import { courseCardToAnkiNote } from './course-note.ts';
 
 interface ExportedCards {
-  readonly textWith: (fileNames: ImageFileNames) => string;
+  readonly buildText: (fileNames: ImageFileNames) => string;
   readonly images: readonly string[];
   /** An own text is written once and whole, so this includes its other cards. */
   readonly count: number;
@@ -31,7 +31,7 @@ export function exportCards(cards: readonly (DeckCard | OwnCard)[], rows: Readon
     return isPutAway ? { ...text, tags: [...text.tags, SUSPENDED_TAG] } : text;
   };
   return {
-    textWith: (fileNames) =>
+    buildText: (fileNames) =>
       serialiseAnkiNotes([
         ...Array.from(texts, ([key, text]) => ownCardToAnkiNote(key, tagged(key, text), fileNames)),
         ...ofCourse,

@@ -39,7 +39,7 @@ export async function applyImport(
   plan: ImportPlan,
   onProgress?: OnProgress,
 ): Written {
-  const { texts, version, putsAway = [], releases = [] } = plan;
+  const { texts, version, cardsToSuspend = [], releases = [] } = plan;
   const pairs = texts.flatMap(({ key, pair }) => (pair ? { row: pair.row, key } : []));
   // A deleted card takes nothing from its row. If the learner restores it one day, the row's changes are still news.
   const rows = texts.flatMap(({ row, outcome }) => (row && outcome.kind !== 'deleted' ? row : []));
@@ -56,7 +56,7 @@ export async function applyImport(
     )),
     ...(await packed(listSchedulesToWrite(plan), (some) => schedulesImported(some.map(({ after }) => after)))),
     ...splitIntoEventBatches(pairs).map((batch) => ({ kind: 'cardsPaired' as const, version, pairs: batch })),
-    ...putsAway.map((card) => ({ kind: 'cardSuspended' as const, card })),
+    ...cardsToSuspend.map((card) => ({ kind: 'cardSuspended' as const, card })),
   ];
   if (events.length === 0 && !changesImportMembership(plan) && !renamesDeck(plan)) return ok(null);
   const held = buildImportChangedEvents(plan.import, version, 'holds', plan.holds);
@@ -75,7 +75,7 @@ export async function undoImport(
   plan: ImportPlan,
   onProgress?: OnProgress,
 ): Written {
-  const { texts, version, putsAway = [] } = plan;
+  const { texts, version, cardsToSuspend = [] } = plan;
   const rows = await progress.rows('ownCard');
   if (!rows.ok) return rows;
   const stored = new Map(rows.value.map((row) => [row.key, row]));
@@ -83,7 +83,7 @@ export async function undoImport(
   const events = [
     ...(await packed(texts, (some) => buildTextsWrittenEvents('ownCard', some.map(undo), toUndoVersion(version)))),
     ...(await packed(listSchedulesToWrite(plan), (some) => schedulesImported(some.map(({ before }) => before)))),
-    ...putsAway.map((card) => ({ kind: 'cardResumed' as const, card })),
+    ...cardsToSuspend.map((card) => ({ kind: 'cardResumed' as const, card })),
     { kind: 'importUndone' as const, version },
   ];
   return progress.append(events, clock.now(), undefined, onProgress);

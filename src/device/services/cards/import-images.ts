@@ -30,7 +30,7 @@ export async function storeImportImages(
   onProgress: (fraction: number) => void,
 ): Promise<Result<readonly string[], ImageError | PackageReaderError>> {
   if (wanted.length === 0) return ok([]);
-  const room = await images.checkRoom(new Map(wanted.map(({ id, size }) => [id, size])));
+  const room = await images.checkCapacity(new Map(wanted.map(({ id, size }) => [id, size])));
   if (!room.ok) return room;
   if (source.kind !== 'package') {
     return images.add(readNamedImages(wanted, source.medium, onProgress)).catch(() => failed('unreadable' as const));

@@ -18,7 +18,9 @@ export const listPlannedSchedules = ({ texts }: ImportPlan): readonly PlannedSch
 
 /** Everything that the import writes about schedules. */
 export const listSchedulesToWrite = ({ texts }: ImportPlan): readonly PlannedSchedule[] =>
-  texts.flatMap(({ outcome, schedules, shelving }) => (outcome.kind === 'deleted' ? [] : [...shelving, ...schedules]));
+  texts.flatMap(({ outcome, schedules, suspensionChanges }) =>
+    outcome.kind === 'deleted' ? [] : [...suspensionChanges, ...schedules],
+  );
 
 /** The plan after the learner has chosen the other outcome for the texts with these keys. */
 export const applyAlternativeOutcomes = (plan: ImportPlan, keys: ReadonlySet<string>): ImportPlan => ({
@@ -26,7 +28,9 @@ export const applyAlternativeOutcomes = (plan: ImportPlan, keys: ReadonlySet<str
   texts:
     keys.size === 0
       ? plan.texts
-      : plan.texts.map((text) => (text.otherwise && keys.has(text.key) ? { ...text, outcome: text.otherwise } : text)),
+      : plan.texts.map((text) =>
+          text.alternativeOutcome && keys.has(text.key) ? { ...text, outcome: text.alternativeOutcome } : text,
+        ),
 });
 
 /** The texts that the file has reworded, as opposed to only moved or formatted. */
@@ -61,7 +65,7 @@ export function unpairTexts(plan: ImportPlan, keys: ReadonlySet<string>): Import
 /** The plan of a learner who wants to put away the cards that the file no longer has. */
 export const suspendUnmatchedCards = (plan: ImportPlan): ImportPlan => ({
   ...plan,
-  putsAway: plan.unmatched.flatMap(({ cards }) => cards),
+  cardsToSuspend: plan.unmatched.flatMap(({ cards }) => cards),
 });
 
 /** Whether an import comes to hold texts that the learner has already, which then stay if their other import is removed. */
@@ -80,4 +84,6 @@ export function countCardsByOutcome(texts: readonly PlannedText[]): Readonly<Rec
 
 /** The texts that the file makes much shorter, and that the learner may keep as they are. */
 export const listShortenedTexts = ({ texts }: ImportPlan): readonly PlannedText[] =>
-  texts.filter(({ conflict, outcome, otherwise }) => !conflict && outcome.kind === 'updated' && otherwise);
+  texts.filter(
+    ({ conflict, outcome, alternativeOutcome }) => !conflict && outcome.kind === 'updated' && alternativeOutcome,
+  );

@@ -19,7 +19,7 @@ export interface Draft<Value> {
   /** What the learner had typed when the draft was opened. */
   readonly restored: Value | undefined;
   /** Returns false if the browser has no room or allows no storage, so that the draft only lasts as long as the page. */
-  readonly keep: (value: Value) => boolean;
+  readonly save: (value: Value) => boolean;
   readonly remove: () => void;
 }
 
@@ -54,7 +54,7 @@ function draftFrom<Value>(
   };
   return {
     restored: latest?.[1].value as Value | undefined,
-    keep: (value) => {
+    save: (value) => {
       const number = 1 + (allDrafts().at(-1)?.[1].number ?? 0);
       const newKey = keyPrefix() + newToken();
       const isStored = store(newKey, { subject, number, value });

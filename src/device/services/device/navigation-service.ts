@@ -11,17 +11,17 @@ export interface NavigationService {
   readonly back: () => void;
   readonly reload: () => void;
   /** A prerendered page is the same for every address, so read this in an effect and not in the first render. */
-  readonly address: () => UrlParts;
+  readonly currentUrl: () => UrlParts;
   /** Changes parts of the address, without a new entry and without telling any listener. */
-  readonly rewriteAddress: (change: UrlChange) => void;
+  readonly rewriteUrl: (change: UrlChange) => void;
   /** Listens for another fragment or query of the open page, and for links to it. Returns a function that stops this. */
-  readonly onAddressChange: (listener: (address: UrlParts) => void) => () => void;
+  readonly onUrlChange: (listener: (address: UrlParts) => void) => () => void;
   /** What the current entry holds under this key. */
   readonly entryState: <Value>(key: HistoryStateKey<Value>) => Value | undefined;
   /** Puts a value into the current entry, where the screen finds it again when the learner comes back. */
   readonly setEntryState: <Value>(key: HistoryStateKey<Value>, value: Value | undefined) => void;
   /** Puts a value into the entry that is about to be opened. Call it before `go`, or in the `onClick` of a link. */
-  readonly handOver: <Value>(key: HistoryStateKey<Value>, value: Value) => void;
+  readonly setNextEntryState: <Value>(key: HistoryStateKey<Value>, value: Value) => void;
   /**
    * Hides the update prompt while the learner is in the middle of a card, a check or a puzzle. Returns a function that
    * allows the prompt again.

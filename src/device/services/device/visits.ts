@@ -10,7 +10,7 @@ import { storageName } from './storage-names.ts';
 export interface VisitRecord<Visit> {
   /** `undefined` if there is no visit, or if its content has changed since. */
   readonly read: () => Visit | undefined;
-  readonly keep: (visit: Visit) => void;
+  readonly save: (visit: Visit) => void;
   /** Whether this entry of the browser's history has had the visit before, as it has after Back or a reload. */
   readonly isReturn: () => boolean;
 }
@@ -41,7 +41,7 @@ export function openVisitRecord<Visit>(
       const [, checksum, json = ''] = /^(\w+) (.*)$/s.exec(storedText(key) ?? '') ?? [];
       return checksum && checksum === checksumWith(json) ? (JSON.parse(json) as Visit) : undefined;
     },
-    keep: (visit) => {
+    save: (visit) => {
       const json = JSON.stringify(visit);
       store(key, `${checksumWith(json)} ${json}`);
       if (!isReturn()) navigation.setEntryState(IS_VISITED, true);

@@ -75,7 +75,7 @@ export async function storeArchiveImages(
   store: ImageStore,
   onProgress: (fraction: number) => void,
 ): Promise<Result<StoreImagesResult, ImageError>> {
-  const [room, sizes] = await Promise.all([store.checkRoom(archive.sizes), store.sizes()]);
+  const [room, sizes] = await Promise.all([store.checkCapacity(archive.sizes), store.sizes()]);
   if (!room.ok) return room;
   if (!sizes.ok) return sizes;
   const wanted = [...archive.sizes.keys()].filter((id) => !sizes.value.has(id));

@@ -21,14 +21,14 @@ export type SyncTaskRunner = (
 export interface SyncServiceDependencies extends Pick<Services, 'progress' | 'clock' | 'device'> {
   readonly build: string;
   /** Texts that all tabs share. `write` returns whether the text is kept. */
-  readonly kept: {
+  readonly sharedStorage: {
     readonly read: (name: 'syncCode' | 'syncStatus') => string | null;
     readonly write: (name: 'syncCode' | 'syncStatus', text: string | null) => boolean;
   };
   readonly runTask: SyncTaskRunner;
   /** Runs `work` while no other tab syncs. */
-  readonly alone: <Value>(work: () => Promise<Value>) => Promise<Value>;
-  readonly knownFiles: Pick<StoredKnownFiles, 'holdsAny' | 'countStored' | 'clear'>;
+  readonly withSyncLock: <Value>(work: () => Promise<Value>) => Promise<Value>;
+  readonly knownFiles: Pick<StoredKnownFiles, 'hasAnyEvent' | 'countStored' | 'clear'>;
   /** Writes what the learner has done so far to the log. */
   readonly finishWriting: () => Promise<unknown>;
   readonly setTimer: (run: () => void, ms: number) => () => void;
@@ -49,8 +49,9 @@ const PAUSE_MS = 45_000;
 const GIVE_WAY_MS = 10_000;
 
 export function createSync(dependencies: SyncServiceDependencies): SyncScheduler {
-  const { progress, clock, device, build, kept, runTask, alone, knownFiles, finishWriting, setTimer } = dependencies;
-  const state = signal<SyncState>({ ...readKept(kept), isRunning: false, progress: null });
+  const { progress, clock, device, build, sharedStorage, runTask, withSyncLock, knownFiles, finishWriting, setTimer } =
+    dependencies;
+  const state = signal<SyncState>({ ...readKept(sharedStorage), isRunning: false, progress: null });
   const show = (change: Partial<SyncState>): void => void (state.value = { ...state.value, ...change });
   let stop = new AbortController();
   let running: Promise<void> | null = null;
@@ -67,11 +68,11 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
 
   const reread = (): void => {
     const { isRunning, progress: done, pairing } = state.value;
-    state.value = { ...readKept(kept), isRunning, progress: done };
+    state.value = { ...readKept(sharedStorage), isRunning, progress: done };
     if (JSON.stringify(pairing) !== JSON.stringify(state.value.pairing)) stop.abort();
   };
   const keepStatus = (status: SyncStatus): void => {
-    const isKept = kept.write('syncStatus', JSON.stringify(status));
+    const isKept = sharedStorage.write('syncStatus', JSON.stringify(status));
     if (isKept) reread();
     else show(status);
   };
@@ -168,7 +169,7 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
     logSynced = new Promise((resolve) => (onLogSynced = resolve));
     try {
       do {
-        await alone(() => {
+        await withSyncLock(() => {
           const isAsked = wanted?.isThorough === true;
           wanted = null;
           cancelRetry();
@@ -205,10 +206,12 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
     syncChanges,
     syncNow: () => request(true),
     connect: async (pairing, isCodeKept) => {
-      const tested = await alone(() => runTask({ pairing, task: 'test' }, () => {}, new AbortController().signal));
+      const tested = await withSyncLock(() =>
+        runTask({ pairing, task: 'test' }, () => {}, new AbortController().signal),
+      );
       if (!tested.ok) return tested;
       const { located: access = pairing.access } = 'located' in tested.value ? tested.value : {};
-      if (!kept.write('syncCode', encodeSyncCode({ ...pairing, access }))) {
+      if (!sharedStorage.write('syncCode', encodeSyncCode({ ...pairing, access }))) {
         return failed({ kind: 'device', fault: { kind: 'denied' } });
       }
       keepStatus({ isCodeKept });
@@ -223,17 +226,17 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
       const images = state.value.worked?.images?.unsent ?? 0;
       return log.ok ? ok(Math.max(0, log.value.events - stored.value) + images) : log;
     },
-    confirmCodeKept: () => keepStatus({ ...parseSyncStatus(kept.read('syncStatus')), isCodeKept: true }),
+    confirmCodeKept: () => keepStatus({ ...parseSyncStatus(sharedStorage.read('syncStatus')), isCodeKept: true }),
     disconnect: async () => {
-      kept.write('syncCode', null);
-      kept.write('syncStatus', null);
+      sharedStorage.write('syncCode', null);
+      sharedStorage.write('syncStatus', null);
       reread();
       // If the cache cannot be cleared, it only names events by their ids, and is replaced when sync is set up again.
-      await alone(knownFiles.clear);
+      await withSyncLock(knownFiles.clear);
     },
     takeBack: (addedIds) =>
-      alone(async () => {
-        const isUploaded = await knownFiles.holdsAny(addedIds);
+      withSyncLock(async () => {
+        const isUploaded = await knownFiles.hasAnyEvent(addedIds);
         if (!isUploaded.ok) return isUploaded;
         return isUploaded.value ? failed({ kind: 'uploaded' }) : progress.takeBack(addedIds);
       }),
@@ -250,7 +253,7 @@ function withEarlierParts(report: SyncReport, earlier: SyncReport | undefined): 
   return { ...report, ...sums(report, earlier), images: { ...report.images, ...sums(report.images, earlier.images) } };
 }
 
-function readKept(kept: SyncServiceDependencies['kept']): SyncStatus & Pick<SyncState, 'pairing'> {
+function readKept(kept: SyncServiceDependencies['sharedStorage']): SyncStatus & Pick<SyncState, 'pairing'> {
   const pairing = decodeSyncCode(kept.read('syncCode') ?? '');
   return pairing.ok ? { ...parseSyncStatus(kept.read('syncStatus')), pairing: pairing.value } : { pairing: null };
 }

@@ -21,12 +21,12 @@ export function openSync(
   const sync = createSync({
     ...services,
     build: import.meta.env.BUILD_ID,
-    kept: {
+    sharedStorage: {
       read: (name) => readWebStorage('localStorage', name),
       write: (name, text) => writeWebStorage('localStorage', name, text),
     },
     runTask,
-    alone: (work) => navigator.locks.request(storageName('syncDatabase'), work),
+    withSyncLock: (work) => navigator.locks.request(storageName('syncDatabase'), work),
     knownFiles: openKnownFiles(storageName('syncDatabase')),
     setTimer: browserDependencies.setTimer,
   });

@@ -27,7 +27,7 @@ export interface FileRows {
   /** The indexes of those that are one side or gap of a text that the learner has or had. */
   readonly known: readonly number[];
   /** The keys of the texts that the file has only in parts, or as the back of another text. */
-  readonly inParts: ReadonlySet<string>;
+  readonly partialMatchKeys: ReadonlySet<string>;
 }
 
 /** The texts that the learner has or has deleted. */
@@ -53,7 +53,7 @@ export function classifyFileRows(incoming: readonly IncomingCard[], stored: Stor
     seen.add(said);
     if (card.backIdentity !== undefined) inParts.add(firstKeyOf(card.backIdentity));
   }
-  return { rows, repeated, known, inParts };
+  return { rows, repeated, known, partialMatchKeys: inParts };
 }
 
 /** The key in a guid of Quorum's own export. */

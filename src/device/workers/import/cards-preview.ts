@@ -14,9 +14,9 @@ import type { TextCards } from './text-cards.ts';
 
 export interface PlanChoices {
   /** Whether to import the cards that the course has too. */
-  readonly copiesCourse?: boolean;
+  readonly includesCourseCards?: boolean;
   /** Whether rows without an answer come along, put away. */
-  readonly takesUnanswered?: boolean;
+  readonly includesUnanswered?: boolean;
   readonly continues?: ImportContext['continues'];
   readonly updates?: ImportContext['updates'];
 }
@@ -59,18 +59,18 @@ export async function previewCards<ReadingError>(
   const found = await readSource((fraction) => pause(READING * fraction));
   if (!found.ok) return found;
   const { cards: answered, remarks: allRemarks, declaredName, ...about } = found.value;
-  const { copiesCourse, takesUnanswered, continues, updates } = planning.choices;
+  const { includesCourseCards, includesUnanswered, continues, updates } = planning.choices;
   const unanswered = allRemarks.flatMap(({ row, card }) =>
     card ? { ...card, row, text: { ...card.text, isReversed: false }, schedules: [] } : [],
   );
   // They come last, so that a card with the same question keeps its key.
-  const cards = takesUnanswered ? [...answered, ...unanswered] : answered;
+  const cards = includesUnanswered ? [...answered, ...unanswered] : answered;
   if (cards.length > MAX_IMPORT_CARDS) return failed('tooMany');
 
   const courseGuids = new Set(planning.courseCards.map((id) => `quorum-${id}`));
   const ofCourse = cards.filter((card) => courseGuids.has(card.identity) && !card.text.tags.includes(EDITED_TAG));
   const leftOut = new Map<SourceRow, ImportWarning['kind']>(
-    copiesCourse ? [] : ofCourse.map(({ row }) => [row, 'ofCourse']),
+    includesCourseCards ? [] : ofCourse.map(({ row }) => [row, 'ofCourse']),
   );
   const lacking = new Set(allRemarks.filter(({ kind }) => kind === 'media').map(({ row }) => row));
   const incoming = cards
@@ -88,7 +88,9 @@ export async function previewCards<ReadingError>(
   const isOnDevice = ({ row, kind, media = [] }: ImportWarning): boolean =>
     kind === 'media' && (planned.get(row)?.keptPictures ?? 0) >= media.length;
   const isTrue = (remark: ImportWarning): boolean =>
-    !(takesUnanswered && remark.card) && (planned.has(remark.row) || !leftOut.has(remark.row)) && !isOnDevice(remark);
+    !(includesUnanswered && remark.card) &&
+    (planned.has(remark.row) || !leftOut.has(remark.row)) &&
+    !isOnDevice(remark);
   const remarks = [
     ...[...allRemarks, ...webPicturesOf(answered)].filter(isTrue),
     ...Array.from(leftOut, ([row, kind]) => ({ row, kind })),

@@ -22,7 +22,7 @@ export interface TextHistory {
   /** Every question and answer that the card has had, or that a row of it has had. The oldest comes first. */
   readonly sides: Readonly<Record<SideName, string[]>>;
   /** Whether two devices have made it from rows with different answers before they synced, and no import has followed. */
-  hasRivalRows: boolean;
+  hasConflictingRows: boolean;
 }
 
 export const SIDES = ['prompt', 'answer'] as const;
@@ -68,13 +68,13 @@ export function buildTextHistories(
       if (!history || texts[IMPORT_FIELD]) {
         const sides = { prompt: [texts['prompt'] ?? ''], answer: [texts['answer'] ?? ''] };
         const isRival = history !== undefined && !revives && history.sides.answer[0] !== sides.answer[0];
-        const hasRivalRows = isRival || (history?.hasRivalRows === true && !revives);
+        const hasRivalRows = isRival || (history?.hasConflictingRows === true && !revives);
         histories.set(key, {
           rows: new Map(),
           first: createImportedRow(key, texts),
           typed: new Set(),
           sides,
-          hasRivalRows,
+          hasConflictingRows: hasRivalRows,
         });
         continue;
       }
@@ -89,7 +89,7 @@ export function buildTextHistories(
       const history = histories.get(row.row.replace(OWN_CARD_GUID_PREFIX, ''));
       if (!history) continue;
       history.rows.set(row.row, row);
-      history.hasRivalRows = false;
+      history.hasConflictingRows = false;
       if (row.sides) addSides(history, row.sides);
     }
   }

@@ -77,7 +77,7 @@ export async function matchCards(
 ): Promise<CardMatchResult> {
   let steps = 0;
   const step = () => (++steps % 500 === 0 ? pause(0) : undefined);
-  const search: Search = { known, found: new Map(), inFile: new Set(file.inParts), step };
+  const search: Search = { known, found: new Map(), inFile: new Set(file.partialMatchKeys), step };
   const byIdentity = groupBy(file.rows, ({ card }) => card.identity);
   const groups = await groupsOf(byIdentity, imports, search);
   await findByIdentity(groups, isAnotherDeck ? [] : groupsWithOwnIds(groups, known), search);

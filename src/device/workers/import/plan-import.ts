@@ -79,7 +79,7 @@ export interface ImportPlan {
   readonly known: readonly number[];
   readonly unmatched: readonly UnmatchedText[];
   /** The ids of the cards that the learner wants to put away. */
-  readonly putsAway?: readonly string[];
+  readonly cardsToSuspend?: readonly string[];
   /** Is missing if the learner's word would make no difference, or has been given. */
   readonly doubt?: PossibleUpdate;
 }

@@ -38,14 +38,14 @@ export interface PlannedText {
   readonly mine?: FieldTexts;
   readonly outcome: TextOutcome;
   /** What happens instead if the learner chooses the file's version, wants a deleted card back, or keeps a longer text. */
-  readonly otherwise?: TextOutcome;
+  readonly alternativeOutcome?: TextOutcome;
   /** The file's version of whatever both sides have changed. For a deleted card, that is all of it. */
   readonly conflict?: FieldTexts;
   /** The row, if the log does not know it in this form yet. */
   readonly row?: ImportedRow;
   readonly schedules: readonly PlannedSchedule[];
   /** Puts a card without an answer away, or takes it back once it has one, whoever's the history is. */
-  readonly shelving: readonly PlannedSchedule[];
+  readonly suspensionChanges: readonly PlannedSchedule[];
   /** How many pictures the card keeps although they did not come with the file. */
   readonly keptPictures?: number;
   readonly pair?: RowPairing;
@@ -104,7 +104,9 @@ export function planText(keyed: KeyedCard, known: ExistingCards, label: string, 
     index,
     cards: listCardVariants(card.text).length,
     schedules: planSchedules(key, card.schedules ?? [], known),
-    shelving: isMoved ? planSchedules(key, [{ part: 'front', memory: null, isSuspended: isShelved }], known) : [],
+    suspensionChanges: isMoved
+      ? planSchedules(key, [{ part: 'front', memory: null, isSuspended: isShelved }], known)
+      : [],
     ...(kept > 0 && { keptPictures: kept }),
     ...planned,
   };
@@ -123,7 +125,7 @@ const isUnanswered = ({ prompt = '', answer = '' }: Partial<Record<'prompt' | 'a
   answer === '' && listPromptVariants(prompt)[0] === 'front';
 
 /** A card that an earlier release has accepted may be longer than the limit, and only has to fit into an event. */
-function isTooLong(text: CardText, { mine, outcome, otherwise, row }: Planned): boolean {
+function isTooLong(text: CardText, { mine, outcome, alternativeOutcome, row }: Planned): boolean {
   const tagLength = text.tags.join(' ').length;
   if (mine === undefined) {
     return measureCardLength(text) > MAX_CARD_CHARACTERS || tagLength > MAX_OWN_WORDS_CHARACTERS;
@@ -132,11 +134,11 @@ function isTooLong(text: CardText, { mine, outcome, otherwise, row }: Planned): 
     measureCardLength(text) > Math.max(MAX_CARD_CHARACTERS, measureCardLength({ prompt: '', answer: '', ...mine }));
   return (
     isGrown ||
-    [outcome, otherwise, row].some((part) => JSON.stringify(part ?? null).length > MAX_EVENT_CHARACTERS * 0.9)
+    [outcome, alternativeOutcome, row].some((part) => JSON.stringify(part ?? null).length > MAX_EVENT_CHARACTERS * 0.9)
   );
 }
 
-type Planned = Omit<PlannedText, 'key' | 'index' | 'cards' | 'schedules' | 'shelving'>;
+type Planned = Omit<PlannedText, 'key' | 'index' | 'cards' | 'schedules' | 'suspensionChanges'>;
 
 const planNew = (key: string, row: WritingRow | undefined, { text }: IncomingCard, label: string): Planned => ({
   outcome: { kind: 'added', edit: buildWritingEdit(key, row, { ...cardTextToFields(text), [IMPORT_FIELD]: label }) },
@@ -173,7 +175,7 @@ function planMerge(
     ...common,
     ...(isReworded && { conflict: { ...texts, ...conflicts } }),
     outcome: { kind: 'deleted', edit: null },
-    otherwise: { kind: 'restored', edit: { ...taken, ...buildUndeleteEdit(stored) } },
+    alternativeOutcome: { kind: 'restored', edit: { ...taken, ...buildUndeleteEdit(stored) } },
   };
 }
 
@@ -182,13 +184,14 @@ function outcomesOfMerge(
   { file, mine, texts, conflicts }: Readonly<Record<'file' | 'mine' | 'texts' | 'conflicts', FieldTexts>>,
   edit: WritingEdit | null,
   taken: WritingEdit | null,
-): Pick<Planned, 'outcome' | 'otherwise' | 'conflict'> {
+): Pick<Planned, 'outcome' | 'alternativeOutcome' | 'conflict'> {
   const hasConflict = Object.keys(conflicts).length > 0;
   const isEdited = ['prompt', 'answer', 'reversed', 'tags'].some((field) => mine[field] !== file[field]);
   const kindWithoutEdit = isEdited || hasConflict ? 'kept' : 'unchanged';
   const outcome = { kind: edit ? 'updated' : kindWithoutEdit, edit } as const;
-  if (hasConflict) return { outcome, conflict: conflicts, otherwise: { kind: 'updated', edit: taken } };
-  if (edit && isMuchShorter({ ...mine, ...texts }, mine)) return { outcome, otherwise: { kind: 'kept', edit: null } };
+  if (hasConflict) return { outcome, conflict: conflicts, alternativeOutcome: { kind: 'updated', edit: taken } };
+  if (edit && isMuchShorter({ ...mine, ...texts }, mine))
+    return { outcome, alternativeOutcome: { kind: 'kept', edit: null } };
   return { outcome };
 }
 

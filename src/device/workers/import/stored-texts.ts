@@ -19,7 +19,7 @@ function shownOf(key: string, { stored }: ExistingCards): CardText {
 export function getLastImportedText(key: string, known: ExistingCards): ComparableText {
   const { markup, prompt, answer } = shownOf(key, known);
   const history = known.histories.get(key);
-  return { markup, ...(history?.hasRivalRows ? { prompt, answer } : getLastImportedSides(history, key)) };
+  return { markup, ...(history?.hasConflictingRows ? { prompt, answer } : getLastImportedSides(history, key)) };
 }
 
 /** A row is the same card if it says what its file said last time, or what the learner has made of that. */
@@ -40,7 +40,7 @@ export function computeTextChecksums(text: CardText): string {
 export function getLastImportedChecksums(key: string, { histories }: ExistingCards): readonly string[] {
   const history = histories.get(key);
   const { checksums } = getLastImportedRow(history, key);
-  return history?.hasRivalRows ? [] : [SUMMED_FIELDS.map((field) => checksums[field]).join(' ')];
+  return history?.hasConflictingRows ? [] : [SUMMED_FIELDS.map((field) => checksums[field]).join(' ')];
 }
 
 /** Whether the text is only gone because its import was removed. */

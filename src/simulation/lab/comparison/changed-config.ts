@@ -21,14 +21,14 @@ export interface ChangedLabConfig extends LabConfig {
 
 export interface ReplayContext {
   readonly original: OriginalRun;
-  readonly drawn: readonly RecordedDraw[];
+  readonly recordedDraws: readonly RecordedDraw[];
   /** For each node that the change adds, a node of the original on whose side it stands. */
   readonly joins: readonly NodeId[];
 }
 
 /** `attempt` decides the luck of whatever the original does not have, such as the timers of a new server. */
 export function buildChangedLabConfig(
-  { original, drawn, joins }: ReplayContext,
+  { original, recordedDraws, joins }: ReplayContext,
   change: LabChange,
   attempt: number,
 ): ChangedLabConfig {
@@ -37,7 +37,7 @@ export function buildChangedLabConfig(
   const planned = (own.timed.faults ?? []).flatMap(({ at, move }) =>
     translate(move).map((each) => ({ at, move: each })),
   );
-  const handMoves = original.handMoves.flatMap((each): ManualMove[] =>
+  const handMoves = original.manualMoves.flatMap((each): ManualMove[] =>
     'move' in each ? translate(each.move).map((move) => ({ ...each, move })) : [each],
   );
   const setUp = withSurroundings(own, change, planned);
@@ -45,7 +45,7 @@ export function buildChangedLabConfig(
   return {
     ...setUp,
     follow: (options, onRepair) => {
-      const chance = createReplayingChance(setUp.names, drawn, seed);
+      const chance = createReplayingChance(setUp.names, recordedDraws, seed);
       return withManualMoves(
         startTimedRun(setUp.config, 0, { ...options, chance }, setUp.start),
         setUp,
@@ -62,7 +62,7 @@ function withSurroundings(own: LabConfig, { setUp, part }: LabChange, planned: r
     return {
       ...setUp,
       timed: own.timed,
-      askers: own.askers,
+      requestingNodes: own.requestingNodes,
       config: { ...setUp.config, requests: own.config.requests },
     };
   }

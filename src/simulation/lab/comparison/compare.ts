@@ -36,7 +36,7 @@ export function compareRuns(original: OriginalRun, change: LabChange, joins: rea
   const drawn: RecordedDraw[] = [];
   const chance = createRecordingChance(ownSetUp.names, drawn);
   const own = recordLabTimeline({ ...ownSetUp, timed: { ...ownSetUp.timed, chance } }, past, until);
-  const { setUp, otherRoles } = withSameRoles({ original, drawn, joins }, change);
+  const { setUp, otherRoles } = withSameRoles({ original, recordedDraws: drawn, joins }, change);
   let followed: RunWithManualMoves | undefined;
   const changed = recordLabTimeline(
     { ...setUp, follow: (...start) => (followed = setUp.follow(...start)) },

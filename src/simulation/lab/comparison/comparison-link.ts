@@ -8,7 +8,7 @@ import { captureOriginalRun } from './original-run.ts';
 
 export const toComparisonSettings = ({ original, change, joins }: RunComparison): LabSettings => ({
   ...getBaseLabSettings(original.setUp),
-  ...original.place,
+  ...original.location,
   change: { id: change.id, joins },
 });
 

@@ -220,13 +220,13 @@ export function listTimelineEntries(
   { original, setUp, span: [from], ...timelines }: RunComparison,
   side: ComparisonSide,
 ): readonly LabTimelineEntry[] {
-  const { lanes, crowns, faults, violation } = timelines[side];
+  const { lanes, takeovers, faults, violation } = timelines[side];
   const shown = lanes.flatMap(({ stretches }) =>
     stretches.filter((_, index) => (stretches[index + 1]?.at ?? Infinity) > from),
   );
   const parts = [
     ...faults.map((mark) => ({ ...mark, text: describeFaultsAt(original, mark.at) })),
-    ...crowns
+    ...takeovers
       .filter(({ at }) => at >= from)
       .map((mark) => ({ ...mark, text: `${getNodeNoun(setUp, setUp.names.indexOf(mark.name))} takes over` })),
     ...shown.map(({ at, steps, clause }) => ({ at, steps, text: clause })),

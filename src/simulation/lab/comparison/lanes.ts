@@ -20,7 +20,7 @@ export interface LaneState {
 export interface LaneDefinition {
   /** The name of its node, or `''` if it is about the whole cluster. */
   readonly name: string;
-  readonly stateIn: (world: AnyWorld) => LaneState;
+  readonly getState: (world: AnyWorld) => LaneState;
 }
 
 export interface TimelineTopic {
@@ -42,14 +42,14 @@ export function getTimelineTopic(setUp: LabConfig): TimelineTopic {
   if (entry.id === 'raft') {
     return {
       title: 'When the cluster can commit',
-      lanes: [{ name: '', stateIn: (world) => commitState(setUp, world) }],
+      lanes: [{ name: '', getState: (world) => commitState(setUp, world) }],
       badTime: { name: 'Unable to commit a write', subject: 'The time spent unable to commit a write' },
     };
   }
   if (locks.includes(entry.id)) {
     return {
       title: 'Which nodes believe they’re in charge',
-      lanes: [{ name: '', stateIn: (world) => chargeState(setUp, world) }],
+      lanes: [{ name: '', getState: (world) => chargeState(setUp, world) }],
       badTime: { name: 'More than one node in charge', subject: 'The time with more than one node in charge' },
     };
   }
@@ -57,7 +57,7 @@ export function getTimelineTopic(setUp: LabConfig): TimelineTopic {
   const nodes = isReplicated ? order.filter((node) => !clients.includes(node)) : order;
   return {
     title: guide.picture === 'leases' ? 'What each node believes' : 'What each node holds',
-    lanes: nodes.map((node) => ({ name: names[node] ?? '', stateIn: (world) => nodeState(setUp, world, node) })),
+    lanes: nodes.map((node) => ({ name: names[node] ?? '', getState: (world) => nodeState(setUp, world, node) })),
   };
 }
 

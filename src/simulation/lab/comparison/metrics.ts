@@ -70,7 +70,7 @@ function measuresOf({ setUp, span, own, changed }: RunComparison): readonly Meas
     subject: 'The number of leaders that step down',
     kind: 'inside',
     text: String,
-    of: (timeline) => timeline.resignations,
+    of: (timeline) => timeline.stepDownCount,
   };
   const ofGuide = Object.entries(guide.measures ?? {}).map(([name, measure]): Measure => {
     return { name, subject: `The ${name.toLowerCase()}`, kind: 'inside', text: String, of: ({ end }) => measure(end) };

@@ -17,9 +17,9 @@ export interface TimestampedMove {
 export interface OriginalRun {
   readonly setUp: LabConfig;
   /** How far the reader had taken it. */
-  readonly place: RunLocation;
+  readonly location: RunLocation;
   readonly past: RunPath;
-  readonly handMoves: readonly ManualMove[];
+  readonly manualMoves: readonly ManualMove[];
   /** Planned ones and those made by hand, in the order of time. */
   readonly faults: readonly TimestampedMove[];
   /** Both runs are played up to this time. */
@@ -31,14 +31,14 @@ const AFTERMATH = 150;
 
 export function captureOriginalRun(started: StartedRun): OriginalRun {
   const { setUp, run } = started;
-  const past = run.past();
+  const past = run.currentPath();
   const handMoves = handMovesOf(setUp, past);
   const byHand = handMoves.flatMap((each) => ('move' in each && isFaultMove(each.move) ? [each] : []));
   const faults = [...(setUp.timed.faults ?? []), ...byHand].toSorted((one, other) => one.at - other.at);
   const [least, most] = setUp.timed.link.latency;
   const last = Math.max(faults.at(-1)?.at ?? 0, handMoves.at(-1)?.at ?? 0);
   const until = Math.max(Math.floor(run.now()), Math.ceil(last + AFTERMATH * Math.max(1, (least + most) / 2)));
-  return { setUp, place: getRunLocation(started, null), past, handMoves, faults, until };
+  return { setUp, location: getRunLocation(started, null), past, manualMoves: handMoves, faults, until };
 }
 
 /** A past knows the reader's moves only by their numbers, so it has to be played to learn what they were. */

@@ -33,11 +33,11 @@ export interface ClientRequest {
 export interface LabTimeline {
   readonly lanes: readonly { readonly name: string; readonly stretches: readonly LaneSegment[] }[];
   /** When a node has taken charge. */
-  readonly crowns: readonly (TimelineMark & { readonly name: string })[];
+  readonly takeovers: readonly (TimelineMark & { readonly name: string })[];
   readonly faults: readonly TimelineMark[];
   readonly violation: (TimelineMark & Pick<LabViolation, 'invariant' | 'why'>) | null;
   /** How often a node has given up its charge. */
-  readonly resignations: number;
+  readonly stepDownCount: number;
   /** How many messages were lost. */
   readonly losses: number;
   readonly requests: readonly ClientRequest[];
@@ -58,7 +58,7 @@ export function recordLabTimeline(setUp: LabConfig, past: RunPath, until: number
   const { names, start } = setUp;
   const lanes = getTimelineTopic(setUp).lanes.map((lane) => ({
     ...lane,
-    stretches: [{ ...lane.stateIn(start), at: 0, steps: 0, cause: null }] as LaneSegment[],
+    stretches: [{ ...lane.getState(start), at: 0, steps: 0, cause: null }] as LaneSegment[],
   }));
   const crowns: (TimelineMark & { readonly name: string })[] = [];
   const faults: TimelineMark[] = [];
@@ -68,8 +68,8 @@ export function recordLabTimeline(setUp: LabConfig, past: RunPath, until: number
   let losses = 0;
   const note = ({ at, world, event, move, past: { steps } }: RunHistoryEntry): void => {
     const isFaultGoingOn = isFaultMove(move) && faults.at(-1)?.at === at;
-    for (const { stateIn, stretches } of lanes) {
-      extend(stretches, { ...stateIn(world), at, steps, cause: event?.text ?? null }, isFaultGoingOn);
+    for (const { getState, stretches } of lanes) {
+      extend(stretches, { ...getState(world), at, steps, cause: event?.text ?? null }, isFaultGoingOn);
     }
     const earlier = findNodesInCharge(setUp, before);
     for (const node of findNodesInCharge(setUp, world)) {
@@ -94,7 +94,7 @@ export function recordLabTimeline(setUp: LabConfig, past: RunPath, until: number
   const broken = run.violation();
   return {
     lanes: lanes.map(({ name, stretches }) => ({ name, stretches })),
-    crowns,
+    takeovers: crowns,
     faults,
     violation: broken && {
       at: broken.at,
@@ -102,7 +102,7 @@ export function recordLabTimeline(setUp: LabConfig, past: RunPath, until: number
       invariant: broken.invariant,
       why: broken.why,
     },
-    resignations: run.events('losesCharge'),
+    stepDownCount: run.countEvents('losesCharge'),
     losses,
     requests,
     end: run.world(),

@@ -76,7 +76,7 @@ export function getMessageLabel(
   { guide, config }: { readonly guide: LabGuide; readonly config: RunConfig<AnyProtocol> },
   message: Packet<AnyProtocol>['message'],
 ): string {
-  const { brief } = config.protocol.labels.messageWords(message);
+  const { brief } = config.protocol.labels.describeMessage(message);
   return guide.messageLabels?.[brief] ?? brief;
 }
 

@@ -35,10 +35,10 @@ export function layOutLeaseBars(moment: LabMoment): LeaseBars {
   const shareOf = (time: number): number => (time === now ? PRESENT : Math.max(0, Math.min(1, (time - start) / span)));
   const worlds = [{ from: shareOf(isByMoves ? now - 1 : now), world }];
   for (let index = cursor; index >= -1 && (worlds.at(-1)?.from ?? 0) > 0; index--) {
-    const happening = run.kept()[index];
+    const happening = run.history()[index];
     worlds.push({
       from: shareOf(isByMoves ? index + 1 : (happening?.at ?? 0)),
-      world: happening?.world ?? run.before(),
+      world: happening?.world ?? run.worldBeforeHistory(),
     });
   }
   worlds.reverse();

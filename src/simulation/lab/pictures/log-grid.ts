@@ -15,7 +15,7 @@ export interface LogGridRow {
   readonly node: NodeId;
   readonly cells: readonly SummaryCell[];
   /** By index, the entries that this log has lost most recently. */
-  readonly struck: ReadonlyMap<number, SummaryCell>;
+  readonly overwritten: ReadonlyMap<number, SummaryCell>;
 }
 
 /** So many moves back, an overwritten entry is still shown. */
@@ -25,14 +25,16 @@ export function layOutLogGrid(moment: LabMoment, room: number): LogGrid {
   const { setUp, world } = moment;
   const rows = setUp.order.flatMap((node): LogGridRow[] => {
     const { row } = getNodeSummary(setUp.config, world, node);
-    return row ? [{ node, cells: row.cells, struck: struckAt(moment, node) }] : [];
+    return row ? [{ node, cells: row.cells, overwritten: struckAt(moment, node) }] : [];
   });
-  const longest = Math.max(0, ...rows.flatMap(({ cells, struck }) => [cells.length, ...struck.keys()]));
+  const longest = Math.max(0, ...rows.flatMap(({ cells, overwritten }) => [cells.length, ...overwritten.keys()]));
   const last = Math.max(room, longest);
   const from = (first: number, count: number): number[] => Array.from({ length: count }, (_, index) => first + index);
   // The place where the logs part stays in view, however long they have grown since.
   const parting = from(1, longest).find((index) =>
-    rows.some(({ cells, struck }) => struck.has(index) || !isSame(cells[index - 1], rows[0]?.cells[index - 1])),
+    rows.some(
+      ({ cells, overwritten }) => overwritten.has(index) || !isSame(cells[index - 1], rows[0]?.cells[index - 1]),
+    ),
   );
   if (parting === undefined || parting > last - room) return { columns: from(last - room + 1, room), rows };
   const head = Math.floor((room - 1) / 2);
@@ -44,7 +46,7 @@ const isSame = (one: SummaryCell | undefined, other: SummaryCell | undefined): b
   one?.text === other?.text && one?.tag === other?.tag;
 
 function struckAt({ setUp, run, cursor }: LabMoment, node: NodeId): ReadonlyMap<number, SummaryCell> {
-  const worldAt = (index: number): World<AnyProtocol> => run.kept()[index]?.world ?? run.before();
+  const worldAt = (index: number): World<AnyProtocol> => run.history()[index]?.world ?? run.worldBeforeHistory();
   for (let index = cursor; index >= 0 && index > cursor - REMEMBERED; index--) {
     const before = worldAt(index - 1);
     const after = worldAt(index);

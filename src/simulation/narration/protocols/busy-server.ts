@@ -3,11 +3,11 @@ import type { BusyServer } from '#simulation/protocols/busy-server/protocol.ts';
 import { markRecurring, type ProtocolNarration } from '#simulation/narration/move-narration.ts';
 
 export const busyServerNarration: ProtocolNarration<BusyServer> = {
-  message: ({ name, names, sender, mail, was, response }, { kind, attempt }) => {
+  message: ({ name, names, sender, messageNoun, was, response }, { kind, attempt }) => {
     if (kind === 'answer') {
       return response
         ? `${name} is served, because the reply to try ${attempt} arrived in time`
-        : `${name} ignores ${mail}, because it arrived too late`;
+        : `${name} ignores ${messageNoun}, because it arrived too late`;
     }
     const { working } = was.volatile;
     return working

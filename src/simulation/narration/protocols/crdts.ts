@@ -101,19 +101,20 @@ export const sharedTextNarration: ProtocolNarration<CrdtProtocol<TextState, Text
 
 export const operationCounterNarration: ProtocolNarration<OperationCounter> = {
   message: (step, { kind, number }) => {
-    const { name, from, sender, mail, was, is, sent } = step;
+    const { name, from, sender, messageNoun, was, is, sent } = step;
     if (kind === 'acknowledge') {
       return is.durable === was.durable
         ? describeLateReply(step)
         : markRoutine(`${name} won’t resend increment no. ${number}, because ${sender} acknowledged it`);
     }
-    if (sent.length === 0) return markRoutine(`${name} doesn’t count ${mail} yet, because an earlier one is missing`);
+    if (sent.length === 0)
+      return markRoutine(`${name} doesn’t count ${messageNoun} yet, because an earlier one is missing`);
     if (is.durable.value === was.durable.value) {
-      return markRoutine(`${name} skips ${mail}, because it recognises the number`);
+      return markRoutine(`${name} skips ${messageNoun}, because it recognises the number`);
     }
     return number > (was.durable.delivered[from] ?? 0)
-      ? `${name} now counts ${is.durable.value}, because ${mail} is new to it`
-      : `${name} now counts ${is.durable.value}, because it doesn’t notice it already counted ${mail}`;
+      ? `${name} now counts ${is.durable.value}, because ${messageNoun} is new to it`
+      : `${name} now counts ${is.durable.value}, because it doesn’t notice it already counted ${messageNoun}`;
   },
   request: ({ name, is }) => `${name} now counts ${is.durable.value}, after a local increment`,
 };

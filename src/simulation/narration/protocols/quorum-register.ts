@@ -30,7 +30,7 @@ export const quorumRegisterNarration: ProtocolNarration<QuorumRegister> = {
           return `${name} keeps ${value} as a hint and acknowledges the write, because it’s ${names[message.home]}’s fallback node`;
         }
         if (!hasNewerVersion(message.held, was.durable.held)) {
-          return markRoutine(`${name} just acknowledges ${step.mail}, because its own value is at least as new`);
+          return markRoutine(`${name} just acknowledges ${step.messageNoun}, because its own value is at least as new`);
         }
         return message.kind === 'write'
           ? `${name} stores ${value} and sends an ack to ${sender}, because it has nothing newer`

@@ -73,7 +73,7 @@ function answered(
   step: ServerStep,
   answer: RaftMessageOfKind<'Vote' | 'PreVoteReply' | 'AppendEntriesReply'>,
 ): MoveNarration {
-  const { name, sender, mail, was, is } = step;
+  const { name, sender, messageNoun, was, is } = step;
   if (was.role === 'pre-candidate' && is.role === 'candidate') {
     return `Enough servers would vote for ${name}, so it starts an election in term ${is.currentTerm}`;
   }
@@ -88,7 +88,7 @@ function answered(
   if (answer.kind !== 'AppendEntriesReply') {
     return markRoutine(
       answer.voteGranted
-        ? `${name} counts ${mail} and keeps waiting, because it needs more votes`
+        ? `${name} counts ${messageNoun} and keeps waiting, because it needs more votes`
         : `${name} is no closer to a majority, because ${sender} voted no`,
     );
   }

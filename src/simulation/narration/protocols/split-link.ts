@@ -9,7 +9,7 @@ import {
 
 export const splitLinkNarration: ProtocolNarration<SplitLink> = {
   message: (step, message) => {
-    const { name, names, sender, mail, was, is, sent, response } = step;
+    const { name, names, sender, messageNoun, was, is, sent, response } = step;
     if (message.kind === 'copy') {
       return is.durable === was.durable
         ? describeIgnoredMessage(step, 'its own value is at least as new')
@@ -19,7 +19,7 @@ export const splitLinkNarration: ProtocolNarration<SplitLink> = {
       if (response) return `${name} ${outcomeOf(response, sender)}`;
       return sent.length === 0
         ? describeLateReply(step)
-        : markRoutine(`${name} forwards ${mail}, because its client is waiting for it`);
+        : markRoutine(`${name} forwards ${messageNoun}, because its client is waiting for it`);
     }
     const { request } = message;
     const what = request.kind === 'read' ? 'the read' : `the write of ${request.value}`;

@@ -24,7 +24,7 @@ export const twoPhaseCommitNarration: ProtocolNarration<TwoPhaseCommit> = {
       case 'Vote':
         if (!message.yes) return `${name} decides to abort, because ${sender} voted no`;
         return is.durable.outcome === null
-          ? markRoutine(`${name} counts ${step.mail} and keeps waiting, because a commit needs every vote`)
+          ? markRoutine(`${name} counts ${step.messageNoun} and keeps waiting, because a commit needs every vote`)
           : `${name} decides to commit, because every participant has voted yes`;
       case 'Decision':
         return `${name} ${message.outcome}s, because ${sender} says that’s the outcome`;

@@ -131,7 +131,7 @@ export const customerName = (self: NodeId): string => ['Ann', 'Ben', 'Cleo'][sel
 
 const labels: BusyServer['labels'] = {
   message: ({ kind, attempt }) => `${kind === 'ask' ? 'Ask' : 'Answer'}(try ${attempt})`,
-  messageWords: ({ kind, attempt }) => ({
+  describeMessage: ({ kind, attempt }) => ({
     brief: kind === 'ask' ? `try ${attempt}` : 'answer',
     noun: kind === 'ask' ? `request (try ${attempt})` : `answer to try ${attempt}`,
   }),

@@ -108,7 +108,7 @@ export function clocks({
     },
     labels: {
       message: ({ name, stamp }) => `${name} @ ${formatClockTimestamp(kind, stamp)}`,
-      messageWords: ({ name, stamp }) => ({
+      describeMessage: ({ name, stamp }) => ({
         brief: name,
         noun: `${name} with timestamp ${formatClockTimestamp(kind, stamp)}`,
       }),

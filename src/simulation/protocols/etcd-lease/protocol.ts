@@ -176,7 +176,7 @@ export function etcdLease({ broken }: EtcdLeaseOptions = {}): EtcdLease {
             return message.succeeded ? 'written' : 'refused';
         }
       },
-      messageWords: (message) => {
+      describeMessage: (message) => {
         switch (message.kind) {
           case 'lock':
             return { brief: 'lock?', noun: 'request for the lock' };

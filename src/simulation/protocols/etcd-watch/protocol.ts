@@ -159,7 +159,7 @@ export function etcdWatch({ broken }: EtcdWatchOptions = {}): EtcdWatch {
             return `${valueText(message.value)} at ${message.revision}`;
         }
       },
-      messageWords: (message) => {
+      describeMessage: (message) => {
         switch (message.kind) {
           case 'watch':
             return { brief: 'changes?', noun: `request to watch from revision ${message.from}` };

@@ -73,7 +73,7 @@ export function gossip({ broken }: GossipOptions = {}): Gossip {
     },
     labels: {
       message: ({ kind }) => (kind === 'rumour' ? 'the rumour' : 'I know it'),
-      messageWords: ({ kind }) =>
+      describeMessage: ({ kind }) =>
         kind === 'rumour'
           ? { brief: 'the rumour', noun: 'rumour' }
           : { brief: 'I know it', noun: 'answer “I know it”' },

@@ -92,7 +92,7 @@ export function heartbeats({
     },
     labels: {
       message: () => 'Heartbeat',
-      messageWords: ({ sentAt }) => ({ brief: 'heartbeat', noun: `heartbeat from tick ${sentAt}` }),
+      describeMessage: ({ sentAt }) => ({ brief: 'heartbeat', noun: `heartbeat from tick ${sentAt}` }),
       messageOnBoard: ({ sentAt }) => `heartbeat, tick ${sentAt}`,
       timer: (timer) => (timer === 'heartbeat' ? 'heartbeat timer' : 'watch timer'),
       timerSentence: (timer, node) =>

@@ -180,7 +180,7 @@ export function leaseElection({ broken }: LeaseElectionOptions = {}): LeaseElect
             return message.status === 200 ? `200 (version ${message.now.version})` : '409 Conflict';
         }
       },
-      messageWords: (message) => {
+      describeMessage: (message) => {
         switch (message.kind) {
           case 'get':
             return { brief: 'who leads?', noun: 'request to read the Lease' };

@@ -223,7 +223,7 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
     },
     labels: {
       message: formatReplicaSetMessage,
-      messageWords: describeReplicaSetMessage,
+      describeMessage: describeReplicaSetMessage,
       messageKind: createMessageKindLookup({
         list: 'question',
         read: 'question',

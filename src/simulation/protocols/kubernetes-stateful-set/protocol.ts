@@ -199,7 +199,7 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
         if (message.uid === null) return 'run nothing';
         return `${message.isDeleting ? 'stop' : 'run'} db-0 #${message.uid}`;
       },
-      messageWords: (message) => {
+      describeMessage: (message) => {
         if (message.kind === 'stopped') {
           return { brief: 'stopped', noun: `confirmation that db-0 #${message.uid} has stopped` };
         }

@@ -87,7 +87,7 @@ export function lastWriterWins({ broken }: LastWriterWinsOptions = {}): LastWrit
     },
     labels: {
       message: ({ register }) => `${register.value} at ${formatWriteTimestamp(register.stamp)}`,
-      messageWords: ({ register: { value, stamp } }) => ({
+      describeMessage: ({ register: { value, stamp } }) => ({
         brief: `${value} at ${formatWriteTimestamp(stamp)}`,
         noun: `copy of ${value} with timestamp ${formatWriteTimestamp(stamp)}`,
       }),

@@ -198,7 +198,7 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
             return `${message.kind}(token ${message.token})`;
         }
       },
-      messageWords: (message) => {
+      describeMessage: (message) => {
         switch (message.kind) {
           case 'Acquire':
             return { brief: 'lock?', noun: `lock request from tick ${message.asked}` };

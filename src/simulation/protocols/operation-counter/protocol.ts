@@ -101,7 +101,7 @@ export function operationCounter({
     },
     labels: {
       message: ({ kind, number }) => (kind === 'increment' ? `increment no. ${number}` : `has no. ${number}`),
-      messageWords: ({ kind, number }) =>
+      describeMessage: ({ kind, number }) =>
         kind === 'increment'
           ? { brief: `+1 (no. ${number})`, noun: `increment no. ${number}` }
           : { brief: `got no. ${number}`, noun: `confirmation of increment no. ${number}` },

@@ -154,7 +154,7 @@ const labels: Outbox['labels'] = {
     if (message.kind === 'done') return `Done(${message.place + 1})`;
     return message.kind === 'stored' ? `Stored(${message.order})` : `Ordered(${message.order})`;
   },
-  messageWords: (message) => ({
+  describeMessage: (message) => ({
     brief: message.kind === 'done' || message.kind === 'stored' ? message.kind : message.order,
     noun:
       message.kind === 'done'

@@ -22,7 +22,7 @@ export const paxosLabels = (leader: NodeId | undefined): Paxos['labels'] => ({
         return `${message.kind}(${message.ballot})`;
     }
   },
-  messageWords: (message) => {
+  describeMessage: (message) => {
     switch (message.kind) {
       case 'Prepare':
         return { brief: `prepare ${message.ballot}`, noun: `prepare request for ballot ${message.ballot}` };

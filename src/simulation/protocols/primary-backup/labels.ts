@@ -22,7 +22,7 @@ export const primaryBackupLabels = (replicas: number): PrimaryBackup['labels'] =
         return `Promise(${message.epoch}: ${valuesOf(message.log)})`;
     }
   },
-  messageWords: (message) => {
+  describeMessage: (message) => {
     switch (message.kind) {
       case 'write':
         return { brief: `write ${message.value}`, noun: `write of ${message.value}` };

@@ -23,7 +23,7 @@ export const quorumRegisterLabels = (replicas: number, clients: number): QuorumR
     }
     return message.kind === 'handOff' ? `HandOff(${value})` : 'HandedOff';
   },
-  messageWords: (message) => {
+  describeMessage: (message) => {
     if (message.kind === 'handedOff') return { brief: 'got it', noun: 'confirmation of the hand-off' };
     // A client’s earlier requests may still be under way, so the nouns say which one a message belongs to.
     const request = 'operation' in message ? ` (request ${message.operation + 1})` : '';

@@ -23,7 +23,7 @@ const serverMessageText = (message: Extract<RaftMessage, { readonly term: number
   }
 };
 
-type Words = ReturnType<Raft['labels']['messageWords']>;
+type Words = ReturnType<Raft['labels']['describeMessage']>;
 
 function messageWords(message: RaftMessage): Words {
   switch (message.kind) {
@@ -70,7 +70,7 @@ export const raftLabels = (servers: number, quorum: number): Raft['labels'] => (
     if ('term' in message) return `${serverMessageText(message)}(term ${message.term})`;
     return message.kind === 'ClientRequest' ? `Request(${message.value})` : 'Committed';
   },
-  messageWords,
+  describeMessage: messageWords,
   messageKind,
   timer: (timer) => `${timer} timer`,
   timerSentence: (timer, node) =>

@@ -192,7 +192,7 @@ export function requestResponse(options: RequestResponseOptions): RequestRespons
         if (message.kind === 'pay') return `Pay(${message.amount}, try ${message.attempt})`;
         return message.kind === 'paid' ? 'Paid' : 'Too old';
       },
-      messageWords: (message) =>
+      describeMessage: (message) =>
         message.kind === 'pay'
           ? {
               brief: `pay ${message.amount}${message.attempt > 1 ? ' again' : ''}`,

@@ -156,7 +156,7 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
             return message.response.kind === 'posted' ? 'Posted' : `Posts(${postsText(message.response.posts)})`;
         }
       },
-      messageWords: (message) => {
+      describeMessage: (message) => {
         if (message.kind === 'log') return describeLogMessage(message.posts);
         if (message.kind === 'post') return { brief: `post ${message.value}`, noun: `post ${message.value}` };
         // A user’s earlier requests may still be under way, so the nouns say which one a message belongs to.

@@ -151,7 +151,7 @@ export function splitLink({ alone }: SplitLinkOptions): SplitLink {
         if (message.kind === 'answer') return `Answer(${responseText(message.response)})`;
         return `${message.kind === 'ask' ? 'Ask' : 'Forward'}(${requestText(message.request)})`;
       },
-      messageWords: (message) => {
+      describeMessage: (message) => {
         if (message.kind === 'copy') {
           return { brief: `copy of ${message.held.value}`, noun: `copy of ${message.held.value}` };
         }

@@ -139,7 +139,7 @@ export function twoPhaseCommit({ unwilling = [], broken }: TwoPhaseCommitOptions
             return message.kind;
         }
       },
-      messageWords: (message) => {
+      describeMessage: (message) => {
         switch (message.kind) {
           case 'Prepare':
             return { brief: 'prepare', noun: 'prepare request' };

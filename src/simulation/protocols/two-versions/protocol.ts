@@ -151,7 +151,7 @@ const labels: TwoVersions['labels'] = {
         return 'Refused';
     }
   },
-  messageWords: (message) => {
+  describeMessage: (message) => {
     switch (message.kind) {
       case 'read':
         return { brief: 'order?', noun: `question for the order (request ${message.operation + 1})` };

@@ -108,7 +108,7 @@ export function versionVectors({ broken }: VersionVectorsOptions = {}): VersionV
     },
     labels: {
       message: ({ siblings }) => formatSiblings(siblings),
-      messageWords: ({ siblings }) => {
+      describeMessage: ({ siblings }) => {
         const values = siblings.map(({ value }) => value).join(' | ');
         return {
           brief: values.length > 12 ? `${siblings.length} siblings` : values,

@@ -195,7 +195,7 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
     },
     labels: {
       message: formatZooKeeperMessage,
-      messageWords: describeZooKeeperMessage,
+      describeMessage: describeZooKeeperMessage,
       messageKind: createMessageKindLookup({
         wait: 'question',
         created: 'answer',

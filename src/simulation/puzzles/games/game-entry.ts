@@ -11,16 +11,16 @@ export type GameDiagramEvent =
 /** How a game shows its states and names its steps. */
 export interface GamePresentation<State, GameMove> {
   /** Describes a step in a sentence without its full stop. `state` is the state before the step. */
-  readonly say: (state: State, step: GameMove) => string;
+  readonly describeMove: (state: State, step: GameMove) => string;
   /** In a hand-written game: what a step has led to and why, without its full stop. `null` if `say` tells it all. */
-  readonly tell?: (before: State, step: GameMove, after: State) => string | null;
+  readonly explainMove?: (before: State, step: GameMove, after: State) => string | null;
   readonly board: (state: State) => BoardState;
   /** Where on the board a step is made. */
   readonly handles: (state: State, step: GameMove) => readonly MoveHandle[];
   /** The moves that a rule forbids at the moment. The board shows them with that rule. */
   readonly forbidden?: (state: State) => readonly ForbiddenMove[];
   /** The names by which a puzzle can allow or forbid a step, starting with its kind: `fire`, `fire: retry timer`. */
-  readonly namesOf: (step: GameMove) => readonly string[];
+  readonly listMoveNames: (step: GameMove) => readonly string[];
 }
 
 export interface GameRules<State, GameMove> extends GamePresentation<State, GameMove> {

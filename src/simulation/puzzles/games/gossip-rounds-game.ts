@@ -36,9 +36,9 @@ export const gossipRoundsGame: GameEntry<GossipRounds, GossipMove> = {
       system: endingAfter(rounds, gossipRounds(size)),
       nodes: Array.from({ length: size }, (_, node) => nodeLetter(node)),
       bounds: [`${size} nodes`, 'each that knew when a round began tells one other in it', 'no faults'],
-      say: (_, { from, to }) => `${nodeLetter(from)} tells ${nodeLetter(to)}`,
-      tell: (before, step, after) => resultOf(size, before, step, after),
-      namesOf: ({ from, to }) => ['tell', `tell from ${nodeLetter(from)}`, `tell to ${nodeLetter(to)}`],
+      describeMove: (_, { from, to }) => `${nodeLetter(from)} tells ${nodeLetter(to)}`,
+      explainMove: (before, step, after) => resultOf(size, before, step, after),
+      listMoveNames: ({ from, to }) => ['tell', `tell from ${nodeLetter(from)}`, `tell to ${nodeLetter(to)}`],
       observations: {
         /** How many rounds have ended. */
         rounds: ({ round }) => round,

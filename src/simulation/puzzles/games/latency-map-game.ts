@@ -61,9 +61,9 @@ export const latencyMapGame: GameEntry<ReplicaPlacement, PlacementStep> = {
         'no time is lost within a site',
         'no faults',
       ],
-      say: (placement, step) => sentenceOf(network, placement, step),
-      tell: (_, step, after) => resultOf(network, step, after),
-      namesOf: (step) => [step.kind, `${step.kind}: ${'site' in step ? nameOf(step.site) : step.replicas}`],
+      describeMove: (placement, step) => sentenceOf(network, placement, step),
+      explainMove: (_, step, after) => resultOf(network, step, after),
+      listMoveNames: (step) => [step.kind, `${step.kind}: ${'site' in step ? nameOf(step.site) : step.replicas}`],
       observations: {
         /** The median wait of the customers for reads and writes: first in milliseconds, then in words. */
         readMs: reads,

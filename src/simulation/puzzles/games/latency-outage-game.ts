@@ -49,8 +49,8 @@ export const latencyOutageGame: GameEntry<Outage, OutageStep> = {
       },
       nodes: latencySites,
       bounds: [...map.bounds.filter((bound) => bound !== 'no faults'), 'one follower can fail, but not the leader'],
-      say,
-      namesOf: ({ kind }) => [kind],
+      describeMove: say,
+      listMoveNames: ({ kind }) => [kind],
       observations: {
         hasWritten: ({ hasWritten }) => hasWritten,
         crashes: ({ down }) => (down === null ? 0 : 1),

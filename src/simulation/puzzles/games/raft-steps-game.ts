@@ -43,9 +43,9 @@ export const raftStepsGame: GameEntry<RaftStepsState, RaftStep> = {
       system: raftSteps({ servers, terms, entries, broken: rule, ...(fromFigure8 && { start: figure8State }) }),
       nodes: Array.from({ length: servers }, (_, server) => name(server)),
       bounds: [`${servers} servers`, `${terms} terms`, `logs of at most ${entries} entries`, 'no vote is lost'],
-      say: sentenceOf,
-      tell: (before, step, after) => resultOf(before, step, after, rule),
-      namesOf: (step) => [step.action, `${step.action}: ${name(step.leader)}`],
+      describeMove: sentenceOf,
+      explainMove: (before, step, after) => resultOf(before, step, after, rule),
+      listMoveNames: (step) => [step.action, `${step.action}: ${name(step.leader)}`],
       observations: {
         hasErasedCommitted: hasErasedCommittedEntry,
         hasDisagreed: hasConflictingCommits,

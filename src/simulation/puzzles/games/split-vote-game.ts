@@ -64,9 +64,9 @@ export const splitVoteGame: GameEntry<SplitVoteState, SplitVoteStep> = {
         formatCount(terms, 'term', 'terms'),
         'until somebody leads',
       ],
-      say: (_, step) => sentenceOf(step),
-      tell: (_, step, after) => resultOf(step, after),
-      namesOf: (step) => [step.kind, ...('server' in step ? [`${step.kind}: ${nodeLetter(step.server)}`] : [])],
+      describeMove: (_, step) => sentenceOf(step),
+      explainMove: (_, step, after) => resultOf(step, after),
+      listMoveNames: (step) => [step.kind, ...('server' in step ? [`${step.kind}: ${nodeLetter(step.server)}`] : [])],
       observations: {
         leaderlessTerms: countLeaderlessTerms,
         newestTerm,
@@ -225,10 +225,10 @@ export const electionTimeoutsGame: GameEntry<ServerTimeouts, number> = {
         'no faults',
         `${terms} terms`,
       ],
-      say: (timeouts, server) => `Raise ${nodeLetter(server)}’s timeout to ${(timeouts[server] ?? 0) + 1}`,
-      tell: (_, server, after) =>
+      describeMove: (timeouts, server) => `Raise ${nodeLetter(server)}’s timeout to ${(timeouts[server] ?? 0) + 1}`,
+      explainMove: (_, server, after) =>
         `${nodeLetter(server)} now waits ${after[server]} ticks, ${worstWords(worst(after), terms)}`,
-      namesOf: (server) => ['raise', `raise: ${nodeLetter(server)}`],
+      listMoveNames: (server) => ['raise', `raise: ${nodeLetter(server)}`],
       observations: {
         /** The largest number of terms without a leader that the network can cause with these timeouts. */
         worst,

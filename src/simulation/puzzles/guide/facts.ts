@@ -37,7 +37,7 @@ export function listPositionFacts(play: RoundInPlay, state: unknown): readonly s
     ...messages.flatMap(({ noun, to, isIdle }) => (isIdle ? [] : `in flight: ${noun} to ${nodes[to]?.name}`)),
     ...cuts.map((ends) => `cut: ${ends.map((end) => nodes[end]?.name).join(' and ')}`),
     ...notes.map((note) => `note: ${note}`),
-    ...actions.map((move) => `possible: ${game.say(state, move)}`),
+    ...actions.map((move) => `possible: ${game.describeMove(state, move)}`),
     ...budgetFacts(game, state),
   ];
 }

@@ -21,7 +21,7 @@ export function findMistakeAfterMove(
   const { game, round } = play;
   const mistakes = round.guide?.mistakes ?? [];
   if (mistakes.length === 0 || compileCondition(round.goal, game)(after)) return undefined;
-  const sentence = game.say(before, move);
+  const sentence = game.describeMove(before, move);
   const matchedBefore = createPositionMatcher(play, before);
   const matches = createPositionMatcher(play, after);
   for (const written of mistakes) {

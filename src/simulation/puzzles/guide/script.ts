@@ -51,7 +51,7 @@ function stepSaying(
   known: PhraseValues,
 ): { readonly step: GuideStep; readonly values: PhraseValues } | undefined {
   for (const [index, move] of play.game.system.moves(state).entries()) {
-    const values = matchPhrase(play.game.say(state, move), phrase, known);
+    const values = matchPhrase(play.game.describeMove(state, move), phrase, known);
     const step = values && tryGuideStep(play, state, index);
     if (values && step) return { step, values };
   }

@@ -74,7 +74,7 @@ function bundleOf(play: RoundInPlay, guide: Guide | undefined, state: unknown, c
 }
 
 function chainAfter(play: RoundInPlay, chains: readonly MoveChain[], first: GuideStep): Bundle | undefined {
-  const sentence = play.game.say(first.before, first.move);
+  const sentence = play.game.describeMove(first.before, first.move);
   const matches = createPositionMatcher(play, first.before);
   for (const bundle of chains) {
     const [trigger = '', ...phrases] = bundle.moves;

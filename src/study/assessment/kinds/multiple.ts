@@ -33,7 +33,7 @@ export const multipleItemAuthoring: ItemAuthoring<ItemOf<'multiple'>, SeveralCho
     const wrong = options.map(({ id }) => id).filter((id) => !right.includes(id));
     return { chosen: isRight ? right : [...right.slice(1), ...wrong.slice(0, 1)] };
   },
-  hasSeveralRight: true,
+  hasMultipleCorrect: true,
   errors: ({ options }) => {
     const right = getCorrectOptionIds(options).length;
     const isSound = right >= 2 && right < options.length;

@@ -20,7 +20,7 @@ interface Layout {
 export interface NoteTypeDesign {
   readonly sheet: ParsedStylesheet;
   /** Whether a script or a tap could show what is hidden at first. */
-  readonly canUncover: boolean;
+  readonly canRevealHidden: boolean;
   /** The layouts that its notes have needed so far. */
   readonly layouts: Map<string, Layout>;
   /** The number of the template or gap, for which a rule may be meant. */
@@ -52,7 +52,7 @@ const isForBack = (leaf: TemplateLeaf): boolean => hasFilter(leaf, 'type') || ha
 function newLayout(
   asked: readonly TemplateSegment[],
   told: readonly TemplateSegment[],
-  { sheet, canUncover, number }: NoteTypeDesign,
+  { sheet, canRevealHidden, number }: NoteTypeDesign,
 ): Layout {
   const outer = [['html'], ['body', '.card', `.card${number}`], ['div', '#qa']].map((keys) => new Set(keys));
   const styling = { sheets: [sheet], outer };
@@ -80,9 +80,9 @@ function newLayout(
     field !== undefined &&
     !isFrontSide(field) &&
     !seen.has(field.field) &&
-    (!cover || cover.isFold || canUncover || needsAnswer);
+    (!cover || cover.isCollapsible || canRevealHidden || needsAnswer);
   // A back often hides its extras behind buttons, and our cards show them at once.
-  const lifted = new Set(news.flatMap(([leaf]) => (leaf.cover?.isFold || isNews(leaf) ? [leaf.cover] : [])));
+  const lifted = new Set(news.flatMap(([leaf]) => (leaf.cover?.isCollapsible || isNews(leaf) ? [leaf.cover] : [])));
   const answer = new Map(news.filter(([{ cover }]) => !cover || lifted.has(cover)));
   for (const field of fieldsIn([...answer.keys()])) seen.add(field);
   const extras: TemplateSegment[] = [];

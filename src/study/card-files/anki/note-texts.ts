@@ -43,7 +43,9 @@ export function parseNoteType(type: NoteType): ParsedType {
     templates,
     switches: new Set(type.fields.filter((name) => isConditionOnlyField(templates.flat(), name))),
     sheet: parseCardStylesheet(type.css),
-    canUncover: sources.some((text) => /<script|\son[a-z]{4,12}=|:(?:hover|checked|target|focus|active)/i.test(text)),
+    canRevealHidden: sources.some((text) =>
+      /<script|\son[a-z]{4,12}=|:(?:hover|checked|target|focus|active)/i.test(text),
+    ),
     layouts: new Map(),
   };
   parsedTypes.set(type, parsed);

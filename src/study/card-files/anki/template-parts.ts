@@ -8,7 +8,7 @@ import type { TemplateSegment, FieldReplacement } from './template.ts';
 
 /** An element whose content is not shown at first. A fold needs no script to open. */
 export interface HiddenContainer {
-  readonly isFold: boolean;
+  readonly isCollapsible: boolean;
 }
 
 /** Text, a field, or an element without content, such as a picture or a line. */
@@ -58,8 +58,8 @@ export function parseTemplateParts(pieces: readonly TemplateSegment[], outer: St
     const isCovered = node.name === 'template' || isInvisible(computeElementStyle(node, path, styling.sheets));
     const isFold = isClosedDetails(node);
     // A summary with a field asks something, and any other only labels its fold.
-    const isAsking = node.name === 'summary' && around?.isFold === true && hasField();
-    const cover = isAsking ? undefined : (around ?? (isCovered || isFold ? { isFold: !isCovered } : undefined));
+    const isAsking = node.name === 'summary' && around?.isCollapsible === true && hasField();
+    const cover = isAsking ? undefined : (around ?? (isCovered || isFold ? { isCollapsible: !isCovered } : undefined));
     const name = /^(?:button|template|textarea)$/.test(node.name) ? 'div' : node.name;
     const open = piecesIn(openingTag(name, node));
     const close = `</${name}>`;

@@ -10,7 +10,7 @@ export interface MarkdownBlock {
   /** What it says, without the signs of headings, list items and quotations. Empty for code. */
   readonly words: string;
   /** The words with their code and formulas blanked out, so that no sign in them is taken for one of a card. */
-  readonly bare: string;
+  readonly maskedText: string;
   /** From 1 to 6 for a heading, and otherwise 0. */
   readonly level: number;
   /** How many list items it lies in. */
@@ -47,11 +47,12 @@ export interface RawCard {
   readonly topic?: string;
 }
 
-export const isHorizontalRule = ({ kind, bare }: MarkdownBlock): boolean => kind === 'rule' || bare === '+++';
+export const isHorizontalRule = ({ kind, maskedText }: MarkdownBlock): boolean =>
+  kind === 'rule' || maskedText === '+++';
 export const hasBlankLineAbove = ({ emptyLinesAbove }: MarkdownBlock): boolean => emptyLinesAbove > 0;
 
-export const isTagLine = ({ bare }: MarkdownBlock): boolean =>
-  bare !== '' && bare.split(/\s+/).every((word) => /^#[^\s#]/.test(word));
+export const isTagLine = ({ maskedText }: MarkdownBlock): boolean =>
+  maskedText !== '' && maskedText.split(/\s+/).every((word) => /^#[^\s#]/.test(word));
 
 /** The parts of a file, each of which begins with a block that `starts` it. What comes before the first is left out. */
 export function splitBlocksAt(

@@ -68,7 +68,7 @@ export function isFromVault({ blocks, comments, frontMatter }: MarkdownFile, sty
   if (/^(?:aliases|cssclass(?:es)?|sr-due|cards-deck):/m.test(frontMatter)) return true;
   if (/\bflashcards?\b/i.test(getFrontMatterTags(frontMatter))) return true;
   if ([...comments.values()].flat().some((comment) => /^(?:SR:|ID: ?\d)/.test(comment))) return true;
-  return blocks.some((block) => hasDeckTag(block) || VAULT_SIGN.test(block.bare));
+  return blocks.some((block) => hasDeckTag(block) || VAULT_SIGN.test(block.maskedText));
 }
 
 /** An embedded file, a callout in lower case (GitHub's are in capitals), or a line for the plug-in Obsidian to Anki. */
@@ -131,4 +131,4 @@ function isMostlyObsidian(blocks: readonly MarkdownBlock[], drafts: RawCardsBySt
 
 /** In "Use std::move to cast.", the colons join a name. */
 const isProse = ({ blocks: [block], answer }: RawCard): boolean =>
-  /(?:^|\s)[a-z_]+::[a-z_]/.test(block?.bare ?? '') && /\s/.test(answer) && answer.endsWith('.');
+  /(?:^|\s)[a-z_]+::[a-z_]/.test(block?.maskedText ?? '') && /\s/.test(answer) && answer.endsWith('.');

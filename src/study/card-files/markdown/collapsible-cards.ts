@@ -4,8 +4,8 @@ import { splitSideLabel } from './side-label.ts';
 import { blocksToMarkdown, dedentLines } from './side-text.ts';
 
 export function findCollapsibleCards(blocks: readonly MarkdownBlock[]): readonly RawCard[] {
-  const drafts = splitBlocksAt(blocks, ({ bare }) => /<details\b/i.test(bare)).flatMap((part) => {
-    const own = part.slice(0, part.findIndex(({ bare }) => /<\/details>/i.test(bare)) + 1);
+  const drafts = splitBlocksAt(blocks, ({ maskedText }) => /<details\b/i.test(maskedText)).flatMap((part) => {
+    const own = part.slice(0, part.findIndex(({ maskedText }) => /<\/details>/i.test(maskedText)) + 1);
     const [asked = '', ...told] = blocksToMarkdown(own).split(/<\/summary>/i);
     const question = asked.split(/<summary[^<>]*>/i)[1]?.trim();
     if (!question) return [];

@@ -122,7 +122,7 @@ export class BlockCollector {
       cells: NO_CELLS,
       ...own,
       words,
-      bare: blanked(words),
+      maskedText: blanked(words),
     });
     this.emptyLines = 0;
   }
@@ -163,7 +163,7 @@ function isUnderlinedHeading({ content, level }: MarkdownLeaf, above: MarkdownBl
   const isSide = content.length > LONGEST_UNDERLINED || /[.!:;,]$|::|==|^\W*(?:[QA]|Question|Answer)\W*:/.test(content);
   if (isSide || above === undefined) return !isSide;
   const awaitsAnswer =
-    above.level > 1 || looksLikeQuestion(above.words) || /^(?:\?\??|\. \. \.|\S+:\W*)$/.test(above.bare);
+    above.level > 1 || looksLikeQuestion(above.words) || /^(?:\?\??|\. \. \.|\S+:\W*)$/.test(above.maskedText);
   return !awaitsAnswer;
 }
 

@@ -30,24 +30,25 @@ export const isOnlyPlainQuiz = (file: TextFile): boolean =>
   !hasMarkdownExtension(file.name) && kindOf(file) === 'plainQuiz';
 
 function kindOf({ name, text }: TextFile): 'rows' | 'markdown' | 'plainQuiz' {
-  const { blocks, readOn } = openMarkdownFile(text.slice(0, SAMPLE_CHARACTERS));
-  while (readOn() < 1);
+  const { blocks, parseNextChunk } = openMarkdownFile(text.slice(0, SAMPLE_CHARACTERS));
+  while (parseNextChunk() < 1);
   const isAnki = readHeaders(blocks.slice(0, 20).map(({ source }) => source)).isAnki;
   if (isAnki || blocks.every(({ kind }) => kind === 'code')) return 'rows';
   const headings = blocks.filter(({ level }) => level > 0);
   if (headings.length < 2 && fractionWhere(blocks, ({ source }) => source.startsWith('|')) > 0.6) return 'rows';
   if (hasMarkdownExtension(name)) return 'markdown';
-  if (/\.[ct]sv$/i.test(name) || fractionWhere(blocks, ({ bare }) => /\S\t/.test(bare)) > 0.3) return 'rows';
+  if (/\.[ct]sv$/i.test(name) || fractionWhere(blocks, ({ maskedText }) => /\S\t/.test(maskedText)) > 0.3)
+    return 'rows';
   if (blocks.some(isSignOfMarkdown) || hasCards(blocks)) return 'markdown';
   return isPlainQuiz(cardFindersByStyle.lines(blocks, ''), blocks) ? 'plainQuiz' : 'rows';
 }
 
 function isSignOfMarkdown(block: MarkdownBlock): boolean {
-  const { level, words, bare } = block;
+  const { level, words, maskedText } = block;
   // Some programs put a row of dashes below the names of their columns.
   const isHeading =
     level > 0 && (isMarkdownQuestion(words) || (level > 1 && (block.number > 1 || !/[,;|]/.test(words))));
-  return isHeading || isObsidianDivider(block) || hasDeckTag(block) || /^<details\b/i.test(bare);
+  return isHeading || isObsidianDivider(block) || hasDeckTag(block) || /^<details\b/i.test(maskedText);
 }
 
 function hasCards(blocks: readonly MarkdownBlock[]): boolean {
@@ -58,7 +59,9 @@ function hasCards(blocks: readonly MarkdownBlock[]): boolean {
   const marked = cardFindersByStyle
     .obsidian(blocks, '')
     .filter(({ question, blocks: own }) =>
-      containsCloze(question) ? !own.some(({ bare }) => containsCloze(bare)) : !/\S[,;|]\S|"/.test(question),
+      containsCloze(question)
+        ? !own.some(({ maskedText }) => containsCloze(maskedText))
+        : !/\S[,;|]\S|"/.test(question),
     );
   const asked = answered('lines').filter(
     ({ question }) => isMarkdownQuestion(question) && !/\S[,;|]\S|^"/.test(question),
@@ -71,4 +74,4 @@ function hasCards(blocks: readonly MarkdownBlock[]): boolean {
 }
 
 /** Whether the lines below a question are rather the next rows of a sheet. */
-const isRows = ({ blocks }: RawCard): boolean => blocks.some(({ bare }) => /\?[,;|\t]\S/.test(bare));
+const isRows = ({ blocks }: RawCard): boolean => blocks.some(({ maskedText }) => /\?[,;|\t]\S/.test(maskedText));

@@ -40,15 +40,15 @@ export function findLabelledCards(blocks: readonly MarkdownBlock[]): readonly Ra
 /** A card that begins inside a `<details>` element ends with it. Releases up to 1.4.0 went on into the next one. */
 function withinFold(draft: RawCard, areTagsUsual: boolean): RawCard {
   const { blocks, question, answer } = draft;
-  const end = blocks.findIndex(({ bare }) => /<\/?details\b/i.test(bare));
-  const closesFold = end >= 0 && !/<details\b/i.test(blocks[end]?.bare ?? '');
+  const end = blocks.findIndex(({ maskedText }) => /<\/?details\b/i.test(maskedText));
+  const closesFold = end >= 0 && !/<details\b/i.test(blocks[end]?.maskedText ?? '');
   const own = blocks.slice(0, end + 1);
   if (!closesFold || own.length === blocks.length || !own.some(isAnswerLabel)) return draft;
   return { ...labelledCard(own, areTagsUsual), keyQuestion: question, formerAnswer: answer };
 }
 
-const isLetterC = ({ bare }: MarkdownBlock): boolean => bare.startsWith('C: ');
-const hasBrackets = ({ bare }: MarkdownBlock): boolean => /(?:^|\W)\[[^[\]]+\](?!\()/.test(bare);
+const isLetterC = ({ maskedText }: MarkdownBlock): boolean => maskedText.startsWith('C: ');
+const hasBrackets = ({ maskedText }: MarkdownBlock): boolean => /(?:^|\W)\[[^[\]]+\](?!\()/.test(maskedText);
 
 /** Hashcards begins a sentence with `C:`, and puts its gaps in brackets. In other files, that is a line of an answer. */
 const isClozeCard = (block: MarkdownBlock, index: number): boolean =>
@@ -58,7 +58,7 @@ const isAnswerLabel = (block: MarkdownBlock): boolean => parseSideLabel(block, '
 
 /** Whether a label begins a card although the card above has not ended. `first` is the first label of the file. */
 function startsCard([block, ...below]: readonly [MarkdownBlock, ...MarkdownBlock[]], first: MarkdownBlock): boolean {
-  const isCard = below.some(isAnswerLabel) || looksLikeQuestion(block.words) || block.bare.includes(' A: ');
+  const isCard = below.some(isAnswerLabel) || looksLikeQuestion(block.words) || block.maskedText.includes(' A: ');
   const isLikeFirst =
     parseSideLabel(block, 'question')?.name === parseSideLabel(first, 'question')?.name &&
     block.depth <= first.depth &&
@@ -87,7 +87,7 @@ export function extractLabelledSide([first, ...below]: readonly MarkdownBlock[],
   return first ? buildSideText(first, parseSideLabel(first, side)?.rest ?? first.source, below) : '';
 }
 
-export const isTagField = ({ bare }: MarkdownBlock): boolean => /^Tags: /i.test(bare);
+export const isTagField = ({ maskedText }: MarkdownBlock): boolean => /^Tags: /i.test(maskedText);
 export const parseTagField = (block: MarkdownBlock | undefined): readonly string[] =>
   block?.words.slice('Tags:'.length).match(/[^\s,#]+/g) ?? [];
 

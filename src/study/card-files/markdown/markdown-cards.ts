@@ -96,7 +96,7 @@ async function readsWithin(
   { style, pause }: MarkdownReadOptions,
 ): Promise<boolean> {
   let likely = style;
-  for (let done = file.readOn(), next = FIRST_COUNT_BLOCKS; done < 1; done = file.readOn()) {
+  for (let done = file.parseNextChunk(), next = FIRST_COUNT_BLOCKS; done < 1; done = file.parseNextChunk()) {
     await pause(done);
     if (file.blocks.length < next) continue;
     next = 2 * file.blocks.length;

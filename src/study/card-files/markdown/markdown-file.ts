@@ -5,7 +5,7 @@ import { parseMarkdownLeaves } from './leaves.ts';
 export interface MarkdownFile extends Pick<BlockCollector, 'blocks' | 'comments' | 'openMarks'> {
   readonly frontMatter: string;
   /** Reads some more lines into the fields above, and returns the fraction of the file that has been read. */
-  readonly readOn: () => number;
+  readonly parseNextChunk: () => number;
 }
 
 const LINES_AT_ONCE = 2000;
@@ -32,7 +32,13 @@ export function openMarkdownFile(text: string): MarkdownFile {
     }
     return Math.min(1, from / lines.length);
   };
-  return { frontMatter, blocks: found.blocks, comments: found.comments, openMarks: found.openMarks, readOn };
+  return {
+    frontMatter,
+    blocks: found.blocks,
+    comments: found.comments,
+    openMarks: found.openMarks,
+    parseNextChunk: readOn,
+  };
 }
 
 /** A piece ends before a line that begins a block, or at least before one that is in no list and no table. */

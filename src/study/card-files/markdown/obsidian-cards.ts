@@ -6,18 +6,18 @@ import { buildSideText, blocksToMarkdown } from './side-text.ts';
 import { isPropertyLine } from './tagged-cards.ts';
 import { isHighlight } from './word-boundaries.ts';
 
-export const isObsidianDivider = ({ bare }: MarkdownBlock): boolean => bare === '?' || bare === '??';
+export const isObsidianDivider = ({ maskedText }: MarkdownBlock): boolean => maskedText === '?' || maskedText === '??';
 
 const HIGHLIGHT = /==([^\s=](?:(?:[^=]|=[^=])*?[^\s=])?)==(?:\^\[([^[\]]*)\])?(?:\[\^(\d{1,3})\])?/g;
 const DECK = /(?:^|\s)#flashcards?(?:\/([^\s#]+))?(?=\s|$)/gi;
 
-export const hasDeckTag = ({ bare }: MarkdownBlock): boolean => bare.search(DECK) >= 0;
+export const hasDeckTag = ({ maskedText }: MarkdownBlock): boolean => maskedText.search(DECK) >= 0;
 
 type Passage = readonly MarkdownBlock[];
 
 /** The blocks between empty lines. In a file that ends its cards with `+++`, an answer may have empty lines. */
 export function splitIntoPassages(blocks: readonly MarkdownBlock[]): readonly Passage[] {
-  const hasEnds = blocks.some(({ bare }) => bare === '+++');
+  const hasEnds = blocks.some(({ maskedText }) => maskedText === '+++');
   const passages: MarkdownBlock[][] = [[]];
   let isAnswer = false;
   for (const [index, block] of blocks.entries()) {
@@ -26,7 +26,9 @@ export function splitIntoPassages(blocks: readonly MarkdownBlock[]): readonly Pa
     );
     const goesOn: boolean = hasEnds && isAnswer;
     const isSection = block.level > 0 && !isAfterDivider && !isBeforeDivider;
-    const isBorder: boolean = goesOn ? block.bare === '+++' : isHorizontalRule(block) || isTagLine(block) || isSection;
+    const isBorder: boolean = goesOn
+      ? block.maskedText === '+++'
+      : isHorizontalRule(block) || isTagLine(block) || isSection;
     const isNew: boolean = !goesOn && hasBlankLineAbove(block) && !isAfterDivider && !isObsidianDivider(block);
     if (isBorder || isNew) passages.push([]);
     if (!isBorder) passages.at(-1)?.push(block);
@@ -41,7 +43,7 @@ export function findObsidianCards(blocks: readonly MarkdownBlock[]): readonly Ra
   let deck = decks.at(-1);
   return withTablesJoined(splitIntoPassages(blocks)).map((draft) => {
     while ((decks.at(-1)?.number ?? Infinity) <= (draft.blocks[0]?.number ?? 0)) deck = decks.pop();
-    const paths = Array.from(deck?.bare.slice(0, 1000).matchAll(DECK) ?? [], ([, path = '']) => path);
+    const paths = Array.from(deck?.maskedText.slice(0, 1000).matchAll(DECK) ?? [], ([, path = '']) => path);
     const tags = paths.filter(Boolean).map((path) => path.replaceAll('/', '::'));
     const { question, formerQuestion } = draft;
     const former = formerQuestion !== undefined && { formerQuestion: withoutDecks(formerQuestion) };
@@ -57,7 +59,7 @@ function withTablesJoined(passages: readonly Passage[]): readonly RawCard[] {
   const isTableBelow = (at: number): boolean => {
     const above = passages[at - 1]?.at(-1);
     const first = passages[at]?.[0];
-    return first?.bare.startsWith('|') === true && above?.number === first.number - 2;
+    return first?.maskedText.startsWith('|') === true && above?.number === first.number - 2;
   };
   const looseAt = (at: number): Passage => (drafts[at]?.length === 0 ? (passages[at] ?? []) : []);
   return passages.flatMap((passage, at) => {
@@ -83,22 +85,24 @@ function cardsOfPassage(passage: Passage): readonly RawCard[] {
     if (passage.findLastIndex(isObsidianDivider) > middle) return [];
     const answer = buildSideText(divider, '', passage.slice(middle + 1));
     const question = questionOf(passage.slice(0, middle));
-    return [{ blocks: passage, question, answer, isReversed: divider.bare === '??' }];
+    return [{ blocks: passage, question, answer, isReversed: divider.maskedText === '??' }];
   }
   const inline = passage.flatMap(cardOfLine);
   const used = new Set(inline.flatMap(({ blocks }) => blocks));
   const rest = passage.filter((block) => !used.has(block));
-  if (!rest.some((block) => containsCloze(block.bare) || highlightsIn(block).length > 0)) return inline;
+  if (!rest.some((block) => containsCloze(block.maskedText) || highlightsIn(block).length > 0)) return inline;
   // Releases up to 1.1.0 also made a gap of what lies between two comparisons.
   const question = withGaps(rest, highlightsIn);
   const former = withGaps(rest, equalsPairsIn);
   return [...inline, { blocks: rest, question, answer: '', ...(former !== question && { formerQuestion: former }) }];
 }
 
-const equalsPairsIn = ({ bare }: MarkdownBlock): readonly RegExpExecArray[] => [...bare.matchAll(HIGHLIGHT)];
+const equalsPairsIn = ({ maskedText }: MarkdownBlock): readonly RegExpExecArray[] => [
+  ...maskedText.matchAll(HIGHLIGHT),
+];
 
 const highlightsIn = (block: MarkdownBlock): readonly RegExpExecArray[] =>
-  equalsPairsIn(block).filter(({ 1: inside = '', index }) => isHighlight(block.bare, index, inside));
+  equalsPairsIn(block).filter(({ 1: inside = '', index }) => isHighlight(block.maskedText, index, inside));
 
 /** A question that is a heading, a quotation or the only item of a list needs no sign of that. */
 function questionOf(blocks: Passage): string {
@@ -108,9 +112,9 @@ function questionOf(blocks: Passage): string {
 }
 
 function cardOfLine(block: MarkdownBlock): readonly RawCard[] {
-  if (block.kind !== 'text' || containsCloze(block.bare) || isPropertyLine(block)) return [];
+  if (block.kind !== 'text' || containsCloze(block.maskedText) || isPropertyLine(block)) return [];
   // In "What does std::move do? :: It casts", the colons with spaces or after the question mark divide the card.
-  const divider = /[\s?]:::?(?!:)/.exec(block.bare) ?? /[^:]:::?(?!:)/.exec(block.bare);
+  const divider = /[\s?]:::?(?!:)/.exec(block.maskedText) ?? /[^:]:::?(?!:)/.exec(block.maskedText);
   if (!divider) return [];
   const question = block.words.slice(0, divider.index + 1).trim();
   const answer = block.words.slice(divider.index + divider[0].length).trim();

@@ -48,8 +48,8 @@ export function parseObsidianSchedules(comment: string, now: Instant): readonly 
 export function parseLogseqSchedule(blocks: readonly MarkdownBlock[], now: Instant): ImportedMemory | null | undefined {
   const valueOf = (name: string): string =>
     blocks
-      .find(({ bare }) => bare.includes(`card-${name}:: `))
-      ?.bare.split(':: ')[1]
+      .find(({ maskedText }) => maskedText.includes(`card-${name}:: `))
+      ?.maskedText.split(':: ')[1]
       ?.trim() ?? '';
   const due = valueOf('next-schedule');
   if (due === '' || due === 'nil') return null;

@@ -6,7 +6,7 @@ import { blocksToMarkdown } from './side-text.ts';
 export const findSlideCards = (blocks: readonly MarkdownBlock[]): readonly RawCard[] =>
   slidesOf(blocks, isHorizontalRule).flatMap(splitAtHeadings);
 
-const isPause = ({ bare }: MarkdownBlock): boolean => bare === '. . .';
+const isPause = ({ maskedText }: MarkdownBlock): boolean => maskedText === '. . .';
 
 function slidesOf(blocks: readonly MarkdownBlock[], starts: (block: MarkdownBlock) => boolean): readonly RawCard[] {
   return splitBlocksAt(blocks, (block, index) => index === 0 || starts(block)).flatMap((part) => {

@@ -8,13 +8,13 @@ const CARD_TAG = /(?:^|\s|(?<end>[?？.!:)}]))(?:#card(?<reverse>[-/]reverse)?|#
 const GAP = /\{\{cloze ((?:(?!\{\{cloze )[^]){1,2000}?)\}\}/g;
 
 /** Logseq and Dataview write what they know about a note like one of Obsidian's cards. */
-export const isPropertyLine = ({ bare }: MarkdownBlock): boolean =>
+export const isPropertyLine = ({ maskedText }: MarkdownBlock): boolean =>
   /^(?:card-[a-z-]+|logseq\.[a-z-]+|id|collapsed|heading|alias(?:es)?|tags|title|type|icon|deck|created|updated)::(?: |$)/.test(
-    bare,
+    maskedText,
   );
 
 export const findTaggedCards = (blocks: readonly MarkdownBlock[]): readonly RawCard[] =>
-  splitBlocksAt(blocks, ({ bare }) => CARD_TAG.test(bare)).map(([first, ...below]) => {
+  splitBlocksAt(blocks, ({ maskedText }) => CARD_TAG.test(maskedText)).map(([first, ...below]) => {
     const body = takeBlocksUntil(below, (block) => endsCard(block, first));
     const told = body.filter((block) => !isPropertyLine(block));
     const title = first.words.replace(CARD_TAG, '$<end>').trim();
@@ -28,14 +28,14 @@ export const findTaggedCards = (blocks: readonly MarkdownBlock[]): readonly RawC
       : 0;
     const asked = `${title}\n${outlineToMarkdown(told.slice(0, middle))}`.trim();
     const answer = isOutline ? outlineToMarkdown(told.slice(middle)) : blocksToMarkdown(told);
-    const tags = body.find(({ bare }) => bare.startsWith('tags:: '))?.words.slice('tags::'.length);
+    const tags = body.find(({ maskedText }) => maskedText.startsWith('tags:: '))?.words.slice('tags::'.length);
     return {
       blocks: [first, ...body],
       question: asked.replaceAll(GAP, (_, words: string) => `{{c1::${words.replace(/\s\\\\\s?/, '::')}}}`),
       formerQuestion: title.replaceAll('{{cloze ', '{{c1::'),
       answer: answer.replaceAll(GAP, (_, words: string) => `<mark>${words.replace(/\s\\\\\s?([^]*)/, ' ($1)')}</mark>`),
       tags: tags?.match(/[^\s,#[\]]+/g) ?? [],
-      isReversed: CARD_TAG.exec(first.bare)?.groups?.['reverse'] !== undefined,
+      isReversed: CARD_TAG.exec(first.maskedText)?.groups?.['reverse'] !== undefined,
     };
   });
 
@@ -50,7 +50,7 @@ export function collectReferenceTargets(
   blocks: readonly MarkdownBlock[],
 ): readonly (readonly [id: string, words: string])[] {
   return splitBlocksAt(blocks, ({ marker }) => marker !== '').flatMap(([item, ...below]) => {
-    const id = below.find(({ bare }) => bare.startsWith('id:: '))?.words.slice('id:: '.length);
+    const id = below.find(({ maskedText }) => maskedText.startsWith('id:: '))?.words.slice('id:: '.length);
     return id ? [[id.trim(), item.words.replace(CARD_TAG, '$<end>').replaceAll(GAP, '$1').trim()] as const] : [];
   });
 }

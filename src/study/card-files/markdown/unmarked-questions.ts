@@ -145,13 +145,13 @@ const PROMPT = new RegExp(
   'i',
 );
 
-const isPrompt = ({ bare }: MarkdownBlock): boolean =>
-  bare.length <= LONGEST_QUESTION_CHARACTERS &&
-  (PROMPT.test(bare) || QUESTION_WITH_NOTE.test(bare) || isMarkdownQuestion(bare));
+const isPrompt = ({ maskedText }: MarkdownBlock): boolean =>
+  maskedText.length <= LONGEST_QUESTION_CHARACTERS &&
+  (PROMPT.test(maskedText) || QUESTION_WITH_NOTE.test(maskedText) || isMarkdownQuestion(maskedText));
 
 const promptIn = (line: MarkdownBlock): UnmarkedQuestion => ({
   blocks: [line],
-  confidence: QUESTION_WITH_NOTE.test(line.bare) || isMarkdownQuestion(line.bare) ? 'certain' : 'likely',
+  confidence: QUESTION_WITH_NOTE.test(line.maskedText) || isMarkdownQuestion(line.maskedText) ? 'certain' : 'likely',
 });
 
 function mayAsk(line: MarkdownBlock): boolean {

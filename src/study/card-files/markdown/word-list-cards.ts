@@ -17,7 +17,7 @@ export function findWordListCards(blocks: readonly MarkdownBlock[]): readonly Ra
   let topic = '';
   const drafts = blocks.flatMap((block): RawCard | [] => {
     if (block.level > 0) topic = headingToTag(block);
-    const sign = block.kind === 'text' ? /^[^=]*[^<>!=](?==[^=>])/.exec(block.bare)?.[0].length : undefined;
+    const sign = block.kind === 'text' ? /^[^=]*[^<>!=](?==[^=>])/.exec(block.maskedText)?.[0].length : undefined;
     if (sign === undefined) return [];
     const question = block.words.slice(0, sign).trim();
     const answer = block.words.slice(sign + 1).trim();

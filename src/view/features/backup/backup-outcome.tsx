@@ -28,7 +28,7 @@ export function BackupOutcome({ model, onDismiss }: BackupOutcomeProps) {
   const actions = (addedIds.length > 0 || leftOut.length > 0) && (
     <div class="ways">
       {addedIds.length > 0 && (
-        <Button isOff={isBusy} onClick={() => void model.undo()}>
+        <Button isDisabled={isBusy} onClick={() => void model.undo()}>
           Undo this restore
         </Button>
       )}

@@ -4,10 +4,10 @@ import { Button } from '#view/ui/controls/button.tsx';
 
 interface FileButtonProps {
   readonly children: ComponentChildren;
-  readonly isOff: boolean;
+  readonly isDisabled: boolean;
   /** Lets the learner choose several files, which `all` then has. */
   readonly isMultiple?: boolean;
-  readonly isMain?: boolean;
+  readonly isPrimary?: boolean;
   readonly onChoose: (file: File, all: readonly File[]) => void;
 }
 
@@ -15,7 +15,7 @@ interface FileButtonProps {
  * Opens the system's file picker. The browser's own file field cannot be styled, so it stays hidden. It accepts every
  * type of file, because phones grey out a backup if they do not know its extension.
  */
-export function FileButton({ children, isOff, isMultiple = false, isMain, onChoose }: FileButtonProps) {
+export function FileButton({ children, isDisabled, isMultiple = false, isPrimary, onChoose }: FileButtonProps) {
   const field = useRef<HTMLInputElement>(null);
   // Only a tap itself may open the picker, so a prerendered page cannot keep the tap until the app has started.
   const [isStarted, setStarted] = useState(false);
@@ -28,7 +28,11 @@ export function FileButton({ children, isOff, isMultiple = false, isMain, onChoo
   };
   return (
     <>
-      <Button {...(isMain && { variant: 'go' })} isOff={isOff || !isStarted} onClick={() => field.current?.click()}>
+      <Button
+        {...(isPrimary && { variant: 'go' })}
+        isDisabled={isDisabled || !isStarted}
+        onClick={() => field.current?.click()}
+      >
         {children}
       </Button>
       <input type="file" hidden multiple={isMultiple} ref={field} onChange={(event) => choose(event.currentTarget)} />

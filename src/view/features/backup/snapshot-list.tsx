@@ -23,7 +23,7 @@ export function SnapshotList({ model }: { readonly model: BackupModel }) {
                 {snapshotReasonLabels[copy.reason]} · {formatEventCount(copy.events)}
               </span>
             </div>
-            <Button isOff={isBusy} describedBy={`copy-${copy.at}`} onClick={() => void model.bringBack(copy)}>
+            <Button isDisabled={isBusy} describedBy={`copy-${copy.at}`} onClick={() => void model.bringBack(copy)}>
               Restore this copy
             </Button>
           </li>

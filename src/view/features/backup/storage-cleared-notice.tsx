@@ -36,11 +36,11 @@ export function StorageClearedNotice({ onClose }: { readonly onClose: () => void
         actions={
           <div class="ways">
             {fullest && (
-              <Button isOff={isBusy} onClick={() => void model.bringBack(fullest)}>
+              <Button isDisabled={isBusy} onClick={() => void model.bringBack(fullest)}>
                 Restore {formatEventCount(fullest.events)}
               </Button>
             )}
-            <FileButton isOff={isBusy} onChoose={(file) => void model.choose(file)}>
+            <FileButton isDisabled={isBusy} onChoose={(file) => void model.choose(file)}>
               Use a backup file
             </FileButton>
           </div>

@@ -70,12 +70,12 @@ export function CardFace({ card, isShown, takesFocus = false, position }: CardFa
 
 /** The question of a card, inline. */
 export function CardPrompt({ card, isShown }: Pick<CardFaceProps, 'card' | 'isShown'>) {
-  if ('text' in card) return <OwnCardSide stretches={buildCardSides(card, isShown).prompt} isShown={isShown} />;
+  if ('text' in card) return <OwnCardSide segments={buildCardSides(card, isShown).prompt} isShown={isShown} />;
   return isShown ? <Prose text={card.prompt} /> : <Prose text={card.prompt} blank={renderHiddenBlank} />;
 }
 
 function answerOf(card: CardWording) {
   if (!('text' in card)) return card.answer ? <Prose text={card.answer} /> : null;
   const { answer } = buildCardSides(card, true);
-  return answer.length > 0 ? <OwnCardSide stretches={answer} isShown /> : null;
+  return answer.length > 0 ? <OwnCardSide segments={answer} isShown /> : null;
 }

@@ -18,7 +18,7 @@ export function formatPromptLine(card: StudyCard, row: CardRow | undefined): str
   const pieces =
     'text' in shown
       ? buildCardSides(shown, false).prompt.flatMap(({ kind, runs }) => {
-          const words = runs.map(({ text, isGap }) => (isGap ? `[${text.trim() || '…'}]` : text));
+          const words = runs.map(({ text, isCloze }) => (isCloze ? `[${text.trim() || '…'}]` : text));
           if (kind === 'markdown') return cardSideToPlainText(words.join(''), kind);
           return kind === 'block' ? [' ', ...words, ' '] : words;
         })

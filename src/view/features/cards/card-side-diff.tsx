@@ -14,17 +14,17 @@ export function CardSideDiffView({ side, other }: { readonly side: SideVersion; 
     [side.text, side.markup, other.text, other.markup],
   );
   const kind = hasMarkdownSyntax(shown.map(({ text }) => text).join('')) ? 'markdown' : 'text';
-  const marks = shown.filter(({ isGap }) => isGap).map(({ text }) => text);
+  const marks = shown.filter(({ isCloze }) => isCloze).map(({ text }) => text);
   const isListed = marks.length > 0 && marks.length <= MOST_SPOKEN_MARKS && shown.length > 1;
   return (
     <div class={styles.side} translate={false}>
-      <OwnCardSide stretches={[{ kind, runs: shown }]} isShown isCompared />
+      <OwnCardSide segments={[{ kind, runs: shown }]} isShown isDiff />
       {/* Screen readers do not say which words are marked. */}
       {isListed && <span class="hidden-text"> Only here: {marks.join(', ')}</span>}
       {typed && (
         <div class={`quiet ${styles.typed}`}>
           The text is the same. This version is typed as:
-          <OwnCardSide stretches={[{ kind: 'text', runs: typed }]} isShown isCompared />
+          <OwnCardSide segments={[{ kind: 'text', runs: typed }]} isShown isDiff />
         </div>
       )}
     </div>

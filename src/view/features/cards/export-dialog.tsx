@@ -63,7 +63,7 @@ export function ExportDialog({ cards, rows, startsWithCourse, onClose }: ExportD
           Include {formatCount(cards.length - own.length, 'course card')}
         </label>
       )}
-      <Button variant="go" isOff={isSaving || chosen.length === 0} onClick={() => void save()}>
+      <Button variant="go" isDisabled={isSaving || chosen.length === 0} onClick={() => void save()}>
         {chosen.length === 0 ? 'You have no cards of your own' : `Export ${formatCount(chosen.length, 'card')}`}
       </Button>
     </Dialog>
@@ -86,7 +86,7 @@ async function saveCards(
     images,
     exported.images,
     'quorum-cards.txt',
-    (names) => (text = exported.textWith(names)),
+    (names) => (text = exported.buildText(names)),
   );
   if (!file.ok) return { isGood: false, words: describeBackupError(file.error) };
   const { name, content, images: pictures, missing } = file.value;

@@ -18,16 +18,16 @@ interface FormattedTextProps {
   readonly isShown: boolean;
   /** The class that sets the size of the type. */
   readonly size: string | undefined;
-  readonly wordsOf: (run: TextRun) => ComponentChildren;
+  readonly renderRun: (run: TextRun) => ComponentChildren;
 }
 
-export function FormattedText({ runs, isShown, wordsOf, size }: FormattedTextProps) {
+export function FormattedText({ runs, isShown, renderRun, size }: FormattedTextProps) {
   const source = JSON.stringify([isShown, runs]);
   const box = useRef<HTMLDivElement>(null);
   const content = useMemo(() => {
     const nodes = parseCardMarkdown(runs, isShown);
     const show = (node: CardNode): ComponentChildren => {
-      if (node.kind === 'words') return wordsOf(node);
+      if (node.kind === 'words') return renderRun(node);
       if (node.kind === 'image') return <CardImageView key={node.id} id={node.id} description={node.description} />;
       if (node.kind === 'formula') return <Formula runs={node.runs} isBlock={node.isBlock} isShown={isShown} />;
       return elementOf(node, node.children.map(show));
@@ -51,7 +51,7 @@ export function preloadFormulas(texts: readonly CardText[]): void {
   const hasFormula = (node: CardNode): boolean =>
     node.kind === 'formula' || (node.kind === 'element' && node.children.some(hasFormula));
   const sides = texts.flatMap(({ prompt, answer }) => [prompt, answer]).filter((side) => side.includes('$'));
-  if (sides.some((text) => parseCardMarkdown([{ text, isGap: false }], true).some(hasFormula))) void loadFormulas();
+  if (sides.some((text) => parseCardMarkdown([{ text, isCloze: false }], true).some(hasFormula))) void loadFormulas();
 }
 
 /** A formula has its words beside it. */

@@ -27,9 +27,9 @@ export const loadFormulas = (): Promise<unknown> =>
 export function Formula({ runs, isBlock, isShown }: FormulaProps) {
   const box = useRef<HTMLSpanElement>(null);
   const loaded = typesetter.value;
-  const isInGap = isShown && runs.every(({ isGap }) => isGap);
+  const isInGap = isShown && runs.every(({ isCloze }) => isCloze);
   const texWith = (gap: (text: string) => string): string =>
-    runs.map(({ text, isGap }) => (isGap && !isInGap ? gap(text) : text)).join('');
+    runs.map(({ text, isCloze }) => (isCloze && !isInGap ? gap(text) : text)).join('');
   const hint = (text: string): string => text.trim().replaceAll(/[\\{}$%&#^_~]/g, ' ') || '?';
   useLayoutEffect(() => {
     if (!loaded) void loadFormulas();

@@ -129,7 +129,7 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
       <TextField label="Question" {...sideProps('prompt')} />
       <Button onClick={hide}>Hide selected words</Button>
       <TextField label={hasGap ? 'Note (optional)' : 'Answer'} {...sideProps('answer')} />
-      <ImageButtons isOff={pictures.isAdding} onChoose={(files) => void addPictures(files)} />
+      <ImageButtons isDisabled={pictures.isAdding} onChoose={(files) => void addPictures(files)} />
       <label class={styles.tick}>
         <input
           type="checkbox"
@@ -173,9 +173,9 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
         </p>
       </Disclosure>
       {notice}
-      <SaveRow advice={advice}>
+      <SaveRow statusMessage={advice}>
         <DiscardButton draft={form} />
-        <Button variant="go" isOff={isSaving || pictures.isAdding} onClick={submit}>
+        <Button variant="go" isDisabled={isSaving || pictures.isAdding} onClick={submit}>
           {parts.length > 1 ? `Save ${parts.length} cards` : 'Save'}
         </Button>
       </SaveRow>
@@ -201,7 +201,7 @@ function DraftPreview({ text }: { readonly text: CardText }) {
       ))}
       {isFormatted && text.answer !== '' && (
         <li class={styles.back}>
-          <OwnCardSide stretches={buildCardSides(cardOf(text, 'front'), true).answer} isShown />
+          <OwnCardSide segments={buildCardSides(cardOf(text, 'front'), true).answer} isShown />
         </li>
       )}
     </ol>
@@ -209,12 +209,12 @@ function DraftPreview({ text }: { readonly text: CardText }) {
 }
 
 interface ImageButtonsProps {
-  readonly isOff: boolean;
+  readonly isDisabled: boolean;
   readonly onChoose: (files: readonly File[]) => void;
 }
 
 /** The picker of some phones does not offer the camera, so a touch screen gets a button for it. */
-function ImageButtons({ isOff, onChoose }: ImageButtonsProps) {
+function ImageButtons({ isDisabled, onChoose }: ImageButtonsProps) {
   const files = useRef<HTMLInputElement>(null);
   const camera = useRef<HTMLInputElement>(null);
   const choose = ({ currentTarget: input }: { readonly currentTarget: HTMLInputElement }) => {
@@ -224,11 +224,11 @@ function ImageButtons({ isOff, onChoose }: ImageButtonsProps) {
   };
   return (
     <div class={`buttons ${styles.pictures}`}>
-      <Button isOff={isOff} onClick={() => files.current?.click()}>
+      <Button isDisabled={isDisabled} onClick={() => files.current?.click()}>
         Add image
       </Button>
       {matchMedia('(pointer: coarse)').matches && (
-        <Button isOff={isOff} onClick={() => camera.current?.click()}>
+        <Button isDisabled={isDisabled} onClick={() => camera.current?.click()}>
           Take photo
         </Button>
       )}

@@ -10,11 +10,11 @@ import styles from './card-face.module.css';
 import type * as formatted from './formatted-text.tsx';
 
 interface OwnTextProps {
-  readonly stretches: readonly SideSegment[];
+  readonly segments: readonly SideSegment[];
   /** Whether the gaps hold their words. Until then, they hold at most a hint. */
   readonly isShown: boolean;
   /** Whether the gaps stand for the words in which two versions differ. */
-  readonly isCompared?: boolean;
+  readonly isDiff?: boolean;
 }
 
 /** A longer side is set in the size of running text. */
@@ -30,34 +30,35 @@ export const loadMarkdownRenderer = (): Promise<typeof formatted | 'unavailable'
   );
 
 /** One side of an own card. Its words only ever become text nodes. */
-export function OwnCardSide({ stretches, isShown, isCompared }: OwnTextProps) {
-  const wordsOf = ({ text, isGap }: TextRun) => {
-    if (!isGap) return breakable(text);
-    if (isCompared) return <mark data-differs>{breakable(text)}</mark>;
+export function OwnCardSide({ segments, isShown, isDiff }: OwnTextProps) {
+  const wordsOf = ({ text, isCloze }: TextRun) => {
+    if (!isCloze) return breakable(text);
+    if (isDiff) return <mark data-differs>{breakable(text)}</mark>;
     return isShown || text !== ' ' ? (
       <b class={styles.gap}>{isShown ? breakable(text) : `[${text}]`}</b>
     ) : (
       renderHiddenBlank()
     );
   };
-  const length = stretches.flatMap(({ runs }) => runs).reduce((sum, { text }) => sum + text.length, 0);
+  const length = segments.flatMap(({ runs }) => runs).reduce((sum, { text }) => sum + text.length, 0);
   const size = length > BRIEF_CHARACTERS ? styles.long : undefined;
-  const [first] = stretches;
+  const [first] = segments;
   if (first?.kind === 'markdown') {
     const loaded = formatting.value;
-    if (typeof loaded === 'object') return <loaded.FormattedText runs={first.runs} {...{ isShown, wordsOf, size }} />;
+    if (typeof loaded === 'object')
+      return <loaded.FormattedText runs={first.runs} {...{ isShown, renderRun: wordsOf, size }} />;
     if (loaded === 'loading') {
       void loadMarkdownRenderer();
       return null;
     }
   }
-  const prose = stretches.flatMap(({ kind, runs }) => (kind === 'text' ? runs.map(({ text }) => text) : []));
+  const prose = segments.flatMap(({ kind, runs }) => (kind === 'text' ? runs.map(({ text }) => text) : []));
   return (
     <span
       class={classNames(styles.own, looksLikeCode(prose.join('')) ? styles.typed : size)}
       dir={detectTextDirection(prose.join(' '))}
     >
-      {stretches.map(({ kind, runs }) => {
+      {segments.map(({ kind, runs }) => {
         const words = runs.map(wordsOf);
         if (kind === 'text' || kind === 'markdown') return words;
         return (

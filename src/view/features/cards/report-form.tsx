@@ -13,11 +13,11 @@ interface ReportFormProps {
   readonly place: string;
   /** Tells this report's draft from those of other reports. */
   readonly subject: string;
-  readonly onPassedOn?: () => void;
+  readonly onSubmitted?: () => void;
 }
 
 /** Reports a mistake at `place`. It goes to the address that the course names, or else the learner passes it on. */
-export function ReportForm({ place, subject, onPassedOn }: ReportFormProps) {
+export function ReportForm({ place, subject, onSubmitted }: ReportFormProps) {
   const { device, content } = useServices();
   const draft = useFormDraft(`report ${subject}`, '');
   const words = draft.value;
@@ -33,7 +33,7 @@ export function ReportForm({ place, subject, onPassedOn }: ReportFormProps) {
   const text = () => formatMistakeReport({ place, words, build: import.meta.env.BUILD_ID, origin: siteOrigin() });
   const passOn = (sentence: string) => {
     draft.remove();
-    onPassedOn?.();
+    onSubmitted?.();
     setDone(sentence);
   };
   const copy = async (sentence: string) => {
@@ -70,19 +70,19 @@ export function ReportForm({ place, subject, onPassedOn }: ReportFormProps) {
       </p>
       <div class="buttons even">
         <DiscardButton draft={draft} />
-        <Button isOff={isOff} onClick={() => void copy('Copied.')}>
+        <Button isDisabled={isOff} onClick={() => void copy('Copied.')}>
           Copy
         </Button>
         {reportTo === undefined && globalThis.navigator?.share !== undefined && (
-          <Button isOff={isOff} onClick={() => void share()}>
+          <Button isDisabled={isOff} onClick={() => void share()}>
             Share
           </Button>
         )}
-        <Button isOff={isOff} onClick={() => void save()}>
+        <Button isDisabled={isOff} onClick={() => void save()}>
           Save as a file
         </Button>
         {reportTo !== undefined && (
-          <Button variant="go" isOff={isOff} onClick={() => void send(reportTo)}>
+          <Button variant="go" isDisabled={isOff} onClick={() => void send(reportTo)}>
             Send
           </Button>
         )}

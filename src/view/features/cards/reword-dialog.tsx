@@ -59,14 +59,14 @@ export function RewordDialog({ card, row, onClose }: RewordDialogProps) {
       <TextField label="Question" elementRef={question} value={words.prompt} onInput={(prompt) => edit({ prompt })} />
       <TextField label="Answer" value={words.answer} onInput={(answer) => edit({ answer })} />
       {row?.reworded && (
-        <Button isOff={isSaving} onClick={restore}>
+        <Button isDisabled={isSaving} onClick={restore}>
           Restore original
         </Button>
       )}
       {notice}
-      <SaveRow advice={advice}>
+      <SaveRow statusMessage={advice}>
         <DiscardButton draft={form} />
-        <Button variant="go" isOff={isSaving} onClick={submit}>
+        <Button variant="go" isDisabled={isSaving} onClick={submit}>
           Save
         </Button>
       </SaveRow>
@@ -87,5 +87,5 @@ function useWordingDraft(card: DeckCard, row: CardRow | undefined): FormDraft<Wo
     const typed = takeLegacyDraft(card.id);
     return typed && { ...start, words: { ...start.words, ...typed } };
   };
-  return useFormDraft<WordingDraft>(`wording ${card.id}`, start, { older });
+  return useFormDraft<WordingDraft>(`wording ${card.id}`, start, { readLegacyDraft: older });
 }

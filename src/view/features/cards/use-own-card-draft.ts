@@ -23,5 +23,9 @@ export function useOwnCardDraft(start: CardText, writing: WritingRow | undefined
   };
   // Nobody finds the words again that a card was begun from, so a blank card offers the draft of every new card.
   const offersFrom = isBlank ? 'ownCard new ' : undefined;
-  return useFormDraft<OwnCardDraft>(`ownCard ${name}`, { fields, shown: writing }, { offersFrom, older });
+  return useFormDraft<OwnCardDraft>(
+    `ownCard ${name}`,
+    { fields, shown: writing },
+    { offerSubjectPrefix: offersFrom, readLegacyDraft: older },
+  );
 }

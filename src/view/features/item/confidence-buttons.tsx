@@ -11,7 +11,7 @@ import styles from './confidence-buttons.module.css';
 
 interface HowSureProps {
   /** Whether there is no answer yet that the learner could be sure of. */
-  readonly isOff: boolean;
+  readonly isDisabled: boolean;
   readonly onChoose: (confidence: Confidence) => void;
 }
 
@@ -25,14 +25,14 @@ export function focusConfidenceButtons(): void {
 }
 
 /** Asks "How sure are you?" below a question. A button or its first letter submits the answer, and Enter only leads here. */
-export function ConfidenceButtons({ isOff, onChoose }: HowSureProps): VNode {
+export function ConfidenceButtons({ isDisabled, onChoose }: HowSureProps): VNode {
   const letters = Object.fromEntries(confidences.map((each) => [each.charAt(0), () => onChoose(each)]));
-  useShortcuts(isOff ? {} : { ...letters, Enter: focusConfidenceButtons });
+  useShortcuts(isDisabled ? {} : { ...letters, Enter: focusConfidenceButtons });
   return (
     <Footer isInline>
       <div class={`stack ${styles.howSure}`} role="group" aria-labelledby={LABEL_ID}>
         <p class="quiet" id={LABEL_ID}>
-          {isOff ? 'Answer, then say how sure you are.' : 'How sure are you? Tap to submit.'}
+          {isDisabled ? 'Answer, then say how sure you are.' : 'How sure are you? Tap to submit.'}
         </p>
         <div class={styles.confidences}>
           {confidences.map((confidence) => {
@@ -40,7 +40,7 @@ export function ConfidenceButtons({ isOff, onChoose }: HowSureProps): VNode {
             return (
               <Button
                 key={confidence}
-                isOff={isOff}
+                isDisabled={isDisabled}
                 shortcut={shortcutsEnabled.value ? key : undefined}
                 onClick={() => onChoose(confidence)}
               >

@@ -18,7 +18,7 @@ export function QuestionBeads({ count, answers, at, label }: QuestionBeadsProps)
     isLit: answers[index] === true,
     isMissed: answers[index] === false,
   }));
-  return <ProgressDots beads={beads} at={at} label={label} />;
+  return <ProgressDots dots={beads} currentIndex={at} label={label} />;
 }
 
 /** The ring and the words before the first question or after the last. */

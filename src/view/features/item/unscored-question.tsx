@@ -23,7 +23,7 @@ export interface UnscoredQuestionProps {
   /** When the question comes back if it is missed. Without it, nothing is promised. */
   readonly comesBack?: string | null;
   /** Whether the screen cannot take an answer yet. */
-  readonly isWaiting?: boolean;
+  readonly isSubmitDisabled?: boolean;
   /** A quiet line under the button. */
   readonly hint?: string;
   /** Further actions, below the question. */
@@ -31,7 +31,7 @@ export interface UnscoredQuestionProps {
   /** Where the learner had left the question. */
   readonly restored?: QuestionProgress | undefined;
   readonly onWork?: (work: QuestionProgress) => void;
-  readonly onRight?: () => void;
+  readonly onCorrect?: () => void;
   readonly onMissed?: (elapsedMs: number) => void;
   /** The learner leaves for the step that teaches the answer. */
   readonly onLookUp?: () => void;
@@ -43,7 +43,8 @@ export interface UnscoredQuestionProps {
 
 /** A question that is not part of a check. The learner answers it, reads why, and goes on. */
 export function UnscoredQuestion(props: UnscoredQuestionProps) {
-  const { item, kicker, comesBack, isWaiting, hint, children, restored, onWork, onRight, onMissed, onNext } = props;
+  const { item, kicker, comesBack, isSubmitDisabled, hint, children, restored, onWork, onCorrect, onMissed, onNext } =
+    props;
   const { newSeed, pageAgeMs } = useServices();
   const hintId = useId();
   const [askedAtMs] = useState(pageAgeMs);
@@ -52,7 +53,7 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
   );
   const { seed, draft, given } = work;
   const [shown] = useState(() => arrangeItemChoices(item, hashText(`${item.id} ${seed}`)));
-  const response = isWaiting ? undefined : draftToResponse(item, draft);
+  const response = isSubmitDisabled ? undefined : draftToResponse(item, draft);
   const change = (part: Partial<QuestionProgress>) => {
     setWork({ ...work, ...part });
     onWork?.({ ...work, ...part });
@@ -62,7 +63,7 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
     if (response === undefined) return;
     const marked = markResponse(item, response);
     change({ given: { response, ...marked, confidence: null } });
-    if (marked.isRight) onRight?.();
+    if (marked.isRight) onCorrect?.();
     else onMissed?.(Math.round(pageAgeMs() - askedAtMs));
   };
   const goOn = given ? onNext : answer;
@@ -93,7 +94,7 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
           )
         }
       >
-        <Button variant="go" isOff={!given && response === undefined} onClick={goOn}>
+        <Button variant="go" isDisabled={!given && response === undefined} onClick={goOn}>
           {given ? 'Next' : 'Submit'}
         </Button>
       </StudyFooter>

@@ -15,6 +15,6 @@ export function useUrlSync({ query, fragment, onChange }: AddressOptions): void 
   const { navigation } = useServices();
   const follow = useRef(onChange);
   follow.current = onChange;
-  useLayoutEffect(() => navigation.onAddressChange((address) => follow.current?.(address)), []);
-  useLayoutEffect(() => navigation.rewriteAddress({ query, fragment }), [query, fragment]);
+  useLayoutEffect(() => navigation.onUrlChange((address) => follow.current?.(address)), []);
+  useLayoutEffect(() => navigation.rewriteUrl({ query, fragment }), [query, fragment]);
 }

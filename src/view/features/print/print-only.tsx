@@ -7,14 +7,14 @@ interface OnPaperProps<Props> {
   readonly load: () => Promise<ComponentType<Props>>;
   readonly props: Props;
   /** Whether to print this below the content of the screen, instead of replacing it. */
-  readonly isAdded?: boolean;
+  readonly isAppended?: boolean;
 }
 
 /**
  * Content that appears only in print. Its code is loaded after the screen, so that printing does not have to wait for
  * it, and it is rendered only while the browser prints.
  */
-export function PrintOnly<Props extends object>({ load, props, isAdded = false }: OnPaperProps<Props>) {
+export function PrintOnly<Props extends object>({ load, props, isAppended = false }: OnPaperProps<Props>) {
   const [Component, setComponent] = useState<ComponentType<Props> | null>(null);
   const isPrinting = useIsPrinting();
   useEffect(() => {
@@ -26,7 +26,7 @@ export function PrintOnly<Props extends object>({ load, props, isAdded = false }
   }, []);
   if (!Component || !isPrinting) return null;
   return (
-    <div data-print={isAdded ? 'also' : 'only'}>
+    <div data-print={isAppended ? 'also' : 'only'}>
       <Component {...props} />
     </div>
   );

@@ -19,12 +19,17 @@ interface PrintedStepsProps {
   readonly content: Pick<ModuleContent, 'records' | 'questions'>;
   readonly heading: 'h2' | 'h3';
   /** What stands below each step on a screen. Only then do the steps get their ids, which must be unique. */
-  readonly below?: (block: Block) => ComponentChildren;
+  readonly renderBelowStep?: (block: Block) => ComponentChildren;
 }
 
-export function PrintedSteps({ section, content: { records, questions }, heading: Heading, below }: PrintedStepsProps) {
+export function PrintedSteps({
+  section,
+  content: { records, questions },
+  heading: Heading,
+  renderBelowStep,
+}: PrintedStepsProps) {
   const { steps, mainSteps, extraTitle, summary } = section;
-  const isNamed = below !== undefined;
+  const isNamed = renderBelowStep !== undefined;
   const printed = (block: ScreenBlock) => <PrintedBlock key={block.id} {...{ block, records }} />;
   const told = (step: LessonStep) =>
     step.page ? (
@@ -48,8 +53,8 @@ export function PrintedSteps({ section, content: { records, questions }, heading
     ) : (
       <Fragment key={step.id}>
         {step.question && <Heading class="subhead">{questions.find(({ id }) => id === step.question)?.text}</Heading>}
-        <StepAsProse {...{ steps, step, records, isNamed }} />
-        {below?.({ ...step, kind: 'step' })}
+        <StepAsProse {...{ steps, step, records, hasAnchorId: isNamed }} />
+        {renderBelowStep?.({ ...step, kind: 'step' })}
       </Fragment>
     );
   return (
@@ -105,7 +110,7 @@ export function PrintedBlock({ block, records }: PrintedBlockProps) {
     case 'record':
       return <PrintedRecord record={records.find(({ id }) => id === block.id)} />;
     default:
-      return <ProseBlock block={block} heading="h4" isNamed={false} records={records} />;
+      return <ProseBlock block={block} heading="h4" hasAnchorId={false} records={records} />;
   }
 }
 

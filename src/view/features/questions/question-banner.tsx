@@ -6,20 +6,20 @@ import styles from './question-banner.module.css';
 interface QuestionBannerProps {
   readonly question: QuestionSummary;
   /** Adds why the question matters. */
-  readonly isExplained?: boolean;
+  readonly showsReason?: boolean;
 }
 
 /** One of the questions to ask, which leads to its row in their table. */
-export function QuestionBanner({ question: { id, text, why }, isExplained = false }: QuestionBannerProps) {
+export function QuestionBanner({ question: { id, text, why }, showsReason = false }: QuestionBannerProps) {
   return (
     <a class={styles.banner} href={href(`/questions/#${id}`)}>
       <span class={styles.mark} aria-hidden>
         ?
       </span>
       <span class={styles.words}>
-        <span class={isExplained ? 'kicker' : 'hidden-text'}>A question to ask </span>
+        <span class={showsReason ? 'kicker' : 'hidden-text'}>A question to ask </span>
         <b>{text} </b>
-        {isExplained && <span class="quiet">{markupToPlainText(why)}</span>}
+        {showsReason && <span class="quiet">{markupToPlainText(why)}</span>}
       </span>
     </a>
   );

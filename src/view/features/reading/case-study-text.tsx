@@ -5,7 +5,7 @@ import { ProseBlock } from './prose-block.tsx';
 export const CaseStudyText = ({ openingCase }: { readonly openingCase: OpeningCase }) => (
   <>
     {openingCaseToBlocks(openingCase).map((block) => (
-      <ProseBlock key={block.id} block={block} isNamed={false} records={[]} />
+      <ProseBlock key={block.id} block={block} hasAnchorId={false} records={[]} />
     ))}
   </>
 );

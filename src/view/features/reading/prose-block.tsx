@@ -17,14 +17,14 @@ interface ProseBlockProps {
    * Whether the block gets its id. Pass false if the same block is on the page a second time, because an id must be
    * unique.
    */
-  readonly isNamed?: boolean;
+  readonly hasAnchorId?: boolean;
   /** The recorded runs that paragraphs may name. */
   readonly records: readonly RecordSummary[];
 }
 
 /** Shows a block of text that has no interactive parts. */
-export function ProseBlock({ block, heading: Heading = 'h2', isNamed = true, records }: ProseBlockProps) {
-  const id = isNamed ? block.id : undefined;
+export function ProseBlock({ block, heading: Heading = 'h2', hasAnchorId = true, records }: ProseBlockProps) {
+  const id = hasAnchorId ? block.id : undefined;
   switch (block.kind) {
     case 'paragraph':
       return (

@@ -38,7 +38,7 @@ export function ReferencesProvider({ sources, meanings, children }: ReferencesPr
           title={`Source ${references.numberOf(shown.id)}`}
           isOpen
           onClose={() => setShown(undefined)}
-          closesBeside
+          closesOnBackdropClick
         >
           <p class="read">
             <SourceLine source={shown} />

@@ -13,16 +13,16 @@ interface ToldStepProps {
   readonly step: Step;
   readonly records: readonly RecordSummary[];
   /** Pass false if the step is on the page a second time, because an id must be unique. */
-  readonly isNamed?: boolean;
+  readonly hasAnchorId?: boolean;
 }
 
 /** A step as a piece of running text: its facts, its question with the answer, and the picture that the answer leaves. */
-export function StepAsProse({ steps, step, records, isNamed = true }: ToldStepProps) {
+export function StepAsProse({ steps, step, records, hasAnchorId = true }: ToldStepProps) {
   const { id, text, ask, why } = step;
-  const { answer, points, diagram } = ask ? getActionRules(ask).told(ask) : {};
+  const { answer, points, diagram } = ask ? getActionRules(ask).describe(ask) : {};
   const opening = buildOpeningPicture(steps, step);
   return (
-    <div class={styles.told} id={isNamed ? id : undefined}>
+    <div class={styles.told} id={hasAnchorId ? id : undefined}>
       <p class="read">
         {text && <Prose text={`${text} `} />}
         {ask && <Prose as="strong" text={ask.prompt} />}

@@ -53,7 +53,7 @@ export function InstallBanner({ hasProgress }: InstallProps): VNode | null {
         <IconButton icon="cross" label="Dismiss the offer" onClick={close} />
       </div>
       {isExplaining && (
-        <Dialog title="Install Quorum" isOpen closesBeside onClose={() => setExplaining(false)}>
+        <Dialog title="Install Quorum" isOpen closesOnBackdropClick onClose={() => setExplaining(false)}>
           <InstallSteps hasProgress={hasProgress} />
         </Dialog>
       )}

@@ -93,7 +93,7 @@ function AppleSteps({ browser, hasProgress }: InstallProps & { readonly browser:
           <li>
             Save your progress as a file.
             <div class={`stack ${styles.backup}`}>
-              <Button isOff={backup.state.value.isBusy} onClick={() => void backup.save()}>
+              <Button isDisabled={backup.state.value.isBusy} onClick={() => void backup.save()}>
                 Save a backup
               </Button>
               <BackupOutcome model={backup} />

@@ -54,7 +54,7 @@ function Unsent({ sync, pairing }: { readonly sync: SyncService; readonly pairin
   const countedTone = isSafe ? 'good' : 'bad';
   // The button stays once it has been used, so that it keeps the focus and nothing moves under the finger.
   const button = (isAsked || (unsent !== null && !isSafe)) && (
-    <Button isOff={isRunning} onClick={() => void syncFirst()}>
+    <Button isDisabled={isRunning} onClick={() => void syncFirst()}>
       {isRunning ? 'Syncing…' : idleLabel}
     </Button>
   );

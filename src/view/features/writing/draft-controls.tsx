@@ -25,7 +25,7 @@ export function DiscardButton<Value>({ draft }: { readonly draft: FormDraft<Valu
     announce(discarded === undefined ? 'Draft discarded.' : 'Draft restored.');
   };
   return (
-    <Button isOff={!draft.isChanged && discarded === undefined} onClick={toggle}>
+    <Button isDisabled={!draft.isChanged && discarded === undefined} onClick={toggle}>
       {discarded === undefined ? 'Discard' : 'Undo'}
     </Button>
   );

@@ -11,9 +11,9 @@ interface DraftState<Value> {
 
 interface DraftOptions<Value> {
   /** With this, the form opens without a draft, and offers those whose subjects begin with it. */
-  readonly offersFrom?: string | undefined;
+  readonly offerSubjectPrefix?: string | undefined;
   /** Looks for a draft of an earlier release. */
-  readonly older?: () => Value | undefined;
+  readonly readLegacyDraft?: () => Value | undefined;
 }
 
 export type FormDraft<Value> = ReturnType<typeof useFormDraft<Value>>;
@@ -32,7 +32,7 @@ export function useFormDraft<Value>(subject: string, start: Value, options: Draf
   const change = (value: Value): void => {
     latest.current = value;
     if (!isChanged(value)) current.current.remove();
-    const isStored = !isChanged(value) || current.current.keep(value);
+    const isStored = !isChanged(value) || current.current.save(value);
     setState({ value, isStored });
   };
   return {
@@ -71,10 +71,13 @@ interface OpenDrafts<Value> {
   readonly offered: readonly Draft<Value>[];
 }
 
-function openDrafts<Value>(subject: string, { offersFrom, older }: DraftOptions<Value>): OpenDrafts<Value> {
+function openDrafts<Value>(
+  subject: string,
+  { offerSubjectPrefix, readLegacyDraft }: DraftOptions<Value>,
+): OpenDrafts<Value> {
   const found = openDraft<Value>(subject);
-  const olderValue = found.restored === undefined ? older?.() : undefined;
-  if (olderValue !== undefined) found.keep(olderValue);
-  if (offersFrom === undefined) return { draft: found, opened: found.restored ?? olderValue, offered: [] };
-  return { draft: createDraft(subject), opened: undefined, offered: findDraftsByPrefix(offersFrom) };
+  const olderValue = found.restored === undefined ? readLegacyDraft?.() : undefined;
+  if (olderValue !== undefined) found.save(olderValue);
+  if (offerSubjectPrefix === undefined) return { draft: found, opened: found.restored ?? olderValue, offered: [] };
+  return { draft: createDraft(subject), opened: undefined, offered: findDraftsByPrefix(offerSubjectPrefix) };
 }

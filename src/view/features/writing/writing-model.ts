@@ -108,7 +108,7 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     journal.add(buildTextsWrittenEvents(kind, [edit], version), clock.now());
 
   const keepTooLong = (tooLong: FieldTexts): void => {
-    if (Object.keys(tooLong).length > 0) draft.keep(tooLong);
+    if (Object.keys(tooLong).length > 0) draft.save(tooLong);
     else draft.remove();
     set({ tooLong });
   };

@@ -33,7 +33,7 @@ export interface TextView extends ChangeFlag {
 export interface CellRowView extends CellRow {
   readonly cells: readonly (SummaryCell & ChangeFlag)[];
   /** How many cells the last move has removed from the row. */
-  readonly goneCount: number;
+  readonly removedCount: number;
 }
 
 /** `before` is the same node one move earlier. Without it, nothing counts as new. */
@@ -81,7 +81,7 @@ function rowView(row: CellRow, earlier: readonly SummaryCell[]): CellRowView {
   });
   // A cell that only has another tag now, such as a count that has grown, is not gone.
   const gone = unpaired.filter((cell) => row.cells[earlier.indexOf(cell)]?.text !== cell.text);
-  return { ...row, cells, goneCount: gone.length };
+  return { ...row, cells, removedCount: gone.length };
 }
 
 /** A longer row is tiring to hear on the way to the next machine. */
@@ -133,11 +133,11 @@ function rowSummary(row: CellRowView): string {
   return [`${row.cells.length} entries`, ...counts, `the last is ${last}`].join(', ');
 }
 
-function cellsText({ cells, goneCount }: CellRowView): string {
+function cellsText({ cells, removedCount }: CellRowView): string {
   const listed = cells.map((cell) =>
     withNews([cell.tag, cell.text, cell.mark].filter((part) => part !== undefined).join(' '), cell),
   );
-  return `${listed.join(', ') || 'empty'}${goneCount > 0 ? `, and ${goneCount} just removed` : ''}`;
+  return `${listed.join(', ') || 'empty'}${removedCount > 0 ? `, and ${removedCount} just removed` : ''}`;
 }
 
 const phraseText = (phrase: TextView): string => withNews(phrase.text, phrase);

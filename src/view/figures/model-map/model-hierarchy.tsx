@@ -11,7 +11,7 @@ interface OrderOfModelsProps {
   readonly models: readonly ConsistencyModel[];
   readonly chosen: ConsistencyModel | undefined;
   /** The history that the reader has judged. Each model then shows whether it allows that history. */
-  readonly told: ConsistencyModel['history'] | undefined;
+  readonly judgedHistory: ConsistencyModel['history'] | undefined;
   readonly onChoose: (model: ConsistencyModel) => void;
 }
 
@@ -19,7 +19,7 @@ interface OrderOfModelsProps {
  * Draws each layer of models as a row. All rows have the same height and their models are evenly spread, so the lines
  * between them can be drawn without measuring anything.
  */
-export function ModelHierarchy({ models, chosen, told, onChoose }: OrderOfModelsProps) {
+export function ModelHierarchy({ models, chosen, judgedHistory, onChoose }: OrderOfModelsProps) {
   const layers = groupModelsIntoLayers(models);
   const implied = chosen ? findImpliedModels(models, chosen.id) : new Set<string>();
   const isInCone = (id: string) => id === chosen?.id || implied.has(id);
@@ -40,7 +40,7 @@ export function ModelHierarchy({ models, chosen, told, onChoose }: OrderOfModels
               >
                 {model.name}
                 <span class="hidden-text">{neighboursOf(models, model)}</span>
-                {told && <Verdict isAllowed={!told.forbiddenBy.includes(model.id)} />}
+                {judgedHistory && <Verdict isAllowed={!judgedHistory.forbiddenBy.includes(model.id)} />}
               </button>
             </li>
           ))}

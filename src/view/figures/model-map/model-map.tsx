@@ -41,7 +41,7 @@ export function ModelMap({ block: { title, models } }: ModelMapProps) {
       <ModelHierarchy
         models={models}
         chosen={chosen}
-        told={answer === undefined ? undefined : owner?.history}
+        judgedHistory={answer === undefined ? undefined : owner?.history}
         onChoose={choose}
       />
       {chosen && owner ? (

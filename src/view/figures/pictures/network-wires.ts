@@ -130,7 +130,7 @@ export function drawWire(
       at: [words.x, (upper + lower) / 2],
       size: [estimateLabelWidth(...words.lines) + 12, lower - upper],
     };
-    sketch.areas.set(id, { ...middle, withWords });
+    sketch.areas.set(id, { ...middle, withLabel: withWords });
   } else if (side === 0 && state !== 'cut') {
     sketch.notes.push({ at: [x, y], text: label, isPill: true, tone: tone === 'faint' ? undefined : tone });
     sketch.areas.set(id, { at: [x, y], size: [pillWidth(label) + 8, 28] });

@@ -29,7 +29,7 @@ export interface PartArea {
   readonly at: Point;
   readonly size: Point;
   /** A larger area that includes the words beside the part. */
-  readonly withWords?: PartArea;
+  readonly withLabel?: PartArea;
   /** The note of a node. A tap on it counts as a tap on the node. */
   readonly note?: PartArea;
 }

@@ -24,7 +24,7 @@ export interface TableLayout {
   /** Of the headings, each column and the notes. The last one is empty if the cells leave room. */
   readonly widthsPx: readonly number[];
   /** Below this width, words would have to be broken. */
-  readonly leastPx: number;
+  readonly minWidthPx: number;
 }
 
 export const getCellLabel = (cell: PictureCell | undefined): string =>
@@ -70,7 +70,7 @@ export function layOutTable(
     hasCrowns: heads.some((head) => 'hasCrown' in head),
     hasColumnNotes: heads.some((head) => 'note' in head),
     widthsPx,
-    leastPx: sum(least),
+    minWidthPx: sum(least),
   };
 }
 

@@ -37,10 +37,10 @@ const WIDE_LETTERS_PX = 16;
 
 export function TablePicture({ picture, states, targets, room }: TablePictureProps) {
   const tappable = targets.filter(needsTapSpace);
-  const { leastPx } = layOutTable(picture, states, 0, tappable);
+  const { minWidthPx } = layOutTable(picture, states, 0, tappable);
   const isWide = useIsWide() && room.isMeasured;
   const wantedPx = (isWide ? WIDE_LETTERS_PX : USUAL_LETTERS_PX) * room.scale;
-  const lettersPx = Math.min(wantedPx, (TABLE_FONT_PX * room.widthPx) / leastPx);
+  const lettersPx = Math.min(wantedPx, (TABLE_FONT_PX * room.widthPx) / minWidthPx);
   const layout = layOutTable(picture, states, (room.widthPx * TABLE_FONT_PX) / lettersPx, tappable);
   const columnIds = layout.columns.map((column) => column?.id);
   const targetAt = (id: string | undefined, index?: number) =>

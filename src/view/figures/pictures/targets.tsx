@@ -33,7 +33,7 @@ interface CanvasTargetProps {
 export function CanvasTarget({ target, area, reach }: CanvasTargetProps) {
   if (!area) return null;
   const { label, look, onTap } = target;
-  const { at, size } = look === 'changed' ? (area.withWords ?? area) : area;
+  const { at, size } = look === 'changed' ? (area.withLabel ?? area) : area;
   const [x, y] = at;
   const [width, height] = size;
   // A round outline would look like a server, and would cut through the head of an arrow.

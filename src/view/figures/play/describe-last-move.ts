@@ -32,9 +32,14 @@ interface MoveWords {
   readonly names: readonly string[];
 }
 
-function wordsOf({ picture, tell, say, names }: Game, before: unknown, step: unknown, after: unknown): MoveWords {
+function wordsOf(
+  { picture, explainMove, describeMove, names }: Game,
+  before: unknown,
+  step: unknown,
+  after: unknown,
+): MoveWords {
   if (picture.kind === 'steps') {
-    return { decision: tell?.(before, step, after) ?? undefined, sentence: say(before, step), names };
+    return { decision: explainMove?.(before, step, after) ?? undefined, sentence: describeMove(before, step), names };
   }
   const narrator = createMoveNarrator(picture.config, picture.variant);
   const world = before as World<AnyProtocol>;

@@ -21,7 +21,7 @@ export function gameToRun(game: Game, { states, moves }: Replay<unknown, unknown
   const events = moves.flatMap((step, index) => {
     const before = states[index];
     const after = states[index + 1];
-    const text = `${game.say(before, step)}.`;
+    const text = `${game.describeMove(before, step)}.`;
     const drawn = draw(before, step, after);
     const sentAt = (index + 1) * TIME_UNITS_PER_MOVE;
     // If a step also sends a message to this node, the change is drawn when the message arrives.

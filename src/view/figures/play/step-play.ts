@@ -83,6 +83,6 @@ export function computeStepGoalStatus(play: StepPlay, made: MovePath): StepGoalS
 /** The step's own reply to the last move, if that has lost the goal and was not only wasted. */
 export function findMistakeFeedback(play: StepPlay, made: MovePath): string | undefined {
   const last = replayStepMoves(play, made).moves.at(-1);
-  const mistake = play.ask.mistakes?.find(({ moves }) => createMoveFilter(moves, play.game.namesOf)(last));
+  const mistake = play.ask.mistakes?.find(({ moves }) => createMoveFilter(moves, play.game.listMoveNames)(last));
   return mistake && computeStepGoalStatus(play, made) === 'lost' ? mistake.why : undefined;
 }

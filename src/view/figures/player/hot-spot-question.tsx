@@ -46,7 +46,7 @@ export function HotSpotRun(props: HotSpotRunProps) {
 }
 
 /** The same places as a list, for the keyboard and for screen readers. */
-export function HotSpotList(props: SpotsProps & Pick<OptionListProps, 'legend' | 'labelledBy' | 'hasKeys'>) {
+export function HotSpotList(props: SpotsProps & Pick<OptionListProps, 'legend' | 'labelledBy' | 'hasDigitShortcuts'>) {
   const { spots, chosen, onChoose, isAnswered, ...group } = props;
   return (
     <div class={classNames(styles.question, !isAnswered && styles.open)}>

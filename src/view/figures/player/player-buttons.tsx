@@ -10,9 +10,9 @@ interface PlayerButtonsProps {
 export function PlayerButtons({ player }: PlayerButtonsProps) {
   return (
     <>
-      <PlayerButton symbol="previous" label="Previous step" onClick={player.back} isOff={player.until === 0} />
+      <PlayerButton symbol="previous" label="Previous step" onClick={player.back} isDisabled={player.until === 0} />
       <PlayerButton {...playButtonLook(player)} onClick={player.isPlaying ? player.pause : player.play} />
-      <PlayerButton symbol="next" label="Next step" onClick={player.step} isOff={player.isAtEnd} />
+      <PlayerButton symbol="next" label="Next step" onClick={player.step} isDisabled={player.isAtEnd} />
     </>
   );
 }

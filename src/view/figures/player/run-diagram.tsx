@@ -62,7 +62,7 @@ export function RunDiagram(props: RunDiagramProps): VNode {
       <LaneNames story={story} />
       <StoryCanvas
         layout={{ ...layout, height, scene: { ...layout.scene, meaning: runSummary(run, until, title) } }}
-        ground={
+        background={
           <>
             {area && <EventHighlight area={area} width={width} />}
             <path class={styles.lanes} d={layout.laneXs.map((x) => `M${x} 0V${height - 4}`).join('')} />

@@ -23,7 +23,7 @@ export function RunDialog({ run, title, from = 0, onClose }: RunDialogProps) {
   const player = useRunPlayer(run.events.length, from);
   useLayoutEffect(() => player.play(), []);
   return (
-    <Dialog title={title} isOpen onClose={onClose} closesBeside>
+    <Dialog title={title} isOpen onClose={onClose} closesOnBackdropClick>
       <div class="stack">
         <RunView run={run} title={title} player={player} isPlayable />
         {run.simulation && <Deferred load={loadProofPanel} props={{ question: run.simulation }} />}

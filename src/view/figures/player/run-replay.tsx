@@ -38,7 +38,7 @@ export function RunReplay({ run, title, top, outcome }: RunReplayProps) {
       <figcaption id={titleId} class={styles.title}>
         {title}
       </figcaption>
-      <RunView run={run} title={title} player={player} isPlayable callerSaysEnd />
+      <RunView run={run} title={title} player={player} isPlayable callerAnnouncesEnd />
       {player.hasEnded && (
         <div class={styles.outcome} ref={end}>
           {outcome}

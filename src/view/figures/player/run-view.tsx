@@ -20,18 +20,18 @@ interface RunViewProps {
    * Whether the caller reads out the last step, together with what follows it, when the run first ends. The view then
    * stays silent, because the effects of a parent and its child run in no fixed order, and the later sentence wins.
    */
-  readonly callerSaysEnd?: boolean;
+  readonly callerAnnouncesEnd?: boolean;
 }
 
 /** Shows a run: the diagram, its controls, and the same steps as text. */
-export function RunView({ run, title, player, isPlayable, callerSaysEnd = false }: RunViewProps) {
+export function RunView({ run, title, player, isPlayable, callerAnnouncesEnd = false }: RunViewProps) {
   const [chosen, setChosen] = useState<number | null>(null);
   const { until } = player;
   // An event that was tapped stays highlighted until the next step, which highlights the new event.
   useLayoutEffect(() => setChosen(null), [until]);
   const latest = isPlayable && until > 0 ? until - 1 : null;
   const current = chosen ?? latest;
-  useSpoken(run, latest, player, callerSaysEnd);
+  useSpoken(run, latest, player, callerAnnouncesEnd);
   const currentEvent = current === null ? undefined : run.events[current];
   return (
     <div class={styles.view} data-playable={isPlayable} data-ended={player.hasEnded}>

@@ -42,7 +42,7 @@ export function ProofPanel({ question }: ProofPanelProps) {
         {stored ? 'The solver checked the others ahead of time.' : 'Your device can try all of them.'}
       </p>
       <div class={classNames('buttons', styles.buttons)}>
-        <Button isOff={isRunning} onClick={() => void start()} elementRef={startButton}>
+        <Button isDisabled={isRunning} onClick={() => void start()} elementRef={startButton}>
           {getProofQuestionText(protocol)}
         </Button>
         {isRunning && <StopButton onClick={stop} next={startButton} />}

@@ -61,7 +61,7 @@ export function BoardStage(props: BoardStageProps) {
         nodes={nodes}
         wires={used.filter(hasWire)}
         cuts={(state.cuts ?? []).filter((link) => isWireUnobstructed(link, seats))}
-        ground={trails.map((link) => (
+        background={trails.map((link) => (
           <Trail key={link.join()} link={link} seats={seats} />
         ))}
       >

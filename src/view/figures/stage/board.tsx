@@ -48,11 +48,11 @@ interface BoardProps extends PlayableBoardProps {
 export function Board(props: BoardProps): VNode {
   const { state, scenery, before, marks, caption, isFrozen = false } = props;
   const controls = useBoardControls(props);
-  const { isPlayed, moves, forbidden } = controls;
+  const { isInteractive, moves, forbidden } = controls;
   const { comparesLogs, distances } = state;
-  const actor = comparesLogs && isPlayed ? actorOf(controls, props.lastMove) : undefined;
+  const actor = comparesLogs && isInteractive ? actorOf(controls, props.lastMove) : undefined;
   return (
-    <div class={styles.board} data-board data-over={!isPlayed} data-frozen={isFrozen} onMouseDown={keepFocus}>
+    <div class={styles.board} data-board data-over={!isInteractive} data-frozen={isFrozen} onMouseDown={keepFocus}>
       {comparesLogs || distances ? (
         <div class={styles.panel}>
           {distances ? (
@@ -65,9 +65,9 @@ export function Board(props: BoardProps): VNode {
       ) : (
         <Panel {...props} controls={controls} />
       )}
-      {isPlayed && <StageActions {...{ state, controls, caption, isFrozen, actor }} grid={scenery.grid} />}
+      {isInteractive && <StageActions {...{ state, controls, caption, isFrozen, actor }} grid={scenery.grid} />}
       <LongRows state={state} before={before} />
-      {isPlayed && <MoveList moves={moves} forbidden={forbidden} onMove={controls.makeMove} />}
+      {isInteractive && <MoveList moves={moves} forbidden={forbidden} onMove={controls.makeMove} />}
     </div>
   );
 }
@@ -112,7 +112,7 @@ function Panel(props: BoardProps & { readonly controls: BoardControls }): VNode 
     `${Math.max(0, ...row.map((self) => (seats[self] as NodeSeat).inset))}px`;
   return (
     <div class={styles.panel} style={{ '--above': insetOf(above), '--below': insetOf(below) }}>
-      {above.length > 0 && <NodeRow {...shared} scenery={scenery} mostCells={cellsAbove} row={above} side="above" />}
+      {above.length > 0 && <NodeRow {...shared} scenery={scenery} maxCells={cellsAbove} row={above} side="above" />}
       <div class={styles.middle} ref={middle} data-stage data-room={ticks ? 'chips' : needs}>
         {ticks && <TickBars ticks={ticks} seats={seats} />}
         {isQuiet && <p class={styles.quiet}>No messages in flight</p>}
@@ -126,7 +126,7 @@ function Panel(props: BoardProps & { readonly controls: BoardControls }): VNode 
         })}
         rows={table.rows}
         headingWidth={table.start ?? 0}
-        mostCells={cellsBelow}
+        maxCells={cellsBelow}
         showsDisk={scenery.showsDisk}
         meaning={marks?.meaning}
       />
@@ -134,7 +134,7 @@ function Panel(props: BoardProps & { readonly controls: BoardControls }): VNode 
         <NodeRow
           {...shared}
           scenery={scenery}
-          mostCells={cellsBelow}
+          maxCells={cellsBelow}
           row={below}
           side="below"
           tableStart={table.start}
@@ -147,12 +147,12 @@ function Panel(props: BoardProps & { readonly controls: BoardControls }): VNode 
 
 /** What the stage needs room for: a single row of nodes, two rows, or chips between them. */
 function roomFor(
-  { state, before, moves, scenery: { wires, fullest } }: BoardProps,
+  { state, before, moves, scenery: { wires, largestTags } }: BoardProps,
   isOneRow: boolean,
 ): 'row' | 'rows' | 'chip' | 'chips' {
   // When a round opens, its whole goal is in view, so a single chip has to get by with less.
   if (moves && !before && buildMessageChips(state).length === 1) return 'chip';
-  const expectsChips = wires.length > 0 && fullest.length > 0;
+  const expectsChips = wires.length > 0 && largestTags.length > 0;
   if (expectsChips || state.messages.length > 0) return 'chips';
   return isOneRow && !state.trails?.length ? 'row' : 'rows';
 }
@@ -172,7 +172,7 @@ function Notes({ state: { nodes, notes = [] }, scenery }: Pick<BoardProps, 'stat
   const hasDisk =
     scenery.showsDisk &&
     [
-      ...scenery.fullest.flat(),
+      ...scenery.largestTags.flat(),
       ...scenery.table.rows.flatMap(({ contents }) => contents.flat()),
       ...nodes.flatMap((node) => buildNodeTags(node, undefined, scenery.hides, [])),
     ].some(({ isOnDisk }) => isOnDisk);

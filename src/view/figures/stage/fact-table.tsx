@@ -21,7 +21,7 @@ interface FactTableProps {
   /** In pixels. At 0, each heading stands above its row. */
   readonly headingWidth: number;
   /** Of a longer list, only the end is shown. */
-  readonly mostCells: number;
+  readonly maxCells: number;
   readonly showsDisk: boolean;
   readonly meaning: BoardMarking['meaning'] | undefined;
 }
@@ -30,7 +30,7 @@ interface FactTableProps {
 const SPARE_CONTENTS = 3;
 
 /** `data-cell` names a cell for a whole run, as in "promised of B". */
-export function FactTable({ columns, rows, headingWidth, mostCells, showsDisk, meaning }: FactTableProps) {
+export function FactTable({ columns, rows, headingWidth, maxCells, showsDisk, meaning }: FactTableProps) {
   if (rows.length === 0) return null;
   return (
     <table
@@ -66,14 +66,14 @@ export function FactTable({ columns, rows, headingWidth, mostCells, showsDisk, m
                   <Held
                     tags={tags.filter((tag) => getTagHeading(tag) === row.heading)}
                     row={row}
-                    mostCells={mostCells}
+                    maxCells={maxCells}
                     owner={name}
                   />
                   {/* Nobody sees this. It keeps room for what the row will come to hold, so that no row moves. */}
                   {column === 0 &&
                     row.contents.slice(0, SPARE_CONTENTS).map((spare, index) => (
                       <div key={index} aria-hidden="true" data-spare>
-                        <Held tags={spare} row={row} mostCells={mostCells} />
+                        <Held tags={spare} row={row} maxCells={maxCells} />
                       </div>
                     ))}
                 </div>
@@ -86,14 +86,14 @@ export function FactTable({ columns, rows, headingWidth, mostCells, showsDisk, m
   );
 }
 
-interface HeldProps extends Pick<FactTableProps, 'mostCells'> {
+interface HeldProps extends Pick<FactTableProps, 'maxCells'> {
   readonly tags: readonly NodeTag[];
   readonly row: FactRow;
   /** The name of their server. Only tags that have one can be targets. */
   readonly owner?: string;
 }
 
-function Held({ tags, row, mostCells, owner }: HeldProps) {
+function Held({ tags, row, maxCells, owner }: HeldProps) {
   if (tags.length === 0 && row.heading === STATE_HEADING) return <div class={styles.nothing}>up</div>;
   if (tags.length === 0) {
     return (
@@ -112,14 +112,14 @@ function Held({ tags, row, mostCells, owner }: HeldProps) {
             <span
               class={styles.value}
               data-tag={kind}
-              data-new={isNew || Boolean(list?.goneCount)}
+              data-new={isNew || Boolean(list?.removedCount)}
               data-pointed={isMarked}
             >
               {list ? (
                 <>
                   <span aria-hidden="true">
                     {/* A count of the entries that have gone would add a line, so the cell is only marked as new. */}
-                    <TagCells row={{ ...list, goneCount: 0 }} most={mostCells} />
+                    <TagCells row={{ ...list, removedCount: 0 }} most={maxCells} />
                   </span>
                   <span class="hidden-text">{describeCellRow(list)}</span>
                 </>

@@ -62,7 +62,7 @@ function nodePart(
         <TagList
           tags={buildNodeTags(node, undefined, [], []).filter(({ kind }) => kind !== 'trouble')}
           showsDisk={showsDisk}
-          mostCells={MOST_CELLS}
+          maxCells={MOST_CELLS}
         />
         {legend}
       </div>
@@ -73,9 +73,9 @@ function nodePart(
 const messagePart = (
   message: BoardMessage,
   state: BoardState,
-  { isPlayed, moves, forbidden }: BoardControls,
+  { isInteractive, moves, forbidden }: BoardControls,
 ): MoveMenuSection => ({
-  title: describeMessageStatus(message, state, isPlayed && !findDeliveryMove(moves, message.key)),
+  title: describeMessageStatus(message, state, isInteractive && !findDeliveryMove(moves, message.key)),
   choices: listMoveChoices(moves, message.key).map((choice) =>
     choice.kind === 'drop' ? { ...choice, verb: 'Drop' } : choice,
   ),

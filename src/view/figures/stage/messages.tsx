@@ -25,8 +25,8 @@ export interface MessageLayerProps {
 /** On a board that is only looked at, so many chips can all show their routes at once. */
 const MOST_WITH_ROUTES = 2;
 
-function chipsWithRoutes({ chips, selected, isPlayed }: BoardControls): readonly MessageChip[] {
-  return !isPlayed && chips.length <= MOST_WITH_ROUTES ? chips : chips.filter(({ key }) => key === selected);
+function chipsWithRoutes({ chips, selected, isInteractive }: BoardControls): readonly MessageChip[] {
+  return !isInteractive && chips.length <= MOST_WITH_ROUTES ? chips : chips.filter(({ key }) => key === selected);
 }
 
 function isBlocked({ from, to }: BoardMessage, state: BoardState): boolean {
@@ -49,7 +49,7 @@ export function MessageRoutes({ state, seats, places, controls }: MessageLayerPr
               const hasInbox = findDeliveryMove(controls.moves, message.key) !== undefined;
               if (message.hasArrived)
                 return <Wire key={message.key} from={at} tip={getPointBetweenNodes(place, chip, 0)} hasArrow />;
-              if (!controls.isPlayed && !isBlocked(message, state)) return null;
+              if (!controls.isInteractive && !isBlocked(message, state)) return null;
               return (
                 <g key={message.key} data-stuck={!hasInbox}>
                   <Wire from={at} tip={inbox} state="dashed" />
@@ -151,7 +151,7 @@ function ChipButton({
   controls,
 }: MessageLayerProps & { readonly chip: MessageChip; readonly box: StageBox }) {
   const { key, from, messages, label, route } = chip;
-  const { selected, isPlayed, select, toggle } = controls;
+  const { selected, isInteractive, select, toggle } = controls;
   const isSelected = key === selected;
   const [x, y] = (seats[from] as NodeSeat).place.at;
   return (
@@ -162,7 +162,7 @@ function ChipButton({
       tabIndex={-1}
       data-chip={messages.map((each) => each.key).join('\n')}
       data-kind={messages[0]?.kind}
-      data-selected={isSelected && (isPlayed || controls.chips.length > MOST_WITH_ROUTES)}
+      data-selected={isSelected && (isInteractive || controls.chips.length > MOST_WITH_ROUTES)}
       onClick={() => (isSelected ? toggle(key) : select(key))}
     >
       <span>

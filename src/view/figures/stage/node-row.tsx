@@ -19,7 +19,7 @@ export interface NodeRowProps {
   readonly scenery: Scenery;
   readonly marks: BoardMarking | undefined;
   /** How many cells of a log fit one node's column. */
-  readonly mostCells: number;
+  readonly maxCells: number;
   /** Where the columns begin, in pixels, if the row stands below the table that has its facts. */
   readonly tableStart?: number | undefined;
 }
@@ -50,16 +50,16 @@ export function NodeRow(props: NodeRowProps) {
   );
 }
 
-function Beside({ self, state, before, seats, scenery, marks, mostCells }: NodeRowProps & { readonly self: number }) {
+function Beside({ self, state, before, seats, scenery, marks, maxCells }: NodeRowProps & { readonly self: number }) {
   const node = state.nodes[self] as BoardNode;
   const isPointing = useIsPointing();
   const { label, inset, isInTable } = seats[self] as NodeSeat;
   const pieces = marks ? getNodeMarks(self, marks) : [];
   const name: readonly NodeTag[] = label === node.name ? [] : [{ kind: 'name', name: node.name }];
-  const list = { showsDisk: scenery.showsDisk, mostCells };
+  const list = { showsDisk: scenery.showsDisk, maxCells };
   const tags = buildNodeTags(node, before?.nodes[self], scenery.hides, pieces);
   const inTable = isInTable ? tags.map((tag) => tag.name) : [];
-  const fullest = scenery.fullest[self];
+  const fullest = scenery.largestTags[self];
   return (
     <NodeItem {...{ self, state, before, marks, inTable }} class={styles.beside} style={{ '--inset': `${inset}px` }}>
       <div class={styles.column} aria-hidden={isPointing ? undefined : true}>

@@ -13,7 +13,7 @@ export interface Scenery {
   /** The pairs of nodes that talk to each other. */
   readonly wires: readonly StageLink[];
   /** The most that ever stands beside each node. */
-  readonly fullest: readonly (readonly NodeTag[])[];
+  readonly largestTags: readonly (readonly NodeTag[])[];
   readonly grid: StageGrid;
   /** The servers that share a table of facts instead of having tags, and the rows for which it keeps room. */
   readonly table: { readonly servers: readonly number[]; readonly rows: readonly FactRow[] };
@@ -52,7 +52,7 @@ export function buildScenery(
         ...board.messages.map(({ from, to }): StageLink => [from, to]),
       ]),
     ),
-    fullest: nodes.map((_, self) => fullestOf(self)),
+    largestTags: nodes.map((_, self) => fullestOf(self)),
     grid: computeStageGrid(nodes.length, [], false),
     table: { servers: [], rows: [] },
     hides: hidden,
@@ -111,7 +111,7 @@ function randomStates({ system, isWithin }: Game, first: unknown): readonly unkn
 /** For a board on which nothing moves any more, so that no room is kept for what might come. */
 export const withoutReservedSpace = (scenery: Scenery): Scenery => ({
   ...scenery,
-  fullest: [],
+  largestTags: [],
   table: { ...scenery.table, rows: [] },
   hasNotes: false,
 });

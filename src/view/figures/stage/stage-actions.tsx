@@ -43,9 +43,9 @@ export function StageActions({ state, grid, controls, caption, isFrozen, actor }
     actor === undefined
       ? placeButtonsOnGrid(slots.current, grid)
       : slots.current.filter(({ group }) => group === actor);
-  const press = ({ index, isOff, refusal }: ActionButton): void => {
+  const press = ({ index, isDisabled, refusal }: ActionButton): void => {
     if (isFrozen) return;
-    if (isOff) setRefused({ state, shown, words: refusal });
+    if (isDisabled) setRefused({ state, shown, words: refusal });
     else if (index === undefined) controls.toggle(DROP_MENU_KEY);
     else controls.makeMove(index);
   };
@@ -70,6 +70,6 @@ const dropButton = ({ moves }: BoardControls): StageButton => ({
   group: SHARED_GROUP,
   fault: 'drop',
   label: FAULT_BUTTONS.drop.label,
-  isOff: !listHandleFaults(moves.flatMap(({ handles }) => handles)).includes('drop'),
+  isDisabled: !listHandleFaults(moves.flatMap(({ handles }) => handles)).includes('drop'),
   refusal: 'You can’t drop a message now.',
 });

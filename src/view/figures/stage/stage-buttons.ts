@@ -48,8 +48,8 @@ export function computeStageGrid(
 /** A move between two nodes has a handle on each, and the last one names both. */
 export function buildStageButtons({ state, moves, forbidden = [] }: MoveOffer): readonly StageButton[] {
   return [
-    ...moves.map(({ index, handles }) => ({ handle: handles.at(-1), index, isOff: false })),
-    ...forbidden.map(({ handle, rule }) => ({ handle, refusal: rule, isOff: true })),
+    ...moves.map(({ index, handles }) => ({ handle: handles.at(-1), index, isDisabled: false })),
+    ...forbidden.map(({ handle, rule }) => ({ handle, refusal: rule, isDisabled: true })),
   ].flatMap(({ handle, ...button }): StageButton | [] => {
     if (!handle || handle.on === 'message' || (state.distances && isPlacement(handle))) return [];
     const label = labelOf(handle, state);

@@ -30,18 +30,18 @@ interface StageProps {
   readonly wires: readonly StageLink[];
   readonly cuts: readonly StageLink[];
   /** Drawn below the wires. */
-  readonly ground: ComponentChildren;
+  readonly background: ComponentChildren;
   /** Drawn above the nodes. */
   readonly children?: ComponentChildren;
 }
 
 /** It fills the positioned element around it. */
-export function Stage({ nodes, wires, cuts, ground, children }: StageProps) {
+export function Stage({ nodes, wires, cuts, background, children }: StageProps) {
   const at = ([one, other]: StageLink, share: number): Point =>
     getPointBetweenNodes((nodes[one] as StageNode).place, (nodes[other] as StageNode).place, share);
   return (
     <svg class={classNames(svgCanvasClass, styles.stage)} aria-hidden="true">
-      {ground}
+      {background}
       <g class={styles.wires}>
         {wires.map((link) => (
           <Wire key={link.join()} from={at(link, 0)} tip={at(link, 1)} />

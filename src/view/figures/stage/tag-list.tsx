@@ -10,13 +10,13 @@ interface TagListProps {
   /** Whether it matters what is on disk, because a node can crash. */
   readonly showsDisk: boolean;
   /** Of a longer row, only the end is shown, because that is where something happens. */
-  readonly mostCells: number;
+  readonly maxCells: number;
   /** The name of their node. Only tags that have one can be targets. */
   readonly owner?: string;
 }
 
 /** What is new is underlined too, so that the mark does not depend on colour. */
-export function TagList({ tags, showsDisk, mostCells, owner }: TagListProps) {
+export function TagList({ tags, showsDisk, maxCells, owner }: TagListProps) {
   return (
     <>
       {tags.map((tag) => {
@@ -26,7 +26,7 @@ export function TagList({ tags, showsDisk, mostCells, owner }: TagListProps) {
             <span class={styles.tag} data-tag={kind} data-new={isNew} data-pointed={isMarked}>
               {showsDisk && isOnDisk && <DiskIcon />}
               {name} {value !== undefined && <b>{value.replaceAll(' = ', '\u00A0=\u00A0')}</b>}
-              {row && <TagCells row={row} most={mostCells} />}
+              {row && <TagCells row={row} most={maxCells} />}
             </span>
           </BoardTarget>
         );
@@ -42,7 +42,7 @@ export const DiskIcon = () => (
 );
 
 export function TagCells({
-  row: { cells, goneCount, tagName },
+  row: { cells, removedCount, tagName },
   most,
 }: {
   readonly row: CellRowView;
@@ -58,7 +58,7 @@ export function TagCells({
           {cell.text}
         </span>
       ))}
-      {goneCount > 0 && <b> ({goneCount} gone)</b>}
+      {removedCount > 0 && <b> ({removedCount} gone)</b>}
     </>
   );
 }

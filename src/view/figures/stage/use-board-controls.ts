@@ -12,7 +12,7 @@ export type BoardMenuKey = number | string;
 /** What every part of the board needs to know about the play. */
 export interface BoardControls {
   /** False while the board can only be looked at. */
-  readonly isPlayed: boolean;
+  readonly isInteractive: boolean;
   readonly moves: readonly BoardMove[];
   readonly forbidden: readonly ForbiddenMove[];
   readonly shown: number | undefined;
@@ -72,7 +72,7 @@ export function useBoardControls({
     } else if (handle) show(null);
   }, [shown]);
   return {
-    isPlayed,
+    isInteractive: isPlayed,
     moves,
     forbidden,
     shown,

@@ -7,7 +7,7 @@ import type { BoardButton, MoveOffer } from './move-offer.ts';
 export interface ActionButton extends BoardButton {
   /** A fault makes no move until its target is tapped. */
   readonly fault?: BoardFault;
-  readonly isOff: boolean;
+  readonly isDisabled: boolean;
 }
 
 export interface ActionButtonConfig {
@@ -25,8 +25,12 @@ export function buildActionButtons(
 ): readonly ActionButton[] {
   const { state, moves, forbidden = [] } = offer;
   const all = [
-    ...moves.map(({ index, handles: [handle] }) => ({ label: handle && labelFor(handle, state), index, isOff: false })),
-    ...forbidden.map(({ handle, rule }) => ({ label: labelFor(handle, state), refusal: rule, isOff: true })),
+    ...moves.map(({ index, handles: [handle] }) => ({
+      label: handle && labelFor(handle, state),
+      index,
+      isDisabled: false,
+    })),
+    ...forbidden.map(({ handle, rule }) => ({ label: labelFor(handle, state), refusal: rule, isDisabled: true })),
   ].flatMap(({ label, ...button }, place, options): ActionButton | [] => {
     const twins = options.slice(0, place).filter((other) => other.label === label).length;
     return label === undefined ? [] : { ...button, label, key: `${label} ${twins}` };
@@ -40,7 +44,7 @@ export function buildActionButtons(
       const count = budget?.[FAULT_BUTTONS[fault].budget] ?? Infinity;
       const label = FAULT_BUTTONS[fault].label;
       const detail = count === Infinity ? undefined : `${count} left`;
-      return { key: fault, label, detail, fault, isOff: !possible.includes(fault), refusal: whyNot(fault, offer) };
+      return { key: fault, label, detail, fault, isDisabled: !possible.includes(fault), refusal: whyNot(fault, offer) };
     }),
   ];
 }

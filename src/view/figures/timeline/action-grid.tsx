@@ -35,7 +35,7 @@ export function ActionGrid({ buttons, columns, rows, chosen, isShown, onPress }:
             data-chosen={chosen !== undefined && button.fault === chosen}
             data-shown={isShown(button)}
             data-makes={button.index}
-            data-off={button.isOff}
+            data-off={button.isDisabled}
             onClick={() => onPress(button)}
           >
             {preventNameBreaks(button.label)} {button.detail && <small>{button.detail}</small>}

@@ -19,14 +19,14 @@ import styles from './timeline.module.css';
 interface StoryCanvasProps {
   readonly layout: StoryLayout;
   /** Drawn below everything else. */
-  readonly ground?: ComponentChildren;
+  readonly background?: ComponentChildren;
   /** Drawn above everything else. */
   readonly children?: ComponentChildren;
 }
 
 export function StoryCanvas({
   layout: { scene, width, height, shapes, envelopes },
-  ground,
+  background,
   children,
 }: StoryCanvasProps): VNode {
   const { meaning, wires = [], bars = [], nodes = [], crosses = [], notes = [] } = scene;
@@ -37,7 +37,7 @@ export function StoryCanvas({
     <div class={`${sceneCss.scene} ${styles.story}`}>
       <svg class={canvasClass} viewBox={`0 0 ${width} ${height}`} role="img" aria-label={meaning}>
         {bars.map((bar, index) => bar.tone === 'frame' && <BarShape key={index} {...bar} />)}
-        {ground}
+        {background}
         {shapes.map((shape, index) => !shape.lines && <Rectangle key={index} {...shape} />)}
         {[...kinds].map(([kind, all]) => (
           <path

@@ -64,10 +64,10 @@ export function ColumnChoices({ model, guesses }: { readonly model: ImportModel;
           />
         ))}
       {table.separators.length > 0 && <SeparatorFields model={model} table={table} />}
-      {!table.doubtfulRow && !table.hasKeys && (
+      {!table.ambiguousFirstRow && !table.hasKeys && (
         <LabelledCheckbox
           label="First row contains column names"
-          isOn={chosen.hasNames}
+          isChecked={chosen.hasNames}
           onChange={(hasNames) => choose({ hasNames })}
         />
       )}
@@ -80,7 +80,7 @@ export function HtmlChoice({ model, table }: { readonly model: ImportModel; read
   return (
     <LabelledCheckbox
       label="Cells contain HTML"
-      isOn={model.choices.value.isHtml ?? table.isHtml}
+      isChecked={model.choices.value.isHtml ?? table.isHtml}
       onChange={(isHtml) => void model.choose({ isHtml })}
     />
   );
@@ -88,14 +88,14 @@ export function HtmlChoice({ model, table }: { readonly model: ImportModel; read
 
 interface TickProps {
   readonly label: string;
-  readonly isOn: boolean;
+  readonly isChecked: boolean;
   readonly onChange: (isOn: boolean) => void;
 }
 
-export function LabelledCheckbox({ label, isOn, onChange }: TickProps) {
+export function LabelledCheckbox({ label, isChecked, onChange }: TickProps) {
   return (
     <label class={forms.tick}>
-      <input type="checkbox" checked={isOn} onChange={(event) => onChange(event.currentTarget.checked)} />
+      <input type="checkbox" checked={isChecked} onChange={(event) => onChange(event.currentTarget.checked)} />
       {label}
     </label>
   );
@@ -114,7 +114,10 @@ export function describeTableGuesses({ table, columns, unused }: TableGuesses): 
       answerKey &&
       `Questions come from ${quoted(questionKey)} and answers from ${quoted(answerKey)}.`,
     table.hasKeys && remarkKey && `${quoted(remarkKey)} goes below the answer.`,
-    table.hasNames && !table.hasKeys && !table.doubtfulRow && 'The first row of the table contains the column names.',
+    table.hasNames &&
+      !table.hasKeys &&
+      !table.ambiguousFirstRow &&
+      'The first row of the table contains the column names.',
     names.length === 1 && `Column ${names[0]} isn’t imported.`,
     names.length > 1 && `Columns ${formatList(names)} aren’t imported.`,
     table.hasMoreColumns && `Only the first ${MAX_IMPORT_COLUMNS} columns are read.`,

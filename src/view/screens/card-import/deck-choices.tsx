@@ -31,7 +31,7 @@ export function DeckChoices({ model, decks, isNeeded }: DeckChoicesProps) {
           <LabelledCheckbox
             key={name}
             label={`${name.replaceAll('::', ' › ')} (${cards})`}
-            isOn={!leftOut.has(name)}
+            isChecked={!leftOut.has(name)}
             onChange={(isOn) => choose(name, isOn)}
           />
         ))}

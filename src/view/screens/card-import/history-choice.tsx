@@ -7,12 +7,12 @@ interface HistoryChoiceProps {
   /** Where the history comes from, such as "in Anki". */
   readonly origin: string;
   readonly outlook: string;
-  readonly isTaken: boolean;
+  readonly importsHistory: boolean;
   readonly onChange: (isTaken: boolean) => void;
 }
 
 /** Asks whose reviews a file holds, because a shared deck often has those of its author. */
-export function HistoryChoice({ cards, origin, outlook, isTaken, onChange }: HistoryChoiceProps) {
+export function HistoryChoice({ cards, origin, outlook, importsHistory, onChange }: HistoryChoiceProps) {
   const option = (id: string, title: string, words: string) => ({
     id,
     text: (
@@ -28,7 +28,7 @@ export function HistoryChoice({ cards, origin, outlook, isTaken, onChange }: His
         option('mine', 'Yes, continue where I left off', outlook),
         option('new', 'No, start them as new', 'A shared deck often includes its author’s reviews.'),
       ]}
-      chosen={isTaken ? 'mine' : 'new'}
+      chosen={importsHistory ? 'mine' : 'new'}
       onChoose={(id) => onChange(id === 'mine')}
     />
   );

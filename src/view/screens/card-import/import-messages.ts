@@ -275,9 +275,11 @@ export function describeImportPreview(
 
 export function describeImportResult(plan: ImportPlan): string {
   const { added, restored, updated, kept, deleted } = countCardsByOutcome(plan.texts);
-  const { putsAway = [] } = plan;
+  const { cardsToSuspend = [] } = plan;
   const { length: schedules } = listPlannedSchedules(plan);
-  const away = plan.texts.filter(({ shelving }) => shelving.some(({ after }) => after.isSuspended)).length;
+  const away = plan.texts.filter(({ suspensionChanges }) =>
+    suspensionChanges.some(({ after }) => after.isSuspended),
+  ).length;
   const sentences = [
     added > away && `Added ${formatCount(added - away, 'card')} to your reviews.`,
     away > 0 && `Added ${formatCount(away, 'card')} without an answer, and suspended ${away === 1 ? 'it' : 'them'}.`,
@@ -286,7 +288,7 @@ export function describeImportResult(plan: ImportPlan): string {
       `Updated ${formatCount(updated, 'card')} and kept ${updated === 1 ? 'its schedule' : 'their schedules'}.`,
     schedules > 0 && `Imported the history of ${formatCount(schedules, 'card')}.`,
     kept > 0 && `Kept your version of ${formatCount(kept, 'card')}.`,
-    putsAway.length > 0 && `Suspended ${formatCount(putsAway.length, 'card')}.`,
+    cardsToSuspend.length > 0 && `Suspended ${formatCount(cardsToSuspend.length, 'card')}.`,
     deleted > 0 && `${formatCount(deleted, 'card stays', 'cards stay')} deleted.`,
   ];
   return sentences.filter(Boolean).join(' ') || 'Your cards are up to date.';

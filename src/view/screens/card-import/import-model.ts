@@ -55,7 +55,7 @@ export function createImportModel(services: Services) {
   const paste = (text: string): void => {
     pasted.value = text;
     if (text === '') draft.remove();
-    else draft.keep(text);
+    else draft.save(text);
   };
 
   const refuse = async (error: ImportError) => {

@@ -87,7 +87,7 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
       {unmatched > 0 && (
         <LabelledCheckbox
           label={`Suspend ${formatCount(unmatched, 'card')} no longer in this version`}
-          isOn={putsAway}
+          isChecked={putsAway}
           onChange={setPutsAway}
         />
       )}
@@ -97,17 +97,17 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
           cards={schedules.length}
           origin={source.kind === 'package' ? 'in Anki' : 'from Obsidian or Logseq'}
           outlook={preview.outlook}
-          isTaken={takesHistory}
+          importsHistory={takesHistory}
           onChange={setTakesHistory}
         />
       )}
       <PreviewImagesProvider step={step}>
         <RewordedCardChoices
           reworded={reworded}
-          parted={parted}
+          unpairedKeys={parted}
           onChange={(said) => setTicks(new Map([...ticks, ...said]))}
         />
-        <MergeChoices plan={plan} taken={taken} onChange={setTaken} />
+        <MergeChoices plan={plan} overriddenKeys={taken} onChange={setTaken} />
         <ChangedCards changed={changed} />
       </PreviewImagesProvider>
       {(decks.length > 1 || guesses || hasWarningLists(step, plan)) && (
@@ -155,7 +155,7 @@ function FileChoices({
   readonly model: ImportModel;
   readonly step: PreviewStep;
 }) {
-  const { legacyEncoding, copiesCourse = false } = model.choices.value;
+  const { legacyEncoding, includesCourseCards = false } = model.choices.value;
   return (
     <>
       {source.kind !== 'package' && source.legacyEncoding !== '' && (
@@ -169,8 +169,8 @@ function FileChoices({
       {preview.hasCourseCards && (
         <LabelledCheckbox
           label="Import copies of the course’s cards too"
-          isOn={copiesCourse}
-          onChange={(isOn) => void model.choose({ copiesCourse: isOn })}
+          isChecked={includesCourseCards}
+          onChange={(isOn) => void model.choose({ includesCourseCards: isOn })}
         />
       )}
     </>

@@ -29,7 +29,7 @@ function ImportView() {
   const services = useServices();
   const [model] = useState(() => createImportModel(services));
   useLayoutEffect(() => {
-    model.updates.value = new URLSearchParams(services.navigation.address().query).get('update') ?? undefined;
+    model.updates.value = new URLSearchParams(services.navigation.currentUrl().query).get('update') ?? undefined;
     model.restorePasted();
   }, []);
   const step = model.step.value;
@@ -96,7 +96,7 @@ function Imported({ model, step }: { readonly model: ImportModel; readonly step:
           See your cards
         </Button>
         <div class={`buttons ${styles.actions}`}>
-          <Button variant="quiet" isOff={isBusy} onClick={() => void model.undo(step)}>
+          <Button variant="quiet" isDisabled={isBusy} onClick={() => void model.undo(step)}>
             {isUpdate ? 'Undo update' : 'Undo import'}
           </Button>
           {!model.updates.value && (

@@ -73,14 +73,14 @@ export function ImportStart({ model }: { readonly model: ImportModel }) {
               onInput={(event) => model.paste(event.currentTarget.value)}
             />
           </label>
-          <Button isOff={isOff || pasted.trim() === ''} onClick={() => void model.open(pasted)}>
+          <Button isDisabled={isOff || pasted.trim() === ''} onClick={() => void model.open(pasted)}>
             Preview rows
           </Button>
         </CollapsibleRow>
       </RowList>
       <Footer>
         <ImportStatus model={model} />
-        <FileButton isOff={isOff} isMultiple isMain onChoose={(_, all) => void model.open(all)}>
+        <FileButton isDisabled={isOff} isMultiple isPrimary onChoose={(_, all) => void model.open(all)}>
           Choose a file
         </FileButton>
       </Footer>

@@ -23,21 +23,21 @@ const CONFLICTS_AT_ONCE = 20;
 interface MergeChoicesProps {
   readonly plan: ImportPlan;
   /** The keys of the texts for which the learner has chosen the other outcome. */
-  readonly taken: ReadonlySet<string>;
+  readonly overriddenKeys: ReadonlySet<string>;
   readonly onChange: (taken: ReadonlySet<string>) => void;
 }
 
 /** Offers deleted cards back, and asks about those that both sides have changed. Until then, the learner's side wins. */
-export function MergeChoices({ plan, taken, onChange }: MergeChoicesProps) {
+export function MergeChoices({ plan, overriddenKeys, onChange }: MergeChoicesProps) {
   const [shown, setShown] = useState(CONFLICTS_AT_ONCE);
   const conflicts = plan.texts.filter(({ conflict }) => conflict);
   const deleted = plan.texts.filter(({ conflict, outcome }) => !conflict && outcome.kind === 'deleted');
   const shorter = listShortenedTexts(plan);
   const choose = (texts: readonly PlannedText[], isTaken: boolean): void => {
     const keys = new Set(texts.map(({ key }) => key));
-    onChange(new Set(isTaken ? [...taken, ...keys] : [...taken].filter((key) => !keys.has(key))));
+    onChange(new Set(isTaken ? [...overriddenKeys, ...keys] : [...overriddenKeys].filter((key) => !keys.has(key))));
   };
-  const areAllTaken = conflicts.every(({ key }) => taken.has(key));
+  const areAllTaken = conflicts.every(({ key }) => overriddenKeys.has(key));
   const chooseAll = (): void => {
     choose(conflicts, !areAllTaken);
     announce(areAllTaken ? 'Your version is selected for all.' : 'The file’s version is selected for all.');
@@ -47,7 +47,7 @@ export function MergeChoices({ plan, taken, onChange }: MergeChoicesProps) {
       {deleted.length > 0 && (
         <LabelledCheckbox
           label={`Restore ${formatCount(countCardsByOutcome(deleted).deleted, 'deleted card')}`}
-          isOn={deleted.every(({ key }) => taken.has(key))}
+          isChecked={deleted.every(({ key }) => overriddenKeys.has(key))}
           onChange={(isOn) => choose(deleted, isOn)}
         />
       )}
@@ -59,7 +59,7 @@ export function MergeChoices({ plan, taken, onChange }: MergeChoicesProps) {
           </p>
           <LabelledCheckbox
             label="Keep the longer text"
-            isOn={shorter.every(({ key }) => taken.has(key))}
+            isChecked={shorter.every(({ key }) => overriddenKeys.has(key))}
             onChange={(isOn) => choose(shorter, isOn)}
           />
         </div>
@@ -71,7 +71,12 @@ export function MergeChoices({ plan, taken, onChange }: MergeChoicesProps) {
             <Button onClick={chooseAll}>{areAllTaken ? 'Keep mine for all' : 'Use the file’s for all'}</Button>
           )}
           {conflicts.slice(0, shown).map((text) => (
-            <Conflict key={text.key} text={text} isTaken={taken.has(text.key)} onChoose={(is) => choose([text], is)} />
+            <Conflict
+              key={text.key}
+              text={text}
+              isTaken={overriddenKeys.has(text.key)}
+              onChoose={(is) => choose([text], is)}
+            />
           ))}
           {conflicts.length > shown && (
             <Button onClick={() => setShown(shown + CONFLICTS_AT_ONCE)}>

@@ -44,8 +44,8 @@ export function ParsingChoices({
       {unanswered > 0 && (
         <LabelledCheckbox
           label={`Import ${formatCount(unanswered, 'card')} without an answer (suspended)`}
-          isOn={model.choices.value.takesUnanswered === true}
-          onChange={(takesUnanswered) => void model.choose({ takesUnanswered })}
+          isChecked={model.choices.value.includesUnanswered === true}
+          onChange={(takesUnanswered) => void model.choose({ includesUnanswered: takesUnanswered })}
         />
       )}
     </>
@@ -129,10 +129,10 @@ function NotationChoice({
 }
 
 function FirstRowChoice({ model, table }: { readonly model: ImportModel; readonly table: TableGuesses['table'] }) {
-  if (!table.doubtfulRow) return null;
+  if (!table.ambiguousFirstRow) return null;
   return (
     <OptionList
-      legend={`What is the first row, “${truncateWithEllipsis(dropBlankCells(table.doubtfulRow).join(', '), 60)}”?`}
+      legend={`What is the first row, “${truncateWithEllipsis(dropBlankCells(table.ambiguousFirstRow).join(', '), 60)}”?`}
       options={[
         { id: 'names', text: 'Column names' },
         { id: 'card', text: 'A card' },

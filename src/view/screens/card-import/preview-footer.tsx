@@ -36,7 +36,7 @@ export function PreviewFooter({ model, step, plan, typedName, awaitsAnswer }: Pr
         <Button onClick={model.startAgain}>Cancel</Button>
         <Button
           variant="go"
-          isOff={label === null || isBusy || awaitsAnswer || isDeckNameTooLong(named.deckName)}
+          isDisabled={label === null || isBusy || awaitsAnswer || isDeckNameTooLong(named.deckName)}
           onClick={() => void model.apply(step, named)}
         >
           {model.updates.value && plan.continuedName !== undefined ? 'Update' : (label ?? 'Import')}
@@ -48,10 +48,10 @@ export function PreviewFooter({ model, step, plan, typedName, awaitsAnswer }: Pr
 
 /** `null` if the plan would change nothing. */
 function labelOf(plan: ImportPlan): string | null {
-  const { texts, putsAway = [] } = plan;
+  const { texts, cardsToSuspend = [] } = plan;
   const { added, restored, updated } = countCardsByOutcome(texts);
   if (added + restored + updated > 0) return `Import ${formatCount(added + restored + updated, 'card')}`;
   if (listPlannedSchedules(plan).length > 0) return 'Import history';
   if (texts.some(({ conflict, outcome }) => conflict && outcome.kind === 'kept')) return 'Keep mine';
-  return putsAway.length > 0 || changesImportMembership(plan) || texts.some(({ pair }) => pair) ? 'Import' : null;
+  return cardsToSuspend.length > 0 || changesImportMembership(plan) || texts.some(({ pair }) => pair) ? 'Import' : null;
 }

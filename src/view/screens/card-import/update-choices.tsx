@@ -58,16 +58,16 @@ function reasonsOf({
 interface PairChoicesProps {
   readonly reworded: readonly PlannedText[];
   /** The keys of the texts that are parted from their rows. */
-  readonly parted: ReadonlySet<string>;
+  readonly unpairedKeys: ReadonlySet<string>;
   /** Gets the ticks that have changed, by the key of each text. */
   readonly onChange: (ticks: ReadonlyMap<string, boolean>) => void;
 }
 
-export function RewordedCardChoices({ reworded, parted, onChange }: PairChoicesProps) {
+export function RewordedCardChoices({ reworded, unpairedKeys, onChange }: PairChoicesProps) {
   if (reworded.length === 0) return null;
   const isDoubtful = ({ pair }: PlannedText): boolean => pair?.rewording?.isDoubtful === true;
   const doubtful = reworded.filter(isDoubtful);
-  const areAllTicked = doubtful.every(({ key }) => !parted.has(key));
+  const areAllTicked = doubtful.every(({ key }) => !unpairedKeys.has(key));
   const tickAll = (): void => {
     onChange(new Map(doubtful.map(({ key }) => [key, !areAllTicked])));
     announce(`${formatCount(doubtful.length, 'pair is', 'pairs are')} ${areAllTicked ? 'unticked' : 'ticked'}.`);
@@ -84,7 +84,11 @@ export function RewordedCardChoices({ reworded, parted, onChange }: PairChoicesP
       )}
       <LongList name="Reworded cards" texts={[...doubtful, ...reworded.filter((text) => !isDoubtful(text))]}>
         {(text) => (
-          <Pair text={text} isSame={!parted.has(text.key)} onChoose={(is) => onChange(new Map([[text.key, is]]))} />
+          <Pair
+            text={text}
+            isSame={!unpairedKeys.has(text.key)}
+            onChoose={(is) => onChange(new Map([[text.key, is]]))}
+          />
         )}
       </LongList>
     </section>
@@ -144,7 +148,7 @@ function Pair({ text: { pair, outcome }, isSame, onChoose }: PairProps) {
       <Versions before={last} now={now} isDeleted={outcome.kind === 'deleted'} />
       {isShared && <p class="quiet">Another import has this card too, so ticking it also changes it there.</p>}
       <div role="group" aria-label={question}>
-        <LabelledCheckbox label="This is the same card" isOn={isSame} onChange={onChoose} />
+        <LabelledCheckbox label="This is the same card" isChecked={isSame} onChange={onChoose} />
       </div>
     </>
   );

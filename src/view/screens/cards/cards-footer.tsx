@@ -34,7 +34,7 @@ export function CardsFooter({ model, children }: CardsFootProps) {
             {isSelecting && (
               <div class="buttons even">
                 <CramButton model={model} />
-                <Button variant="go" isOff={model.chosen.value.length === 0} onClick={() => setActing(true)}>
+                <Button variant="go" isDisabled={model.chosen.value.length === 0} onClick={() => setActing(true)}>
                   Actions
                 </Button>
               </div>

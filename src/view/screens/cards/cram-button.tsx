@@ -26,7 +26,7 @@ export function CramButton({ model }: { readonly model: CardsModel }) {
         chosen.map(({ card }) => card.id),
       );
     return cards.length === 0 ? (
-      <Button isOff>Cram</Button>
+      <Button isDisabled>Cram</Button>
     ) : (
       <Button href={href(`/cards/cram/${SELECTED_CARDS_QUERY}`)} onClick={handOver}>
         Cram {formatCount(cards.length, 'card')}

@@ -26,7 +26,7 @@ interface CramState {
   readonly past: readonly CramRound[];
   readonly isShown: boolean;
   /** Set between two batches. */
-  readonly isResting: boolean;
+  readonly isOnBreak: boolean;
   readonly error: StorageError | null;
 }
 
@@ -46,7 +46,7 @@ export function createCramModel(services: Services) {
     optional: new Set(),
     past: [],
     isShown: false,
-    isResting: false,
+    isOnBreak: false,
     error: null,
   });
   let shownAtMs = 0;
@@ -56,7 +56,7 @@ export function createCramModel(services: Services) {
   /** The place that the device had kept when this tab last looked. Another tab may have moved it since. */
   let seenPlace: string | undefined;
   const keep = (round: CramRound, past: readonly CramRound[], isResting = false) => {
-    set({ round, past, isShown: false, isResting });
+    set({ round, past, isShown: false, isOnBreak: isResting });
     saveCramRound(query, round);
     seenPlace = JSON.stringify(loadCramRound(query));
     navigation.setEntryState(ROUND, round);
@@ -89,7 +89,7 @@ export function createCramModel(services: Services) {
     if (!isOpen) return;
     if (!list.ok) return set({ error: list.error });
     const cards = new Map(list.value.cards.flatMap(({ card, isDeleted }) => (isDeleted ? [] : [[card.id, card]])));
-    if (!state.value.round) query = navigation.address().query;
+    if (!state.value.round) query = navigation.currentUrl().query;
     const ids = selectCardsToCram(list.value, query, navigation.entryState(SELECTED_CARDS_KEY));
     // A formatted card is blank until its parser has loaded.
     await preloadCardRenderers([...ids, ...(loadCramRound(query)?.ids ?? [])].flatMap((id) => cards.get(id) ?? []));
@@ -98,7 +98,7 @@ export function createCramModel(services: Services) {
     const optional = new Set(chosen.filter((id) => 'isDeeper' in (cards.get(id) ?? {})));
     set({ collection: list.value.collection, cards, optional, error: null });
     const kept = loadCramRound(query);
-    if (hasMovedElsewhere()) set({ round: null, past: [], isShown: false, isResting: false });
+    if (hasMovedElsewhere()) set({ round: null, past: [], isShown: false, isOnBreak: false });
     seenPlace = JSON.stringify(kept);
     const round = state.value.round ?? (kept ? continued(kept, selected(kept.isCore)) : navigation.entryState(ROUND));
     if (!round && query === SELECTED_CARDS_QUERY) begin(chosen);
@@ -140,7 +140,7 @@ export function createCramModel(services: Services) {
       void markStudyDay();
     },
     nextBatch: () => {
-      if (!isDoubleTap(shownAtMs, services.pageAgeMs())) set({ isResting: false });
+      if (!isDoubleTap(shownAtMs, services.pageAgeMs())) set({ isOnBreak: false });
     },
     undo: () => {
       const { past, cards } = state.value;

@@ -17,7 +17,7 @@ export const SELECTED_CARDS_QUERY = '?ticked';
 export const SELECTED_CARDS_KEY: HistoryStateKey<readonly string[]> = { name: 'tickedCards' };
 
 export function handOverSelectedCards(navigation: NavigationService, ids: readonly string[]): void {
-  navigation.handOver(SELECTED_CARDS_KEY, ids);
+  navigation.setNextEntryState(SELECTED_CARDS_KEY, ids);
   const handedOver = new Set(ids);
   const kept = loadCramRound(SELECTED_CARDS_QUERY)?.ids ?? [];
   if (kept.length !== handedOver.size || kept.some((id) => !handedOver.has(id)))

@@ -41,16 +41,16 @@ export const cramScreen: Screen<TrackIndex> = {
 function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
   const { navigation } = useServices();
   const model = useScreenModel(createCramModel);
-  const { round, past, isResting, error } = model.state.value;
+  const { round, past, isOnBreak, error } = model.state.value;
   const card = model.card.value;
   // The prerendered page has no round, and must not depend on the address.
-  const origin = getFilterReturnPage(parseCardFilter(round ? navigation.address().query : ''));
+  const origin = getFilterReturnPage(parseCardFilter(round ? navigation.currentUrl().query : ''));
   useEffect(() => (card ? navigation.holdUpdates() : undefined), [card !== undefined]);
   const undo = () => {
     if (past.length > 0) announceUndo();
     model.undo();
   };
-  useShortcuts({ ...(card && isResting && { ' ': model.nextBatch }), u: undo, z: undo });
+  useShortcuts({ ...(card && isOnBreak && { ' ': model.nextBatch }), u: undo, z: undo });
   return (
     <StudyFrame
       class={styles.cram}
@@ -62,18 +62,18 @@ function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
             title={round && card ? `${countFinishedCramCards(round.cram)} of ${round.cram.size} known` : 'Cram'}
             isHeading={false}
             back={origin}
-            end={round && <IconButton icon="undo" label="Undo" isOff={past.length === 0} onClick={undo} />}
+            end={round && <IconButton icon="undo" label="Undo" isDisabled={past.length === 0} onClick={undo} />}
           />
         </>
       }
-      progress={round && card && <ProgressDots beads={batchBeads(round.cram)} />}
+      progress={round && card && <ProgressDots dots={batchBeads(round.cram)} />}
     >
       <StorageNotice error={error} onRetry={() => void model.retry()} />
       {round && card && (past.length === 0 || round.cram.answered === 0) && (
         <CramOutlook cram={round.cram} model={model} />
       )}
-      {round && isResting && <CramBreak cram={round.cram} model={model} />}
-      {round && card && !isResting && <OpenCard key={`${card.id} ${round.cram.answered}`} card={card} model={model} />}
+      {round && isOnBreak && <CramBreak cram={round.cram} model={model} />}
+      {round && card && !isOnBreak && <OpenCard key={`${card.id} ${round.cram.answered}`} card={card} model={model} />}
       {round && !card && <CramOver round={round} backTo={origin.path} model={model} />}
     </StudyFrame>
   );

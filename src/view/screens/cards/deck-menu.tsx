@@ -49,7 +49,7 @@ export function DeckMenu({ model, list, deck, onNewCard, onClose }: DeckMenuProp
     act();
   };
   return (
-    <Dialog title="Deck options" isOpen closesBeside onClose={onClose}>
+    <Dialog title="Deck options" isOpen closesOnBackdropClick onClose={onClose}>
       <Button onClick={closeAnd(onNewCard)}>New card</Button>
       {!model.ticked.value && <Button onClick={closeAnd(() => toggleSelecting(model))}>Select cards</Button>}
       <Button href={href(`/cards/${serialiseCardFilter(browseFilterOf(deck))}`)}>Search and filter</Button>

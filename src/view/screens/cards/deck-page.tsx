@@ -49,7 +49,9 @@ export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageP
       <PageHeader
         title={deck?.name ?? 'Deck'}
         back={{ path: '/cards/', name: 'Flashcards' }}
-        end={deck && <IconButton icon="more" label="Deck options" isOff={!list} onClick={() => setMenuOpen(true)} />}
+        end={
+          deck && <IconButton icon="more" label="Deck options" isDisabled={!list} onClick={() => setMenuOpen(true)} />
+        }
       />
       <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />
       {deck?.imported && <DeckNameConflictNotice model={model} imported={deck.imported} />}

@@ -53,7 +53,7 @@ export function RenameDeckDialog({ model, imported, name, onClose }: RenameDialo
         )}
         <div class="buttons even">
           <Button onClick={onClose}>Cancel</Button>
-          <Button variant="go" type="submit" isOff={isDeckNameTooLong(wanted)}>
+          <Button variant="go" type="submit" isDisabled={isDeckNameTooLong(wanted)}>
             {change.label}
           </Button>
         </div>
@@ -69,7 +69,7 @@ export function DeckNameConflictNotice({ model, imported }: RenamingProps): VNod
   const buttons = names.map((name) => (
     <Button
       key={name}
-      isOff={model.isWriting.value}
+      isDisabled={model.isWriting.value}
       onClick={() => void model.apply(buildRenameChange(imported, name))}
     >{`Keep “${name}”`}</Button>
   ));

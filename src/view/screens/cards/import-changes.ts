@@ -21,7 +21,7 @@ export const listImportCards = ({ keys }: DeckImport, { own }: CardList): readon
 export interface ImportRemoval extends CardChange {
   readonly deleted: readonly ListedCard[];
   /** How many of its cards stay, because another import holds them too. */
-  readonly spared: number;
+  readonly sharedCount: number;
 }
 
 export function buildRemovalChange(removed: DeckImport, list: CardList): ImportRemoval {
@@ -32,7 +32,7 @@ export function buildRemovalChange(removed: DeckImport, list: CardList): ImportR
   const withCards = deleted.length > 0 ? ` and ${formatCount(deleted.length, 'card')}` : '';
   return {
     deleted,
-    spared: cards.length - deleted.length,
+    sharedCount: cards.length - deleted.length,
     label: 'Remove',
     done: `Removed “${getImportDeckName(removed, list)}”${withCards}.`,
     events: (version) => [

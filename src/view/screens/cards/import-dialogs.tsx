@@ -24,15 +24,15 @@ export function RemoveDeckDialog({ chosen, list, onApply, onClose }: ImportDialo
   const [edited, setEdited] = useState<ReadonlySet<string> | 'unknown'>();
   useEffect(() => void readEditedKeys(progress).then((read) => setEdited(read.ok ? read.value : 'unknown')), []);
   if (edited === undefined) return null;
-  const { deleted, spared } = removal;
+  const { deleted, sharedCount } = removal;
   const reviewed = deleted.filter(({ card }) => list.collection.rows.get(card.id)?.memory).length;
   const edits = edited === 'unknown' ? '' : editWords(deleted.filter(({ card }) => edited.has(getOwnCardKey(card.id))));
   const sentences = [
     deleted.length === 0 && 'No cards will be deleted.',
     deleted.length > 0 &&
       `This deletes ${formatCount(deleted.length, 'card')}, of which ${reviewWords(reviewed)}${edits}.`,
-    spared > 0 &&
-      `${formatCount(spared, 'card stays', 'cards stay')}, because another import has ${spared === 1 ? 'it' : 'them'} too.`,
+    sharedCount > 0 &&
+      `${formatCount(sharedCount, 'card stays', 'cards stay')}, because another import has ${sharedCount === 1 ? 'it' : 'them'} too.`,
     deleted.length > 0 && 'If you import the file again, its cards return with their schedules and your edits.',
   ];
   return (

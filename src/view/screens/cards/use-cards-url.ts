@@ -32,7 +32,7 @@ export function useCardsUrl(model: CardsModel): CardsAddress {
     model.ticked.value = ticked ? new Set(ticked) : null;
     setOpenId(new URLSearchParams(query).get('card') ?? '');
   };
-  useLayoutEffect(() => follow(navigation.address()), []);
+  useLayoutEffect(() => follow(navigation.currentUrl()), []);
   const isRead = openId !== undefined;
   const ticked = model.ticked.value;
   const named = { ...model.filter.value, card: openId ?? '' };

@@ -28,7 +28,7 @@ export function AttemptResult(props: CheckResultProps): VNode {
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
     // Whoever comes back from a miss goes on at that place in the list.
-    const miss = document.querySelector<HTMLElement>(`[data-miss="${model.state.value.pageBefore}"]`);
+    const miss = document.querySelector<HTMLElement>(`[data-miss="${model.state.value.previousPage}"]`);
     (miss ?? heading.current)?.focus({ preventScroll: !miss });
   }, []);
   return (

@@ -69,13 +69,13 @@ function Answering({ model, isVariant }: { readonly model: CheckModel; readonly 
   if (isVariant) {
     return (
       <StudyFooter canScroll>
-        <Button variant="go" isOff={isOff} onClick={model.answerVariant}>
+        <Button variant="go" isDisabled={isOff} onClick={model.answerVariant}>
           Submit
         </Button>
       </StudyFooter>
     );
   }
-  return <ConfidenceButtons isOff={isOff} onChoose={model.answer} />;
+  return <ConfidenceButtons isDisabled={isOff} onChoose={model.answer} />;
 }
 
 /**

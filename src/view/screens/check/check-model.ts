@@ -45,15 +45,15 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
   const record = openVisitRecord<CheckVisit>(services.navigation, `check ${module}`, null);
   state.subscribe((now) => {
     const visit = toCheckVisit(now);
-    if (visit) record.keep(visit);
+    if (visit) record.save(visit);
   });
 
   /** The write counts towards `unkept` until it has succeeded. */
   const apply = ([next, ...events]: CheckTransition) => {
     if (events.length === 0) return set(next);
-    set({ ...next, unkept: next.unkept + 1 });
+    set({ ...next, unsavedCount: next.unsavedCount + 1 });
     void queue.write(events, (written) => {
-      if (state.value.attempt?.attempt === next.attempt?.attempt) set({ unkept: state.value.unkept - 1 });
+      if (state.value.attempt?.attempt === next.attempt?.attempt) set({ unsavedCount: state.value.unsavedCount - 1 });
       if (written.length === 0) void followLog(takeOverStoredAttempt);
     });
   };
@@ -66,7 +66,7 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
     const standing = await readStanding(services);
     const stored = standing.ok && standing.value.checks.find((each) => each.attempt === attempt.attempt);
     // An answer that is still on its way changes the log, and so leads here again.
-    if (!stored || state.value.unkept > 0) return;
+    if (!stored || state.value.unsavedCount > 0) return;
     if (state.value.attempt?.attempt === attempt.attempt) apply(reducer(state.value, stored, clock.now().at));
   };
 
@@ -94,7 +94,7 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
   const resume = () => {
     const attempt = findOpenAttempt(state.value.attempts ?? []);
     if (!attempt || !canResume(attempt)) return;
-    const [next, ...events] = askNextItem({ ...state.value, attempt, unkept: 0 }, clock.now().at);
+    const [next, ...events] = askNextItem({ ...state.value, attempt, unsavedCount: 0 }, clock.now().at);
     apply([restoreCheckVisit(next, record.read()), ...events]);
   };
 

@@ -52,11 +52,11 @@ export const checkScreen: Screen<CheckData> = {
 function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, others } }: { readonly data: CheckData }) {
   const services = useServices();
   const model = useScreenModel(() => createCheckModel(services, bank, [...sections, ...deeper]));
-  const { open, attempt, unkept, page, passedModules, readSections, error } = model.state.value;
+  const { open, attempt, unsavedCount, page, passedModules, readSections, error } = model.state.value;
   const isLastCheck = others.every(({ id }) => passedModules.has(id));
   const unread = sections.filter(({ id }) => readSections?.has(id) === false);
   const isOpen = open !== null;
-  const isSaving = !isOpen && unkept > 0 && error === null;
+  const isSaving = !isOpen && unsavedCount > 0 && error === null;
   const finished = !open && !isSaving ? attempt : null;
   const isInAttempt = finished !== null && page !== 'result';
   const goOn =
@@ -120,11 +120,11 @@ function ContinuedElsewhere({ model }: { readonly model: CheckModel }) {
 
 /** Shows how far the attempt is. The beads only count answers that have been saved. */
 function Progress({ model, open }: { readonly model: CheckModel; readonly open: OpenCheckItem }) {
-  const { attempt, unkept } = model.state.value;
+  const { attempt, unsavedCount } = model.state.value;
   if (!attempt) return null;
   const index = attempt.items.indexOf(open.item.id);
   const number = index < 0 ? attempt.answers.length : index + 1;
-  const kept = attempt.answers.length - unkept;
+  const kept = attempt.answers.length - unsavedCount;
   return (
     <QuestionBeads
       count={attempt.items.length}
@@ -142,7 +142,7 @@ function Progress({ model, open }: { readonly model: CheckModel; readonly open: 
 function usePageInAddress(model: CheckModel) {
   const { navigation } = useServices();
   const isLoaded = model.state.value.attempts !== null;
-  useEffect(() => void model.load(navigation.address().fragment), []);
+  useEffect(() => void model.load(navigation.currentUrl().fragment), []);
   useUrlSync({
     fragment: isLoaded ? model.fragment.value : undefined,
     onChange: ({ fragment }) => model.openFragment(fragment),

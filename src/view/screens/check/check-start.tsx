@@ -59,7 +59,7 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
       <ul class={grid.beside} aria-label="Key concepts">
         {bank.conceptTiles.map((concept) => (
           <li key={concept.id}>
-            <ConceptTile concept={concept} onClick={() => navigation.handOver(CAME_FROM, 'check')} />
+            <ConceptTile concept={concept} onClick={() => navigation.setNextEntryState(CAME_FROM, 'check')} />
           </li>
         ))}
       </ul>
@@ -91,7 +91,7 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
           )}
           <Button
             variant={isLost ? 'plain' : 'go'}
-            isOff={attempts === null || isStuck}
+            isDisabled={attempts === null || isStuck}
             onClick={drawn && model.canResume(drawn) ? model.resume : model.begin}
           >
             {open ? 'Continue' : startLabel}

@@ -32,12 +32,12 @@ export interface CheckState {
   /** The attempt on the screen. It has every answer that the learner has given, even if the answer is not saved yet. */
   readonly attempt: CheckRow | null;
   /** How many answers of this attempt are not saved yet. */
-  readonly unkept: number;
+  readonly unsavedCount: number;
   readonly open: OpenCheckItem | null;
   /** What is shown of a finished attempt. */
   readonly page: AttemptPage;
   /** The page of that attempt from which the learner has come. */
-  readonly pageBefore: AttemptPage;
+  readonly previousPage: AttemptPage;
   /** The modules whose checks had been passed when the screen was opened. */
   readonly passedModules: ReadonlySet<string>;
   /** Gives the attempts their dates. */
@@ -61,10 +61,10 @@ export const createInitialCheckState = (bank: CheckBank): CheckState => ({
   drillOf: null,
   attempts: null,
   attempt: null,
-  unkept: 0,
+  unsavedCount: 0,
   open: null,
   page: 'result',
-  pageBefore: 'result',
+  previousPage: 'result',
   passedModules: new Set(),
   history: { checks: [], days: [] },
   readSections: null,
@@ -91,8 +91,8 @@ export const getDraftResponse = ({ open }: CheckState): ItemResponse | undefined
   open && !open.given ? draftToResponse(open.item, open.draft) : undefined;
 
 /** `passedModules` was read before the attempt, so this is false for a later pass, and after a return to this one. */
-export const isFirstPassSaved = ({ attempt, passedModules, unkept }: CheckState): boolean =>
-  attempt?.result?.passed === true && !passedModules.has(attempt.module) && unkept === 0;
+export const isFirstPassSaved = ({ attempt, passedModules, unsavedCount }: CheckState): boolean =>
+  attempt?.result?.passed === true && !passedModules.has(attempt.module) && unsavedCount === 0;
 
 /** An extra question about what the learner has just missed, or `null` if there is none. */
 export function findOfferedVariant(state: CheckState): Item | null {
@@ -122,9 +122,9 @@ export function openCheckFragment(state: CheckState, fragment: string): CheckSta
     return {
       ...state,
       attempt: finished,
-      pageBefore: finished.attempt === state.attempt?.attempt ? state.page : 'result',
+      previousPage: finished.attempt === state.attempt?.attempt ? state.page : 'result',
       page: pageNamed(page, finished),
-      unkept: 0,
+      unsavedCount: 0,
       open: null,
       isContinuedElsewhere,
     };
@@ -135,12 +135,12 @@ export function openCheckFragment(state: CheckState, fragment: string): CheckSta
   const answer = attempt?.answers.find(({ item }) => item === fragment);
   const item = findCheckItem(state, fragment);
   const answered = attempt && answer && item && restoreAnsweredItem(attempt, item, answer);
-  if (answered && open?.item.id !== fragment) return { ...state, attempt, unkept: 0, open: answered };
+  if (answered && open?.item.id !== fragment) return { ...state, attempt, unsavedCount: 0, open: answered };
   return fragment === '' && state.attempt?.result && open === null ? { ...state, attempt: null } : state;
 }
 
 export const enterAttempt = (state: CheckState, attempt: CheckRow, nowMs: number): CheckTransition =>
-  askNextItem({ ...withAttempt(state, attempt), unkept: 0, variantsSeen: new Set() }, nowMs);
+  askNextItem({ ...withAttempt(state, attempt), unsavedCount: 0, variantsSeen: new Set() }, nowMs);
 
 /** Shows the next item of the attempt, or the result if there are no more items. */
 export function askNextItem(state: CheckState, nowMs: number): CheckTransition {
@@ -233,7 +233,7 @@ export function withAttempt(state: CheckState, attempt: CheckRow): CheckState {
     attempt,
     attempts: index < 0 ? [attempt, ...attempts] : attempts.toSpliced(index, 1, attempt),
     page: 'result',
-    pageBefore: 'result',
+    previousPage: 'result',
     isContinuedElsewhere: false,
   };
 }

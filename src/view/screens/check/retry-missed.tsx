@@ -44,7 +44,7 @@ export function RetryMissed(props: CheckResultProps) {
       kicker={`Retry ${at + 1} of ${items.length} · practice, not scored`}
       restored={work}
       onWork={(changed) => change({ work: changed })}
-      onRight={() => answer(true)}
+      onCorrect={() => answer(true)}
       onMissed={() => answer(false)}
       onNext={() => change({ at: at + 1, work: undefined })}
     />
@@ -61,11 +61,11 @@ function useRound(attempt: CheckRow, missed: readonly Item[]): readonly [Round, 
   );
   const { state, set } = useMemo(() => createModelState(record.read() ?? first), []);
   useLayoutEffect(() => {
-    const stop = state.subscribe(record.keep);
+    const stop = state.subscribe(record.save);
     return () => {
       stop();
       const { items, at, done } = state.value;
-      if (at === items.length && items.every((_, index) => done[index])) record.keep(first);
+      if (at === items.length && items.every((_, index) => done[index])) record.save(first);
     };
   }, []);
   return [state.value, set];

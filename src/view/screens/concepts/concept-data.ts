@@ -15,9 +15,9 @@ export interface ConceptData {
   /** The id of the section that introduces a glossary term. */
   readonly lesson: string | undefined;
   /** The key concepts, in the order of their cards. */
-  readonly keys: readonly Concept[];
+  readonly keyConcepts: readonly Concept[];
   readonly questions: readonly QuestionSummary[];
-  readonly below: readonly Concept[];
+  readonly childConcepts: readonly Concept[];
   /** Names of all concepts by id. */
   readonly names: Readonly<Record<string, string>>;
   /** In the order in which they are cited. */
@@ -52,9 +52,9 @@ export async function loadConcept(
       modules,
       taughtIn: own.map(({ section }) => section),
       lesson: concept.isKey ? undefined : (introducedIn[concept.id] ?? own.find(({ section }) => section)?.section),
-      keys: concepts.filter(({ isKey }) => isKey),
+      keyConcepts: concepts.filter(({ isKey }) => isKey),
       questions,
-      below: concepts.filter((each) => each.below === id),
+      childConcepts: concepts.filter((each) => each.below === id),
       names: Object.fromEntries(concepts.map((each) => [each.id, each.name])),
       sources: listCitedSources([concept.summary, concept.explanation, concept.lookAlikes, concept.sources], sources),
       records: records.filter(({ id: record }) => concept.records?.includes(record)),

@@ -20,8 +20,8 @@ export interface ConceptProps {
 
 /** All that a page says below the card or the definition. Without three sentences above it, the explanation is the page's own text. */
 export function ConceptDetails({ data, model }: ConceptProps) {
-  const { concept, below, sources, hasCards } = data;
-  const hasDetail = [concept.aliases, concept.explanation, concept.lookAlikes, below, sources].some(
+  const { concept, childConcepts, sources, hasCards } = data;
+  const hasDetail = [concept.aliases, concept.explanation, concept.lookAlikes, childConcepts, sources].some(
     ({ length }) => length > 0,
   );
   return (
@@ -62,7 +62,7 @@ const Part = ({ title, children }: { readonly title: string; readonly children: 
   </section>
 );
 
-function Detail({ concept: { explanation, aliases, lookAlikes }, below, names, sources }: ConceptData) {
+function Detail({ concept: { explanation, aliases, lookAlikes }, childConcepts, names, sources }: ConceptData) {
   const linkTo = (id: string) => <a href={href(`/concepts/${id}/`)}>{names[id] ?? id}</a>;
   return (
     <div class={`prose stack loose ${styles.detail}`}>
@@ -82,10 +82,10 @@ function Detail({ concept: { explanation, aliases, lookAlikes }, below, names, s
           </dl>
         </Part>
       )}
-      {below.length > 0 && (
+      {childConcepts.length > 0 && (
         <Part title="Related concepts">
           <ul class="chips">
-            {below.map(({ id }) => (
+            {childConcepts.map(({ id }) => (
               <li key={id}>{linkTo(id)}</li>
             ))}
           </ul>

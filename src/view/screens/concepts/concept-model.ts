@@ -27,7 +27,7 @@ export interface ConceptState {
    * The number of new cards whose section has not been read, or whose extra step has not been played. They join the
    * reviews early if the learner keeps the concept.
    */
-  readonly waiting: number;
+  readonly untaughtCardCount: number;
 }
 
 export type ConceptModel = ReturnType<typeof createConceptModel>;
@@ -66,7 +66,7 @@ export function createConceptModel(services: Services, concept: Concept) {
       cards: own.map((card) =>
         toCardWithStatus(card, rows.get(card.id), today, histories.ok ? histories.value.get(card.id) : []),
       ),
-      waiting: own
+      untaughtCardCount: own
         .filter((card) => toCardWithStatus(card, rows.get(card.id), today).status.kind === 'new')
         .filter((card) => !isTaught(card, read, studyRows.played) && !cardsFromPuzzles.has(card.id)).length,
     };

@@ -28,11 +28,12 @@ export function ConceptReviewToggle({ model }: { readonly model: ConceptModel })
       </div>
     );
   }
-  if (!state?.waiting) return null;
+  if (!state?.untaughtCardCount) return null;
   return (
     <div class="stack roomy">
       <p class="quiet">
-        You can add {formatCount(state.waiting, 'card')} from lessons you haven’t done, up to your new-card limit.
+        You can add {formatCount(state.untaughtCardCount, 'card')} from lessons you haven’t done, up to your new-card
+        limit.
       </p>
       <Button onClick={() => void toggle()} elementRef={button}>
         Add to my reviews

@@ -66,24 +66,24 @@ function ConceptView({ data }: { readonly data: ConceptData }) {
 }
 
 /** The first card follows the last. Turning adds no entry to the history, so Back leaves the cards at once. */
-function useTurning({ concept, keys }: ConceptData): {
+function useTurning({ concept, keyConcepts }: ConceptData): {
   readonly buttons: VNode | false;
   readonly swipe: ReturnType<typeof useSwipe>;
 } {
   const { navigation } = useServices();
-  const at = keys.findIndex(({ id }) => id === concept.id);
-  const neighbour = (by: number) => keys.at((at + by) % keys.length) ?? concept;
+  const at = keyConcepts.findIndex(({ id }) => id === concept.id);
+  const neighbour = (by: number) => keyConcepts.at((at + by) % keyConcepts.length) ?? concept;
   const turn = (by: number): void => {
     const cameFrom = navigation.entryState(CAME_FROM);
-    if (cameFrom) navigation.handOver(CAME_FROM, cameFrom);
+    if (cameFrom) navigation.setNextEntryState(CAME_FROM, cameFrom);
     navigation.replace(`/concepts/${neighbour(by).id}/`);
   };
   useShortcuts(concept.isKey ? { ArrowLeft: () => turn(-1), ArrowRight: () => turn(1) } : {});
-  const buttons = concept.isKey && keys.length > 1 && (
+  const buttons = concept.isKey && keyConcepts.length > 1 && (
     <span class={styles.turn}>
       <IconButton icon="back" label={`Previous: ${neighbour(-1).name}`} onClick={() => turn(-1)} />
       <span>
-        {at + 1} of {keys.length}
+        {at + 1} of {keyConcepts.length}
       </span>
       <IconButton icon="back" label={`Next: ${neighbour(1).name}`} onClick={() => turn(1)} />
     </span>
@@ -96,7 +96,7 @@ function MainButton({ model }: Pick<ConceptProps, 'model'>) {
   const { action } = model.state.value ?? {};
   if (!action) return null;
   // A review and a cram find the way back by their filter.
-  const offerReturn = action.kind === 'section' ? () => navigation.handOver(CAME_FROM, 'concept') : undefined;
+  const offerReturn = action.kind === 'section' ? () => navigation.setNextEntryState(CAME_FROM, 'concept') : undefined;
   return (
     <Footer isOneRow>
       <Button variant="go" href={href(action.path)} onClick={offerReturn}>

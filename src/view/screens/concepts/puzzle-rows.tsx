@@ -17,14 +17,14 @@ type PlayedPuzzle = Pick<PuzzleSummary, 'id' | 'title' | 'isExtra'> & PuzzleProg
  * The puzzles of a concept and of the concepts below it, core puzzles first. The fold only appears once the puzzles and
  * the learner's progress have been read, so it's the page's last row.
  */
-export function PuzzleRows({ concept, below }: ConceptData): VNode | null {
+export function PuzzleRows({ concept, childConcepts }: ConceptData): VNode | null {
   const { content, progress } = useServices();
   const [puzzles, setPuzzles] = useState<readonly PlayedPuzzle[]>([]);
   useEffect(() => {
     const load = async () => {
       const [index, rows] = await Promise.all([content.puzzles().catch(nullIfUnavailable), progress.rows('puzzle')]);
       const own = (index?.puzzles ?? []).filter((puzzle) =>
-        [concept, ...below].some(({ id }) => id === puzzle.concept),
+        [concept, ...childConcepts].some(({ id }) => id === puzzle.concept),
       );
       const listed = [...listCorePuzzles(own), ...listExtraPuzzles(own)];
       const played = rows.ok ? rows.value : [];

@@ -12,7 +12,7 @@ interface DesignReviewState {
   /**
    * All reviews, the newest first, including those that are still in the journal. `null` until the log has been read.
    */
-  readonly kept: readonly WritingRow[] | null;
+  readonly reviews: readonly WritingRow[] | null;
   /** The review that is open, as it was when it was opened, or `null` while the list is shown. */
   readonly opened: WritingRow | null;
   readonly error: StorageError | null;
@@ -23,14 +23,14 @@ export type DesignReviewModel = ReturnType<typeof createDesignReviewModel>;
 /** The list of the learner's reviews. Each is a writing with the field `system` and a field for each question. */
 export function createDesignReviewModel(services: Services, exampleIds: readonly string[]) {
   const { progress, journal, navigation } = services;
-  const { state, set } = createModelState<DesignReviewState>({ kept: null, opened: null, error: null });
+  const { state, set } = createModelState<DesignReviewState>({ reviews: null, opened: null, error: null });
   const queue = createWriteQueue(services, (error) => set({ error }));
   const newReview = () => createEmptyWriting(createVersionId(services));
 
   /** Worked examples are shown with the list, so a link to one doesn't open a review. */
-  const namesExample = (): boolean => exampleIds.includes(navigation.address().fragment);
+  const namesExample = (): boolean => exampleIds.includes(navigation.currentUrl().fragment);
   const namedKey = (): string | null =>
-    namesExample() ? null : new URLSearchParams(navigation.address().query).get('review');
+    namesExample() ? null : new URLSearchParams(navigation.currentUrl().query).get('review');
 
   /** Reads the reviews from the log. At first, this opens the one that the address names, or a new one if there are none. */
   const load = async () => {
@@ -38,7 +38,7 @@ export function createDesignReviewModel(services: Services, exampleIds: readonly
     const rows = await progress.rows('designReview');
     if (!rows.ok) {
       set({
-        kept: state.value.kept ?? [],
+        reviews: state.value.reviews ?? [],
         opened: namesExample() ? null : (state.value.opened ?? newReview()),
         error: rows.error,
       });
@@ -47,15 +47,15 @@ export function createDesignReviewModel(services: Services, exampleIds: readonly
     const kept = [...applyJournalEdits('designReview', rows.value, journal.entries()).values()]
       .filter(hasWritingContent)
       .sort((one, other) => other.changedAt - one.changedAt);
-    const isFirst = state.value.kept === null;
-    set({ kept });
+    const isFirst = state.value.reviews === null;
+    set({ reviews: kept });
     const opened = kept.length === 0 ? newReview() : kept.find(({ key }) => key === namedKey());
     if (isFirst && opened && !namesExample()) show(opened);
   };
 
   const show = (opened: WritingRow): void => {
     set({ opened });
-    navigation.rewriteAddress({ query: designReviewQuery(opened.key) });
+    navigation.rewriteUrl({ query: designReviewQuery(opened.key) });
   };
 
   /** A review has its own entry in the history, so that Back leads to the list. */
@@ -71,11 +71,11 @@ export function createDesignReviewModel(services: Services, exampleIds: readonly
     open,
     /** An example that's opened while the reviews are still loading must not be replaced by a review. */
     stayOnExample: (id: string): void => {
-      if (state.value.kept === null) navigation.rewriteAddress({ fragment: id });
+      if (state.value.reviews === null) navigation.rewriteUrl({ fragment: id });
     },
     followAddress: (): void => {
-      const { kept, opened } = state.value;
-      if (opened?.key !== namedKey()) set({ opened: kept?.find(({ key }) => key === namedKey()) ?? null });
+      const { reviews, opened } = state.value;
+      if (opened?.key !== namedKey()) set({ opened: reviews?.find(({ key }) => key === namedKey()) ?? null });
     },
     remove: (review: WritingRow) =>
       queue.write(buildTextsWrittenEvents('designReview', [buildDeleteEdit(review)], createVersionId(services))),

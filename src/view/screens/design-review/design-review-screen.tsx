@@ -30,12 +30,12 @@ function DesignReviewView({ data: { pages, hue } }: { readonly data: DesignRevie
   const { questions } = pages;
   const exampleIds = pages.workedExamples.map(({ id }) => id);
   const model = useScreenModel((services) => createDesignReviewModel(services, exampleIds));
-  const { kept, opened, error } = model.state.value;
-  const shown = opened?.key ?? (kept === null ? null : 'list');
+  const { reviews, opened, error } = model.state.value;
+  const shown = opened?.key ?? (reviews === null ? null : 'list');
   useFocusOnChange(shown);
   useUrlSync({ onChange: model.followAddress });
   const back =
-    opened && kept?.length
+    opened && reviews?.length
       ? { path: '/questions/review/', name: 'Your design reviews' }
       : { path: '/questions/', name: 'Questions to ask' };
   return (
@@ -47,7 +47,7 @@ function DesignReviewView({ data: { pages, hue } }: { readonly data: DesignRevie
         <p class="read">Pick a system you run or have to approve, and work through the course’s questions.</p>
       )}
       {opened && <ReviewForm key={opened.key} opened={opened} model={model} questions={questions} />}
-      {kept !== null && !opened && <SavedReviews reviews={kept} model={model} questions={questions} />}
+      {reviews !== null && !opened && <SavedReviews reviews={reviews} model={model} questions={questions} />}
     </div>
   );
 }

@@ -11,11 +11,11 @@ import type { WritingEditor } from '#view/features/writing/use-writing.ts';
 interface ExportButtonsProps {
   readonly review: WritingEditor;
   readonly questions: readonly Question[];
-  readonly isOff: boolean;
+  readonly isDisabled: boolean;
 }
 
 /** Offers the review as Markdown, either as a file or copied to the clipboard. */
-export function ExportButtons({ review, questions, isOff }: ExportButtonsProps) {
+export function ExportButtons({ review, questions, isDisabled }: ExportButtonsProps) {
   const { device } = useServices();
   const text = () => designReviewMarkdown(review.finish(), questions, fullHref);
   const save = async (): Promise<void> => {
@@ -24,10 +24,10 @@ export function ExportButtons({ review, questions, isOff }: ExportButtonsProps) 
   };
   return (
     <>
-      <CopyButton isOff={isOff} text={text} instead="Export the file instead.">
+      <CopyButton isDisabled={isDisabled} text={text} failureHint="Export the file instead.">
         Copy
       </CopyButton>
-      <Button variant="go" isOff={isOff} onClick={() => void save()}>
+      <Button variant="go" isDisabled={isDisabled} onClick={() => void save()}>
         <span>
           Export<span class="hidden-text"> as Markdown</span>
         </span>

@@ -81,7 +81,7 @@ export function ReviewForm({ opened, model, questions }: ReviewFormProps) {
       <Footer isOneRow>
         <div class={styles.exports}>
           <p class="quiet">{savingWords(review)}</p>
-          <ExportButtons review={review} questions={questions} isOff={isBlank} />
+          <ExportButtons review={review} questions={questions} isDisabled={isBlank} />
         </div>
       </Footer>
     </form>

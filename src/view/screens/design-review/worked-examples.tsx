@@ -25,7 +25,7 @@ export function WorkedExamples({
 }) {
   const [named, setNamed] = useState('');
   const { navigation } = useServices();
-  useEffect(() => setNamed(navigation.address().fragment), []);
+  useEffect(() => setNamed(navigation.currentUrl().fragment), []);
   useUrlSync({
     onChange: ({ fragment }) => pages.workedExamples.some(({ id }) => id === fragment) && setNamed(fragment),
   });

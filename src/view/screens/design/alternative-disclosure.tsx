@@ -76,15 +76,15 @@ function Differences({ design, setUp, alternative }: AlternativeFoldProps): JSX.
       <ul class="stack" aria-label="What changes">
         {differences
           .filter(({ isAssumed }) => !isAssumed)
-          .map(({ setting: { id, label, isCode }, yours, other }) => (
+          .map(({ setting: { id, label, isCode }, currentLabel, alternativeLabel }) => (
             <li key={id}>
               {isCode ? <code>{label}</code> : label}{' '}
               <span>
-                {yours && <span class="hidden-text">from your </span>}
-                {yours}{' '}
+                {currentLabel && <span class="hidden-text">from your </span>}
+                {currentLabel}{' '}
                 <b>
-                  {yours && <span aria-hidden="true">→</span>}
-                  <span class="hidden-text">to</span> {other}
+                  {currentLabel && <span aria-hidden="true">→</span>}
+                  <span class="hidden-text">to</span> {alternativeLabel}
                 </b>
               </span>
             </li>

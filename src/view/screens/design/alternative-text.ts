@@ -31,8 +31,8 @@ type Compared = Pick<LoadedDesign, 'model' | 'page'>;
 export interface SettingDifference {
   readonly setting: DesignSetting;
   /** Absent if the setting only applies to the alternative. */
-  readonly yours: string | undefined;
-  readonly other: string;
+  readonly currentLabel: string | undefined;
+  readonly alternativeLabel: string;
   /** A new field that no change sets. It only has its default, which must not read as advice. */
   readonly isAssumed: boolean;
 }
@@ -64,7 +64,12 @@ export function listSettingDifferences(
     const yours = getSettingChoiceLabel(setting, before);
     const other = getSettingChoiceLabel(setting, alternative.settings);
     if (other === undefined || other === yours || setting.operating) return [];
-    return { setting, yours, other, isAssumed: yours === undefined && !chosen.includes(setting.id) };
+    return {
+      setting,
+      currentLabel: yours,
+      alternativeLabel: other,
+      isAssumed: yours === undefined && !chosen.includes(setting.id),
+    };
   });
 }
 
@@ -94,7 +99,7 @@ export function describeAssumedSettings(differences: readonly SettingDifference[
 }
 
 const differenceList = (differences: readonly SettingDifference[]): string =>
-  `${differences.map(({ setting, yours, other }) => formatSettingLine(setting, yours ? `${yours} → ${other}` : other)).join('; ')}.`;
+  `${differences.map(({ setting, currentLabel, alternativeLabel }) => formatSettingLine(setting, currentLabel ? `${currentLabel} → ${alternativeLabel}` : alternativeLabel)).join('; ')}.`;
 
 /** The losses that the model does not see, and that only come with the changed settings. */
 export function findNewUnseenLosses({ model, settings }: DesignConfig, after: SettingValues): readonly string[] {

@@ -35,7 +35,7 @@ export function DesignFormFooter({ view, isSplit, onShow, ...result }: FormFootP
     <Footer>
       <div class="stack" data-whole={hasResult || undefined}>
         {hasResult && (isRefused ? <InvalidSettingsNotice {...result} /> : <VerdictSummary {...result} />)}
-        <Button variant="go" isOff={isRefused} onClick={onShow}>
+        <Button variant="go" isDisabled={isRefused} onClick={onShow}>
           Show the answers
         </Button>
       </div>
@@ -44,15 +44,15 @@ export function DesignFormFooter({ view, isSplit, onShow, ...result }: FormFootP
 }
 
 interface VerdictFootProps {
-  readonly isOff: boolean;
+  readonly isDisabled: boolean;
   readonly isSplit: boolean;
   readonly onEdit: () => void;
 }
 
-export const VerdictFooter = ({ isOff, isSplit, onEdit }: VerdictFootProps): VNode => (
+export const VerdictFooter = ({ isDisabled, isSplit, onEdit }: VerdictFootProps): VNode => (
   <StudyFooter>
     {!isSplit && <Button onClick={onEdit}>Change settings</Button>}
-    <Button variant="go" isOff={isOff} onClick={(event) => jumpToVerdictSection(COMPARE_SECTION_ID, event)}>
+    <Button variant="go" isDisabled={isDisabled} onClick={(event) => jumpToVerdictSection(COMPARE_SECTION_ID, event)}>
       Compare
     </Button>
   </StudyFooter>

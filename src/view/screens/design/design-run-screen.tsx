@@ -59,10 +59,10 @@ function DesignRunView({ data: design }: { readonly data: LoadedDesign }) {
 function useRunAddress(): UrlParts | null {
   const { navigation } = useServices();
   const [address, setAddress] = useState<UrlParts | null>(null);
-  useLayoutEffect(() => setAddress(navigation.address()), []);
+  useLayoutEffect(() => setAddress(navigation.currentUrl()), []);
   useUrlSync({
     onChange: (next) => {
-      if (document.getElementById(next.fragment)) navigation.rewriteAddress({ fragment: address?.fragment });
+      if (document.getElementById(next.fragment)) navigation.rewriteUrl({ fragment: address?.fragment });
       else setAddress(next);
     },
   });

@@ -96,7 +96,7 @@ function DesignView({ design }: { readonly design: LoadedDesign }) {
             {!hasVerdict && isSplit && <InvalidSettingsNotice {...{ refusal, headline }} />}
             {(!hasVerdict || words) && <ModelNotes key="notes" design={design} />}
             {hasVerdict ? (
-              <VerdictFooter isOff={!words} isSplit={isSplit} onEdit={() => show({ ...visit, view: 'form' })} />
+              <VerdictFooter isDisabled={!words} isSplit={isSplit} onEdit={() => show({ ...visit, view: 'form' })} />
             ) : (
               <DesignFormFooter
                 {...{ view, refusal, words, headline, isSplit }}

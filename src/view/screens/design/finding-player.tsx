@@ -43,7 +43,7 @@ export function FindingPlayer({ harm, children, atEnd, onMakeCard, ...playback }
   return (
     <>
       <div data-progress>
-        <ProgressDots beads={moments.map((each) => ({ isLit: each <= step }))} at={step} />
+        <ProgressDots dots={moments.map((each) => ({ isLit: each <= step }))} currentIndex={step} />
       </div>
       <div class={page.board} data-diagram="board">
         <FindingTimeline {...{ finding, step, harm }} />{' '}
@@ -67,7 +67,7 @@ export function FindingPlayer({ harm, children, atEnd, onMakeCard, ...playback }
         <StudyFooter
           secondary={
             <>
-              <FooterAction isOff={step === 0} onClick={back} shortcut="ArrowLeft">
+              <FooterAction isDisabled={step === 0} onClick={back} shortcut="ArrowLeft">
                 Back
               </FooterAction>
               <FooterAction onClick={onMakeCard}>Make a card</FooterAction>

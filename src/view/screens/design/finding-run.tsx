@@ -85,7 +85,7 @@ export function FindingRun({ design, setUp, report, answer, finding, id }: Watch
   }, [news]);
   const tryChange = (title: string, settings: SettingValues): void => {
     const visit = tryAlternative({ setUp, tried: [] }, title, settings);
-    navigation.handOver(DESIGN_VISIT_KEY, visit);
+    navigation.setNextEntryState(DESIGN_VISIT_KEY, visit);
     navigation.go(designConfigPath(design.model, visit.setUp));
   };
   const makeCard = (): void => card.open({ kind: 'new', start: buildFindingCard(design, setUp, answer, finding) });

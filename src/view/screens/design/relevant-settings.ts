@@ -36,8 +36,8 @@ export function describeRelevantSettings(
       : 'We found no setting or placement on our list that prevents this.';
   }
   const differences = listSettingDifferences(design, settings, alternative).filter(({ isAssumed }) => !isAssumed);
-  const all = differences.flatMap(({ setting, yours }) =>
-    yours === undefined ? [] : formatSettingLine(setting, yours),
+  const all = differences.flatMap(({ setting, currentLabel }) =>
+    currentLabel === undefined ? [] : formatSettingLine(setting, currentLabel),
   );
   const named = all.filter(
     (_, index) => index < FEWEST_NAMED || all.slice(0, index + 1).join().length <= MOST_CHARACTERS,

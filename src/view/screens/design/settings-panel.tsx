@@ -30,7 +30,7 @@ export function DesignSettingsPanel({ design, setUp, headingRef, onChange }: Set
         <h2 ref={headingRef}>
           Your settings <span class="quiet">({formatSettingLines(design.model, setUp).length})</span>
         </h2>
-        <Button variant="quiet" isOff={JSON.stringify(setUp) === JSON.stringify(defaults)} onClick={reset}>
+        <Button variant="quiet" isDisabled={JSON.stringify(setUp) === JSON.stringify(defaults)} onClick={reset}>
           Reset
         </Button>
       </div>

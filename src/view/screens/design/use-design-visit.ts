@@ -35,11 +35,11 @@ export function useDesignVisit(model: DesignModel): VisitState & { readonly setV
     }));
   };
   useUrlSync({ onChange: follow });
-  useLayoutEffect(() => follow(navigation.address()), []);
+  useLayoutEffect(() => follow(navigation.currentUrl()), []);
   useLayoutEffect(() => {
     if (!state.isAddressRead || state.linkError !== null) return;
     navigation.setEntryState(DESIGN_VISIT_KEY, state.visit);
-    navigation.rewriteAddress({ fragment: toConfigFragment(model, state.visit.setUp) });
+    navigation.rewriteUrl({ fragment: toConfigFragment(model, state.visit.setUp) });
   }, [state]);
   return { ...state, setVisit: (visit) => setState((was) => ({ ...was, visit, linkError: null })) };
 }

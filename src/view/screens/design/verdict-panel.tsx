@@ -42,7 +42,7 @@ export const VerdictSummary = ({ words, headline }: Pick<VerdictPanelProps, 'wor
   </p>
 );
 
-function Caveats({ conditions, outsideRisk, outside, unseen }: VerdictText): JSX.Element {
+function Caveats({ conditions, outsideRisk, outsideWarning, unseenLossWarning }: VerdictText): JSX.Element {
   const explanation =
     outsideRisk && survivesOneServerFault(outsideRisk.answer) ? harmRowId(outsideRisk.answer) : OUTSIDE_RISKS_ID;
   return (
@@ -52,10 +52,10 @@ function Caveats({ conditions, outsideRisk, outside, unseen }: VerdictText): JSX
           <TextWithCode text={conditions} />
         </p>
       )}
-      {(outside || unseen) && (
+      {(outsideWarning || unseenLossWarning) && (
         <p>
-          {outside && <Warning text={outside} target={explanation} link="See how" />}{' '}
-          {unseen && <Warning text={unseen} target={OUTSIDE_RISKS_ID} link="See which" />}
+          {outsideWarning && <Warning text={outsideWarning} target={explanation} link="See how" />}{' '}
+          {unseenLossWarning && <Warning text={unseenLossWarning} target={OUTSIDE_RISKS_ID} link="See which" />}
         </p>
       )}
     </>

@@ -26,8 +26,8 @@ export interface VerdictText {
   readonly conditions: string;
   /** The loss that takes the fewest faults outside the model, if that's fewer than the search found. */
   readonly outsideRisk: OutsideRisk | undefined;
-  readonly outside: string;
-  readonly unseen: string;
+  readonly outsideWarning: string;
+  readonly unseenLossWarning: string;
   /** An outage that takes at most one fault, and a loss that the headline's faults don't account for. */
   readonly otherHarms: string;
   /** What the search left out. */
@@ -56,22 +56,33 @@ export function buildVerdictText(page: DesignPage, setUp: DesignConfig, answers:
     headline: clauseToSentence(hasExclusions ? `apart from the faults that you excluded, ${clause}` : clause),
     conditions: isBad ? '' : conditionWords(page, setUp, [answer, ...outside.map((risk) => risk.answer)]),
     outsideRisk,
-    outside: outsideRisk ? outsideWarning(outsideRisk, answer) : '',
-    unseen: hasUnseen && !(isBad && outsideRisk) ? UNSEEN_LOSSES_WARNING : '',
+    outsideWarning: outsideRisk ? outsideWarning(outsideRisk, answer) : '',
+    unseenLossWarning: hasUnseen && !(isBad && outsideRisk) ? UNSEEN_LOSSES_WARNING : '',
     otherHarms: joinSentences(otherLossWords(answer, answers), outage ? outageWords(outage, isBad) : ''),
     scope: joinSentences(describeExcludedFaults(setUp), isBad ? '' : SEARCH_SCOPE_NOTE),
   };
 }
 
 /** Everything that follows the headline, for screen readers. */
-export const formatVerdictDetails = ({ conditions, outside, unseen, otherHarms, scope }: VerdictText): string =>
-  joinSentences(conditions, outside, unseen, otherHarms, scope);
+export const formatVerdictDetails = ({
+  conditions,
+  outsideWarning: outside,
+  unseenLossWarning,
+  otherHarms,
+  scope,
+}: VerdictText): string => joinSentences(conditions, outside, unseenLossWarning, otherHarms, scope);
 
 /** The verdict in brief, for the footer of the form. */
-export const formatVerdictSummary = ({ tone, headline, outside, unseen, otherHarms }: VerdictText): string =>
+export const formatVerdictSummary = ({
+  tone,
+  headline,
+  outsideWarning: outside,
+  unseenLossWarning,
+  otherHarms,
+}: VerdictText): string =>
   tone === 'red'
     ? joinSentences(headline, outside)
-    : joinSentences(headline, outside || unseen || 'That holds only under certain conditions.', otherHarms);
+    : joinSentences(headline, outside || unseenLossWarning || 'That holds only under certain conditions.', otherHarms);
 
 function goodNewsTone(hasWarning: boolean, hasExclusions: boolean): VerdictText['tone'] {
   if (hasWarning) return 'amber';

@@ -15,13 +15,13 @@ interface FaultsPartProps {
 
 /** Everything that is wrong with the cluster at the moment. A tap on a fault repairs it. */
 export function ActiveFaultList({ model, progress: { setUp, run }, onRepaired }: FaultsPartProps) {
-  const world = run.kept()[model.cursor.value]?.world ?? run.before();
+  const world = run.history()[model.cursor.value]?.world ?? run.worldBeforeHistory();
   // A question needs the room. It explains its answer itself, and the odd lost message plays no part in it.
   const isAsked = model.asked.value !== null;
   const faults = listActiveFaults(setUp, world, model.pastHere()).filter(({ ends }) => !isAsked || ends === undefined);
   // The hint takes the same room, so that the cluster stays where it is when the first fault comes.
   if (faults.length === 0 && isAsked) return <div class={styles.hint} />;
-  if (faults.length === 0 && run.hasEnded() && model.cursor.value === run.kept().length - 1) {
+  if (faults.length === 0 && run.hasEnded() && model.cursor.value === run.history().length - 1) {
     return (
       <p class={styles.hint}>
         The run is over.
@@ -34,16 +34,16 @@ export function ActiveFaultList({ model, progress: { setUp, run }, onRepaired }:
   if (faults.length === 0) return <p class={styles.hint}>Tap a node to cause a fault. Rings are timers.</p>;
   const repair = (fault: ActiveFault) => {
     model.act(fault);
-    announce(fault.moves.length > 0 ? getLabNarration(model) : `${fault.repair}.`);
+    announce(fault.moves.length > 0 ? getLabNarration(model) : `${fault.repairLabel}.`);
     onRepaired();
   };
   return (
     <ul class={styles.wrong} aria-label="Active faults">
       {faults.map((fault) => (
-        <li key={fault.repair}>
+        <li key={fault.repairLabel}>
           <button type="button" data-chance={fault.ends !== undefined} onClick={() => repair(fault)}>
             <span>{typeof fault.text === 'string' ? fault.text : <Split sides={fault.text} />}</span>
-            <span class="hidden-text">: {fault.repair}</span>
+            <span class="hidden-text">: {fault.repairLabel}</span>
             <Icon name="cross" />
           </button>
         </li>

@@ -60,7 +60,7 @@ export function ClusterOptions({ model, entry, onRunShown }: ClusterOptionsProps
               label={isTime ? formatTimeFieldLabel(label, entry) : label}
               value={value}
               range={range}
-              isWhole
+              isInteger
               onChange={(to) => set(name, to)}
             />
           ) : (

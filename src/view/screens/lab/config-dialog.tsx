@@ -62,7 +62,7 @@ function Cluster({ model, onClose }: Pick<SetUpDialogProps, 'model' | 'onClose'>
           label="Seed"
           value={settings.seed}
           range={labLimits.seed}
-          isWhole
+          isInteger
           onChange={(seed) => model.change({ ...settings, seed })}
         />
         <Button onClick={() => model.change({ ...settings, seed: newSeed() % 100_000 })}>New seed</Button>

@@ -32,8 +32,8 @@ export interface DiagramWindow {
  */
 export function buildDiagramWindow({ setUp, run: labRun, cursor }: LabMoment): DiagramWindow {
   const config = inWordsOfBoard(setUp);
-  const kept = labRun.kept();
-  const worldBefore = (index: number) => kept[index - 1]?.world ?? labRun.before();
+  const kept = labRun.history();
+  const worldBefore = (index: number) => kept[index - 1]?.world ?? labRun.worldBeforeHistory();
   const isDrawn = (index: number): boolean => {
     const { move, event } = kept[index] as RunHistoryEntry;
     return (

@@ -29,7 +29,7 @@ export function EnvironmentSection({ model, setUp }: SurroundingsPartProps) {
       <Disclosure summary="Network">
         <Network model={model} setUp={setUp} />
       </Disclosure>
-      {setUp.askers.length > 0 && (
+      {setUp.requestingNodes.length > 0 && (
         <Disclosure summary="Clients">
           <Clients model={model} setUp={setUp} />
         </Disclosure>
@@ -80,16 +80,16 @@ function Clients({ model, setUp }: SurroundingsPartProps) {
       <div class={form.fields}>
         <LabNumberField
           label="Active clients"
-          value={Math.min(settings.clients ?? setUp.askers.length, setUp.askers.length)}
-          range={[0, setUp.askers.length]}
-          isWhole
+          value={Math.min(settings.clients ?? setUp.requestingNodes.length, setUp.requestingNodes.length)}
+          range={[0, setUp.requestingNodes.length]}
+          isInteger
           onChange={(clients) => model.change({ ...settings, clients })}
         />
         <LabNumberField
           label="Rounds of requests"
           value={settings.rounds ?? DEFAULT_REQUEST_ROUNDS}
           range={labLimits.rounds}
-          isWhole
+          isInteger
           onChange={(rounds) => model.change({ ...settings, rounds })}
         />
       </div>
@@ -173,12 +173,12 @@ function Faults({ model, setUp }: SurroundingsPartProps) {
       </div>
       <div class={form.buttons}>
         <Button
-          isOff={setUp.faults.length >= MAX_LAB_FAULTS}
+          isDisabled={setUp.faults.length >= MAX_LAB_FAULTS}
           onClick={() => set([...setUp.faults, { at, kind, node }])}
         >
           Add this fault
         </Button>
-        <Button isOff={setUp.faults.length === 0} onClick={() => set([])}>
+        <Button isDisabled={setUp.faults.length === 0} onClick={() => set([])}>
           Remove all
         </Button>
       </div>

@@ -35,7 +35,7 @@ export function createHarmSearch(state: LabState) {
   };
 
   const showFromStart = (made: readonly Move<AnyProtocol>[]): void => {
-    for (const move of made) progress.peek()?.run.make(move);
+    for (const move of made) progress.peek()?.run.makeMove(move);
     show();
     lookAt(-1);
   };

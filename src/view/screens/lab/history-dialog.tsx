@@ -61,7 +61,7 @@ function HistoryPart({ model, progress }: HistoryPartProps) {
 export function RecentLabEvents({ model, progress: { setUp, run } }: HistoryPartProps) {
   const cursor = model.cursor.value;
   const events = run
-    .kept()
+    .history()
     .flatMap(({ event, at }, index) => (event && index <= cursor ? [{ ...event, at, index }] : []))
     .slice(model.isPlaying.value ? -LISTED_WHILE_PLAYING : -LISTED);
   if (events.length === 0) return null;
@@ -82,7 +82,7 @@ export function RecentLabEvents({ model, progress: { setUp, run } }: HistoryPart
 function PausedDiagram({ model, progress: { setUp, run, count } }: HistoryPartProps) {
   const [isText, setText] = useState(false);
   const cursor = model.cursor.value;
-  const kept = run.kept();
+  const kept = run.history();
   const picture = useMemo(() => buildDiagramWindow(getLabMoment({ setUp, run }, cursor)), [run, count, cursor]);
   const happening = kept[cursor];
   if (kept.length === 0) return <p class="quiet">Nothing has happened yet.</p>;
@@ -152,7 +152,7 @@ function Marks({ kept }: { readonly kept: readonly RunHistoryEntry[] }) {
 
 /** What clients asked for and were told, the latest first. */
 function Operations({ model, progress: { setUp, run } }: HistoryPartProps) {
-  const world = run.kept()[model.cursor.value]?.world ?? run.before();
+  const world = run.history()[model.cursor.value]?.world ?? run.worldBeforeHistory();
   const lines = listOperationLines(setUp.config, setUp.names, world, RECENT);
   if (lines.length === 0) return null;
   return (
@@ -165,11 +165,11 @@ function Operations({ model, progress: { setUp, run } }: HistoryPartProps) {
         </tr>
       </thead>
       <tbody>
-        {lines.map(({ operation, client, asked, answered }) => (
+        {lines.map(({ operation, client, request, response }) => (
           <tr key={operation}>
             <td>{client}</td>
-            <td>{asked}</td>
-            <td>{answered ?? <span class="quiet">none yet</span>}</td>
+            <td>{request}</td>
+            <td>{response ?? <span class="quiet">none yet</span>}</td>
           </tr>
         ))}
       </tbody>

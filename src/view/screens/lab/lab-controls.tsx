@@ -19,9 +19,9 @@ export function toggleLabPlayback(model: LabModel): void {
 /** What the last move was, also if it did not matter. */
 function lastMoveOf(model: LabModel): string {
   const moment = model.moment();
-  const last = moment?.run.kept()[moment.cursor];
+  const last = moment?.run.history()[moment.cursor];
   if (!moment || !last) return getLabNarration(model);
-  const before = moment.run.kept()[moment.cursor - 1]?.world ?? moment.run.before();
+  const before = moment.run.history()[moment.cursor - 1]?.world ?? moment.run.worldBeforeHistory();
   return last.event?.text ?? `${moveSentence(moment.setUp.config, before, last.move)}.`;
 }
 
@@ -39,7 +39,7 @@ export function LabControls(props: ControlsProps): VNode {
   const isIntro = model.isIntro.value;
   const run = model.progress.value?.run;
   /** Whether nothing is left to happen, and nothing to be shown again either. */
-  const isOver = run?.hasEnded() === true && model.cursor.value === run.kept().length - 1;
+  const isOver = run?.hasEnded() === true && model.cursor.value === run.history().length - 1;
   // The primary button and Space would give away the answer.
   const isGuessing = model.asked.value?.guess === null && !isPlaying;
   const announced =
@@ -66,23 +66,28 @@ export function LabControls(props: ControlsProps): VNode {
         {!isGuessing && (
           <div class={layout.player}>
             {!isIntro && (
-              <PlayerButton symbol="previous" label="Previous step" isOff={model.cursor.value < 0} onClick={back} />
+              <PlayerButton
+                symbol="previous"
+                label="Previous step"
+                isDisabled={model.cursor.value < 0}
+                onClick={back}
+              />
             )}
             {hasMotion && (
               <PlayerButton
                 symbol={isPlaying ? 'pause' : 'play'}
                 label={isPlaying ? 'Pause' : 'Play'}
-                isOff={isOver}
+                isDisabled={isOver}
                 onClick={toggle}
               />
             )}
             {hasMotion && !isIntro && (
-              <Button isOff={isOver} onClick={model.changeSpeed}>
+              <Button isDisabled={isOver} onClick={model.changeSpeed}>
                 <span class="hidden-text">Speed </span>
                 {`${model.speed.value}×`}
               </Button>
             )}
-            <Button key="primary" variant="go" isOff={isOver && !isIntro} onClick={isIntro ? start : next}>
+            <Button key="primary" variant="go" isDisabled={isOver && !isIntro} onClick={isIntro ? start : next}>
               {!isIntro && <PlayerSymbol name="next" />}
               {isIntro ? 'Start your own run' : 'Next step'}
             </Button>

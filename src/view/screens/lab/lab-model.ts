@@ -74,7 +74,7 @@ function chooseProtocol(state: LabState, protocol: string): void {
 function pastHere({ progress, looked }: LabState): RunPath {
   const run = progress.peek()?.run;
   const index = looked.peek();
-  return (index === null ? run?.past() : run?.kept()[index]?.past) ?? emptyRunPath;
+  return (index === null ? run?.currentPath() : run?.history()[index]?.past) ?? emptyRunPath;
 }
 
 /** The settings for a link to the moment that is looked at. */
@@ -99,7 +99,7 @@ function act(state: LabState, { moves, ends = [] }: Act): void {
   // With a new move, the reader's own run is no longer the one that was compared.
   if (state.comparison.peek()?.original.setUp === shown.setUp) state.comparison.value = null;
   const run = state.looked.peek() === null ? shown.run : createLabRun(shown.setUp, pastHere(state));
-  for (const move of moves) run.make(move);
+  for (const move of moves) run.makeMove(move);
   for (const fault of ends) run.repairNetwork(fault);
   state.looked.value = null;
   state.show({ setUp: shown.setUp, run });
@@ -122,8 +122,8 @@ function watch(state: LabState, comparison: RunComparison, side: ComparisonSide,
   // The reader's own run is played to its end and then looked back on, so that the later moves are not forgotten.
   const { made, steps: taken } = side === 'own' ? original.past : emptyRunPath;
   let run = createLabRun(setUp, { made, steps: Math.max(steps, taken) });
-  const indexOfMark = (): number => run.kept().findLastIndex(({ past }) => past.steps <= steps);
-  if (indexOfMark() < 0 && run.kept().length < run.count()) {
+  const indexOfMark = (): number => run.history().findLastIndex(({ past }) => past.steps <= steps);
+  if (indexOfMark() < 0 && run.history().length < run.moveCount()) {
     run = createLabRun(setUp, { made: made.filter(({ after }) => after <= steps), steps });
   }
   batch(() => {

@@ -7,18 +7,18 @@ interface LabNumberProps {
   readonly label: string;
   readonly value: number;
   readonly range: NumericRange;
-  readonly isWhole?: boolean;
+  readonly isInteger?: boolean;
   readonly onChange: (value: number) => void;
 }
 
 /** A number between two others, taken when the field is left or Enter is pressed. */
-export function LabNumberField({ label, value, range: [least, most], isWhole = false, onChange }: LabNumberProps) {
+export function LabNumberField({ label, value, range: [least, most], isInteger = false, onChange }: LabNumberProps) {
   const id = useId();
   const [draft, setDraft] = useState<{ readonly of: number; readonly text: string } | null>(null);
   const text = draft?.of === value ? draft.text : formatNumberInput(value);
   const number = parseNumberInput(text) ?? Number.NaN;
   const ambiguity = describeAmbiguousNumber(text);
-  const isFine = number >= least && number <= most && (!isWhole || Number.isInteger(number));
+  const isFine = number >= least && number <= most && (!isInteger || Number.isInteger(number));
   return (
     <div class={styles.field}>
       <label class={styles.label} for={id}>
@@ -38,7 +38,7 @@ export function LabNumberField({ label, value, range: [least, most], isWhole = f
       />
       {(!isFine || ambiguity) && (
         <p class="quiet" id={`${id}-error`}>
-          {[ambiguity, !isFine && `${isWhole ? 'Enter a whole number' : 'Enter a number'} from ${least} to ${most}.`]
+          {[ambiguity, !isFine && `${isInteger ? 'Enter a whole number' : 'Enter a number'} from ${least} to ${most}.`]
             .filter(Boolean)
             .join(' ')}
         </p>

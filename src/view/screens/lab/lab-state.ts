@@ -59,7 +59,7 @@ export function createLabState(entries: readonly CatalogEntry[], first: LabSetti
   /** Draws a run as it stands now. Without an argument, that is the run that was shown last. */
   const show = (started: StartedRun | null = progress.peek()): void => {
     batch(() => {
-      progress.value = started && { setUp: started.setUp, run: started.run, count: started.run.count() };
+      progress.value = started && { setUp: started.setUp, run: started.run, count: started.run.moveCount() };
       isQuiet.value = false;
       if (looked.peek() === null) time.value = started?.run.now() ?? 0;
     });
@@ -67,7 +67,7 @@ export function createLabState(entries: readonly CatalogEntry[], first: LabSetti
 
   /** Looks at the moment of a kept happening, or with -1 at the one before the first. */
   const lookAt = (index: number): void => {
-    const kept = progress.peek()?.run.kept() ?? [];
+    const kept = progress.peek()?.run.history() ?? [];
     looked.value = index >= kept.length - 1 ? null : Math.max(-1, index);
     time.value = kept[index]?.at ?? (kept.length < (progress.peek()?.count ?? 0) ? (kept[0]?.at ?? 0) : 0);
     show();

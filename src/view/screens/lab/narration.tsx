@@ -9,8 +9,8 @@ export function getLabNarration(model: LabModel): string {
   const moment = model.moment();
   if (moment === null) return '';
   const { setUp, run, cursor } = moment;
-  const told = run.kept().findLast(({ event }, index) => event !== null && index <= cursor)?.event?.text;
-  const isAtStart = told === undefined && run.kept().length === run.count();
+  const told = run.history().findLast(({ event }, index) => event !== null && index <= cursor)?.event?.text;
+  const isAtStart = told === undefined && run.history().length === run.moveCount();
   const about = setUp.guide.about ?? 'Nothing has happened yet.';
   if (!model.isQuiet.peek()) return told ?? (isAtStart ? about : 'There have only been routine messages recently.');
   return run.hasEnded()
@@ -61,7 +61,7 @@ export function LabNarration({
 function useSpokenViolation(model: LabModel): void {
   const run = model.progress.value?.run;
   const violation = run?.violation();
-  const isSeen = run && violation && run.count() - run.kept().length + model.cursor.value + 1 >= violation.step;
+  const isSeen = run && violation && run.moveCount() - run.history().length + model.cursor.value + 1 >= violation.step;
   useEffect(() => {
     if (isSeen) announce(`${getLabNarration(model)} ${violation.invariant} is violated: ${violation.why}`);
   }, [isSeen && violation]);

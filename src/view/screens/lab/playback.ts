@@ -27,7 +27,7 @@ export function createLabPlayback(state: LabState) {
   return {
     speed,
     /** The position among the kept happenings that is looked at. -1 is before the first. */
-    cursor: computed(() => looked.value ?? (progress.value?.run.kept().length ?? 0) - 1),
+    cursor: computed(() => looked.value ?? (progress.value?.run.history().length ?? 0) - 1),
     /** Goes on from the moment that is looked at. What has happened already is shown again. */
     play: (): void => {
       const shown = progress.peek();
@@ -54,7 +54,8 @@ export function createLabPlayback(state: LabState) {
     },
     previousEvent: (): void => {
       const moment = state.moment();
-      if (moment) seek(moment.run.kept().findLastIndex(({ event }, index) => event !== null && index < moment.cursor));
+      if (moment)
+        seek(moment.run.history().findLastIndex(({ event }, index) => event !== null && index < moment.cursor));
     },
     seek,
     frame: player.frame,
@@ -65,10 +66,10 @@ function nextEvent(state: LabState): void {
   const moment = state.moment();
   if (moment === null) return;
   const { run, cursor } = moment;
-  const known = run.kept().findIndex(({ event }, index) => event !== null && index > cursor);
+  const known = run.history().findIndex(({ event }, index) => event !== null && index > cursor);
   if (known >= 0) return state.lookAt(known);
-  const limit = run.count() + QUIET_MOVES;
-  const isFound = run.advanceToEvent(endOfQuestion(state), () => run.count() < limit);
+  const limit = run.moveCount() + QUIET_MOVES;
+  const isFound = run.advanceToEvent(endOfQuestion(state), () => run.moveCount() < limit);
   const isAnswered = noteAnswer(state);
   state.lookAt(Infinity);
   state.isQuiet.value = !isFound && !isAnswered;
@@ -83,7 +84,7 @@ function framePlayer(state: LabState, speed: () => number) {
   let seen: object | undefined;
   const lastMove = () => {
     const moment = state.moment();
-    return moment?.run.kept()[moment.cursor];
+    return moment?.run.history()[moment.cursor];
   };
   const frame = (elapsedMs: number, isLate: () => boolean): void => {
     const moment = state.moment();
@@ -94,7 +95,7 @@ function framePlayer(state: LabState, speed: () => number) {
     sinceDrawnMs += elapsedMs;
     const until = moment.at + playedMs * computePlaybackRate(moment, holdMs > 0);
     const play = state.looked.peek() === null ? playOn : replay;
-    const isEvent = play(state, moment, { until, isHeld: holdMs > 0, isLate });
+    const isEvent = play(state, moment, { until, isHeld: holdMs > 0, isOverBudget: isLate });
     seen = lastMove();
     if (isEvent) holdMs = estimateEventReadingMs(lastMove()?.event);
     if (!isEvent && state.isPlaying.peek() && sinceDrawnMs < DRAW_EVERY_MS) return;
@@ -112,16 +113,16 @@ interface Stretch {
   readonly until: number;
   /** While an event is being read, messages may creep on, but no move is made. */
   readonly isHeld: boolean;
-  readonly isLate: () => boolean;
+  readonly isOverBudget: () => boolean;
 }
 
 /** Plays the run itself, or the answer to the open question. Returns whether it has come to an event. */
-function playOn(state: LabState, { run }: LabMoment, { until, isHeld, isLate }: Stretch): boolean {
+function playOn(state: LabState, { run }: LabMoment, { until, isHeld, isOverBudget }: Stretch): boolean {
   const end = Math.min(until, endOfQuestion(state));
   if (isHeld && run.isDue(end)) return false;
   const isAsked = endOfQuestion(state) < Infinity;
   const hadBroken = run.violation() !== null;
-  const isEvent = run.advanceToEvent(end, () => !isLate());
+  const isEvent = run.advanceToEvent(end, () => !isOverBudget());
   state.time.value = run.now();
   const isOver = isAsked ? noteAnswer(state) : run.hasEnded() || (!hadBroken && run.violation() !== null);
   if (isOver) state.isPlaying.value = false;
@@ -129,7 +130,7 @@ function playOn(state: LabState, { run }: LabMoment, { until, isHeld, isLate }: 
 }
 
 function replay(state: LabState, { run, cursor }: LabMoment, { until, isHeld }: Stretch): boolean {
-  const next = run.kept()[cursor + 1];
+  const next = run.history()[cursor + 1];
   if (next && next.at > until) state.time.value = until;
   if (next === undefined || next.at > until || isHeld) return false;
   state.lookAt(cursor + 1);

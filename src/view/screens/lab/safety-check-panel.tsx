@@ -27,7 +27,7 @@ export function SafetyCheckPanel({ model, progress: { setUp, run } }: VerdictPar
   const violation = run.violation();
   const missing = setUp.entry.brokenRules[setUp.settings.broken ?? ''];
   /** The position of the move that broke something among those that are kept. */
-  const index = violation ? run.kept().length - 1 - (run.count() - violation.step) : -1;
+  const index = violation ? run.history().length - 1 - (run.moveCount() - violation.step) : -1;
   const isSeen = violation !== null && model.cursor.value >= index;
   const isPast = isSeen && index >= 0 && model.cursor.value > index;
   const isLooking = useShortestRun(model, { setUp, run });
@@ -46,7 +46,7 @@ export function SafetyCheckPanel({ model, progress: { setUp, run } }: VerdictPar
           </p>
           {violation.history && (
             <Disclosure summary="What the clients saw">
-              <p>{violation.history.words}</p>
+              <p>{violation.history.explanation}</p>
               <History violation={violation.history} names={setUp.names} />
             </Disclosure>
           )}
@@ -72,7 +72,7 @@ export function SafetyCheckPanel({ model, progress: { setUp, run } }: VerdictPar
         {missing !== undefined && !model.isPlaying.value && (isSeen || !violation) && (
           <Button
             variant="quiet"
-            isOff={model.isSearching.value}
+            isDisabled={model.isSearching.value}
             onClick={() => void findAnother(model).then(focusWords)}
           >
             {model.isSearching.value ? (
@@ -101,7 +101,7 @@ function useShortestRun(model: LabModel, { setUp, run }: StartedRun): boolean {
   const { protocol, broken } = setUp.settings;
   const [isLooking, setLooking] = useState(false);
   useEffect(() => {
-    if (broken === undefined || run.count() > 0 || model.asked.value !== null) return;
+    if (broken === undefined || run.moveCount() > 0 || model.asked.value !== null) return;
     const compared = model.comparison.peek();
     if (compared?.setUp === setUp || compared?.original.setUp === setUp) return;
     const told = setUp.entry.harmfulRuns?.[broken];
@@ -111,7 +111,7 @@ function useShortestRun(model: LabModel, { setUp, run }: StartedRun): boolean {
     setLooking(true);
     void searches.run(question, { signal: search.signal, onProgress: () => undefined }).then((outcome) => {
       if (!search.signal.aborted) setLooking(false);
-      if (outcome.kind === 'found' && model.progress.peek()?.run === run && run.count() === 0) {
+      if (outcome.kind === 'found' && model.progress.peek()?.run === run && run.moveCount() === 0) {
         model.showHarm([], outcome.path);
       }
     });
@@ -120,7 +120,7 @@ function useShortestRun(model: LabModel, { setUp, run }: StartedRun): boolean {
       setLooking(false);
     };
   }, [protocol, broken, model.shortestRunsAsked.value]);
-  return isLooking && run.count() === 0;
+  return isLooking && run.moveCount() === 0;
 }
 
 /** Searches in slices, so that the page still responds. */

@@ -84,7 +84,7 @@ export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
             onInput={(event) => setName(event.currentTarget.value)}
           />
         </div>
-        <Button type="submit" isOff={!canSave}>
+        <Button type="submit" isDisabled={!canSave}>
           Save
         </Button>
       </form>

@@ -17,7 +17,7 @@ const HAS_RUN: HistoryStateKey<boolean> = { name: 'hasLabRun' };
 
 /** The run that the reader has left in this entry of the history, or else the one that the address names. */
 export function readInitialLabSettings(navigation: NavigationService): LabSettings | undefined {
-  const { fragment } = navigation.address();
+  const { fragment } = navigation.currentUrl();
   const [setUp, moment = ''] = (readWebStorage('sessionStorage', 'labRun') ?? '').split(' ');
   const isReturn = navigation.entryState(HAS_RUN) === true && setUp === fragment;
   return parseLabFragment(isReturn ? moment : fragment);

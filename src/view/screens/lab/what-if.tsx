@@ -62,11 +62,11 @@ interface WhatIfPartProps {
   readonly model: LabModel;
   readonly hasMotion: boolean;
   /** Called when the question has gone together with the focused button. */
-  readonly onLeft: () => void;
+  readonly onExit: () => void;
 }
 
 /** The question that is being asked. Its answer makes way for the narration when the reader takes the run further. */
-export function WhatIfPanel({ model, hasMotion, onLeft }: WhatIfPartProps) {
+export function WhatIfPanel({ model, hasMotion, onExit }: WhatIfPartProps) {
   const asked = model.asked.value;
   const own = model.own.value;
   if (model.progress.value === null || asked === null || (asked.isAnswered && !isAtWhatIfAnswer(model))) return null;
@@ -74,7 +74,7 @@ export function WhatIfPanel({ model, hasMotion, onLeft }: WhatIfPartProps) {
   return (
     <Question key={asked.whatIf.id} asked={asked} onGuess={guess}>
       {own && (
-        <button type="button" class={styles.tool} onClick={() => (goBack(model), setTimeout(onLeft))}>
+        <button type="button" class={styles.tool} onClick={() => (goBack(model), setTimeout(onExit))}>
           Back to my run
         </button>
       )}

@@ -97,7 +97,7 @@ export function LabWorkspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
             {isIntro ? <p class={layout.purpose}>{PURPOSE}</p> : <LabNarration model={model} words={words} />}
             {/* The dialog has to close before the question that it has asked can take the focus. */}
             <WhatIfDialog model={model} whatIfs={questions} isOpen={opened === 'whatIf'} onClose={close} />
-            <WhatIfPanel model={model} hasMotion={hasMotion} onLeft={() => moveFocus(words.current)} />
+            <WhatIfPanel model={model} hasMotion={hasMotion} onExit={() => moveFocus(words.current)} />
             <SafetyCheckPanel model={model} progress={progress} />
             {showsQuestions && <WhatIfSection whatIfs={questions} onAsk={model.ask} />}
             {hasRoom && !showsQuestions && (
@@ -111,7 +111,7 @@ export function LabWorkspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
           <div class={layout.sheets}>
             {thing && 'node' in thing && <NodeDialog moment={moment} node={thing.node} onMove={make} onClose={close} />}
             {thing && 'message' in thing && (
-              <MessagesDialog moment={moment} first={thing.message} onMove={make} onClose={close} />
+              <MessagesDialog moment={moment} selectedKey={thing.message} onMove={make} onClose={close} />
             )}
           </div>
           {(opened === 'again' || model.isComparisonLinked.value) && (

@@ -90,7 +90,7 @@ function AtWork({ content, section: { atWork = [] } }: LessonEndProps) {
 function GoDeeper(props: LessonEndProps) {
   const { content, section, model } = props;
   const { navigation } = useServices();
-  const [isNamed, setNamed] = useState(() => navigation.address().fragment === YOUR_SYSTEM_ID);
+  const [isNamed, setNamed] = useState(() => navigation.currentUrl().fragment === YOUR_SYSTEM_ID);
   useUrlSync({ onChange: ({ fragment }) => setNamed((wasNamed) => wasNamed || fragment === YOUR_SYSTEM_ID) });
   const isOpen = isNamed || model.state.value.unfolded.includes(section.id);
   const toggle = (isNowOpen: boolean): void => {
@@ -140,7 +140,7 @@ function DeeperLinks(lesson: LessonEndProps) {
         <LinkRow
           key={concept.id}
           href={href(`/concepts/${concept.id}/`)}
-          onClick={() => navigation.handOver(CAME_FROM, 'section')}
+          onClick={() => navigation.setNextEntryState(CAME_FROM, 'section')}
         >
           More on {concept.name}
         </LinkRow>

@@ -71,7 +71,7 @@ function LessonWays(props: LessonEndProps & { readonly above: ComponentChildren 
   return (
     <StudyFooter above={above} secondary={way && <StopStudyingButton day={day} way={way} />}>
       {way && <StudyAheadButton way={way} />}
-      <Button variant="go" href={way ? href(way.path) : undefined} isOff={!way}>
+      <Button variant="go" href={way ? href(way.path) : undefined} isDisabled={!way}>
         {way ? labelOf(way) : 'Continue'}
       </Button>
     </StudyFooter>

@@ -89,7 +89,7 @@ export function createLessonModel(services: Services, content: LessonContent, se
     if (!now.isLoaded || (now.at === 'end' && !hasLessonEnded(now))) return;
     const visit = toLessonVisit(now);
     const json = JSON.stringify(visit);
-    if (json !== keptJson) record.keep(visit);
+    if (json !== keptJson) record.save(visit);
     keptJson = json;
   });
 
@@ -128,10 +128,10 @@ export function createLessonModel(services: Services, content: LessonContent, se
     const restored = restoreLessonVisit(opened, record.read(), {
       fragment,
       isReturn: record.isReturn(),
-      knowsLog: rows !== null,
+      isLogReadable: rows !== null,
     });
     // Arriving leaves the record as it is, until the reader does something.
-    if (events.length === 0 && !from.isMoved) keptJson = JSON.stringify(toLessonVisit(restored));
+    if (events.length === 0 && !from.hasNavigated) keptJson = JSON.stringify(toLessonVisit(restored));
     apply([hideStaleAnswer(restored, today()), ...events]);
   };
 

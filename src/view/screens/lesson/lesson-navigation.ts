@@ -23,7 +23,7 @@ export const moveToPosition = (state: LessonState, at: LessonPosition): LessonSt
   at,
   onePageAt: null,
   repeated: [],
-  isMoved: true,
+  hasNavigated: true,
 });
 
 /** Only the way through the main steps has a place in the log. Among the extra steps, it follows from those that are played. */
@@ -32,7 +32,7 @@ export function saveLessonPosition(state: LessonState, ...events: PendingEvent[]
   const step = getCurrentLessonStep(state);
   const isOnMainWay = at === 'cards' || (step !== undefined && !isExtraStep(section, at) && repeated.length === 0);
   // A visit may have opened at a place that was only worked out from an older one, so its first answer saves that.
-  const isSaved = at === savedAt && (state.isMoved || events.length === 0);
+  const isSaved = at === savedAt && (state.hasNavigated || events.length === 0);
   const isNeedless = isInArticle(state) && (!state.isLoaded || state.isRead || at === savedAt);
   if (!isOnMainWay || isSaved || isNeedless) return [state, ...events];
   const place = step

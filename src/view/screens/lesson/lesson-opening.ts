@@ -28,7 +28,7 @@ export interface LessonRows {
 /** Opens the section at what the fragment names, or else at the saved place. One that was read starts from the beginning. */
 export function openSection(state: LessonState, fragment: string, rows: LessonRows): LessonTransition {
   const logged = applyLessonRows(state, rows);
-  if (state.isMoved) return withEarlyTries(state, { ...logged, savedAt: state.savedAt });
+  if (state.hasNavigated) return withEarlyTries(state, { ...logged, savedAt: state.savedAt });
   const opened = { ...reveal(logged, fragment), at: findFragmentPosition(logged, fragment) ?? logged.savedAt ?? 0 };
   // A prerendered page shows the first step, and a tap on it does not count for somebody who is on the way to another.
   if (!state.isLoaded && opened.at !== state.at && !isArticle(state.section)) return [opened];

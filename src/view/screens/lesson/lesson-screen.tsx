@@ -76,7 +76,7 @@ function LessonView({ data }: { readonly data: LessonData }) {
 
   const turnPage = (move: () => void) => {
     // Otherwise the next step would open at the footnote or paragraph that the address names.
-    navigation.rewriteAddress({ fragment: '' });
+    navigation.rewriteUrl({ fragment: '' });
     move();
   };
   const exits = useStepNavigation(model, turnPage);
@@ -140,10 +140,10 @@ function useLessonAddress(model: LessonModel): void {
   const { content, navigation } = useServices();
   const { section, at, isLoaded, onePageAt } = model.state.value;
   useEffect(() => {
-    const { fragment } = navigation.address();
+    const { fragment } = navigation.currentUrl();
     void model.load(fragment);
     void findMovedBlockPath(content, section, fragment).then((path) => {
-      if (path !== null && navigation.address().fragment === fragment) navigation.replace(path);
+      if (path !== null && navigation.currentUrl().fragment === fragment) navigation.replace(path);
     });
     return model.followLog();
   }, []);
@@ -158,11 +158,11 @@ function useLessonAddress(model: LessonModel): void {
   });
   useLayoutEffect(() => {
     if (!isLoaded || onePageAt !== null) return;
-    const { fragment } = navigation.address();
+    const { fragment } = navigation.currentUrl();
     if (at === 'end' && !hasLessonEnded(model.state.value)) navigation.replace(getSummaryPath(section));
-    else if (at === 'end' && fragment === '') navigation.rewriteAddress({ fragment: SUMMARY_ID });
+    else if (at === 'end' && fragment === '') navigation.rewriteUrl({ fragment: SUMMARY_ID });
     else if (at !== 'end' && findFragmentPosition(model.state.value, fragment) === 'end') {
-      navigation.rewriteAddress({ fragment: '' });
+      navigation.rewriteUrl({ fragment: '' });
     }
   }, [at, isLoaded, onePageAt]);
 }

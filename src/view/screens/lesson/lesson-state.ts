@@ -95,7 +95,7 @@ export interface LessonState {
   readonly error: StorageError | null;
   readonly isLoaded: boolean;
   /** Whether the learner has gone to another step on this visit. The saved step then no longer matters. */
-  readonly isMoved: boolean;
+  readonly hasNavigated: boolean;
   /** Whether the learner has got past the recall prompts on this visit. */
   readonly isFinished: boolean;
 }
@@ -121,7 +121,7 @@ export const createInitialLessonState = (section: Lesson, hasQuestions = false):
   readBefore: [],
   error: null,
   isLoaded: false,
-  isMoved: false,
+  hasNavigated: false,
   isFinished: false,
 });
 

@@ -31,7 +31,7 @@ export interface LessonArrival {
   /** Whether the reader has come by Back or by a reload, and not by opening the section anew. */
   readonly isReturn: boolean;
   /** False if the log could not be read. */
-  readonly knowsLog: boolean;
+  readonly isLogReadable: boolean;
 }
 
 /** It has neither Undo, nor an answer that only a link has shown. */
@@ -102,9 +102,13 @@ export function restoreLessonVisit(
   return { ...restored, at, repeated, onePageAt: onePageAt ?? opened.onePageAt };
 }
 
-function isGoingOn(opened: LessonState, visit: LessonVisit, { fragment, isReturn, knowsLog }: LessonArrival): boolean {
+function isGoingOn(
+  opened: LessonState,
+  visit: LessonVisit,
+  { fragment, isReturn, isLogReadable }: LessonArrival,
+): boolean {
   // Another device has finished the section, or the log has lost that it was read.
-  if (knowsLog && opened.isRead !== visit.isRead) return false;
+  if (isLogReadable && opened.isRead !== visit.isRead) return false;
   return (
     isReturn || !visit.isRead || [SUMMARY_ID, EXTRA_STEPS_FRAGMENT].includes(fragment) || isInTheMiddle(opened, visit)
   );
@@ -117,11 +121,15 @@ function isInTheMiddle({ section }: LessonState, { at, repeated, onePageAt, work
   return isRead ? isExtraStep(section, at) : onePageAt !== null;
 }
 
-function takesPlace(opened: LessonState, visit: LessonVisit, { fragment, isReturn, knowsLog }: LessonArrival): boolean {
-  if (opened.isMoved) return false;
+function takesPlace(
+  opened: LessonState,
+  visit: LessonVisit,
+  { fragment, isReturn, isLogReadable }: LessonArrival,
+): boolean {
+  if (opened.hasNavigated) return false;
   if (fragment === EXTRA_STEPS_FRAGMENT) return isExtraStep(opened.section, visit.at);
   if (fragment === ONE_PAGE_ID) return visit.onePageAt !== null;
   if (findFragmentPosition(opened, fragment) !== null) return isReturn && visit.onePageAt !== null;
-  const hasGoneOnElsewhere = knowsLog && !opened.isRead && opened.savedAt !== visit.savedAt;
+  const hasGoneOnElsewhere = isLogReadable && !opened.isRead && opened.savedAt !== visit.savedAt;
   return !hasGoneOnElsewhere && (isReturn || isInTheMiddle(opened, visit));
 }

@@ -9,7 +9,7 @@ import styles from './lesson-screen.module.css';
 export function OnePageButton({ model }: { readonly model: LessonModel }): VNode {
   const { navigation } = useServices();
   const showOnePage = (): void => {
-    navigation.rewriteAddress({ fragment: ONE_PAGE_ID });
+    navigation.rewriteUrl({ fragment: ONE_PAGE_ID });
     model.showOnePage('');
   };
   return (

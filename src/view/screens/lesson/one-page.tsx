@@ -32,7 +32,7 @@ export function OnePage({ content, section, model, bookmarks, turnPage }: OnePag
   const sources = useMemo(() => listCitedSources([getSummaryTexts(section), steps, atWork], content.sources), []);
   useLayoutEffect(() => {
     const left = document.getElementById(model.state.value.onePageAt ?? '');
-    const named = document.getElementById(navigation.address().fragment);
+    const named = document.getElementById(navigation.currentUrl().fragment);
     moveFocus(left ?? named ?? document.querySelector<HTMLElement>('main h1'));
     if (left) left.scrollIntoView({ block: 'start' });
     else if (named) named.scrollIntoView({ block: 'center' });
@@ -47,7 +47,7 @@ export function OnePage({ content, section, model, bookmarks, turnPage }: OnePag
           <h1>{title}</h1>
           <SectionRecap section={section} heading="h2" id={SUMMARY_ID} />
           <div class="stack loose" data-lesson-text>
-            <PrintedSteps section={section} content={content} heading="h2" below={bookmarkOf} />
+            <PrintedSteps section={section} content={content} heading="h2" renderBelowStep={bookmarkOf} />
             {takeaway && !summary && <Prose as="p" class="ask" text={takeaway} />}
             {atWork && <h2 class="subhead">At work</h2>}
             {atWork?.map((block) => (

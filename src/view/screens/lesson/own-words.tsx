@@ -95,7 +95,7 @@ export function OwnWordsQuestion({ block, model }: OwnWordsProps) {
               chosen={ticked}
               onChoose={(point) => model.workInOwnWords(block, { stage: step, ticked: toggleOptionId(ticked, point) })}
               onSubmit={ticked.length > 0 ? finish : undefined}
-              hasKeys
+              hasDigitShortcuts
             />
             <Button onClick={finish}>{ticked.length === 0 ? 'None of these' : 'Done'}</Button>
           </>

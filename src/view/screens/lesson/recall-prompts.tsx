@@ -80,10 +80,10 @@ export function UndoRecall({ model, isIcon }: { readonly model: LessonModel; rea
   useShortcuts({ u: undo, z: undo });
   if (last?.reversal === undefined) return null;
   if (isIcon) {
-    return <IconButton icon="undo" label="Undo my last answer" isOff={last.reversal === null} onClick={undo} />;
+    return <IconButton icon="undo" label="Undo my last answer" isDisabled={last.reversal === null} onClick={undo} />;
   }
   return (
-    <Button variant="quiet" isOff={last.reversal === null} onClick={undo}>
+    <Button variant="quiet" isDisabled={last.reversal === null} onClick={undo}>
       <Icon name="undo" /> Undo my last answer
     </Button>
   );

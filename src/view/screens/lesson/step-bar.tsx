@@ -53,7 +53,7 @@ export function StepBar({ model, turnPage }: StepBarProps) {
     <nav class={styles.bar} aria-label="Steps in this section" data-step-bar>
       {isInExtra && dots('Go to main steps', main.length, () => model.goTo(0))}
       <div class={styles.steps}>
-        <ProgressDots beads={row} at={open} label={isOpen ? 'Wrap-up' : label} />
+        <ProgressDots dots={row} currentIndex={open} label={isOpen ? 'Wrap-up' : label} />
         <span hidden id={missedId}>
           Missed on the first try
         </span>

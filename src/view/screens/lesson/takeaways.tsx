@@ -14,7 +14,7 @@ export function TakeawayQuestions({ content: { questions, summary }, section }: 
       {questions
         .filter((question) => question.section === section.id)
         .map((question) => (
-          <QuestionBanner key={question.id} question={question} isExplained />
+          <QuestionBanner key={question.id} question={question} showsReason />
         ))}
     </>
   );

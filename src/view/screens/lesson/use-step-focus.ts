@@ -14,7 +14,7 @@ export function useStepFocus(model: LessonModel, page: RefObject<HTMLElement | n
   useLayoutEffect(() => {
     // The one page and an article take the focus themselves.
     if (!isLoaded || isOnePage) return undefined;
-    const { fragment } = navigation.address();
+    const { fragment } = navigation.currentUrl();
     // A recall prompt takes the focus itself, so that its question is spoken.
     const movesFocus = at !== 'cards';
     // The mark keeps `app/focus-recovery.ts` from handing the focus to something else meanwhile.

@@ -137,7 +137,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
           </div>
         )}
       </div>
-      {isReadable && <PrintOnly load={loadPrintedSections} props={{ content }} isAdded />}
+      {isReadable && <PrintOnly load={loadPrintedSections} props={{ content }} isAppended />}
     </ReferencesProvider>
   );
 }

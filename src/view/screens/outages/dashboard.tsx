@@ -15,14 +15,14 @@ import styles from './dashboard.module.css';
 import type { OutageModel } from './use-outage.ts';
 
 /** The clock, the graph and the diagram, which stay in their places from the first moment to the last. */
-export function OutageDashboard({ model: { outage, play, lookAt } }: { readonly model: OutageModel }) {
+export function OutageDashboard({ model: { outage, play, inspect } }: { readonly model: OutageModel }) {
   const moment = getCurrentMoment(outage, play);
   const evidence = getAvailableEvidence(outage, play);
   const tap = (part: string): void => {
     const found = evidence.find((each) => each.part === part)?.text ?? '';
     // A tap during the alert also brings up the question.
     const asked = moment.stage === 'alert' ? outage.moments[play.step + 1]?.question?.prompt : undefined;
-    lookAt(part);
+    inspect(part);
     announce(markupToPlainText(`${getDiagramPartName(outage, part)}: ${found} ${asked ?? ''}`));
   };
   if (!outage.diagram) {
@@ -46,7 +46,7 @@ export function OutageDashboard({ model: { outage, play, lookAt } }: { readonly 
         meaning={moment.meaning ?? ''}
         tappable={evidence.map(({ part }) => part)}
         seen={play.seen}
-        marked={findOpenEvidence(outage, play)?.part ?? findOpenOption(outage, play)?.seenAt}
+        highlightedPart={findOpenEvidence(outage, play)?.part ?? findOpenOption(outage, play)?.seenAt}
         onTap={tap}
       />
     </div>

@@ -15,14 +15,22 @@ interface DiagramProps {
   readonly tappable?: readonly string[];
   readonly seen?: readonly string[];
   /** The part that the words beside the diagram are about. */
-  readonly marked?: string | undefined;
+  readonly highlightedPart?: string | undefined;
   readonly onTap?: (part: string) => void;
 }
 
 const { width, height } = DIAGRAM_SIZE;
 
 /** The diagram of an outage. A button lies over each part that has evidence. */
-export function OutageDiagramView({ diagram, look, meaning, tappable = [], seen = [], marked, onTap }: DiagramProps) {
+export function OutageDiagramView({
+  diagram,
+  look,
+  meaning,
+  tappable = [],
+  seen = [],
+  highlightedPart,
+  onTap,
+}: DiagramProps) {
   const parts = diagram.parts.map((part) => ({ ...part, ...look.parts?.[part.id] }));
   const notes = parts.flatMap(({ name, note }) => (note ? [`${name}: ${note}.`] : []));
   const withEvidence = parts.filter(({ id }) => tappable.includes(id));
@@ -37,7 +45,7 @@ export function OutageDiagramView({ diagram, look, meaning, tappable = [], seen 
         {diagram.areas?.map((area) => (
           <Area key={area.name} {...area} />
         ))}
-        {parts.map(({ id, name, at }) => id === marked && <Halo key={id} name={name} at={at} />)}
+        {parts.map(({ id, name, at }) => id === highlightedPart && <Halo key={id} name={name} at={at} />)}
         <DrawingParts {...drawnWith(diagram, look)} />
         <g class={styles.notes} data-notes>
           {parts.map(

@@ -56,8 +56,8 @@ function OutageView({ outage, sources, meanings }: OutageData) {
         header={<PageHeader title={outage.title} back={{ path: '/outages/', name: 'Real outages' }} />}
         progress={
           <ProgressDots
-            beads={steps.map((_, index) => ({ isLit: index <= model.play.step }))}
-            at={model.play.step}
+            dots={steps.map((_, index) => ({ isLit: index <= model.play.step }))}
+            currentIndex={model.play.step}
             label={`Step ${model.play.step + 1} of ${steps.length}`}
           />
         }

@@ -18,7 +18,7 @@ export interface OutageModel {
   readonly error: StorageError | null;
   readonly retry: () => void;
   readonly goTo: (step: number) => void;
-  readonly lookAt: (part: string) => void;
+  readonly inspect: (part: string) => void;
   readonly choose: (option: string) => void;
   readonly isCardShown: boolean;
   readonly showCard: () => void;
@@ -44,7 +44,7 @@ export function useOutage(outage: OutagePage): OutageModel {
       update({ ...play, step, open: undefined, ...(finishes && { isFinished: true }) });
       setTurns(turns + 1);
     },
-    lookAt: (part) => update(inspectPart(outage, play, part)),
+    inspect: (part) => update(inspectPart(outage, play, part)),
     choose: (choice) => {
       const question = outage.moments[play.step]?.question;
       if (!question) return;

@@ -30,23 +30,23 @@ export function useOutagePlayState(outage: OutagePage): readonly [OutagePlayStat
     const returned = record.isReturn() ? visit?.play : navigation.entryState(RELEASED_PLAY);
     const unfinished =
       visit && !visit.play.isLookedUp && !isOutageOver(outage, visit.play) ? visit.play : initialPlayState;
-    const opened = returned ?? playAt(outage, navigation.address().fragment) ?? unfinished;
+    const opened = returned ?? playAt(outage, navigation.currentUrl().fragment) ?? unfinished;
     setPlay(opened);
     void progress.row('prompt', outagePromptKey(outage.id)).then((row) => {
       if (!row.ok) return;
       wasFinished.current = row.value !== undefined;
       // The reader may have been faster than the log.
       const latest = record.read();
-      if (latest && latest.wasFinished === undefined) record.keep({ ...latest, wasFinished: wasFinished.current });
+      if (latest && latest.wasFinished === undefined) record.save({ ...latest, wasFinished: wasFinished.current });
       const isFinishedElsewhere = wasFinished.current && visit?.wasFinished === false && !visit.play.isFinished;
       if (isFinishedElsewhere) setPlay((shown) => (shown === visit.play ? initialPlayState : shown));
     });
-    return navigation.onAddressChange(({ fragment }) => {
+    return navigation.onUrlChange(({ fragment }) => {
       if (!record.isReturn()) setPlay((shown) => playAt(outage, fragment) ?? shown);
     });
   }, []);
   const update = (next: OutagePlayState): void => {
-    record.keep({ play: next, wasFinished: wasFinished.current });
+    record.save({ play: next, wasFinished: wasFinished.current });
     setPlay(next);
   };
   return [play, update];

@@ -49,7 +49,7 @@ export function createDrillModel(services: Services, family: DrillFamilySummary,
   const queue = createWriteQueue(services, (error) => set({ error }));
   const record = openVisitRecord<DrillVisit>(services.navigation, `drills ${family.id}`, family);
   state.subscribe(({ drillOf, error: _error, ...visit }) => {
-    if (drillOf && (visit.open || visit.answers.length > 0)) record.keep(visit);
+    if (drillOf && (visit.open || visit.answers.length > 0)) record.save(visit);
   });
 
   /**

@@ -72,7 +72,7 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
           kicker={`Level ${open.level} of ${drillLevels.length}`}
           restored={work}
           onWork={model.keepWork}
-          onRight={model.right}
+          onCorrect={model.right}
           onMissed={model.missed}
           onNext={model.next}
         />
@@ -103,7 +103,7 @@ function BetweenSets({ family, bank, model, comesBack }: BetweenSetsProps) {
   const set = answers.slice(-DRILLS_PER_SET);
   const right = set.filter(({ isRight }) => isRight).length;
   const isDone = endsOnTop(answers);
-  const more = { children: hasBegun ? 'Five more' : 'Start', isOff: !drillOf, onClick: model.next };
+  const more = { children: hasBegun ? 'Five more' : 'Start', isDisabled: !drillOf, onClick: model.next };
   const done = { children: 'Done', href: href('/practise/') };
   return (
     <>

@@ -79,7 +79,7 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
   state.subscribe(({ questions, at, missed, extra, work }) => {
     if (!questions?.length) return;
     const round = { questions: idsOf(questions), digest: digestOfRound(questions), missed: idsOf(missed) };
-    record.keep({ ...round, at, extra, work, seen: [...seen] });
+    record.save({ ...round, at, extra, work, seen: [...seen] });
   });
 
   /** Reads only the files with questions about something that was read. A file may be missing while the device is offline. */

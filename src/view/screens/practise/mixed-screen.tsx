@@ -74,7 +74,7 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
           item={open.item}
           module={open.bank.module.id}
           kicker={`Question ${at + 1} of ${questions?.length} · not scored`}
-          onRight={() => model.right(open)}
+          onCorrect={() => model.right(open)}
           onMissed={(elapsedMs) => model.missed(open, elapsedMs)}
           {...shared}
         >

@@ -14,7 +14,7 @@ export interface PractiseState {
   readonly collection: Collection | null;
   readonly standing: Standing;
   readonly puzzles: readonly PuzzleRow[];
-  readonly reviews: number;
+  readonly designReviewCount: number;
 }
 
 export function createPractiseModel(services: Services) {
@@ -23,7 +23,7 @@ export function createPractiseModel(services: Services) {
     collection: null,
     standing: emptyStanding,
     puzzles: [],
-    reviews: 0,
+    designReviewCount: 0,
   });
   const load = createLatestLoader(async (isLatest) => {
     const [collection, standing, puzzles, reviews] = await Promise.all([
@@ -37,7 +37,7 @@ export function createPractiseModel(services: Services) {
       collection: collection?.ok ? collection.value : null,
       standing: standing.ok ? standing.value : emptyStanding,
       puzzles: puzzles.ok ? puzzles.value : [],
-      reviews: reviews.ok ? reviews.value.filter(hasWritingContent).length : 0,
+      designReviewCount: reviews.ok ? reviews.value.filter(hasWritingContent).length : 0,
     });
   });
   return { state, watch: () => loadAndWatch(progress, load) };

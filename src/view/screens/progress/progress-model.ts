@@ -21,8 +21,8 @@ export interface ProgressScreenState extends StudyRows {
   readonly levels: ConceptLevels | null;
   readonly calibration: readonly Calibration[];
   /** All the cards that are worth another look, and the few of them that are listed. */
-  readonly trouble: readonly DifficultCard[];
-  readonly looks: readonly RevisitLink[];
+  readonly troubleCards: readonly DifficultCard[];
+  readonly revisitLinks: readonly RevisitLink[];
 }
 
 const noAnswers = { guess: { right: 0, of: 0 }, think: { right: 0, of: 0 }, sure: { right: 0, of: 0 } };
@@ -63,8 +63,8 @@ export function createProgressModel({ progress, content, clock }: Services) {
         today,
         collection,
         calibration: computeCalibration(answers.value?.counts ?? noAnswers),
-        trouble,
-        looks,
+        troubleCards: trouble,
+        revisitLinks: looks,
       };
     }
   });

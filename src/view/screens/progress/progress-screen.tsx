@@ -67,7 +67,7 @@ function YouView({ data }: { readonly data: YouData }) {
   const { notes } = useNotes();
   useEffect(() => {
     // Settings used to be on this page, and bookmarks or an older service worker may still lead here.
-    const { query, fragment } = services.navigation.address();
+    const { query, fragment } = services.navigation.currentUrl();
     const ending = query + (fragment && `#${fragment}`);
     if (/received=|#(settings|backup|about)$/.test(ending)) services.navigation.replace(`/you/settings/${ending}`);
     // The modules only reach their place once the log has been read.
@@ -116,7 +116,7 @@ function Progress({
       ) : (
         <CourseProgress index={index} state={state} />
       )}
-      <AnotherLook looks={state.looks} trouble={state.trouble} />
+      <AnotherLook revisitLinks={state.revisitLinks} troubleCards={state.troubleCards} />
       <Deferred load={loadOpenChoices} props={{}} />
       <div class={`${styles.pair} ${styles.records}`}>
         <StudyCalendar days={state.days} today={today} />
@@ -191,15 +191,15 @@ function Lead({
   );
 }
 
-function AnotherLook({ looks, trouble }: Pick<ProgressScreenState, 'looks' | 'trouble'>) {
-  const part = looks.length < trouble.length ? `${looks.length} of ` : '';
-  if (looks.length === 0) return null;
+function AnotherLook({ revisitLinks, troubleCards }: Pick<ProgressScreenState, 'revisitLinks' | 'troubleCards'>) {
+  const part = revisitLinks.length < troubleCards.length ? `${revisitLinks.length} of ` : '';
+  if (revisitLinks.length === 0) return null;
   return (
     <RowList>
-      <CollapsibleRow title="Worth another look" end={part + formatCount(trouble.length, 'question')}>
+      <CollapsibleRow title="Worth another look" end={part + formatCount(troubleCards.length, 'question')}>
         <div class={styles.looks}>
           <RowList>
-            {looks.map(({ name, reason, path }) => (
+            {revisitLinks.map(({ name, reason, path }) => (
               <LinkRow key={name} href={href(path)}>
                 <span class={styles.question}>{name} </span>
                 <span class="quiet">{reason}</span>

@@ -50,7 +50,7 @@ export function ReviewsRow({ collection }: { readonly collection: Collection }) 
 /** Whether the URL names the retired cards or one of them. The router can't scroll there, because they load later. */
 function useLinkToRetiredCards(): boolean {
   const { navigation } = useServices();
-  const fragment = useMemo(() => navigation.address().fragment, []);
+  const fragment = useMemo(() => navigation.currentUrl().fragment, []);
   const isLinked = fragment.startsWith(RETIRED_CARDS_ID);
   useLayoutEffect(() => {
     if (!isLinked) return;

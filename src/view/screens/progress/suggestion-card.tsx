@@ -33,7 +33,7 @@ export function SuggestionCard({ suggestion, day, fading }: SuggestionCardProps)
       {suggestion && (
         <div class={styles.suggestion}>
           <div>
-            {!suggestion.isWarning && <p class="kicker">{suggestion.redoIn ? 'Worth redoing' : 'Up next'} </p>}
+            {!suggestion.isWarning && <p class="kicker">{suggestion.redoModule ? 'Worth redoing' : 'Up next'} </p>}
             <h2 data-warning={suggestion.isWarning}>{suggestion.title} </h2>
             <p class="quiet">{suggestion.note} </p>
           </div>
@@ -52,4 +52,4 @@ export function SuggestionCard({ suggestion, day, fading }: SuggestionCardProps)
 }
 
 const moduleOf = (suggestion: Suggestion | null, day: DayOverview | undefined): ModuleSummary | undefined =>
-  suggestion?.redoIn ?? (suggestion?.step ?? day?.plan.step)?.module ?? day?.modules.at(-1);
+  suggestion?.redoModule ?? (suggestion?.step ?? day?.plan.step)?.module ?? day?.modules.at(-1);

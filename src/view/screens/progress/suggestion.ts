@@ -15,7 +15,7 @@ export interface Suggestion extends ActionLink {
   /** Set for fading concepts. */
   readonly isWarning?: true;
   /** The module of a section to redo, which isn't part of the plan. */
-  readonly redoIn?: ModuleSummary;
+  readonly redoModule?: ModuleSummary;
   readonly step?: CourseStep;
 }
 
@@ -43,5 +43,5 @@ function reviewSuggestion(task: ReviewTask, standing: Standing): Suggestion {
 
 function suggestRedo(redo: RedoSuggestion): Suggestion {
   const { reason, ...way } = describeRedo(redo);
-  return { ...way, note: reason, redoIn: redo.module };
+  return { ...way, note: reason, redoModule: redo.module };
 }

@@ -37,7 +37,7 @@ export function ClaimDialog({ reasons, isOpen, onClose, onClaim }: ClaimDialogPr
       isOpen={isOpen}
       onClose={close}
       actions={
-        <Button variant="go" isOff={!isReady} onClick={claim}>
+        <Button variant="go" isDisabled={!isReady} onClick={claim}>
           It’s impossible
         </Button>
       }
@@ -49,7 +49,7 @@ export function ClaimDialog({ reasons, isOpen, onClose, onClaim }: ClaimDialogPr
           chosen={chosen}
           onChoose={setChosen}
           onSubmit={claim}
-          hasKeys
+          hasDigitShortcuts
         />
       ) : (
         <p>You’re about to say that no moves lead to the goal. If you’re wrong, you can keep playing.</p>

@@ -31,12 +31,12 @@ export function ExampleAttemptStage({ model, roundInPlay: { game, round, start }
         <RunPlayback
           game={game}
           path={resolveNearMissPath(game, round)}
-          given={start.length}
+          startAtMove={start.length}
           title="Moves in this attempt"
           marks={undefined}
           evidence={round.claim?.evidence}
           telling={getRoundTimelineOptions(model.puzzle, round)}
-          onPlayedOut={onWatched}
+          onPlaybackEnd={onWatched}
         />
       </div>
       <BoardFooter>

@@ -51,7 +51,7 @@ function movesOf(game: Game, { parts }: ProvenRound, path: MovePath) {
       ({ when }) => compileCondition(when, game)(after) && !compileCondition(when, game)(before),
     );
     const step: ExplainedStep = {
-      move: game.say(before, move),
+      move: game.describeMove(before, move),
       why: undefined,
       reached: reached.map(({ text }) => interpolateObservations(text, game, after)),
     };

@@ -52,14 +52,14 @@ export function HelpDialog({ isOpen, onClose, onShowMove, ...stage }: HelpDialog
           ))}
         </ol>
       )}
-      <Button isOff={attempt.hints === round.hints.length} onClick={hint}>
+      <Button isDisabled={attempt.hints === round.hints.length} onClick={hint}>
         {hintLabel(attempt.hints, round.hints.length)}
       </Button>
       <p class="quiet">The next two hints use the solver and may give the answer away.</p>
-      <Button isOff={isSearching} onClick={() => void ask('reach')}>
+      <Button isDisabled={isSearching} onClick={() => void ask('reach')}>
         Can I still get there?
       </Button>
-      <Button isOff={isSearching} onClick={() => void showMove()}>
+      <Button isDisabled={isSearching} onClick={() => void showMove()}>
         Show me one move
       </Button>
       {answer && (

@@ -61,10 +61,10 @@ export function PlayStage(stage: PuzzleStageProps): VNode {
   const [accepted, setAccepted] = useState<MovePath>();
   const why = accepted === replay.indexes ? undefined : getDeadEndReason(stage);
   const { claim, refutation } = useRefutation(stage);
-  const { asked, isWatching, watch, button: claimButton, open: openClaim, end: endClaim } = useClaim(stage);
+  const { activeClaim, isWatching, watch, button: claimButton, open: openClaim, end: endClaim } = useClaim(stage);
   const parts = evaluateGoalParts(game, round, replay);
   const isSplit = useIsSplit();
-  const { place, start } = useSituation(stage, { isDeadEnd: why !== undefined, isClaiming: asked !== undefined });
+  const { place, start } = useSituation(stage, { isDeadEnd: why !== undefined, isClaiming: activeClaim !== undefined });
   useOpeningAnnouncement(stage);
   useTapAnnouncements(stage, board, parts);
   // This waits until the dialog has closed, which returns the focus to its own button.
@@ -74,7 +74,7 @@ export function PlayStage(stage: PuzzleStageProps): VNode {
     focusMove(board.shown);
   }, [hint]);
   if (isWatching) return <ExampleAttemptStage {...stage} onWatched={() => watch(false)} />;
-  if (asked) return <ClaimStage {...stage} claim={asked} onWatch={() => watch(true)} onEnd={endClaim} />;
+  if (activeClaim) return <ClaimStage {...stage} claim={activeClaim} onWatch={() => watch(true)} onEnd={endClaim} />;
   const isOnStage = !hasTimeline(game);
   const Board = isOnStage ? CustomGameBoard : RoundTimeline;
   const close = (): void => setDialog(null);
@@ -114,7 +114,7 @@ export function PlayStage(stage: PuzzleStageProps): VNode {
         round={round}
         parts={shown === replay ? parts : evaluateGoalParts(game, round, shown)}
         counter={formatRoundCounter(stage, board, shown)}
-        canFold={isOnStage && !isAtRoundStart(roundInPlay, attempt)}
+        canCollapse={isOnStage && !isAtRoundStart(roundInPlay, attempt)}
       />
       {guess}
       <Board

@@ -13,28 +13,28 @@ import styles from './round-details.module.css';
 interface ProofProps {
   readonly round: Pick<ProvenRound, 'truth' | 'system' | 'goal'>;
   /** What the search looks for, in words. */
-  readonly sought?: string;
+  readonly targetLabel?: string;
   /** Whether this device begins to repeat the proof at once. */
-  readonly isStarted: boolean;
+  readonly shouldAutoStart: boolean;
 }
 
 /** The proof as it was written down, and the same search again on this device. */
-export function ProofSection({ round, sought = 'the goal', isStarted }: ProofProps) {
+export function ProofSection({ round, targetLabel = 'the goal', shouldAutoStart }: ProofProps) {
   const { truth, system, goal } = round;
   const { searches } = useServices();
   const { proof, start, stop } = useProof<ProofOutcome>(
     (options) => searches.prove({ system, goal, limit: MAX_PROOF_STATES }, options),
-    (outcome, seen) => describeProofOutcome(outcome, seen, sought),
+    (outcome, seen) => describeProofOutcome(outcome, seen, targetLabel),
   );
   const startButton = useRef<HTMLElement>(null);
   const isRunning = proof.kind === 'running';
   useEffect(() => {
-    if (isStarted) void start();
-  }, [isStarted]);
+    if (shouldAutoStart) void start();
+  }, [shouldAutoStart]);
   return (
     <section class="stack" aria-busy={isRunning} aria-labelledby="proof">
       <h2 id="proof">Proof</h2>
-      <Certificate truth={truth} sought={sought} />
+      <Certificate truth={truth} sought={targetLabel} />
       {isRunning && (
         <>
           <progress class={styles.progress} max={truth.states} value={proof.states} aria-label="States searched" />
@@ -46,7 +46,7 @@ export function ProofSection({ round, sought = 'the goal', isStarted }: ProofPro
       )}
       {proof.kind === 'ended' && (
         <p class={styles.verdict}>
-          {describeProofOutcome(proof.outcome, proof.seen, sought)}
+          {describeProofOutcome(proof.outcome, proof.seen, targetLabel)}
           {proof.outcome.kind === 'impossible' &&
             truth.kind === 'impossible' &&
             proof.outcome.digest !== truth.digest &&
@@ -54,7 +54,7 @@ export function ProofSection({ round, sought = 'the goal', isStarted }: ProofPro
         </p>
       )}
       <div class="buttons">
-        <Button isOff={isRunning} onClick={() => void start()} elementRef={startButton}>
+        <Button isDisabled={isRunning} onClick={() => void start()} elementRef={startButton}>
           {proof.kind === 'ended' ? 'Prove it again' : 'Prove it on this device'}
         </Button>
         {isRunning && <StopButton onClick={stop} next={startButton} />}

@@ -6,18 +6,18 @@ import { StudyAheadButton, StopStudyingButton } from '#view/features/day/next-ac
 import type { PuzzleNextAction } from './puzzle-next-action.ts';
 
 interface LastFootProps {
-  readonly way: PuzzleNextAction;
+  readonly nextAction: PuzzleNextAction;
   /** A `FootAction` that stays in the puzzle. */
-  readonly more: ComponentChildren;
+  readonly extraAction: ComponentChildren;
 }
 
 /** The footer of a finished puzzle. It waits for the log, because every button's place depends on the plan. */
-export function PuzzleEndFooter({ way, more }: LastFootProps): VNode {
-  const { day, planned } = way;
+export function PuzzleEndFooter({ nextAction, extraAction }: LastFootProps): VNode {
+  const { day, planned } = nextAction;
   if (day === undefined) {
     return (
       <StudyFooter>
-        <Button variant="go" isOff>
+        <Button variant="go" isDisabled>
           Continue
         </Button>
       </StudyFooter>
@@ -26,15 +26,15 @@ export function PuzzleEndFooter({ way, more }: LastFootProps): VNode {
   // A phone has room for three actions.
   const secondary = (
     <>
-      {day && !(planned && more) && <StopStudyingButton day={day} way={planned} />}
-      {more}
+      {day && !(planned && extraAction) && <StopStudyingButton day={day} way={planned} />}
+      {extraAction}
     </>
   );
   return (
     <StudyFooter secondary={secondary}>
       {planned && <StudyAheadButton way={planned} />}
-      <Button variant="go" href={planned ? href(planned.path) : way.href}>
-        {(planned ?? way).label}
+      <Button variant="go" href={planned ? href(planned.path) : nextAction.href}>
+        {(planned ?? nextAction).label}
       </Button>
     </StudyFooter>
   );

@@ -85,7 +85,7 @@ function PuzzleView({ data }: { readonly data: PuzzleData }) {
 function useWayBack({ module, section }: ProvenPuzzle): { readonly path: string; readonly name: string } {
   const { navigation } = useServices();
   const [isFromLesson, setFromLesson] = useState(false);
-  useEffect(() => setFromLesson(new URLSearchParams(navigation.address().query).get('from') === 'lesson'), []);
+  useEffect(() => setFromLesson(new URLSearchParams(navigation.currentUrl().query).get('from') === 'lesson'), []);
   if (isFromLesson) return { path: `/learn/${module}/${section}/#${SUMMARY_ID}`, name: 'Lesson' };
   return { path: '/puzzles/', name: 'Puzzles' };
 }
@@ -108,7 +108,7 @@ function Stage({ data, model, sources }: StageProps) {
   const { repair } = data.puzzle;
   const { navigation } = useServices();
   const day = useDay();
-  const way = () => getActionAfterPuzzle(model, day, data.puzzles, navigation.address().query);
+  const way = () => getActionAfterPuzzle(model, day, data.puzzles, navigation.currentUrl().query);
   if (isRepairing && repair) return <RepairRound model={model} repair={repair} way={way()} />;
   if (gameError !== null) return <p>Couldn’t load this puzzle: {gameError}.</p>;
   // Until the log has been read, there's no board to show. Its place is kept, so that nothing moves.
@@ -143,13 +143,13 @@ function useNewStage(stage: string, isReady: boolean): void {
 function useSharedPosition(model: PuzzleModel) {
   const { navigation } = useServices();
   const open = (fragment: string) => {
-    navigation.rewriteAddress({ fragment: '' });
+    navigation.rewriteUrl({ fragment: '' });
     void model.load(fragment);
   };
   // A citation leads to its source on this page.
   useUrlSync({ onChange: ({ fragment }) => fragment && !document.getElementById(fragment) && open(fragment) });
   useEffect(() => {
-    open(navigation.address().fragment);
+    open(navigation.currentUrl().fragment);
     const leave = () => document.visibilityState === 'hidden' && model.savePosition();
     document.addEventListener('visibilitychange', leave);
     const stop = model.watch();

@@ -62,7 +62,7 @@ function Rounds({ puzzle, rounds, isTried, isSolved }: PuzzleProgress & { readon
   const unsolved = isTried ? begun : untried;
   return (
     <span class={styles.rounds}>
-      <ProgressDots beads={rounds.map((isLit) => ({ isLit }))} />
+      <ProgressDots dots={rounds.map((isLit) => ({ isLit }))} />
       <span>{isSolved ? 'solved' : unsolved}</span>
     </span>
   );

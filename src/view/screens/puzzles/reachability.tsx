@@ -34,7 +34,7 @@ export function describeReachability(
       const { states, moves } = stage.attempt.play.replay;
       const { openUntil } = outlook;
       const answer = question === 'move' ? 'No move helps from here.' : 'Not from here.';
-      return `${answer} The goal became unreachable at ${moveName(stage, openUntil)}: ${stage.roundInPlay.game.say(states[openUntil], moves[openUntil])}.`;
+      return `${answer} The goal became unreachable at ${moveName(stage, openUntil)}: ${stage.roundInPlay.game.describeMove(states[openUntil], moves[openUntil])}.`;
     }
     case 'never': {
       const advice = stage.roundInPlay.round.reasons?.length === 0 ? 'Tap Impossible.' : 'Tap Impossible, and say why.';

@@ -14,18 +14,18 @@ interface RepairResultProps {
   readonly repair: Repair;
   readonly choice: RepairChoice;
   /** The switches that are on, if the repair was built from a kit. */
-  readonly on: readonly RepairSwitch[];
+  readonly enabledSwitches: readonly RepairSwitch[];
   readonly telling: PuzzleTimelineOptions;
 }
 
 /** What the search made of a repair: the run that breaks it, or the limits within which it holds and its price. */
-export function RepairResult({ repair, choice, on, telling }: RepairResultProps) {
+export function RepairResult({ repair, choice, enabledSwitches, telling }: RepairResultProps) {
   const { truth, goodTruth, explanation, price } = choice;
   const { harm, good, kit, marks } = repair;
   const system = applyRepairChoice(repair, choice);
   const verdict = getRepairVerdict(choice);
   const whyId = useId();
-  const prices = price === undefined ? on : [{ ...choice, price }];
+  const prices = price === undefined ? enabledSwitches : [{ ...choice, price }];
   return (
     <>
       {truth?.kind === 'possible' && (
@@ -44,7 +44,7 @@ export function RepairResult({ repair, choice, on, telling }: RepairResultProps)
       )}
       {verdict === 'holds' && (
         <RoundVerdict title="This fix works" describedBy={whyId}>
-          {kit && costWords(sumSwitchCosts(on), findMinRepairCost(repair, kit))} The solver checked all{' '}
+          {kit && costWords(sumSwitchCosts(enabledSwitches), findMinRepairCost(repair, kit))} The solver checked all{' '}
           {formatLargeCount(truth?.states ?? 0, 'position')}.
         </RoundVerdict>
       )}
@@ -72,15 +72,15 @@ export function RepairResult({ repair, choice, on, telling }: RepairResultProps)
           verdict === 'stalls' && goodTruth ? (
             <ProofSection
               round={{ system, goal: good.when, truth: goodTruth }}
-              sought="the good outcome"
-              isStarted={wasOpened}
+              targetLabel="the good outcome"
+              shouldAutoStart={wasOpened}
             />
           ) : (
             truth && (
               <ProofSection
                 round={{ system, goal: harm.when, truth }}
-                sought="the failure"
-                isStarted={wasOpened && verdict === 'holds'}
+                targetLabel="the failure"
+                shouldAutoStart={wasOpened && verdict === 'holds'}
               />
             )
           )

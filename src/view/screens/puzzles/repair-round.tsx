@@ -66,11 +66,11 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
         <RepairResult
           repair={repair}
           choice={attacked}
-          on={on}
+          enabledSwitches={on}
           telling={getPuzzleTimelineOptions(model.puzzle, repair)}
         />
         {isSolved ? (
-          <PuzzleEndFooter way={way} more={<FooterAction onClick={retry}>{change}</FooterAction>} />
+          <PuzzleEndFooter nextAction={way} extraAction={<FooterAction onClick={retry}>{change}</FooterAction>} />
         ) : (
           <StudyFooter secondary={way.isCourse && <FooterAction href={way.href}>{way.label}</FooterAction>}>
             <Button variant="go" onClick={retry}>
@@ -103,18 +103,18 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
         <Prose as="p" class={styles.told} text={repair.problem} />
       </div>
       {kit ? (
-        <RepairSwitches kit={kit} on={on} onChange={setOn} />
+        <RepairSwitches kit={kit} enabledSwitches={on} onChange={setOn} />
       ) : (
         <OptionList
           legend="Choose a fix"
           options={choices.map(optionOf)}
           chosen={picked?.id ?? null}
           onChoose={(id) => setPicked(choices.find((choice) => choice.id === id) ?? null)}
-          hasKeys
+          hasDigitShortcuts
         />
       )}
       <StudyFooter>
-        <Button variant="go" isOff={chosen === null} onClick={attack}>
+        <Button variant="go" isDisabled={chosen === null} onClick={attack}>
           {kit && on.length === 0 ? 'Watch it fail without a fix' : 'Test my fix'}
         </Button>
       </StudyFooter>

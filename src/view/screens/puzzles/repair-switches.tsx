@@ -9,15 +9,15 @@ import styles from './repair.module.css';
 interface RepairSwitchesProps {
   readonly kit: RepairKit;
   /** The switches that are on, in the order of the kit. */
-  readonly on: readonly RepairSwitch[];
+  readonly enabledSwitches: readonly RepairSwitch[];
   readonly onChange: (on: readonly RepairSwitch[]) => void;
 }
 
 /** The parts from which a repair is built, and how much of the budget they take. */
-export function RepairSwitches({ kit: { switches, budget }, on, onChange }: RepairSwitchesProps) {
-  const spent = sumSwitchCosts(on);
+export function RepairSwitches({ kit: { switches, budget }, enabledSwitches, onChange }: RepairSwitchesProps) {
+  const spent = sumSwitchCosts(enabledSwitches);
   const toggle = (part: RepairSwitch) => {
-    const next = switches.filter((each) => on.includes(each) !== (each === part));
+    const next = switches.filter((each) => enabledSwitches.includes(each) !== (each === part));
     onChange(next);
     announce(`${spendingWords(sumSwitchCosts(next), budget)}.`);
   };
@@ -34,8 +34,8 @@ export function RepairSwitches({ kit: { switches, budget }, on, onChange }: Repa
           <input
             type="checkbox"
             role="switch"
-            aria-checked={on.includes(part)}
-            checked={on.includes(part)}
+            aria-checked={enabledSwitches.includes(part)}
+            checked={enabledSwitches.includes(part)}
             onChange={() => toggle(part)}
           />
           <span>

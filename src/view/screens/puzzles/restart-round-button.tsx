@@ -10,7 +10,7 @@ interface StartAgainProps extends PuzzleStageProps {
 export function RestartRoundButton({ model, roundInPlay, attempt, onClose }: StartAgainProps) {
   return (
     <Button
-      isOff={isAtRoundStart(roundInPlay, attempt)}
+      isDisabled={isAtRoundStart(roundInPlay, attempt)}
       onClick={() => {
         model.apply({ kind: 'follow', path: roundInPlay.start });
         onClose();

@@ -54,7 +54,7 @@ export function RoundDetails({ puzzle, module, sources, ...stage }: RoundDetails
           {wasOpened && <Replays {...stage} />}
           <Whys roundInPlay={roundInPlay} attempt={attempt} />
           <Traps roundInPlay={roundInPlay} />
-          <ProofSection round={round} isStarted={wasOpened && attempt.isClaimed} />
+          <ProofSection round={round} shouldAutoStart={wasOpened && attempt.isClaimed} />
           <Cards ids={puzzle.cards} />
           <p class="quiet">
             Read more in <a href={href(`/learn/${puzzle.module}/${puzzle.section}/`)}>the section of {module?.id}</a>{' '}
@@ -96,7 +96,7 @@ function Replays({ model, roundInPlay: { round, game }, attempt }: PuzzleStagePr
           key={isOwn}
           {...{ game, title }}
           path={replay.indexes}
-          given={replay.moves.length}
+          startAtMove={replay.moves.length}
           marks={undefined}
           evidence={round.evidence}
           telling={getRoundTimelineOptions(model.puzzle, round)}

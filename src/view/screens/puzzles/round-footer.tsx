@@ -42,7 +42,7 @@ export function RoundFooter(props: RoundFootProps): VNode {
       {onGuess ? (
         <Button onClick={onGuess}>Guess first</Button>
       ) : (
-        <Button variant={loss ? 'go' : 'plain'} isOff={!canUndo} onClick={undo} shortcut="Z">
+        <Button variant={loss ? 'go' : 'plain'} isDisabled={!canUndo} onClick={undo} shortcut="Z">
           {loss ? 'Try another way' : 'Undo'}
         </Button>
       )}

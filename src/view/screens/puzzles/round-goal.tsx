@@ -12,7 +12,7 @@ interface GoalProps {
   /** The limit that decides the round, beside the parts. */
   readonly counter?: string;
   /** Whether the goal may fold if the board below it has too little room. */
-  readonly canFold?: boolean;
+  readonly canCollapse?: boolean;
   /** A quiet line below the goal. */
   readonly note?: string;
 }
@@ -21,9 +21,9 @@ interface GoalProps {
  * What has to be reached, with a tick for each part that is. If the goal has to make room for the board, it folds to the
  * parts that are still missing, and a tap shows all of it again.
  */
-export function RoundGoal({ round, parts = [], counter = '', canFold = false, note }: GoalProps) {
+export function RoundGoal({ round, parts = [], counter = '', canCollapse = false, note }: GoalProps) {
   const section = useRef<HTMLElement>(null);
-  const isFolded = useIsFolded(section, canFold && parts.length > 0);
+  const isFolded = useIsFolded(section, canCollapse && parts.length > 0);
   const [isOpen, setOpen] = useState(false);
   const missing = parts.filter(({ isReached }) => !isReached).map(({ text }) => text);
   return (

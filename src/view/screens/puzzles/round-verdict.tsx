@@ -6,17 +6,17 @@ interface VerdictProps {
   readonly title: string;
   readonly isRight?: boolean;
   /** Whether it is right, but no cause for praise. */
-  readonly isPlain?: boolean;
+  readonly isNeutral?: boolean;
   /** The id of the words that a screen reader says after the title. */
   readonly describedBy?: string;
   readonly children: ComponentChildren;
 }
 
 /** Takes the place of the goal when a round or an attack is over, and gets the focus. */
-export function RoundVerdict({ title, isRight = true, isPlain = false, describedBy, children }: VerdictProps) {
+export function RoundVerdict({ title, isRight = true, isNeutral = false, describedBy, children }: VerdictProps) {
   const heading = useFocus<HTMLHeadingElement>();
   return (
-    <FeedbackBox isRight={isPlain ? undefined : isRight}>
+    <FeedbackBox isRight={isNeutral ? undefined : isRight}>
       <h2 ref={heading} tabIndex={-1} aria-describedby={describedBy}>
         {title}
       </h2>

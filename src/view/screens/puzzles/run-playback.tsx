@@ -28,9 +28,9 @@ interface RunProps {
   /** What a screen reader calls the run. */
   readonly title?: string;
   /** How many moves are already made when it begins to play. */
-  readonly given?: number;
+  readonly startAtMove?: number;
   /** Called when the run has played to its end, but not when the player has stepped there. */
-  readonly onPlayedOut?: () => void;
+  readonly onPlaybackEnd?: () => void;
   /** Whether a wide screen gives the run the panel beside the words. */
   readonly isDiagram?: true;
 }
@@ -57,11 +57,11 @@ export function RunPlayback({
   evidence,
   telling,
   title = 'The attack',
-  given = 0,
-  onPlayedOut,
+  startAtMove = 0,
+  onPlaybackEnd,
   isDiagram,
 }: RunProps & { readonly game: Game }) {
-  const player = useRunPlayer(path.length, given);
+  const player = useRunPlayer(path.length, startAtMove);
   const { until, isPlaying, isAtEnd } = player;
   const replay = useMemo(() => replayAll(game.system, path.slice(0, until)).replay, [until]);
   const marking: BoardMarking | undefined = isAtEnd ? { pieces: marks, meaning: 'broken' } : undefined;
@@ -72,7 +72,7 @@ export function RunPlayback({
     else if (hasTimeline(game)) player.seek(path.length);
   }, []);
   useLayoutEffect(() => {
-    if (isPlaying && isAtEnd) onPlayedOut?.();
+    if (isPlaying && isAtEnd) onPlaybackEnd?.();
   }, [isPlaying, isAtEnd]);
   return (
     <>

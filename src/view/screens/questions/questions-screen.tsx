@@ -52,7 +52,7 @@ function QuestionsView({ data }: { readonly data: QuestionsData }) {
   const hasModels = !import.meta.env.WITHOUT_LAB && models.length > 0;
   useEffect(() => {
     // The list of the models was released under this address.
-    if (hasModels && navigation.address().fragment === 'models') navigation.replace('/design/');
+    if (hasModels && navigation.currentUrl().fragment === 'models') navigation.replace('/design/');
   }, []);
   return (
     <ReferencesProvider sources={sources}>

@@ -43,9 +43,9 @@ export function QuestionView({ question, state, onAnswer, onSkip, onNext, onLook
       onLookUp={onLookUp}
       kicker={kickers[kind]}
       comesBack={kind === 'missed' ? nextReview : null}
-      isWaiting={!canAnswer(state)}
+      isSubmitDisabled={!canAnswer(state)}
       hint={formatHint(question, answer)}
-      onRight={() => onAnswer(true)}
+      onCorrect={() => onAnswer(true)}
       onMissed={() => onAnswer(false)}
       onSkip={kind === 'quiz' ? onSkip : undefined}
       onNext={onNext}

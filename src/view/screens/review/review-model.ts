@@ -147,7 +147,7 @@ export function createReviewModel(services: Services) {
   /** With `mostCards`, the review ends after the first cards of the day's queue. */
   const load = (
     mostCards?: number,
-    choose = (collection: Collection) => buildReview(collection, { most: mostCards }),
+    choose = (collection: Collection) => buildReview(collection, { maxCards: mostCards }),
   ) =>
     writeQueue.add(async () => {
       const read = await readReview(choose);
@@ -163,7 +163,7 @@ export function createReviewModel(services: Services) {
       // A formatted card is blank without its parser, but a plain card before it doesn't have to wait.
       const first = own.value.get(review.entries[0]?.card ?? '');
       if (first) await preloadCardRenderers([first]);
-      set(startReview(state.value, { review, own: own.value, questions, mostCards }, pageAgeMs()));
+      set(startReview(state.value, { review, own: own.value, questions, maxCards: mostCards }, pageAgeMs()));
       const { waiting } = state.value.session;
       if (waiting.length > 0) void prepareNewQuestion(review);
       if (waiting.some(({ card }) => isOwnCardId(card) && !own.value.has(card))) void refresh();
@@ -180,9 +180,9 @@ export function createReviewModel(services: Services) {
     },
     loadPromised: (cards: number) =>
       load(cards, (collection) =>
-        buildReview(collection, { most: countPromisedCardsLeft(cards, collection, services.navigation) }),
+        buildReview(collection, { maxCards: countPromisedCardsLeft(cards, collection, services.navigation) }),
       ),
-    loadRetries: () => load(undefined, (collection) => buildReview(collection, { most: 0, isExtra: true })),
+    loadRetries: () => load(undefined, (collection) => buildReview(collection, { maxCards: 0, isExtra: true })),
     /** Asks more of the due cards, even if the day's minutes are used up. */
     goOn: () => load(undefined, buildStudyMoreReview),
     refresh,
@@ -191,10 +191,10 @@ export function createReviewModel(services: Services) {
      * card stays and gets new due days, and a finished review makes way for today's.
      */
     catchUp: async () => {
-      const { review, question, isWriting, mostCards } = state.value;
+      const { review, question, isWriting, maxCards } = state.value;
       if (!review || isWriting) return;
       if (card.peek() || (question && question.kind !== 'quiz')) await writeQueue.add(dropGradedElsewhere);
-      else if (review.collection.today !== toStudyDay(clock.now())) await load(mostCards);
+      else if (review.collection.today !== toStudyDay(clock.now())) await load(maxCards);
     },
     show: () => set(revealCardAnswer(state.value, pageAgeMs())),
     grade: async (grade: Grade) => void (await take(gradeOpenCard(state.value, grade, pageAgeMs(), clock.now()))),

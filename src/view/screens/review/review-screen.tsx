@@ -67,7 +67,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
     navigation.setEntryState(PAUSED_REVIEW, undefined);
     // The URL /review/#5 asks for just five cards, #more goes past the day's limit, #retry asks only the retries, and
     // ?tag=raft takes only the cards that this filter finds.
-    const { query, fragment } = navigation.address();
+    const { query, fragment } = navigation.currentUrl();
     if (query && !fragment) void model.loadFiltered(query);
     else if (fragment === 'more') void model.goOn();
     else if (fragment === 'retry') void model.loadRetries();
@@ -161,7 +161,7 @@ function ReviewHeader({ model, isCardOpen, onSearch, onMenu }: ReviewHeaderProps
               <IconButton
                 icon="undo"
                 label="Undo"
-                isOff={isWriting || undos.length === 0}
+                isDisabled={isWriting || undos.length === 0}
                 onClick={() => undo(model)}
               />
               {isCardOpen && <IconButton icon="more" label="Card options" onClick={onMenu} />}
@@ -205,7 +205,10 @@ function Progress({ model, modules }: { readonly model: ReviewModel; readonly mo
   const cards = review?.entries.map(({ card }) => card).filter((card) => waiting.has(card) || graded.has(card)) ?? [];
   const beads = buildReviewBeads(cards, (card) => !waiting.has(card), model.moduleOf, modules);
   return (
-    <ProgressDots beads={beads} at={cards.indexOf(getDisplayedSession(model.state.value).waiting[0]?.card ?? '')} />
+    <ProgressDots
+      dots={beads}
+      currentIndex={cards.indexOf(getDisplayedSession(model.state.value).waiting[0]?.card ?? '')}
+    />
   );
 }
 
@@ -263,7 +266,7 @@ function AnswerButtons({ model }: { readonly model: ReviewModel }) {
       <GradeButtons
         due={dueWords(preview)}
         onGrade={(grade) => void model.grade(grade)}
-        isOff={!preview || isWriting}
+        isDisabled={!preview || isWriting}
       />
     </Footer>
   );

@@ -34,7 +34,7 @@ export interface ReviewState {
   /** These tell which cards were graded elsewhere. The rows of the collection are read again at the end. */
   readonly rowsAtStart: Collection['rows'];
   /** Set if the learner has asked for only a part of the queue. */
-  readonly mostCards?: number | undefined;
+  readonly maxCards?: number | undefined;
   /** The order of the cards in this review, without anything that is saved. */
   readonly session: Session;
   /** The due days on the grade buttons of the open card, or `null` until they are known. */
@@ -107,7 +107,7 @@ export const getReviewCardRow = ({ preview, review }: ReviewState, card: string)
 
 export function startReview(
   state: ReviewState,
-  loaded: Pick<ReviewState, 'own' | 'questions' | 'mostCards'> & { readonly review: LoadedReview },
+  loaded: Pick<ReviewState, 'own' | 'questions' | 'maxCards'> & { readonly review: LoadedReview },
   nowMs: number,
 ): ReviewState {
   const { entries, leftMs, collection } = loaded.review;

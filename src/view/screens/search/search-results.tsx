@@ -60,7 +60,7 @@ export function SearchResultList({ query, results: { found, terms } }: ResultLis
 
 function Result({ findable, terms }: { readonly findable: SearchDocument; readonly terms: readonly WeightedTerm[] }) {
   const { navigation } = useServices();
-  const offerReturn = () => navigation.handOver(CAME_FROM, 'search');
+  const offerReturn = () => navigation.setNextEntryState(CAME_FROM, 'search');
   const { kind, title, path, about } = findable;
   const passage = findBestPassage(findable, terms);
   const place = passage?.id;

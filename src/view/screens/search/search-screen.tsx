@@ -35,7 +35,7 @@ export const searchScreen: Screen<null> = {
 function SearchView() {
   const services = useServices();
   const { navigation } = services;
-  const askedInAddress = () => new URLSearchParams(navigation.address().query).get('q') ?? '';
+  const askedInAddress = () => new URLSearchParams(navigation.currentUrl().query).get('q') ?? '';
   const model = useMemo(() => createSearchModel(services), []);
   const field = useRef<HTMLInputElement>(null);
   const { query, index } = model.state.value;
@@ -100,7 +100,7 @@ function SearchField({ model, count, field }: SearchFieldProps): VNode {
   const type = (words: string): void => {
     model.type(words);
     // Going back from a result then leads to the results.
-    navigation.rewriteAddress({ query: words.trim() && `?q=${encodeURIComponent(words.trim())}` });
+    navigation.rewriteUrl({ query: words.trim() && `?q=${encodeURIComponent(words.trim())}` });
   };
   return (
     <FilterField

@@ -46,7 +46,7 @@ export function buildUserTextIndex(notes: readonly LearnerNote[], list: CardList
   ];
   return {
     hasWord: (word) => texts.some((text) => hasWord(text, word)),
-    closestTo: (terms) => [
+    findCandidates: (terms) => [
       ...findableNotes,
       ...decks,
       ...findableRetired,

@@ -40,7 +40,7 @@ function MistakeReport() {
           {...enterKeyProps('next', focusNextTextarea)}
         />
       </label>
-      <ReportForm subject="in the app" place={place.value} onPassedOn={place.remove} />
+      <ReportForm subject="in the app" place={place.value} onSubmitted={place.remove} />
     </Disclosure>
   );
 }

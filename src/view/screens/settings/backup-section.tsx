@@ -17,11 +17,11 @@ import styles from './settings-screen.module.css';
 
 interface BackupPartProps {
   readonly model: BackupModel;
-  readonly keeping: StorageSettingsModel;
+  readonly storageModel: StorageSettingsModel;
 }
 
 /** Lets the learner save progress to a file or send it to another device, and restore it. */
-export function BackupSection({ model, keeping }: BackupPartProps) {
+export function BackupSection({ model, storageModel }: BackupPartProps) {
   const { copies, isBusy } = model.state.value;
   useEffect(() => void model.chooseReceived(), []);
   return (
@@ -33,7 +33,7 @@ export function BackupSection({ model, keeping }: BackupPartProps) {
           </p>
           <div class={`buttons even ${styles.backup}`}>
             <SaveButton model={model} />
-            <FileButton isOff={isBusy} onChoose={(file) => void model.choose(file)}>
+            <FileButton isDisabled={isBusy} onChoose={(file) => void model.choose(file)}>
               Restore a backup
             </FileButton>
           </div>
@@ -47,7 +47,7 @@ export function BackupSection({ model, keeping }: BackupPartProps) {
             <SnapshotList model={model} />
           </Disclosure>
         )}
-        <ForOtherPrograms model={keeping} />
+        <ForOtherPrograms model={storageModel} />
       </Sheet>
       <ConfirmRestoreDialog model={model} />
     </PageSection>
@@ -68,7 +68,7 @@ function SaveButton({ model }: { readonly model: BackupModel }) {
     <>
       <Button
         variant="go"
-        isOff={model.state.value.isBusy}
+        isDisabled={model.state.value.isBusy}
         onClick={() => (canShareFiles() ? setAsking(true) : void model.save())}
       >
         Save a backup
@@ -93,14 +93,14 @@ function ForOtherPrograms({ model }: { readonly model: StorageSettingsModel }) {
   return (
     <Disclosure summary="Export to other apps">
       <div class="ways">
-        <Button isOff={isBusy} onClick={() => void model.openCardExport()}>
+        <Button isDisabled={isBusy} onClick={() => void model.openCardExport()}>
           Cards for Anki
         </Button>
-        <Button isOff={isBusy} onClick={() => void model.save('reviews')}>
+        <Button isDisabled={isBusy} onClick={() => void model.save('reviews')}>
           Review log (CSV)
         </Button>
         {hasDesignReviews && (
-          <Button isOff={isBusy} onClick={() => void model.save('design-reviews')}>
+          <Button isDisabled={isBusy} onClick={() => void model.save('design-reviews')}>
             Design reviews (Markdown)
           </Button>
         )}

@@ -50,11 +50,11 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
         onClose={() => setOpen(false)}
         actions={
           <>
-            <Button isOff={isBusy} onClick={() => void backup.save()}>
+            <Button isDisabled={isBusy} onClick={() => void backup.save()}>
               Save a backup first
             </Button>
             <div class={styles.danger}>
-              <Button isOff={isBusy} onClick={() => void remove()}>
+              <Button isDisabled={isBusy} onClick={() => void remove()}>
                 Delete everything
               </Button>
             </div>

@@ -6,8 +6,8 @@ import styles from './settings-screen.module.css';
 interface NumberSettingProps {
   readonly label: string;
   readonly unit: string;
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
   readonly value: number;
   readonly onChange: (value: number) => void;
 }
@@ -16,17 +16,17 @@ interface NumberSettingProps {
  * A field for a whole number within a range. The number is saved when the learner leaves the field or presses Enter,
  * and not after each digit.
  */
-export function NumberSetting({ label, unit, least, most, value, onChange }: NumberSettingProps) {
+export function NumberSetting({ label, unit, min, max, value, onChange }: NumberSettingProps) {
   const [typed, setTyped] = useDraftValue(value, String);
   const numberIn = (text: string): number | undefined => {
     const number = parseNumberInput(text, { unit });
-    return number !== undefined && Number.isInteger(number) && number >= least && number <= most ? number : undefined;
+    return number !== undefined && Number.isInteger(number) && number >= min && number <= max ? number : undefined;
   };
   const keep = (event: Event) => {
     const number = event.target instanceof HTMLInputElement ? numberIn(event.target.value) : undefined;
     if (number !== undefined && number !== value) onChange(number);
   };
-  const error = `Enter a whole number from ${least} to ${most}. Until then it stays at ${value}.`;
+  const error = `Enter a whole number from ${min} to ${max}. Until then it stays at ${value}.`;
   return (
     <div class={styles.number} onChange={keep}>
       <NumberField

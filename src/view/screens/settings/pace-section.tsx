@@ -20,14 +20,8 @@ export function PaceSection({ model, settings }: { readonly model: SettingsModel
   return (
     <PageSection title="Your pace">
       <Sheet tone="list">
-        <NumberSetting
-          label="Daily review limit"
-          unit="minutes"
-          least={5}
-          most={60}
-          {...field('reviewMinutesPerDay')}
-        />
-        <NumberSetting label="New cards per day" unit="cards" least={0} most={50} {...field('newCardsPerDay')} />
+        <NumberSetting label="Daily review limit" unit="minutes" min={5} max={60} {...field('reviewMinutesPerDay')} />
+        <NumberSetting label="New cards per day" unit="cards" min={0} max={50} {...field('newCardsPerDay')} />
         <RetentionSetting plan={plan.value} {...field('retention')} />
         {plan.value && <Deadline plan={plan.value} model={model} />}
         {plan.value && <Weekly plan={plan.value} model={model} />}
@@ -79,7 +73,7 @@ interface LinkedFoldProps {
 
 /** These folds appear after the page has opened, so the router cannot unfold them for a link. */
 function LinkedFold({ id, summary, children }: LinkedFoldProps) {
-  const isLinked = useServices().navigation.address().fragment === id;
+  const isLinked = useServices().navigation.currentUrl().fragment === id;
   return (
     <Disclosure summary={summary} isOpen={isLinked}>
       <div id={id}>{children}</div>

@@ -39,7 +39,7 @@ function SettingsView() {
     settings !== null && keeping.state.value.storage !== null && areCopiesLoaded && missingPictures !== null;
   useLayoutEffect(() => {
     // The target of a link didn't exist yet when the router looked for it.
-    const target = isLoaded ? document.getElementById(services.navigation.address().fragment) : null;
+    const target = isLoaded ? document.getElementById(services.navigation.currentUrl().fragment) : null;
     moveFocus(target);
     target?.scrollIntoView();
   }, [isLoaded]);
@@ -55,8 +55,8 @@ function SettingsView() {
             <DisplaySection model={model} />
           </div>
           <div class="stack">
-            <BackupSection model={backup} keeping={keeping} />
-            <StorageSection model={keeping} backup={backup} missingPictures={missingPictures} />
+            <BackupSection model={backup} storageModel={keeping} />
+            <StorageSection model={keeping} backup={backup} missingImageCount={missingPictures} />
             <AboutSection />
             <OfflineSection />
           </div>

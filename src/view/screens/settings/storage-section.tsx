@@ -21,16 +21,16 @@ const SHORT_ID = 6;
 interface StoragePartProps {
   readonly model: StorageSettingsModel;
   readonly backup: BackupModel;
-  readonly missingPictures: number;
+  readonly missingImageCount: number;
 }
 
 /** Where the progress is stored, whether the browser may delete it, and how the learner can delete it. */
-export function StorageSection({ model, backup, missingPictures }: StoragePartProps) {
+export function StorageSection({ model, backup, missingImageCount }: StoragePartProps) {
   const { summary, storage } = model.state.value;
   const isBusy = model.state.value.isBusy || backup.state.value.isBusy;
   return (
     <PageSection title="On this device">
-      <MissingImagesNotice missing={missingPictures} />
+      <MissingImagesNotice missing={missingImageCount} />
       <Sheet tone="list">
         {storage && (
           <div class={`stack ${styles.settings}`}>
@@ -85,7 +85,7 @@ function Persistence({ model, isPersisted }: { readonly model: StorageSettingsMo
     <>
       <p>The browser may clear your progress if the device runs out of space.</p>
       {isKeepingGranted === false && <p class="quiet">{NOT_KEPT}</p>}
-      <Button isOff={isBusy} onClick={() => void keep()}>
+      <Button isDisabled={isBusy} onClick={() => void keep()}>
         Ask the browser to keep it
       </Button>
     </>

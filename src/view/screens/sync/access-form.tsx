@@ -125,7 +125,7 @@ export function AccessForm({ earlier, ...props }: SyncConnectProps & { readonly 
           </div>
         );
       })}
-      <Button type="submit" variant="go" isOff={isBusy}>
+      <Button type="submit" variant="go" isDisabled={isBusy}>
         {submitLabel(isBusy, Boolean(earlier))}
       </Button>
       <FormErrorNotice outcome={failure} />

@@ -24,7 +24,7 @@ export function ConnectionSection({ sync, pairing, onDisconnected }: ConnectionP
   const [open, setOpen] = useState<'change' | 'join' | 'off' | null>(null);
   // Today links here when the token has been refused.
   useLayoutEffect(() => {
-    if (navigation.address().fragment === 'change' && sync.state.value.failed) setOpen('change');
+    if (navigation.currentUrl().fragment === 'change' && sync.state.value.failed) setOpen('change');
   }, []);
   const close = () => setOpen(null);
   const token = pairing.access.kind === 's3' ? 'access key' : 'token';

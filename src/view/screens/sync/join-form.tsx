@@ -74,7 +74,7 @@ export function JoinForm(props: SyncConnectProps) {
         <Button
           type="submit"
           variant={read.ok ? 'go' : 'plain'}
-          isOff={isBusy}
+          isDisabled={isBusy}
           describedBy={read.ok ? `${id}-place` : undefined}
         >
           {isBusy ? 'Testing the connection…' : 'Join'}

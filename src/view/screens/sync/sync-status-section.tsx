@@ -75,7 +75,7 @@ export function SyncStatusSection({ sync, access, isNew }: StatusPartProps) {
           {isRunning && <ProgressBar value={step ? step.from + step.share * progress.fraction : 0} label="Sync" />}
         </div>
         <div class="ways">
-          <Button isOff={isRunning} onClick={syncNow}>
+          <Button isDisabled={isRunning} onClick={syncNow}>
             Sync now
           </Button>
           {isNew && state.isCodeKept && (

@@ -18,8 +18,8 @@ export function StudyWeek({ day: { rows, today, plan, modules } }: { readonly da
     <span class={styles.week} data-hue={(plan.step?.module ?? modules.at(-1))?.hue}>
       <span>{daysWords(listActiveDays(days, today), today)}</span>
       <ProgressDots
-        beads={Array.from({ length: DAYS_PER_WEEK }, (_, index) => ({ isLit: week[index] ?? false }))}
-        at={week.length - 1}
+        dots={Array.from({ length: DAYS_PER_WEEK }, (_, index) => ({ isLit: week[index] ?? false }))}
+        currentIndex={week.length - 1}
       />
     </span>
   );

@@ -8,7 +8,7 @@ interface GradesProps {
   /** When the card returns, in words: "in 9 days". */
   readonly due: Readonly<Record<Grade, string>>;
   readonly onGrade: (grade: Grade) => void;
-  readonly isOff?: boolean;
+  readonly isDisabled?: boolean;
 }
 
 interface GradeButton {
@@ -29,7 +29,7 @@ const pairs: readonly (readonly GradeButton[])[] = [
   ],
 ];
 
-export function GradeButtons({ due, onGrade, isOff = false }: GradesProps) {
+export function GradeButtons({ due, onGrade, isDisabled = false }: GradesProps) {
   const hasKeys = shortcutsEnabled.value;
   useShortcuts(createDigitShortcuts(pairs.flat(), ({ grade }) => onGrade(grade)));
   return (
@@ -41,7 +41,7 @@ export function GradeButtons({ due, onGrade, isOff = false }: GradesProps) {
               key={grade}
               variant={grade === 'good' ? 'go' : 'plain'}
               onClick={() => onGrade(grade)}
-              isOff={isOff}
+              isDisabled={isDisabled}
               shortcut={hasKeys ? key : undefined}
             >
               <span class={styles.grade}>

@@ -15,7 +15,7 @@ export interface ChoiceGroupProps extends QuestionGroupProps {
    */
   readonly right?: readonly string[] | undefined;
   /** Whether the digits choose an option, as they do in a question but not in a form. */
-  readonly hasKeys?: boolean;
+  readonly hasDigitShortcuts?: boolean;
   /** What Enter does, if the selection isn't submitted by the screen's primary button. */
   readonly onSubmit?: (() => void) | undefined;
 }
@@ -37,10 +37,19 @@ interface ListProps extends ChoiceGroupProps {
   readonly onChoose: (id: string) => void;
 }
 
-export function ChoiceGroup({ type, options, chosen, onChoose, right, hasKeys, onSubmit, ...group }: ListProps): VNode {
+export function ChoiceGroup({
+  type,
+  options,
+  chosen,
+  onChoose,
+  right,
+  hasDigitShortcuts,
+  onSubmit,
+  ...group
+}: ListProps): VNode {
   const name = useId();
   const keys = {
-    ...(hasKeys && createDigitShortcuts(options, ({ id }) => onChoose(id))),
+    ...(hasDigitShortcuts && createDigitShortcuts(options, ({ id }) => onChoose(id))),
     ...(onSubmit && { Enter: onSubmit }),
   };
   useShortcuts(right ? {} : keys);
@@ -57,7 +66,7 @@ export function ChoiceGroup({ type, options, chosen, onChoose, right, hasKeys, o
             <OptionRow key={id} isRight={isRight}>
               <label class={`${row.head} ${styles.choice}`}>
                 <input type={type} name={name} value={id} checked={chosen.includes(id)} onChange={() => onChoose(id)} />
-                <OptionText text={text} isRight={isRight} digit={hasKeys ? index + 1 : undefined} />
+                <OptionText text={text} isRight={isRight} digit={hasDigitShortcuts ? index + 1 : undefined} />
               </label>
             </OptionRow>
           ))}

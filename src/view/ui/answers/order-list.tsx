@@ -65,12 +65,12 @@ export function OrderList({ steps, order, onReorder, right, ...group }: OrderLis
               {steps.find((each) => each.id === step)?.text}
             </span>
 
-            <MoveButton direction="up" step={step} textId={`${id}-${step}`} isOff={index === 0} onMove={move} />
+            <MoveButton direction="up" step={step} textId={`${id}-${step}`} isDisabled={index === 0} onMove={move} />
             <MoveButton
               direction="down"
               step={step}
               textId={`${id}-${step}`}
-              isOff={index === order.length - 1}
+              isDisabled={index === order.length - 1}
               onMove={move}
             />
           </li>
@@ -86,11 +86,11 @@ interface MoveButtonProps {
   readonly direction: Direction;
   readonly step: string;
   readonly textId: string;
-  readonly isOff: boolean;
+  readonly isDisabled: boolean;
   readonly onMove: (step: string, direction: Direction) => void;
 }
 
-function MoveButton({ direction, step, textId, isOff, onMove }: MoveButtonProps) {
+function MoveButton({ direction, step, textId, isDisabled, onMove }: MoveButtonProps) {
   const id = useId();
   return (
     <button
@@ -98,7 +98,7 @@ function MoveButton({ direction, step, textId, isOff, onMove }: MoveButtonProps)
       type="button"
       data-move={`${direction} ${step}`}
       aria-labelledby={`${id} ${textId}`}
-      aria-disabled={isOff ? 'true' : undefined}
+      aria-disabled={isDisabled ? 'true' : undefined}
       onClick={() => onMove(step, direction)}
       onKeyDown={(event) => {
         if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;

@@ -13,7 +13,7 @@ export interface ButtonProps {
   readonly onClick?: ((event: MouseEvent) => void) | undefined;
   readonly type?: 'button' | 'submit';
   /** The button does nothing at present. It keeps the focus, which the attribute `disabled` would take away. */
-  readonly isOff?: boolean;
+  readonly isDisabled?: boolean;
   /** Whether a toggle button is on. Other buttons leave this out. */
   readonly isPressed?: boolean | undefined;
   readonly describedBy?: string | undefined;
@@ -47,7 +47,7 @@ export function Button({ children, variant = 'plain', href, elementRef, ...rest 
       type={rest.type ?? 'button'}
       data-primary={isPrimary}
       onClick={clickUnlessDisabled(rest)}
-      aria-disabled={rest.isOff ? 'true' : undefined}
+      aria-disabled={rest.isDisabled ? 'true' : undefined}
       aria-pressed={rest.isPressed}
       aria-describedby={rest.describedBy}
       aria-keyshortcuts={rest.shortcut}
@@ -59,9 +59,9 @@ export function Button({ children, variant = 'plain', href, elementRef, ...rest 
 }
 
 /** Returns a click handler that does nothing while the button is off, and keeps it from submitting its form. */
-export function clickUnlessDisabled({ isOff, onClick }: Pick<ButtonProps, 'isOff' | 'onClick'>) {
+export function clickUnlessDisabled({ isDisabled, onClick }: Pick<ButtonProps, 'isDisabled' | 'onClick'>) {
   return (event: MouseEvent) => {
-    if (isOff) event.preventDefault();
+    if (isDisabled) event.preventDefault();
     else onClick?.(event);
   };
 }

@@ -2,17 +2,17 @@ import { useEffect, useState } from 'preact/hooks';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Button, type ButtonProps } from './button.tsx';
 
-interface CopyButtonProps extends Pick<ButtonProps, 'children' | 'variant' | 'isOff'> {
+interface CopyButtonProps extends Pick<ButtonProps, 'children' | 'variant' | 'isDisabled'> {
   /** Is only called when the button is pressed. */
   readonly text: () => string;
   /** What a listener is told to do if the browser refuses. */
-  readonly instead?: string;
+  readonly failureHint?: string;
 }
 
 const COPIED_MS = 3000;
 
 /** Copies a text, and says in place of its label whether that has worked. A refusal stays until the next press. */
-export function CopyButton({ text, instead = 'Select the text instead.', children, ...button }: CopyButtonProps) {
+export function CopyButton({ text, failureHint = 'Select the text instead.', children, ...button }: CopyButtonProps) {
   const [outcome, setOutcome] = useState<{ readonly isCopied: boolean } | null>(null);
   useEffect(() => {
     const timer = outcome?.isCopied ? setTimeout(() => setOutcome(null), COPIED_MS) : undefined;
@@ -21,7 +21,7 @@ export function CopyButton({ text, instead = 'Select the text instead.', childre
   const copy = async (): Promise<void> => {
     const isCopied = await copyToClipboard(text());
     setOutcome({ isCopied });
-    announce(isCopied ? 'Copied.' : `This browser doesn’t allow copying. ${instead}`);
+    announce(isCopied ? 'Copied.' : `This browser doesn’t allow copying. ${failureHint}`);
   };
   return (
     <Button {...button} onClick={() => void copy()}>

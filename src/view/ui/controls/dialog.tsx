@@ -18,7 +18,7 @@ export interface DialogProps {
   /** The buttons below the content. */
   readonly actions?: ComponentChildren;
   /** Whether a tap beside it closes it, which suits a dialog in which nothing is typed. */
-  readonly closesBeside?: boolean;
+  readonly closesOnBackdropClick?: boolean;
   /** Makes room for a diagram and its text side by side. */
   readonly isWide?: boolean;
   /** Another way to open the element than as a modal dialog. It returns the function that closes it again. */
@@ -27,7 +27,7 @@ export interface DialogProps {
 
 /** The browser's own modal dialog, which keeps the focus inside and returns it when it closes. `announce` works in it. */
 export function Dialog(props: DialogProps) {
-  const { title, isOpen, onClose, children, actions, closesBeside, isWide, show = showModal } = props;
+  const { title, isOpen, onClose, children, actions, closesOnBackdropClick, isWide, show = showModal } = props;
   const generatedId = useId();
   const titleId = props.titleId ?? generatedId;
   const element = useRef<HTMLDialogElement>(null);
@@ -73,7 +73,7 @@ export function Dialog(props: DialogProps) {
       aria-labelledby={titleId}
       onCancel={cancel}
       onClose={noticeClosing}
-      {...(closesBeside && backdropHandlers)}
+      {...(closesOnBackdropClick && backdropHandlers)}
     >
       {isOpen && (
         <div class={`stack ${styles.inside}`}>

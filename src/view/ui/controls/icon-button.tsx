@@ -7,18 +7,18 @@ interface IconButtonProps {
   /** What the button does. Screen readers say it, and it appears when the mouse is over the button. */
   readonly label: string;
   readonly onClick?: (event: MouseEvent) => void;
-  readonly isOff?: boolean;
+  readonly isDisabled?: boolean;
 }
 
-export function IconButton({ icon, label, onClick, isOff = false }: IconButtonProps) {
+export function IconButton({ icon, label, onClick, isDisabled = false }: IconButtonProps) {
   return (
     <button
       class={styles.iconButton}
       type="button"
-      onClick={clickUnlessDisabled({ isOff, onClick })}
+      onClick={clickUnlessDisabled({ isDisabled, onClick })}
       aria-label={label}
       title={label}
-      aria-disabled={isOff ? 'true' : undefined}
+      aria-disabled={isDisabled ? 'true' : undefined}
     >
       <Icon name={icon} />
     </button>

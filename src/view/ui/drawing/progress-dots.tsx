@@ -12,9 +12,9 @@ export interface ProgressDot {
 }
 
 interface BeadsProps {
-  readonly beads: readonly ProgressDot[];
+  readonly dots: readonly ProgressDot[];
   /** The index of the bead that the learner is at. */
-  readonly at?: number | undefined;
+  readonly currentIndex?: number | undefined;
   /** What the row shows, such as "Step 2 of 7". Left out if the words beside it say the same. */
   readonly label?: string;
 }
@@ -23,11 +23,11 @@ interface BeadsProps {
 const MOST_APART = 22;
 
 /** Progress as a row of nodes on a wire. */
-export function ProgressDots({ beads, at, label }: BeadsProps) {
+export function ProgressDots({ dots, currentIndex, label }: BeadsProps) {
   const spoken = label === undefined ? { 'aria-hidden': true } : ({ role: 'img', 'aria-label': label } as const);
   return (
-    <span class={beads.length > MOST_APART ? styles.bar : styles.beads} {...spoken}>
-      {beads.map(({ isLit, isMissed, isHollow, isSquare, hue }, index) => (
+    <span class={dots.length > MOST_APART ? styles.bar : styles.beads} {...spoken}>
+      {dots.map(({ isLit, isMissed, isHollow, isSquare, hue }, index) => (
         <i
           key={index}
           data-hue={hue}
@@ -35,7 +35,7 @@ export function ProgressDots({ beads, at, label }: BeadsProps) {
           data-hollow={isHollow || undefined}
           data-square={isSquare || undefined}
           data-missed={isMissed || undefined}
-          data-at={index === at || undefined}
+          data-at={index === currentIndex || undefined}
         />
       ))}
     </span>

@@ -40,7 +40,7 @@ test('the deck is exported as notes with ids and without note types, so that Ank
       card('mine', { answer: 'Course words' }),
     ],
     new Map(mine && [['mine', mine]]),
-  ).textWith(new Map());
+  ).buildText(new Map());
   expect(text.split('\n')).toEqual([
     '#separator:tab',
     '#html:true',

@@ -11,7 +11,7 @@ test('the top of a long list is read without the rest, and is what the whole lis
   expect(await readFirstCardPage(services)).toBeNull();
   await importCards(services, numberedCards(1001));
   await deleteCard(services, 'Mine 3?');
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   const written = buildTextsWrittenEvents(
     'ownCard',
     [{ key: 'typed', texts: { prompt: '{{c1::a}} {{c2::b}}' } }],

@@ -46,7 +46,7 @@ test('a long text with 999 gaps is written for Anki once, and not once for each 
   const file = exportCards(
     listCardVariants(text).map((part) => ({ id: ownCardId('key', part), text, concept: '', module: '' })),
     new Map(),
-  ).textWith(new Map());
+  ).buildText(new Map());
   expect(file).toContain('{{c999::word}}');
   expect(file.length).toBeLessThan(2 * prompt.length);
 });
@@ -106,7 +106,7 @@ test('a backup that is cut off, or finds no room for its pictures or its log, ch
   expect(await unwrapError(restoreBackupFile(phone, zip.slice(0, -200), () => {}))).toEqual({
     kind: 'archive-damaged',
   });
-  vi.spyOn(phone.images, 'checkRoom').mockResolvedValueOnce(failed({ kind: 'quota' }));
+  vi.spyOn(phone.images, 'checkCapacity').mockResolvedValueOnce(failed({ kind: 'quota' }));
   expect(await unwrapError(restoreBackupFile(phone, zip, () => {}))).toEqual({ kind: 'quota' });
   phone.breakStorage({ kind: 'quota' });
   expect(await unwrapError(restoreBackupFile(phone, zip, () => {}))).toEqual({ kind: 'quota' });
@@ -189,11 +189,13 @@ test('a colleague imports a shared file with the same Markdown and pictures, and
     incomingCard({ prompt: '# of nodes?', answer: 'a*b*c <p>' }),
   ]);
   const { own, collection } = await unwrapValue(readCardList(laptop));
-  const { images, textWith } = exportCards(
+  const { images, buildText } = exportCards(
     own.map(({ card }) => card),
     collection.rows,
   );
-  const { name, content } = await unwrapValue(buildFileWithImages(laptop.images, images, 'quorum-cards.txt', textWith));
+  const { name, content } = await unwrapValue(
+    buildFileWithImages(laptop.images, images, 'quorum-cards.txt', buildText),
+  );
   const importOn = async (services: ReturnType<typeof device>) => {
     const model = createImportModel(services);
     await model.open([new File([content], name)]);

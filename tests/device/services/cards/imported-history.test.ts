@@ -122,7 +122,7 @@ test('under a backlog the course keeps half of the day, and a card that was miss
   const missed = first.filter(isOwnCardId).slice(0, 10);
   for (const card of missed) await appendGrade(services, card, 'again');
   expect(shares(await queued(services))).toEqual([13, 22]);
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   expect(await queued(services)).toEqual(expect.arrayContaining(missed));
 });
 
@@ -167,7 +167,7 @@ test('the daily path reads no row that only an import has changed, and knows its
       const card = ownCards[index] ?? '';
       if (kind === 'import') plan = await importNotes(services, notes(cards));
       else if (kind === 'undo') await unwrapValue(undoImport(services, plan));
-      else if (kind === 'day') services.pass({ days: 1 });
+      else if (kind === 'day') services.advanceTime({ days: 1 });
       else if (kind === 'grade') await appendGrade(services, card);
       else if (kind === 'bury') await appendTestEvents(services, { kind: 'cardBuried', card, until: today + 1 });
       else if (kind !== 'delete') await appendTestEvents(services, { kind, card });
@@ -216,7 +216,7 @@ test('a text is asked once a day, whether its cards are new or due', async () =>
     for (const id of ids) await appendGrade(services, id, 'easy');
     expect(await queued(services)).toEqual([]);
     asked.push(...ids);
-    services.pass({ days: 1 });
+    services.advanceTime({ days: 1 });
   }
   expect(new Set(asked).size).toBe(6);
 });
@@ -228,7 +228,7 @@ test('a card keeps being missed after five days of misses, until it is no longer
   const seen = [];
   for (const given of ['again', 'again', 'again', 'again', 'again', 'good', 'good', 'good'] as const) {
     await appendGrade(services, id, given);
-    services.pass({ days: 1 });
+    services.advanceTime({ days: 1 });
     seen.push(isLeech(await unwrapValue(services.progress.row('card', id))));
   }
   expect(seen).toEqual([false, false, false, false, true, true, true, false]);

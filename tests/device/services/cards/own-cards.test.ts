@@ -184,7 +184,7 @@ test('the export for Anki has a line for each own text under its released id, an
   ]);
   expect(
     exportCards(await mine(services), new Map())
-      .textWith(new Map())
+      .buildText(new Map())
       .split('\n')
       .filter((line) => line.startsWith('quorum')),
   ).toEqual([

@@ -39,7 +39,7 @@ test('an answer is graded by the time at which it was given, even if it is writt
   const services = fakeServices();
   const day = toStudyDay(services.clock.now());
   services.journal.add([recalled], services.clock.now());
-  services.pass({ days: 3 });
+  services.advanceTime({ days: 3 });
   expect(await moveJournalToLog(services.reloaded())).toBeNull();
   const row = await unwrapValue(services.progress.row('card', 'ferry-needs-two'));
   expect(row).toMatchObject({ introducedDay: day, lastDay: day, reps: 1 });

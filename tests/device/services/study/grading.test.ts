@@ -32,7 +32,7 @@ test('a card is due on the day that the button promised, whatever happened befor
     fc.asyncProperty(steps, async (history) => {
       const services = fakeServices();
       for (const { days, hours, card, grade, major, also } of history) {
-        services.pass({ days, ms: hours * 3_600_000 });
+        services.advanceTime({ days, ms: hours * 3_600_000 });
         if (also) await services.progress.append([also], services.clock.now());
         const preview = await unwrapValue(previewGrades(services, card, major));
         if (preview.row && preview.row.major > major) continue;
@@ -51,7 +51,7 @@ test('a card with a new major revision counts as new', async () => {
   const services = fakeServices();
   const first = await unwrapValue(previewGrades(services, 'fog', 1));
   await services.progress.append([createCardGradedEvent(first, 'easy', 'review', 3000)], services.clock.now());
-  services.pass({ days: 30 });
+  services.advanceTime({ days: 30 });
   const row = await unwrapValue(services.progress.row('card', 'fog'));
   expect(getMemoryBeforeGrade('fog', 1, row).memory).not.toBeNull();
   expect(getMemoryBeforeGrade('fog', 2, row)).toEqual({
@@ -73,7 +73,7 @@ test('Good gives an often missed card two days, except as a retry, and old grade
   const services = fakeServices();
   const preview = () => unwrapValue(previewGrades(services, 'ferry-needs-two', 1));
   for (let day = 0; day < 5; day++) {
-    services.pass({ days: 1 });
+    services.advanceTime({ days: 1 });
     await services.progress.append(
       [createCardGradedEvent(await preview(), 'again', 'review', 0)],
       services.clock.now(),
@@ -81,7 +81,7 @@ test('Good gives an often missed card two days, except as a retry, and old grade
   }
   const retry = await preview();
   expect(retry.dueDays.good - retry.today).toBe(1);
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   const due = await preview();
   expect(Object.values(due.dueDays).map((day) => day - due.today)).toEqual([1, 1, 2, 3]);
   const good = {

@@ -175,7 +175,7 @@ test('after the crash of the leader, the same server is the first to time out wi
     const { setUp, run } = getRunProgress(model);
     model.act({ moves: findNodesInCharge(setUp, run.world()).map((node) => ({ kind: 'crash', node })) });
     const { own, changed } = rerunWithChange(model, 'Turn on Pre-Vote');
-    if (own.crowns.at(-1)?.name === changed.crowns.at(-1)?.name) same++;
+    if (own.takeovers.at(-1)?.name === changed.takeovers.at(-1)?.name) same++;
   }
   // Chance alone would make that five. Two timers that nearly tie may still end in different elections.
   expect(same).toBeGreaterThanOrEqual(9);
@@ -189,7 +189,7 @@ test('a message that the reader has lost is also lost if the changed run sends i
   const comparison = rerunWithChange(model, 'Turn on Pre-Vote');
   model.watch(comparison, 'changed', { at: 0, steps: 20 });
   const lost = getRunProgress(model)
-    .run.kept()
+    .run.history()
     .flatMap(({ move }) => (move.kind === 'drop' ? [move.packet] : []));
   expect(lost).toEqual([packet]);
   expect(comparison.missedMoves).toBe(0);
@@ -214,7 +214,7 @@ test('a smaller cluster is offered only if it still has every node that a fault 
 test('the comparison says so if a fault comes before the changed run has its leader', async () => {
   const model = await openLabModel(initialLabSettings);
   const { setUp, run } = getRunProgress(model);
-  while (run.events('takesCharge') === 0) run.step();
+  while (run.countEvents('takesCharge') === 0) run.step();
   model.act({ moves: findNodesInCharge(setUp, run.world()).map((node) => ({ kind: 'crash', node })) });
   const comparison = rerunWithChange(model, 'Shortest election timeout: 300 ms instead of 150 ms');
   expect(summariseComparison(comparison).sentence).toMatch(/^This comparison isn’t fair/);
@@ -275,7 +275,7 @@ test('opening an early moment of the reader’s own run keeps their later moves'
 
 test('a moment that a long run no longer keeps can still be opened', async () => {
   const model = await withCutOff('D');
-  while (getRunProgress(model).run.count() <= 2 * RUN_HISTORY_SIZE) getRunProgress(model).run.step();
+  while (getRunProgress(model).run.moveCount() <= 2 * RUN_HISTORY_SIZE) getRunProgress(model).run.step();
   const comparison = rerunWithChange(model, 'Turn on CheckQuorum');
   model.watch(comparison, 'own', getFirstFaultMark(comparison.own));
   expect(getLabNarration(model)).toMatch(/^D is cut off\./);

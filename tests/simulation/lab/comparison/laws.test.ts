@@ -28,7 +28,7 @@ async function meddledWith(protocol: string, seed: number): Promise<StartedRun> 
     for (let left = below(6); left > 0; left--) run.step();
     const possible = listPossibleMoves(setUp.config, run.world());
     const move = possible[below(possible.length)];
-    if (move) run.make(move);
+    if (move) run.makeMove(move);
     if (below(8) === 0) run.repairNetwork('loss');
   }
   return { setUp, run };
@@ -59,7 +59,7 @@ test.each(protocols)('the changes that %s offers keep the fault, and can be told
   const setUp = await loadTestLabConfig({ protocol, seed: 1, rounds: 1, loss: 0, duplication: 0 });
   const run = createLabRun(setUp);
   for (let made = 0; made < 5; made++) run.step();
-  run.make({ kind: 'crash', node: 0 });
+  run.makeMove({ kind: 'crash', node: 0 });
   const original = captureOriginalRun({ setUp, run });
   const changes = listLabChanges(original);
   expect(changes.length).toBeGreaterThan(1);

@@ -138,7 +138,7 @@ describe.each(unique.map((entry) => [entry.id, entry] as const))(
         const { config } = one;
         checkRuns(one, (world) => {
           for (const { message } of world.network) {
-            const { brief, noun } = config.protocol.labels.messageWords(message);
+            const { brief, noun } = config.protocol.labels.describeMessage(message);
             expect(brief).toMatch(/^.{1,24}$/u);
             expect(noun).not.toBe('');
           }

@@ -89,12 +89,12 @@ describe('a map of delays', () => {
   });
 
   it('describes each choice in a sentence', () => {
-    const { say, system } = latencyMapGame.game();
+    const { describeMove, system } = latencyMapGame.game();
     const [, second] = system.moves(system.init());
-    expect(second && say(system.init(), second)).toBe('Put the leader in Virginia');
-    expect(say(atlantic, { kind: 'place', site: 4 })).toBe('Put a replica in Tokyo, 165 ms from the leader');
-    expect(say(atlantic, { kind: 'read', replicas: 2 })).toBe('Reads wait for 2 replicas, which takes 74 ms');
-    expect(say(atlantic, { kind: 'write', replicas: 1 })).toBe('Writes wait for no replica except the leader');
+    expect(second && describeMove(system.init(), second)).toBe('Put the leader in Virginia');
+    expect(describeMove(atlantic, { kind: 'place', site: 4 })).toBe('Put a replica in Tokyo, 165 ms from the leader');
+    expect(describeMove(atlantic, { kind: 'read', replicas: 2 })).toBe('Reads wait for 2 replicas, which takes 74 ms');
+    expect(describeMove(atlantic, { kind: 'write', replicas: 1 })).toBe('Writes wait for no replica except the leader');
   });
 });
 

@@ -7,7 +7,7 @@ const gameOf = (sentences: readonly string[]): Game =>
   ({
     system: { moves: () => sentences.map((_, index) => index), apply: () => null },
     isWithin: () => true,
-    say: (_: unknown, step: number) => sentences[step],
+    describeMove: (_: unknown, step: number) => sentences[step],
     handles: (_: unknown, step: number) => [{ on: 'node', node: step, verb: sentences[step] }],
   }) as unknown as Game;
 

@@ -150,7 +150,7 @@ test('a search stops when the reader leaves the page', async () => {
 test('if the code of the search cannot be loaded, the panel says so, and the reader can try again', async () => {
   const { search, end } = show();
   await press('Can the customer be charged twice?');
-  search().breakOff(new Error('no network'));
+  search().fail(new Error('no network'));
   await ended();
   expect(panel().getByText('The solver failed: Error: no network')).toBeTruthy();
   await press('Can the customer be charged twice?');

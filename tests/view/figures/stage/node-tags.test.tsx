@@ -26,7 +26,7 @@ const voting: Voting = {
   step: (durable, volatile) => ({ durable, volatile, effects: [] }),
   labels: {
     message: String,
-    messageWords: (message) => ({ brief: message, noun: message }),
+    describeMessage: (message) => ({ brief: message, noun: message }),
     timer: String,
     request: String,
     requestSentence: String,

@@ -12,7 +12,7 @@ test('every button gets a place of its own, however the moves are spread over th
     const buttons = Array.from({ length: below(18) }, (_, index) => ({
       key: `${index}`,
       label: '',
-      isOff: false,
+      isDisabled: false,
       group: SHARED_GROUP + below(nodes + 1),
     }));
     expect(new Set(placeButtonsOnGrid(assignButtonSlots(buttons, []), grid).map(({ slot }) => slot)).size).toBe(

@@ -37,7 +37,7 @@ async function labRun(until: number): Promise<NamedRun> {
   advanceRunTo(run, until);
   return {
     name: `lab at ${until}`,
-    run: buildDiagramWindow(getLabMoment({ setUp: setUp.value, run }, run.kept().length - 1)).run,
+    run: buildDiagramWindow(getLabMoment({ setUp: setUp.value, run }, run.history().length - 1)).run,
   };
 }
 

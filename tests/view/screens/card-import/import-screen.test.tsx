@@ -207,13 +207,13 @@ test('no export of Quorum’s, today’s or an earlier one, doubles a card, unle
   const gaps = own.filter(({ text }) => text.answer === '');
   const others = [...collection.deck.cards, ...own.filter((card) => !gaps.includes(card))];
   const rowsOfGaps = gaps.map(({ id }) => `quorum-${id}\tQuorum\t[…] of ${id}\t<b>a</b> b\t\n`);
-  await paste(exportCards(others, collection.rows).textWith(new Map()) + rowsOfGaps.join(''));
+  await paste(exportCards(others, collection.rows).buildText(new Map()) + rowsOfGaps.join(''));
   await headline('Found 1 card: 1 unchanged. 5 rows are skipped.');
   await paste(
     exportCards(
       cards.map(({ card }) => card),
       collection.rows,
-    ).textWith(new Map()),
+    ).buildText(new Map()),
   );
   await headline('Found 3 cards: 3 unchanged. 3 rows are skipped.');
   fireEvent.click(screen.getByLabelText('Import copies of the course’s cards too'));

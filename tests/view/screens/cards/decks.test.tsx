@@ -55,7 +55,7 @@ test('each deck shows its share of the review, and opens as a page whose button 
   ]);
   await importCards(services, numberedCards(2), 'mine', 'on_call.txt');
   await readSection();
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await open('/cards/');
   expect(await decks()).toEqual([
     'On call Imported · 2 cards, 2 today',
@@ -98,9 +98,9 @@ test('reviewing one import’s share finishes that deck for the day, and leaves 
 
 test('a card that two imports share is listed in both and counts in the older one, even after that is updated', async () => {
   const older = await importCards(services, numberedCards(3), 'mine', 'older.csv');
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await importCards(services, numberedCards(4).slice(2), 'mine', 'newer.csv');
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await importCards(services, numberedCards(3), 'mine', 'older.csv', older.import.id);
   await open('/cards/');
   expect((await decks()).slice(0, 2).sort()).toEqual([
@@ -148,7 +148,7 @@ test('a deck with a due card from another module shows just its counts until its
   const cards = deck.cards.map((card) => (card.id === 'watch-1' ? { ...card, module: '9.0' } : card));
   services = fakeServices({ ...services.content, deck: async () => ({ ...deck, cards }) });
   await appendGrade(services, 'watch-1', 'again');
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await open('/cards/');
   expect((await decks())[0]).toMatch(/Crossing 3 cards, 1 today$/);
 });

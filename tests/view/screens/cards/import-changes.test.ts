@@ -80,7 +80,7 @@ test('removing an import spares what another holds, and can be undone', async ()
     list.imports.find(({ label }) => label.startsWith('one'))!,
     list,
   );
-  expect([removal.deleted.length, removal.spared]).toEqual([2, 1]);
+  expect([removal.deleted.length, removal.sharedCount]).toEqual([2, 1]);
   await write(services, removal.events('gone'));
   expect([await readCardLines(services), (await rowsOf(services)).rows.length]).toEqual([['c → So', 'd → So'], 1]);
   await write(services, removal.undo!('gone'));

@@ -79,7 +79,7 @@ test('importing the same file on another device before syncing leaves a typed na
   const [laptop, phone] = twoDevices();
   await importCards(laptop, numberedCards(2));
   await rename(laptop, 'Locks');
-  phone.pass({ days: 1 });
+  phone.advanceTime({ days: 1 });
   await importCards(phone, numberedCards(2));
   await sync(laptop, phone);
   expect([await shownNames(phone), await storedNames(phone)]).toEqual([['Locks'], ['Locks']]);
@@ -90,7 +90,7 @@ test('two devices that rename a deck before syncing show the later name, and kee
   await importCards(laptop, numberedCards(2));
   await rename(laptop, 'Ops');
   await sync(laptop, phone);
-  phone.pass({ days: 1 });
+  phone.advanceTime({ days: 1 });
   await rename(phone, 'Leases');
   await rename(laptop, 'Locks');
   await sync(laptop, phone);

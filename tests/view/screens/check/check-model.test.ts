@@ -98,7 +98,7 @@ test('a right answer grades a due card Good, unless it was a guess', async () =>
   if (!card) throw new Error('The item names no card.');
   const preview = await unwrapValue(previewGrades(services, card.id, getMajorRevision(card)));
   await services.progress.append([createCardGradedEvent(preview, 'good', 'recall', 1000)], services.clock.now());
-  services.pass({ days: 400 });
+  services.advanceTime({ days: 400 });
   model.begin();
   await give(true, 'guess');
   model.next();
@@ -194,7 +194,7 @@ test('a second attempt begins with items that the first one did not have', async
   model.begin();
   await answerAll(() => true);
   const first = new Set(model.state.value.attempt?.items);
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   model.begin();
   const again = model.state.value.attempt?.items ?? [];
   expect(model.state.value.attempt?.answers).toEqual([]);

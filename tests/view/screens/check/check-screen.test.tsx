@@ -191,7 +191,7 @@ test('a lost attempt can be left without a result, and the address of one of its
     return show();
   };
   const cards = await unwrapValue(services.progress.rows('card'));
-  services.pass({ days: 7 });
+  services.advanceTime({ days: 7 });
   await arriveAt('');
   await screen.findByText(/You can no longer reach 8 correct answers/);
   press('New attempt');
@@ -203,11 +203,11 @@ test('a lost attempt can be left without a result, and the address of one of its
 
 test('updates wait while an item is open', async () => {
   await open();
-  expect(services.holds()).toBe(0);
+  expect(services.countUpdateHolds()).toBe(0);
   await start();
-  await waitFor(() => expect(services.holds()).toBe(1));
+  await waitFor(() => expect(services.countUpdateHolds()).toBe(1));
   cleanup();
-  await waitFor(() => expect(services.holds()).toBe(0));
+  await waitFor(() => expect(services.countUpdateHolds()).toBe(0));
 });
 
 const takeAll = async (missed: number) => {
@@ -231,17 +231,17 @@ test('the pass that finishes the course leads to its end once it is saved, and a
   await open();
   await start();
   await passAndGoOn();
-  expect(services.visited).toEqual(['/you/finished/']);
+  expect(services.visitedPaths).toEqual(['/you/finished/']);
   cleanup();
   history.replaceState(null, '', '/check/9.1/');
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await show();
   fireEvent.click(await screen.findByRole('button', { name: 'New attempt' }));
   await passAndGoOn();
   expect((await screen.findByRole('link', { name: 'See where you stand' })).getAttribute('href')).toBe(
     '/you/finished/',
   );
-  expect(services.visited).toHaveLength(1);
+  expect(services.visitedPaths).toHaveLength(1);
 });
 
 test('eight right answers pass, and the result says what is worth reading', async () => {

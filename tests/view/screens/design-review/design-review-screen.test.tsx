@@ -89,11 +89,11 @@ test('a review saves itself, and says so', async () => {
   type(await system(), 'Checkout');
   type(answer(/what-if-fog/), 'We wait.');
   expect(screen.getByText('Saves when you leave the field')).toBeTruthy();
-  expect(services.holds()).toBe(1);
+  expect(services.countUpdateHolds()).toBe(1);
   fireEvent.blur(answer(/what-if-fog/));
   expect(await screen.findByText('Saved on this device')).toBeTruthy();
   expect(await saved(services)).toEqual([{ system: 'Checkout', 'what-if-fog': 'We wait.' }]);
-  await waitFor(() => expect(services.holds()).toBe(0));
+  await waitFor(() => expect(services.countUpdateHolds()).toBe(0));
 });
 
 test('a review is also saved when the learner leaves a field or the screen', async () => {

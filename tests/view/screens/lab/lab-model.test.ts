@@ -56,9 +56,9 @@ test.each(['raft', 'quorum-register', 'lease-lock'])(
             ({ kind }) => !isPause || kind === 'pause' || kind === 'resume',
           );
           const move = possible[choice % possible.length];
-          if (move) run.make(move);
+          if (move) run.makeMove(move);
         }
-        const again = createLabRun(setUp, run.past());
+        const again = createLabRun(setUp, run.currentPath());
         expect(serialiseRunPosition(again)).toBe(serialiseRunPosition(run));
         for (let made = 0; made < 20; made++) expect(again.step()).toBe(run.step());
         expect(serialiseRunPosition(again)).toBe(serialiseRunPosition(run));
@@ -72,7 +72,7 @@ test('a reader can stop the loss of messages, and a link leads to a network that
   const model = await openLabModel({ ...initialLabSettings, loss: 0.5, duplication: 0.5 });
   const count = (kind: string) =>
     runOf(model)
-      .kept()
+      .history()
       .filter(({ move }) => move.kind === kind).length;
   steps(model, 100);
   model.act({ moves: [], ends: ['loss', 'duplication'] });
@@ -107,13 +107,13 @@ test('whoever acts in the past starts a branch there, and a link contains only t
   steps(model, 60);
   act(model, 'B', 'Crash');
   steps(model, 40);
-  const before = runOf(model).kept().slice(0, 31);
+  const before = runOf(model).history().slice(0, 31);
   model.seek(30);
   act(model, 'C', 'Crash');
   const run = runOf(model);
-  expect(run.kept().slice(0, 31)).toEqual(before);
-  expect(run.kept()).toHaveLength(32);
-  expect(run.past().made).toHaveLength(1);
+  expect(run.history().slice(0, 31)).toEqual(before);
+  expect(run.history()).toHaveLength(32);
+  expect(run.currentPath().made).toHaveLength(1);
   expect(run.world().nodes.map(({ status }) => status)).toEqual(['up', 'up', 'down', 'up', 'up', 'up']);
   steps(model, 50);
   const other = await openOnOtherDevice(model);
@@ -124,7 +124,7 @@ test('whoever acts in the past starts a branch there, and a link contains only t
 test('what has happened can be played again, move by move, and then the run goes on', async () => {
   const model = await openLabModel(initialLabSettings);
   steps(model, 5);
-  const kept = [...runOf(model).kept()];
+  const kept = [...runOf(model).history()];
   model.seek(1);
   model.play();
   const seen = [model.cursor.value];
@@ -133,11 +133,11 @@ test('what has happened can be played again, move by move, and then the run goes
     if (seen.at(-1) !== model.cursor.value) seen.push(model.cursor.value);
   }
   expect(seen).toEqual([1, 2, 3, 4]);
-  expect(runOf(model).kept()).toEqual(kept);
+  expect(runOf(model).history()).toEqual(kept);
   expect(model.isPlaying.value).toBe(true);
   for (let frames = 0; frames < 400; frames++) model.frame(16, never);
-  expect(runOf(model).kept().slice(0, 5)).toEqual(kept);
-  expect(runOf(model).count()).toBeGreaterThan(5);
+  expect(runOf(model).history().slice(0, 5)).toEqual(kept);
+  expect(runOf(model).moveCount()).toBeGreaterThan(5);
 });
 
 test('a run that has ended can be played again', async () => {
@@ -152,7 +152,7 @@ test('a run that has ended can be played again', async () => {
   expect(model.isPlaying.value).toBe(true);
   expect(model.cursor.value).toBe(-1);
   playToTheEnd(model);
-  expect(model.cursor.value).toBe(runOf(model).kept().length - 1);
+  expect(model.cursor.value).toBe(runOf(model).history().length - 1);
 });
 
 test('a run in which nothing can happen any more goes on once the reader makes a move', async () => {
@@ -162,11 +162,11 @@ test('a run in which nothing can happen any more goes on once the reader makes a
   steps(model, 20);
   const { run } = getRunProgress(model);
   expect(run.hasEnded()).toBe(true);
-  const count = run.count();
+  const count = run.moveCount();
   act(model, 'Shop', 'Resume');
   expect(run.hasEnded()).toBe(false);
   steps(model, 1);
-  expect(run.count()).toBe(count + 2);
+  expect(run.moveCount()).toBe(count + 2);
 });
 
 test('the network can be split between any nodes', async () => {
@@ -179,7 +179,7 @@ test('the network can be split between any nodes', async () => {
       expect(isLinkCut(runOf(model).world(), one, other)).toBe(side.includes(one) !== side.includes(other));
     }
   }
-  expect(runOf(model).events()).toBe(1);
+  expect(runOf(model).countEvents()).toBe(1);
 });
 
 test('a run that plays stops at each event for long enough to read it, and meets the same events as Next step', async () => {
@@ -187,19 +187,19 @@ test('a run that plays stops at each event for long enough to read it, and meets
   const jumped = await openLabModel(initialLabSettings);
   const lastEvent = (model: LabModel) =>
     runOf(model)
-      .kept()
+      .history()
       .findLast(({ event }) => event)?.event?.text;
   played.play();
   for (let event = 1; event <= 8; event++) {
     let frames = 0;
-    for (; runOf(played).events() < event; frames++) played.frame(20, never);
+    for (; runOf(played).countEvents() < event; frames++) played.frame(20, never);
     jumped.nextEvent();
     expect(lastEvent(played)).toBe(lastEvent(jumped));
     expect(frames).toBeGreaterThan(50);
   }
   jumped.previousEvent();
   jumped.nextEvent();
-  expect(jumped.cursor.value).toBe(runOf(played).kept().length - 1);
+  expect(jumped.cursor.value).toBe(runOf(played).history().length - 1);
 });
 
 test('Next step gives up on a cluster that has settled, and says so', async () => {
@@ -209,7 +209,7 @@ test('Next step gives up on a cluster that has settled, and says so', async () =
   act(model, 'B', 'Crash');
   model.nextEvent();
   expect(model.isQuiet.value).toBe(false);
-  expect(runOf(model).kept().at(-1)?.event?.text).toContain('suspects B');
+  expect(runOf(model).history().at(-1)?.event?.text).toContain('suspects B');
 });
 
 test('a link from an older lab says so, and starts the run from its beginning', async () => {
@@ -218,7 +218,7 @@ test('a link from an older lab says so, and starts the run from its beginning', 
   const { position, ...settings } = model.settingsHere();
   const stale = await openLabModel({ ...settings, position: { ...position!, end: '00000000' } });
   expect(stale.error.value).toMatch(/^The lab has changed since this link was made/);
-  expect(runOf(stale).count()).toBe(0);
+  expect(runOf(stale).moveCount()).toBe(0);
 });
 
 test('a link to a moment that is never reached does not keep the lab busy for ever', async () => {
@@ -226,7 +226,7 @@ test('a link to a moment that is never reached does not keep the lab busy for ev
   const model = await openLabModel(settings);
   model.step();
   act(model, 'Shop', 'Pause');
-  const { made } = runOf(model).past();
+  const { made } = runOf(model).currentPath();
   const stale = await openLabModel({ ...settings, position: { steps: 9_999_999, made, end: '00000000' } });
   expect(stale.error.value).toMatch(/^The lab has changed/);
 });
@@ -245,7 +245,7 @@ test('the lab finds another run that goes wrong without the rule, and plays it f
   expect(model.cursor.value).toBe(-1);
   model.play();
   playToTheEnd(model);
-  expect(model.cursor.value).toBe(run.kept().length - 1);
+  expect(model.cursor.value).toBe(run.history().length - 1);
   expect(serialiseRunPosition(runOf(await openOnOtherDevice(model)))).toBe(serialiseRunPosition(run));
   const first = model.settings.value.seed;
   await model.findHarm(never, async () => {});

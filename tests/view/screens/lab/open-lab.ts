@@ -34,7 +34,8 @@ export function getRunProgress(model: LabModel): RunProgress {
 }
 
 /** Everything that two runs must have in common to be at the same position. */
-export const serialiseRunPosition = (run: LabRun): string => canonicalJson({ world: run.world(), past: run.past() });
+export const serialiseRunPosition = (run: LabRun): string =>
+  canonicalJson({ world: run.world(), past: run.currentPath() });
 
 export const sampleWhatIf: WhatIf = {
   id: 'crash-the-leader',

@@ -102,15 +102,15 @@ for (const [protocol, broken, name] of sampleUntilRelease(shortestRuns, 4, ([id]
     const outcome = await searched(search!.question);
     if (outcome.kind !== 'found') throw new Error(`The search of ${protocol} ended as ${outcome.kind}.`);
     search!.end(outcome);
-    await waitFor(() => expect(getRunProgress(model).run.past().made.length).toBe(outcome.path.length));
+    await waitFor(() => expect(getRunProgress(model).run.currentPath().made.length).toBe(outcome.path.length));
     const { run } = getRunProgress(model);
     expect(model.error.value).toBeNull();
     expect(model.cursor.value).toBe(-1);
     expect(text()).toContain('Step through the run to see what goes wrong.');
-    expect(run.violation()).toMatchObject({ invariant: name, step: run.count() });
+    expect(run.violation()).toMatchObject({ invariant: name, step: run.moveCount() });
     // No second search is made for the run that has just been found.
     expect(searches.asked).toHaveLength(1);
-    for (let made = 1; made < run.kept().length; made++) model.step();
+    for (let made = 1; made < run.history().length; made++) model.step();
     await waitFor(() => expect(text()).not.toContain(name));
     model.step();
     await waitFor(() => expect(text()).toContain(`That violates “${name}”.`));
@@ -130,7 +130,7 @@ test.each(sampleUntilRelease(rules.flat(), 4))(
     const model = await openLabModel({ protocol, seed: 1 });
     const { searches } = open(model);
     model.showUnsafeRun(await loadTestLabConfig({ protocol, broken, seed: 1 }));
-    await waitFor(() => expect(searches.asked.length + getRunProgress(model).run.count()).toBeGreaterThan(0));
+    await waitFor(() => expect(searches.asked.length + getRunProgress(model).run.moveCount()).toBeGreaterThan(0));
     for (const search of searches.asked) search.end(await searched(search.question));
     await waitFor(() => expect(getRunProgress(model).run.violation()).not.toBeNull());
   },

@@ -92,7 +92,7 @@ describe.each(whatIfs.map((whatIf) => [whatIf.id, whatIf] as const))('%s:', (_, 
     expect(setUp.faults).toHaveLength(whatIf.faults.length);
     model.guess(whatIf.answer, false);
     const happened = getRunProgress(model)
-      .run.kept()
+      .run.history()
       .map(({ at, move }) => canonicalJson({ at, move }));
     for (const { at, move } of setUp.timed.faults ?? []) expect(happened).toContain(canonicalJson({ at, move }));
   });

@@ -55,7 +55,7 @@ test('the open module is the one that was read last and is not passed', async ()
   expect(open()).toBe('/learn/9.1/');
   await append(services, { kind: 'sectionReached', section: 'elsewhere', module: '9.2', screen: 1 });
   await waitFor(() => expect(open()).toBe('/learn/9.2/'));
-  services.pass({ ms: 60_000 });
+  services.advanceTime({ ms: 60_000 });
   await append(services, { kind: 'checkStarted', attempt: 'one', module: '9.2', items: [] });
   await append(services, { kind: 'checkFinished', attempt: 'one', module: '9.2', right: 9, of: 10, passed: true });
   await waitFor(() => expect(open()).toBe('/learn/9.1/'));

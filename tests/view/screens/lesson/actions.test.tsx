@@ -87,7 +87,7 @@ describe.each(sampleAsks)('the action $kind', (sample) => {
 
   test('stands on the one page with its answer', async () => {
     const { section, step, ask } = await lessonWith(sample);
-    const { answer, points = [] } = getActionRules(ask).told(ask);
+    const { answer, points = [] } = getActionRules(ask).describe(ask);
     render(<StepAsProse steps={section.steps} step={step} records={[]} />);
     const told = [answer, ...points.map(({ text }) => text)];
     expect(told.join('')).not.toBe('');

@@ -90,7 +90,7 @@ test('a heading is logged when the place changes in either direction, unless the
 
 test('a visit to the one-page view of an earlier release resumes at the same heading', () => {
   const visit = toLessonVisit({ ...loaded, onePageAt: 'what-to-watch' });
-  const arrival = { fragment: '', isReturn: false, knowsLog: true };
+  const arrival = { fragment: '', isReturn: false, isLogReadable: true };
   expect(restoreLessonVisit(loaded, visit, arrival)).toMatchObject({ at: 2, onePageAt: null });
 });
 

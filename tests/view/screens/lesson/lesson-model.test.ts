@@ -75,7 +75,7 @@ test('events that could not be saved are kept in order, and are saved once later
   model.finish();
   await settle();
   expect(model.state.value.error).toEqual({ kind: 'quota' });
-  services.pass({ ms: 9000 });
+  services.advanceTime({ ms: 9000 });
   services.breakStorage(null);
   expect(await kinds(services)).toEqual([]);
   void model.retry();

@@ -48,7 +48,7 @@ test('texts have the right roles for a screen reader, and sources are numbered',
 /** Shows the answer, and lets enough time pass to read it. */
 const seeAnswer = () => {
   press('Show answer');
-  services.pass({ ms: MIN_READING_MS });
+  services.advanceTime({ ms: MIN_READING_MS });
 };
 
 const toRecall = async () => {
@@ -77,11 +77,11 @@ test('recall prompts hide their answers at first, and lead to the end of the sec
 test('a double tap on "Show answer" does not grade a recall prompt', async () => {
   await toRecall();
   press('Show answer');
-  services.pass({ ms: 200 });
+  services.advanceTime({ ms: 200 });
   press('Got it');
   key(' ');
   expect(screen.getByText('From memory · 1 of 2')).toBeTruthy();
-  services.pass({ ms: 200 });
+  services.advanceTime({ ms: 200 });
   press('Got it');
   expect(screen.getByText('From memory · 2 of 2')).toBeTruthy();
 });
@@ -92,7 +92,7 @@ test('recall prompts can be answered with the keyboard, and going back from the 
     await waitFor(() => expect(document.activeElement?.matches('[aria-label=Card] p')).toBe(true));
     key(' ');
     await screen.findByRole('button', { name: 'Got it' });
-    services.pass({ ms: MIN_READING_MS });
+    services.advanceTime({ ms: MIN_READING_MS });
     key(grade);
   }
   await waitForSectionSaved();
@@ -141,17 +141,17 @@ test('after Undo, a recall prompt can be answered again, even the last one', asy
 
 test('updates wait while a recall prompt is open or something is not saved yet', async () => {
   await toRecall();
-  await waitFor(() => expect(services.holds()).toBe(1));
+  await waitFor(() => expect(services.countUpdateHolds()).toBe(1));
   cleanup();
-  await waitFor(() => expect(services.holds()).toBe(0));
+  await waitFor(() => expect(services.countUpdateHolds()).toBe(0));
   services = fakeServices();
   services.breakStorage({ kind: 'quota' });
   await reopen();
   await screen.findByRole('button', { name: 'Try again' });
-  await waitFor(() => expect(services.holds()).toBe(1));
+  await waitFor(() => expect(services.countUpdateHolds()).toBe(1));
   services.breakStorage(null);
   press('Try again');
-  await waitFor(() => expect(services.holds()).toBe(0));
+  await waitFor(() => expect(services.countUpdateHolds()).toBe(0));
 });
 
 const tides: ModelsBlock = {
@@ -194,7 +194,7 @@ test('a deeper section ends with its own questions, and the card of a missed one
   for (const [index] of ['fog-hides', 'fog-lifts'].entries()) {
     await screen.findByText(`From memory · ${index + 1} of 2`);
     press('Show answer');
-    services.pass({ ms: MIN_READING_MS });
+    services.advanceTime({ ms: MIN_READING_MS });
     press('Got it');
   }
   await screen.findByText('Question 1 of 2 · not scored');

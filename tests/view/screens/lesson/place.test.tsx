@@ -57,7 +57,7 @@ test.each([
   await openInNewHistoryEntry(services);
   await press('Two', 'Next');
   await look();
-  await expect.poll(() => services.visited).toEqual(['/learn/9.1/two-harbours/summary/']);
+  await expect.poll(() => services.visitedPaths).toEqual(['/learn/9.1/two-harbours/summary/']);
   expect(screen.queryByRole('article')).toBeNull();
   await openInNewHistoryEntry(services);
   await findStepIndicator(2);

@@ -31,7 +31,7 @@ export const findStepIndicator = (number: number): Promise<HTMLElement> =>
 export async function gradeCards(services: FakeServices, ...grades: readonly string[]): Promise<void> {
   for (const grade of grades) {
     await press('Show answer');
-    services.pass({ ms: MIN_READING_MS });
+    services.advanceTime({ ms: MIN_READING_MS });
     await press(grade);
   }
 }

@@ -71,13 +71,13 @@ test.each([
 ])('the place %j leads to its step in the second half, and only once', async (place, step) => {
   await appendTestEvents(services, missedDial, { kind: 'sectionReached', ...whole, ...place });
   await openInNewHistoryEntry(services);
-  expect(services.visited).toEqual(['/learn/9.1/deep-water/']);
+  expect(services.visitedPaths).toEqual(['/learn/9.1/deep-water/']);
   await openInNewHistoryEntry(services, '', 'deep-water');
   await findStepIndicator(step);
   await press('Go to step 2', 'Show answer', 'Next');
   await openInNewHistoryEntry(services);
   await findStepIndicator(4);
-  expect(services.visited).toHaveLength(1);
+  expect(services.visitedPaths).toHaveLength(1);
 });
 
 test('an answer, a link, a quotation and a note follow their step', async () => {
@@ -85,7 +85,7 @@ test('an answer, a link, a quotation and a note follow their step', async () => 
   await openInNewHistoryEntry(services, '', 'deep-water');
   await screen.findByRole('button', { name: 'Go to step 1', description: 'Missed on the first try' });
   await openInNewHistoryEntry(services, '#how-deep');
-  await expect.poll(() => services.visited).toEqual(['/learn/9.1/deep-water/#how-deep']);
+  await expect.poll(() => services.visitedPaths).toEqual(['/learn/9.1/deep-water/#how-deep']);
   expect((await loadParagraph(content, 'two-harbours#how-deep', '9.1'))?.title).toBe('Deep water');
   const half = module.sections[1]!;
   const note = { key: 'two-harbours#how-deep' } as LearnerNote;
@@ -103,7 +103,7 @@ test('the cards of a first half are no place in the second, although a step ther
   await appendTestEvents(services, { kind: 'sectionReached', ...whole, screen: 2, stepIndex: 4 });
   await openInNewHistoryEntry(services);
   await screen.findByText('From memory · 1 of 2');
-  expect(services.visited).toEqual([]);
+  expect(services.visitedPaths).toEqual([]);
 });
 
 test('a second half that is a deeper section keeps the answers, but takes nobody out of the core', async () => {
@@ -122,7 +122,7 @@ test('a second half that is a deeper section keeps the answers, but takes nobody
   });
   await openInNewHistoryEntry(services);
   await screen.findByText('From memory · 1 of 2');
-  expect(services.visited).toEqual([]);
+  expect(services.visitedPaths).toEqual([]);
   await finishFixtureSection(services);
   expect(await readLogLines(services)).toContain('first-half:two-harbours false');
   await openInNewHistoryEntry(services, '', 'deep-water');

@@ -107,7 +107,7 @@ test.each([
   await press('Go to wrap-up');
   await gradeCards(services, 'Got it');
   await press('Show answer');
-  services.pass({ days: 14 });
+  services.advanceTime({ days: 14 });
   await comeBack();
   await screen.findByText('From memory · 2 of 2');
   await screen.findByRole('button', { name: 'Show answer' });

@@ -51,7 +51,7 @@ test('the concepts are shown as they stand now, and whoever has read everything 
   expect(await linksUnder('Keep it fresh')).toEqual(['/practise/']);
   expect(screen.getByText('You’ve read every core section and passed every check.')).toBeTruthy();
   for (const days of [0, 2]) {
-    services.pass({ days });
+    services.advanceTime({ days });
     for (const { id } of (await services.content.deck()).cards) await appendGrade(services, id, 'easy');
   }
   await screen.findByRole('link', { name: /^Crossing\s.*Familiar$/ });

@@ -63,7 +63,7 @@ test('learning more never lowers what is shown', async () => {
         const services = fakeServices(content);
         let before = await figuresOf(services);
         for (const each of actions) {
-          services.pass({ days: 1 });
+          services.advanceTime({ days: 1 });
           if (typeof each === 'number') {
             const card = cards[each % cards.length]!;
             const preview = await unwrapValue(previewGrades(services, card.id, getMajorRevision(card)));

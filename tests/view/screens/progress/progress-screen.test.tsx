@@ -93,7 +93,7 @@ test('once the course is passed, its scores stay, and the headline counts the st
   expect(screen.getByRole('link', { name: /^Course record\sfinished$/ }).getAttribute('href')).toBe('/you/record/');
   expect(lead()).toBe('You’ve finished the course.');
   for (const days of [0, 7, 14]) {
-    services.pass({ days });
+    services.advanceTime({ days });
     for (const { id } of (await services.content.deck()).cards) await appendGrade(services, id, 'easy');
   }
   await waitFor(() => expect(lead()).toMatch(/Every concept is strong or very strong\.$/));
@@ -105,7 +105,7 @@ test('after a long break, fading concepts come before a failed check, and a done
   const { cards } = await services.content.deck();
   await appendTestEvents(services, read, finished(6));
   for (const { id } of cards) await appendGrade(services, id, 'easy');
-  services.pass({ days: 60 });
+  services.advanceTime({ days: 60 });
   await open();
   expect(suggestion().textContent).toMatch(/^1 concept is fading .* Start with 5 cards$/);
   expect(button().getAttribute('href')).toBe('/review/#5');
@@ -124,7 +124,7 @@ test('a failed check is only offered once the day is done, and follows the next 
   expect(suggestion().textContent).toContain('Done for today Up next Try check 9.1 again Last time 6 of 10');
   expect([button().getAttribute('href'), button().dataset['primary']]).toEqual(['/check/9.1/', undefined]);
   cleanup();
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await open();
   expect(button().getAttribute('href')).toBe('/review/');
 });
@@ -137,7 +137,7 @@ test('someone who failed a check before reading is sent to the sections first', 
 
 test('otherwise, the suggestion is the day’s first open task', async () => {
   await appendTestEvents(services, read);
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await open();
   expect(button().textContent).toBe('Review 3 cards');
 });
@@ -158,7 +158,7 @@ test.each([
   'after gaps of %j days, the calendar has %i weeks and says which days were studied',
   async (gaps, weeks, since, dates) => {
     for (const days of gaps) {
-      services.pass({ days });
+      services.advanceTime({ days });
       await appendGrade(services, 'ferry-needs-two');
     }
     await open();
@@ -179,14 +179,14 @@ test('a card that is missed on a second day is worth another look, until it is n
   await appendGrade(services, 'ferry-needs-two', 'again');
   await open();
   expect(screen.queryByText('Worth another look')).toBeNull();
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await appendGrade(services, 'ferry-needs-two', 'again');
   await appendGrade(services, 'ferry-needs-two', 'good');
   const look = await screen.findByRole('link', { name: /You missed it on 2 days\.$/ });
   const card = (await services.content.deck()).cards.find(({ id }) => id === 'ferry-needs-two');
   expect(look.getAttribute('href')).toBe(`/learn/9.1/${card?.paragraph.replace('#', '/#')}`);
   for (const _day of [1, 2, 3]) {
-    services.pass({ days: 1 });
+    services.advanceTime({ days: 1 });
     await appendGrade(services, 'ferry-needs-two');
   }
   await waitFor(() => expect(screen.queryByText('Worth another look')).toBeNull());
@@ -199,7 +199,7 @@ test('an answer that was wrong while sure is named at once, stays after another 
   expect(part('Worth another look').getByRole('link').textContent).toMatch(
     /You missed a related question, even though you were sure\.$/,
   );
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await appendGrade(services, 'ferry-needs-two', 'again');
   await screen.findByText('You missed it on 2 days.');
   await appendTestEvents(services, { kind: 'cardSuspended', card: 'ferry-needs-two' });
@@ -225,7 +225,7 @@ test('at most three ideas are named, each step once, the sure ones first, and a 
   }));
   services = fakeServices({ ...content, deck: async () => ({ ...deck, cards }) });
   for (const days of [0, 1]) {
-    services.pass({ days });
+    services.advanceTime({ days });
     for (const { id } of cards.slice(0, -1)) await appendGrade(services, id, 'again');
   }
   await answerWrongly('d1', 'sure');
@@ -246,7 +246,7 @@ test('a learner with only their own cards sees how many are begun', async () => 
   await importCards(services, numberedCards(4));
   const [card = ''] = listOwnCardIds(await unwrapValue(services.progress.row('ownDeck', 'all')));
   await appendGrade(services, card);
-  services.pass({ days: 3 });
+  services.advanceTime({ days: 3 });
   await appendGrade(services, card);
   await open();
   expect(lead()).toMatch(/^You’ve started 1 of your 4 cards\.Each review/);
@@ -285,15 +285,15 @@ test('every number on the page matches an independent count of one short log', a
   expect(lead()).toBe('You’ve completed 1 of 1 section.1 check remains.');
   screen.getByText('50%');
   cleanup();
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await appendTestEvents(services, { kind: 'promptAnswered', prompt: 'two-harbours#one', choice: 'a', isRight: true });
   // 2 December has seven recalls, which earn a week each, and a miss with its retry.
-  services.pass({ days: 9 });
+  services.advanceTime({ days: 9 });
   await gradeAll([8], 'again');
   await gradeAll([1, 2, 3, 4, 5, 6, 7, 8], 'good');
   await appendTestEvents(services, finished(9, 'a0'));
   // 22 December has five recalls, which makes 27 days held, and three misses in a retake, which aren't charted.
-  services.pass({ days: 20 });
+  services.advanceTime({ days: 20 });
   await gradeAll([1, 2, 3, 4, 5], 'good');
   for (const number of [6, 7, 8]) await answerWrongly(`watch-${number}`, 'think');
   await appendTestEvents(services, finished(7), {
@@ -336,7 +336,7 @@ test.each([
   [8, 'Nov'],
   [10, 'Dec'],
 ])('a first week that spans two months is named after today’s (%d days on)', async (days, month) => {
-  services.pass({ days });
+  services.advanceTime({ days });
   await appendGrade(services, 'ferry-needs-two');
   await open();
   within(screen.getByRole('img', { name: /^You studied/ })).getByText(month);
@@ -350,6 +350,6 @@ test.each([
 ])('the old address /you/%s leads to where its part is now', async (address, visited) => {
   history.replaceState(null, '', `/you/${address}`);
   await open();
-  expect([...new Set(services.visited)]).toEqual(visited);
+  expect([...new Set(services.visitedPaths)]).toEqual(visited);
   history.replaceState(null, '', '/');
 });

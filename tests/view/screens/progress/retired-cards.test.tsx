@@ -56,8 +56,8 @@ test('the search of the cards finds the wording, and no other retired card', asy
 test('a link to the card leads to the wording', async () => {
   goTo('/cards/?card=okapi');
   await renderScreen(cardsScreen, {}, services);
-  await waitFor(() => expect(services.visited).toHaveLength(1));
-  expect(await followToRow(services.visited[0] ?? '')).toContain('Can the okapi swim?');
+  await waitFor(() => expect(services.visitedPaths).toHaveLength(1));
+  expect(await followToRow(services.visitedPaths[0] ?? '')).toContain('Can the okapi swim?');
 });
 
 test('an update note links to the retired cards, but only for a learner who has some', async () => {

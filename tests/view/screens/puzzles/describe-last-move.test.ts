@@ -58,7 +58,7 @@ function checkCaption(game: Game, path: readonly number[]): void {
   expect(caption).toMatch(/^(?:[A-Z0-9]|etcd).{7,139}$/);
   expect(caption.length, caption).toBeLessThanOrEqual(140);
   expect(caption).not.toMatch(/undefined|null|NaN|\[object| {2}|\.$|[Tt]he the |\. the /);
-  const [kind] = game.namesOf(replay.moves.at(-1));
+  const [kind] = game.listMoveNames(replay.moves.at(-1));
   if (kind !== 'deliver' && kind !== 'duplicate') return;
   expect(caption).not.toContain(' reaches ');
   expect(caption).toMatch(/, (because|although|so|but) /);

@@ -227,11 +227,11 @@ describe('while playing', () => {
 
   test('updates wait from a round’s opening until the player leaves', async () => {
     await play();
-    await waitFor(() => expect(services.holds()).toBe(1));
+    await waitFor(() => expect(services.countUpdateHolds()).toBe(1));
     await press(/^Customer pays 20/);
-    expect(services.holds()).toBe(1);
+    expect(services.countUpdateHolds()).toBe(1);
     cleanup();
-    await waitFor(() => expect(services.holds()).toBe(0));
+    await waitFor(() => expect(services.countUpdateHolds()).toBe(0));
   });
 
   test('if nothing more can happen, the player is told where to go on', async () => {
@@ -431,7 +431,7 @@ describe('under Hint', () => {
     await leaveTheWay();
     await press('Hint');
     await press('Can I still get there?');
-    path()?.breakOff(new Error('offline'));
+    path()?.fail(new Error('offline'));
     expect(await says(/^The solver failed/)).toBeTruthy();
     expect(button('Can I still get there?').getAttribute('aria-disabled')).toBeNull();
   });

@@ -65,10 +65,10 @@ async function createLearner({ misses, daysKnown }: { misses: string[]; daysKnow
   );
   for (let day = 0; day < daysKnown; day++) {
     for (const card of ['watch-1', 'watch-2', 'watch-3', 'watch-4', 'watch-6']) await appendGrade(services, card);
-    services.pass({ days: 100 });
+    services.advanceTime({ days: 100 });
   }
   for (const item of misses) await answerInCheck(learner, item, false);
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await reopen(learner);
   return learner;
 }
@@ -121,7 +121,7 @@ async function answer(learner: Learner, isRight: boolean) {
   else if (question) await learner.model.answer(isRight);
   else if (card) {
     learner.model.show();
-    learner.services.pass({ ms: MIN_READING_MS });
+    learner.services.advanceTime({ ms: MIN_READING_MS });
     await learner.model.grade(isRight ? 'good' : 'again');
   }
   if (kind === 'missed' && !isAnswered && isRight) learner.openMisses.delete(question);
@@ -158,7 +158,7 @@ const thenReopen =
     await reopen(learner);
   };
 
-const nextDay = thenReopen(({ services }) => services.pass({ days: 1 }));
+const nextDay = thenReopen(({ services }) => services.advanceTime({ days: 1 }));
 
 const actions: Record<string, Action> = {
   ...actionsInReview,

@@ -44,7 +44,7 @@ async function study({ daysKnown = 3, passed = true } = {}) {
         dueDay: toStudyDay(services.clock.now()) + 1,
       });
     }
-    services.pass({ days: 1 });
+    services.advanceTime({ days: 1 });
   }
 }
 
@@ -86,7 +86,7 @@ test.each<[string, EventBody[], number, string[]]>([
 ])('%s', async (_title, events, daysLater, ids) => {
   await study();
   await appendTestEvents(services, ...events);
-  services.pass({ days: daysLater });
+  services.advanceTime({ days: daysLater });
   expect(await asked()).toEqual(ids);
 });
 
@@ -110,7 +110,7 @@ test('there is no question before a pass, or without the bank', async () => {
 async function press(name: string | RegExp) {
   const button = await screen.findByRole('button', { name });
   await waitFor(() => expect(button.getAttribute('aria-disabled')).toBeNull());
-  services.pass({ ms: MIN_READING_MS });
+  services.advanceTime({ ms: MIN_READING_MS });
   fireEvent.click(button);
 }
 
@@ -157,7 +157,7 @@ test('the question can be skipped, and doesn’t return that day', async () => {
 
 test('no question follows a part of the review', async () => {
   await study();
-  services = { ...services, navigation: { ...services.navigation, address: () => ({ query: '', fragment: '2' }) } };
+  services = { ...services, navigation: { ...services.navigation, currentUrl: () => ({ query: '', fragment: '2' }) } };
   await reviewCards(2);
   await screen.findByRole('heading', { name: 'You knew both' });
 });

@@ -28,13 +28,13 @@ async function reviewOf(cards: number) {
 }
 
 /** A review by somebody who takes the time to read each answer. */
-async function opened(services: Services & Pick<FakeServices, 'pass'>): Promise<ReviewModel> {
+async function opened(services: Services & Pick<FakeServices, 'advanceTime'>): Promise<ReviewModel> {
   const model = createReviewModel(services);
   await model.load();
   await settle();
   const show = () => {
     model.show();
-    services.pass({ ms: MIN_READING_MS });
+    services.advanceTime({ ms: MIN_READING_MS });
   };
   return { ...model, show };
 }
@@ -56,7 +56,7 @@ test('if the learner leaves before a card that was graded Again returns, it is d
   const first = open(model) ?? '';
   await answer(model, 'again');
   expect((await rows(services)).get(first)?.dueDay).toBe(toStudyDay(services.clock.now()) + 1);
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   expect(waiting(await opened(services))[0]).toBe(first);
 });
 
@@ -67,7 +67,7 @@ test('each undo restores the rows and the session exactly as they were before th
       const { services, model: before } = await reviewOf(4);
       for (let day = 0; day < daysBefore; day++) {
         for (const grade of grades) await answer(before, grade);
-        services.pass({ days: 1 });
+        services.advanceTime({ days: 1 });
       }
       const model = await opened(services);
       const states = [{ rows: await rows(services), session: model.state.value.session }];
@@ -79,7 +79,7 @@ test('each undo restores the rows and the session exactly as they were before th
         states.push({ rows: await rows(services), session: model.state.value.session });
       }
       for (const state of states.toReversed().slice(1)) {
-        services.pass({ ms: 60_000 });
+        services.advanceTime({ ms: 60_000 });
         await model.undo();
         await settle();
         expect(model.state.value.session).toEqual(state.session);
@@ -124,10 +124,10 @@ test('undo never takes back an answer from an earlier review', async () => {
 test('an undo after the study day has ended still removes the grade from the day on which it was given', async () => {
   const { services, model } = await reviewOf(1);
   // The clock starts at noon in Berlin, and the study day ends sixteen hours later.
-  services.pass({ ms: 16 * 3_600_000 - 1000 });
+  services.advanceTime({ ms: 16 * 3_600_000 - 1000 });
   const late = await opened(services);
   await answer(late, 'good');
-  services.pass({ ms: 2000 });
+  services.advanceTime({ ms: 2000 });
   await late.undo();
   await settle();
   expect((await rows(services)).get('watch-1')?.memory ?? null).toBeNull();
@@ -177,7 +177,7 @@ test('an answer that could not be saved is reported, and is saved exactly once w
   expect(model.state.value.error).toEqual({ kind: 'quota' });
   expect(model.state.value.counts.at).toBe(1);
   expect(open(model)).toBe(second);
-  services.pass({ ms: 5000 });
+  services.advanceTime({ ms: 5000 });
   await model.retry();
   expect(model.state.value.error).toEqual({ kind: 'quota' });
   services.breakStorage(null);
@@ -211,7 +211,7 @@ test('if the due days for the buttons cannot be read, the learner can try again,
 test.each([1, 3])('a card that stayed open for %i days counts its interval from the tap', async (days) => {
   const { services, model } = await reviewOf(1);
   const promised = model.state.value.preview?.dueDays.good ?? NaN;
-  services.pass({ days });
+  services.advanceTime({ days });
   await answer(model, 'good');
   expect((await rows(services)).get('watch-1')?.dueDay).toBe(promised + days);
 });
@@ -220,7 +220,7 @@ test('on a new day, the open card stays and its buttons count from that day', as
   const { services, model } = await reviewOf(2);
   const card = open(model);
   model.show();
-  services.pass({ days: 3 });
+  services.advanceTime({ days: 3 });
   await model.catchUp();
   expect(open(model)).toBe(card);
   expect(model.state.value).toMatchObject({ isShown: true, preview: { today: toStudyDay(services.clock.now()) } });
@@ -231,7 +231,7 @@ test('a finished review stays for its day, and then makes way for the cards that
   await answer(model, 'hard');
   await model.catchUp();
   expect(open(model)).toBeUndefined();
-  services.pass({ days: 3 });
+  services.advanceTime({ days: 3 });
   await model.catchUp();
   expect(open(model)).toBe('watch-1');
   expect(model.state.value.undos).toEqual([]);

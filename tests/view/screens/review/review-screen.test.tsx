@@ -16,7 +16,7 @@ let services: FakeServices;
 const begin = async (change: (fixture: CourseFixture) => void = withManyCards(5)) => {
   services = fakeServices(fixtureContent(change));
   await appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
 };
 const show = () => renderScreen(reviewScreen, {}, services);
 const press = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
@@ -32,7 +32,7 @@ const ready = () =>
 /** Waits until the card can be graded, and lets enough time pass to read the answer. */
 const read = async () => {
   await ready();
-  services.pass({ ms: MIN_READING_MS });
+  services.advanceTime({ ms: MIN_READING_MS });
 };
 const kinds = async () => (await unwrapValue(services.progress.events())).map(({ kind }) => kind);
 const answer = async (name: RegExp) => {
@@ -47,7 +47,7 @@ test.for([0, 8])(
     history.pushState(null, '', '#5');
     onTestFinished(() => history.replaceState(null, '', '/'));
     await begin(withManyCards(30));
-    services.pass({ days });
+    services.advanceTime({ days });
     const reload = async (text: string | RegExp) => {
       cleanup();
       await show();
@@ -58,7 +58,7 @@ test.for([0, 8])(
     await reload('1 of 1');
     await appendGrade(services, 'watch-5');
     await reload('Done for now');
-    services.pass({ days: 1 });
+    services.advanceTime({ days: 1 });
     await reload('1 of 5');
   },
 );
@@ -150,12 +150,12 @@ test('a double tap on "Show answer", or Space pressed twice, grades nothing', as
   await card();
   press('Show answer');
   await ready();
-  services.pass({ ms: 200 });
+  services.advanceTime({ ms: 200 });
   press(/^Good/);
   key(' ');
   key('1');
   expect(screen.getByText('Answer of watch-1.')).toBeTruthy();
-  services.pass({ ms: 200 });
+  services.advanceTime({ ms: 200 });
   press(/^Good/);
   await screen.findByText('2 of 5');
   expect(await kinds()).toEqual(['sectionRead', 'cardGraded']);
@@ -165,18 +165,18 @@ test('no update is offered while a card is open or an answer is not saved yet', 
   await begin(withManyCards(1));
   await show();
   await card();
-  await waitFor(() => expect(services.holds()).toBe(1));
+  await waitFor(() => expect(services.countUpdateHolds()).toBe(1));
   press('Show answer');
   await read();
   services.breakStorage({ kind: 'quota' });
   press(/^Good/);
   const retry = await screen.findByRole('button', { name: 'Try again' });
-  expect(services.holds()).toBe(1);
+  expect(services.countUpdateHolds()).toBe(1);
   expect(screen.queryByText('You knew it')).toBeNull();
   services.breakStorage(null);
   fireEvent.click(retry);
   expect(await screen.findByText('You knew it')).toBeTruthy();
-  await waitFor(() => expect(services.holds()).toBe(0));
+  await waitFor(() => expect(services.countUpdateHolds()).toBe(0));
   expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull();
 });
 
@@ -445,7 +445,7 @@ test('after a break, the main button of the ending asks the rest of the five car
   onTestFinished(() => void (location.hash = ''));
   await begin(withManyCards(8));
   for (const id of ['watch-1', 'watch-2']) await appendGrade(services, id);
-  services.pass({ days: 20 });
+  services.advanceTime({ days: 20 });
   await show();
   await card();
   await answer(/^Good/);
@@ -458,7 +458,7 @@ test('the notice on a course card that keeps being missed offers its lesson', as
   await begin(withManyCards(1));
   for (let day = 0; day < 5; day++) {
     await appendGrade(services, 'watch-1', 'again');
-    services.pass({ days: 1 });
+    services.advanceTime({ days: 1 });
   }
   await show();
   await card();
@@ -486,7 +486,7 @@ test('the day’s last review offers a section again if its concept’s cards ke
     passed: true,
   });
   for (const days of [0, 1]) {
-    services.pass({ days });
+    services.advanceTime({ days });
     for (const id of ['watch-1', 'watch-2']) {
       for (const given of ['again', 'good'] as const) await appendGrade(services, id, given);
     }

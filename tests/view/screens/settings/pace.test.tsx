@@ -35,7 +35,7 @@ test('a date spreads the new cards, and once it has passed the usual number appl
   chooseDate('2026-12-31');
   await screen.findByText(/200 cards not started yet. Starting 5 a day takes about 2 minutes of the review/);
   cleanup();
-  services.pass({ days: 40 });
+  services.advanceTime({ days: 40 });
   await open(services);
   screen.getByText(/Your date was yesterday, so you’re back to 10 new cards a day/);
   fireEvent.click(screen.getByRole('button', { name: 'Clear' }));
@@ -80,7 +80,7 @@ test('Today asks for the days until they’re chosen, and again after two misses
   expect(await readCard()).toMatch(/Choose your days$/);
   await appendTestEvents(services, { kind: 'settingChanged', name: 'readyByWeekdays', value: 0b000_0011 });
   expect(await readCard()).toMatch(/Sunday is a day off, so this can wait until Monday\.$/);
-  services.pass({ days: 8 });
+  services.advanceTime({ days: 8 });
   expect(await readCard()).toMatch(/Check your days$/);
   fireEvent.click(screen.getByRole('button', { name: 'Keep these days' }));
   await screen.findByRole('button', { name: 'Days saved' });

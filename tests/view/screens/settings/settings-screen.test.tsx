@@ -217,7 +217,7 @@ test('copies that the app has made are listed with a date and a reason, and can 
   const { text } = await unwrapValue(createBackupService(services).exportBackup());
   services = fakeServices();
   services.snapshots.add({ at: services.clock.now().at, reason: 'restore', device: 'token1', events: 1 }, text);
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await open({ backup: createBackupService(services) });
   const copies = part('Backup');
   await copies.findByText('yesterday at 12:00');

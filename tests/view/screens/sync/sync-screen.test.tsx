@@ -105,7 +105,7 @@ test('a damaged file is named with its remedy', async () => {
 });
 
 test('during a rate limit nothing is sent, even on request, and sync goes on afterwards', async () => {
-  const { connect, storage, sync, show, pass } = device();
+  const { connect, storage, sync, show, advanceTime } = device();
   await connect();
   storage.error = { kind: 'rate-limit', waitMs: 600_000 };
   await show();
@@ -114,7 +114,7 @@ test('during a rate limit nothing is sent, even on request, and sync goes on aft
   Object.assign(storage, { error: null, lists: 0 });
   await sync.service.syncNow();
   expect([storage.lists, ...sync.timers.values()]).toEqual([0, 600_000]);
-  pass({ ms: 600_000 });
+  advanceTime({ ms: 600_000 });
   for (const run of [...sync.timers.keys()]) run();
   await screen.findByText(/^Synced today at 12:10/);
 });
@@ -149,11 +149,11 @@ const refusals: readonly RemoteError[] = [
 ];
 
 test.each(refusals)('%j is tried once more before the learner is needed, and then daily', async (refusal) => {
-  const { connect, storage, sync, pass } = device();
+  const { connect, storage, sync, advanceTime } = device();
   const { service, timers } = sync;
   const waitFully = async (ms: number) => {
     expect([...timers.values()]).toEqual([ms]);
-    pass({ ms });
+    advanceTime({ ms });
     for (const run of [...timers.keys()]) run();
     await waitFor(() => expect(service.state.value.isRunning).toBe(false));
   };
@@ -171,13 +171,13 @@ test.each(refusals)('%j is tried once more before the learner is needed, and the
 });
 
 test.each(refusals)('%j is not confirmed by a sync that starts by itself a moment later', async (refusal) => {
-  const { connect, storage, sync, pass, keep } = device();
+  const { connect, storage, sync, advanceTime, keep } = device();
   const { service } = sync;
   await connect();
   await keep('lease');
   storage.error = refusal;
   await service.syncAutomatically();
-  pass({ ms: 1000 });
+  advanceTime({ ms: 1000 });
   for (const run of [service.syncChanges, service.syncAutomatically]) await run();
   expect(syncNeedsAttention(service.state.value)).toBe(false);
   storage.error = null;
@@ -186,15 +186,15 @@ test.each(refusals)('%j is not confirmed by a sync that starts by itself a momen
 });
 
 test('a token that was refused twice is tried again only after a day, or when the learner asks', async () => {
-  const { connect, storage, sync, pass } = device();
+  const { connect, storage, sync, advanceTime } = device();
   const { syncAutomatically, syncNow } = sync.service;
   await connect();
   Object.assign(storage, { error: { kind: 'bad-token' }, lists: 0 });
   await syncAutomatically();
-  pass({ ms: 30_000 });
+  advanceTime({ ms: 30_000 });
   for (const run of [syncAutomatically, syncAutomatically, syncNow]) await run();
   expect(storage.lists).toBe(3);
-  pass({ ms: DAY_MS });
+  advanceTime({ ms: DAY_MS });
   for (const run of [syncAutomatically, syncAutomatically]) await run();
   expect(storage.lists).toBe(4);
 });
@@ -203,7 +203,7 @@ test('a refused token that an earlier release has noted is tried again at once',
   const { connect, sync, clock } = device();
   await connect();
   const { at } = clock.now();
-  sync.kept.set('syncStatus', JSON.stringify({ failed: { problem: { kind: 'bad-token' }, at, since: at } }));
+  sync.savedValues.set('syncStatus', JSON.stringify({ failed: { problem: { kind: 'bad-token' }, at, since: at } }));
   sync.service.reread();
   await sync.service.syncAutomatically();
   expect(sync.service.state.value.failed).toBeUndefined();
@@ -223,7 +223,7 @@ test('switching off forgets the secrets, keeps the progress, and says so', async
   await press('Turn off sync…');
   await press('Turn off');
   await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^Sync is off on this device/));
-  expect([sync.kept.size, (await unwrapValue(progress.summary())).events]).toEqual([0, 1]);
+  expect([sync.savedValues.size, (await unwrapValue(progress.summary())).events]).toEqual([0, 1]);
 });
 
 test('the link for a token on GitHub asks for one that does not expire', async () => {
@@ -246,12 +246,12 @@ test('a renamed repository needs only its new address', async () => {
 });
 
 test('an unreadable answer is an outage if the storage has worked, and counts from its first day', async () => {
-  const { connect, storage, show, sync, pass, clock } = device();
+  const { connect, storage, show, sync, advanceTime, clock } = device();
   await connect();
   storage.error = { kind: 'no-cors' };
   const since = clock.now().at;
   await sync.service.syncNow();
-  pass({ ms: 60_000 });
+  advanceTime({ ms: 60_000 });
   await show();
   await press('Sync now');
   await heard(/^github.com may be down/);

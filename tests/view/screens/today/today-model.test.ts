@@ -25,9 +25,9 @@ test.each([365, -365])(
       expect(model.state.value?.day?.plan.step).toMatchObject({ kind: 'section', section: { id: section } });
     };
     await reach('first');
-    services.pass({ days: wrongDays });
+    services.advanceTime({ days: wrongDays });
     await reach('second');
-    services.pass({ days: -wrongDays });
+    services.advanceTime({ days: -wrongDays });
     await reach('first');
   },
 );

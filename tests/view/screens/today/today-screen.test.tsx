@@ -134,7 +134,7 @@ test.each([
 test('Today lists the day with its minutes, the button takes the first open task, and then the day is done', async () => {
   const pathOf = async (name: string | RegExp) => (await screen.findByRole('link', { name })).getAttribute('href');
   await append(read);
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await show();
   await screen.findByRole('heading', { name: 'About 6 minutes' });
   expect(await pathOf('Today’s review 3 cards 1 min')).toBe('/review/');
@@ -161,7 +161,7 @@ test('a learner who has kept a concept is not new any more, and can review its c
 
 test('the days since the first one show when the learner studied, and which day is today', async () => {
   await append(read);
-  services.pass({ days: 2 });
+  services.advanceTime({ days: 2 });
   await append(read);
   await show();
   const week = (await screen.findByText('2 days of study')).parentElement;
@@ -173,9 +173,9 @@ test('the days since the first one show when the learner studied, and which day 
 test('the count of days goes on beyond a week, and a break takes nothing from it', async () => {
   for (let day = 0; day < 9; day++) {
     await append(read);
-    services.pass({ days: 1 });
+    services.advanceTime({ days: 1 });
   }
-  services.pass({ days: 60 });
+  services.advanceTime({ days: 60 });
   await show();
   expect(await screen.findByText('9 days of study')).toBeTruthy();
 });
@@ -238,7 +238,7 @@ test('a day is never called done or empty while the cards cannot be loaded', asy
 
 test('a check that is still to be passed shows its last score', async () => {
   await append(read, ...finished(false));
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await show();
   await screen.findByRole('link', { name: /^Try check 9.1 again Last time 3 of 10/ });
   for (const { id } of (await services.content.deck()).cards) await appendGrade(services, id, 'good');
@@ -265,7 +265,7 @@ test.each([
 test('after a long pause, Today welcomes the learner and offers five cards, without counting the others', async () => {
   services = fakeServices(fixtureContent(withManyCards(40)));
   await append(read);
-  services.pass({ days: 20 });
+  services.advanceTime({ days: 20 });
   await show();
   expect((await screen.findByRole('link', { name: 'Just five cards' })).getAttribute('href')).toBe('/review/#5');
   expect(screen.getByRole('heading', { name: 'Welcome back' })).toBeTruthy();
@@ -275,7 +275,7 @@ test('after a long pause, Today welcomes the learner and offers five cards, with
 test('a long review has five cards beside it', async () => {
   services = fakeServices(fixtureContent(withManyCards(40)));
   await append(read, { kind: 'settingChanged', name: 'newCardsPerDay', value: 40 });
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await show();
   await screen.findByRole('link', { name: 'Review up to 40 cards' });
   expect(screen.getByRole('link', { name: 'Just five cards' }).getAttribute('href')).toBe('/review/#5');
@@ -284,7 +284,7 @@ test('a long review has five cards beside it', async () => {
 test('a card to retry counts as one of those five', async () => {
   services = fakeServices(fixtureContent(withManyCards(40)));
   await append(read, { kind: 'settingChanged', name: 'newCardsPerDay', value: 40 });
-  services.pass({ days: 1 });
+  services.advanceTime({ days: 1 });
   await appendGrade(services, 'watch-1', 'again');
   await show();
   expect((await screen.findByRole('link', { name: 'Just five cards' })).getAttribute('href')).toBe('/review/#4');
@@ -333,7 +333,7 @@ test('a review that has no cards until a section is read says so, and isn’t a 
 
 test('after midnight, Today names a deadline’s date instead of saying “today”', async () => {
   await append(...readyIn(0));
-  services.pass({ ms: 13 * 3_600_000 });
+  services.advanceTime({ ms: 13 * 3_600_000 });
   await show();
   await screen.findByRole('link', { name: /^Module 9.1 deadline: 22 November/ });
 });
@@ -362,7 +362,7 @@ test('after the course, a day without cards asks for nothing, and only offers th
     incidents: ['fog', 'ice'].map((id) => ({ id, title: id, summary: '', ...place })),
   };
   await append(read, ...finished(true), { kind: 'settingChanged', name: 'newCardsPerDay', value: 0 });
-  services.pass({ days: 3 });
+  services.advanceTime({ days: 3 });
   await show({ ...services, content: { ...services.content, deck: async () => deck } });
   await screen.findByRole('heading', { name: 'Nothing is due' });
   expect(

@@ -68,7 +68,7 @@ export function crdtProtocol<State, Update>(crdt: StateBasedCrdt<State, Update>)
     },
     labels: {
       message: ({ state }) => crdt.messageText?.(state) ?? `state: ${valueText(crdt.value(state))}`,
-      messageWords: ({ state, seen }) => {
+      describeMessage: ({ state, seen }) => {
         const value = crdt.value(state);
         const text = valueText(value);
         const updates = seen.reduce((sum, count) => sum + count, 0);

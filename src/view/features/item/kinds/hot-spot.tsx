@@ -14,7 +14,7 @@ export const hotSpotRenderer: ItemRenderer<ItemOf<'hot-spot'>, SingleChoiceAnswe
       <HotSpotRun {...spotsOf(props)} run={props.item.run} title="Diagram for this question" />
     </div>
   ),
-  Answer: (props) => <HotSpotList {...spotsOf(props)} labelledBy={props.labelledBy} hasKeys />,
+  Answer: (props) => <HotSpotList {...spotsOf(props)} labelledBy={props.labelledBy} hasDigitShortcuts />,
 };
 
 const spotsOf = ({ item, shown, draft, onChange, isAnswered }: AnswerProps<ItemOf<'hot-spot'>>) => ({

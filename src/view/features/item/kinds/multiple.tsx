@@ -18,7 +18,7 @@ export const multipleRenderer: ItemRenderer<ItemOf<'multiple'>, ItemAnswer<'mult
         onChoose={(chosen) => onChange({ chosen })}
         count={right.length}
         right={isAnswered ? right : undefined}
-        hasKeys
+        hasDigitShortcuts
       />
     );
   },

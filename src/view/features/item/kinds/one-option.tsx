@@ -36,7 +36,7 @@ export function SingleChoiceOptions({
       chosen={draft.chosen[0] ?? null}
       onChoose={(id) => onChange({ chosen: [id] })}
       right={isAnswered ? getCorrectOptionIds(item.options) : undefined}
-      hasKeys
+      hasDigitShortcuts
     />
   );
 }

@@ -36,7 +36,7 @@ export function LabChangePicker({ original, changes, isOtherOnBoard, onChoose }:
   return (
     <>
       <p ref={intro}>
-        {original.faults.length === 0 && original.handMoves.length === 0
+        {original.faults.length === 0 && original.manualMoves.length === 0
           ? 'Pick one change to replay your run with. There haven’t been any faults yet, so you’ll see its effect on a healthy cluster.'
           : 'Pick one change to replay your run with. Your faults and moves happen at the same times, and messages and timers that occur in both runs keep their delays, unless you change those.'}
         {isOtherOnBoard && ' The change applies to your own run, not the one on screen.'}

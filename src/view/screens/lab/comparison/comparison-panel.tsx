@@ -42,7 +42,7 @@ export function ComparisonPanel({ comparison, onOpen, onBreakingRun }: Compariso
   return (
     <>
       <Headline {...{ comparison, sentence, onBreakingRun }} />
-      <ComparisonTimelines {...{ comparison, entries, onOpen }} found={mark && { side, at: mark.at }} />
+      <ComparisonTimelines {...{ comparison, entries, onOpen }} highlight={mark && { side, at: mark.at }} />
       {told.length > 0 && <p class={css.told}>{told.join(' ')}</p>}
       <Totals comparison={comparison} />
       <Disclosure summary="The timelines, as text">

@@ -24,7 +24,7 @@ interface TimelinesProps {
   readonly comparison: RunComparison;
   readonly entries: Readonly<Record<ComparisonSide, readonly LabTimelineEntry[]>>;
   /** The moment that the sentence above the picture is about. */
-  readonly found: { readonly side: ComparisonSide; readonly at: number } | null;
+  readonly highlight: { readonly side: ComparisonSide; readonly at: number } | null;
   readonly onOpen: (side: ComparisonSide, mark: TimelineMark) => void;
 }
 
@@ -39,7 +39,7 @@ const LETTER = 0.026;
 /** What a node holds can be long, and its beginning is worth showing. Any other label is shown whole or not at all. */
 const LEAST_LETTERS = 5;
 
-export function ComparisonTimelines({ comparison, entries, found, onOpen }: TimelinesProps) {
+export function ComparisonTimelines({ comparison, entries, highlight, onOpen }: TimelinesProps) {
   const { original, setUp, span, own, changed } = comparison;
   const [from, until] = span;
   const scale: Scale = (at) => Math.max(0, Math.min(1, (at - from) / (until - from)));
@@ -83,7 +83,7 @@ export function ComparisonTimelines({ comparison, entries, found, onOpen }: Time
           </button>
           <Lanes
             timeline={comparison[side]}
-            foundAt={found?.side === side ? found.at : null}
+            highlightTime={highlight?.side === side ? highlight.at : null}
             onTap={(share) => openNearest(side, share)}
             {...{ scale, held, showsOutcomes }}
           />
@@ -122,21 +122,21 @@ interface LanesProps {
   /** All values of both runs, so that equal ones get the same colour. */
   readonly held: readonly string[];
   readonly showsOutcomes: boolean;
-  readonly foundAt: number | null;
+  readonly highlightTime: number | null;
   readonly onTap: (share: number) => void;
 }
 
 function Lanes({
-  timeline: { lanes, crowns, faults, requests },
+  timeline: { lanes, takeovers, faults, requests },
   scale,
   held,
   showsOutcomes,
-  foundAt,
+  highlightTime,
   onTap,
 }: LanesProps) {
   const at = (time: number) => ({ left: percent(scale(time)) });
   // Where a lane names who holds the lock, crowns would only repeat it.
-  const elections = lanes.some(({ stretches }) => stretches.some(({ tone }) => tone === 'good')) ? crowns : [];
+  const elections = lanes.some(({ stretches }) => stretches.some(({ tone }) => tone === 'good')) ? takeovers : [];
   const tap = ({ clientX, currentTarget }: MouseEvent): void => {
     const { left, width } = (currentTarget as HTMLElement).getBoundingClientRect();
     onTap((clientX - left) / width);
@@ -167,7 +167,7 @@ function Lanes({
             <Crown at={[0, 0]} />
           </svg>
         ))}
-      {foundAt !== null && <i class={styles.found} style={at(foundAt)} />}
+      {highlightTime !== null && <i class={styles.found} style={at(highlightTime)} />}
     </div>
   );
 }

@@ -20,15 +20,15 @@ export function LogPicture({ moment }: { readonly moment: LabMoment }) {
   const leader = standings.filter(({ followers }) => followers).toSorted((one, other) => other.term - one.term)[0];
   const hues = getMomentTermHues(moment);
   const hasTerms = standings.length > 0;
-  const losers = rows.filter(({ struck }) => columns.some((index) => struck.has(index ?? 0)));
+  const losers = rows.filter(({ overwritten }) => columns.some((index) => overwritten.has(index ?? 0)));
   // Columns that no log has reached yet only keep the grid steady, so screen readers are spared them.
-  const longest = Math.max(0, ...rows.flatMap(({ cells, struck }) => [cells.length, ...struck.keys()]));
+  const longest = Math.max(0, ...rows.flatMap(({ cells, overwritten }) => [cells.length, ...overwritten.keys()]));
   const hiddenIfUnused = (index: number | null | undefined) => (index ?? 0) > longest || undefined;
   // Servers that have lost the same entries share a row.
-  const lost = (row: LogGridRow): string => JSON.stringify([...row.struck]);
+  const lost = (row: LogGridRow): string => JSON.stringify([...row.overwritten]);
   const cellsOf = (row: LogGridRow, isStruck: boolean) => {
     const match = leader?.followers?.find(({ node }) => node === row.node)?.match;
-    const cells = columns.map((index) => (isStruck ? row.struck.get(index ?? 0) : row.cells[(index ?? 0) - 1]));
+    const cells = columns.map((index) => (isStruck ? row.overwritten.get(index ?? 0) : row.cells[(index ?? 0) - 1]));
     if (!isStruck && row.cells.length > 0 && !cells.some(Boolean)) {
       return (
         <td class={styles.earlier} colSpan={columns.length}>

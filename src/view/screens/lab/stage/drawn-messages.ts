@@ -37,15 +37,15 @@ export function layOutStageMessages(
   showsAnyArrival: boolean,
 ): readonly DrawnMessage[] {
   const { setUp, run, cursor } = moment;
-  const last = run.kept()[cursor];
-  const before = run.kept()[cursor - 1]?.world ?? run.before();
+  const last = run.history()[cursor];
+  const before = run.history()[cursor - 1]?.world ?? run.worldBeforeHistory();
   const taken = looks.flatMap(getNodeBoundingBoxes);
   const said = new Set<string>();
   const drawn: DrawnMessage[] = [];
   const isFree = (box: StageBox): boolean =>
     Math.abs(box[0][0] - room.width / 2) < (room.width - box[1][0]) / 2 + 10 &&
     !taken.some((other) => boxesOverlap(other, box));
-  const add = ({ packet, kind, way }: InFlightMessage, state: DrawnMessage['state']): void => {
+  const add = ({ packet, kind, progress }: InFlightMessage, state: DrawnMessage['state']): void => {
     const [from, to] = [packet.from, packet.to].map((node) => (looks[node] as LabNodeAppearance).place) as [
       NodePlacement,
       NodePlacement,
@@ -54,14 +54,14 @@ export function layOutStageMessages(
     const size = pillSize(brief);
     const isCause = state === 'cause' || state === 'lost';
     const wantsLabel = state === 'moving' && kind !== 'routine' && !said.has(brief) && said.size < MOST_LABELS;
-    const onWire = wantsLabel ? [getPointBetweenNodes(from, to, way, size, 4)] : [];
+    const onWire = wantsLabel ? [getPointBetweenNodes(from, to, progress, size, 4)] : [];
     const places = isCause ? placesOfCause(from, to, size) : onWire;
     const pill = places.find((at) => isFree([at, size])) ?? (isCause ? places[0] : undefined);
     if (pill) {
       taken.push([pill, [size[0] + 4, size[1] + 4]]);
       said.add(brief);
     }
-    const at = pill ?? getPointBetweenNodes(from, to, way, SHAPE, 4);
+    const at = pill ?? getPointBetweenNodes(from, to, progress, SHAPE, 4);
     drawn.push({
       key: isCause ? `cause ${packet.key}` : packet.key,
       kind,
@@ -74,7 +74,7 @@ export function layOutStageMessages(
   };
   if (last && 'packet' in last.move && (last.event !== null || (showsAnyArrival && last.at === moment.at))) {
     const kind = classifyMessage(setUp, before, last.move.packet);
-    const flight = { packet: last.move.packet, kind: kind === 'routine' && last.event ? 'data' : kind, way: 0.5 };
+    const flight = { packet: last.move.packet, kind: kind === 'routine' && last.event ? 'data' : kind, progress: 0.5 };
     add(flight, last.move.kind === 'drop' ? 'lost' : 'cause');
   }
   const isCrowded = moment.at === 0 && moment.world.network.length > setUp.order.length;

@@ -38,7 +38,7 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
       <Stage
         nodes={looks}
         {...selectVisibleWires(moment)}
-        ground={<Islands moment={moment} looks={looks} room={room} />}
+        background={<Islands moment={moment} looks={looks} room={room} />}
       >
         {looks.map((look) => (
           <Caption key={look.node} {...look} />
@@ -48,7 +48,7 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
         <AnimationLayer model={model} looks={looks} room={room} onMessage={onMessage} />
       </svg>
       {setUp.order.map((node) => {
-        const { place, says } = looks[node] as LabNodeAppearance;
+        const { place, accessibleLabel } = looks[node] as LabNodeAppearance;
         return (
           <button
             key={node}
@@ -58,7 +58,7 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
             data-node={setUp.names[node]}
             onClick={() => onNode(node)}
           >
-            <span class="hidden-text">{says}</span>
+            <span class="hidden-text">{accessibleLabel}</span>
           </button>
         );
       })}

@@ -11,7 +11,7 @@ import css from './lab-stage.module.css';
 interface MessagesDialogProps {
   readonly moment: LabMoment;
   /** The key of the message that was tapped. It comes first. */
-  readonly first: string | null;
+  readonly selectedKey: string | null;
   readonly onMove: (move: LabMove) => void;
   readonly onClose: () => void;
 }
@@ -25,10 +25,10 @@ const legend: readonly (readonly [MessageDisplayKind, string])[] = [
 ];
 
 /** Every message that is on its way, with what can be done to it, and what the shapes mean. */
-export function MessagesDialog({ moment, first, onMove, onClose }: MessagesDialogProps) {
+export function MessagesDialog({ moment, selectedKey, onMove, onClose }: MessagesDialogProps) {
   const { setUp, world } = moment;
   const flights = listInFlightMessages(moment).toSorted(
-    (one, other) => Number(other.packet.key === first) - Number(one.packet.key === first),
+    (one, other) => Number(other.packet.key === selectedKey) - Number(one.packet.key === selectedKey),
   );
   return (
     <LightweightDialog title="Messages in flight" onClose={onClose}>

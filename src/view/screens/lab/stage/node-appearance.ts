@@ -17,7 +17,7 @@ import { layOutLabRing } from './ring-layout.ts';
 export interface LabNodeAppearance extends StageNode {
   readonly node: number;
   readonly caption: { readonly text: string; readonly box: StageBox } | null;
-  readonly says: string;
+  readonly accessibleLabel: string;
 }
 
 /** In the order of the nodes' numbers. */
@@ -57,14 +57,16 @@ export function computeNodeAppearances(moment: LabMoment, room: StageSize): read
       ...around(place, room, status === 'up' ? words : status, isInCharge),
       hue: hues[standing?.term ?? 0],
       isSubject: node === subject,
-      says: [name, getNodeRole(config, world, node), status !== 'up' && status, cut].filter(Boolean).join(', '),
+      accessibleLabel: [name, getNodeRole(config, world, node), status !== 'up' && status, cut]
+        .filter(Boolean)
+        .join(', '),
     };
   });
 }
 
 /** The node at which the event of this moment has happened. */
 function subjectOf({ run, cursor }: LabMoment): number | undefined {
-  const last = run.kept()[cursor];
+  const last = run.history()[cursor];
   if (!last?.event || last.move.kind === 'drop') return undefined;
   if ('packet' in last.move) return last.move.packet.to;
   return 'node' in last.move ? last.move.node : undefined;

@@ -83,7 +83,7 @@ function Split({ moment: { setUp, world }, node, onMove }: Omit<NodeDialogProps,
             ),
         )}
       </fieldset>
-      <Button variant="go" isOff={moves.length === 0} onClick={() => onMove({ verb, moves })}>
+      <Button variant="go" isDisabled={moves.length === 0} onClick={() => onMove({ verb, moves })}>
         {verb}
       </Button>
     </>

@@ -62,7 +62,7 @@ function wiresInUse({ setUp, world, run, cursor }: LabMoment): readonly StageLin
   if (order.length > 4) return [];
   const arePeers = config.protocol.labels.node === undefined;
   if (arePeers) return dedupeStageLinks(order.flatMap((one) => order.map((other): StageLink => [one, other])));
-  const lately = run.kept().slice(Math.max(0, cursor - REMEMBERED), cursor + 1);
+  const lately = run.history().slice(Math.max(0, cursor - REMEMBERED), cursor + 1);
   const packets = [...lately.flatMap(({ move }) => ('packet' in move ? [move.packet] : [])), ...world.network];
   return dedupeStageLinks(packets.map(({ from, to }) => [from, to]));
 }

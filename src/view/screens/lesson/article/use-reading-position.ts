@@ -31,11 +31,11 @@ export function useReadingPosition(model: LessonModel, isLoaded: boolean): void 
 }
 
 /** Returns whether it has scrolled to a link's target. */
-function openAtPlace({ at, isMoved }: LessonState, navigation: NavigationService): boolean {
-  const linked = document.getElementById(navigation.address().fragment);
-  const isReturn = !isMoved && navigation.entryState(OPENED) !== undefined;
+function openAtPlace({ at, hasNavigated }: LessonState, navigation: NavigationService): boolean {
+  const linked = document.getElementById(navigation.currentUrl().fragment);
+  const isReturn = !hasNavigated && navigation.entryState(OPENED) !== undefined;
   // The router or the browser has restored the exact position, or the reader didn't wait for the app to start.
-  const isPlaced = isReturn ? linked !== null || partInView() === at : !isMoved && !linked;
+  const isPlaced = isReturn ? linked !== null || partInView() === at : !hasNavigated && !linked;
   if (isPlaced && (scrollY > 0 || document.activeElement?.closest('[data-option]'))) return false;
   const target = linked ?? headingOf(at);
   if (target) target.scrollIntoView({ block: 'start' });
@@ -48,7 +48,7 @@ function openAtPlace({ at, isMoved }: LessonState, navigation: NavigationService
 function followScrolling(model: LessonModel, navigation: NavigationService): () => void {
   const { id } = model.state.value.section;
   const saver = createPositionSaver(model.readPart);
-  let { fragment } = navigation.address();
+  let { fragment } = navigation.currentUrl();
   let hasReadOn = watchArrival(fragment);
   const markEntry = (): void => navigation.setEntryState(OPENED, id);
   const scroll = (): void => {
@@ -56,16 +56,16 @@ function followScrolling(model: LessonModel, navigation: NavigationService): () 
     if (navigation.entryState(OPENED) !== id) return;
     const { at, questions } = model.state.value;
     const part = partInView();
-    const isJump = navigation.address().fragment !== fragment;
+    const isJump = navigation.currentUrl().fragment !== fragment;
     // A reload shouldn't return to a link's target once the reader has moved on. Back needs the fragment to reopen a question.
-    if (!isJump && part !== at && !questions) navigation.rewriteAddress({ fragment: '' });
-    ({ fragment } = navigation.address());
+    if (!isJump && part !== at && !questions) navigation.rewriteUrl({ fragment: '' });
+    ({ fragment } = navigation.currentUrl());
     if (isJump) hasReadOn = watchArrival(fragment);
     model.scrollToPart(part);
     saver.note(hasReadOn() ? part : null);
   };
   markEntry();
-  const stops = [navigation.onAddressChange(markEntry), onWindowEvents({ scroll }), saver.stop];
+  const stops = [navigation.onUrlChange(markEntry), onWindowEvents({ scroll }), saver.stop];
   return () => {
     for (const stop of stops) stop();
   };

@@ -73,7 +73,7 @@ function useMoves(props: MoveStageProps, setUp: PreparedMoveStep | undefined): P
   const canUndo = !answer && made.length > 0;
   useShortcuts(canUndo ? { u: undo, z: undo } : {});
   const confirm = (
-    <Button variant={isLost ? 'go' : 'plain'} isOff={!canUndo} onClick={undo} shortcut={isLost ? undefined : 'Z'}>
+    <Button variant={isLost ? 'go' : 'plain'} isDisabled={!canUndo} onClick={undo} shortcut={isLost ? undefined : 'Z'}>
       Undo
     </Button>
   );
@@ -118,7 +118,7 @@ function useMoves(props: MoveStageProps, setUp: PreparedMoveStep | undefined): P
         isOver={!isMoving}
         isWon={Boolean(answer)}
         onMove={move}
-        onWords={isSplit ? setTapWords : undefined}
+        onCaptionChange={isSplit ? setTapWords : undefined}
       />
     ),
     controls: isSplit && <p class={styles.narration}>{tapWords ?? caption}</p>,

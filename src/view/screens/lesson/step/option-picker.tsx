@@ -14,7 +14,7 @@ export interface OptionPicker {
   readonly isRight: (option: Pick<StepOption, 'id' | 'isRight'>) => boolean | undefined;
   /** Absent unless the reader is marking several options. */
   readonly isMarked: (id: string) => boolean | undefined;
-  readonly frame: Pick<StepFrameProps, 'confirm' | 'lead'>;
+  readonly frameProps: Pick<StepFrameProps, 'confirm' | 'lead'>;
 }
 
 export function createOptionPicker(
@@ -36,10 +36,10 @@ export function createOptionPicker(
       return isWrong(id) ? false : undefined;
     },
     isMarked: (id) => (isSeveral && !answer ? draft.includes(id) : undefined),
-    frame: {
+    frameProps: {
       lead: isSeveral && latest && blamed && <Prose text={leadOf(options, latest, blamed)} />,
       confirm: isSeveral && (
-        <Button variant="go" isOff={draft.length === 0} onClick={() => onAnswer(draft)}>
+        <Button variant="go" isDisabled={draft.length === 0} onClick={() => onAnswer(draft)}>
           Submit
         </Button>
       ),

@@ -25,7 +25,7 @@ function PointStep(props: WidgetProps<StepActionOf<'point'>, PickedIds>) {
   return (
     <StepFrame
       {...props}
-      {...picking.frame}
+      {...picking.frameProps}
       layout="picture"
       picture={<PictureView picture={pictures.shown} states={pictures.states} targets={targets} />}
       hint={answer ? undefined : hint}

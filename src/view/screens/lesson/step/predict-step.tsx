@@ -44,7 +44,7 @@ function PredictStep(props: WidgetProps<StepActionOf<'predict'>, PickedIds>) {
             </ol>
           </div>
         }
-        more={<FooterAction onClick={() => setLookedAt(true)}>Replay</FooterAction>}
+        extraAction={<FooterAction onClick={() => setLookedAt(true)}>Replay</FooterAction>}
       />
       {isLookedAt && <Deferred load={loadRunDialog} props={{ run, title, onClose: () => setLookedAt(false) }} />}
     </>

@@ -38,7 +38,7 @@ export interface StepFrameProps extends StepProps {
   /** On a wide screen, a `board` fills its panel, and a `picture` is centred in it. */
   readonly diagram?: 'picture' | 'board';
   /** Whether the widget puts the verdicts among its controls. Otherwise the frame gives them a box. */
-  readonly placesVerdicts?: boolean;
+  readonly hasInlineVerdicts?: boolean;
   /** Says which part of a wrong answer its reason is about. */
   readonly lead?: ComponentChildren;
   /** How to answer, if the controls do not show it. */
@@ -48,11 +48,11 @@ export interface StepFrameProps extends StepProps {
   /** A `form` that is still open. It can be skipped, but not by the primary button, which Enter presses. */
   readonly isUnfinished?: boolean;
   /** A further `FootAction` after the answer. */
-  readonly more?: ComponentChildren;
+  readonly extraAction?: ComponentChildren;
 }
 
 export function StepFrame(props: StepFrameProps) {
-  const { step, answer, mistake, picture, controls, layout, placesVerdicts = false, diagram = 'picture' } = props;
+  const { step, answer, mistake, picture, controls, layout, hasInlineVerdicts = false, diagram = 'picture' } = props;
   const ask = hasStepVerdict(step) ? step.ask : undefined;
   const hasVerdict = answer !== undefined || mistake !== undefined;
   const pinned = useRef<HTMLDivElement>(null);
@@ -73,7 +73,7 @@ export function StepFrame(props: StepFrameProps) {
           {picture}
         </div>
         {controls && <div class={styles.controls}>{controls}</div>}
-        {hasVerdict && !placesVerdicts && (
+        {hasVerdict && !hasInlineVerdicts && (
           <div class={styles.verdicts}>
             {mistake && <MissVerdict {...props} />}
             {answer && <AnswerVerdict {...props} />}
@@ -118,7 +118,7 @@ function Words({ step, hint, layout, hasVerdict }: StepFrameProps & { readonly h
 
 /** Show answer goes below the answers, where Next will be, unless Submit is there. */
 function StepFoot(props: StepFrameProps & { readonly isOpen: boolean }): VNode {
-  const { exits, answer, confirm, more, isOpen, isUnfinished } = props;
+  const { exits, answer, confirm, extraAction, isOpen, isUnfinished } = props;
   const showAnswer = <FooterAction onClick={props.onShowAnswer}>Show answer</FooterAction>;
   const next = (
     <Button key="next" variant={isUnfinished ? 'plain' : 'go'} onClick={exits.onNext}>
@@ -130,7 +130,7 @@ function StepFoot(props: StepFrameProps & { readonly isOpen: boolean }): VNode {
       {exits.onSkipSection && <FooterAction onClick={exits.onSkipSection}>Skip section</FooterAction>}
       {isOpen && confirm && showAnswer}
       {answer && <IconButton icon="undo" label="Ask me again" onClick={props.onAgain} />}
-      {answer && more}
+      {answer && extraAction}
     </>
   );
   return (

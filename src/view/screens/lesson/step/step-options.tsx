@@ -17,7 +17,7 @@ interface StepWithOptionsProps extends Omit<StepFrameProps, 'answer' | 'layout'>
 /** A step with a list of options. If one tap answers, each verdict opens inside the option that it is about. */
 export function StepWithOptions({ options, isSeveral = false, ...props }: StepWithOptionsProps) {
   const { answer, mistake, misses, draft = [] } = props;
-  const { onTap, isRight, frame } = createOptionPicker(options, isSeveral, props);
+  const { onTap, isRight, frameProps } = createOptionPicker(options, isSeveral, props);
   const missed = mistake && options.find(({ id }) => misses.at(-1)?.includes(id));
   // A stored miss may name an option that an edit has removed or made right.
   const placesVerdicts = !isSeveral && (!mistake || (missed !== undefined && !missed.isRight));
@@ -38,14 +38,21 @@ export function StepWithOptions({ options, isSeveral = false, ...props }: StepWi
   return (
     <StepFrame
       {...props}
-      {...frame}
+      {...frameProps}
       layout="controls"
-      placesVerdicts={placesVerdicts}
+      hasInlineVerdicts={placesVerdicts}
       hint={isSeveral ? 'Select all that apply.' : undefined}
       controls={
         <>
           {isSeveral && onTap ? (
-            <ChoiceGroup type="checkbox" label="Your answer" options={tried} chosen={draft} onChoose={onTap} hasKeys />
+            <ChoiceGroup
+              type="checkbox"
+              label="Your answer"
+              options={tried}
+              chosen={draft}
+              onChoose={onTap}
+              hasDigitShortcuts
+            />
           ) : (
             <AnswerButtons options={tried} onTap={onTap} />
           )}
