@@ -1,26 +1,23 @@
 import type { ComponentType } from 'preact';
 import type { ContentService } from '#device/services/content/content-service.ts';
 
-/** The values of a route's `:names`. */
+/** The values of a route's `:name` parameters. */
 export type RouteParams = Readonly<Record<string, string>>;
 
 /**
- * What the router needs to know about a screen. `load` reads only the content, so that the build can prerender the
- * page. The progress of the learner is read by the model of the screen after it has been mounted.
+ * Describes a screen to the router. `load` only reads course content, so that the build can prerender the page. The
+ * screen's model reads the learner's progress after the screen has mounted.
  */
 export interface Screen<Data> {
   /** Resolves to `undefined` if the page does not exist. */
   readonly load: (params: RouteParams, content: ContentService) => Promise<Data | undefined>;
-  /** Whether to hide the tabs, so that the learner can concentrate on one thing. */
+  /** Whether to hide the navigation tabs, so that the learner can concentrate on one thing. */
   readonly isFocused?: boolean;
-  /** The document's title, to which the name of the app is added. */
+  /** The document title, without the app's name, which is appended. */
   readonly title: (data: Data) => string;
-  /** What the preview of a link says, in place of the description of the course. */
+  /** The text for link previews. Defaults to the course's description. */
   readonly description?: (data: Data) => string;
-  /**
-   * The content of the `main` element, which the layout provides. It begins with the header of the screen, and has one
-   * `h1`.
-   */
+  /** Rendered inside the layout's `main` element. It must start with the screen's header and have exactly one `h1`. */
   readonly View: ComponentType<{ readonly data: Data; readonly params: RouteParams }>;
 }
 

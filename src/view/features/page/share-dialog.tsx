@@ -3,23 +3,25 @@ import { fullHref } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { CopyButton } from '#view/ui/controls/copy-button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
-import page from './board-page.module.css';
+import styles from './board-page.module.css';
 
 interface ShareDialogProps {
+  /** The dialog's title. */
   readonly heading: string;
-  /** The page that is shared, and what the message calls it. */
+  /** The path of the page to share. */
   readonly path: string;
+  /** The page's title in the shared message. */
   readonly title: string;
   readonly isOpen: boolean;
   readonly onClose: () => void;
-  /** Says what the receiver of the link will see. */
+  /** Explains what the recipient of the link will see. */
   readonly children: ComponentChildren;
 }
 
-/** Sends or copies a link. It shows the link as well, for browsers that do neither. */
+/** Sends or copies a link. The link is also displayed, for browsers that can do neither. */
 export function ShareDialog({ heading, path, title, isOpen, onClose, children }: ShareDialogProps) {
   const url = isOpen ? fullHref(path) : '';
-  // Closing the device's own sheet rejects too, and the link is still on the screen.
+  // Errors are ignored, because closing the native share sheet also rejects, and the link is still on screen.
   const send = (): void => void navigator.share({ title, url }).catch(() => {});
   return (
     <Dialog
@@ -36,7 +38,7 @@ export function ShareDialog({ heading, path, title, isOpen, onClose, children }:
       }
     >
       <p>{children}</p>
-      <p class={page.link}>{url}</p>
+      <p class={styles.link}>{url}</p>
     </Dialog>
   );
 }

@@ -2,19 +2,19 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { UrlParts, UrlChange } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 
-interface AddressOptions extends UrlChange {
-  /** Called when a link, the browser's buttons or the learner change the address of the open screen. */
-  readonly onChange?: (address: UrlParts) => void;
+interface UrlSyncOptions extends UrlChange {
+  /** Called when the current screen's URL is changed by a link, by Back or Forward, or by the learner editing it. */
+  readonly onChange?: (url: UrlParts) => void;
 }
 
 /**
- * Keeps the query and the fragment of the address equal to the given ones, unless they are `undefined`. It writes before
- * the next paint, so that a link which the learner follows at once leads back to what they saw.
+ * Keeps the URL's query and fragment in sync with the given values, skipping any that are `undefined`. The URL is
+ * updated before the next paint, so even if the learner follows a link straight away, Back returns to what they saw.
  */
-export function useUrlSync({ query, fragment, onChange }: AddressOptions): void {
+export function useUrlSync({ query, fragment, onChange }: UrlSyncOptions): void {
   const { navigation } = useServices();
-  const follow = useRef(onChange);
-  follow.current = onChange;
-  useLayoutEffect(() => navigation.onUrlChange((address) => follow.current?.(address)), []);
+  const onChangeRef = useRef(onChange);
+  onChangeRef.current = onChange;
+  useLayoutEffect(() => navigation.onUrlChange((url) => onChangeRef.current?.(url)), []);
   useLayoutEffect(() => navigation.rewriteUrl({ query, fragment }), [query, fragment]);
 }

@@ -2,24 +2,24 @@ import type { ComponentType } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
-interface OnPaperProps<Props> {
+interface PrintOnlyProps<Props> {
   /** Loads the component. Pass the same function each time. */
   readonly load: () => Promise<ComponentType<Props>>;
   readonly props: Props;
-  /** Whether to print this below the content of the screen, instead of replacing it. */
+  /** Whether to print this after the screen's content instead of replacing it. */
   readonly isAppended?: boolean;
 }
 
 /**
- * Content that appears only in print. Its code is loaded after the screen, so that printing does not have to wait for
- * it, and it is rendered only while the browser prints.
+ * Content that only appears in print. Its code is loaded once the screen has mounted, so that printing doesn't have to
+ * wait for it. It's only rendered while the browser is printing.
  */
-export function PrintOnly<Props extends object>({ load, props, isAppended = false }: OnPaperProps<Props>) {
+export function PrintOnly<Props extends object>({ load, props, isAppended = false }: PrintOnlyProps<Props>) {
   const [Component, setComponent] = useState<ComponentType<Props> | null>(null);
   const isPrinting = useIsPrinting();
   useEffect(() => {
     load().then(
-      (loaded) => setComponent(() => loaded),
+      (component) => setComponent(() => component),
       // If the code cannot be loaded, the browser prints the screen as it is.
       () => {},
     );
@@ -35,7 +35,7 @@ export function PrintOnly<Props extends object>({ load, props, isAppended = fals
 /** Becomes true before the browser lays out the printed pages, early enough for the content to be rendered. */
 function useIsPrinting(): boolean {
   const [isPrinting, setPrinting] = useState(false);
-  // A plain effect runs after the paint, and would miss printing that starts as soon as the screen shows.
+  // `useEffect` runs after the paint, so it would miss a print that starts as soon as the screen appears.
   useLayoutEffect(
     () => onWindowEvents({ beforeprint: () => setPrinting(true), afterprint: () => setPrinting(false) }),
     [],

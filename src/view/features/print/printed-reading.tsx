@@ -1,4 +1,4 @@
-/** The text of sections for print. It is complete, shows every figure at the end of its run, and has no buttons. */
+/** The print version of lesson sections: the full text, with every figure in its final state and no buttons. */
 import type { ModuleContent, ModuleSummary } from '#content/compiled.ts';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import { getSummaryTexts } from '#content/lessons/summary.ts';
@@ -16,33 +16,35 @@ interface PrintedSectionProps {
   readonly section: Lesson;
 }
 
-/** The whole text of one section. */
-export const PrintedSection = (props: PrintedSectionProps) => <Reading {...props} heading="h1" subheading="h2" />;
+/** The full text of one section. */
+export const PrintedSection = (props: PrintedSectionProps) => (
+  <SectionArticle {...props} heading="h1" subheading="h2" />
+);
 
-/** Every section of a module, each on a page of its own. */
+/** Every section of a module, each starting on a new page. */
 export function PrintedSections({ content }: Pick<PrintedSectionProps, 'content'>) {
   return (
     <>
       {content.sections.map((section) => (
-        <Reading key={section.id} content={content} section={section} heading="h2" subheading="h3" />
+        <SectionArticle key={section.id} content={content} section={section} heading="h2" subheading="h3" />
       ))}
     </>
   );
 }
 
-interface ReadingProps extends PrintedSectionProps {
+interface SectionArticleProps extends PrintedSectionProps {
   readonly heading: 'h1' | 'h2';
   readonly subheading: 'h2' | 'h3';
 }
 
-function Reading({ content, section, heading: Heading, subheading: Subheading }: ReadingProps) {
+function SectionArticle({ content, section, heading: Heading, subheading: Subheading }: SectionArticleProps) {
   const { module } = content;
   const sources = listCitedSources([getSummaryTexts(section), section.steps, section.atWork], content.sources);
   return (
     <ReferencesProvider sources={sources}>
       <article class={styles.section} data-hue={module.hue}>
         <p class="kicker">
-          {module.id} {module.title} · {placeWords(content.summary, section.id)}
+          {module.id} {module.title} · {formatSectionPosition(content.summary, section.id)}
         </p>
         <Heading>{section.title}</Heading>
         <SectionRecap section={section} heading={Subheading} />
@@ -60,7 +62,7 @@ function Reading({ content, section, heading: Heading, subheading: Subheading }:
             <b>In one sentence.</b> <Prose text={section.takeaway} />
           </p>
         )}
-        <TakeAlong content={content} section={section} heading={Subheading} />
+        <ClosingQuestions content={content} section={section} heading={Subheading} />
         {sources.length > 0 && (
           <section>
             <Subheading>Sources</Subheading>
@@ -73,11 +75,11 @@ function Reading({ content, section, heading: Heading, subheading: Subheading }:
 }
 
 /** The questions at the end of a section: what to recall from memory, and what to ask about a system at work. */
-function TakeAlong({
+function ClosingQuestions({
   content: { recallCards },
   section: { recall, ask },
   heading: Heading,
-}: PrintedSectionProps & { readonly heading: ReadingProps['subheading'] }) {
+}: PrintedSectionProps & { readonly heading: SectionArticleProps['subheading'] }) {
   const cards = recallCards.filter(({ id }) => recall.includes(id));
   return (
     <section>
@@ -93,8 +95,8 @@ function TakeAlong({
   );
 }
 
-/** Where a section is in its module, in words. */
-function placeWords({ sections }: ModuleSummary, id: string): string {
+/** Returns a label such as "Section 2 of 5", or "Go deeper" if the section isn't one of the module's core sections. */
+function formatSectionPosition({ sections }: ModuleSummary, id: string): string {
   const index = sections.findIndex((section) => section.id === id);
   return index < 0 ? 'Go deeper' : `Section ${index + 1} of ${sections.length}`;
 }

@@ -1,4 +1,4 @@
-/** All steps of a section as connected text with their answers, for a printout and for the one page. */
+/** Renders all of a section's steps and their answers as continuous text, for print and for the one-page view. */
 import { Fragment, type ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 import type { ModuleContent, RecordSummary } from '#content/compiled.ts';
@@ -18,7 +18,10 @@ interface PrintedStepsProps {
   readonly section: Lesson;
   readonly content: Pick<ModuleContent, 'records' | 'questions'>;
   readonly heading: 'h2' | 'h3';
-  /** What stands below each step on a screen. Only then do the steps get their ids, which must be unique. */
+  /**
+   * Renders extra content below each step on screen. Steps only get anchor IDs if this is set, so that a printed copy
+   * on the same page doesn't duplicate them.
+   */
   readonly renderBelowStep?: (block: Block) => ComponentChildren;
 }
 
@@ -29,9 +32,9 @@ export function PrintedSteps({
   renderBelowStep,
 }: PrintedStepsProps) {
   const { steps, mainSteps, extraTitle, summary } = section;
-  const isNamed = renderBelowStep !== undefined;
-  const printed = (block: ScreenBlock) => <PrintedBlock key={block.id} {...{ block, records }} />;
-  const told = (step: LessonStep) =>
+  const hasAnchorId = renderBelowStep !== undefined;
+  const renderBlock = (block: ScreenBlock) => <PrintedBlock key={block.id} {...{ block, records }} />;
+  const renderStep = (step: LessonStep) =>
     step.page ? (
       <section key={step.id} class="stack loose">
         <Heading class="subhead">{step.page.title}</Heading>
@@ -42,27 +45,27 @@ export function PrintedSteps({
             </Banner>
           </div>
         )}
-        {step.page.blocks.map(printed)}
+        {step.page.blocks.map(renderBlock)}
         {step.page.atWork && (
           <p>
             <b>At work</b>
           </p>
         )}
-        {step.page.atWork?.map(printed)}
+        {step.page.atWork?.map(renderBlock)}
       </section>
     ) : (
       <Fragment key={step.id}>
         {step.question && <Heading class="subhead">{questions.find(({ id }) => id === step.question)?.text}</Heading>}
-        <StepAsProse {...{ steps, step, records, hasAnchorId: isNamed }} />
+        <StepAsProse {...{ steps, step, records, hasAnchorId }} />
         {renderBelowStep?.({ ...step, kind: 'step' })}
       </Fragment>
     );
   return (
     <>
       {summary && <Heading class="subhead">Steps</Heading>}
-      {steps.slice(0, mainSteps).map(told)}
+      {steps.slice(0, mainSteps).map(renderStep)}
       {extraTitle && <Heading class="subhead">Go deeper: {extraTitle}</Heading>}
-      {steps.slice(mainSteps).map(told)}
+      {steps.slice(mainSteps).map(renderStep)}
     </>
   );
 }
@@ -114,7 +117,7 @@ export function PrintedBlock({ block, records }: PrintedBlockProps) {
   }
 }
 
-/** Names a recorded run. Its transcript is long, and has a page of its own to print. */
+/** Prints only a recorded run's title, because the transcript is long and can be printed from its own page. */
 const PrintedRecord = ({ record }: { readonly record: RecordSummary | undefined }) =>
   record && (
     <p>
@@ -122,7 +125,7 @@ const PrintedRecord = ({ record }: { readonly record: RecordSummary | undefined 
     </p>
   );
 
-/** A figure for print: the complete diagram, and beside it the same steps as text. */
+/** A figure for print: the complete diagram, with the same steps as text beside it. */
 function PrintedFigure({ figure }: { readonly figure: Figure }) {
   const { title, prediction, again, outcome } = figure;
   const titleId = useId();

@@ -5,11 +5,11 @@ import styles from './question-banner.module.css';
 
 interface QuestionBannerProps {
   readonly question: QuestionSummary;
-  /** Adds why the question matters. */
+  /** Whether to also show why the question matters. */
   readonly showsReason?: boolean;
 }
 
-/** One of the questions to ask, which leads to its row in their table. */
+/** Shows one of the course's "questions to ask", and links to its entry on the questions page. */
 export function QuestionBanner({ question: { id, text, why }, showsReason = false }: QuestionBannerProps) {
   return (
     <a class={styles.banner} href={href(`/questions/#${id}`)}>

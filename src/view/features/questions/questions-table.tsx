@@ -5,19 +5,19 @@ import styles from './questions-table.module.css';
 
 interface QuestionsTableProps {
   readonly questions: readonly QuestionSummary[];
-  /** Leaves room to write an answer beside each question, on paper. */
+  /** Adds an empty column for writing answers on paper. */
   readonly hasRoom?: boolean;
 }
 
-/** The questions to ask at a glance, each leading to its examples and traps. */
-export function QuestionsTable({ questions, hasRoom = false }: QuestionsTableProps) {
+/** An overview of the course's "questions to ask". Each question links to its examples and traps. */
+export function QuestionsTable({ questions, hasRoom: hasAnswerColumn = false }: QuestionsTableProps) {
   return (
     <table class={styles.table}>
       <thead>
         <tr>
           <th scope="col">Question to ask</th>
           <th scope="col">Why it matters</th>
-          {hasRoom && <th scope="col">Answer</th>}
+          {hasAnswerColumn && <th scope="col">Answer</th>}
         </tr>
       </thead>
       <tbody>
@@ -27,7 +27,7 @@ export function QuestionsTable({ questions, hasRoom = false }: QuestionsTablePro
               <a href={href(`/questions/#${id}`)}>{text}</a>
             </th>
             <td>{markupToPlainText(why)}</td>
-            {hasRoom && <td class={styles.room} />}
+            {hasAnswerColumn && <td class={styles.room} />}
           </tr>
         ))}
       </tbody>

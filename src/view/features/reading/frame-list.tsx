@@ -3,7 +3,7 @@ import { Prose } from '#view/figures/prose.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import styles from './frame-list.module.css';
 
-/** A story in pictures, each with its caption. */
+/** A story told as a sequence of drawings, each with a caption. */
 export function FrameList({ frames, id }: { readonly frames: Frames; readonly id?: string | undefined }) {
   return (
     <ol id={id} class={styles.frames}>

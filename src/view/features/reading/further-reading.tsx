@@ -13,7 +13,7 @@ interface FurtherReadingProps {
 export const FurtherReading = ({ readings, sources }: FurtherReadingProps): VNode => (
   <ul class={`prose stack ${styles.readings}`}>
     {readings.map(({ source: id, text }) => {
-      const source = sources.find((each) => each.id === id);
+      const source = sources.find((candidate) => candidate.id === id);
       return (
         <li key={id} class="stack tight">
           {source && <SourceLine source={source} />}

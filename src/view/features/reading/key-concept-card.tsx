@@ -4,23 +4,28 @@ import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { QuestionBanner } from '#view/features/questions/question-banner.tsx';
 import styles from './key-concept-card.module.css';
 
-interface KeyCardProps {
+interface KeyConceptCardProps {
   readonly concept: ConceptCard;
   readonly questions: readonly QuestionSummary[];
-  /** What the name is on this page. */
+  /** The heading level for the concept's name. */
   readonly heading: 'h1' | 'h2';
-  /** At the end of a section, the card stays upright, and its label takes the place of the definition. */
+  /**
+   * Set at the end of a section, where the card keeps its vertical layout and shows "Key concept" instead of the
+   * definition.
+   */
   readonly isEnding?: boolean;
 }
 
-const parts = [
+const summaryFields = [
   ['problem', 'The problem'],
   ['remedy', 'What to do'],
   ['catch', 'The catch'],
 ] as const;
 
-/** The card of a key concept, on a screen and on paper. It shows as much as the course has written. */
-export function KeyConceptCard({ concept, questions, heading: Heading, isEnding }: KeyCardProps) {
+/**
+ * A key concept's card, for screen and print. The summary and drawing are left out if the course doesn't provide them.
+ */
+export function KeyConceptCard({ concept, questions, heading: Heading, isEnding }: KeyConceptCardProps) {
   const { name, meaning, drawing, summary } = concept;
   return (
     <article class={styles.card} data-ending={isEnding}>
@@ -31,10 +36,10 @@ export function KeyConceptCard({ concept, questions, heading: Heading, isEnding 
         </div>
         {summary && (
           <dl>
-            {parts.map(([part, label]) => (
-              <div key={part}>
+            {summaryFields.map(([field, label]) => (
+              <div key={field}>
                 <dt class="kicker">{label}</dt>
-                <Prose as="dd" text={summary[part]} />
+                <Prose as="dd" text={summary[field]} />
               </div>
             ))}
           </dl>

@@ -7,16 +7,19 @@ import { getParagraphPath } from './paragraph-path.ts';
 import { Paragraphs } from './paragraphs.tsx';
 import styles from './prose-block.module.css';
 
-/** Quotes the paragraph that teaches something, with a link to its place in the course. */
+/** Quotes the paragraph that teaches a point, with a link to it in the course. */
 export function LessonExcerpt({ paragraph, module }: { readonly paragraph: string; readonly module: string }) {
   const { content } = useServices();
-  const [found, setFound] = useState<ParagraphExcerpt | null | undefined>();
-  useEffect(() => void loadParagraph(content, paragraph, module).catch(nullIfUnavailable).then(setFound), [paragraph]);
-  if (!found) return null;
+  const [excerpt, setExcerpt] = useState<ParagraphExcerpt | null | undefined>();
+  useEffect(
+    () => void loadParagraph(content, paragraph, module).catch(nullIfUnavailable).then(setExcerpt),
+    [paragraph],
+  );
+  if (!excerpt) return null;
   return (
     <section class={styles.incident}>
-      <h2>From “{found.title}”</h2>
-      {found.texts.map((text) => (
+      <h2>From “{excerpt.title}”</h2>
+      {excerpt.texts.map((text) => (
         <Paragraphs key={text} text={text} />
       ))}
       <p>

@@ -4,35 +4,41 @@ import type { Block } from '#content/lessons/section.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 
 export interface ParagraphExcerpt {
-  /** The title of its section, concept or outage. */
+  /** The title of the section, concept or outage that contains the paragraph. */
   readonly title: string;
   /** Empty for a figure, a table or code, which cannot be quoted as sentences. */
   readonly texts: readonly string[];
 }
 
-/** Finds what a reference such as `section#block` names. Rejects if its file is not on this device. */
+/**
+ * Loads the text for a reference such as `section#block`. Rejects if the content file isn't available on this device.
+ */
 export async function loadParagraph(
   content: ContentService,
   ref: string,
   module: string,
 ): Promise<ParagraphExcerpt | undefined> {
-  const [page = '', id = ''] = ref.split('#');
+  const [page = '', blockId = ''] = ref.split('#');
   if (page.startsWith('concept/')) {
-    const concept = (await content.concepts()).concepts.find((each) => `concept/${each.id}` === page);
-    const text = concept?.explanation.find((each) => each.id === id)?.text;
+    const concept = (await content.concepts()).concepts.find((candidate) => `concept/${candidate.id}` === page);
+    const text = concept?.explanation.find((paragraph) => paragraph.id === blockId)?.text;
     return concept && { title: concept.name, texts: [text ?? concept.meaning] };
   }
   if (page.startsWith('outage/')) {
-    const outage = (await content.outages())?.outages.find((each) => `outage/${each.id}` === page);
+    const outage = (await content.outages())?.outages.find((candidate) => `outage/${candidate.id}` === page);
     return outage && { title: outage.title, texts: outage.lesson ? [outage.lesson] : [] };
   }
-  const find = (sections: readonly Lesson[] = []) =>
-    sections.find((each) => each.splitFrom === page && findStepByBlockId(each, id)) ??
-    sections.find((each) => each.id === page);
-  const section = find((await content.module(module))?.sections) ?? find((await content.deeper(module))?.sections);
+  // If a section has been split, the reference may name the original section although the block has moved to the new
+  // one.
+  const findSection = (sections: readonly Lesson[] = []) =>
+    sections.find((lesson) => lesson.splitFrom === page && findStepByBlockId(lesson, blockId)) ??
+    sections.find((lesson) => lesson.id === page);
+  const section =
+    findSection((await content.module(module))?.sections) ?? findSection((await content.deeper(module))?.sections);
   if (!section) return undefined;
-  const step = findStepByBlockId(section, id);
-  const block = getLessonBlocks(section).find((each) => each.id === id) ?? (step && getStepBlocks(step)[0]);
+  const step = findStepByBlockId(section, blockId);
+  const block =
+    getLessonBlocks(section).find((candidate) => candidate.id === blockId) ?? (step && getStepBlocks(step)[0]);
   return { title: section.title, texts: getQuotableTexts(block) };
 }
 

@@ -1,6 +1,6 @@
 /**
- * The path that opens a paragraph. Its reference is `section#block` in a section, `concept/id#paragraph` on the page of
- * a concept, or `outage/id#lesson`.
+ * Returns the path that opens a paragraph. `ref` is `section#block` for a section, `concept/id#paragraph` for a concept
+ * page, or `outage/id#lesson` for an outage.
  */
 export function getParagraphPath(ref: string, module: string): string {
   const [page = '', paragraph = ''] = ref.split('#');

@@ -5,20 +5,22 @@ import { Markup } from '#view/ui/text/markup.tsx';
 
 interface ParagraphsProps {
   readonly text: string;
-  /** Covers all the paragraphs, because cards, notes and links refer to the whole text. */
+  /**
+   * Goes on an element that contains all the paragraphs, because cards, notes and links refer to the text as a whole.
+   */
   readonly id?: string | undefined;
-  /** Ends the last paragraph. */
+  /** Appended to the last paragraph. */
   readonly children?: ComponentChildren;
 }
 
-/** Running text that may contain paragraph breaks. */
+/** Body text that may contain paragraph breaks. */
 export function Paragraphs({ text, id, children }: ParagraphsProps): VNode {
-  const parsed = useMemo(() => parseParagraphs(text), [text]);
-  const isSingle = parsed.length === 1;
-  const paragraphs = parsed.map((nodes, index) => (
+  const parsedParagraphs = useMemo(() => parseParagraphs(text), [text]);
+  const isSingle = parsedParagraphs.length === 1;
+  const paragraphs = parsedParagraphs.map((nodes, index) => (
     <p key={index} id={isSingle ? id : undefined} class="read">
       <Markup nodes={nodes} />
-      {index === parsed.length - 1 && children}
+      {index === parsedParagraphs.length - 1 && children}
     </p>
   ));
   if (isSingle) return <>{paragraphs}</>;

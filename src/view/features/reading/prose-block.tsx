@@ -11,14 +11,14 @@ import styles from './prose-block.module.css';
 
 interface ProseBlockProps {
   readonly block: Extract<Block, { kind: 'paragraph' | 'list' | 'incident' | 'table' | 'code' | 'frames' }>;
-  /** The level of a title inside the text. */
+  /** The heading level for the block's title, if it has one. */
   readonly heading?: 'h2' | 'h3' | 'h4';
   /**
-   * Whether the block gets its id. Pass false if the same block is on the page a second time, because an id must be
+   * Whether to set the block's `id` attribute. Pass false if the block is already on the page, because IDs must be
    * unique.
    */
   readonly hasAnchorId?: boolean;
-  /** The recorded runs that paragraphs may name. */
+  /** The recorded runs that a paragraph can link to. */
   readonly records: readonly RecordSummary[];
 }
 
@@ -29,7 +29,7 @@ export function ProseBlock({ block, heading: Heading = 'h2', hasAnchorId = true,
     case 'paragraph':
       return (
         <Paragraphs id={id} text={block.text}>
-          <RecordedRunLinks records={records.filter(({ id: record }) => block.records?.includes(record))} />
+          <RecordedRunLinks records={records.filter(({ id: recordId }) => block.records?.includes(recordId))} />
         </Paragraphs>
       );
     case 'list': {
@@ -59,7 +59,7 @@ export function ProseBlock({ block, heading: Heading = 'h2', hasAnchorId = true,
           language={language}
           lines={lines}
           caption={caption && <Prose text={caption} />}
-          note={checked && <Prose text={checkedWords(checked)} />}
+          note={checked && <Prose text={describeCodeCheck(checked)} />}
         />
       );
     }
@@ -72,12 +72,12 @@ export function ProseBlock({ block, heading: Heading = 'h2', hasAnchorId = true,
   }
 }
 
-const checkedWords = (checked: NonNullable<CodeSnippetBlock['checked']>): string =>
+const describeCodeCheck = (checked: NonNullable<CodeSnippetBlock['checked']>): string =>
   checked.how === 'run'
     ? `Tested as shown on ${checked.version}.`
     : `Not run, but checked against the documentation or source of ${checked.version} [@${checked.source}].`;
 
-/** Links to the runs on real servers that bear out a paragraph. */
+/** Links to the runs recorded on real servers that back up a paragraph. */
 export const RecordedRunLinks = ({ records }: { readonly records: readonly RecordSummary[] }) => (
   <>
     {records.map((record) => (
@@ -88,17 +88,17 @@ export const RecordedRunLinks = ({ records }: { readonly records: readonly Recor
   </>
 );
 
-/** Three columns on a phone have room for one long cell in a row, and for so many characters beside it. */
-const MOST_BESIDE_LONGEST = 30;
+/** On a phone, a three-column row has room for one long cell, plus this many characters in its other cells. */
+const MAX_OTHER_CELLS_CHARACTERS = 30;
 
 const isCrowded = (row: readonly string[]): boolean =>
-  row.length > 2 && row.join('').length - Math.max(...row.map((cell) => cell.length)) > MOST_BESIDE_LONGEST;
+  row.length > 2 && row.join('').length - Math.max(...row.map((cell) => cell.length)) > MAX_OTHER_CELLS_CHARACTERS;
 
-/** On a phone, the cells of a crowded table stand below each other. */
+/** If any row is crowded, the table's cells are stacked vertically on a phone. */
 function Table({ head, rows }: { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] }) {
-  const isWordy = rows.some(isCrowded);
+  const isStacked = rows.some(isCrowded);
   return (
-    <table class={isWordy ? styles.stacked : undefined}>
+    <table class={isStacked ? styles.stacked : undefined}>
       <thead>
         <tr>
           {head.map((text) => (
@@ -113,7 +113,7 @@ function Table({ head, rows }: { readonly head: readonly string[]; readonly rows
           <tr>
             {row.map((text, column) => (
               <td>
-                {isWordy && head[column] && <small aria-hidden>{markupToPlainText(head[column] ?? '')}</small>}
+                {isStacked && head[column] && <small aria-hidden>{markupToPlainText(head[column] ?? '')}</small>}
                 <Prose text={text} />
               </td>
             ))}

@@ -7,12 +7,13 @@ import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 
 interface ReferenceLinksProps {
+  /** The section, concept or protocol to list reference pages for. */
   readonly of: { readonly section: string } | { readonly concept: string } | { readonly protocol: string };
 }
 
-/** The pages on which one can look up the protocol of a section, a concept or a lab. Shows nothing if there are none. */
-export function ReferenceLinks({ of }: ReferenceLinksProps) {
-  const pages = useReferencePages(of);
+/** Links to the protocol reference pages for a section, a concept or a lab. Renders nothing if there are none. */
+export function ReferenceLinks({ of: subject }: ReferenceLinksProps) {
+  const pages = useReferencePages(subject);
   return pages.length === 0 ? null : <Sheet tone="list">{pages.map(renderReferenceRow)}</Sheet>;
 }
 
@@ -22,7 +23,7 @@ export const renderReferenceRow = ({ protocol, name }: ReferencePage) => (
   </LinkRow>
 );
 
-export function useReferencePages(of: ReferenceLinksProps['of']): readonly ReferencePage[] {
+export function useReferencePages(subject: ReferenceLinksProps['of']): readonly ReferencePage[] {
   const { content } = useServices();
   const [pages, setPages] = useState<readonly ReferencePage[]>([]);
   useEffect(() => {
@@ -30,7 +31,7 @@ export function useReferencePages(of: ReferenceLinksProps['of']): readonly Refer
     void load();
   }, []);
   return pages.filter(({ protocol, sections, concepts }) => {
-    if ('section' in of) return sections.includes(of.section);
-    return 'concept' in of ? concepts.includes(of.concept) : protocol === of.protocol;
+    if ('section' in subject) return sections.includes(subject.section);
+    return 'concept' in subject ? concepts.includes(subject.concept) : protocol === subject.protocol;
   });
 }

@@ -7,41 +7,45 @@ import { MarkupContext } from '#view/ui/text/markup-context.ts';
 import { SourceLine } from '#view/ui/text/source-line.tsx';
 import { Term } from '#view/ui/text/term.tsx';
 
-interface ReferencesProps {
-  /** In the order of the page's list of sources. Citations show their numbers in this list. */
+interface ReferencesProviderProps {
+  /** In the same order as the page's source list, because each citation is numbered by its position here. */
   readonly sources: readonly Source[];
-  /** A short explanation of each concept by its id. It opens below a link to the concept. */
+  /** A short definition of each concept, by ID. Tapping a link to the concept expands the definition below it. */
   readonly meanings?: Readonly<Record<string, string>>;
   readonly children: ComponentChildren;
 }
 
-/** Gives the texts inside it what they need to resolve links and citations. A citation opens in place. */
-export function ReferencesProvider({ sources, meanings, children }: ReferencesProps) {
-  const [shown, setShown] = useState<Source>();
+/**
+ * Provides the context that markup needs to resolve links and citations. Tapping a citation opens its source in a
+ * dialog.
+ */
+export function ReferencesProvider({ sources, meanings, children }: ReferencesProviderProps) {
+  const [openSource, setOpenSource] = useState<Source>();
   const references = useMemo(() => {
-    const numbers = new Map(sources.map(({ id }, index) => [id, index + 1]));
+    const citationNumbers = new Map(sources.map(({ id }, index) => [id, index + 1]));
     return {
-      concept: (id: string, words: ComponentChildren) => conceptIn(meanings?.[id], href(`/concepts/${id}/`), words),
-      hrefOfSection: (section: string) => href(`/learn/${section}/`),
-      numberOf: (source: string) => numbers.get(source),
-      showSource: (source: string, click: MouseEvent): void => {
-        click.preventDefault();
-        setShown(sources.find(({ id }) => id === source));
+      concept: (id: string, label: ComponentChildren) =>
+        renderConceptLink(meanings?.[id], href(`/concepts/${id}/`), label),
+      hrefOfSection: (sectionId: string) => href(`/learn/${sectionId}/`),
+      numberOf: (sourceId: string) => citationNumbers.get(sourceId),
+      showSource: (sourceId: string, event: MouseEvent): void => {
+        event.preventDefault();
+        setOpenSource(sources.find(({ id }) => id === sourceId));
       },
     };
   }, [sources, meanings]);
   return (
     <MarkupContext.Provider value={references}>
       {children}
-      {shown && (
+      {openSource && (
         <Dialog
-          title={`Source ${references.numberOf(shown.id)}`}
+          title={`Source ${references.numberOf(openSource.id)}`}
           isOpen
-          onClose={() => setShown(undefined)}
+          onClose={() => setOpenSource(undefined)}
           closesOnBackdropClick
         >
           <p class="read">
-            <SourceLine source={shown} />
+            <SourceLine source={openSource} />
           </p>
         </Dialog>
       )}
@@ -49,11 +53,11 @@ export function ReferencesProvider({ sources, meanings, children }: ReferencesPr
   );
 }
 
-function conceptIn(meaning: string | undefined, page: string, words: ComponentChildren) {
-  if (meaning === undefined) return <a href={page}>{words}</a>;
+function renderConceptLink(meaning: string | undefined, conceptUrl: string, label: ComponentChildren) {
+  if (meaning === undefined) return <a href={conceptUrl}>{label}</a>;
   return (
-    <Term meaning={meaning} href={page}>
-      {words}
+    <Term meaning={meaning} href={conceptUrl}>
+      {label}
     </Term>
   );
 }

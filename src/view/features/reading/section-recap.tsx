@@ -5,22 +5,27 @@ import { Prose } from '#view/figures/prose.tsx';
 import { PictureView } from '#view/figures/pictures/picture-view.tsx';
 import styles from './section-recap.module.css';
 
-interface WholeIdeaProps {
+interface SectionRecapProps {
   readonly section: Lesson;
-  /** What the takeaway is on this page. */
+  /** The heading level for the takeaway. */
   readonly heading: 'h1' | 'h2' | 'h3';
   readonly id?: string;
-  /** Takes the place of the picture, and is heard first. */
+  /** A concept card that replaces the picture. It comes first in the DOM, so screen readers read it first. */
   readonly card?: ComponentChildren;
-  /** Whether that card states the idea itself, so the takeaway and the points that repeat it are left out. */
+  /**
+   * Whether `card` already states the main idea, in which case the takeaway and any points that repeat it are left out.
+   */
   readonly isOnCard?: boolean;
-  /** Follows the points. Only a page of its own has this, and there the picture can stand beside the words. */
+  /**
+   * Rendered after the points. Only the standalone summary page passes this, and there the picture can go beside the
+   * text.
+   */
   readonly below?: ComponentChildren;
-  /** Stands between the takeaway and the points. */
+  /** Rendered between the takeaway and the points. */
   readonly children?: ComponentChildren;
 }
 
-/** The summary of a section: one picture, the takeaway, and the points in their order. */
+/** A section's summary: a picture, the takeaway and an ordered list of points. */
 export function SectionRecap({
   section: { summary, takeaway = '' },
   heading: Heading,
@@ -29,7 +34,7 @@ export function SectionRecap({
   isOnCard = false,
   below,
   children,
-}: WholeIdeaProps) {
+}: SectionRecapProps) {
   if (!summary) return null;
   const points = isOnCard ? omitPointsRepeatingCard(summary) : summary.points;
   return (

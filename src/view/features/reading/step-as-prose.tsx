@@ -8,19 +8,22 @@ import { RunDiagram } from '#view/figures/player/run-diagram.tsx';
 import { RecordedRunLinks } from './prose-block.tsx';
 import styles from './step-as-prose.module.css';
 
-interface ToldStepProps {
+interface StepAsProseProps {
   readonly steps: readonly Step[];
   readonly step: Step;
   readonly records: readonly RecordSummary[];
-  /** Pass false if the step is on the page a second time, because an id must be unique. */
+  /** Pass false if the step is already on the page, because IDs must be unique. */
   readonly hasAnchorId?: boolean;
 }
 
-/** A step as a piece of running text: its facts, its question with the answer, and the picture that the answer leaves. */
-export function StepAsProse({ steps, step, records, hasAnchorId = true }: ToldStepProps) {
+/**
+ * Renders a step as body text: its facts, its question and answer, and the picture as it looks after the correct
+ * answer.
+ */
+export function StepAsProse({ steps, step, records, hasAnchorId = true }: StepAsProseProps) {
   const { id, text, ask, why } = step;
   const { answer, points, diagram } = ask ? getActionRules(ask).describe(ask) : {};
-  const opening = buildOpeningPicture(steps, step);
+  const openingPicture = buildOpeningPicture(steps, step);
   return (
     <div class={styles.told} id={hasAnchorId ? id : undefined}>
       <p class="read">
@@ -40,7 +43,7 @@ export function StepAsProse({ steps, step, records, hasAnchorId = true }: ToldSt
           <RecordedRunLinks records={records.filter((record) => step.records?.includes(record.id))} />
         </p>
       )}
-      {opening && <PictureView picture={buildAnsweredPicture(opening, step)} />}
+      {openingPicture && <PictureView picture={buildAnsweredPicture(openingPicture, step)} />}
       {diagram && <RunDiagram run={diagram.run} title={diagram.title} isInText />}
     </div>
   );

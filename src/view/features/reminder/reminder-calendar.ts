@@ -1,33 +1,35 @@
 /**
- * Writes a calendar file (RFC 5545) with an alarm on each day of reviews. It reads no clock, so the caller passes every
- * time that it needs.
+ * Builds an iCalendar file (RFC 5545) with an alarm on each review day. It doesn't read the clock, so the caller passes
+ * in all dates and times.
  */
 import { formatCount } from '#base/plural.ts';
 import type { Settings } from '#study/progress/log/settings.ts';
 import { getNextReviewDay, getReviewMinutes } from '#study/planner/rhythm.ts';
 import { DAY_MS, toLocalDate, toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
 
-const LONGEST_LINE_OCTETS = 75;
-/** A file's revision is the number of seconds since then, so that a later file replaces an earlier one in a calendar. */
-const FIRST_REVISION_AT = Date.UTC(2025, 0, 1);
-const ICON =
+const MAX_LINE_OCTETS = 75;
+/**
+ * An event's `SEQUENCE` is the number of seconds since this time, so a newer file replaces an older one in a calendar.
+ */
+const SEQUENCE_EPOCH_MS = Date.UTC(2025, 0, 1);
+const OPEN_FROM_ICON_HINT =
   'If you have installed Quorum, open it from its icon, because a link may open a browser without your progress.';
 const encoder = new TextEncoder();
 
 export interface Reminder {
-  /** Today's date in the calendar. */
+  /** Today's calendar date. Unlike the current study day, it changes at midnight. */
   readonly day: StudyDay;
   /** From 0 to 23, in the time zone that the calendar uses on that day. */
   readonly hour: number;
   readonly settings: Pick<Settings, 'reviewOn' | 'readyBy' | 'reviewMinutesPerDay'>;
-  /** When the file was made, in milliseconds UTC. */
+  /** When the file was created, in UTC milliseconds. */
   readonly at: number;
   /**
-   * The id of the device, which becomes the id of the event. A second file from the same device therefore changes the
+   * The device ID, which goes into each event's `UID`. A second file from the same device therefore updates the
    * reminder instead of adding another one.
    */
   readonly device: string;
-  /** The full address of the review screen, or `null` if a link would open a browser that does not have the progress. */
+  /** The review screen's absolute URL, or `null` if a link would open a browser without the learner's progress. */
   readonly url: string | null;
 }
 
@@ -37,52 +39,62 @@ export function buildReminderCalendar(reminder: Reminder): string {
     'VERSION:2.0',
     'PRODID:-//Quorum//Review reminder//EN',
     'CALSCALE:GREGORIAN',
-    ...seriesOf(reminder).flatMap((series) => eventLines(series, reminder)),
+    ...buildSeries(reminder).flatMap((series) => buildEventLines(series, reminder)),
     'END:VCALENDAR',
   ];
   return lines.map((line) => `${foldCalendarLine(line)}\r\n`).join('');
 }
 
-/** One event that repeats. */
-interface Series {
+/** A recurring calendar event. */
+interface EventSeries {
   readonly name: string;
   /** The study day of its first alarm. */
   readonly first: StudyDay;
+  /** The event's `RRULE` value. */
   readonly rule: string;
 }
 
-/** A deadline needs every day, so a weekly reminder begins after it, and a second event covers the days until then. */
-function seriesOf({ day, hour, settings }: Reminder): readonly Series[] {
-  const first = studyDayAt(day, hour);
-  if (settings.reviewOn === 'everyDay') return [{ name: 'review', first, rule: 'FREQ=DAILY' }];
-  const dailyDays = Math.max(0, settings.readyBy + 1 - first);
-  const weekly = { name: 'review', first: getNextReviewDay(settings, first + dailyDays), rule: 'FREQ=WEEKLY' };
-  return dailyDays === 0 ? [weekly] : [weekly, { name: 'deadline', first, rule: `FREQ=DAILY;COUNT=${dailyDays}` }];
+/**
+ * A learner with a deadline reviews every day until then. In that case, a weekly reminder starts after the deadline,
+ * and a second, daily event covers the days up to it.
+ */
+function buildSeries({ day, hour, settings }: Reminder): readonly EventSeries[] {
+  const firstDay = getAlarmStudyDay(day, hour);
+  if (settings.reviewOn === 'everyDay') return [{ name: 'review', first: firstDay, rule: 'FREQ=DAILY' }];
+  const dailyDays = Math.max(0, settings.readyBy + 1 - firstDay);
+  const weeklySeries = { name: 'review', first: getNextReviewDay(settings, firstDay + dailyDays), rule: 'FREQ=WEEKLY' };
+  return dailyDays === 0
+    ? [weeklySeries]
+    : [weeklySeries, { name: 'deadline', first: firstDay, rule: `FREQ=DAILY;COUNT=${dailyDays}` }];
 }
 
-/** An alarm in the small hours belongs to the study day before its date. */
-const studyDayAt = (day: number, hour: number): StudyDay =>
+/** An alarm before 04:00 belongs to the previous date's study day. */
+const getAlarmStudyDay = (day: number, hour: number): StudyDay =>
   toStudyDay({ at: day * DAY_MS + hour * 3_600_000, offset: 0 });
 
-function eventLines({ name, first, rule }: Series, { day, hour, settings, at, device, url }: Reminder): string[] {
-  const date = first + day - studyDayAt(day, hour);
-  const minutes = getReviewMinutes(settings, first);
+function buildEventLines(
+  { name, first: firstDay, rule }: EventSeries,
+  { day, hour, settings, at, device, url }: Reminder,
+): string[] {
+  // Convert the first alarm's study day back to a calendar date.
+  const date = firstDay + day - getAlarmStudyDay(day, hour);
+  const minutes = getReviewMinutes(settings, firstDay);
   return [
     'BEGIN:VEVENT',
-    `UID:${textValue(`quorum-${name}-${device}`)}`,
-    `DTSTAMP:${utcTime(at)}`,
-    `SEQUENCE:${Math.max(0, Math.floor((at - FIRST_REVISION_AT) / 1000))}`,
-    // Without a time zone or a Z, the reminder comes at the same local time wherever the learner is.
-    `DTSTART:${dateDigits(date)}T${twoDigits(hour)}0000`,
+    `UID:${escapeText(`quorum-${name}-${device}`)}`,
+    `DTSTAMP:${formatUtcTime(at)}`,
+    `SEQUENCE:${Math.max(0, Math.floor((at - SEQUENCE_EPOCH_MS) / 1000))}`,
+    // With no time zone or Z suffix, this is a floating time: the same local time wherever the learner is.
+    `DTSTART:${formatDateDigits(date)}T${padTwoDigits(hour)}0000`,
     `DURATION:PT${minutes}M`,
     `RRULE:${rule}`,
-    `SUMMARY:${textValue('Quorum: review')}`,
-    `DESCRIPTION:${textValue(`Your cards, ${formatCount(minutes, 'minute')} at most.\n${url === null ? 'Open Quorum from its icon.' : `${url}\n${ICON}`}`)}`,
+    `SUMMARY:${escapeText('Quorum: review')}`,
+    `DESCRIPTION:${escapeText(`Your cards, ${formatCount(minutes, 'minute')} at most.\n${url === null ? 'Open Quorum from its icon.' : `${url}\n${OPEN_FROM_ICON_HINT}`}`)}`,
     ...(url === null ? [] : [`URL:${url}`]),
     'TRANSP:TRANSPARENT',
     'BEGIN:VALARM',
     'ACTION:DISPLAY',
-    `DESCRIPTION:${textValue('Quorum: review')}`,
+    `DESCRIPTION:${escapeText('Quorum: review')}`,
     'TRIGGER:PT0M',
     'END:VALARM',
     'END:VEVENT',
@@ -90,41 +102,43 @@ function eventLines({ name, first, rule }: Series, { day, hour, settings, at, de
 }
 
 /**
- * Continues a line that is longer than 75 octets on the next line, after a space. It never splits a character (RFC 5545
- * §3.1).
+ * Folds a line that's longer than 75 octets onto continuation lines, which start with a space. It never splits a
+ * character (RFC 5545 §3.1).
  */
 export function foldCalendarLine(line: string): string {
-  const parts: string[] = [];
-  let part = '';
+  const lines: string[] = [];
+  let currentLine = '';
   let octets = 0;
   for (const character of line) {
-    const size = encoder.encode(character).length;
-    if (octets + size > LONGEST_LINE_OCTETS) {
-      parts.push(part);
-      part = ' ';
+    const characterOctets = encoder.encode(character).length;
+    if (octets + characterOctets > MAX_LINE_OCTETS) {
+      lines.push(currentLine);
+      currentLine = ' ';
       octets = 1;
     }
-    part += character;
-    octets += size;
+    currentLine += character;
+    octets += characterOctets;
   }
-  return [...parts, part].join('\r\n');
+  return [...lines, currentLine].join('\r\n');
 }
 
-/** Escapes the characters that have a meaning in a calendar file (RFC 5545 §3.3.11). */
-function textValue(text: string): string {
+/** Escapes the characters that are special in an iCalendar text value (RFC 5545 §3.3.11). */
+function escapeText(text: string): string {
   return text.replaceAll(/[\\;,]/g, (character) => `\\${character}`).replaceAll('\n', '\\n');
 }
 
-function utcTime(at: number): string {
-  const day = Math.floor(at / DAY_MS);
-  const seconds = Math.floor((at - day * DAY_MS) / 1000);
-  const time = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
-  return `${dateDigits(day)}T${time.map(twoDigits).join('')}Z`;
+/** Returns `YYYYMMDDTHHMMSSZ`. */
+function formatUtcTime(timeMs: number): string {
+  const day = Math.floor(timeMs / DAY_MS);
+  const seconds = Math.floor((timeMs - day * DAY_MS) / 1000);
+  const timeParts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
+  return `${formatDateDigits(day)}T${timeParts.map(padTwoDigits).join('')}Z`;
 }
 
-function dateDigits(day: StudyDay): string {
+/** Returns `YYYYMMDD`. */
+function formatDateDigits(day: StudyDay): string {
   const { year, month, day: dayOfMonth } = toLocalDate(day);
-  return `${String(year).padStart(4, '0')}${twoDigits(month)}${twoDigits(dayOfMonth)}`;
+  return `${String(year).padStart(4, '0')}${padTwoDigits(month)}${padTwoDigits(dayOfMonth)}`;
 }
 
-const twoDigits = (value: number): string => String(value).padStart(2, '0');
+const padTwoDigits = (value: number): string => String(value).padStart(2, '0');

@@ -9,8 +9,8 @@ import type { Services } from '#device/services/services.ts';
 const FILE_NAME = 'quorum-reminder.ics';
 
 /**
- * Downloads a calendar file with a reminder for each day of reviews, and returns what the learner should do next. It
- * never uses the share sheet, which doesn't list Calendar on iOS.
+ * Downloads a calendar file with a reminder for each review day, and returns a message that tells the learner what to
+ * do next. It never uses the share sheet, because that doesn't list Calendar on iOS.
  */
 export async function saveReminder(
   { progress, clock, device }: Services,
@@ -33,7 +33,7 @@ export async function saveReminder(
     url,
   });
   device.downloadFile(FILE_NAME, 'text/calendar', text);
-  // The download may have done nothing there, so the end of a review can still offer the reminder.
+  // In the installed iOS app the download may silently fail, so don't dismiss the reminder offer that follows a review.
   if (isInstalledOnIos()) {
     return 'Add the reminder when it opens. If nothing opens, create a repeating event in Calendar.';
   }

@@ -1,4 +1,6 @@
 import { signal } from '@preact/signals';
 
-/** Set once the start is over, so that neither the first question nor the first card waits for the line's code. */
+/**
+ * Set after start-up, unless the app is installed, so that the banner's code never delays the first question or card.
+ */
 export const isInstallBannerDue = signal(false);

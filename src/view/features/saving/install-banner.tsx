@@ -18,33 +18,33 @@ export function InstallBanner({ hasProgress }: InstallProps): VNode | null {
   const { device } = useServices();
   const isAtRisk = useIsStorageAtRisk();
   const [isClosed, setClosed] = useState(false);
-  const [isExplaining, setExplaining] = useState(false);
-  const line = useRef<HTMLDivElement>(null);
-  useEffect(() => keepClearOfButtons(line.current), []);
-  // Whoever has dismissed the line with nothing to lose is warned once more when there is progress.
-  const dismissal = isAtRisk && hasProgress ? 'sevenDaysDismissed' : 'installDismissed';
-  if (isClosed || isDismissed(dismissal)) return null;
+  const [isDialogOpen, setDialogOpen] = useState(false);
+  const bannerRef = useRef<HTMLDivElement>(null);
+  useEffect(() => keepClearOfButtons(bannerRef.current), []);
+  // A learner who dismissed the banner before they had any progress is warned once more when they have some to lose.
+  const dismissalKey = isAtRisk && hasProgress ? 'sevenDaysDismissed' : 'installDismissed';
+  if (isClosed || isDismissed(dismissalKey)) return null;
 
   const install = (): void => {
     if (device.install.value === 'prompt') void device.promptInstall();
-    else setExplaining(true);
+    else setDialogOpen(true);
   };
   const close = (): void => {
-    dismiss(dismissal);
+    dismiss(dismissalKey);
     setClosed(true);
   };
   return (
     <>
       <div
         class={styles.line}
-        ref={line}
+        ref={bannerRef}
         role="group"
         aria-label="Installing"
         data-install-line={isAtRisk ? 'warning' : 'offer'}
         data-print="no"
       >
         <div class={`quiet ${styles.words}`}>
-          <Readiness />
+          <ReadinessStatus />
           {isAtRisk && <p class={styles.warning}>This browser deletes progress after seven days without a visit.</p>}
         </div>
         <Button variant="quiet" onClick={install}>
@@ -52,8 +52,8 @@ export function InstallBanner({ hasProgress }: InstallProps): VNode | null {
         </Button>
         <IconButton icon="cross" label="Dismiss the offer" onClick={close} />
       </div>
-      {isExplaining && (
-        <Dialog title="Install Quorum" isOpen closesOnBackdropClick onClose={() => setExplaining(false)}>
+      {isDialogOpen && (
+        <Dialog title="Install Quorum" isOpen closesOnBackdropClick onClose={() => setDialogOpen(false)}>
           <InstallSteps hasProgress={hasProgress} />
         </Dialog>
       )}
@@ -62,27 +62,32 @@ export function InstallBanner({ hasProgress }: InstallProps): VNode | null {
 }
 
 /**
- * The line stops sticking, and simply ends the page, if it would cover a button while the page is scrolled to its top.
- * A warning matters more than the buttons marked `data-secondary`, which the learner can still scroll to.
+ * Makes the banner non-sticky, so that it sits at the end of the page, if it would cover a button while the page is
+ * scrolled to the top. A warning may still cover buttons marked `data-secondary`, because it matters more and the
+ * learner can scroll to them. Returns a cleanup function.
  */
-function keepClearOfButtons(line: HTMLElement | null): (() => void) | undefined {
-  const main = line?.closest('main');
-  if (!line || !main) return undefined;
-  const check = (): void => {
-    const bottom = innerHeight - (Number.parseFloat(getComputedStyle(line).bottom) || 0);
+function keepClearOfButtons(banner: HTMLElement | null): (() => void) | undefined {
+  const main = banner?.closest('main');
+  if (!banner || !main) return undefined;
+  const updatePosition = (): void => {
+    const stickyBottom = innerHeight - (Number.parseFloat(getComputedStyle(banner).bottom) || 0);
     const isCovered = (button: Element): boolean => {
-      if (line.dataset['installLine'] === 'warning' && button.closest('[data-secondary]')) return false;
-      const box = button.getBoundingClientRect();
-      return box.top + scrollY < bottom && box.bottom + scrollY > bottom - line.offsetHeight && !line.contains(button);
+      if (banner.dataset['installLine'] === 'warning' && button.closest('[data-secondary]')) return false;
+      const rect = button.getBoundingClientRect();
+      return (
+        rect.top + scrollY < stickyBottom &&
+        rect.bottom + scrollY > stickyBottom - banner.offsetHeight &&
+        !banner.contains(button)
+      );
     };
     // `Button` gives its links this attribute, which ordinary links don't have.
-    line.toggleAttribute('data-in-flow', [...main.querySelectorAll('button, a[data-print=no]')].some(isCovered));
+    banner.toggleAttribute('data-in-flow', [...main.querySelectorAll('button, a[data-print=no]')].some(isCovered));
   };
-  const stops = [observeSize(main, check), onWindowEvents({ resize: check })];
-  return () => stops.forEach((stop) => stop());
+  const cleanups = [observeSize(main, updatePosition), onWindowEvents({ resize: updatePosition })];
+  return () => cleanups.forEach((cleanup) => cleanup());
 }
 
-const readinessWords: Readonly<Record<OfflineReadiness, string>> = {
+const readinessLabels: Readonly<Record<OfflineReadiness, string>> = {
   ready: 'Ready for offline use',
   'no-worker': 'Saving for offline use…',
   downloading: 'Saving for offline use…',
@@ -90,13 +95,13 @@ const readinessWords: Readonly<Record<OfflineReadiness, string>> = {
   unsupported: 'Offline use unavailable',
 };
 
-function Readiness(): VNode {
-  const [reported, setReported] = useState<OfflineReadiness | null>(null);
-  useEffect(() => watchOfflineReadiness(setReported), []);
-  const readiness = reported === 'no-worker' && offlineError.value ? 'unsupported' : reported;
+function ReadinessStatus(): VNode {
+  const [reportedReadiness, setReportedReadiness] = useState<OfflineReadiness | null>(null);
+  useEffect(() => watchOfflineReadiness(setReportedReadiness), []);
+  const readiness = reportedReadiness === 'no-worker' && offlineError.value ? 'unsupported' : reportedReadiness;
   return (
     <p class={styles.readiness}>
-      {readiness && readinessWords[readiness]}
+      {readiness && readinessLabels[readiness]}
       {readiness === 'ready' && <Icon name="check" />}
     </p>
   );

@@ -1,6 +1,6 @@
 /**
- * Safari deletes the storage of a site that was not used during seven days on which Safari was. An installed app is
- * exempt, but starts with an empty storage (https://webkit.org/blog/10218/).
+ * Safari deletes a site's storage after seven days of Safari use without a visit to that site. An installed app is
+ * exempt, but starts with empty storage (https://webkit.org/blog/10218/).
  */
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
@@ -12,32 +12,32 @@ import { Button } from '#view/ui/controls/button.tsx';
 import styles from './install.module.css';
 
 export interface InstallProps {
-  /** Whether the learner has anything to take along into the installed app. */
+  /** Whether the learner has any progress to transfer to the installed app. */
   readonly hasProgress: boolean;
 }
 
-/** Whether this browser deletes the progress after seven days without a visit. */
+/** Whether this browser deletes the learner's progress after seven days without a visit. */
 export function useIsStorageAtRisk(): boolean {
-  const install = useServices().device.install.value;
-  return install === 'ios' || install === 'safari';
+  const installState = useServices().device.install.value;
+  return installState === 'ios' || installState === 'safari';
 }
 
-/** Tells how to install the app in this browser, or why that is not possible. */
+/** Explains how to install the app in this browser, or why it can't be installed. */
 export function InstallSteps({ hasProgress }: InstallProps): VNode {
   const { device } = useServices();
-  const install = device.install.value;
-  switch (install) {
+  const installState = device.install.value;
+  switch (installState) {
     case 'prompt':
       return (
         <>
           <p>Add Quorum to your home screen to open it quickly, even offline.</p>
           <Button onClick={() => void device.promptInstall()}>Install</Button>
-          <FromLocalhost />
+          <LocalhostHint />
         </>
       );
     case 'ios':
     case 'safari':
-      return <AppleSteps browser={install} hasProgress={hasProgress} />;
+      return <AppleSteps browser={installState} hasProgress={hasProgress} />;
     case 'needsHttps':
       return (
         <p>
@@ -52,7 +52,7 @@ export function InstallSteps({ hasProgress }: InstallProps): VNode {
             Open your browser’s menu, and choose “Install” or “Add to Home screen”. If it has neither, a bookmark will
             do, because Quorum doesn’t have to be installed to work offline.
           </p>
-          <FromLocalhost />
+          <LocalhostHint />
         </>
       );
     case 'installed':
@@ -60,15 +60,15 @@ export function InstallSteps({ hasProgress }: InstallProps): VNode {
   }
 }
 
-/** Whoever has just run `npm start` can't open that URL on a phone. */
-const FromLocalhost = (): VNode | null =>
+/** A hint for someone who has just run `npm start`, because a phone can't open that URL. */
+const LocalhostHint = (): VNode | null =>
   new URL(siteOrigin()).hostname === 'localhost' ? (
     <p class="quiet">
       A phone can’t open this localhost URL. To install Quorum on one, follow “Put it on your phone” in the README.
     </p>
   ) : null;
 
-const appleWords = {
+const appleInstallText = {
   ios: {
     launcher: 'home screen',
     install:
@@ -77,10 +77,13 @@ const appleWords = {
   safari: { launcher: 'Dock', install: 'Choose “Add to Dock” in the File menu, which needs macOS 14 or later.' },
 };
 
-function AppleSteps({ browser, hasProgress }: InstallProps & { readonly browser: keyof typeof appleWords }): VNode {
+function AppleSteps({
+  browser,
+  hasProgress,
+}: InstallProps & { readonly browser: keyof typeof appleInstallText }): VNode {
   const services = useServices();
   const backup = useMemo(() => createBackupModel(services), []);
-  const { launcher, install } = appleWords[browser];
+  const { launcher, install: installInstruction } = appleInstallText[browser];
   return (
     <>
       <p>
@@ -100,7 +103,7 @@ function AppleSteps({ browser, hasProgress }: InstallProps & { readonly browser:
             </div>
           </li>
         )}
-        <li>{install}</li>
+        <li>{installInstruction}</li>
         <li>Open Quorum from its new icon while you’re still online.</li>
         {hasProgress && <li>Choose “Restore a backup” there, and pick the file from your downloads.</li>}
       </ol>

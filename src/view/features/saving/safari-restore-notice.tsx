@@ -3,7 +3,7 @@ import { hasSeparateStorage } from '#device/services/device/separate-storage.ts'
 import { Button } from '#view/ui/controls/button.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
-/** The last step of installing on an Apple device, for an app that is still empty. */
+/** The last step of installing on an Apple device: prompts the learner to restore a backup into the still-empty app. */
 export function SafariRestoreNotice() {
   if (!hasSeparateStorage()) return null;
   return (

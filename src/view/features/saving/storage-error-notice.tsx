@@ -9,19 +9,21 @@ import { describeStorageError } from './describe-storage-error.ts';
 
 export interface StorageErrorNoticeProps {
   readonly error: StorageError;
-  /** Tries again to save the answers that are still waiting. */
+  /** Retries saving the pending answers. */
   readonly onRetry: () => void;
 }
 
 export function StorageErrorNotice({ error, onRetry }: StorageErrorNoticeProps) {
   const { journal, navigation } = useServices();
   // If storage is denied, the notice already says that everything is lost when the window is closed.
-  const wouldLose = error.kind !== 'denied' && !journal.survivesReload();
-  const warning = wouldLose ? ' Don’t reload until you’ve freed up some space, or you’ll lose your last answers.' : '';
-  const words = describeStorageError(error) + warning;
-  useEffect(() => announce(words), [words]);
+  const wouldReloadLoseAnswers = error.kind !== 'denied' && !journal.survivesReload();
+  const warning = wouldReloadLoseAnswers
+    ? ' Don’t reload until you’ve freed up some space, or you’ll lose your last answers.'
+    : '';
+  const message = describeStorageError(error) + warning;
+  useEffect(() => announce(message), [message]);
   const action =
-    error.kind === 'newer' && !wouldLose ? (
+    error.kind === 'newer' && !wouldReloadLoseAnswers ? (
       <>
         <Button onClick={navigation.reload}>Reload</Button>
         <Button href={href('/you/settings/#backup')}>Go to backups</Button>
@@ -31,7 +33,7 @@ export function StorageErrorNotice({ error, onRetry }: StorageErrorNoticeProps) 
     );
   return (
     <Notice tone="bad" actions={action}>
-      {words}
+      {message}
     </Notice>
   );
 }

@@ -3,13 +3,13 @@ import type { StorageError } from '#device/services/study/progress-service.ts';
 
 interface StorageNoticeProps {
   readonly error: StorageError | null;
-  /** Tries again to save the answers that are still waiting. */
+  /** Retries saving the pending answers. */
   readonly onRetry: () => void;
 }
 
-const load = async () => (await import('./storage-error-notice.tsx')).StorageErrorNotice;
+const loadErrorNotice = async () => (await import('./storage-error-notice.tsx')).StorageErrorNotice;
 
-/** Says that an answer could not be saved. In the meantime, the answer waits in the journal. */
+/** Tells the learner that an answer couldn't be saved. The answer stays in the journal until it can be. */
 export function StorageNotice({ error, onRetry }: StorageNoticeProps) {
-  return error && <Deferred load={load} props={{ error, onRetry }} />;
+  return error && <Deferred load={loadErrorNotice} props={{ error, onRetry }} />;
 }

@@ -1,4 +1,6 @@
 import { signal } from '@preact/signals';
 
-/** Set when the browser agrees to a request that the app has made by itself, so that an open screen can say so. */
+/**
+ * Set when the browser grants the app's automatic request for persistent storage, so that an open screen can show it.
+ */
 export const isPersistenceGranted = signal(false);

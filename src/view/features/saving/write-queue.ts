@@ -7,22 +7,21 @@ import type { Services } from '#device/services/services.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
 /** A read or write of the log. */
-type Work = () => Promise<Result<unknown, StorageError>>;
+type LogOperation = () => Promise<Result<unknown, StorageError>>;
 
 /**
- * Runs reads and writes of the log one after the other, so that each sees what the previous one has written. If one
- * fails, the queue stops there until `flush` is called again. Answers that wait in the queue are also in the journal,
- * so they survive when the screen or the page is closed. After each run, `onError` is called with the reason why the
- * queue has stopped, or with `null`.
+ * Runs reads and writes of the log one at a time, so that each sees the previous one's writes. If one fails, the queue
+ * stops there until `flush` is called again. Queued answers are also in the journal, so they survive closing the screen
+ * or the page. After each run, `onError` is called with the error that stopped the queue, or with `null`.
  */
 export function createWriteQueue(
   services: Pick<Services, 'journal' | 'progress' | 'content' | 'clock'>,
   onError: (error: StorageError | null) => void,
 ) {
   const { journal, clock } = services;
-  const waiting: Work[] = [];
-  let running: Promise<void> | null = null;
-  /** Whether earlier pages have left answers in the journal, which are written first. */
+  const pendingOperations: LogOperation[] = [];
+  let currentRun: Promise<void> | null = null;
+  /** Whether earlier pages left unwritten answers in the journal. These are written first. */
   let hasLeftovers = journal.entries().length > 0;
 
   const writeLeftovers = async (): Promise<StorageError | null> => {
@@ -32,86 +31,85 @@ export function createWriteQueue(
   };
 
   /**
-   * Leaving a page cancels its downloads, including the code that a first write needs. The browser reports that either
-   * before the page is frozen or after it has come back, so we try again both now and on its return.
+   * Leaving a page cancels its downloads, including the code that the first write needs. The browser reports the
+   * failure either before the page is frozen or after it's restored, so we retry both immediately and on `pageshow`.
    */
-  const attempt = async (work: Work): ReturnType<Work> => {
-    const result = (await work().catch(nullIfCodeIsMissing)) ?? (await work().catch(nullIfCodeIsMissing));
+  const attemptOperation = async (operation: LogOperation): ReturnType<LogOperation> => {
+    const result = (await operation().catch(nullIfImportFailed)) ?? (await operation().catch(nullIfImportFailed));
     if (result) return result;
-    const stop = onWindowEvents({
+    const stopListening = onWindowEvents({
       pageshow: () => {
-        stop();
+        stopListening();
         void flush();
       },
     });
     return failed({ kind: 'unknown', message: 'a part of Quorum couldn’t be downloaded' });
   };
 
-  const run = async (): Promise<void> => {
+  const drainQueue = async (): Promise<void> => {
     let error: StorageError | null = null;
     try {
-      // Even if these answers cannot be written, the screen can still read the log.
+      // Carry on even if the leftover answers can't be written, so that the screen can still read the log.
       const leftoverError = await writeLeftovers();
-      while (error === null && waiting[0] !== undefined) {
-        const result = await attempt(waiting[0]);
-        if (result.ok) waiting.shift();
+      while (error === null && pendingOperations[0] !== undefined) {
+        const result = await attemptOperation(pendingOperations[0]);
+        if (result.ok) pendingOperations.shift();
         else error = result.error;
       }
       error ??= leftoverError;
     } finally {
-      // There must be no `await` between the last look at `waiting` and this line. Otherwise, work that is added in
+      // There must be no `await` between the last check of `pendingOperations` and this line, or an operation added in
       // between would never run.
-      running = null;
+      currentRun = null;
     }
     onError(error);
   };
 
   /**
-   * Resolves when the queue is empty or something has failed. Work in the queue must not wait for it, because it would
-   * wait for itself.
+   * Resolves when the queue is empty or an operation has failed. A queued operation must not await this, because it
+   * would deadlock.
    */
-  const flush = (): Promise<void> => (running ??= run());
+  const flush = (): Promise<void> => (currentRun ??= drainQueue());
 
-  const add = (work: Work): Promise<void> => {
-    waiting.push(work);
+  const add = (operation: LogOperation): Promise<void> => {
+    pendingOperations.push(operation);
     return flush();
   };
 
   return {
     flush,
     /**
-     * Resolves when the answers of earlier pages have been written, or when writing them has failed. A screen reads the
-     * log after that.
+     * Resolves once the answers left by earlier pages have been written, or writing them has failed. Screens wait for
+     * this before they read the log.
      */
     leftoversWritten: hasLeftovers ? flush() : Promise.resolve(),
     /** Adds a read or write of the log to the queue. */
     add,
     /**
-     * Puts events into the journal at once, and writes them to the log when it is their turn. `onWritten` is called
-     * when they have been saved. Resolves to whether the first attempt has succeeded. If it has failed, the events stay
-     * in the queue.
+     * Adds the events to the journal immediately, and queues a write to the log. `onWritten` is called once they're in
+     * the log. Resolves to whether the first attempt succeeded. If it failed, the events stay in the queue.
      */
     write: async (
       events: readonly PendingEvent[],
-      onWritten?: (written: readonly ProgressEvent[]) => void,
+      onWritten?: (writtenEvents: readonly ProgressEvent[]) => void,
     ): Promise<boolean> => {
       const entry = journal.add(events, clock.now());
       let isWritten = false;
       await add(async () => {
-        const written = await moveEntryToLog(services, entry);
-        if (written.ok) {
+        const result = await moveEntryToLog(services, entry);
+        if (result.ok) {
           isWritten = true;
-          onWritten?.(written.value);
+          onWritten?.(result.value);
         }
-        return written;
+        return result;
       });
       return isWritten;
     },
   };
 }
 
-/** Every browser words a failed `import()` differently, but all of them mention the module. */
-function nullIfCodeIsMissing(error: unknown): null {
+/** Each browser has a different message for a failed `import()`, but they all contain "module". */
+function nullIfImportFailed(error: unknown): null {
   if (error instanceof TypeError && /module/i.test(error.message)) return null;
   throw error;
 }

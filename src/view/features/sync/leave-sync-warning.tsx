@@ -10,14 +10,14 @@ import { describeSyncFailure } from './sync-error-messages.ts';
 import { ServerMessage } from './server-message.tsx';
 import { useSync } from './use-sync.ts';
 
-/** For every dialog that makes this device forget its code. It offers to send what is unsent, and to keep the code. */
+/** Shown in every dialog that makes this device forget its sync code. Offers to sync first and to save the code. */
 export function LeaveSyncWarning() {
   const sync = useSync();
   const { pairing, isCodeKept } = sync?.state.value ?? {};
   if (!sync || !pairing) return null;
   return (
     <>
-      <Unsent sync={sync} pairing={pairing} />
+      <UnsentChangesNotice sync={sync} pairing={pairing} />
       <Notice tone={isCodeKept ? 'plain' : 'bad'} actions={<SaveSyncCodeButtons pairing={pairing} />}>
         {isCodeKept
           ? 'You need your sync code to join this storage again.'
@@ -27,41 +27,41 @@ export function LeaveSyncWarning() {
   );
 }
 
-function Unsent({ sync, pairing }: { readonly sync: SyncService; readonly pairing: Pairing }) {
+function UnsentChangesNotice({ sync, pairing }: { readonly sync: SyncService; readonly pairing: Pairing }) {
   const { progress } = useServices();
   const { isRunning, failed } = sync.state.value;
-  const [unsent, setUnsent] = useState<number | 'unknown' | null>(null);
-  const [isAsked, setAsked] = useState(false);
-  const count = async () => {
-    const counted = await sync.countUnsent();
-    const found = counted.ok ? counted.value : 'unknown';
-    setUnsent(found);
-    return found;
+  const [unsentCount, setUnsentCount] = useState<number | 'unknown' | null>(null);
+  const [hasRequestedSync, setRequestedSync] = useState(false);
+  const refreshUnsentCount = async () => {
+    const result = await sync.countUnsent();
+    const count = result.ok ? result.value : 'unknown';
+    setUnsentCount(count);
+    return count;
   };
   useEffect(() => {
-    void count();
-    return progress.subscribe(() => void count());
+    void refreshUnsentCount();
+    return progress.subscribe(() => void refreshUnsentCount());
   }, [isRunning]);
   const syncFirst = async () => {
-    setAsked(true);
+    setRequestedSync(true);
     await sync.syncNow();
     const failure = sync.state.value.failed;
-    const words = unsentWords(await count(), failure !== undefined);
-    announce(failure ? `${describeSyncFailure(failure, pairing.access)} ${words}` : words);
+    const message = describeUnsentChanges(await refreshUnsentCount(), failure !== undefined);
+    announce(failure ? `${describeSyncFailure(failure, pairing.access)} ${message}` : message);
   };
-  const isSafe = unsent === 0 && !failed;
-  const idleLabel = isSafe ? 'Sync again' : 'Sync first';
-  const countedTone = isSafe ? 'good' : 'bad';
-  // The button stays once it has been used, so that it keeps the focus and nothing moves under the finger.
-  const button = (isAsked || (unsent !== null && !isSafe)) && (
+  const isFullySynced = unsentCount === 0 && !failed;
+  const idleLabel = isFullySynced ? 'Sync again' : 'Sync first';
+  const resultTone = isFullySynced ? 'good' : 'bad';
+  // The button stays once it's been used, so that it keeps focus and nothing shifts under the learner's finger.
+  const button = (hasRequestedSync || (unsentCount !== null && !isFullySynced)) && (
     <Button isDisabled={isRunning} onClick={() => void syncFirst()}>
       {isRunning ? 'Syncing…' : idleLabel}
     </Button>
   );
   return (
-    <Notice tone={unsent === null ? 'plain' : countedTone} actions={button || undefined}>
-      {unsent === null ? 'Counting unsynced changes…' : unsentWords(unsent, failed !== undefined)}
-      {isAsked && failed && !isRunning && (
+    <Notice tone={unsentCount === null ? 'plain' : resultTone} actions={button || undefined}>
+      {unsentCount === null ? 'Counting unsynced changes…' : describeUnsentChanges(unsentCount, failed !== undefined)}
+      {hasRequestedSync && failed && !isRunning && (
         <>
           {` ${describeSyncFailure(failed, pairing.access)}`}
           <ServerMessage problem={failed.problem} />
@@ -71,10 +71,10 @@ function Unsent({ sync, pairing }: { readonly sync: SyncService; readonly pairin
   );
 }
 
-function unsentWords(unsent: number | 'unknown', hasFailed: boolean): string {
-  if (unsent === 'unknown') return 'Quorum can’t tell whether everything on this device has reached your storage.';
-  if (unsent > 0) {
-    return `${formatEventCount(unsent)} on this device ${unsent === 1 ? 'hasn’t' : 'haven’t'} reached your storage.`;
+function describeUnsentChanges(unsentCount: number | 'unknown', hasFailed: boolean): string {
+  if (unsentCount === 'unknown') return 'Quorum can’t tell whether everything on this device has reached your storage.';
+  if (unsentCount > 0) {
+    return `${formatEventCount(unsentCount)} on this device ${unsentCount === 1 ? 'hasn’t' : 'haven’t'} reached your storage.`;
   }
   return hasFailed
     ? 'Everything was sent, but the last sync failed, so Quorum can’t tell whether your storage still has it.'

@@ -8,12 +8,13 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 
 const FILE_NAME = 'quorum-sync-code.txt';
 
-/** The two ways to take the code off this device. */
+/** Buttons to copy the sync code or save it as a file. */
 export function SaveSyncCodeButtons({ pairing }: { readonly pairing: Pairing }) {
   const { device } = useServices();
   const save = async (): Promise<void> => {
-    const about = 'To get your progress back, open Quorum, go to Settings, Sync, and paste this code. Keep it secret.';
-    const isSaved = await saveFile(device, FILE_NAME, 'text/plain', `${about}\n\n${encodeSyncCode(pairing)}\n`);
+    const instructions =
+      'To get your progress back, open Quorum, go to Settings, Sync, and paste this code. Keep it secret.';
+    const isSaved = await saveFile(device, FILE_NAME, 'text/plain', `${instructions}\n\n${encodeSyncCode(pairing)}\n`);
     if (isSaved) announce(`Saved as ${FILE_NAME}.`);
   };
   return (

@@ -1,7 +1,7 @@
 import type { SyncProblem } from '#device/services/sync/sync-service.ts';
 import styles from './sync.module.css';
 
-/** What the server itself has said about a refusal. It stands under our own words. */
+/** Quotes the server's own explanation for rejecting a request. It's shown below the app's error message. */
 export function ServerMessage({ problem }: { readonly problem: SyncProblem | undefined }) {
   if (problem === undefined || !('serverMessage' in problem)) return null;
   return (

@@ -1,4 +1,4 @@
-/** The entry of sync. Today loads it, so all but the reading of the status comes only on demand. */
+/** The entry point for sync. The Today screen imports it, so everything except reading the status is lazy-loaded. */
 export { syncNeedsAttention, needsNewToken, parseSyncStatus } from '#device/services/sync/sync-status.ts';
 export { useSync } from './use-sync.ts';
 

@@ -1,4 +1,4 @@
-/** Says what went wrong with a sync, and what the learner can do about it. */
+/** Messages that explain why a sync failed and what the learner can do about it. */
 import { formatCount } from '#base/plural.ts';
 import { describeBackupError, formatLogLimit } from '#view/features/backup/backup-messages.ts';
 import type { SyncCodeError } from '#device/services/sync/sync-code.ts';
@@ -6,14 +6,14 @@ import { getRemoteWebUrl } from '#device/services/sync/access-fields.ts';
 import type { SyncFailure, RemoteAccess, SyncProblem, SyncStatus } from '#device/services/sync/sync-service.ts';
 import { isUnconfirmedFailure } from '#device/services/sync/sync-status.ts';
 
-/** For a device on which sync is on. */
+/** Describes a failure on a device that already has sync turned on. */
 export function describeSyncFailure(failure: SyncFailure, access: RemoteAccess): string {
   if (!isUnconfirmedFailure(failure)) return describeSyncProblem(failure.problem, access, true);
   const { host } = new URL(getRemoteWebUrl(access));
   return `The last sync with ${host} didn’t go through. This is often temporary, so Quorum will try again soon.`;
 }
 
-/** `hasWorked` says whether some device has already synced through this address. */
+/** `hasWorked` is true if any device has already synced with this storage URL. */
 export function describeSyncProblem(problem: SyncProblem, access: RemoteAccess, hasWorked: boolean): string {
   const { host } = new URL(getRemoteWebUrl(access));
   if (problem.kind === 'no-cors' && hasWorked) {
@@ -21,14 +21,14 @@ export function describeSyncProblem(problem: SyncProblem, access: RemoteAccess, 
       ? `${host} worked before, but now sends a response that this site can’t read. Check the access key first, because R2 can respond like this if it’s mistyped, expired or revoked. Otherwise, R2 may be down, or the bucket’s CORS rule may have changed.`
       : `${host} may be down, because it worked before but now sends a response that this site can’t read. If this continues, ${outageRemedies[access.kind]}.`;
   }
-  const isOtherHost = access.kind === 'github' && host !== 'github.com' && !hasWorked;
-  if (isOtherHost && ['no-cors', 'not-found', 'unexpected'].includes(problem.kind)) {
-    return `${host} isn’t github.com. If it runs Gitea or Forgejo, choose that storage type. ${causeWords(problem, access, host)}`;
+  const mayBeWrongStorageType = access.kind === 'github' && host !== 'github.com' && !hasWorked;
+  if (mayBeWrongStorageType && ['no-cors', 'not-found', 'unexpected'].includes(problem.kind)) {
+    return `${host} isn’t github.com. If it runs Gitea or Forgejo, choose that storage type. ${describeCause(problem, access, host)}`;
   }
-  return causeWords(problem, access, host);
+  return describeCause(problem, access, host);
 }
 
-/** What the sentences call the learner's storage and its credentials. */
+/** The terms that the messages use for the learner's storage and its credentials. */
 interface StorageNames {
   readonly host: string;
   readonly storage: 'bucket' | 'repository';
@@ -36,18 +36,18 @@ interface StorageNames {
   readonly access: RemoteAccess;
 }
 
-type CauseWords<Kind> = (names: StorageNames, problem: Extract<SyncProblem, { readonly kind: Kind }>) => string;
+type CauseDescriber<Kind> = (names: StorageNames, problem: Extract<SyncProblem, { readonly kind: Kind }>) => string;
 
-function causeWords(problem: SyncProblem, access: RemoteAccess, host: string): string {
+function describeCause(problem: SyncProblem, access: RemoteAccess, host: string): string {
   const names: StorageNames =
     access.kind === 's3'
       ? { host, access, storage: 'bucket', token: 'access key' }
       : { host, access, storage: 'repository', token: 'token' };
-  const words = causes[problem.kind] as CauseWords<SyncProblem['kind']>;
-  return words(names, problem);
+  const describe = causeDescribers[problem.kind] as CauseDescriber<SyncProblem['kind']>;
+  return describe(names, problem);
 }
 
-const causes: { readonly [Kind in SyncProblem['kind']]: CauseWords<Kind> } = {
+const causeDescribers: { readonly [Kind in SyncProblem['kind']]: CauseDescriber<Kind> } = {
   offline: () => 'This device is offline. Your progress is safe here, and can be synced when you’re back online.',
   unreachable: ({ host }) =>
     `${host} isn’t responding. If this continues, check the URL, and whether this network can reach it.`,
@@ -93,8 +93,8 @@ const causes: { readonly [Kind in SyncProblem['kind']]: CauseWords<Kind> } = {
   'no-worker': () => 'Couldn’t start sync on this device. Reload the page, and accept an update if one is offered.',
 };
 
-export const describeOversizedImages = (pictures: number): string =>
-  `${formatCount(pictures, 'image seems', 'images seem')} too large for your storage, but everything else was synced. A poor connection can look the same, so Quorum tries again every day, and when you choose “Sync now”. If this continues, put a smaller image on the card, or raise the server’s upload limit.`;
+export const describeOversizedImages = (imageCount: number): string =>
+  `${formatCount(imageCount, 'image seems', 'images seem')} too large for your storage, but everything else was synced. A poor connection can look the same, so Quorum tries again every day, and when you choose “Sync now”. If this continues, put a smaller image on the card, or raise the server’s upload limit.`;
 
 const corsRemedies: Readonly<Record<RemoteAccess['kind'], string>> = {
   github: 'GitHub itself allows every site, so it may be down, or a proxy or a browser extension may be blocking it.',
@@ -121,9 +121,9 @@ const permissionRemedies: Readonly<Record<RemoteAccess['kind'], string>> = {
   s3: 'Check that you’ve copied both of its parts correctly, and allow it to list the bucket and to get and put objects in the “quorum” folder.',
 };
 
-type Trouble = NonNullable<SyncStatus['worked']>['troubles'][number]['trouble'];
+type SyncFileIssue = NonNullable<SyncStatus['worked']>['troubles'][number]['trouble'];
 
-export const syncFileIssueMessages: Readonly<Record<Trouble, string>> = {
+export const syncFileIssueMessages: Readonly<Record<SyncFileIssue, string>> = {
   damaged:
     'A file in the storage is damaged, but everything else was synced. The device that wrote the file replaces it at its next sync. If you no longer have that device, delete the file.',
   'too-large': 'A file in the storage is larger than any that Quorum writes, so it was skipped. You can delete it.',

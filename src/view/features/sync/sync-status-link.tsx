@@ -5,7 +5,7 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { formatSyncStatus } from './sync-status-text.ts';
 import { useSync } from './use-sync.ts';
 
-/** Says when sync last worked. A learner who comes here has finished a step, so their answers are sent now. */
+/** Shows when sync last succeeded. A learner who sees this has just finished a step, so it also syncs their answers. */
 export function SyncStatusLink() {
   const { clock } = useServices();
   const sync = useSync();

@@ -6,7 +6,7 @@ import { isUnconfirmedFailure } from '#device/services/sync/sync-status.ts';
 export const formatLastSync = ({ worked }: SyncState, now: Instant): string =>
   worked ? `Synced ${formatDateTime(worked.at, now)}` : 'Not synced yet';
 
-const reasons: Partial<Record<SyncProblem['kind'], string>> = {
+const problemLabels: Partial<Record<SyncProblem['kind'], string>> = {
   offline: 'offline now',
   unreachable: 'no connection now',
   'no-cors': 'will try again',
@@ -16,11 +16,11 @@ const reasons: Partial<Record<SyncProblem['kind'], string>> = {
   'bad-token': 'needs a new token',
 };
 
-/** The line on Today. It does not change while a sync runs, so that nothing flickers there. */
+/** The status line on Today. It doesn't change while a sync is running, to avoid flicker. */
 export function formatSyncStatus(state: SyncState, now: Instant): string {
   const { failed, worked } = state;
   if (failed && isUnconfirmedFailure(failed)) return `${formatLastSync(state, now)} · will try again`;
-  const hasTrouble = failed !== undefined || (worked?.troubles.length ?? 0) > 0 || !!worked?.images?.tooLarge;
-  const reason = (failed && reasons[failed.problem.kind]) ?? 'needs your attention';
-  return formatLastSync(state, now) + (hasTrouble ? ` · ${reason}` : '');
+  const hasProblem = failed !== undefined || (worked?.troubles.length ?? 0) > 0 || !!worked?.images?.tooLarge;
+  const reason = (failed && problemLabels[failed.problem.kind]) ?? 'needs your attention';
+  return formatLastSync(state, now) + (hasProblem ? ` · ${reason}` : '');
 }

@@ -14,7 +14,7 @@ import { loadAndWatch, useScreenModel } from '#view/features/page/screen-model.t
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { ConflictResolver } from './conflict-resolver.tsx';
 
-const kindNames: Readonly<Record<WritingKind, string>> = {
+const kindLabels: Readonly<Record<WritingKind, string>> = {
   ownCard: 'Your card',
   wording: 'Edited card',
   note: 'Note',
@@ -22,7 +22,7 @@ const kindNames: Readonly<Record<WritingKind, string>> = {
   designReview: 'Design review',
   labSetUp: 'Lab configuration',
 };
-const fieldNames = {
+const fieldLabels = {
   prompt: 'The question',
   answer: 'The answer',
   text: 'The text',
@@ -30,38 +30,38 @@ const fieldNames = {
   link: 'The configuration',
 };
 
-/** The others appear as these are settled. */
-const MOST_SHOWN = 10;
-const LONGEST_TITLE = 60;
+/** Any further conflicts appear as these are resolved. */
+const MAX_VISIBLE_CONFLICTS = 10;
+const MAX_TITLE_CHARACTERS = 60;
 
-function createChoicesModel({ progress, content }: Services) {
-  const open = signal<readonly { readonly kind: WritingKind; readonly row: WritingRow }[]>([]);
-  const labels = signal<Readonly<Record<string, string>>>(fieldNames);
+function createConflictsModel({ progress, content }: Services) {
+  const conflicts = signal<readonly { readonly kind: WritingKind; readonly row: WritingRow }[]>([]);
+  const labels = signal<Readonly<Record<string, string>>>(fieldLabels);
   const load = async () => {
-    const ofKinds = writingKinds.map(async (kind) => {
+    const conflictsByKind = writingKinds.map(async (kind) => {
       const rows = await progress.rows(kind);
       return (rows.ok ? rows.value : []).filter(hasWritingConflict).map((row) => ({ kind, row }));
     });
-    open.value = (await Promise.all(ofKinds)).flat();
-    if (!open.value.some(({ kind }) => kind === 'designReview')) return;
+    conflicts.value = (await Promise.all(conflictsByKind)).flat();
+    if (!conflicts.value.some(({ kind }) => kind === 'designReview')) return;
     const questions = (await content.questions().catch(nullIfUnavailable))?.questions ?? [];
     labels.value = {
-      ...fieldNames,
+      ...fieldLabels,
       ...buildReviewFieldLabels(questions),
     };
   };
-  return { open, labels, watch: () => loadAndWatch(progress, load, writingKinds) };
+  return { open: conflicts, labels, watch: () => loadAndWatch(progress, load, writingKinds) };
 }
 
-/** Lists every writing that waits for a choice, so that the learner need not come across it by chance. */
+/** Lists every writing that has an unresolved conflict, so that the learner doesn't have to stumble on each one. */
 export function ConflictList() {
-  const { open, labels } = useScreenModel(createChoicesModel);
-  if (open.value.length === 0) return null;
+  const { open: conflicts, labels } = useScreenModel(createConflictsModel);
+  if (conflicts.value.length === 0) return null;
   return (
-    <Disclosure summary={`${formatCount(open.value.length, 'item')} with conflicting edits`} isOpen>
-      {open.value.slice(0, MOST_SHOWN).map(({ kind, row }) => (
+    <Disclosure summary={`${formatCount(conflicts.value.length, 'item')} with conflicting edits`} isOpen>
+      {conflicts.value.slice(0, MAX_VISIBLE_CONFLICTS).map(({ kind, row }) => (
         <div key={`${kind}:${row.key}`} class="stack">
-          <h3>{titleOf(kind, row)}</h3>
+          <h3>{formatConflictTitle(kind, row)}</h3>
           <ConflictResolver kind={kind} row={row} labels={labels.value} />
         </div>
       ))}
@@ -69,9 +69,9 @@ export function ConflictList() {
   );
 }
 
-function titleOf(kind: WritingKind, row: WritingRow): string {
+function formatConflictTitle(kind: WritingKind, row: WritingRow): string {
   const { system, prompt, text } = getFieldTexts(row);
   const name = (kind === 'labSetUp' ? row.key : (system ?? prompt ?? text ?? '')).trim();
-  if (name === '') return kindNames[kind];
-  return `${kindNames[kind]}: ${name.length > LONGEST_TITLE ? `${name.slice(0, LONGEST_TITLE)}…` : name}`;
+  if (name === '') return kindLabels[kind];
+  return `${kindLabels[kind]}: ${name.length > MAX_TITLE_CHARACTERS ? `${name.slice(0, MAX_TITLE_CHARACTERS)}…` : name}`;
 }

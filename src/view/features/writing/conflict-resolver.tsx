@@ -32,66 +32,68 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 import styles from './conflict-resolver.module.css';
 import { checkTextLength } from './text-length.ts';
 
-interface TextChoiceProps {
+interface ConflictResolverProps {
   readonly kind: WritingKind;
   readonly row: WritingRow | undefined;
-  /** What the learner calls each field. */
+  /** The user-facing label for each field. */
   readonly labels: Readonly<Record<string, string>>;
 }
 
-/** Joined texts must still fit into their field, and a side of a reworded card holds less than the others. */
-const fits = (kind: WritingKind, text: string): boolean =>
+/** Joined versions must still fit the field's length limit, which is lower for a side of a reworded card. */
+const fitsLengthLimit = (kind: WritingKind, text: string): boolean =>
   kind === 'wording' ? text.length <= MAX_OWN_WORDS_CHARACTERS : checkTextLength(text) === null;
 
-/** Two names, links or lists cannot be put one after the other. */
-const isProse = (kind: WritingKind, field: string): boolean =>
+/** Only prose can be joined. It makes no sense to concatenate two names, links or lists. */
+const isProseField = (kind: WritingKind, field: string): boolean =>
   kind === 'designReview' ? isAnswerField(field) : ['text', 'prompt', 'answer'].includes(field);
 
-const loadComparedSide = async () => (await import('#view/features/cards/card-side-diff.tsx')).CardSideDiffView;
+const loadCardSideDiff = async () => (await import('#view/features/cards/card-side-diff.tsx')).CardSideDiffView;
 
-/** A version of a side has the markup that was saved with it, or else that of its card. */
-function sideOf(row: WritingRow, { text, version }: TextVersion): SideVersion {
-  const saved = row.versions.find((other) => other.field === MARKUP_FIELD && other.version === version);
-  return { text, markup: (saved?.text ?? getFieldText(row, MARKUP_FIELD)) === 'markdown' ? 'markdown' : '' };
+/** Pairs a version of a card side with the markup that was saved with it, falling back to the card's current markup. */
+function toSideVersion(row: WritingRow, { text, version }: TextVersion): SideVersion {
+  const savedMarkup = row.versions.find(
+    (candidate) => candidate.field === MARKUP_FIELD && candidate.version === version,
+  );
+  return { text, markup: (savedMarkup?.text ?? getFieldText(row, MARKUP_FIELD)) === 'markdown' ? 'markdown' : '' };
 }
 
-/** Shows the texts that two devices wrote without knowing of each other, and saves the one that the learner chooses. */
-export function ConflictResolver({ kind, row, labels }: TextChoiceProps) {
+/** Shows the versions that two devices wrote concurrently, and saves the one that the learner chooses. */
+export function ConflictResolver({ kind, row, labels }: ConflictResolverProps) {
   const services = useServices();
   const [error, setError] = useState<StorageError | null>(null);
   const queue = useMemo(() => (row && hasWritingConflict(row) ? createWriteQueue(services, setError) : null), [row]);
-  const box = useRef<HTMLDivElement>(null);
+  const containerRef = useRef<HTMLDivElement>(null);
   if (row === undefined || queue === null) return null;
 
-  const settle = async (edit: WritingEdit, words: string) => {
-    // The button is about to disappear, so the focus moves to what surrounds it.
-    const around = box.current?.parentElement;
-    around?.setAttribute('tabindex', around.getAttribute('tabindex') ?? '-1');
-    around?.focus({ preventScroll: true });
-    if (await queue.write(buildTextsWrittenEvents(kind, [edit], createVersionId(services)))) announce(words);
+  const resolveConflict = async (edit: WritingEdit, announcement: string) => {
+    // The button is about to disappear, so move focus to the parent element.
+    const parent = containerRef.current?.parentElement;
+    parent?.setAttribute('tabindex', parent.getAttribute('tabindex') ?? '-1');
+    parent?.focus({ preventScroll: true });
+    if (await queue.write(buildTextsWrittenEvents(kind, [edit], createVersionId(services)))) announce(announcement);
   };
-  const inWords = (field: string, text: string): string =>
+  const describeVersion = (field: string, text: string): string =>
     kind === 'designReview' ? describeFieldVersion(field, text) : text;
-  const keep = (field: string, text: string) =>
-    void settle(
+  const keepVersion = (field: string, text: string) =>
+    void resolveConflict(
       buildConflictResolutionEdit(row, { [field]: text }),
-      text === '' ? 'It’s empty now.' : `Kept: ${inWords(field, text)}`,
+      text === '' ? 'It’s empty now.' : `Kept: ${describeVersion(field, text)}`,
     );
 
   return (
-    <div class={`stack loose ${styles.choice}`} ref={box}>
+    <div class={`stack loose ${styles.choice}`} ref={containerRef}>
       <StorageNotice error={error} onRetry={() => void queue.flush()} />
       {hasDeletionConflict(row) && (
         <div class="stack">
           <p>You deleted this on one device and changed it on another, so it’s still here.</p>
           <div class="buttons even">
-            <Button onClick={() => void settle(buildUndeleteEdit(row), 'Kept.')}>Keep it</Button>
-            <Button onClick={() => void settle(buildDeleteEdit(row), 'Deleted.')}>Delete it</Button>
+            <Button onClick={() => void resolveConflict(buildUndeleteEdit(row), 'Kept.')}>Keep it</Button>
+            <Button onClick={() => void resolveConflict(buildDeleteEdit(row), 'Deleted.')}>Delete it</Button>
           </div>
         </div>
       )}
       {listConflictingFields(row).map((field) => (
-        <Rivals
+        <ConflictingVersions
           key={field}
           label={
             Object.hasOwn(labels, field)
@@ -99,40 +101,52 @@ export function ConflictResolver({ kind, row, labels }: TextChoiceProps) {
               : field.replace(/^(accepted|set-up|trap):.*/, 'A part of the review')
           }
           rivals={listConflictingVersions(row, field)}
-          card={kind === 'ownCard' && isProse(kind, field) ? row : undefined}
-          inWords={(text) => inWords(field, text)}
-          canJoin={(joined) => isProse(kind, field) && fits(kind, joined)}
-          onKeep={(text) => keep(field, text)}
+          card={kind === 'ownCard' && isProseField(kind, field) ? row : undefined}
+          inWords={(text) => describeVersion(field, text)}
+          canJoin={(joinedText) => isProseField(kind, field) && fitsLengthLimit(kind, joinedText)}
+          onKeep={(text) => keepVersion(field, text)}
         />
       ))}
     </div>
   );
 }
 
-interface RivalsProps {
+interface ConflictingVersionsProps {
   readonly label: string;
+  /** The conflicting versions of the field, newest first. */
   readonly rivals: readonly TextVersion[];
-  /** Given if the rivals are a side of this own card. */
+  /** Set if the field is a side of one of the learner's own cards, so that the versions can be shown as a diff. */
   readonly card: WritingRow | undefined;
   readonly inWords: (text: string) => string;
-  readonly canJoin: (joined: string) => boolean;
+  readonly canJoin: (joinedText: string) => boolean;
   readonly onKeep: (text: string) => void;
 }
 
-function Rivals({ label, rivals, card, inWords, canJoin, onKeep }: RivalsProps) {
-  const texts = rivals.map(({ text }) => text).filter((text) => text !== '');
-  const joined = texts.reverse().join('\n\n');
-  const shown = (rival: TextVersion): ComponentChildren => {
-    const typed = (
+function ConflictingVersions({
+  label,
+  rivals: versions,
+  card,
+  inWords: describeVersion,
+  canJoin,
+  onKeep,
+}: ConflictingVersionsProps) {
+  const texts = versions.map(({ text }) => text).filter((text) => text !== '');
+  // Join the versions oldest first.
+  const joinedText = texts.reverse().join('\n\n');
+  const renderVersion = (version: TextVersion): ComponentChildren => {
+    const plainText = (
       <p class={styles.text} dir="auto" translate={false}>
-        {inWords(rival.text) || <em>Empty</em>}
+        {describeVersion(version.text) || <em>Empty</em>}
       </p>
     );
-    const other = rivals.find((one) => one !== rival);
-    if (!card || !other || rival.text === '') return typed;
+    const otherVersion = versions.find((candidate) => candidate !== version);
+    if (!card || !otherVersion || version.text === '') return plainText;
     return (
-      <Deferred load={loadComparedSide} props={{ side: sideOf(card, rival), other: sideOf(card, other) }}>
-        {typed}
+      <Deferred
+        load={loadCardSideDiff}
+        props={{ side: toSideVersion(card, version), other: toSideVersion(card, otherVersion) }}
+      >
+        {plainText}
       </Deferred>
     );
   };
@@ -141,18 +155,18 @@ function Rivals({ label, rivals, card, inWords, canJoin, onKeep }: RivalsProps) 
       <p>
         <strong>{label}</strong> was changed in more than one place. Which version do you want to keep?
       </p>
-      {rivals.map((rival, index) => (
-        <div key={rival.version} class={`stack ${styles.version}`}>
+      {versions.map((version, index) => (
+        <div key={version.version} class={`stack ${styles.version}`}>
           <p class="quiet">
             Version {index + 1},{' '}
-            {new Date(rival.at).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })}
+            {new Date(version.at).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })}
           </p>
-          {shown(rival)}
-          <Button onClick={() => onKeep(rival.text)}>Keep version {index + 1}</Button>
+          {renderVersion(version)}
+          <Button onClick={() => onKeep(version.text)}>Keep version {index + 1}</Button>
         </div>
       ))}
-      {texts.length > 1 && canJoin(joined) && (
-        <Button onClick={() => onKeep(joined)}>{texts.length === 2 ? 'Keep both' : 'Keep all'}</Button>
+      {texts.length > 1 && canJoin(joinedText) && (
+        <Button onClick={() => onKeep(joinedText)}>{texts.length === 2 ? 'Keep both' : 'Keep all'}</Button>
       )}
     </div>
   );

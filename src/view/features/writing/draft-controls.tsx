@@ -3,7 +3,7 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import type { FormDraft } from './use-form-draft.ts';
 
-/** Says that the form has opened with text that is not saved, or that the device cannot keep what is being typed. */
+/** Tells the learner that the form opened with an unsaved draft, or that the device can't store the draft. */
 export function DraftNotice<Value>({ draft }: { readonly draft: FormDraft<Value> }) {
   if (!draft.isStored) {
     return <Notice tone="bad">This device can’t save your draft, so it will be lost if you close the app.</Notice>;
@@ -16,7 +16,9 @@ export function DraftNotice<Value>({ draft }: { readonly draft: FormDraft<Value>
   );
 }
 
-/** The only way to get rid of a draft without saving it. It can be undone until the form closes or changes. */
+/**
+ * The only way to get rid of a draft without saving it. Discarding can be undone until the form is closed or edited.
+ */
 export function DiscardButton<Value>({ draft }: { readonly draft: FormDraft<Value> }) {
   const { discarded } = draft;
   const toggle = (): void => {

@@ -4,21 +4,21 @@ import { Notice } from '#view/ui/layout/notice.tsx';
 import styles from './length-notice.module.css';
 import { checkTextLength } from './text-length.ts';
 
-/** Stands below a field and says when its text is too long. `maxLength` would silently cut off what is pasted. */
+/** Shown below a field when its text is too long. We avoid `maxLength`, because it silently truncates pasted text. */
 export function LengthNotice({ text, limit }: { readonly text: string; readonly limit?: number }) {
-  const words = checkTextLength(text, limit);
-  const box = useRef<HTMLDivElement>(null);
+  const message = checkTextLength(text, limit);
+  const noticeRef = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    if (words === null) return;
-    announce(words);
-    // The field has grown with its text, so its end may be many screens away.
-    box.current?.scrollIntoView({ block: 'center' });
-  }, [words === null]);
-  if (words === null) return null;
+    if (message === null) return;
+    announce(message);
+    // The field grows with its text, so this notice may be several screens further down.
+    noticeRef.current?.scrollIntoView({ block: 'center' });
+  }, [message === null]);
+  if (message === null) return null;
   return (
-    <div ref={box} class={styles.notice}>
+    <div ref={noticeRef} class={styles.notice}>
       <Notice tone="bad">
-        <p>{words}</p>
+        <p>{message}</p>
       </Notice>
     </div>
   );

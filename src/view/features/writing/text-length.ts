@@ -1,12 +1,12 @@
 import { measureStoredLength } from '#content/own-cards/card-limit.ts';
 
-/** The longest text of a field that saves itself. Even if JSON escapes every character, it fits into one event. */
-const LONGEST_TEXT_CHARACTERS = 40_000;
+/** The length limit for an autosaving field. The text fits in one event even if JSON escapes every character. */
+const MAX_TEXT_CHARACTERS = 40_000;
 
-/** Tells the learner why a text cannot be saved, or returns `null` if it fits. */
-export function checkTextLength(text: string, limit = LONGEST_TEXT_CHARACTERS): string | null {
+/** Returns a message for the learner if the text is too long to save, or `null` if it fits. */
+export function checkTextLength(text: string, limit = MAX_TEXT_CHARACTERS): string | null {
   const length = measureStoredLength(text);
   if (length <= limit) return null;
-  const [has, holds] = [length, limit].map((count) => count.toLocaleString('en'));
-  return `This text isn’t saved, because it has ${has} characters and the limit is ${holds}. Shorten it, or copy it somewhere else before you leave.`;
+  const [formattedLength, formattedLimit] = [length, limit].map((count) => count.toLocaleString('en'));
+  return `This text isn’t saved, because it has ${formattedLength} characters and the limit is ${formattedLimit}. Shorten it, or copy it somewhere else before you leave.`;
 }

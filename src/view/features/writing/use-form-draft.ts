@@ -3,61 +3,68 @@ import { type Draft, findDraftsByPrefix, createDraft, openDraft } from '#device/
 
 interface DraftState<Value> {
   readonly value: Value;
-  /** False if the device could not keep the last change. */
+  /** False if the device couldn't store the last change. */
   readonly isStored: boolean;
-  /** What the learner has just discarded, for as long as that can be undone. */
+  /** The value that the learner has just discarded. It's only set while the discard can still be undone. */
   readonly discarded?: Value;
 }
 
 interface DraftOptions<Value> {
-  /** With this, the form opens without a draft, and offers those whose subjects begin with it. */
+  /** If set, the form opens without restoring a draft, and instead offers the drafts whose subject starts with this. */
   readonly offerSubjectPrefix?: string | undefined;
-  /** Looks for a draft of an earlier release. */
+  /** Looks for a draft that was saved by an earlier release. */
   readonly readLegacyDraft?: () => Value | undefined;
 }
 
 export type FormDraft<Value> = ReturnType<typeof useFormDraft<Value>>;
 
-/** The values of a form, which stay on the device until they are saved or discarded. `start` is what is saved now. */
-export function useFormDraft<Value>(subject: string, start: Value, options: DraftOptions<Value> = {}) {
-  const [first] = useState(start);
-  const [{ draft, opened, offered }, setDrafts] = useState(() => openDrafts(subject, options));
-  const [state, setState] = useState<DraftState<Value>>({ value: opened ?? first, isStored: true });
-  const latest = useRef(state.value);
-  // A picture that is still being added changes the draft that is open by then.
-  const current = useRef(draft);
-  current.current = draft;
-  const isChanged = (value: Value): boolean => JSON.stringify(value) !== JSON.stringify(first);
+/**
+ * Holds a form's values, and stores them on the device as a draft until they're saved or discarded. `subject`
+ * identifies the draft, and `savedValue` is the value that's currently saved.
+ */
+export function useFormDraft<Value>(subject: string, savedValue: Value, options: DraftOptions<Value> = {}) {
+  const [initialValue] = useState(savedValue);
+  const [{ draft, opened: restoredValue, offered: offeredDrafts }, setDrafts] = useState(() =>
+    openDrafts(subject, options),
+  );
+  const [state, setState] = useState<DraftState<Value>>({ value: restoredValue ?? initialValue, isStored: true });
+  const latestValueRef = useRef(state.value);
+  // Adding an image is asynchronous, so the change has to go to whichever draft is open when it finishes.
+  const draftRef = useRef(draft);
+  draftRef.current = draft;
+  const isChanged = (value: Value): boolean => JSON.stringify(value) !== JSON.stringify(initialValue);
 
   const change = (value: Value): void => {
-    latest.current = value;
-    if (!isChanged(value)) current.current.remove();
-    const isStored = !isChanged(value) || current.current.save(value);
+    latestValueRef.current = value;
+    if (!isChanged(value)) draftRef.current.remove();
+    const isStored = !isChanged(value) || draftRef.current.save(value);
     setState({ value, isStored });
   };
   return {
     ...state,
     isChanged: isChanged(state.value),
-    wasRestored: opened !== undefined,
-    /** The value after the last change, for code that runs later than the render that it comes from. */
-    latest: (): Value => latest.current,
+    wasRestored: restoredValue !== undefined,
+    /** Returns the latest value, for async callbacks whose closure may hold a stale `value`. */
+    latest: (): Value => latestValueRef.current,
     change,
-    offered,
-    /** Goes on with an offered draft. What was typed until then stays a draft of its own, and is offered in turn. */
-    goOnWith: (chosen: Draft<Value>): void => {
-      const typed = isChanged(latest.current) ? [{ ...draft, restored: latest.current }] : [];
-      latest.current = chosen.restored ?? first;
+    offered: offeredDrafts,
+    /**
+     * Switches to one of the offered drafts. Anything typed so far stays a separate draft, and is added to the offers.
+     */
+    goOnWith: (chosenDraft: Draft<Value>): void => {
+      const typedDrafts = isChanged(latestValueRef.current) ? [{ ...draft, restored: latestValueRef.current }] : [];
+      latestValueRef.current = chosenDraft.restored ?? initialValue;
       setDrafts({
-        draft: chosen,
-        opened: latest.current,
-        offered: [...typed, ...offered.filter((each) => each !== chosen)],
+        draft: chosenDraft,
+        opened: latestValueRef.current,
+        offered: [...typedDrafts, ...offeredDrafts.filter((offeredDraft) => offeredDraft !== chosenDraft)],
       });
-      setState({ value: latest.current, isStored: true });
+      setState({ value: latestValueRef.current, isStored: true });
     },
     discard: (): void => {
-      const discarded = latest.current;
-      change(first);
-      setState({ value: first, isStored: true, discarded });
+      const discarded = latestValueRef.current;
+      change(initialValue);
+      setState({ value: initialValue, isStored: true, discarded });
     },
     /** Call this once the values are saved. */
     remove: draft.remove,
@@ -65,9 +72,11 @@ export function useFormDraft<Value>(subject: string, start: Value, options: Draf
 }
 
 interface OpenDrafts<Value> {
-  /** The draft that the form writes to, and the value that it had when it was opened. */
+  /** The draft that the form writes to. */
   readonly draft: Draft<Value>;
+  /** The value that the draft had when it was opened. */
   readonly opened: Value | undefined;
+  /** Other unsaved drafts that the learner can switch to. */
   readonly offered: readonly Draft<Value>[];
 }
 
@@ -75,9 +84,9 @@ function openDrafts<Value>(
   subject: string,
   { offerSubjectPrefix, readLegacyDraft }: DraftOptions<Value>,
 ): OpenDrafts<Value> {
-  const found = openDraft<Value>(subject);
-  const olderValue = found.restored === undefined ? readLegacyDraft?.() : undefined;
-  if (olderValue !== undefined) found.save(olderValue);
-  if (offerSubjectPrefix === undefined) return { draft: found, opened: found.restored ?? olderValue, offered: [] };
+  const draft = openDraft<Value>(subject);
+  const legacyValue = draft.restored === undefined ? readLegacyDraft?.() : undefined;
+  if (legacyValue !== undefined) draft.save(legacyValue);
+  if (offerSubjectPrefix === undefined) return { draft, opened: draft.restored ?? legacyValue, offered: [] };
   return { draft: createDraft(subject), opened: undefined, offered: findDraftsByPrefix(offerSubjectPrefix) };
 }

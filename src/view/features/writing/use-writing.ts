@@ -8,21 +8,21 @@ import { createWritingModel } from './writing-model.ts';
 export type WritingEditor = ReturnType<typeof useWriting>;
 
 /**
- * A writing whose fields save themselves. Call `type` for each input and `save` when a field loses the focus. The key
- * must stay the same for as long as the component lives. Pass the row as `known` if it has been read already.
+ * Edits a writing whose fields autosave. Call `type` on each input event and `save` when a field loses focus. `key`
+ * must not change while the component is mounted. Pass `initialRow` if the row has already been read.
  */
-export function useWriting(kind: WritingKind, key: string, known?: WritingRow) {
+export function useWriting(kind: WritingKind, key: string, initialRow?: WritingRow) {
   const { navigation } = useServices();
-  const model = useScreenModel((services) => createWritingModel(services, kind, key, known));
+  const model = useScreenModel((services) => createWritingModel(services, kind, key, initialRow));
   const isSaved = model.isSaved.value;
   useEffect(() => (isSaved ? undefined : navigation.holdUpdates()), [isSaved]);
   useEffect(() => {
-    const save = () => void (model.isSaved.value || model.save());
-    document.addEventListener('visibilitychange', save);
-    const stop = onWindowEvents({ pagehide: save });
+    const saveIfNeeded = () => void (model.isSaved.value || model.save());
+    document.addEventListener('visibilitychange', saveIfNeeded);
+    const stopListening = onWindowEvents({ pagehide: saveIfNeeded });
     return () => {
-      document.removeEventListener('visibilitychange', save);
-      stop();
+      document.removeEventListener('visibilitychange', saveIfNeeded);
+      stopListening();
     };
   }, []);
   const { row, error } = model.state.value;

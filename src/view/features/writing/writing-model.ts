@@ -1,6 +1,6 @@
 /**
- * Edits one writing. Every keystroke goes into the journal, where it replaces the one before, and the log gets a single
- * event when the learner leaves the field. A text that is too long for the log stays as a draft.
+ * The model for editing one writing. Each keystroke goes into the journal, replacing the previous entry, and the log
+ * gets a single event when the learner leaves the field. Text that's too long for the log is stored as a draft.
  */
 import { computed } from '@preact/signals';
 import type { WritingEdit } from '#study/progress/log/event.ts';
@@ -28,51 +28,54 @@ import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import { checkTextLength } from './text-length.ts';
 
 interface WritingState {
-  /** The writing in the log and the journal, without what is being typed. `null` until the log has been read. */
+  /** The writing according to the log and the journal, excluding `typing`. `null` until the log has been read. */
   readonly row: WritingRow | null;
-  readonly typing: Typing | null;
-  /** Texts that stay in their fields, but cannot be saved until the learner shortens them. */
+  readonly typing: TypingState | null;
+  /** Text that stays in its field but can't be saved until the learner shortens it. */
   readonly tooLong: FieldTexts;
-  /** Whether the journal holds changes that the log does not have yet. */
+  /** Whether the journal has changes that haven't been written to the log yet. */
   readonly isWaiting: boolean;
   readonly error: StorageError | null;
 }
 
-/** What has been typed since the last save. */
-interface Typing {
-  /** The row that was shown when the typing began. Versions that arrive later were not seen, so they are not replaced. */
+/** The edits typed since the last save. */
+interface TypingState {
+  /**
+   * The row on screen when typing started. The learner hasn't seen versions that arrive later, so those aren't
+   * replaced.
+   */
   readonly shown: WritingRow;
   readonly texts: FieldTexts;
   readonly version: string;
   readonly entry: JournalEntry;
 }
 
-/** Applies the changes that still wait in the journal to the rows of the log, and adds the writings that are new. */
+/** Applies the journal's pending edits to the rows from the log, adding a row for each new writing. */
 export function applyJournalEdits(
   kind: WritingKind,
   rows: readonly WritingRow[],
   entries: readonly JournalEntry[],
 ): ReadonlyMap<string, WritingRow> {
-  const byKey = new Map(rows.map((row) => [row.key, row]));
+  const rowsByKey = new Map(rows.map((row) => [row.key, row]));
   for (const { at, events } of entries) {
     for (const event of events) {
       if (event.kind !== 'textsWritten' || event.of !== kind) continue;
       for (const edit of event.edits) {
-        byKey.set(
+        rowsByKey.set(
           edit.key,
-          applyWritingEdit(byKey.get(edit.key) ?? createEmptyWriting(edit.key), edit, event.version, at),
+          applyWritingEdit(rowsByKey.get(edit.key) ?? createEmptyWriting(edit.key), edit, event.version, at),
         );
       }
     }
   }
-  return byKey;
+  return rowsByKey;
 }
 
-export function createWritingModel(services: Services, kind: WritingKind, key: string, known?: WritingRow) {
+export function createWritingModel(services: Services, kind: WritingKind, key: string, initialRow?: WritingRow) {
   const { progress, journal, clock } = services;
   const draft = openDraft<FieldTexts>(`too long ${kind} ${key}`);
   const { state, set } = createModelState<WritingState>({
-    row: known ?? null,
+    row: initialRow ?? null,
     typing: null,
     tooLong: draft.restored ?? {},
     isWaiting: false,
@@ -80,9 +83,9 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
   });
   const queue = createWriteQueue(services, (error) => set({ error }));
 
-  const after = (row: WritingRow, entries: readonly JournalEntry[]) =>
+  const applyEntries = (row: WritingRow, entries: readonly JournalEntry[]) =>
     applyJournalEdits(kind, [row], entries).get(key) ?? row;
-  const waitingEntries = () =>
+  const listPendingEntries = () =>
     journal
       .entries()
       .filter(({ token }) => token !== state.value.typing?.entry.token)
@@ -90,49 +93,54 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
 
   const load = async () => {
     await queue.leftoversWritten;
-    const stored = await progress.row(kind, key);
-    const waiting = waitingEntries();
-    const row = (stored.ok ? stored.value : state.value.row) ?? createEmptyWriting(key);
-    set({ row: after(row, waiting), isWaiting: waiting.length > 0, ...(!stored.ok && { error: stored.error }) });
+    const rowResult = await progress.row(kind, key);
+    const pendingEntries = listPendingEntries();
+    const row = (rowResult.ok ? rowResult.value : state.value.row) ?? createEmptyWriting(key);
+    set({
+      row: applyEntries(row, pendingEntries),
+      isWaiting: pendingEntries.length > 0,
+      ...(!rowResult.ok && { error: rowResult.error }),
+    });
   };
 
-  /** Writes an entry of the journal to the log. Resolves to whether that has succeeded. */
+  /** Writes a journal entry to the log, and resolves to whether that succeeded. */
   const commit = async (entry: JournalEntry): Promise<boolean> => {
-    set({ row: after(state.value.row ?? createEmptyWriting(key), [entry]), typing: null, isWaiting: true });
+    set({ row: applyEntries(state.value.row ?? createEmptyWriting(key), [entry]), typing: null, isWaiting: true });
     await queue.add(() => moveEntryToLog(services, entry));
-    set({ isWaiting: waitingEntries().length > 0 });
+    set({ isWaiting: listPendingEntries().length > 0 });
     return !state.value.isWaiting;
   };
 
   const addToJournal = (edit: WritingEdit, version = createVersionId(services)) =>
     journal.add(buildTextsWrittenEvents(kind, [edit], version), clock.now());
 
-  const keepTooLong = (tooLong: FieldTexts): void => {
+  const setTooLongTexts = (tooLong: FieldTexts): void => {
     if (Object.keys(tooLong).length > 0) draft.save(tooLong);
     else draft.remove();
     set({ tooLong });
   };
 
   const type = (field: string, text: string): void => {
-    const { [field]: _earlier, ...others } = state.value.tooLong;
-    if (checkTextLength(text) !== null) return keepTooLong({ ...others, [field]: text });
-    keepTooLong(others);
-    const before = state.value.typing;
-    // Another tab or screen may have moved the entry to the log, and then the typing goes on from that version.
-    if (before && !journal.entries().some(({ token }) => token === before.entry.token)) void commit(before.entry);
+    const { [field]: _previousText, ...otherFields } = state.value.tooLong;
+    if (checkTextLength(text) !== null) return setTooLongTexts({ ...otherFields, [field]: text });
+    setTooLongTexts(otherFields);
+    const previousTyping = state.value.typing;
+    // Another tab or screen may have moved the entry to the log, in which case typing continues from that version.
+    if (previousTyping && !journal.entries().some(({ token }) => token === previousTyping.entry.token))
+      void commit(previousTyping.entry);
     const { typing, row } = state.value;
-    const shown = typing?.shown ?? row ?? createEmptyWriting(key);
+    const baseRow = typing?.shown ?? row ?? createEmptyWriting(key);
     const texts = { ...typing?.texts, [field]: text };
-    const edit = buildWritingEdit(key, shown, texts);
+    const edit = buildWritingEdit(key, baseRow, texts);
     if (edit === null) set({ typing: null });
     else {
-      // The last keystroke is named too, in case that it is on its way to the log at this very moment.
-      const last = typing
+      // Also replace the previous keystroke's version, in case it's being written to the log right now.
+      const previousVersions = typing
         ? Object.keys(edit.texts ?? {}).map((name) => ({ field: name, version: typing.version }))
         : [];
       const version = createVersionId(services);
-      const entry = addToJournal({ ...edit, replaces: [...(edit.replaces ?? []), ...last] }, version);
-      set({ typing: { shown, texts, version, entry } });
+      const entry = addToJournal({ ...edit, replaces: [...(edit.replaces ?? []), ...previousVersions] }, version);
+      set({ typing: { shown: baseRow, texts, version, entry } });
     }
     if (typing) journal.remove(typing.entry);
   };
@@ -144,11 +152,11 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     const { typing } = state.value;
     if (typing) return (await commit(typing.entry)) && !isTooLong.value;
     await queue.flush();
-    set({ isWaiting: waitingEntries().length > 0 });
+    set({ isWaiting: listPendingEntries().length > 0 });
     return !state.value.isWaiting && !isTooLong.value;
   };
 
-  /** Begins to save what was typed, and returns the writing with it. */
+  /** Starts saving anything that was typed, and returns the writing with those edits applied. */
   const finish = (): WritingRow => {
     if (state.value.typing) void save();
     return state.value.row ?? createEmptyWriting(key);
@@ -166,14 +174,16 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     save,
     finish,
     remove: (): Promise<boolean> => {
-      keepTooLong({});
+      setTooLongTexts({});
       return commit(addToJournal(buildDeleteEdit(finish())));
     },
-    /** Loads, and loads again after each change. Returns a function that stops this and saves what was typed. */
+    /**
+     * Loads the writing, and reloads it after each change. Returns a function that stops watching and saves any edits.
+     */
     watch: () => {
-      const stop = loadAndWatch(progress, load, [kind]);
+      const stopWatching = loadAndWatch(progress, load, [kind]);
       return () => {
-        stop();
+        stopWatching();
         finish();
       };
     },

@@ -8,15 +8,15 @@ import { FurtherReading } from '#view/features/reading/further-reading.tsx';
 import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import styles from './learn-screen.module.css';
 
-interface PartProps {
+interface AboutCourseProps {
   readonly index: TrackIndex;
   readonly front: TrackFrontPage;
 }
 
-/** The background of the course, in one fold. */
-export function AboutCourse({ index, front }: PartProps) {
+/** Background information about the course, in one collapsible row. */
+export function AboutCourse({ index, front }: AboutCourseProps) {
   const { track } = front;
-  const leadsOn = track.leadsTo.length > 0;
+  const hasNextSteps = track.leadsTo.length > 0;
   return (
     <RowList>
       <CollapsibleRow
@@ -25,7 +25,7 @@ export function AboutCourse({ index, front }: PartProps) {
       >
         <p class="quiet">
           {track.subtitle && `${track.subtitle} · `}
-          {formatCount(index.modules.length, 'module')} · about {lengthWords(index.minutes)}
+          {formatCount(index.modules.length, 'module')} · about {formatCourseLength(index.minutes)}
         </p>
         <Paragraphs texts={track.opening} />
         {track.quote && (
@@ -35,13 +35,13 @@ export function AboutCourse({ index, front }: PartProps) {
           </blockquote>
         )}
         {track.difficulties.length + track.exactly.length > 0 && (
-          <Part title="Why it’s hard">
-            <Named entries={track.difficulties} />
+          <TitledSection title="Why it’s hard">
+            <DefinitionList entries={track.difficulties} />
             <Paragraphs texts={track.exactly} />
-          </Part>
+          </TitledSection>
         )}
-        {(leadsOn || index.modules.some(({ topics }) => topics.length > 0)) && (
-          <Part title="Learning path">
+        {(hasNextSteps || index.modules.some(({ topics }) => topics.length > 0)) && (
+          <TitledSection title="Learning path">
             <ol class={styles.stops}>
               <li class="kicker quiet">{track.path.start}</li>
               {index.modules.map(({ id, title, hue, topics }) => (
@@ -54,15 +54,15 @@ export function AboutCourse({ index, front }: PartProps) {
               ))}
               <li class="kicker quiet">{track.path.end}</li>
             </ol>
-            {leadsOn && <h3>Next steps</h3>}
-            <Named entries={track.leadsTo.toSorted((one, other) => Number(other.isOnPath) - Number(one.isOnPath))} />
-          </Part>
+            {hasNextSteps && <h3>Next steps</h3>}
+            <DefinitionList entries={track.leadsTo.toSorted((a, b) => Number(b.isOnPath) - Number(a.isOnPath))} />
+          </TitledSection>
         )}
         {(track.recap.length > 0 || track.recapIntro) && (
-          <Part title={track.recapTitle ?? 'Prerequisites'}>
+          <TitledSection title={track.recapTitle ?? 'Prerequisites'}>
             {track.recapIntro !== undefined && <Prose as="p" class="quiet" text={track.recapIntro} />}
-            <Named entries={track.recap} />
-          </Part>
+            <DefinitionList entries={track.recap} />
+          </TitledSection>
         )}
         <Readings title="Books" readings={track.books} front={front} />
         <Readings title="Papers" readings={track.papers} front={front} />
@@ -74,15 +74,15 @@ export function AboutCourse({ index, front }: PartProps) {
   );
 }
 
-const Part = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
+const TitledSection = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
   <section class="stack roomy">
     <h3>{title}</h3>
     {children}
   </section>
 );
 
-/** Minutes for a short course, and otherwise hours, to the nearest half. */
-const lengthWords = (minutes: number): string =>
+/** Uses minutes for a course that takes under an hour, and otherwise hours, rounded to the nearest half. */
+const formatCourseLength = (minutes: number): string =>
   minutes < 60 ? formatCount(minutes, 'minute') : formatCount(Math.round(minutes / 30) / 2, 'hour');
 
 const Paragraphs = ({ texts }: { readonly texts: readonly string[] }) => (
@@ -93,14 +93,15 @@ const Paragraphs = ({ texts }: { readonly texts: readonly string[] }) => (
   </>
 );
 
-interface NamedEntry {
+interface Definition {
   readonly id: string;
   readonly name: string;
   readonly text: string;
+  /** How a follow-on topic builds on this course. */
   readonly builds?: string | undefined;
 }
 
-function Named({ entries }: { readonly entries: readonly NamedEntry[] }) {
+function DefinitionList({ entries }: { readonly entries: readonly Definition[] }) {
   if (entries.length === 0) return null;
   return (
     <dl class="named">

@@ -11,24 +11,25 @@ import { readStudyRows } from '#device/services/study/read-collection.ts';
 interface LearnState {
   readonly isLoaded: boolean;
   readonly isCoursePassed: boolean;
+  /** By module ID. */
   readonly states: ReadonlyMap<string, ModuleState>;
   readonly marks: SectionStatuses;
   readonly extras: ExtraStepOffers;
-  /** The module whose sections are listed. `undefined` once nothing is left to do. */
+  /** The expanded module, whose sections are listed. `undefined` once there's nothing left to do. */
   readonly open: ModuleSummary | undefined;
 }
 
-/** How much of each module the learner has done. It is updated whenever the log changes. */
+/** Tracks how much of each module the learner has done, and updates whenever the log changes. */
 export function createLearnModel({ progress, content, clock }: Services, { modules }: TrackIndex) {
-  const open = modules.find(({ status }) => status === 'complete');
-  let extras: ExtraStepOffers = new Map();
+  const openModule = modules.find(({ status }) => status === 'complete');
+  let extraStepOffers: ExtraStepOffers = new Map();
   const state = signal<LearnState>({
     isLoaded: false,
     isCoursePassed: false,
     states: new Map(),
     marks: new Map(),
-    extras,
-    open,
+    extras: extraStepOffers,
+    open: openModule,
   });
 
   const load = createLatestLoader(async (isLatest) => {
@@ -40,23 +41,23 @@ export function createLearnModel({ progress, content, clock }: Services, { modul
     }
     const standing = rows.value;
     const { step } = buildDayOverview({ modules, rows: standing, deck: null, index: null, now: clock.now() }).plan;
-    const marks = getSectionStatuses(modules, standing);
-    const show = () => {
+    const sectionStatuses = getSectionStatuses(modules, standing);
+    const updateState = () => {
       state.value = {
         isLoaded: true,
-        states: new Map(modules.map((each) => [each.id, computeModuleState(each, standing)])),
-        marks,
-        extras,
+        states: new Map(modules.map((module) => [module.id, computeModuleState(module, standing)])),
+        marks: sectionStatuses,
+        extras: extraStepOffers,
         isCoursePassed: standing.isCoursePassed,
         open: step?.kind === 'section' && step.section.isClosing ? undefined : step?.module,
       };
     };
-    // The extra steps are known only after the whole deck has been loaded. Until then, the model shows what it knew before.
-    show();
+    // The extra steps aren't known until the whole deck has loaded, so show the previous ones in the meantime.
+    updateState();
     const offers = await loadExtraStepOffers(content, standing);
     if (!isLatest()) return;
-    extras = offers;
-    show();
+    extraStepOffers = offers;
+    updateState();
   });
 
   return { state, watch: () => loadAndWatch(progress, load) };

@@ -19,7 +19,7 @@ interface LearnData {
   readonly drawings: Drawings;
 }
 
-/** Only a phone shows thumbnails here, and only those of the open module. */
+/** Thumbnails only appear here on a phone, and only for the expanded module. */
 const NO_DRAWINGS: Drawings = {};
 
 export const learnScreen: Screen<LearnData> = {
@@ -33,16 +33,21 @@ export const learnScreen: Screen<LearnData> = {
 
 function LearnView({ data: { index, front, drawings } }: { readonly data: LearnData }) {
   const model = useScreenModel((services) => createLearnModel(services, index));
-  const { isLoaded, isCoursePassed, states, marks, extras, open } = model.state.value;
+  const { isLoaded, isCoursePassed, states: moduleStates, marks, extras, open: openModule } = model.state.value;
   const { title, path } = front.track;
-  const passed = index.modules.filter(({ id }) => states.get(id)?.isPassed).length;
+  const passedCount = index.modules.filter(({ id }) => moduleStates.get(id)?.isPassed).length;
   return (
     <div class={classNames('page', styles.page, !isLoaded && styles.loading)} data-columns>
       <PageHeader title={title} />
       <div class={styles.path}>
         {index.modules.map((module) => (
-          <div key={module.id} class={styles.module} data-hue={module.hue} data-open={module === open || undefined}>
-            <ModuleCover module={module} state={states.get(module.id)}>
+          <div
+            key={module.id}
+            class={styles.module}
+            data-hue={module.hue}
+            data-open={module === openModule || undefined}
+          >
+            <ModuleCover module={module} state={moduleStates.get(module.id)}>
               <h2>
                 <a href={href(`/learn/${module.id}/`)} aria-label={`${module.id} ${module.title}`}>
                   {module.title}
@@ -53,10 +58,10 @@ function LearnView({ data: { index, front, drawings } }: { readonly data: LearnD
               <div class={styles.sections}>
                 <CoreSections
                   {...{ module, marks, extras }}
-                  drawings={module === open ? drawings : NO_DRAWINGS}
-                  state={states.get(module.id)}
+                  drawings={module === openModule ? drawings : NO_DRAWINGS}
+                  state={moduleStates.get(module.id)}
                   isOverview
-                  isCurrent={module === open}
+                  isCurrent={module === openModule}
                 />
                 <a class={styles.all} href={href(`/learn/${module.id}/`)}>
                   {module.sections.length === 1 ? '1 section' : `All ${module.sections.length} sections`}
@@ -82,7 +87,7 @@ function LearnView({ data: { index, front, drawings } }: { readonly data: LearnD
           note="You’ve passed every check. See where you stand."
         />
       )}
-      {path.note !== undefined && passed === 0 && <p class={`quiet ${styles.note}`}>{path.note}</p>}
+      {path.note !== undefined && passedCount === 0 && <p class={`quiet ${styles.note}`}>{path.note}</p>}
       <div class={styles.more}>
         <AboutCourse index={index} front={front} />
       </div>

@@ -17,27 +17,27 @@ interface AboutModuleProps {
   readonly conceptNames: Readonly<Record<string, string>>;
 }
 
-/** The texts around the sections, in three folds: for before the reading, for after it, and for going further. */
+/** The module's supporting text, in three collapsible rows: an overview, points to remember, and further reading. */
 export function AboutModule({ content, sources, conceptNames }: AboutModuleProps) {
   const { module, summary } = content;
   const isComplete = module.status === 'complete';
   const { openingCase, takeaways = [], mistakes = [], didYouKnow = [] } = module;
   const toRemember = [...(summary.hasRevisionSheet ? [] : takeaways), ...mistakes, ...didYouKnow];
-  const hasReading = isComplete && Boolean(module.furtherReading?.length);
+  const hasFurtherReading = isComplete && Boolean(module.furtherReading?.length);
   return (
     <RowList>
       {(module.objectives.length + summary.keyConcepts.length > 0 || openingCase) && (
         <CollapsibleRow title="Overview">
-          <Texts title="What you’ll learn" texts={module.objectives} />
+          <BulletList title="What you’ll learn" texts={module.objectives} />
           <ul class="chips" aria-label="Key concepts" data-print="no">
-            {summary.keyConcepts.map((concept) => (
-              <li key={concept}>
-                <a href={href(`/concepts/${concept}/`)}>{conceptNames[concept] ?? concept}</a>
+            {summary.keyConcepts.map((conceptId) => (
+              <li key={conceptId}>
+                <a href={href(`/concepts/${conceptId}/`)}>{conceptNames[conceptId] ?? conceptId}</a>
               </li>
             ))}
           </ul>
           {isComplete && openingCase && (
-            // A text prints a case in frames as its first screen.
+            // Don't print a case study with frames twice: a first section that's a text already starts with it.
             <div class="stack loose" data-print={openingCase.frames && summary.sections[0]?.isText ? 'no' : undefined}>
               <h3>Case study: {openingCase.title}</h3>
               <CaseStudyText openingCase={openingCase} />
@@ -47,14 +47,14 @@ export function AboutModule({ content, sources, conceptNames }: AboutModuleProps
       )}
       {isComplete && toRemember.length > 0 && (
         <CollapsibleRow title={summary.hasRevisionSheet ? 'Myths and surprises' : 'What to remember'}>
-          {!summary.hasRevisionSheet && <Texts title="Key takeaways" texts={takeaways} />}
+          {!summary.hasRevisionSheet && <BulletList title="Key takeaways" texts={takeaways} />}
           <Mistakes mistakes={mistakes} />
-          <Texts title="Did you know?" texts={didYouKnow} />
+          <BulletList title="Did you know?" texts={didYouKnow} />
         </CollapsibleRow>
       )}
-      {(hasReading || sources.length > 0) && (
+      {(hasFurtherReading || sources.length > 0) && (
         <CollapsibleRow title="Further reading and sources">
-          {hasReading && <FurtherReading readings={module.furtherReading ?? []} sources={content.sources} />}
+          {hasFurtherReading && <FurtherReading readings={module.furtherReading ?? []} sources={content.sources} />}
           {sources.length > 0 && (
             <>
               <h3>Sources</h3>
@@ -67,12 +67,12 @@ export function AboutModule({ content, sources, conceptNames }: AboutModuleProps
   );
 }
 
-interface TextsProps {
+interface BulletListProps {
   readonly title: string;
   readonly texts: readonly { readonly id: string; readonly text: string }[];
 }
 
-function Texts({ title, texts }: TextsProps) {
+function BulletList({ title, texts }: BulletListProps) {
   if (texts.length === 0) return null;
   return (
     <>
@@ -92,13 +92,13 @@ function Mistakes({ mistakes }: { readonly mistakes: NonNullable<Module['mistake
     <>
       <h3>Common misconceptions</h3>
       <dl class={`stack loose ${styles.mistakes}`}>
-        {mistakes.map(({ id, said, instead }) => (
+        {mistakes.map(({ id, said: myth, instead: correction }) => (
           <div key={id}>
             <dt>
-              <b>Myth:</b> <Prose text={said} />
+              <b>Myth:</b> <Prose text={myth} />
             </dt>
             <dd>
-              <b>In fact:</b> <Prose text={instead} />
+              <b>In fact:</b> <Prose text={correction} />
             </dd>
           </div>
         ))}

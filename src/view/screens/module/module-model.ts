@@ -13,7 +13,10 @@ interface ModulePageState {
   readonly state: ModuleState | undefined;
 }
 
-/** Which sections of a module the learner has read or begun, and how the check went. It is updated whenever the log changes. */
+/**
+ * Tracks which of a module's sections the learner has read or started, and their check result. Updates when the log
+ * changes.
+ */
 export function createModuleModel(
   { progress, content }: Pick<Services, 'progress' | 'content'>,
   module: ModuleSummary,

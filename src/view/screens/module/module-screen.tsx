@@ -32,25 +32,27 @@ interface ModuleData {
   readonly drawings: Drawings;
   /** Names of the key concepts by id. */
   readonly conceptNames: Readonly<Record<string, string>>;
-  /** The sources that the texts of this page cite, in that order. */
+  /** The sources that this page cites, in order of first citation. */
   readonly sources: readonly Source[];
 }
 
 export const moduleScreen: Screen<ModuleData> = {
   load: async ({ module }, content) => {
-    const [found, track, drawings] = await Promise.all([
+    const [moduleContent, track, drawings] = await Promise.all([
       content.module(module ?? ''),
       content.track(),
       content.drawings(),
     ]);
-    if (!found) return undefined;
+    if (!moduleContent) return undefined;
     return {
-      content: found,
+      content: moduleContent,
       drawings,
       conceptNames: Object.fromEntries(track.keyConcepts.map(({ id, name }) => [id, name])),
       sources: listCitedSources(
-        textsOf(found.summary.hasRevisionSheet ? { ...found.module, takeaways: [] } : found.module),
-        found.sources,
+        listPageTexts(
+          moduleContent.summary.hasRevisionSheet ? { ...moduleContent.module, takeaways: [] } : moduleContent.module,
+        ),
+        moduleContent.sources,
       ),
     };
   },
@@ -60,18 +62,18 @@ export const moduleScreen: Screen<ModuleData> = {
 
 const loadPrintedSections = async () => (await import('#view/features/print/printed-reading.tsx')).PrintedSections;
 
-/** Every text of the page, from top to bottom. */
-function textsOf({ status, summary, objectives, ...around }: Module) {
-  const { openingCase, mistakes, didYouKnow, takeaways, furtherReading = [] } = around;
-  const reading = furtherReading.map(({ text }) => text);
-  return [summary, objectives, status === 'complete' && [openingCase, takeaways, mistakes, didYouKnow, reading]];
+/** Returns all of the page's text from top to bottom, which is the order in which citations are numbered. */
+function listPageTexts({ status, summary, objectives, ...supportingText }: Module) {
+  const { openingCase, mistakes, didYouKnow, takeaways, furtherReading = [] } = supportingText;
+  const readingNotes = furtherReading.map(({ text }) => text);
+  return [summary, objectives, status === 'complete' && [openingCase, takeaways, mistakes, didYouKnow, readingNotes]];
 }
 
 function ModuleView({ data }: { readonly data: ModuleData }) {
   const { content, sources, drawings } = data;
   const { summary: module } = content;
   const { marks, extras, state } = useScreenModel((services) => createModuleModel(services, module)).state.value;
-  const { next } = state ?? computeModuleState(module, emptyStanding);
+  const { next: nextStep } = state ?? computeModuleState(module, emptyStanding);
   const isReadable = module.status === 'complete';
   return (
     <ReferencesProvider sources={sources} meanings={content.meanings}>
@@ -91,7 +93,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
         <div class={`stack roomy ${styles.summary}`}>
           {content.module.summary && <Prose as="p" class="read" text={content.module.summary} />}
           {isReadable ? (
-            module.items > 0 && <TestOut module={module.id} state={state} />
+            module.items > 0 && <CheckPrompt module={module.id} state={state} />
           ) : (
             <Notice>
               This module’s sections haven’t been written yet. You can already read its concepts and review their cards.
@@ -125,13 +127,13 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
         )}
         <div class={styles.more}>
           <AboutModule content={content} sources={sources} conceptNames={data.conceptNames} />
-          <Tools module={module} />
+          <ModuleTools module={module} />
         </div>
         {isReadable && (
           <div class={styles.foot}>
             <Footer>
-              <Button variant="go" href={href(next ? getCourseStepPath(next) : '/')}>
-                {nextWords(next, marks)}
+              <Button variant="go" href={href(nextStep ? getCourseStepPath(nextStep) : '/')}>
+                {getNextStepLabel(nextStep, marks)}
               </Button>
             </Footer>
           </div>
@@ -142,41 +144,41 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
   );
 }
 
-function nextWords(next: ModuleState['next'], marks: SectionStatuses): string {
-  if (!next) return 'See what’s next';
-  if (next.kind === 'check') return next.open ? 'Finish your check' : 'Take the check';
-  return `${marks.get(next.section.id) === 'open' ? 'Continue' : 'Start'}: ${next.section.title}`;
+function getNextStepLabel(nextStep: ModuleState['next'], sectionStatuses: SectionStatuses): string {
+  if (!nextStep) return 'See what’s next';
+  if (nextStep.kind === 'check') return nextStep.open ? 'Finish your check' : 'Take the check';
+  return `${sectionStatuses.get(nextStep.section.id) === 'open' ? 'Continue' : 'Start'}: ${nextStep.section.title}`;
 }
 
-/** Offers to take the check before reading, or says how it went. */
-function TestOut({ module, state }: { readonly module: string; readonly state: ModuleState | undefined }) {
+/** Offers to take the check before reading the module, or shows the learner's result. */
+function CheckPrompt({ module, state }: { readonly module: string; readonly state: ModuleState | undefined }) {
   return (
     <p class="quiet" data-print="no">
-      {testOutWords(href(`/check/${module}/`), state)}
+      {renderCheckPromptText(href(`/check/${module}/`), state)}
     </p>
   );
 }
 
-function testOutWords(check: string, state: ModuleState | undefined) {
+function renderCheckPromptText(checkUrl: string, state: ModuleState | undefined) {
   const score = state?.best && `${state.best.right} of ${state.best.of}`;
   if (state?.isPassed) return `You passed this module with ${score}, and your reviews include its cards.`;
   if (score) {
     return (
       <>
-        Your best score so far is {score}. Start a <a href={check}>new attempt</a> whenever you’re ready.
+        Your best score so far is {score}. Start a <a href={checkUrl}>new attempt</a> whenever you’re ready.
       </>
     );
   }
   if (state?.state === 'read') return 'Every section is done, so only the check is left.';
   return (
     <>
-      Know this already? <a href={check}>Take the check first</a>, and skip the module if you pass.
+      Know this already? <a href={checkUrl}>Take the check first</a>, and skip the module if you pass.
     </>
   );
 }
 
-/** The module's cards, and its printout. */
-function Tools({ module: { id, status } }: { readonly module: ModuleSummary }) {
+/** Links to the module's cards and the deadline setting, and a print button. */
+function ModuleTools({ module: { id, status } }: { readonly module: ModuleSummary }) {
   return (
     <div data-print="no">
       <RowList>

@@ -20,11 +20,11 @@ interface RevisionData {
   readonly sources: readonly Source[];
 }
 
-/** The summaries of a module's sections on one page. Reading it marks nothing as read. */
+/** The summaries of a module's sections on one page. Viewing it doesn't mark any section as read. */
 export const revisionScreen: Screen<RevisionData> = {
   isFocused: true,
-  load: async ({ module = '' }, files) => {
-    const content = await files.module(module);
+  load: async ({ module = '' }, contentService) => {
+    const content = await contentService.module(module);
     if (content?.module.status !== 'complete') return undefined;
     const texts = content.sections.map((section) => [section.takeaway, getSummaryTexts(section)]);
     return { content, sources: listCitedSources(texts, content.sources) };

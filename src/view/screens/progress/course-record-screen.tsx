@@ -22,18 +22,18 @@ import { listUnreadSections } from './unread-sections.ts';
 import { createProgressModel } from './progress-model.ts';
 import { COURSE_FINISHED_TITLE, describeSectionsRead } from './progress-text.ts';
 
-interface RecordData {
+interface CourseRecordData {
   readonly index: TrackIndex;
   readonly track: Track;
   readonly drawings: Drawings;
 }
 
 const TITLE = 'Course record';
-/** There are more only if more sections than this were added. */
-const USUAL_OFFERS = 3;
+/** This is only exceeded if more sections than this have been added since the learner finished the course. */
+const DEFAULT_OFFER_COUNT = 3;
 
-/** The record to print, and what a learner sees on passing the last check. */
-export const courseRecordScreen: Screen<RecordData> = {
+/** The printable course record. It's also what the learner sees after passing the last check. */
+export const courseRecordScreen: Screen<CourseRecordData> = {
   load: async (_params, content) => {
     const [index, { track }, drawings] = await Promise.all([content.track(), content.front(), content.drawings()]);
     return { index, track, drawings };
@@ -42,14 +42,14 @@ export const courseRecordScreen: Screen<RecordData> = {
   View: CourseRecordView,
 };
 
-/** The same page at the address that the last pass leads to. */
-export const courseEndScreen: Screen<RecordData> = { ...courseRecordScreen, title: () => 'Course complete' };
+/** The same page with a different title, for the URL that opens after the last check is passed. */
+export const courseEndScreen: Screen<CourseRecordData> = { ...courseRecordScreen, title: () => 'Course complete' };
 
-function CourseRecordView({ data }: { readonly data: RecordData }) {
+function CourseRecordView({ data }: { readonly data: CourseRecordData }) {
   const model = useScreenModel(createProgressModel);
   const [name, setName] = useState('');
   const state = model.state.value;
-  const pass = state && findCourseFinishingPass(state);
+  const finishingPass = state && findCourseFinishingPass(state);
   const day = useDay();
   return (
     <div class="page" data-columns>
@@ -59,7 +59,7 @@ function CourseRecordView({ data }: { readonly data: RecordData }) {
       <StorageNotice error={model.error.value} onRetry={() => void model.load()} />
       {state && (
         <CourseRecord {...data} state={state} name={name}>
-          {pass && <Offers {...data} sections={state.sections} pass={pass} />}
+          {finishingPass && <SectionOffers {...data} sections={state.sections} pass={finishingPass} />}
           <section class="stack roomy" data-print="no">
             <h2>Print</h2>
             <label class="field">
@@ -70,26 +70,31 @@ function CourseRecordView({ data }: { readonly data: RecordData }) {
           </section>
         </CourseRecord>
       )}
-      {pass && day && <NextActionFooter day={day} way={getNextCourseAction(day)} />}
+      {finishingPass && day && <NextActionFooter day={day} way={getNextCourseAction(day)} />}
     </div>
   );
 }
 
-interface OffersProps extends RecordData {
+interface SectionOffersProps extends CourseRecordData {
   readonly sections: readonly SectionRow[];
-  /** The attempt that finished the course. This page stands in for its result. */
+  /** The passing attempt that finished the course. This page is shown instead of that attempt's result page. */
   readonly pass: CheckRow;
 }
 
-function Offers({ index: { modules }, drawings, sections, pass }: OffersProps) {
-  const finishedAt = pass.result?.at ?? 0;
-  const score = `${pass.result?.right} of ${pass.result?.of}`;
-  const reading = describeSectionsRead(modules, sections);
-  useEffect(() => announce(`${COURSE_FINISHED_TITLE}. ${reading} You passed check ${pass.module} with ${score}.`), []);
-  const offers = listUnreadSections(modules, sections, finishedAt).filter(
-    ({ section }, index) => index < USUAL_OFFERS || isAddedSince(section, finishedAt),
+/** Suggests unread sections to a learner who has finished the course. */
+function SectionOffers({ index: { modules }, drawings, sections, pass: finishingPass }: SectionOffersProps) {
+  const finishedAt = finishingPass.result?.at ?? 0;
+  const score = `${finishingPass.result?.right} of ${finishingPass.result?.of}`;
+  const readingSummary = describeSectionsRead(modules, sections);
+  useEffect(
+    () =>
+      announce(`${COURSE_FINISHED_TITLE}. ${readingSummary} You passed check ${finishingPass.module} with ${score}.`),
+    [],
   );
-  const noteOn = (section: SectionSummary): string | undefined => {
+  const offers = listUnreadSections(modules, sections, finishedAt).filter(
+    ({ section }, index) => index < DEFAULT_OFFER_COUNT || isAddedSince(section, finishedAt),
+  );
+  const getSectionNote = (section: SectionSummary): string | undefined => {
     if (sections.some((row) => row.section === section.id && row.screen > 0)) return 'In progress';
     return isAddedSince(section, finishedAt) ? 'Added since you finished' : undefined;
   };
@@ -104,7 +109,7 @@ function Offers({ index: { modules }, drawings, sections, pass }: OffersProps) {
           picture={<DrawingView drawing={drawings[`section:${section.id}`]} isDecorative />}
           kicker={`${module.id} · ${isDeeper ? 'Go deeper · ' : ''}${section.minutes} min`}
           title={section.title}
-          note={noteOn(section)}
+          note={getSectionNote(section)}
         />
       ))}
       {offers.length === 0 && (

@@ -34,21 +34,23 @@ interface CourseRecordProps {
   readonly state: ProgressScreenState;
   /** The learner's name, which may be empty. */
   readonly name: string;
-  /** What only the screen offers. */
+  /** Extra content that's shown on screen but not printed. */
   readonly children?: ComponentChildren;
 }
 
-/** What the learner has done in the course, on a screen and on paper. Once every check is passed, it is also the course's ending. */
+/**
+ * The learner's course record, for screen and print. Once every check is passed, it also serves as the course's ending.
+ */
 export function CourseRecord({ index, track, state, name, children }: CourseRecordProps) {
   const { modules } = index;
   const { sections, today, isCoursePassed } = state;
-  const [title, words] = isCoursePassed
+  const [title, summary] = isCoursePassed
     ? [COURSE_FINISHED_TITLE, describeSectionsRead(modules, sections)]
     : describeCourseProgress(modules, state);
-  const pass = findCourseFinishingPass(state);
+  const finishingPass = findCourseFinishingPass(state);
   const now = useServices().clock.now();
-  const date = pass ? getAttemptDay(pass, state, now.offset) : today;
-  const days = listActiveDays(state.days, date).map(({ day }) => day);
+  const recordDay = finishingPass ? getAttemptDay(finishingPass, state, now.offset) : today;
+  const studyDays = listActiveDays(state.days, recordDay).map(({ day }) => day);
   return (
     <article class={styles.record}>
       <div class={styles.head}>
@@ -63,37 +65,38 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
         </div>
         <p class="kicker">{isCoursePassed ? `${index.title} · ${track.path.end}` : index.title}</p>
         <h2>{title}</h2>
-        <p class="read">{words}</p>
+        <p class="read">{summary}</p>
         <p class="quiet">
           {name.trim() && <strong dir="auto">{name}</strong>}
-          {formatFullDate(date)}
-          {days.length > 1 &&
-            `, after ${formatCount(days.length, 'day')} of study since ${formatFullDate(Math.min(...days))}`}
+          {formatFullDate(recordDay)}
+          {studyDays.length > 1 &&
+            `, after ${formatCount(studyDays.length, 'day')} of study since ${formatFullDate(Math.min(...studyDays))}`}
         </p>
-        {pass && (
-          <a class="quiet" href={href(`/check/${pass.module}/#${pass.attempt}`)} data-print="no">
-            {pass.result?.right} of {pass.result?.of} in check {pass.module}: see your answers
+        {finishingPass && (
+          <a class="quiet" href={href(`/check/${finishingPass.module}/#${finishingPass.attempt}`)} data-print="no">
+            {finishingPass.result?.right} of {finishingPass.result?.of} in check {finishingPass.module}: see your
+            answers
           </a>
         )}
       </div>
       <div class={`stack loose ${styles.whole}`}>
         <ModuleCards index={index} standing={state} levels={state.levels} />
         <p class="quiet">{explainConceptLevels(state.levels)}</p>
-        <Checks state={state} modules={modules} />
+        <CheckHistory state={state} modules={modules} />
       </div>
       {children}
-      {isCoursePassed && <Closing track={track} />}
+      {isCoursePassed && <CourseEnding track={track} />}
       <p class={`quiet ${styles.whole}`}>
         This record is self-assessed. The checks were taken on the learner’s own device, without supervision and with as
         many attempts as the learner liked, and nobody has verified the name or the results.
-        {date !== today && ` Sections and levels are shown as of ${formatFullDate(today)}.`}
+        {recordDay !== today && ` Sections and levels are shown as of ${formatFullDate(today)}.`}
       </p>
     </article>
   );
 }
 
-/** Every attempt, the latest first, and how often the learner was right at each confidence. */
-function Checks({
+/** Lists every check attempt, newest first, and the learner's accuracy at each confidence level. */
+function CheckHistory({
   state,
   modules,
 }: {
@@ -102,40 +105,40 @@ function Checks({
 }) {
   const now = useServices().clock.now();
   const attempts = state.checks.filter(isAttemptListed).reverse();
-  const printed = attemptsOnPaper(attempts, modules);
-  const answered = state.calibration.filter(({ of }) => of > 0);
+  const printedAttempts = selectPrintedAttempts(attempts, modules);
+  const usedConfidences = state.calibration.filter(({ of }) => of > 0);
   return (
     <RowList>
       {attempts.length > 0 && (
         <CollapsibleRow title="Checks" end={formatCount(attempts.length, 'attempt')}>
           <div class={`lines ${styles.attempts}`}>
             {attempts.map((check) => (
-              <div key={check.attempt} data-print={printed.includes(check) ? undefined : 'no'}>
+              <div key={check.attempt} data-print={printedAttempts.includes(check) ? undefined : 'no'}>
                 <LinkRow href={href(`/check/${check.module}/${check.result ? `#${check.attempt}` : ''}`)}>
                   <span>{modules.find(({ id }) => id === check.module)?.title ?? check.module} </span>
                   <span class="quiet">
-                    {resultWords(check, state.open.get(check.module) === check)} ·{' '}
+                    {formatAttemptResult(check, state.open.get(check.module) === check)} ·{' '}
                     {formatFullDate(getAttemptDay(check, state, now.offset))}
                   </span>
                 </LinkRow>
               </div>
             ))}
           </div>
-          {printed.length < attempts.length && (
+          {printedAttempts.length < attempts.length && (
             <p class={`quiet ${styles.onPaper}`}>
               Shows your first passing attempt at each check, or your latest if you haven’t passed.
             </p>
           )}
         </CollapsibleRow>
       )}
-      {answered.length > 0 && (
+      {usedConfidences.length > 0 && (
         <CollapsibleRow title="Confidence and accuracy">
           <div class={`stack ${styles.confidence}`}>
-            {answered.map((each) => (
-              <p key={each.confidence}>
-                {confidenceLabels[each.confidence]}: {formatAccuracy(each)}.{' '}
+            {usedConfidences.map((calibration) => (
+              <p key={calibration.confidence}>
+                {confidenceLabels[calibration.confidence]}: {formatAccuracy(calibration)}.{' '}
                 <span class="quiet" data-print="no">
-                  {describeCalibration(each)}
+                  {describeCalibration(calibration)}
                 </span>
               </p>
             ))}
@@ -146,25 +149,28 @@ function Checks({
   );
 }
 
-const MOST_PRINTED_ATTEMPTS = 5;
+const MAX_ATTEMPTS_TO_PRINT_ALL = 5;
 
-/** One sheet cannot list any number of attempts. They are given with the latest first. */
-function attemptsOnPaper(attempts: readonly CheckRow[], modules: readonly ModuleSummary[]): readonly CheckRow[] {
-  if (attempts.length <= MOST_PRINTED_ATTEMPTS) return attempts;
+/**
+ * If there are too many attempts for one sheet, picks one for each module: its first pass, or else its latest attempt.
+ * `attempts` must be sorted newest first.
+ */
+function selectPrintedAttempts(attempts: readonly CheckRow[], modules: readonly ModuleSummary[]): readonly CheckRow[] {
+  if (attempts.length <= MAX_ATTEMPTS_TO_PRINT_ALL) return attempts;
   return modules.flatMap(({ id }) => {
-    const own = attempts.filter(({ module }) => module === id);
-    return own.findLast(({ result }) => result?.passed) ?? own.slice(0, 1);
+    const moduleAttempts = attempts.filter(({ module }) => module === id);
+    return moduleAttempts.findLast(({ result }) => result?.passed) ?? moduleAttempts.slice(0, 1);
   });
 }
 
-function resultWords({ result, answers, items }: CheckRow, isOpen: boolean): string {
+function formatAttemptResult({ result, answers, items }: CheckRow, isOpen: boolean): string {
   if (result === null) return `${isOpen ? 'open' : 'left'}, ${answers.length} of ${items.length} answered`;
   const score = `${result.right} of ${result.of}`;
   if (result.passed) return `${score}, passed`;
   return `${score}, not passed yet${result.right >= MIN_CORRECT_TO_PASS ? ': one objective had no correct answer' : ''}`;
 }
 
-function Closing({ track: { quote, leadsTo } }: { readonly track: Track }) {
+function CourseEnding({ track: { quote, leadsTo } }: { readonly track: Track }) {
   return (
     <>
       {quote && (
@@ -178,7 +184,7 @@ function Closing({ track: { quote, leadsTo } }: { readonly track: Track }) {
           <h2>Next steps</h2>
           <ul>
             {leadsTo
-              .toSorted((one, other) => Number(other.isOnPath) - Number(one.isOnPath))
+              .toSorted((a, b) => Number(b.isOnPath) - Number(a.isOnPath))
               .map(({ id, name, text }) => (
                 <li key={id}>
                   <h3>{name}</h3>

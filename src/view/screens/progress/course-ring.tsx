@@ -5,10 +5,13 @@ import type { Standing } from '#study/progress/course/standing.ts';
 import styles from './course-ring.module.css';
 
 const RADIUS = 31;
-const LENGTH = 2 * Math.PI * RADIUS;
-const GAP = 2.5;
+const CIRCUMFERENCE = 2 * Math.PI * RADIUS;
+const ARC_GAP = 2.5;
 
-/** An arc for each module, filled as far as its sections and its check are done. The headline beside it says the same in words. */
+/**
+ * A ring with an arc for each module, filled in proportion to its finished steps (its sections and its check). It's
+ * hidden from screen readers, because the headline beside it says the same thing.
+ */
 export function CourseRing({
   modules,
   standing,
@@ -16,7 +19,7 @@ export function CourseRing({
   readonly modules: readonly ModuleSummary[];
   readonly standing: Standing;
 }): VNode | null {
-  const parts = modules
+  const arcs = modules
     .filter(({ sections }) => sections.length > 0)
     .map((module) => ({
       hue: module.hue,
@@ -24,26 +27,26 @@ export function CourseRing({
       done:
         computeModuleProgress(module, standing.known).done + Number(module.items > 0 && standing.passed.has(module.id)),
     }));
-  const sum = (key: 'all' | 'done', end?: number): number =>
-    parts.slice(0, end).reduce((total, part) => total + part[key], 0);
-  if (parts.length === 0) return null;
-  const perStep = LENGTH / sum('all');
+  const sumSteps = (key: 'all' | 'done', endIndex?: number): number =>
+    arcs.slice(0, endIndex).reduce((total, arc) => total + arc[key], 0);
+  if (arcs.length === 0) return null;
+  const lengthPerStep = CIRCUMFERENCE / sumSteps('all');
   return (
     <svg class={styles.ring} viewBox="-36 -36 72 72" aria-hidden>
-      {parts.map(({ hue, all, done }, index) => {
-        const arc = Math.max(0, all * perStep - (parts.length > 1 ? GAP : 0));
-        const start = sum('all', index) * perStep + GAP / 2;
+      {arcs.map(({ hue, all, done }, index) => {
+        const arcLength = Math.max(0, all * lengthPerStep - (arcs.length > 1 ? ARC_GAP : 0));
+        const startOffset = sumSteps('all', index) * lengthPerStep + ARC_GAP / 2;
         return (
-          <g key={index} data-hue={hue} transform={`rotate(${(360 * start) / LENGTH - 90})`}>
-            <circle r={RADIUS} stroke-dasharray={`${arc} ${LENGTH}`} opacity="0.24" />
-            {done > 0 && <circle r={RADIUS} stroke-dasharray={`${(arc * done) / all} ${LENGTH}`} />}
+          <g key={index} data-hue={hue} transform={`rotate(${(360 * startOffset) / CIRCUMFERENCE - 90})`}>
+            <circle r={RADIUS} stroke-dasharray={`${arcLength} ${CIRCUMFERENCE}`} opacity="0.24" />
+            {done > 0 && <circle r={RADIUS} stroke-dasharray={`${(arcLength * done) / all} ${CIRCUMFERENCE}`} />}
           </g>
         );
       })}
       {standing.isCoursePassed ? (
         <path d="M-11 1l7 8L11-8" />
       ) : (
-        <text y="5.5">{Math.round((100 * sum('done')) / sum('all'))}%</text>
+        <text y="5.5">{Math.round((100 * sumSteps('done')) / sumSteps('all'))}%</text>
       )}
     </svg>
   );

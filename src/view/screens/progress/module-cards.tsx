@@ -16,7 +16,7 @@ interface ModuleCardsProps {
   readonly standing: Standing;
   /** `null` if the course's cards aren't on this device. */
   readonly levels: ConceptLevels | null;
-  /** A step that its module's card should name. */
+  /** The learner's next step, which is shown on its module's card. */
   readonly upNext?: CourseStep | null;
 }
 
@@ -34,7 +34,7 @@ export function ModuleCards({ index: { modules, keyConcepts }, standing, levels,
           !concepts.some(({ id }) => levels?.has(id));
         return (
           <li key={module.id} class={styles.card} data-hue={module.hue}>
-            <ModuleHead {...{ state, standing, isUntouched }} isCurrent={upNext?.module.id === module.id} />
+            <ModuleHeader {...{ state, standing, isUntouched }} isCurrent={upNext?.module.id === module.id} />
             {isUntouched && concepts.length > 0 && (
               <p class={`quiet ${styles.names}`}>{concepts.map(({ name }) => name).join(', ')}</p>
             )}
@@ -60,40 +60,44 @@ export function ModuleCards({ index: { modules, keyConcepts }, standing, levels,
   );
 }
 
-/** A concept that has a level opens at the explanation of that level. */
+/** If the concept has a level, links straight to the explanation of that level. */
 const getConceptPath = (id: string, level: ConceptLevel | undefined): string =>
   `/concepts/${id}/${level ? '#your-memory' : ''}`;
 
-/** Every count is quiet except a low one, so that the weak concept is the one that stands out. */
+/** Only a low count is highlighted, so that weak concepts stand out. */
 function RecallCount({ level }: { readonly level: ConceptLevel | undefined }): VNode | null {
   const count = formatRecentRecall(level);
   if (!level || !count) return null;
   return <small data-low={isRecallLow(level) || undefined}>{count} </small>;
 }
 
-interface HeadProps {
+interface ModuleHeaderProps {
   readonly state: ModuleState;
   readonly standing: Standing;
   readonly isUntouched: boolean;
   readonly isCurrent: boolean;
 }
 
-type Mark = 'read' | 'skipped' | 'covered' | 'new';
+/** `covered` means that the section is unread, but the module's check has been passed. */
+type SectionMark = 'read' | 'skipped' | 'covered' | 'new';
 
-/** It leads to whatever comes next in the module. */
-function ModuleHead({ state, standing, isUntouched, isCurrent }: HeadProps): VNode {
-  const { module, isPassed, next } = state;
-  const last = findLastCheckResult(module.id, standing);
-  const marks = module.sections.map(({ id }): Mark => {
+/** The top of a module's card, which links to the next step in that module. */
+function ModuleHeader({ state, standing, isUntouched, isCurrent }: ModuleHeaderProps): VNode {
+  const { module, isPassed, next: nextStep } = state;
+  const lastResult = findLastCheckResult(module.id, standing);
+  const marks = module.sections.map(({ id }): SectionMark => {
     const row = standing.sections.find(({ section }) => section === id);
     if (row?.isRead) return row.isSkipped ? 'skipped' : 'read';
     return isPassed ? 'covered' : 'new';
   });
-  const count = (mark: Mark, words: string): readonly string[] =>
-    marks.includes(mark) ? [`${marks.filter((each) => each === mark).length} ${words}`] : [];
-  const unread = [...count('skipped', 'skipped'), ...count('covered', 'covered by the check')];
+  const formatMarkCount = (mark: SectionMark, label: string): readonly string[] =>
+    marks.includes(mark) ? [`${marks.filter((sectionMark) => sectionMark === mark).length} ${label}`] : [];
+  const unreadLabels = [
+    ...formatMarkCount('skipped', 'skipped'),
+    ...formatMarkCount('covered', 'covered by the check'),
+  ];
   return (
-    <a class={styles.head} href={href(next ? getCourseStepPath(next) : `/learn/${module.id}/`)}>
+    <a class={styles.head} href={href(nextStep ? getCourseStepPath(nextStep) : `/learn/${module.id}/`)}>
       <h3>
         <span>{module.id}</span> {module.title}{' '}
       </h3>
@@ -103,15 +107,15 @@ function ModuleHead({ state, standing, isUntouched, isCurrent }: HeadProps): VNo
         ))}
       </span>
       <span class={`quiet ${styles.facts}`}>
-        <span>{sectionWords(state)} </span>
+        <span>{formatSectionProgress(state)} </span>
         {isUntouched ? <span>Not started </span> : <CheckScore state={state} isOpen={standing.open.has(module.id)} />}
-        {isPassed && last && !last.passed && (
-          <b class={styles.note}>{`Latest attempt: ${last.right} of ${last.of} `}</b>
+        {isPassed && lastResult && !lastResult.passed && (
+          <b class={styles.note}>{`Latest attempt: ${lastResult.right} of ${lastResult.of} `}</b>
         )}
-        {unread.length > 0 && <span class={styles.note}>{unread.join(' · ')} </span>}
-        {isCurrent && next && (
+        {unreadLabels.length > 0 && <span class={styles.note}>{unreadLabels.join(' · ')} </span>}
+        {isCurrent && nextStep && (
           <span class={`kicker ${styles.note}`}>
-            Next: {next.kind === 'section' ? next.section.title : 'the check'}
+            Next: {nextStep.kind === 'section' ? nextStep.section.title : 'the check'}
           </span>
         )}
       </span>
@@ -119,10 +123,10 @@ function ModuleHead({ state, standing, isUntouched, isCurrent }: HeadProps): VNo
   );
 }
 
-function sectionWords({ module, done, minutesLeft }: ModuleState): string {
+function formatSectionProgress({ module, done, minutesLeft }: ModuleState): string {
   if (module.status === 'outline') return 'Concepts and cards only';
-  const all = formatCount(module.sections.length, 'section');
-  return done > 0 ? `${done} of ${all}` : `${all} · ${minutesLeft} min`;
+  const sectionTotal = formatCount(module.sections.length, 'section');
+  return done > 0 ? `${done} of ${sectionTotal}` : `${sectionTotal} · ${minutesLeft} min`;
 }
 
 function CheckScore({

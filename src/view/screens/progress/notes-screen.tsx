@@ -29,22 +29,22 @@ const FILE_NAME = 'quorum-notes.md';
 function NotesView({ data: { title, modules } }: { readonly data: TrackIndex }) {
   const services = useServices();
   const { notes, error, retry } = useNotes();
-  // A note that is removed here stays on the screen, so that the learner can undo that.
-  const seen = useRef(new Map<string, LearnerNote>()).current;
-  for (const note of notes ?? []) seen.set(note.key, note);
-  const save = async () => {
-    // The tap has only just ended the typing in a field, whose text belongs in the file.
+  // A note that's deleted here stays on screen, so that the learner can undo the deletion.
+  const seenNotes = useRef(new Map<string, LearnerNote>()).current;
+  for (const note of notes ?? []) seenNotes.set(note.key, note);
+  const exportNotes = async () => {
+    // The learner may have been typing until they tapped the button, so flush the journal to include that text.
     await moveJournalToLog(services);
     const rows = await services.progress.rows('note');
-    const latest = inCourseOrder(rows.ok ? rowsToNotes(rows.value) : (notes ?? []), modules);
-    const isSaved = await saveFile(services.device, FILE_NAME, 'text/markdown', notesMarkdown(title, latest));
-    if (isSaved) announce(`Saved ${formatCount(latest.length, 'note')} as ${FILE_NAME}.`);
+    const latestNotes = sortInCourseOrder(rows.ok ? rowsToNotes(rows.value) : (notes ?? []), modules);
+    const isSaved = await saveFile(services.device, FILE_NAME, 'text/markdown', notesToMarkdown(title, latestNotes));
+    if (isSaved) announce(`Saved ${formatCount(latestNotes.length, 'note')} as ${FILE_NAME}.`);
   };
   return (
     <div class="page">
       <PageHeader title="Your notes" back={{ path: '/you/', name: 'Progress' }} />
       <StorageNotice error={error} onRetry={() => void retry()} />
-      {notes && seen.size === 0 && (
+      {notes && seenNotes.size === 0 && (
         <EmptyState title="No notes yet" action={<Button href={href('/learn/')}>Choose a section</Button>}>
           Tap the bookmark at the top of a lesson to mark a paragraph, or answer the question at the end of a section.
         </EmptyState>
@@ -52,10 +52,10 @@ function NotesView({ data: { title, modules } }: { readonly data: TrackIndex }) 
       {notes && notes.length > 0 && (
         <div class={styles.notesHead}>
           <p class="quiet">{formatCount(notes.length, 'note')}</p>
-          <Button onClick={() => void save()}>Export as Markdown</Button>
+          <Button onClick={() => void exportNotes()}>Export as Markdown</Button>
         </div>
       )}
-      {inCourseOrder([...seen.values()], modules).map((note) => (
+      {sortInCourseOrder([...seenNotes.values()], modules).map((note) => (
         <section
           key={note.key}
           class={`stack ${styles.note}`}
@@ -74,16 +74,18 @@ function NotesView({ data: { title, modules } }: { readonly data: TrackIndex }) 
   );
 }
 
-/** Notes on a section that has left the course come first. Within a section, the oldest note comes first. */
-function inCourseOrder(notes: readonly LearnerNote[], modules: readonly ModuleSummary[]): readonly LearnerNote[] {
-  const sections = modules.flatMap((module) => [...module.sections, ...module.deeper].map(({ id }) => id));
-  const indexOf = ({ key }: LearnerNote) => sections.indexOf(key.split('#')[0] ?? '');
-  return notes.toSorted((one, other) => indexOf(one) - indexOf(other) || one.row.createdAt - other.row.createdAt);
+/**
+ * Notes on a section that has been removed from the course come first. Within a section, the oldest note comes first.
+ */
+function sortInCourseOrder(notes: readonly LearnerNote[], modules: readonly ModuleSummary[]): readonly LearnerNote[] {
+  const sectionIds = modules.flatMap((module) => [...module.sections, ...module.deeper].map(({ id }) => id));
+  const getSectionIndex = ({ key }: LearnerNote) => sectionIds.indexOf(key.split('#')[0] ?? '');
+  return notes.toSorted((a, b) => getSectionIndex(a) - getSectionIndex(b) || a.row.createdAt - b.row.createdAt);
 }
 
-/** The notes under the titles of their sections, each below the words that it is about. */
-function notesMarkdown(course: string, notes: readonly LearnerNote[]): string {
-  const parts = notes.flatMap(({ module, title, quote, row }, index) => [
+/** Groups the notes under their section titles, with each note below the passage that it refers to. */
+function notesToMarkdown(courseTitle: string, notes: readonly LearnerNote[]): string {
+  const blocks = notes.flatMap(({ module, title, quote, row }, index) => [
     ...(notes[index - 1]?.title === title ? [] : [`## ${sanitiseInlineMarkdown(`${module} ${title}`)}`]),
     `> ${sanitiseInlineMarkdown(quote)}`,
     listConflictingVersions(row, 'text')
@@ -91,5 +93,5 @@ function notesMarkdown(course: string, notes: readonly LearnerNote[]): string {
       .filter((text) => text !== '')
       .join('\n\n*Another version, from a different device:*\n\n'),
   ]);
-  return `${[`# Notes on ${course}`, ...parts.filter((part) => part !== '')].join('\n\n')}\n`;
+  return `${[`# Notes on ${courseTitle}`, ...blocks.filter((block) => block !== '')].join('\n\n')}\n`;
 }

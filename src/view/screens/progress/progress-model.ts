@@ -12,28 +12,29 @@ import { readStudyRows } from '#device/services/study/read-collection.ts';
 import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-model.ts';
 import { loadRevisitLinks, type RevisitLink } from './revisit-links.ts';
 
-/** Where the learner stands. It arrives in one piece, so that nothing moves while the page loads. */
+/** The learner's progress. It's all set in one update, so that the layout doesn't shift while the page loads. */
 export interface ProgressScreenState extends StudyRows {
   readonly today: StudyDay;
   readonly day: DayOverview;
-  /** Both are `null` if the course's cards are not on this device. */
+  /** `collection` and `levels` are `null` if the course's cards aren't on this device. */
   readonly collection: Collection | null;
   readonly levels: ConceptLevels | null;
   readonly calibration: readonly Calibration[];
-  /** All the cards that are worth another look, and the few of them that are listed. */
+  /** All the cards that are worth another look. */
   readonly troubleCards: readonly DifficultCard[];
+  /** Links for the few of those cards that the page lists. */
   readonly revisitLinks: readonly RevisitLink[];
 }
 
-const noAnswers = { guess: { right: 0, of: 0 }, think: { right: 0, of: 0 }, sure: { right: 0, of: 0 } };
+const emptyCalibrationCounts = { guess: { right: 0, of: 0 }, think: { right: 0, of: 0 }, sure: { right: 0, of: 0 } };
 
-/** The progress of the learner, which is updated whenever the log changes. */
+/** Loads the learner's progress, and updates it whenever the log changes. */
 export function createProgressModel({ progress, content, clock }: Services) {
   const state = signal<ProgressScreenState | null>(null);
   const error = signal<StorageError | null>(null);
 
   const load = createLatestLoader(async (isLatest) => {
-    const [deck, rows, answers] = await Promise.all([
+    const [deck, rows, calibrationRow] = await Promise.all([
       content.deck().catch(nullIfUnavailable),
       readStudyRows({ progress, content, clock }),
       progress.row('calibration', 'all'),
@@ -50,10 +51,10 @@ export function createProgressModel({ progress, content, clock }: Services) {
       now: clock.now(),
     });
     const { today, collection } = day;
-    const trouble = collection ? listDifficultCards(collection.deck.cards, collection.rows) : [];
-    const looks = await loadRevisitLinks(content, trouble, rows.value);
+    const difficultCards = collection ? listDifficultCards(collection.deck.cards, collection.rows) : [];
+    const revisitLinks = await loadRevisitLinks(content, difficultCards, rows.value);
     if (!isLatest()) return;
-    if (!answers.ok) error.value = answers.error;
+    if (!calibrationRow.ok) error.value = calibrationRow.error;
     else {
       error.value = null;
       state.value = {
@@ -62,9 +63,9 @@ export function createProgressModel({ progress, content, clock }: Services) {
         day,
         today,
         collection,
-        calibration: computeCalibration(answers.value?.counts ?? noAnswers),
-        troubleCards: trouble,
-        revisitLinks: looks,
+        calibration: computeCalibration(calibrationRow.value?.counts ?? emptyCalibrationCounts),
+        troubleCards: difficultCards,
+        revisitLinks,
       };
     }
   });

@@ -37,40 +37,41 @@ import {
   describeOwnCardProgress,
 } from './progress-text.ts';
 
-const loadOpenChoices = async () => (await import('#view/features/writing/conflict-list.tsx')).ConflictList;
+const loadConflictList = async () => (await import('#view/features/writing/conflict-list.tsx')).ConflictList;
 const loadCourseRecord = async () => (await import('./course-record.tsx')).CourseRecord;
 
-interface YouData {
+interface ProgressData {
   readonly index: TrackIndex;
   readonly track: Track;
   readonly puzzles: readonly PuzzleSummary[];
 }
 
-export const progressScreen: Screen<YouData> = {
+export const progressScreen: Screen<ProgressData> = {
   load: async (_params, content) => {
-    const [index, { track }, list] = await Promise.all([
+    const [index, { track }, puzzleIndex] = await Promise.all([
       content.track(),
       content.front(),
       content.puzzles().catch(nullIfUnavailable),
     ]);
-    return { index, track, puzzles: list?.puzzles ?? [] };
+    return { index, track, puzzles: puzzleIndex?.puzzles ?? [] };
   },
   title: () => 'Progress',
-  View: YouView,
+  View: ProgressView,
 };
 
-/** The learner's progress. The prerendered page has the empty modules and no personal data. */
-function YouView({ data }: { readonly data: YouData }) {
+/** The Progress tab. The prerendered page shows the modules as not started, and contains no personal data. */
+function ProgressView({ data }: { readonly data: ProgressData }) {
   const services = useServices();
   const model = useScreenModel(createProgressModel);
   const state = model.state.value;
   const { notes } = useNotes();
   useEffect(() => {
-    // Settings used to be on this page, and bookmarks or an older service worker may still lead here.
+    // Redirect old links to the settings page, because bookmarks or an older service worker may still send them here.
     const { query, fragment } = services.navigation.currentUrl();
-    const ending = query + (fragment && `#${fragment}`);
-    if (/received=|#(settings|backup|about)$/.test(ending)) services.navigation.replace(`/you/settings/${ending}`);
-    // The modules only reach their place once the log has been read.
+    const urlSuffix = query + (fragment && `#${fragment}`);
+    if (/received=|#(settings|backup|about)$/.test(urlSuffix))
+      services.navigation.replace(`/you/settings/${urlSuffix}`);
+    // The modules section isn't in its final position until the log has been read, so this runs again then.
     if (fragment === 'remembered') document.getElementById(fragment)?.scrollIntoView();
   }, [state === null]);
   return (
@@ -80,7 +81,7 @@ function YouView({ data }: { readonly data: YouData }) {
         notice={<StorageNotice error={model.error.value} onRetry={() => void model.load()} />}
       >
         {state ? (
-          <Progress {...data} state={state} notes={notes?.length ?? 0} />
+          <ProgressOverview {...data} state={state} notes={notes?.length ?? 0} />
         ) : (
           <div class={`${styles.progress} ${styles.loading}`}>
             <CourseProgress index={data.index} />
@@ -92,32 +93,33 @@ function YouView({ data }: { readonly data: YouData }) {
   );
 }
 
-/** A learner with only their own cards sees those instead of the course. */
-function Progress({
+/** A learner who has their own cards but hasn't started the course sees progress on those cards instead. */
+function ProgressOverview({
   index,
   puzzles,
   state,
-  notes,
-}: YouData & { readonly state: ProgressScreenState; readonly notes: number }) {
+  notes: noteCount,
+}: ProgressData & { readonly state: ProgressScreenState; readonly notes: number }) {
   const { collection, sections, checks, isCoursePassed, today } = state;
-  const hasCourse =
+  const hasStartedCourse =
     sections.length +
       checks.length +
       (collection ? listStartedCardRows(collection.deck.cards, collection.rows).length : 0) >
     0;
-  const own = !hasCourse && collection !== null && collection.ownCards.length > 0 ? collection : null;
+  const ownCardsCollection =
+    !hasStartedCourse && collection !== null && collection.ownCards.length > 0 ? collection : null;
   return (
     <div class={styles.progress}>
-      {own ? (
+      {ownCardsCollection ? (
         <div id="remembered" class={`stack loose ${styles.own}`} data-hue={index.modules[0]?.hue}>
-          <Lead words={describeOwnCardProgress(own)} />
-          <ProgressBar value={countStartedOwnCards(own) / own.ownCards.length} />
+          <Headline words={describeOwnCardProgress(ownCardsCollection)} />
+          <ProgressBar value={countStartedOwnCards(ownCardsCollection) / ownCardsCollection.ownCards.length} />
         </div>
       ) : (
         <CourseProgress index={index} state={state} />
       )}
-      <AnotherLook revisitLinks={state.revisitLinks} troubleCards={state.troubleCards} />
-      <Deferred load={loadOpenChoices} props={{}} />
+      <RevisitList revisitLinks={state.revisitLinks} troubleCards={state.troubleCards} />
+      <Deferred load={loadConflictList} props={{}} />
       <div class={`${styles.pair} ${styles.records}`}>
         <StudyCalendar days={state.days} today={today} />
         <RowList>
@@ -130,8 +132,8 @@ function Progress({
             Course record
           </LinkRow>
           {collection && <ReviewsRow collection={collection} />}
-          {notes > 0 && (
-            <LinkRow href={href('/you/notes/')} end={notes}>
+          {noteCount > 0 && (
+            <LinkRow href={href('/you/notes/')} end={noteCount}>
               Your notes and bookmarks
             </LinkRow>
           )}
@@ -141,19 +143,22 @@ function Progress({
   );
 }
 
-/** Without a state, it shows what a new learner sees, so nothing moves when their empty log arrives. */
+/**
+ * Without `state`, this shows what a new learner sees, so the layout doesn't shift when their empty log has been read.
+ */
 function CourseProgress({ index, state }: { readonly index: TrackIndex; readonly state?: ProgressScreenState }) {
   const { modules } = index;
   const standing = state ?? emptyStanding;
   const levels = state ? state.levels : new Map<string, never>();
   const step = state ? state.day.plan.step : findNextCourseStep(modules, standing);
-  const fading = [...(levels?.values() ?? [])].filter(({ isFading }) => isFading).length;
-  const suggestion = state ? getDaySuggestion(state.day, fading) : step && suggestCourseStep(step, standing);
+  const fadingCount = [...(levels?.values() ?? [])].filter(({ isFading }) => isFading).length;
+  const suggestion = state ? getDaySuggestion(state.day, fadingCount) : step && suggestCourseStep(step, standing);
+  // Don't repeat the next step on its module's card if the suggestion is already a step in that module.
   const upNext = suggestion?.step?.module.id === step?.module.id ? null : step;
   return (
     <>
       <div class={`${styles.pair} ${styles.top}`}>
-        <Lead
+        <Headline
           words={
             standing.isCoursePassed
               ? describeFinishedCourse(levels, index, step !== null)
@@ -161,8 +166,8 @@ function CourseProgress({ index, state }: { readonly index: TrackIndex; readonly
           }
         >
           <CourseRing modules={modules} standing={standing} />
-        </Lead>
-        <SuggestionCard suggestion={suggestion} day={state?.day} fading={fading} />
+        </Headline>
+        <SuggestionCard suggestion={suggestion} day={state?.day} fading={fadingCount} />
       </div>
       <section id="remembered">
         <h2 class="hidden-text">Modules and concepts</h2>
@@ -173,8 +178,8 @@ function CourseProgress({ index, state }: { readonly index: TrackIndex; readonly
   );
 }
 
-function Lead({
-  words: [first, second],
+function Headline({
+  words: [title, subtitle],
   children,
 }: {
   readonly words: ProgressHeadline;
@@ -184,19 +189,22 @@ function Lead({
     <div class={styles.lead}>
       {children}
       <div>
-        <h2>{first}</h2>
-        {second && <p class="quiet">{second}</p>}
+        <h2>{title}</h2>
+        {subtitle && <p class="quiet">{subtitle}</p>}
       </div>
     </div>
   );
 }
 
-function AnotherLook({ revisitLinks, troubleCards }: Pick<ProgressScreenState, 'revisitLinks' | 'troubleCards'>) {
-  const part = revisitLinks.length < troubleCards.length ? `${revisitLinks.length} of ` : '';
+function RevisitList({
+  revisitLinks,
+  troubleCards: difficultCards,
+}: Pick<ProgressScreenState, 'revisitLinks' | 'troubleCards'>) {
+  const countPrefix = revisitLinks.length < difficultCards.length ? `${revisitLinks.length} of ` : '';
   if (revisitLinks.length === 0) return null;
   return (
     <RowList>
-      <CollapsibleRow title="Worth another look" end={part + formatCount(troubleCards.length, 'question')}>
+      <CollapsibleRow title="Worth another look" end={countPrefix + formatCount(difficultCards.length, 'question')}>
         <div class={styles.looks}>
           <RowList>
             {revisitLinks.map(({ name, reason, path }) => (

@@ -1,4 +1,4 @@
-/** The sentences that say where a learner stands. Each pair is a headline and a quieter addition, which may be empty. */
+/** The text that describes a learner's progress. */
 import type { Calibration } from '#study/assessment/calibration.ts';
 import { formatCount } from '#base/plural.ts';
 import { formatList } from '#base/format-list.ts';
@@ -9,38 +9,44 @@ import { computeModuleState } from '#study/progress/course/module-state.ts';
 import type { SectionRow } from '#study/progress/projections/rows.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
 
+/** A title and a subtitle, which may be empty. */
 export type ProgressHeadline = readonly [string, string];
 
 export const COURSE_FINISHED_TITLE = 'You’ve finished the course';
 
 export function describeCourseProgress(modules: readonly ModuleSummary[], standing: Standing): ProgressHeadline {
   const states = modules.map((module) => computeModuleState(module, standing));
-  const all = formatCount(modules.flatMap((module) => module.sections).length, 'section');
-  const done = states.reduce((sum, state) => sum + state.done, 0);
-  const minutes = states.reduce((sum, state) => sum + state.minutesLeft, 0);
-  const open = states.filter(({ module, isPassed }) => module.items > 0 && !isPassed).length;
-  const left = [
-    minutes > 0 && `About ${formatCount(minutes, 'minute')}`,
-    open > 0 && formatCount(open, 'check'),
-  ].filter((words) => words !== false);
+  const sectionTotal = formatCount(modules.flatMap((module) => module.sections).length, 'section');
+  const doneCount = states.reduce((sum, state) => sum + state.done, 0);
+  const minutesLeft = states.reduce((sum, state) => sum + state.minutesLeft, 0);
+  const checksLeft = states.filter(({ module, isPassed }) => module.items > 0 && !isPassed).length;
+  const remainingParts = [
+    minutesLeft > 0 && `About ${formatCount(minutesLeft, 'minute')}`,
+    checksLeft > 0 && formatCount(checksLeft, 'check'),
+  ].filter((part) => part !== false);
   return [
-    done === 0 ? `The course has ${all}.` : `You’ve completed ${done} of ${all}.`,
-    left.length === 0 ? '' : `${formatList(left)} ${minutes + open === 1 ? 'remains' : 'remain'}.`,
+    doneCount === 0 ? `The course has ${sectionTotal}.` : `You’ve completed ${doneCount} of ${sectionTotal}.`,
+    remainingParts.length === 0
+      ? ''
+      : `${formatList(remainingParts)} ${minutesLeft + checksLeft === 1 ? 'remains' : 'remain'}.`,
   ];
 }
 
 export function describeFinishedCourse(
   levels: ConceptLevels | null,
-  { keyConcepts: { length: all } }: TrackIndex,
+  { keyConcepts: { length: conceptCount } }: TrackIndex,
   hasStepLeft: boolean,
 ): ProgressHeadline {
-  const strong = [...(levels?.values() ?? [])].filter(
+  const strongCount = [...(levels?.values() ?? [])].filter(
     ({ strength, isFading }) => !isFading && (strength === 'strong' || strength === 'veryStrong'),
   ).length;
-  const share = strong === all ? 'Every concept is' : `${strong} of ${all} concepts ${strong === 1 ? 'is' : 'are'}`;
+  const sentenceStart =
+    strongCount === conceptCount
+      ? 'Every concept is'
+      : `${strongCount} of ${conceptCount} concepts ${strongCount === 1 ? 'is' : 'are'}`;
   return [
     hasStepLeft ? 'You’ve passed every check.' : `${COURSE_FINISHED_TITLE}.`,
-    strong === 0 ? '' : `${share} strong or very strong.`,
+    strongCount === 0 ? '' : `${sentenceStart} strong or very strong.`,
   ];
 }
 
@@ -53,42 +59,45 @@ export function explainConceptLevels(levels: ConceptLevels | null): string {
 }
 
 export function describeOwnCardProgress(collection: Collection): ProgressHeadline {
-  const begun = countStartedOwnCards(collection);
-  const all = formatCount(collection.ownCards.length, 'card');
+  const startedCount = countStartedOwnCards(collection);
+  const cardTotal = formatCount(collection.ownCards.length, 'card');
   return [
-    begun === 0 ? `You have ${all} of your own.` : `You’ve started ${begun} of your ${all}.`,
+    startedCount === 0 ? `You have ${cardTotal} of your own.` : `You’ve started ${startedCount} of your ${cardTotal}.`,
     'Each review helps you remember longer.',
   ];
 }
 
-/** A card that an import has brought with its schedule is begun too. */
+/** A card that was imported with its schedule also counts as started. */
 export const countStartedOwnCards = ({ ownCards, rows, studyRows: { ownDeck } }: Collection): number =>
   ownCards.filter((card) => (rows.has(card) ? rows.get(card)?.memory : ownDeck?.imported?.dueDays.has(card))).length;
 
-/** For somebody who has passed the course. It counts only the core, and no section that was skipped. */
+/** For a learner who has passed the course. Only counts core sections that weren't skipped. */
 export function describeSectionsRead(modules: readonly ModuleSummary[], rows: readonly SectionRow[]): string {
-  const core = modules.flatMap(({ sections }) => sections.map(({ id }) => id));
-  const read = rows.filter(({ section, isRead, isSkipped }) => isRead && !isSkipped && core.includes(section)).length;
-  if (read === 0) return 'You’ve passed every check, so the sections are optional for you.';
+  const coreSectionIds = modules.flatMap(({ sections }) => sections.map(({ id }) => id));
+  const readCount = rows.filter(
+    ({ section, isRead, isSkipped }) => isRead && !isSkipped && coreSectionIds.includes(section),
+  ).length;
+  if (readCount === 0) return 'You’ve passed every check, so the sections are optional for you.';
   const hasDeeper = modules.some(({ deeper }) => deeper.length > 0);
-  if (read === core.length) return `You’ve read every ${hasDeeper ? 'core ' : ''}section and passed every check.`;
-  return `You’ve passed every check, and read ${read} of the ${formatCount(core.length, hasDeeper ? 'core section' : 'section')}.`;
+  if (readCount === coreSectionIds.length)
+    return `You’ve read every ${hasDeeper ? 'core ' : ''}section and passed every check.`;
+  return `You’ve passed every check, and read ${readCount} of the ${formatCount(coreSectionIds.length, hasDeeper ? 'core section' : 'section')}.`;
 }
 
-/** With fewer answers than this, the share of right ones may still be due to luck, and the text says so. */
-const MANY_ANSWERS = 20;
+/** With fewer answers than this, the accuracy may still be down to luck, so the text adds a caveat. */
+const MIN_RELIABLE_ANSWERS = 20;
 
 /**
- * "12 of 14 right, 86 %". There is no percentage for a handful of answers, because it would look more precise than it
- * is.
+ * Returns text such as "12 of 14 right, 86 %". The percentage is left out if there are only a few answers, because it
+ * would suggest false precision.
  */
 export function formatAccuracy({ right, of, share, verdict }: Calibration): string {
   if (share === null) return 'no answer yet';
-  const count = `${right} of ${of} right`;
-  return verdict === 'too-few-answers' ? count : `${count}, ${Math.round(share * 100)} %`;
+  const score = `${right} of ${of} right`;
+  return verdict === 'too-few-answers' ? score : `${score}, ${Math.round(share * 100)} %`;
 }
 
-/** Explains in a sentence what the share says about the learner’s own judgement. */
+/** Explains how well the learner's confidence matches their accuracy. */
 export function describeCalibration({ confidence, of, verdict }: Calibration): string {
   switch (verdict) {
     case 'too-few-answers':
@@ -102,7 +111,7 @@ export function describeCalibration({ confidence, of, verdict }: Calibration): s
         ? 'These were better than guesses, so you know more than you think.'
         : 'You were right so often that you can afford to be sure.';
     case 'as-expected':
-      return of < MANY_ANSWERS
+      return of < MIN_RELIABLE_ANSWERS
         ? `Your confidence matches your results so far, based on only ${formatCount(of, 'answer')}.`
         : 'Your confidence matches your results.';
   }

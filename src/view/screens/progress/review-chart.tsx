@@ -2,27 +2,32 @@ import type { VNode } from 'preact';
 import { formatRelativeDate, formatWeekdayAndDate } from '#view/features/formatting/format-date.ts';
 import type { ReviewedDay } from '#study/progress/memory/review-history.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import chart from '#view/ui/charts/chart.module.css';
+import chartStyles from '#view/ui/charts/chart.module.css';
 import styles from './review-chart.module.css';
 
-const LEFT = 28;
-const RIGHT = 320;
-const TOP = 10;
-const BASE = 100;
+/** The edges of the plot area, in SVG user units. */
+const PLOT_LEFT = 28;
+const PLOT_RIGHT = 320;
+const PLOT_TOP = 10;
+const PLOT_BOTTOM = 100;
 
 interface ReviewChartProps {
   readonly days: readonly ReviewedDay[];
   readonly today: StudyDay;
 }
 
-/** A bar for each day, with the missed cards hollow on top of the recalled ones. At least one day must have an answer. */
+/**
+ * A stacked bar for each day: recalled cards, with missed cards as a hollow bar on top. At least one day must have an
+ * answer.
+ */
 export function ReviewChart({ days, today }: ReviewChartProps): VNode {
-  const sum = (key: 'recalled' | 'missed'): number => days.reduce((total, day) => total + day[key], 0);
-  const recalled = sum('recalled');
-  const missed = sum('missed');
+  const sumCards = (key: 'recalled' | 'missed'): number => days.reduce((total, day) => total + day[key], 0);
+  const recalled = sumCards('recalled');
+  const missed = sumCards('missed');
+  // Never round up to 100 % if a card was missed.
   const percent = Math.min(Math.round((100 * recalled) / (recalled + missed)), missed > 0 ? 99 : 100);
   return (
-    <div class={`stack tight ${chart.chart}`}>
+    <div class={`stack tight ${chartStyles.chart}`}>
       <p>
         You recalled <b class="unbroken">{percent} %</b> of the cards you were asked in the last {days.length} days.
       </p>
@@ -40,11 +45,11 @@ export function ReviewChart({ days, today }: ReviewChartProps): VNode {
       <p class="quiet">Only a card’s first answer of each day counts. Checks and puzzles aren’t included.</p>
       <ul class="hidden-text" aria-label="Days with reviews">
         {days
-          .filter((each) => each.recalled + each.missed > 0)
-          .map((each) => (
+          .filter((entry) => entry.recalled + entry.missed > 0)
+          .map((entry) => (
             <li
-              key={each.day}
-            >{`${formatWeekdayAndDate(each.day)}: ${each.recalled} recalled, ${each.missed} missed`}</li>
+              key={entry.day}
+            >{`${formatWeekdayAndDate(entry.day)}: ${entry.recalled} recalled, ${entry.missed} missed`}</li>
           ))}
       </ul>
     </div>
@@ -52,34 +57,44 @@ export function ReviewChart({ days, today }: ReviewChartProps): VNode {
 }
 
 function Bars({ days, today }: ReviewChartProps): VNode {
-  const most = Math.max(...days.map(({ recalled, missed }) => recalled + missed));
-  const pitch = (RIGHT - LEFT) / days.length;
-  const unit = (BASE - TOP) / most;
+  const maxCards = Math.max(...days.map(({ recalled, missed }) => recalled + missed));
+  const dayWidth = (PLOT_RIGHT - PLOT_LEFT) / days.length;
+  const heightPerCard = (PLOT_BOTTOM - PLOT_TOP) / maxCards;
   return (
-    <svg viewBox={`0 0 ${RIGHT} ${BASE + 20}`} aria-hidden>
-      <path class={chart.grid} d={`M${LEFT} ${TOP}H${RIGHT}`} />
+    <svg viewBox={`0 0 ${PLOT_RIGHT} ${PLOT_BOTTOM + 20}`} aria-hidden>
+      <path class={chartStyles.grid} d={`M${PLOT_LEFT} ${PLOT_TOP}H${PLOT_RIGHT}`} />
       {days.map(({ day, recalled, missed }, index) => {
-        const column = { x: LEFT + pitch * (index + 0.2), width: pitch * 0.6 };
+        const column = { x: PLOT_LEFT + dayWidth * (index + 0.2), width: dayWidth * 0.6 };
         return (
           <g key={day}>
             {missed > 0 && (
-              <rect class={styles.missed} {...column} y={BASE - unit * (recalled + missed)} height={unit * missed} />
+              <rect
+                class={styles.missed}
+                {...column}
+                y={PLOT_BOTTOM - heightPerCard * (recalled + missed)}
+                height={heightPerCard * missed}
+              />
             )}
             {recalled > 0 && (
-              <rect class={styles.recalled} {...column} y={BASE - unit * recalled} height={unit * recalled} />
+              <rect
+                class={styles.recalled}
+                {...column}
+                y={PLOT_BOTTOM - heightPerCard * recalled}
+                height={heightPerCard * recalled}
+              />
             )}
           </g>
         );
       })}
-      <path class={chart.axis} d={`M${LEFT} ${BASE}H${RIGHT}`} />
-      <g class={chart.tick}>
-        <text x={LEFT - 6} y={TOP + 4} text-anchor="end">
-          {most}
+      <path class={chartStyles.axis} d={`M${PLOT_LEFT} ${PLOT_BOTTOM}H${PLOT_RIGHT}`} />
+      <g class={chartStyles.tick}>
+        <text x={PLOT_LEFT - 6} y={PLOT_TOP + 4} text-anchor="end">
+          {maxCards}
         </text>
-        <text x={LEFT} y={BASE + 16}>
+        <text x={PLOT_LEFT} y={PLOT_BOTTOM + 16}>
           {formatRelativeDate(today - days.length + 1, today)}
         </text>
-        <text x={RIGHT} y={BASE + 16} text-anchor="end">
+        <text x={PLOT_RIGHT} y={PLOT_BOTTOM + 16} text-anchor="end">
           today
         </text>
       </g>

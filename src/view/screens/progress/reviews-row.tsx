@@ -13,26 +13,30 @@ import { useServices } from '#device/services/services.ts';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { ReviewChart } from './review-chart.tsx';
 
-/** How the recent reviews went, when the next one is, and which cards an update has taken out of the reviews. */
+/** Shows how recent reviews went, when the next one is, and which cards an update has retired. */
 export function ReviewsRow({ collection }: { readonly collection: Collection }) {
-  const next = useMemo(() => findUpcomingReview(collection), [collection]);
-  const retired = findRetiredCards(collection);
+  const nextReview = useMemo(() => findUpcomingReview(collection), [collection]);
+  const retiredCards = findRetiredCards(collection);
   const isLinked = useLinkToRetiredCards();
   const days = useMemo(() => buildReviewHistory(collection.studyRows.cardRows, collection.today), [collection]);
   const hasAnswers = days.some(({ recalled, missed }) => recalled + missed > 0);
-  if (!next && !hasAnswers && retired.length === 0) return null;
+  if (!nextReview && !hasAnswers && retiredCards.length === 0) return null;
   return (
     <CollapsibleRow
       title="Your reviews"
       isOpen={isLinked}
-      end={next && `${getPlannedReviewCards(next).length} ${describeDue(next.today, collection.today)}`}
+      end={
+        nextReview && `${getPlannedReviewCards(nextReview).length} ${describeDue(nextReview.today, collection.today)}`
+      }
     >
       {hasAnswers && <ReviewChart days={days} today={collection.today} />}
-      {next && <p>{describeUpcomingReview(collection, next)}</p>}
-      {retired.length > 0 && (
-        <h3 id={RETIRED_CARDS_ID}>An update has removed {formatCount(retired.length, 'card')} from your reviews</h3>
+      {nextReview && <p>{describeUpcomingReview(collection, nextReview)}</p>}
+      {retiredCards.length > 0 && (
+        <h3 id={RETIRED_CARDS_ID}>
+          An update has removed {formatCount(retiredCards.length, 'card')} from your reviews
+        </h3>
       )}
-      {retired.map(({ id, prompt, reason, reworded }) => (
+      {retiredCards.map(({ id, prompt, reason, reworded }) => (
         <div key={id} id={getRetiredCardAnchor(id)} class="stack tight">
           <strong>{prompt === undefined ? id.replaceAll('-', ' ') : markupToPlainText(prompt)}</strong>
           <p class="quiet">{reason}</p>
@@ -47,7 +51,10 @@ export function ReviewsRow({ collection }: { readonly collection: Collection }) 
   );
 }
 
-/** Whether the URL names the retired cards or one of them. The router can't scroll there, because they load later. */
+/**
+ * Returns whether the URL's fragment points to the retired cards or to one of them, and scrolls there if so. The router
+ * can't do that, because the cards load later.
+ */
 function useLinkToRetiredCards(): boolean {
   const { navigation } = useServices();
   const fragment = useMemo(() => navigation.currentUrl().fragment, []);

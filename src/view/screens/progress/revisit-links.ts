@@ -12,25 +12,29 @@ import { loadQuestion } from '#device/services/study/load-question.ts';
 export interface RevisitLink {
   readonly name: string;
   readonly reason: string;
-  /** Leads to the step that teaches it. */
+  /** The path of the step that teaches the card or question. */
   readonly path: string;
 }
 
-/** What is worth another look, named after the card or the question that the learner was really asked. */
+/**
+ * Builds the "Worth another look" links. Each is named after the card or question that the learner was actually asked.
+ */
 export function loadRevisitLinks(
   content: ContentService,
-  trouble: readonly DifficultCard[],
+  difficultCards: readonly DifficultCard[],
   studyRows: StudyRows,
 ): Promise<readonly RevisitLink[]> {
-  const looks = pickCardsToRevisit(trouble).map(async ({ card, row }): Promise<RevisitLink> => {
-    const asked = findMissedQuestionForCard(row, studyRows.checks, studyRows.practice?.missed ?? []);
-    const item = asked && (await loadQuestion(content, asked.module, asked.item));
-    const whileSure = `You missed ${item ? 'a question on this' : 'a related question'}, even though you were sure.`;
+  const linkPromises = pickCardsToRevisit(difficultCards).map(async ({ card, row }): Promise<RevisitLink> => {
+    const missedQuestion = findMissedQuestionForCard(row, studyRows.checks, studyRows.practice?.missed ?? []);
+    const item = missedQuestion && (await loadQuestion(content, missedQuestion.module, missedQuestion.item));
+    const sureButWrongReason = `You missed ${item ? 'a question on this' : 'a related question'}, even though you were sure.`;
     return {
       name: getQuestionLabel(item ?? card),
-      reason: row.isSureAndWrong ? whileSure : `You missed it on ${row.missedDays} days.`,
-      path: item ? getParagraphPath(item.teaches, asked.module) : getParagraphPath(card.paragraph, card.module),
+      reason: row.isSureAndWrong ? sureButWrongReason : `You missed it on ${row.missedDays} days.`,
+      path: item
+        ? getParagraphPath(item.teaches, missedQuestion.module)
+        : getParagraphPath(card.paragraph, card.module),
     };
   });
-  return Promise.all(looks);
+  return Promise.all(linkPromises);
 }

@@ -17,11 +17,17 @@ interface SuggestionCardProps {
   readonly fading: number;
 }
 
-/** Once the day is done, the card says so, and its button is only an offer. */
-export function SuggestionCard({ suggestion, day, fading }: SuggestionCardProps): VNode | null {
+/**
+ * Suggests what to do next. Once today's tasks are done, the card says so and its button is no longer the primary one.
+ */
+export function SuggestionCard({ suggestion, day, fading: fadingCount }: SuggestionCardProps): VNode | null {
   if (!suggestion && !day?.isDone) return null;
   return (
-    <section class={`lines ${styles.card}`} aria-label="What to do next" data-hue={moduleOf(suggestion, day)?.hue}>
+    <section
+      class={`lines ${styles.card}`}
+      aria-label="What to do next"
+      data-hue={findSuggestedModule(suggestion, day)?.hue}
+    >
       {day?.isDone && (
         <div class={styles.done}>
           <Icon name="check" />
@@ -42,14 +48,15 @@ export function SuggestionCard({ suggestion, day, fading }: SuggestionCardProps)
           </Button>
         </div>
       )}
-      {fading > 0 && !suggestion?.isWarning && (
+      {fadingCount > 0 && !suggestion?.isWarning && (
         <p class={`quiet ${styles.fading}`}>
-          {formatCount(fading, 'concept is', 'concepts are')} still fading, and will recover as you recall the cards.
+          {formatCount(fadingCount, 'concept is', 'concepts are')} still fading, and will recover as you recall the
+          cards.
         </p>
       )}
     </section>
   );
 }
 
-const moduleOf = (suggestion: Suggestion | null, day: DayOverview | undefined): ModuleSummary | undefined =>
+const findSuggestedModule = (suggestion: Suggestion | null, day: DayOverview | undefined): ModuleSummary | undefined =>
   suggestion?.redoModule ?? (suggestion?.step ?? day?.plan.step)?.module ?? day?.modules.at(-1);

@@ -9,33 +9,37 @@ export interface UnreadSection {
 }
 
 /**
- * What somebody who has finished the course has neither read nor marked as known, the least familiar first. Among
- * equals, a deeper section comes before one that a pass has covered, and the modules take turns, except that
- * added sections keep the order of the course. The closing section is left out, because it has the main button.
+ * Lists the sections that a learner who has finished the course has neither read nor marked as known, least familiar
+ * first. On a tie, "Go deeper" sections come before core sections, which a passed check has covered, and then the
+ * modules are interleaved. Sections added since the learner finished aren't interleaved, so they stay in course order.
+ * The closing section is left out, because the main button links to it.
  */
 export function listUnreadSections(
   modules: readonly ModuleSummary[],
   rows: readonly SectionRow[],
   finishedAt: number,
 ): readonly UnreadSection[] {
-  const read = new Set(rows.filter(({ isRead }) => isRead).map(({ section }) => section));
-  const familiarity = (section: SectionSummary): number => rankSectionFamiliarity(section, finishedAt);
-  const unreadIn = (module: ModuleSummary, isDeeper: boolean) => {
-    const unread = (isDeeper ? module.deeper : module.sections).filter(
-      ({ id, isClosing }) => !read.has(id) && !isClosing,
+  const readSectionIds = new Set(rows.filter(({ isRead }) => isRead).map(({ section }) => section));
+  const rankFamiliarity = (section: SectionSummary): number => rankSectionFamiliarity(section, finishedAt);
+  const listUnreadInModule = (module: ModuleSummary, isDeeper: boolean) => {
+    const unreadSections = (isDeeper ? module.deeper : module.sections).filter(
+      ({ id, isClosing }) => !readSectionIds.has(id) && !isClosing,
     );
-    return unread.map((section) => {
-      const turn = unread.filter((other) => familiarity(other) === familiarity(section)).indexOf(section);
+    return unreadSections.map((section) => {
+      // The section's position among equally familiar ones in this list. Sorting by it interleaves the modules.
+      const turn = unreadSections
+        .filter((candidate) => rankFamiliarity(candidate) === rankFamiliarity(section))
+        .indexOf(section);
       return { module, section, isDeeper, turn: isAddedSince(section, finishedAt) ? 0 : turn };
     });
   };
   return modules
     .filter(({ status }) => status === 'complete')
-    .flatMap((module) => [...unreadIn(module, true), ...unreadIn(module, false)])
+    .flatMap((module) => [...listUnreadInModule(module, true), ...listUnreadInModule(module, false)])
     .sort(
-      (one, other) =>
-        familiarity(one.section) - familiarity(other.section) ||
-        Number(other.isDeeper) - Number(one.isDeeper) ||
-        one.turn - other.turn,
+      (a, b) =>
+        rankFamiliarity(a.section) - rankFamiliarity(b.section) ||
+        Number(b.isDeeper) - Number(a.isDeeper) ||
+        a.turn - b.turn,
     );
 }

@@ -15,8 +15,8 @@ import type { ReviewModel } from './review-model.ts';
 export interface CardActionsProps {
   readonly card: StudyCard;
   readonly model: ReviewModel;
-  /** Called when the card has left the review, with the words that tell the learner so. */
-  readonly onSetAside: (words: string) => void;
+  /** Called after the card has been postponed or suspended, with a message for the learner. */
+  readonly onSetAside: (message: string) => void;
 }
 
 interface CardMenuProps extends CardActionsProps {
@@ -24,7 +24,7 @@ interface CardMenuProps extends CardActionsProps {
   readonly onClose: () => void;
 }
 
-/** Lets the learner postpone a card, take it out of the reviews, edit it or report it. */
+/** Lets the learner postpone, suspend, edit or report a card. */
 export function CardMenu({ isOpen, onClose, ...props }: CardMenuProps) {
   const { bury, suspend, edit, report, dialog } = useCardActions(props);
   return (
@@ -39,10 +39,12 @@ export function CardMenu({ isOpen, onClose, ...props }: CardMenuProps) {
   );
 }
 
-/** Stands below the answer of a card that keeps being missed, because asking it again has not helped. */
+/**
+ * Shown below the answer of a card that the learner keeps missing (a leech), because repetition alone hasn't helped.
+ */
 export function OftenMissedNotice({ onLeave, ...props }: CardActionsProps & { readonly onLeave: () => void }) {
   const { card, model } = props;
-  const lesson = 'text' in card ? null : getParagraphPath(card.paragraph, card.module);
+  const lessonPath = 'text' in card ? null : getParagraphPath(card.paragraph, card.module);
   const { suspend, edit, dialog } = useCardActions(props);
   const actions = (
     <>
@@ -54,10 +56,10 @@ export function OftenMissedNotice({ onLeave, ...props }: CardActionsProps & { re
     <>
       <Notice actions={actions}>
         You’ve missed this card on {model.rowOf(card.id)?.missedDays} days.{' '}
-        {lesson ? (
+        {lessonPath ? (
           <>
             It may help to{' '}
-            <a href={href(lesson)} onClick={onLeave}>
+            <a href={href(lessonPath)} onClick={onLeave}>
               go through its lesson again
             </a>
             .
@@ -72,32 +74,33 @@ export function OftenMissedNotice({ onLeave, ...props }: CardActionsProps & { re
 }
 
 interface CardActions extends Readonly<Record<'bury' | 'suspend' | 'edit', () => Promise<void>>> {
-  /** Only a card of the course can be reported. */
+  /** `null` for the learner's own cards, because only course cards can be reported. */
   readonly report: (() => void) | null;
   readonly dialog: ComponentChildren;
 }
 
 function useCardActions({ card, model, onSetAside }: CardActionsProps): CardActions {
   const services = useServices();
-  const { open, dialog } = useCardDialog((words) => {
-    announce(words);
+  const { open, dialog } = useCardDialog((message) => {
+    announce(message);
     void model.refresh();
   });
   return {
     bury: async () => {
       if (!(await model.bury())) return;
       const collection = await readCollection(services);
-      const when = collection.ok && describeCardReturn(collection.value, card.id);
-      onSetAside(when ? `Postponed. It comes back ${when}.` : 'Postponed.');
+      const returnDate = collection.ok && describeCardReturn(collection.value, card.id);
+      onSetAside(returnDate ? `Postponed. It comes back ${returnDate}.` : 'Postponed.');
     },
     suspend: async () => {
-      const what = model.state.value.question ? 'Card suspended, along with its questions.' : 'Suspended.';
-      if (await model.suspend()) onSetAside(`${what} You can unsuspend it in Flashcards.`);
+      const confirmation = model.state.value.question ? 'Card suspended, along with its questions.' : 'Suspended.';
+      if (await model.suspend()) onSetAside(`${confirmation} You can unsuspend it in Flashcards.`);
     },
     edit: async () => {
-      // While a question's explanation is open, the model only follows the next card's row.
-      const read = await services.progress.row('card', card.id);
-      open({ kind: 'edit', card, row: read.ok ? read.value : model.rowOf(card.id) });
+      // Read the row from the log, because while a question's explanation is open, the model only tracks the next
+      // card's row.
+      const rowResult = await services.progress.row('card', card.id);
+      open({ kind: 'edit', card, row: rowResult.ok ? rowResult.value : model.rowOf(card.id) });
     },
     report: 'text' in card ? null : () => open({ kind: 'report', what: 'card', reported: card }),
     dialog,

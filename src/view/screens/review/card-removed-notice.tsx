@@ -1,13 +1,13 @@
 import { Button } from '#view/ui/controls/button.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
-interface SetAsideNoticeProps {
-  /** Says whether the card returns tomorrow or stays away. */
+interface CardRemovedNoticeProps {
+  /** Says whether the card was postponed or suspended. */
   readonly words: string;
   readonly onUndo: () => void;
 }
 
-/** Says that a card has left the review, and offers to bring it back. */
-export function CardRemovedNotice({ words, onUndo }: SetAsideNoticeProps) {
-  return <Notice actions={<Button onClick={onUndo}>Undo</Button>}>{words}</Notice>;
+/** Confirms that a card has been removed from the review, and offers to undo that. */
+export function CardRemovedNotice({ words: message, onUndo }: CardRemovedNoticeProps) {
+  return <Notice actions={<Button onClick={onUndo}>Undo</Button>}>{message}</Notice>;
 }

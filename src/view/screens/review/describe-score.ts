@@ -3,8 +3,8 @@ import type { Grade } from '#study/scheduling/memory.ts';
 
 /** Says how many cards the learner knew, given the first grade of each. */
 export function describeReviewScore(grades: readonly Grade[]): string {
-  const known = grades.filter((grade) => grade !== 'again').length;
-  if (known === 0) return `You practised ${formatCount(grades.length, 'card')}`;
-  if (known < grades.length) return `You knew ${known} of ${grades.length}`;
-  return ['You knew it', 'You knew both'][known - 1] ?? `You knew all ${known}`;
+  const knownCount = grades.filter((grade) => grade !== 'again').length;
+  if (knownCount === 0) return `You practised ${formatCount(grades.length, 'card')}`;
+  if (knownCount < grades.length) return `You knew ${knownCount} of ${grades.length}`;
+  return ['You knew it', 'You knew both'][knownCount - 1] ?? `You knew all ${knownCount}`;
 }

@@ -1,4 +1,6 @@
-/** Finds a review's questions. Each loader also loads the view, so that a question never waits for its code. */
+/**
+ * Loads a review's questions. Each loader also preloads the question view, so that a question never waits for its code.
+ */
 import { parseDrillId } from '#study/assessment/drill-metadata.ts';
 import { getItemSectionId } from '#study/assessment/mixed-draw.ts';
 import { chooseCardDrill } from '#study/drills/card-drills.ts';
@@ -13,16 +15,16 @@ import type { Services } from '#device/services/services.ts';
 import { loadQuestion } from '#device/services/study/load-question.ts';
 import type { ReviewQuestion } from './review-question.ts';
 
-/** The questions that the learner missed on an earlier day, apart from any that aren't on this device. */
+/** Loads the questions that the learner missed on an earlier day, skipping any that aren't on this device. */
 export async function loadMissedQuestions(
   { content }: Pick<Services, 'content'>,
   { missed }: LoadedReview,
 ): Promise<readonly ReviewQuestion[]> {
-  const loading = missed.map(async ({ item: id, module, card }): Promise<readonly ReviewQuestion[]> => {
+  const questionPromises = missed.map(async ({ item: id, module, card }): Promise<readonly ReviewQuestion[]> => {
     const item = await loadQuestion(content, module, id);
     return item ? [{ kind: 'missed', item, module, card }] : [];
   });
-  const [questions] = await Promise.all([Promise.all(loading), import('./question-view.tsx')]);
+  const [questions] = await Promise.all([Promise.all(questionPromises), import('./question-view.tsx')]);
   return questions.flat();
 }
 
@@ -37,7 +39,9 @@ export async function loadNewQuestion(
   return [question];
 }
 
-/** There's no new drill if a missed one returns. The families' code is only loaded if a drill needs it. */
+/**
+ * Adds no new drill if the review already repeats a missed one. The drill families' code is only loaded when needed.
+ */
 async function loadDrill(
   { newSeed }: Pick<Services, 'newSeed'>,
   review: LoadedReview,
@@ -47,26 +51,27 @@ async function loadDrill(
   const families = deck.drills.filter((family) =>
     isTaught({ ...family, section: getItemSectionId(family) }, studyRows.known, studyRows.played),
   );
-  const head = chooseCardDrill(findReplaceableRows(review), families, newSeed());
-  const drillOf = head && (await loadDrills());
-  if (!drillOf) return undefined;
-  const module = parseDrillId(head.id, families)?.family.module ?? '';
-  return { kind: 'drill', item: drillOf(head, { isFresh: true }), module, card: head.card };
+  const drillHead = chooseCardDrill(findReplaceableRows(review), families, newSeed());
+  const generateDrill = drillHead && (await loadDrills());
+  if (!generateDrill) return undefined;
+  const module = parseDrillId(drillHead.id, families)?.family.module ?? '';
+  return { kind: 'drill', item: generateDrill(drillHead, { isFresh: true }), module, card: drillHead.card };
 }
 
 /**
- * The first card is already open, and a missed question has its own card's place. A card that was revised or reworded may
- * no longer ask what the learner knew, or what the drill asks.
+ * Returns the rows of the cards that a drill could replace. It skips the first card, which is already open, and any
+ * card that a missed question replaces. It also skips revised or reworded cards, which may no longer match what the
+ * learner knew or what the drill asks.
  */
 function findReplaceableRows({ entries, missed, collection }: LoadedReview): readonly CardRow[] {
   return entries.slice(1).flatMap(({ card }) => {
     const row = collection.rows.get(card);
-    const isFree = missed.every((miss) => miss.card !== card);
-    return isFree && row?.reworded === null && isCardRowCurrent(collection, row) ? row : [];
+    const hasNoMissedQuestion = missed.every((miss) => miss.card !== card);
+    return hasNoMissedQuestion && row?.reworded === null && isCardRowCurrent(collection, row) ? row : [];
   });
 }
 
-/** Takes the earliest card that has a question, because that card's answer is the least fresh when the review ends. */
+/** Picks the earliest card that has a question, because it will be the least fresh in memory when the review ends. */
 async function loadQuizQuestion(
   { content }: Pick<Services, 'content'>,
   { entries, missed, collection }: LoadedReview,
@@ -76,8 +81,8 @@ async function loadQuizQuestion(
   for (const entry of entries) {
     const card = collection.cards.get(entry.card);
     if (!card || entry.isNew || !isReadyForQuiz(collection, card)) continue;
-    const bank = await content.check(card.module).catch(nullIfUnavailable);
-    const item = bank && findQuizQuestion(collection, card, bank);
+    const questionBank = await content.check(card.module).catch(nullIfUnavailable);
+    const item = questionBank && findQuizQuestion(collection, card, questionBank);
     if (item) return { kind: 'quiz', item, module: card.module, card: card.id };
   }
   return undefined;

@@ -1,17 +1,20 @@
-/** The transitions of a review that concern its questions. They're pure, like those in `review-state.ts`. */
+/** The review's state transitions for questions. They're pure, like those in `review-state.ts`. */
 import type { EventBody } from '#study/progress/log/event.ts';
 import { getFirstGrades, getSessionCounts } from '#study/scheduling/session.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { QuestionAnswer, ReviewQuestion } from './review-question.ts';
 import { askCard, buildUndo, type PendingReviewStep, recordGrade, type ReviewState } from './review-state.ts';
 
-/** A question in a card's place has to wait for that card's due days, and for the previous answer to be saved. */
+/**
+ * A question can't be answered until the previous answer is saved. If it replaces a card, it also has to wait for that
+ * card's due days (`preview`).
+ */
 export const canAnswer = ({ question, preview, isWriting }: ReviewState): boolean =>
   !isWriting && (question?.kind === 'quiz' || preview !== null);
 
 /**
- * Records the answer, and leaves the question open for its explanation. Only a drill's answer can be undone, because the
- * learner has now seen the solution, and could otherwise turn a miss into a right answer.
+ * Records the answer, and leaves the question open to show its explanation. Only a drill's answer can be undone. For
+ * other questions, the learner has now seen the solution and could turn a miss into a correct answer.
  */
 export function answerQuestion(
   state: ReviewState,
@@ -31,21 +34,24 @@ export function answerQuestion(
   const { kind, item, module, card } = question;
   const events: EventBody[] =
     kind === 'missed' ? [{ kind: 'questionAnswered', item: item.id, module, card, isRight }] : [];
-  const others = questions.filter((other) => other.card === card && other !== question);
-  if (others.some((other) => !answers.has(other))) {
+  // A card is only graded once all of its questions are answered, and gets Good only if they're all correct.
+  const siblingQuestions = questions.filter((sibling) => sibling.card === card && sibling !== question);
+  if (siblingQuestions.some((sibling) => !answers.has(sibling))) {
     return { state: { ...withAnswer({ isRight }), isWriting: true }, events };
   }
 
-  const grade = isRight && others.every((other) => answers.get(other)?.isRight) ? 'good' : 'again';
+  const grade = isRight && siblingQuestions.every((sibling) => answers.get(sibling)?.isRight) ? 'good' : 'again';
   const step = recordGrade(withAnswer({ isRight, grading: { grade, preview } }), preview, grade, nowMs, now);
   return kind === 'drill' ? step : { state: { ...step.state, undos: [] }, events: [...events, ...step.events] };
 }
 
-/** Goes on from an answered question. */
+/** Continues after an answered question. */
 export const closeQuestion = (state: ReviewState, nowMs: number): ReviewState =>
   askCard(state.isWriting ? state : { ...state, counts: getSessionCounts(state.session) }, nowMs);
 
-/** Leaves an unanswered question for its card or, after the last card, for the summary. A missed question stays missed. */
+/**
+ * Skips an unanswered question and shows its card or, after the last card, the summary. A missed question stays missed.
+ */
 export function skipQuestion(state: ReviewState, nowMs: number): ReviewState {
   const { question, answers, skippedCards, undos } = state;
   if (!question || answers.has(question)) return state;
@@ -55,7 +61,7 @@ export function skipQuestion(state: ReviewState, nowMs: number): ReviewState {
   );
 }
 
-/** The quiz question that may follow the last card. There's none if its own card was set aside or never reached. */
+/** Returns the quiz question to ask after the last card. There's none if its card was removed or never reached. */
 export function findPendingQuiz({
   questions,
   answers,

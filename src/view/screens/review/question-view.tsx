@@ -25,10 +25,10 @@ const kickers: Readonly<Record<ReviewQuestion['kind'], string>> = {
   quiz: 'Review finished · an optional question',
 };
 
-/** Keeps what the learner has entered, so that it's still there after a look at the lesson or an undo. */
+/** Holds the learner's input for each question, so that it survives a visit to the lesson or an undo. */
 const savedWork = new WeakMap<ReviewQuestion, QuestionProgress>();
 
-/** One of a review's questions. After the answer, its explanation stays until the learner goes on. */
+/** Shows one of a review's questions. Once it's answered, the explanation stays until the learner continues. */
 export function QuestionView({ question, state, onAnswer, onSkip, onNext, onLookUp }: QuestionViewProps): VNode {
   const { kind, item, module } = question;
   const answer = state.answers.get(question);

@@ -1,11 +1,11 @@
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { ProgressDot } from '#view/ui/drawing/progress-dots.tsx';
 
-/** One bead for each card, in the hue of its module. */
+/** Returns a progress dot for each card, in its module's hue. */
 export const buildReviewBeads = (
-  cards: readonly string[],
-  isLit: (card: string) => boolean,
-  moduleOf: (card: string) => string | undefined,
+  cardIds: readonly string[],
+  isLit: (cardId: string) => boolean,
+  getModuleId: (cardId: string) => string | undefined,
   modules: readonly ModuleSummary[],
 ): readonly ProgressDot[] =>
-  cards.map((card) => ({ isLit: isLit(card), hue: modules.find(({ id }) => id === moduleOf(card))?.hue }));
+  cardIds.map((cardId) => ({ isLit: isLit(cardId), hue: modules.find(({ id }) => id === getModuleId(cardId))?.hue }));

@@ -35,77 +35,89 @@ import { describeReviewScore } from './describe-score.ts';
 import type { ReviewModel } from './review-model.ts';
 import styles from './review-screen.module.css';
 
-interface ReviewOverProps {
+interface ReviewEndProps {
   readonly model: ReviewModel;
   readonly review: LoadedReview;
   readonly modules: readonly ModuleSummary[];
 }
 
-/** The end of the review: lights a node for each card that the learner knew, and says what is left. */
-export function ReviewEnd({ model, modules, review }: ReviewOverProps) {
+/** The review's summary: a ring with a lit node for each card that the learner knew, and what's left to do. */
+export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
   const { collection, entries, filter } = review;
   const { cards, today, deck, settings } = collection;
-  const reviewed = filter ? narrowCollection(collection, filter.ids) : collection;
+  const reviewedCollection = filter ? narrowCollection(collection, filter.ids) : collection;
   const { session, rowsAtStart } = model.state.value;
   const { clock } = useServices();
-  // The review has just read the rows, so its ending waits for nothing.
+  // The review has just read the rows, so the overview can be built from them without waiting.
   const day = useMemo(
     () => buildDayOverview({ modules, rows: collection.studyRows, deck, index: null, now: clock.now() }),
     [review],
   );
   const [isReminderOffered] = useState(() => !isDismissed('reminderDismissed'));
-  // The card that had the focus has disappeared. If the page has just been opened, the focus stays on its heading.
-  const heading = useFocus<HTMLHeadingElement>(session.past !== null);
-  const scheduled = [...reviewed.rows.values()].filter(
+  // The focused card is gone, so move focus here. If the page has only just opened, focus stays on its `h1`.
+  const headingRef = useFocus<HTMLHeadingElement>(session.past !== null);
+  const scheduledRows = [...reviewedCollection.rows.values()].filter(
     (row) => row.dueDay !== null && !row.isSuspended && (cards.has(row.card) || isOwnCardId(row.card)),
   );
-  const graded = gradeFirstTries(session, listCardsToRetry({ ...collection, rows: rowsAtStart }));
-  const doneEarlier = scheduled.filter(({ lastDay }) => lastDay === today).map(({ card }) => card);
-  const task = filter ? undefined : day.plan.open.find((each) => each.kind === 'review');
-  const left = filter
-    ? { due: countDueCards(reviewed, today), fresh: 0, toRetry: listCardsToRetry(reviewed).length }
+  const firstGrades = gradeFirstTries(session, listCardsToRetry({ ...collection, rows: rowsAtStart }));
+  const cardsDoneToday = scheduledRows.filter(({ lastDay }) => lastDay === today).map(({ card }) => card);
+  const reviewTask = filter ? undefined : day.plan.open.find((openTask) => openTask.kind === 'review');
+  const remaining = filter
+    ? { due: countDueCards(reviewedCollection, today), fresh: 0, toRetry: listCardsToRetry(reviewedCollection).length }
     : day.left;
-  const waiting = waitingWords(task ? { ...left, toRetry: 0 } : left, task ? task.cards + task.retries : 0);
-  const canGoOn = waiting !== '';
-  const state = stateWords(day, canGoOn, graded.size + doneEarlier.length > 0, filter !== undefined);
-  const ahead = (): string =>
-    filter ? nextOfFilterWords(collection, filter) : nextReviewWords(day.collection ?? collection);
-  const others = filter ? restOfTodayWords(day) : '';
-  const hasRunOut = !hasTimeForCard(session.leftMs) && graded.size > 0 && entries.some(({ card }) => !graded.has(card));
-  const limit = hasRunOut ? `You’ve reached your ${getReviewMinutes(settings, today)}-minute limit. ` : '';
-  const outlook = limit + (waiting || ahead()) + others;
-  const asked = graded.size > 0 ? entries.map(({ card }) => card).filter((card) => graded.has(card)) : doneEarlier;
-  const nodes = buildReviewBeads(asked, (card) => graded.get(card) !== 'again', model.moduleOf, modules);
+  const remainingText = describeRemainingCards(
+    reviewTask ? { ...remaining, toRetry: 0 } : remaining,
+    reviewTask ? reviewTask.cards + reviewTask.retries : 0,
+  );
+  const hasCardsLeft = remainingText !== '';
+  const statusText = getEndStatus(
+    day,
+    hasCardsLeft,
+    firstGrades.size + cardsDoneToday.length > 0,
+    filter !== undefined,
+  );
+  const describeNextDue = (): string =>
+    filter ? describeNextFilteredReview(collection, filter) : describeNextPlannedReview(day.collection ?? collection);
+  const restOfTodayText = filter ? describeRestOfToday(day) : '';
+  const isOutOfTime =
+    !hasTimeForCard(session.leftMs) && firstGrades.size > 0 && entries.some(({ card }) => !firstGrades.has(card));
+  const timeLimitText = isOutOfTime ? `You’ve reached your ${getReviewMinutes(settings, today)}-minute limit. ` : '';
+  const outlook = timeLimitText + (remainingText || describeNextDue()) + restOfTodayText;
+  const ringCardIds =
+    firstGrades.size > 0 ? entries.map(({ card }) => card).filter((card) => firstGrades.has(card)) : cardsDoneToday;
+  const nodes = buildReviewBeads(ringCardIds, (card) => firstGrades.get(card) !== 'again', model.moduleOf, modules);
   return (
     <>
       <div class={styles.over}>
         <Milestone
           ring={{ nodes, centre: nodes.length > 0 ? { seal: true } : { count: '0', unit: 'cards' } }}
-          kicker={graded.size > 0 ? state : undefined}
-          title={graded.size > 0 ? describeReviewScore([...graded.values()]) : state}
-          headingRef={heading}
+          kicker={firstGrades.size > 0 ? statusText : undefined}
+          title={firstGrades.size > 0 ? describeReviewScore([...firstGrades.values()]) : statusText}
+          headingRef={headingRef}
         >
           {outlook}
         </Milestone>
-        {canGoOn && !task && <Button onClick={() => void model.goOn()}>Study more</Button>}
+        {hasCardsLeft && !reviewTask && <Button onClick={() => void model.goOn()}>Study more</Button>}
         {!filter && <RedoLink day={day} />}
-        {graded.size > 0 && isReminderOffered && <ReminderOffer settings={settings} />}
-        {graded.size === 0 && !canGoOn && scheduled.length > 0 && (
+        {firstGrades.size > 0 && isReminderOffered && <ReminderOffer settings={settings} />}
+        {firstGrades.size === 0 && !hasCardsLeft && scheduledRows.length > 0 && (
           <Button variant="quiet" href={href(`/cards/cram/${filter?.query ?? '?show=started'}`)}>
             Cram (won’t affect schedule)
           </Button>
         )}
       </div>
-      <ReviewFoot model={model} day={day} filter={filter} />
+      <ReviewEndFooter model={model} day={day} filter={filter} />
     </>
   );
 }
 
-/** A card that has come back from an earlier sitting was not known at the first try. */
-function gradeFirstTries(session: Session, retried: readonly string[]): ReadonlyMap<string, Grade> {
-  const graded = new Map(getFirstGrades(session));
-  for (const card of retried) if (graded.has(card)) graded.set(card, 'again');
-  return graded;
+/**
+ * Returns each card's first grade. A retry left over from an earlier session counts as Again, since it was missed then.
+ */
+function gradeFirstTries(session: Session, cardsToRetry: readonly string[]): ReadonlyMap<string, Grade> {
+  const firstGrades = new Map(getFirstGrades(session));
+  for (const card of cardsToRetry) if (firstGrades.has(card)) firstGrades.set(card, 'again');
+  return firstGrades;
 }
 
 /** The planner only offers a redo once no task is open, so this follows the day's last review. */
@@ -120,8 +132,10 @@ function RedoLink({ day: { offers } }: { readonly day: DayOverview }): VNode | n
   );
 }
 
-/** A review of some cards leads back to where they were chosen, and the day's review to where Today would lead. */
-function ReviewFoot({
+/**
+ * After a filtered review, links back to the page it started from. After the day's review, offers Today's next action.
+ */
+function ReviewEndFooter({
   model,
   day,
   filter,
@@ -140,56 +154,69 @@ function ReviewFoot({
     );
   }
   const [task] = day.plan.open;
-  const reviewOn = task?.kind === 'review' ? () => void model.load(task.isPart ? task.cards : undefined) : undefined;
-  return <NextActionFooter day={day} way={getNextDayAction(day)} onClick={reviewOn} />;
+  const startNextReview =
+    task?.kind === 'review' ? () => void model.load(task.isPart ? task.cards : undefined) : undefined;
+  return <NextActionFooter day={day} way={getNextDayAction(day)} onClick={startNextReview} />;
 }
 
-function stateWords(
+function getEndStatus(
   { isDone, plan }: DayOverview,
-  canGoOn: boolean,
+  hasCardsLeft: boolean,
   hasReviewed: boolean,
   isFiltered: boolean,
 ): string {
   if (isDone && !isFiltered) return 'Done for today';
-  if (canGoOn || (!isFiltered && plan.tasks.some(({ kind }) => kind === 'reviewLater'))) return 'Done for now';
+  if (hasCardsLeft || (!isFiltered && plan.tasks.some(({ kind }) => kind === 'reviewLater'))) return 'Done for now';
   if (isFiltered) return hasReviewed ? 'Done with these cards' : 'None of these cards is due';
   return hasReviewed ? 'Today’s cards are done' : 'Nothing is due';
 }
 
-/** Everything that is left, however the review has stopped. `asked` are the cards that the day still asks for. */
-function waitingWords({ due, fresh, toRetry }: DayOverview['left'], asked: number): string {
+/**
+ * Describes all the cards that are left, however the review ended. `plannedCount` is how many today's plan still
+ * requires.
+ */
+function describeRemainingCards(
+  { due: dueCount, fresh: newCount, toRetry: retryCount }: DayOverview['left'],
+  plannedCount: number,
+): string {
   const sentences = [
-    asked > 0 && `Today’s review has ${formatCount(asked, 'card')} left.`,
-    due > 0 && describeMoreDueCards(due),
-    toRetry > 0 && `You have ${formatCount(toRetry, 'card')} to retry.`,
-    fresh > 0 && `${formatCount(fresh, 'new card is', 'new cards are')} ready if you have time.`,
+    plannedCount > 0 && `Today’s review has ${formatCount(plannedCount, 'card')} left.`,
+    dueCount > 0 && describeMoreDueCards(dueCount),
+    retryCount > 0 && `You have ${formatCount(retryCount, 'card')} to retry.`,
+    newCount > 0 && `${formatCount(newCount, 'new card is', 'new cards are')} ready if you have time.`,
   ];
   return sentences.filter(Boolean).join(' ');
 }
 
-const nextReviewWords = (collection: Collection): string =>
+const describeNextPlannedReview = (collection: Collection): string =>
   describeUpcomingPlan(collection) || 'Read a section to add cards to your reviews.';
 
-function nextOfFilterWords(collection: Collection, { ids, isAtLimit }: NonNullable<LoadedReview['filter']>): string {
+function describeNextFilteredReview(
+  collection: Collection,
+  { ids, isAtLimit }: NonNullable<LoadedReview['filter']>,
+): string {
   const { rows, settings, today } = collection;
-  const next = findNextDueDay(narrowCollection(collection, ids));
-  const due = next === Infinity ? '' : `The next one is due ${describeDue(next, today)}.`;
-  const isWaiting = (card: string): boolean => ids.has(card) && !rows.get(card)?.memory;
-  const unseen = [...listUnstartedCourseCards(collection).map(({ id }) => id), ...listUnstartedOwnCards(collection)];
-  if (!isAtLimit || !unseen.some(isWaiting)) return due || 'None of them is in your reviews yet.';
-  return `${due} New cards are on hold because your limit is ${formatCount(settings.newCardsPerDay, 'new card')} a day.`.trim();
+  const nextDueDay = findNextDueDay(narrowCollection(collection, ids));
+  const dueText = nextDueDay === Infinity ? '' : `The next one is due ${describeDue(nextDueDay, today)}.`;
+  const isUnstartedMatch = (card: string): boolean => ids.has(card) && !rows.get(card)?.memory;
+  const unstartedCardIds = [
+    ...listUnstartedCourseCards(collection).map(({ id }) => id),
+    ...listUnstartedOwnCards(collection),
+  ];
+  if (!isAtLimit || !unstartedCardIds.some(isUnstartedMatch)) return dueText || 'None of them is in your reviews yet.';
+  return `${dueText} New cards are on hold because your limit is ${formatCount(settings.newCardsPerDay, 'new card')} a day.`.trim();
 }
 
-function restOfTodayWords({ collection }: DayOverview): string {
+function describeRestOfToday({ collection }: DayOverview): string {
   const count = collection ? getPlannedReviewCards(collection).length : 0;
   return count > 0 ? ` Today’s review has ${formatCount(count, 'card')} left.` : '';
 }
 
-/** Offers a reminder at the hour of this review. The offer is made once, even if it is ignored. */
+/** Offers a calendar reminder at the current hour. The offer is only made once, even if the learner ignores it. */
 function ReminderOffer({ settings }: { readonly settings: Settings }) {
   const services = useServices();
   const [advice, setAdvice] = useState('');
-  const saved = useFocus<HTMLParagraphElement>(advice !== '');
+  const adviceRef = useFocus<HTMLParagraphElement>(advice !== '');
   const { at, offset } = services.clock.now();
   const hour = new Date(at + offset * 60_000).getUTCHours();
   useEffect(() => {
@@ -200,7 +227,7 @@ function ReminderOffer({ settings }: { readonly settings: Settings }) {
     setAdvice(await saveReminder(services, hour, settings));
   };
   return advice ? (
-    <p class="quiet" ref={saved}>
+    <p class="quiet" ref={adviceRef}>
       {advice} You can pick another time in Settings.
     </p>
   ) : (

@@ -1,4 +1,4 @@
-/** Runs the transitions of a review, and reads and writes the log for them. */
+/** The review screen's model. It applies the state transitions, and does all the reading and writing of the log. */
 import { computed } from '@preact/signals';
 import { ok, type Result } from '#base/result.ts';
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
@@ -35,22 +35,22 @@ import {
 } from './review-state.ts';
 
 /**
- * The first card waits only for the texts of so many own cards. The others are read before the first answer is saved,
- * and until then the learner cannot get past the second card.
+ * To start quickly, a review only waits for the text of own cards among this many cards at the front of the queue. The
+ * rest are read before the first answer is saved, and until then the learner can't get past the second card.
  */
-const FIRST_TEXTS = 2;
+const INITIAL_TEXT_COUNT = 2;
 
 /** If the questions can't be loaded, the review simply asks the cards themselves. */
 const loadQuestions = (loader: 'loadMissedQuestions' | 'loadNewQuestion', services: Services, review: LoadedReview) =>
-  import('./load-questions.ts').then((file) => file[loader](services, review)).catch(() => []);
+  import('./load-questions.ts').then((loaders) => loaders[loader](services, review)).catch(() => []);
 
-/** The plan is too large to load before the first card. If it can't be loaded, the review counts as unfinished. */
+/** The planner is too large to load before the first card. If it fails to load, the review counts as unfinished. */
 const isReviewFinished = (collection: Collection): Promise<boolean> =>
   import('#study/planner/day-plan.ts')
     .then(({ findOpenReviewTask }) => !findOpenReviewTask(collection))
     .catch(() => false);
 
-const readOwn = ({ progress }: Services, { entries, collection }: LoadedReview, count?: number) =>
+const readOwnCardsInReview = ({ progress }: Services, { entries, collection }: LoadedReview, count?: number) =>
   readOwnCards(
     progress,
     collection.deck,
@@ -62,159 +62,162 @@ export type ReviewModel = ReturnType<typeof createReviewModel>;
 export function createReviewModel(services: Services) {
   const { progress, clock, pageAgeMs } = services;
   const { state, set } = createModelState(initialReviewState);
-  const card = computed(() => getOpenCard(state.value));
+  const openCard = computed(() => getOpenCard(state.value));
 
-  /** All reads and writes of the log go through this queue, so that nothing overtakes a write that has failed. */
+  /** All reads and writes of the log go through this queue, so that nothing overtakes a failed write. */
   const writeQueue = createWriteQueue(services, (error) => {
     if (error !== state.value.error) set({ error });
   });
 
   /**
-   * Reads the due days for the grade buttons of the open card. At the end of the session, reads all rows instead,
-   * because they decide whether a quiz question follows, and the last screen says when the next review is.
+   * Reads the due days for the open card's grade buttons. After the last card, it reads all the rows instead, because
+   * they decide whether a quiz question follows, and the summary shows when the next review is.
    */
-  const readNext = async () => {
-    const openCard = card.peek();
-    if (openCard) {
+  const readNextStepData = async () => {
+    const requestedCard = openCard.peek();
+    if (requestedCard) {
       const preview = await previewGrades(
         services,
-        openCard.id,
-        getMajorRevision(openCard),
+        requestedCard.id,
+        getMajorRevision(requestedCard),
         state.value.review?.forgetting,
       );
-      if (preview.ok && card.peek()?.id === openCard.id) set({ preview: preview.value });
+      if (preview.ok && openCard.peek()?.id === requestedCard.id) set({ preview: preview.value });
       return preview;
     }
-    const read = await readStudyRows(services);
+    const result = await readStudyRows(services);
     const { review } = state.value;
-    if (!read.ok || !review) return read;
-    const collection = buildCollection(review.collection.deck, read.value, toStudyDay(clock.now()));
+    if (!result.ok || !review) return result;
+    const collection = buildCollection(review.collection.deck, result.value, toStudyDay(clock.now()));
     const isQuizNext = findPendingQuiz(state.value) && (await isReviewFinished(collection));
     set({ review: { ...review, collection }, isWriting: false });
     if (isQuizNext) set({ question: findPendingQuiz(state.value) });
-    return read;
+    return result;
   };
 
   const dropGradedElsewhere = async () => {
     const rows = await progress.touchedCards();
     if (!rows.ok) return rows;
     if (!state.value.isWriting) set(dropCardsGradedElsewhere(state.value, rows.value, pageAgeMs()));
-    return readNext();
+    return readNextStepData();
   };
 
-  /** Shows a step at once and writes its events. Resolves with true if they are saved. */
-  const take = async (step: PendingReviewStep | null) => {
+  /** Applies a step optimistically, then writes its events. Resolves to true if they were saved. */
+  const applyStep = async (step: PendingReviewStep | null) => {
     if (!step) return false;
     set(step.state);
     // An answer to a quiz question has nothing to save.
     if (!step.state.isWriting) return true;
-    return writeQueue.write(step.events, (written) => {
-      set(markStepSaved(state.value, step, written));
-      void writeQueue.add(readNext);
+    return writeQueue.write(step.events, (writtenEvents) => {
+      set(markStepSaved(state.value, step, writtenEvents));
+      void writeQueue.add(readNextStepData);
     });
   };
 
-  /** Reads the texts of all own cards, also after an edit. */
+  /** Reads the text of every own card in the review. It's also called after a card is edited. */
   const refresh = () =>
     writeQueue.add(async () => {
-      const own = state.value.review ? await readOwn(services, state.value.review) : ok(state.value.own);
-      if (!own.ok) return own;
-      void preloadCardRenderers(own.value.values());
-      set(applyLoadedOwnCards(state.value, own.value));
-      return readNext();
+      const ownCards = state.value.review
+        ? await readOwnCardsInReview(services, state.value.review)
+        : ok(state.value.own);
+      if (!ownCards.ok) return ownCards;
+      void preloadCardRenderers(ownCards.value.values());
+      set(applyLoadedOwnCards(state.value, ownCards.value));
+      return readNextStepData();
     });
 
   const prepareNewQuestion = async (review: LoadedReview) => {
-    await writeQueue.add(readNext);
-    const added = await loadQuestions('loadNewQuestion', services, review);
-    // Another review may have begun in the meantime, or this one may have ended.
-    if (added.length > 0 && state.value.review === review) set({ questions: [...state.value.questions, ...added] });
+    await writeQueue.add(readNextStepData);
+    const newQuestions = await loadQuestions('loadNewQuestion', services, review);
+    // In the meantime, this review may have ended or another may have started.
+    if (newQuestions.length > 0 && state.value.review === review)
+      set({ questions: [...state.value.questions, ...newQuestions] });
   };
 
-  /** The filter of the list of cards, if the learner reviews only what it finds. */
-  let query = '';
+  /** The card list's query string, if the learner is only reviewing the cards that match it. */
+  let filterQuery = '';
   const readReview = async (
-    choose: (collection: Collection) => Review,
+    selectCards: (collection: Collection) => Review,
   ): Promise<Result<LoadedReview, StorageError>> => {
-    if (query) {
-      return (await import('#device/services/cards/read-filtered-review.ts')).readFilteredReview(services, query);
+    if (filterQuery) {
+      return (await import('#device/services/cards/read-filtered-review.ts')).readFilteredReview(services, filterQuery);
     }
-    const counted = takeCachedCollection(services);
-    const read = counted ? ok(counted) : await readCollection(services);
-    return read.ok ? ok({ ...choose(read.value), collection: read.value }) : read;
+    const cachedCollection = takeCachedCollection(services);
+    const result = cachedCollection ? ok(cachedCollection) : await readCollection(services);
+    return result.ok ? ok({ ...selectCards(result.value), collection: result.value }) : result;
   };
 
-  /** With `mostCards`, the review ends after the first cards of the day's queue. */
-  const load = (
-    mostCards?: number,
-    choose = (collection: Collection) => buildReview(collection, { maxCards: mostCards }),
-  ) =>
+  /** Loads and starts a review. `maxCards` limits it to that many cards from the front of the day's queue. */
+  const load = (maxCards?: number, selectCards = (collection: Collection) => buildReview(collection, { maxCards })) =>
     writeQueue.add(async () => {
-      const read = await readReview(choose);
-      if (!read.ok) return read;
-      const review = read.value;
-      // A query that names no filter, such as a tracking parameter, gives the day's usual review.
-      if (!review.filter) query = '';
+      const result = await readReview(selectCards);
+      if (!result.ok) return result;
+      const review = result.value;
+      // If the query contains no filter (it may be just a tracking parameter), this is the normal daily review.
+      if (!review.filter) filterQuery = '';
       // Missed questions come first, so the review has to wait for them.
       const questions = review.missed.length > 0 ? await loadQuestions('loadMissedQuestions', services, review) : [];
-      const own = await readOwn(services, review, FIRST_TEXTS);
-      if (!own.ok) return own;
-      void preloadCardRenderers(own.value.values());
-      // A formatted card is blank without its parser, but a plain card before it doesn't have to wait.
-      const first = own.value.get(review.entries[0]?.card ?? '');
-      if (first) await preloadCardRenderers([first]);
-      set(startReview(state.value, { review, own: own.value, questions, maxCards: mostCards }, pageAgeMs()));
+      const ownCards = await readOwnCardsInReview(services, review, INITIAL_TEXT_COUNT);
+      if (!ownCards.ok) return ownCards;
+      void preloadCardRenderers(ownCards.value.values());
+      // A formatted card is blank until its parser has loaded, but the review only has to wait if it's the first card.
+      const firstCard = ownCards.value.get(review.entries[0]?.card ?? '');
+      if (firstCard) await preloadCardRenderers([firstCard]);
+      set(startReview(state.value, { review, own: ownCards.value, questions, maxCards }, pageAgeMs()));
       const { waiting } = state.value.session;
       if (waiting.length > 0) void prepareNewQuestion(review);
-      if (waiting.some(({ card }) => isOwnCardId(card) && !own.value.has(card))) void refresh();
-      return read;
+      if (waiting.some(({ card: cardId }) => isOwnCardId(cardId) && !ownCards.value.has(cardId))) void refresh();
+      return result;
     });
 
   return {
     state,
-    card,
+    card: openCard,
     load,
-    loadFiltered: (given: string) => {
-      query = given;
+    loadFiltered: (query: string) => {
+      filterQuery = query;
       return load();
     },
-    loadPromised: (cards: number) =>
-      load(cards, (collection) =>
-        buildReview(collection, { maxCards: countPromisedCardsLeft(cards, collection, services.navigation) }),
+    /** Loads a review of the size that a link such as `/review/#5` promised, minus any cards done since. */
+    loadPromised: (promisedCount: number) =>
+      load(promisedCount, (collection) =>
+        buildReview(collection, { maxCards: countPromisedCardsLeft(promisedCount, collection, services.navigation) }),
       ),
     loadRetries: () => load(undefined, (collection) => buildReview(collection, { maxCards: 0, isExtra: true })),
-    /** Asks more of the due cards, even if the day's minutes are used up. */
+    /** Reviews more of the due cards, even if the day's time limit has been reached. */
     goOn: () => load(undefined, buildStudyMoreReview),
     refresh,
     /**
-     * Catches up when the learner returns. Cards that were graded elsewhere leave the review. On a new study day, an open
-     * card stays and gets new due days, and a finished review makes way for today's.
+     * Updates the review when the learner returns, removing any cards that were graded elsewhere. On a new study day,
+     * an open card stays but gets new due days, and a finished review is replaced by today's.
      */
     catchUp: async () => {
       const { review, question, isWriting, maxCards } = state.value;
       if (!review || isWriting) return;
-      if (card.peek() || (question && question.kind !== 'quiz')) await writeQueue.add(dropGradedElsewhere);
+      if (openCard.peek() || (question && question.kind !== 'quiz')) await writeQueue.add(dropGradedElsewhere);
       else if (review.collection.today !== toStudyDay(clock.now())) await load(maxCards);
     },
     show: () => set(revealCardAnswer(state.value, pageAgeMs())),
-    grade: async (grade: Grade) => void (await take(gradeOpenCard(state.value, grade, pageAgeMs(), clock.now()))),
+    grade: async (grade: Grade) => void (await applyStep(gradeOpenCard(state.value, grade, pageAgeMs(), clock.now()))),
     answer: async (isRight: boolean) =>
-      void (await take(answerQuestion(state.value, isRight, pageAgeMs(), clock.now()))),
+      void (await applyStep(answerQuestion(state.value, isRight, pageAgeMs(), clock.now()))),
     skipQuestion: () => set(skipQuestion(state.value, pageAgeMs())),
     closeQuestion: () => set(closeQuestion(state.value, pageAgeMs())),
-    /** Undo can't take back writing or editing a card, so it mustn't take back the step before that either. */
+    /**
+     * Creating or editing a card can't be undone, so it clears the undo history instead of letting Undo skip over it.
+     */
     watchEdits: () =>
       progress.subscribe((kinds) => {
         if (kinds.has('wording') || kinds.has('ownCard')) set({ undos: [] });
       }),
-    undo: async () => void (await take(undoLastStep(state.value, pageAgeMs()))),
-    /** Puts the open card away until the learner brings it back. */
-    suspend: () => take(suspendOrBuryCard(state.value, pageAgeMs())),
-    /** Puts the open card off until tomorrow. */
-    bury: () => take(suspendOrBuryCard(state.value, pageAgeMs(), toStudyDay(clock.now()) + 1)),
+    undo: async () => void (await applyStep(undoLastStep(state.value, pageAgeMs()))),
+    /** Takes the open card out of reviews until the learner unsuspends it. */
+    suspend: () => applyStep(suspendOrBuryCard(state.value, pageAgeMs())),
+    /** Postpones the open card until tomorrow. */
+    bury: () => applyStep(suspendOrBuryCard(state.value, pageAgeMs(), toStudyDay(clock.now()) + 1)),
     moduleOf: (id: string) => (state.value.review?.collection.cards.get(id) ?? state.value.own.get(id))?.module,
     rowOf: (id: string) => getReviewCardRow(state.value, id),
-    /** Repeats the read or write that failed, then does everything that waits for it. */
+    /** Retries the read or write that failed, then runs everything queued behind it. */
     retry: writeQueue.flush,
   };
 }

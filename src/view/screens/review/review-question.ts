@@ -3,7 +3,10 @@ import type { Grade } from '#study/scheduling/memory.ts';
 import type { GradePreview } from '#device/services/study/grading.ts';
 
 export interface ReviewQuestion {
-  /** A missed question or a drill takes its card's place and grades it. A quiz question follows the review, unscored. */
+  /**
+   * A missed question or a drill replaces its card and grades it. A quiz question comes after the review and isn't
+   * scored.
+   */
   readonly kind: 'missed' | 'drill' | 'quiz';
   readonly item: Item;
   readonly module: string;
@@ -12,6 +15,6 @@ export interface ReviewQuestion {
 
 export interface QuestionAnswer {
   readonly isRight: boolean;
-  /** Set if the answer graded the card, which only the card's last question does. */
+  /** Set if this answer graded the card. If a card has several questions, only the last answer does. */
   readonly grading?: { readonly grade: Grade; readonly preview: GradePreview };
 }

@@ -35,7 +35,7 @@ import styles from './review-screen.module.css';
 export const reviewScreen: Screen<TrackIndex> = {
   isFocused: true,
   load: async (_params, content) => {
-    // The model reads the deck itself. It is loaded here too, so that the page says so if the deck is unavailable.
+    // The model reads the deck itself, but loading it here too makes the page show an error if it's unavailable.
     const [track] = await Promise.all([content.track(), content.deck()]);
     return track;
   },
@@ -47,26 +47,28 @@ export const reviewScreen: Screen<TrackIndex> = {
 const loadCardOrigin = async () => (await import('#view/features/cards/card-origin.tsx')).CardOrigin;
 
 const loadCardMenu = async () => (await import('./card-menu.tsx')).CardMenu;
-const loadMissedOffer = async () => (await import('./card-menu.tsx')).OftenMissedNotice;
+const loadOftenMissedNotice = async () => (await import('./card-menu.tsx')).OftenMissedNotice;
 const loadQuestionView = async () => (await import('./question-view.tsx')).QuestionView;
-const loadReviewOver = async () => (await import('./review-end.tsx')).ReviewEnd;
-const loadSetAsideNotice = async () => (await import('./card-removed-notice.tsx')).CardRemovedNotice;
+const loadReviewEnd = async () => (await import('./review-end.tsx')).ReviewEnd;
+const loadCardRemovedNotice = async () => (await import('./card-removed-notice.tsx')).CardRemovedNotice;
 
-/** The review waits here while the learner looks something up, so that Back returns to the same card. */
+/**
+ * Holds the review's model in the history entry while the learner looks something up, so Back returns to the same card.
+ */
 const PAUSED_REVIEW: HistoryStateKey<ReviewModel> = { name: 'pausedReview', isInMemory: true };
 
 function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
   const services = useServices();
   const { navigation } = services;
-  const paused = useMemo(() => navigation.entryState(PAUSED_REVIEW), []);
-  const model = useMemo(() => paused ?? createReviewModel(services), []);
+  const pausedModel = useMemo(() => navigation.entryState(PAUSED_REVIEW), []);
+  const model = useMemo(() => pausedModel ?? createReviewModel(services), []);
   const pause = () => navigation.setEntryState(PAUSED_REVIEW, model);
   useLayoutEffect(() => {
-    if (paused) return void model.catchUp();
-    // A review that was paused earlier would ask the cards of this one again.
+    if (pausedModel) return void model.catchUp();
+    // Drop any review that was paused earlier, or it would ask this review's cards again.
     navigation.setEntryState(PAUSED_REVIEW, undefined);
-    // The URL /review/#5 asks for just five cards, #more goes past the day's limit, #retry asks only the retries, and
-    // ?tag=raft takes only the cards that this filter finds.
+    // /review/#5 asks just five cards, #more goes past the day's limit, #retry asks only the retries, and a query such
+    // as ?tag=raft asks only the cards that match that filter.
     const { query, fragment } = navigation.currentUrl();
     if (query && !fragment) void model.loadFiltered(query);
     else if (fragment === 'more') void model.goOn();
@@ -77,27 +79,27 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
   useLayoutEffect(model.watchEdits, []);
   const { review, session, error, isWriting, undos, question } = model.state.value;
   const card = question ? review?.collection.cards.get(question.card) : model.card.value;
-  const isOpen = card !== undefined && question?.kind !== 'quiz';
-  // We do not ask the learner to reload in the middle of a card.
+  const isCardOpen = card !== undefined && question?.kind !== 'quiz';
+  // Don't prompt the learner to reload for an update in the middle of a card.
   const isUnfinished = card !== undefined || isWriting;
   useEffect(() => (isUnfinished ? navigation.holdUpdates() : undefined), [isUnfinished]);
   useReviewKeys(model);
-  // The notice remembers the step that it belongs to, so that it disappears with the next one.
+  // The notice records which step it belongs to, so that it disappears on the next step.
   const [notice, setNotice] = useState<{ readonly words: string; readonly undo: ReviewUndo } | null>(null);
-  const showNotice = (words: string) => {
-    announce(words);
+  const showNotice = (message: string) => {
+    announce(message);
     const lastUndo = model.state.value.undos.at(-1);
-    setNotice(lastUndo ? { words, undo: lastUndo } : null);
+    setNotice(lastUndo ? { words: message, undo: lastUndo } : null);
   };
-  // The menu stays on the page after it has closed, because it may have opened the editor.
+  // The menu stays mounted after it closes, because it may have opened the editor. It's `null` until first opened.
   const [menu, setMenu] = useState<'open' | 'closed' | null>(null);
 
   return (
     <StudyFrame
       class={styles.review}
       hue={modules.find(({ id }) => id === card?.module)?.hue}
-      header={<ReviewHeader model={model} isCardOpen={isOpen} onSearch={pause} onMenu={() => setMenu('open')} />}
-      progress={isOpen && <Progress model={model} modules={modules} />}
+      header={<ReviewHeader model={model} isCardOpen={isCardOpen} onSearch={pause} onMenu={() => setMenu('open')} />}
+      progress={isCardOpen && <ReviewProgress model={model} modules={modules} />}
     >
       <StorageNotice error={error} onRetry={() => void model.retry()} />
       {!review && !error && (
@@ -106,7 +108,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
         </p>
       )}
       {notice && notice.undo === undos.at(-1) && (
-        <Deferred load={loadSetAsideNotice} props={{ words: notice.words, onUndo: () => undo(model) }} />
+        <Deferred load={loadCardRemovedNotice} props={{ words: notice.words, onUndo: () => undoAndAnnounce(model) }} />
       )}
       {question && (
         <Deferred
@@ -131,14 +133,14 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
       {card && !question && (
         <OpenCard key={`${card.id} ${session.answered}`} {...{ card, model }} onSetAside={showNotice} onLeave={pause} />
       )}
-      {review && !isUnfinished && <Deferred load={loadReviewOver} props={{ model, review, modules }} />}
+      {review && !isUnfinished && <Deferred load={loadReviewEnd} props={{ model, review, modules }} />}
     </StudyFrame>
   );
 }
 
 interface ReviewHeaderProps {
   readonly model: ReviewModel;
-  /** Also true for a question in a card's place. */
+  /** Also true for a question that replaces a card. */
   readonly isCardOpen: boolean;
   readonly onSearch: () => void;
   readonly onMenu: () => void;
@@ -153,7 +155,7 @@ function ReviewHeader({ model, isCardOpen, onSearch, onMenu }: ReviewHeaderProps
       <PageHeader
         title={isCardOpen ? counter : 'Review'}
         isHeading={false}
-        back={wayBack(review)}
+        back={getBackLink(review)}
         onSearch={onSearch}
         end={
           review && (
@@ -162,7 +164,7 @@ function ReviewHeader({ model, isCardOpen, onSearch, onMenu }: ReviewHeaderProps
                 icon="undo"
                 label="Undo"
                 isDisabled={isWriting || undos.length === 0}
-                onClick={() => undo(model)}
+                onClick={() => undoAndAnnounce(model)}
               />
               {isCardOpen && <IconButton icon="more" label="Card options" onClick={onMenu} />}
             </>
@@ -173,7 +175,7 @@ function ReviewHeader({ model, isCardOpen, onSearch, onMenu }: ReviewHeaderProps
   );
 }
 
-const wayBack = (review: LoadedReview | null): { readonly path: string; readonly name: string } =>
+const getBackLink = (review: LoadedReview | null): { readonly path: string; readonly name: string } =>
   review?.filter?.origin ?? { path: '/', name: 'Today' };
 
 /** The same keys as in Anki: Space shows the answer and then grades it Good, and U undoes. */
@@ -184,30 +186,37 @@ function useReviewKeys(model: ReviewModel) {
     ...(!question &&
       model.card.value &&
       createCardShortcuts({ isShown, isFirst: session.answered === 0, show: model.show, answer })),
-    u: () => undo(model),
-    z: () => undo(model),
+    u: () => undoAndAnnounce(model),
+    z: () => undoAndAnnounce(model),
   });
 }
 
-function undo(model: ReviewModel): void {
+function undoAndAnnounce(model: ReviewModel): void {
   const { undos, isWriting } = model.state.value;
-  const last = isWriting ? undefined : undos.at(-1);
-  if (last?.question) announce('Undone. This question is open again.');
-  else if (last) announceUndo();
+  const lastUndo = isWriting ? undefined : undos.at(-1);
+  if (lastUndo?.question) announce('Undone. This question is open again.');
+  else if (lastUndo) announceUndo();
   void model.undo();
 }
 
-/** One bead for each card, which lights up once the card is known. */
-function Progress({ model, modules }: { readonly model: ReviewModel; readonly modules: readonly ModuleSummary[] }) {
+/** A dot for each card, which lights up once the learner has recalled it. */
+function ReviewProgress({
+  model,
+  modules,
+}: {
+  readonly model: ReviewModel;
+  readonly modules: readonly ModuleSummary[];
+}) {
   const { review, session } = model.state.value;
-  const waiting = new Set(session.waiting.map(({ card }) => card));
-  const graded = getFirstGrades(session);
-  const cards = review?.entries.map(({ card }) => card).filter((card) => waiting.has(card) || graded.has(card)) ?? [];
-  const beads = buildReviewBeads(cards, (card) => !waiting.has(card), model.moduleOf, modules);
+  const waitingIds = new Set(session.waiting.map(({ card }) => card));
+  const firstGrades = getFirstGrades(session);
+  const cardIds =
+    review?.entries.map(({ card }) => card).filter((card) => waitingIds.has(card) || firstGrades.has(card)) ?? [];
+  const dots = buildReviewBeads(cardIds, (card) => !waitingIds.has(card), model.moduleOf, modules);
   return (
     <ProgressDots
-      dots={beads}
-      currentIndex={cards.indexOf(getDisplayedSession(model.state.value).waiting[0]?.card ?? '')}
+      dots={dots}
+      currentIndex={cardIds.indexOf(getDisplayedSession(model.state.value).waiting[0]?.card ?? '')}
     />
   );
 }
@@ -218,25 +227,27 @@ function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: 
   const row = model.rowOf(card.id);
   const concept = review?.collection.deck.concepts.find(({ id }) => id === card.concept);
   const isRestarted = preview?.row && preview.row.major > 0 && preview.row.major < getMajorRevision(card);
-  const { at, of, retry } = getSessionCounts(session);
-  const hasOpenMiss = questions.some((each) => each.kind === 'missed' && each.card === card.id && !answers.has(each));
+  const { at: position, of: total, retry } = getSessionCounts(session);
+  const hasUnansweredMiss = questions.some(
+    (question) => question.kind === 'missed' && question.card === card.id && !answers.has(question),
+  );
   return (
     <>
-      {/* The name of the concept is often the answer. */}
+      {/* The concept's name is often the answer, so it's only shown along with the answer. */}
       <CardSurface kicker={isShown ? (concept?.name ?? formatDeckTag(card) ?? 'Your card') : 'Question'}>
         <CardFace
           card={getCardWording(card, row)}
           isShown={isShown}
           takesFocus
-          position={retry ? 'Retry' : `Card ${at} of ${of}`}
+          position={retry ? 'Retry' : `Card ${position} of ${total}`}
         />
         {isShown && isRestarted && 'revReason' in card && (
           <p class="quiet">This card has changed, so it starts over: {card.revReason}</p>
         )}
-        {isShown && hasOpenMiss && (
+        {isShown && hasUnansweredMiss && (
           <p class="quiet">However you rate this card, the question you missed comes back until you get it right.</p>
         )}
-        {isShown && isLeech(row) && <Deferred load={loadMissedOffer} props={{ ...props, onLeave }} />}
+        {isShown && isLeech(row) && <Deferred load={loadOftenMissedNotice} props={{ ...props, onLeave }} />}
         <Deferred
           load={loadCardOrigin}
           props={{ card, row, isShown, sources: review?.collection.deck.sources ?? [], onLeave }}
@@ -249,10 +260,10 @@ function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: 
 
 function AnswerButtons({ model }: { readonly model: ReviewModel }) {
   const { isShown, preview, isWriting, undos } = model.state.value;
-  const keys = undos.length > 0 && 'Z: undo';
+  const shortcutHint = undos.length > 0 && 'Z: undo';
   if (!isShown) {
     return (
-      <Footer keys={keys}>
+      <Footer keys={shortcutHint}>
         <div class={styles.show} data-whole>
           <Button variant="go" onClick={model.show}>
             Show answer
@@ -262,9 +273,9 @@ function AnswerButtons({ model }: { readonly model: ReviewModel }) {
     );
   }
   return (
-    <Footer keys={keys}>
+    <Footer keys={shortcutHint}>
       <GradeButtons
-        due={dueWords(preview)}
+        due={formatDueLabels(preview)}
         onGrade={(grade) => void model.grade(grade)}
         isDisabled={!preview || isWriting}
       />
@@ -272,7 +283,7 @@ function AnswerButtons({ model }: { readonly model: ReviewModel }) {
   );
 }
 
-function dueWords(preview: ReviewModel['state']['value']['preview']): Readonly<Record<Grade, string>> {
-  const words = (grade: Grade) => (preview ? describeNextReview(preview, grade) : '');
-  return { again: preview ? 'soon' : '', hard: words('hard'), good: words('good'), easy: words('easy') };
+function formatDueLabels(preview: ReviewModel['state']['value']['preview']): Readonly<Record<Grade, string>> {
+  const formatDue = (grade: Grade) => (preview ? describeNextReview(preview, grade) : '');
+  return { again: preview ? 'soon' : '', hard: formatDue('hard'), good: formatDue('good'), easy: formatDue('easy') };
 }

@@ -3,18 +3,23 @@ import { isBuried } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { HistoryStateKey, NavigationService } from '#device/services/device/navigation-service.ts';
 
-/** How many of the day's cards were already done when the link was followed. */
-const START: HistoryStateKey<{ readonly day: StudyDay; readonly done: number }> = { name: 'reviewStart' };
+/** Records how many of the day's cards were already done when the learner followed the link. */
+const REVIEW_START_KEY: HistoryStateKey<{ readonly day: StudyDay; readonly done: number }> = { name: 'reviewStart' };
 
-/** What is left of the cards that a link promised, so that reloading the page or coming back to it doesn't add more. */
+/**
+ * A link such as `/review/#5` promises a number of cards. Returns how many of them are left, so that reloading the page
+ * or coming back to it doesn't add more.
+ */
 export function countPromisedCardsLeft(
-  promised: number,
+  promisedCount: number,
   { studyRows, today }: Collection,
   navigation: NavigationService,
 ): number {
-  const done = studyRows.cardRows.filter((row) => row.reviewDay === today || isBuried(row.buriedUntil, today)).length;
-  const start = navigation.entryState(START);
-  if (start?.day === today) return Math.max(0, promised - Math.max(0, done - start.done));
-  navigation.setEntryState(START, { day: today, done });
-  return promised;
+  const doneCount = studyRows.cardRows.filter(
+    (row) => row.reviewDay === today || isBuried(row.buriedUntil, today),
+  ).length;
+  const start = navigation.entryState(REVIEW_START_KEY);
+  if (start?.day === today) return Math.max(0, promisedCount - Math.max(0, doneCount - start.done));
+  navigation.setEntryState(REVIEW_START_KEY, { day: today, done: doneCount });
+  return promisedCount;
 }

@@ -1,4 +1,4 @@
-/** The state of one review and its transitions. They are pure, so the model does all reading and writing. */
+/** A review's state and its transitions. The transitions are pure, so the model does all the reading and writing. */
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import type { Collection } from '#study/planner/collection.ts';
 import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
@@ -22,35 +22,35 @@ import { isDoubleTap } from '#view/features/cards/double-tap.ts';
 import { buildGradeUndoEvents } from '#view/features/cards/grade-undo-events.ts';
 import type { QuestionAnswer, ReviewQuestion } from './review-question.ts';
 
-/** What the review showed before a step, and the events that take the step back. */
+/** The state to restore when a step is undone, and the events that reverse the step in the log. */
 export interface ReviewUndo extends Pick<ReviewState, 'session' | 'question' | 'skippedCards'> {
   readonly events: readonly EventBody[];
 }
 
 export interface ReviewState {
   readonly review: LoadedReview | null;
-  /** The learner's own cards in this review. No other texts are read. */
+  /** The learner's own cards in this review, by ID. The text of their other cards isn't read. */
   readonly own: ReadonlyMap<string, StudyCard>;
-  /** These tell which cards were graded elsewhere. The rows of the collection are read again at the end. */
+  /** Used to detect cards that were graded elsewhere. The collection's own rows are reloaded when the review ends. */
   readonly rowsAtStart: Collection['rows'];
-  /** Set if the learner has asked for only a part of the queue. */
+  /** Set if the learner has asked to review only part of the queue. */
   readonly maxCards?: number | undefined;
-  /** The order of the cards in this review, without anything that is saved. */
+  /** The order of the cards in this review. It's only held in memory. */
   readonly session: Session;
-  /** The due days on the grade buttons of the open card, or `null` until they are known. */
+  /** The due days for the open card's grade buttons, or `null` until they've been read. */
   readonly preview: GradePreview | null;
-  /** The question on screen. It stays after its answer, when the session may already have moved on. */
+  /** The question on screen. It stays after it's answered, when the session may already have moved on. */
   readonly question: ReviewQuestion | undefined;
-  /** Whether the answer of the open card is shown. */
+  /** Whether the open card's answer has been revealed. */
   readonly isShown: boolean;
   /**
-   * The numbers in the header. They change when an answer is saved, which is a little after the next card appears. After
-   * a question, they also wait until its explanation is closed.
+   * The counter in the header. It changes when an answer is saved, which is just after the next card appears. After a
+   * question, it also waits until the explanation is closed.
    */
   readonly counts: ReturnType<typeof getSessionCounts>;
   /**
-   * Whether the screen waits for the log: for an answer to be saved or, after the last card, for the next due day.
-   * Until then, further answers are ignored.
+   * Whether the screen is waiting for the log, either to save an answer or, after the last card, to read the next due
+   * day. Further answers are ignored in the meantime.
    */
   readonly isWriting: boolean;
   readonly error: StorageError | null;
@@ -58,34 +58,37 @@ export interface ReviewState {
   readonly undos: readonly ReviewUndo[];
   /** All the questions that have been loaded for this review. */
   readonly questions: readonly ReviewQuestion[];
-  /** An undo never removes one of these, so a question whose solution has been shown isn't asked again. */
+  /** Undo never removes an answer, so a question isn't asked again once its solution has been shown. */
   readonly answers: ReadonlyMap<ReviewQuestion, QuestionAnswer>;
   /** The cards whose questions the learner has skipped. */
   readonly skippedCards: readonly string[];
-  /** These two times are ages of the page. */
+  /** Both times are in milliseconds since the page loaded. */
   readonly cardShownAtMs: number;
   readonly answerShownAtMs: number;
 }
 
-/** A step of the learner. Its state is shown at once, and `stepSaved` follows when its events are in the log. */
+/**
+ * An optimistic update for a learner's action. `state` is shown at once, and `markStepSaved` is applied once `events`
+ * are in the log.
+ */
 export interface PendingReviewStep {
   readonly state: ReviewState;
   readonly events: readonly EventBody[];
-  /** A grade's undo, whose events are only known once the log has given the grade its ID. */
+  /** The undo entry for a grade. Its events are filled in later, once the log has assigned the grade an ID. */
   readonly gradeUndo?: ReviewUndo;
 }
 
-const noSession = startSession([]);
+const emptySession = startSession([]);
 
 export const initialReviewState: ReviewState = {
   review: null,
   own: new Map(),
   rowsAtStart: new Map(),
-  session: noSession,
+  session: emptySession,
   preview: null,
   question: undefined,
   isShown: false,
-  counts: getSessionCounts(noSession),
+  counts: getSessionCounts(emptySession),
   isWriting: false,
   error: null,
   undos: [],
@@ -96,12 +99,14 @@ export const initialReviewState: ReviewState = {
   answerShownAtMs: 0,
 };
 
-export function getOpenCard({ session, review, own }: ReviewState): StudyCard | undefined {
-  const queued = getCurrentCard(session);
-  return queued && (review?.collection.cards.get(queued.card) ?? own.get(queued.card));
+export function getOpenCard({ session, review, own: ownCards }: ReviewState): StudyCard | undefined {
+  const queuedCard = getCurrentCard(session);
+  return queuedCard && (review?.collection.cards.get(queuedCard.card) ?? ownCards.get(queuedCard.card));
 }
 
-/** The row in the preview is newer, because the rows in the collection were read at the start. */
+/**
+ * Prefers the preview's row, which is newer than the collection's rows because those were read when the review started.
+ */
 export const getReviewCardRow = ({ preview, review }: ReviewState, card: string): CardRow | undefined =>
   preview?.card === card ? preview.row : review?.collection.rows.get(card);
 
@@ -113,11 +118,11 @@ export function startReview(
   const { entries, leftMs, collection } = loaded.review;
   const session = startSession(entries, leftMs);
   const counts = getSessionCounts(session);
-  const begun = { ...state, ...loaded, rowsAtStart: collection.rows, session, counts };
-  return askCard({ ...begun, undos: [], answers: new Map(), skippedCards: [] }, nowMs);
+  const startedState = { ...state, ...loaded, rowsAtStart: collection.rows, session, counts };
+  return askCard({ ...startedState, undos: [], answers: new Map(), skippedCards: [] }, nowMs);
 }
 
-/** Begins to ask the open card, or the next question in its place. */
+/** Starts asking the open card, or the next question that replaces it. */
 export const askCard = (state: ReviewState, nowMs: number): ReviewState => ({
   ...state,
   question: findNextQuestion(state),
@@ -127,11 +132,16 @@ export const askCard = (state: ReviewState, nowMs: number): ReviewState => ({
 /** A retry always shows the card itself. */
 function findNextQuestion({ session, questions, answers, skippedCards }: ReviewState): ReviewQuestion | undefined {
   const card = getCurrentCard(session)?.card ?? '';
-  const next = questions.find((each) => each.card === card && each.kind !== 'quiz' && !answers.has(each));
-  return next && !skippedCards.includes(card) && !getFirstGrades(session).has(card) ? next : undefined;
+  const nextQuestion = questions.find(
+    (question) => question.card === card && question.kind !== 'quiz' && !answers.has(question),
+  );
+  return nextQuestion && !skippedCards.includes(card) && !getFirstGrades(session).has(card) ? nextQuestion : undefined;
 }
 
-/** The session as the screen shows it, which is one step behind while a question that has graded its card is open. */
+/**
+ * Returns the session as the screen shows it, which is one step behind while a question that has graded its card is
+ * open.
+ */
 export const getDisplayedSession = ({ question, answers, session }: ReviewState): Session =>
   question && answers.get(question)?.grading && session.past ? session.past.session : session;
 
@@ -154,28 +164,31 @@ export function recordGrade(
   nowMs: number,
   now: Instant,
 ): PendingReviewStep {
-  const graded = createCardGradedEvent(
+  const gradedEvent = createCardGradedEvent(
     refreshGradePreview(preview, now),
     grade,
     'review',
     Math.round(nowMs - state.cardShownAtMs),
   );
   const gradeUndo = { ...buildUndo(state), question: undefined };
-  const next = moveOn(state, gradeCurrentCard(state.session, grade, graded.elapsedMs));
-  return { state: { ...next, undos: [...state.undos, gradeUndo] }, events: [graded], gradeUndo };
+  const nextState = advanceSession(state, gradeCurrentCard(state.session, grade, gradedEvent.elapsedMs));
+  return { state: { ...nextState, undos: [...state.undos, gradeUndo] }, events: [gradedEvent], gradeUndo };
 }
 
-/** Takes the card on screen, or the open question's card, out of the review until the given study day or indefinitely. */
+/**
+ * Removes the card on screen, or the open question's card, from the review. It's buried until the study day `until`, or
+ * suspended if that's omitted.
+ */
 export function suspendOrBuryCard(state: ReviewState, nowMs: number, until?: number): PendingReviewStep | null {
   const card = state.question?.card ?? getOpenCard(state)?.id;
   if (card === undefined || state.isWriting) return null;
   const buriedUntil = getReviewCardRow(state, card)?.buriedUntil ?? null;
-  // `cardResumed` also ends an earlier burial of the card, so the undo has to bring that back.
+  // `cardResumed` also cancels any earlier burial of the card, so the undo has to restore that.
   const undoEvents: EventBody[] = [{ kind: 'cardResumed', card }];
   if (buriedUntil !== null) undoEvents.push({ kind: 'cardBuried', card, until: buriedUntil });
-  const next = moveOn(state, removeCard(state.session, card));
+  const nextState = advanceSession(state, removeCard(state.session, card));
   return {
-    state: askCard({ ...next, undos: [...state.undos, buildUndo(state, undoEvents)] }, nowMs),
+    state: askCard({ ...nextState, undos: [...state.undos, buildUndo(state, undoEvents)] }, nowMs),
     events: [until === undefined ? { kind: 'cardSuspended', card } : { kind: 'cardBuried', card, until }],
   };
 }
@@ -187,57 +200,68 @@ export function buildUndo(
   return { session, question, skippedCards, events };
 }
 
-/** Undoes the last step of this review, but never an answer from before it, for example in a lesson. */
+/** Undoes the last step of this review. It never undoes an answer from before the review, such as one in a lesson. */
 export function undoLastStep(state: ReviewState, nowMs: number): PendingReviewStep | null {
   const undo = state.undos.at(-1);
   if (!undo || state.isWriting) return null;
-  const { events, ...before } = undo;
-  const next = { ...moveOn(state, before.session), ...before, undos: state.undos.slice(0, -1), cardShownAtMs: nowMs };
-  return { state: next, events };
+  const { events, ...previousState } = undo;
+  const nextState = {
+    ...advanceSession(state, previousState.session),
+    ...previousState,
+    undos: state.undos.slice(0, -1),
+    cardShownAtMs: nowMs,
+  };
+  return { state: nextState, events };
 }
 
-/** The last screen says when the next card is due, so after the last card the review goes on waiting for the log. */
-export function markStepSaved(state: ReviewState, step: PendingReviewStep, written: readonly LogEvent[]): ReviewState {
+/** After the last card, `isWriting` stays true, because the summary needs to read the next due day from the log. */
+export function markStepSaved(
+  state: ReviewState,
+  step: PendingReviewStep,
+  writtenEvents: readonly LogEvent[],
+): ReviewState {
   const { session } = step.state;
   return {
     ...state,
     isWriting: !getCurrentCard(session),
     counts: getSessionCounts(getDisplayedSession({ ...state, session })),
     undos: state.undos.map((undo) =>
-      undo === step.gradeUndo ? { ...undo, events: buildGradeUndoEvents(written) } : undo,
+      undo === step.gradeUndo ? { ...undo, events: buildGradeUndoEvents(writtenEvents) } : undo,
     ),
   };
 }
 
-/** Takes over the texts of the own cards. A card whose text or gap is gone leaves the review. */
-export function applyLoadedOwnCards(state: ReviewState, own: ReviewState['own']): ReviewState {
-  const waiting = state.session.waiting.map(({ card }) => card);
-  const gone = [...state.own.keys(), ...waiting].filter((id) => isOwnCardId(id) && !own.has(id));
-  return withoutCards({ ...state, own }, gone);
+/** Stores newly read own cards. A card is removed from the review if it, or its cloze, has been deleted. */
+export function applyLoadedOwnCards(state: ReviewState, ownCards: ReviewState['own']): ReviewState {
+  const waitingIds = state.session.waiting.map(({ card }) => card);
+  const removedIds = [...state.own.keys(), ...waitingIds].filter((id) => isOwnCardId(id) && !ownCards.has(id));
+  return withoutCards({ ...state, own: ownCards }, removedIds);
 }
 
-/** Leaves out the cards that another tab or device has graded since this review began. `rows` are read just now. */
+/** Removes the cards that another tab or device has graded since this review started. `rows` must be freshly read. */
 export function dropCardsGradedElsewhere(state: ReviewState, rows: readonly CardRow[], nowMs: number): ReviewState {
   const gradedHere = getFirstGrades(state.session);
-  const waiting = new Set(state.session.waiting.map(({ card }) => card));
+  const waitingIds = new Set(state.session.waiting.map(({ card }) => card));
   const hasNewGrade = ({ card, lastDay, reps }: CardRow): boolean =>
     (lastDay ?? 0) >= (state.review?.collection.today ?? 0) && reps !== (state.rowsAtStart.get(card)?.reps ?? 0);
-  // A card that was graded here only waits for its retry, and its own Again must not count as a new grade.
+  // A card that was graded here is only waiting for its retry, and its own Again mustn't count as a new grade.
   const isDone = (row: CardRow): boolean => (gradedHere.has(row.card) ? !row.isToRetry : hasNewGrade(row));
-  const gone = rows.filter((row) => waiting.has(row.card) && isDone(row)).map(({ card }) => card);
-  const next = withoutCards(state, gone);
-  return gone.includes(getCurrentCard(state.session)?.card ?? '') ? askCard(next, nowMs) : next;
+  const removedIds = rows.filter((row) => waitingIds.has(row.card) && isDone(row)).map(({ card }) => card);
+  const nextState = withoutCards(state, removedIds);
+  return removedIds.includes(getCurrentCard(state.session)?.card ?? '') ? askCard(nextState, nowMs) : nextState;
 }
 
-function withoutCards(state: ReviewState, gone: readonly string[]): ReviewState {
-  if (gone.length === 0) return state;
-  const session = { ...gone.reduce(removeCard, state.session), past: state.session.past };
-  const isOpenCardGone = gone.includes(getCurrentCard(state.session)?.card ?? '');
+function withoutCards(state: ReviewState, removedIds: readonly string[]): ReviewState {
+  if (removedIds.length === 0) return state;
+  const session = { ...removedIds.reduce(removeCard, state.session), past: state.session.past };
+  const isOpenCardRemoved = removedIds.includes(getCurrentCard(state.session)?.card ?? '');
   // Undoing a step would bring a removed card back.
-  const next = { ...state, session, counts: getSessionCounts(session), undos: [] };
-  return isOpenCardGone ? { ...next, question: findNextQuestion(next), isShown: false, preview: null } : next;
+  const nextState = { ...state, session, counts: getSessionCounts(session), undos: [] };
+  return isOpenCardRemoved
+    ? { ...nextState, question: findNextQuestion(nextState), isShown: false, preview: null }
+    : nextState;
 }
 
-function moveOn(state: ReviewState, session: Session): ReviewState {
+function advanceSession(state: ReviewState, session: Session): ReviewState {
   return { ...state, session, isShown: false, preview: null, isWriting: true };
 }

@@ -7,7 +7,7 @@ import { buildSearchDocuments } from '#study/text-search/search-documents.ts';
 import { createModelState } from '#view/features/page/screen-model.ts';
 
 interface SearchState {
-  /** What the results are for, which lags behind the field while the learner types. */
+  /** The query that the results are for. It's debounced, so it lags behind the field while the learner types. */
   readonly query: string;
   /** `null` until the index has been built. */
   readonly index: CourseSearchIndex | null;
@@ -15,61 +15,64 @@ interface SearchState {
   readonly isUnavailable: boolean;
 }
 
-/** The page gets its turn after so long, so that typing stays smooth while the index is built. */
-const TURN_MS = 30;
-/** Ranking takes longer than a frame, so it waits for a pause in the typing. */
+/** Building the index yields to the event loop this often, so that typing stays smooth. */
+const TIME_SLICE_MS = 30;
+/** Ranking takes longer than a frame, so it waits for a pause in typing. */
 const DEBOUNCE_MS = 100;
 
 export type SearchModel = ReturnType<typeof createSearchModel>;
 
 export function createSearchModel({ content }: Pick<Services, 'content'>) {
   const { state, set } = createModelState<SearchState>({ query: '', index: null, isUnavailable: false });
-  const typed = signal('');
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  const typedText = signal('');
+  let debounceTimer: ReturnType<typeof setTimeout> | undefined;
   return {
     state,
-    typed,
+    typed: typedText,
     load: async () => {
       set({ isUnavailable: false });
       try {
-        set({ index: await builtIndex(content) });
+        set({ index: await loadSearchIndex(content) });
       } catch (error) {
         if (!(error instanceof ContentUnavailable)) throw error;
         set({ isUnavailable: true });
       }
     },
+    /** Searches immediately, without the debounce. */
     find: (query: string) => {
-      typed.value = query;
+      typedText.value = query;
       set({ query });
     },
     type: (text: string) => {
-      typed.value = text;
-      clearTimeout(timer);
-      timer = setTimeout(() => set({ query: typed.peek() }), DEBOUNCE_MS);
+      typedText.value = text;
+      clearTimeout(debounceTimer);
+      debounceTimer = setTimeout(() => set({ query: typedText.peek() }), DEBOUNCE_MS);
     },
   };
 }
 
-/** A page whose file is unavailable has no passages, but its entry still finds it. */
-async function builtIndex(content: ContentService): Promise<CourseSearchIndex> {
+/**
+ * If a page's content file is unavailable, its passages aren't indexed, but it can still be found by its search entry.
+ */
+async function loadSearchIndex(content: ContentService): Promise<CourseSearchIndex> {
   const track = await content.track().catch(nullIfUnavailable);
-  const files = (track?.modules ?? []).flatMap(({ id }) => [content.module(id), content.deeper(id)]);
-  const [{ entries, synonyms }, glossary, deck, ...parts] = await Promise.all([
+  const modulePromises = (track?.modules ?? []).flatMap(({ id }) => [content.module(id), content.deeper(id)]);
+  const [{ entries, synonyms }, glossary, deck, ...moduleFiles] = await Promise.all([
     content.search(),
     content.concepts().catch(nullIfUnavailable),
     content.deck().catch(nullIfUnavailable),
-    ...files.map((file) => file.catch(nullIfUnavailable)),
+    ...modulePromises.map((promise) => promise.catch(nullIfUnavailable)),
   ]);
-  const sections = parts.flatMap((part) => part?.sections ?? []);
-  const slices = buildSearchIndex(
+  const sections = moduleFiles.flatMap((moduleFile) => moduleFile?.sections ?? []);
+  const indexBuilder = buildSearchIndex(
     buildSearchDocuments(entries, { sections, concepts: glossary?.concepts ?? [], cards: deck?.cards ?? [] }),
     synonyms,
   );
-  for (let turnEnd = performance.now() + TURN_MS; ;) {
-    const { done, value } = slices.next();
+  for (let sliceEndMs = performance.now() + TIME_SLICE_MS; ;) {
+    const { done, value } = indexBuilder.next();
     if (done) return value;
-    if (performance.now() < turnEnd) continue;
+    if (performance.now() < sliceEndMs) continue;
     await new Promise((resolve) => setTimeout(resolve));
-    turnEnd = performance.now() + TURN_MS;
+    sliceEndMs = performance.now() + TIME_SLICE_MS;
   }
 }

@@ -11,7 +11,7 @@ import type { SearchResults, WeightedTerm } from '#study/text-search/rank.ts';
 import { stemText } from '#study/text-search/tokenise.ts';
 import styles from './search-screen.module.css';
 
-const kindNames: Record<SearchDocument['kind'], string> = {
+const kindLabels: Record<SearchDocument['kind'], string> = {
   section: 'Section',
   concept: 'Concept',
   reference: 'Reference',
@@ -31,63 +31,75 @@ const kindNames: Record<SearchDocument['kind'], string> = {
   note: 'Your note',
 };
 
-/** How many results are shown at first, and added each time. */
-const BATCH = 8;
+/** How many results are shown at first, and how many each "Show more" adds. */
+const PAGE_SIZE = 8;
 
-interface ResultListProps {
+interface SearchResultListProps {
   readonly query: string;
   readonly results: SearchResults;
 }
 
-export function SearchResultList({ query, results: { found, terms } }: ResultListProps) {
-  const { list, count, showMore } = useVisibleRows<HTMLOListElement>(query.trim(), BATCH);
-  const hidden = found.length - count;
+export function SearchResultList({ query, results: { found: matches, terms } }: SearchResultListProps) {
+  const { list, count, showMore } = useVisibleRows<HTMLOListElement>(query.trim(), PAGE_SIZE);
+  const hiddenCount = matches.length - count;
   return (
     <section class="stack tight">
       <ol class="box lines" aria-label="Results" ref={list}>
-        {found.slice(0, count).map((findable) => (
-          <Result key={findable.kind + findable.path} findable={findable} terms={terms} />
+        {matches.slice(0, count).map((match) => (
+          <SearchResultItem key={match.kind + match.path} findable={match} terms={terms} />
         ))}
       </ol>
-      {hidden > 0 && (
-        <Button variant="quiet" onClick={() => showMore(BATCH)}>
-          Show {Math.min(hidden, BATCH)} more
+      {hiddenCount > 0 && (
+        <Button variant="quiet" onClick={() => showMore(PAGE_SIZE)}>
+          Show {Math.min(hiddenCount, PAGE_SIZE)} more
         </Button>
       )}
     </section>
   );
 }
 
-function Result({ findable, terms }: { readonly findable: SearchDocument; readonly terms: readonly WeightedTerm[] }) {
+function SearchResultItem({
+  findable: match,
+  terms,
+}: {
+  readonly findable: SearchDocument;
+  readonly terms: readonly WeightedTerm[];
+}) {
   const { navigation } = useServices();
-  const offerReturn = () => navigation.setNextEntryState(CAME_FROM, 'search');
-  const { kind, title, path, about } = findable;
-  const passage = findBestPassage(findable, terms);
-  const place = passage?.id;
+  const enableBackToSearch = () => navigation.setNextEntryState(CAME_FROM, 'search');
+  const { kind, title, path, about } = match;
+  const passage = findBestPassage(match, terms);
+  const passageId = passage?.id;
   return (
     <li class={classNames('entry', styles.result)}>
-      <a href={href(place ? `${path}#${place}` : path)} onClick={place ? offerReturn : undefined}>
+      <a href={href(passageId ? `${path}#${passageId}` : path)} onClick={passageId ? enableBackToSearch : undefined}>
         <bdi>{title}</bdi>
       </a>
-      {passage && <p dir="auto">{marked(passage.text, terms)}</p>}
-      <p class="quiet">{[kindNames[kind], about].filter(Boolean).join(' · ')}</p>
+      {passage && <p dir="auto">{highlightTerms(passage.text, terms)}</p>}
+      <p class="quiet">{[kindLabels[kind], about].filter(Boolean).join(' · ')}</p>
     </li>
   );
 }
 
-/** More than the three lines of a result hold in the widest window. The rest would be laid out, but never shown. */
-const START_OF_TEXT = /^[^]{330}\S*(?=\s)/;
+/**
+ * Matches the first 330 characters, plus the rest of the last word. That's more than a result's three lines hold in the
+ * widest window, so any further text would be laid out but never seen.
+ */
+const SNIPPET_PATTERN = /^[^]{330}\S*(?=\s)/;
 
-/** The text between two marks stays in one piece, because a node for each word slows every key down. */
-function marked(whole: string, terms: readonly WeightedTerm[]): ComponentChildren {
-  const start = START_OF_TEXT.exec(whole)?.[0];
-  const text = start === undefined ? whole : `${start} …`;
-  const pieces: ComponentChildren[] = [];
-  let end = 0;
+/**
+ * The text between two highlights stays a single node, because a node for each word would slow down every keystroke.
+ */
+function highlightTerms(fullText: string, terms: readonly WeightedTerm[]): ComponentChildren {
+  const snippet = SNIPPET_PATTERN.exec(fullText)?.[0];
+  const text = snippet === undefined ? fullText : `${snippet} …`;
+  const nodes: ComponentChildren[] = [];
+  let previousMatchEnd = 0;
+  // Match each word, treating a short sum such as "r + w" as a single word.
   for (const { 0: word, index } of text.matchAll(/\w\w? ?\+ ?\w\b|[\p{L}\p{N}]+/gu)) {
     if (terms.every(({ forms }) => getTermWeight(stemText(word), forms) === 0)) continue;
-    pieces.push(text.slice(end, index), <mark>{word}</mark>);
-    end = index + word.length;
+    nodes.push(text.slice(previousMatchEnd, index), <mark>{word}</mark>);
+    previousMatchEnd = index + word.length;
   }
-  return [...pieces, text.slice(end)];
+  return [...nodes, text.slice(previousMatchEnd)];
 }

@@ -35,32 +35,32 @@ export const searchScreen: Screen<null> = {
 function SearchView() {
   const services = useServices();
   const { navigation } = services;
-  const askedInAddress = () => new URLSearchParams(navigation.currentUrl().query).get('q') ?? '';
+  const readQueryFromUrl = () => new URLSearchParams(navigation.currentUrl().query).get('q') ?? '';
   const model = useMemo(() => createSearchModel(services), []);
-  const field = useRef<HTMLInputElement>(null);
+  const inputRef = useRef<HTMLInputElement>(null);
   const { query, index } = model.state.value;
   useLayoutEffect(() => {
-    // Whoever opens an empty search wants to type.
-    if (askedInAddress() === '') field.current?.focus();
+    // Someone who opens the search without a query wants to type one.
+    if (readQueryFromUrl() === '') inputRef.current?.focus();
   }, []);
   useEffect(() => {
     void model.load();
-    model.find(askedInAddress());
+    model.find(readQueryFromUrl());
   }, []);
 
   const { notes } = useNotes();
   const cards = useCardList();
-  const own = useMemo(() => buildUserTextIndex(notes ?? [], cards), [notes, cards]);
+  const userTextIndex = useMemo(() => buildUserTextIndex(notes ?? [], cards), [notes, cards]);
   const results = useMemo(
-    () => (index === null || query.trim() === '' ? null : searchCourse(index, query, own)),
-    [index, query, own],
+    () => (index === null || query.trim() === '' ? null : searchCourse(index, query, userTextIndex)),
+    [index, query, userTextIndex],
   );
-  const count = results?.found.length ?? null;
-  // Until the learner's own texts have been read, a word may still turn up in them.
-  const missing = results && notes && cards !== undefined ? missingWordsNote(query, results) : '';
+  const resultCount = results?.found.length ?? null;
+  // Don't report a word as missing until the learner's notes and cards have loaded, because it may be in them.
+  const missingWordsNote = results && notes && cards !== undefined ? describeMissingWords(query, results) : '';
   useEffect(() => {
-    if (count !== null) announce(`${missing} ${formatCount(count, 'result')}`.trim());
-  }, [count, query, missing]);
+    if (resultCount !== null) announce(`${missingWordsNote} ${formatCount(resultCount, 'result')}`.trim());
+  }, [resultCount, query, missingWordsNote]);
 
   return (
     <div class={classNames('page', styles.page)}>
@@ -72,17 +72,17 @@ function SearchView() {
           </Button>
         }
       />
-      <SearchField model={model} count={count} field={field} />
-      {model.state.value.isUnavailable && <Unavailable model={model} />}
-      {query.trim() === '' && <Beginning />}
+      <SearchField model={model} count={resultCount} field={inputRef} />
+      {model.state.value.isUnavailable && <IndexUnavailableNotice model={model} />}
+      {query.trim() === '' && <SearchIntro />}
       {query.trim() !== '' && index === null && !model.state.value.isUnavailable && <p class="quiet">Searching…</p>}
-      {count === 0 && <NothingFound query={query.trim()} />}
-      {missing !== '' && count !== 0 && (
+      {resultCount === 0 && <NothingFound query={query.trim()} />}
+      {missingWordsNote !== '' && resultCount !== 0 && (
         <Notice>
-          <span class={styles.missing}>{missing}</span>
+          <span class={styles.missing}>{missingWordsNote}</span>
         </Notice>
       )}
-      {results && count !== 0 && <SearchResultList query={query} results={results} />}
+      {results && resultCount !== 0 && <SearchResultList query={query} results={results} />}
       {results && cards && <AllCardsLink cards={cards} query={query.trim()} />}
     </div>
   );
@@ -94,21 +94,21 @@ interface SearchFieldProps {
   readonly field: RefObject<HTMLInputElement | null>;
 }
 
-/** Only this component reads the typed text, so a key doesn't render the results again. */
-function SearchField({ model, count, field }: SearchFieldProps): VNode {
+/** Only this component reads the typed text, so a keystroke doesn't re-render the results. */
+function SearchField({ model, count: resultCount, field: inputRef }: SearchFieldProps): VNode {
   const { navigation } = useServices();
-  const type = (words: string): void => {
-    model.type(words);
-    // Going back from a result then leads to the results.
-    navigation.rewriteUrl({ query: words.trim() && `?q=${encodeURIComponent(words.trim())}` });
+  const handleInput = (text: string): void => {
+    model.type(text);
+    // Keep the query in the URL, so that going back from a result restores the results.
+    navigation.rewriteUrl({ query: text.trim() && `?q=${encodeURIComponent(text.trim())}` });
   };
   return (
     <FilterField
       label="A word, a symptom or a question"
       value={model.typed.value}
-      onInput={type}
-      count={count === null ? undefined : formatCount(count, 'result')}
-      elementRef={field}
+      onInput={handleInput}
+      count={resultCount === null ? undefined : formatCount(resultCount, 'result')}
+      elementRef={inputRef}
     />
   );
 }
@@ -125,7 +125,7 @@ function AllCardsLink({ cards, query }: { readonly cards: CardList; readonly que
   );
 }
 
-function Beginning() {
+function SearchIntro() {
   return (
     <p class="quiet">
       Search the whole course, even offline, or browse the <a href={href('/concepts/#glossary')}>glossary</a>.
@@ -144,7 +144,7 @@ function NothingFound({ query }: { readonly query: string }) {
   );
 }
 
-function Unavailable({ model }: { readonly model: SearchModel }) {
+function IndexUnavailableNotice({ model }: { readonly model: SearchModel }) {
   return (
     <Notice actions={<Button onClick={() => void model.load()}>Try again</Button>}>
       <DownloadFailureText offlineWords="The search index isn’t on this device yet. Go online to download it." />
@@ -152,17 +152,20 @@ function Unavailable({ model }: { readonly model: SearchModel }) {
   );
 }
 
-/** Says which words of the query occur nowhere, and what the results are about instead. Empty if all of them occur. */
-function missingWordsNote(query: string, { found, words }: SearchResults): string {
+/**
+ * Says which of the query's words weren't found anywhere, and what was searched for instead. Empty if all were found.
+ */
+function describeMissingWords(query: string, { found: matches, words }: SearchResults): string {
   const spellings: readonly string[] = query.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
-  const asTyped = (word: string): string => spellings.find((spelling) => normaliseForSearch(spelling) === word) ?? word;
-  const missing = words.filter(({ isMissing }) => isMissing).map(({ word }) => `“${asTyped(word)}”`);
-  if (missing.length === 0) return '';
-  const absence = `${formatList(missing)} ${missing.length === 1 ? 'was' : 'were'} not found anywhere.`;
-  const searched = words.flatMap(({ word, isMissing, replacement }) =>
-    isMissing ? (replacement ?? []) : asTyped(word),
+  const getTypedSpelling = (word: string): string =>
+    spellings.find((spelling) => normaliseForSearch(spelling) === word) ?? word;
+  const missingWords = words.filter(({ isMissing }) => isMissing).map(({ word }) => `“${getTypedSpelling(word)}”`);
+  if (missingWords.length === 0) return '';
+  const notFoundText = `${formatList(missingWords)} ${missingWords.length === 1 ? 'was' : 'were'} not found anywhere.`;
+  const searchedWords = words.flatMap(({ word, isMissing, replacement }) =>
+    isMissing ? (replacement ?? []) : getTypedSpelling(word),
   );
-  if (found.length === 0 || searched.length === 0) return absence;
-  const isNarrower = searched.length < words.length;
-  return `${absence} The results are ${isNarrower ? 'only ' : ''}for “${searched.join(' ')}”.`;
+  if (matches.length === 0 || searchedWords.length === 0) return notFoundText;
+  const isNarrower = searchedWords.length < words.length;
+  return `${notFoundText} The results are ${isNarrower ? 'only ' : ''}for “${searchedWords.join(' ')}”.`;
 }

@@ -1,4 +1,4 @@
-/** The learner's notes, decks and cards as things that the search can find. */
+/** Makes the learner's notes, decks and cards searchable. */
 import { useEffect, useState } from 'preact/hooks';
 import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
 import { fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
@@ -16,59 +16,59 @@ import type { OwnTextSearch, WeightedTerm } from '#study/text-search/rank.ts';
 import { formatPromptLine } from '#view/features/cards/card-line.tsx';
 import type { LearnerNote } from '#view/features/notes/note.ts';
 
-/** The list of cards shows the others. */
-const MOST_CARDS = 5;
-const MOST_FORMS = 3;
+/** The learner can see any other matches in the card list. */
+const MAX_CARD_RESULTS = 5;
+const MAX_FORMS_PER_TERM = 3;
 
-/** `undefined` while the cards are being read, and `null` if they cannot be. */
+/** Returns `undefined` while the cards are loading, and `null` if they can't be read. */
 export function useCardList(): CardList | null | undefined {
   const services = useServices();
   const [list, setList] = useState<CardList | null>();
   useEffect(() => {
     void readCardList(services)
       .catch(nullIfUnavailable)
-      .then((read) => setList(read?.ok ? read.value : null));
+      .then((result) => setList(result?.ok ? result.value : null));
   }, []);
   return list;
 }
 
 export function buildUserTextIndex(notes: readonly LearnerNote[], list: CardList | null | undefined): OwnTextSearch {
-  const findableNotes = notes.map(findableNote);
-  const decks = list?.importedDecks.map(findableDeck) ?? [];
-  const cards = list?.cards.filter((listed) => isOwn(listed, list)) ?? [];
-  const retired = list ? findRetiredWordings(list.collection) : [];
-  const findableRetired = retired.map(toFindableRetiredCard);
+  const noteDocuments = notes.map(noteToDocument);
+  const deckDocuments = list?.importedDecks.map(deckToDocument) ?? [];
+  const cards = list?.cards.filter((listedCard) => isWrittenByLearner(listedCard, list)) ?? [];
+  const retiredWordings = list ? findRetiredWordings(list.collection) : [];
+  const retiredDocuments = retiredWordings.map(retiredCardToDocument);
   const texts = [
     ...notes.map(({ title, text, quote }) => normaliseForSearch([title, text, quote].join(' '))),
-    ...decks.map(({ title }) => normaliseForSearch(title)),
+    ...deckDocuments.map(({ title }) => normaliseForSearch(title)),
     ...cards.map(({ words }) => words),
-    ...retired.map(({ prompt, answer }) => normaliseForSearch(`${prompt} ${answer}`)),
+    ...retiredWordings.map(({ prompt, answer }) => normaliseForSearch(`${prompt} ${answer}`)),
   ];
   return {
     hasWord: (word) => texts.some((text) => hasWord(text, word)),
     findCandidates: (terms) => [
-      ...findableNotes,
-      ...decks,
-      ...findableRetired,
-      ...(list ? closestCards({ ...list, cards }, terms) : []),
+      ...noteDocuments,
+      ...deckDocuments,
+      ...retiredDocuments,
+      ...(list ? findBestMatchingCards({ ...list, cards }, terms) : []),
     ],
   };
 }
 
 /** Whether the learner has written or edited the card. */
-const isOwn = ({ card, isDeleted }: ListedCard, { collection }: CardList): boolean =>
+const isWrittenByLearner = ({ card, isDeleted }: ListedCard, { collection }: CardList): boolean =>
   !isDeleted && ('text' in card || Boolean(collection.rows.get(card.id)?.reworded));
 
-const findableNote = ({ title, path, text, quote }: LearnerNote): SearchDocument => ({
+const noteToDocument = ({ title, path, text, quote }: LearnerNote): SearchDocument => ({
   kind: 'note',
   title,
   path,
   about: '',
   words: '',
-  passages: [text, quote].filter(Boolean).map((one) => ({ text: one })),
+  passages: [text, quote].filter(Boolean).map((passageText) => ({ text: passageText })),
 });
 
-const findableDeck = (deck: ImportedDeck): SearchDocument => ({
+const deckToDocument = (deck: ImportedDeck): SearchDocument => ({
   kind: 'ownDeck',
   title: deck.name,
   path: `/cards/${serialiseCardFilter({ deck: importDeckId(deck) })}`,
@@ -77,7 +77,7 @@ const findableDeck = (deck: ImportedDeck): SearchDocument => ({
   passages: [],
 });
 
-const toFindableRetiredCard = ({ path, prompt, answer }: RetiredWording): SearchDocument => ({
+const retiredCardToDocument = ({ path, prompt, answer }: RetiredWording): SearchDocument => ({
   kind: 'ownCard',
   title: prompt,
   path,
@@ -86,38 +86,48 @@ const toFindableRetiredCard = ({ path, prompt, answer }: RetiredWording): Search
   passages: [{ text: answer }],
 });
 
-/** The cards that have the most of the terms. This only looks for substrings, which is fast enough for 20,000. */
-function closestCards(list: CardList, terms: readonly WeightedTerm[]): readonly SearchDocument[] {
+/**
+ * Ranks cards by the total rarity of the terms they contain. It only matches substrings, which is fast enough for
+ * 20,000 cards.
+ */
+function findBestMatchingCards(list: CardList, terms: readonly WeightedTerm[]): readonly SearchDocument[] {
   const { cards, collection } = list;
-  const wanted = terms.map(({ forms, rarity }) => {
-    const likeliest = [...forms].sort(([, one], [, other]) => other - one).slice(0, MOST_FORMS);
-    // The stem of "retry" is "retri", which is no substring of it.
-    return { rarity, parts: likeliest.map(([form]) => form.replace(/(..)i$/, '$1')) };
+  const searchTerms = terms.map(({ forms, rarity }) => {
+    const topForms = [...forms].sort(([, a], [, b]) => b - a).slice(0, MAX_FORMS_PER_TERM);
+    // Drop a final "i", because the stem of "retry" is "retri", which isn't a substring of the word.
+    return { rarity, parts: topForms.map(([form]) => form.replace(/(..)i$/, '$1')) };
   });
-  const fit = ({ words }: ListedCard): number =>
-    wanted.reduce((total, { rarity, parts }) => total + (parts.some((part) => words.includes(part)) ? rarity : 0), 0);
+  const scoreCard = ({ words }: ListedCard): number =>
+    searchTerms.reduce(
+      (total, { rarity, parts: substrings }) =>
+        total + (substrings.some((substring) => words.includes(substring)) ? rarity : 0),
+      0,
+    );
   return cards
-    .map((listed) => ({ card: listed.card, score: fit(listed) }))
+    .map((listedCard) => ({ card: listedCard.card, score: scoreCard(listedCard) }))
     .filter(({ score }) => score > 0)
-    .sort((one, other) => other.score - one.score)
-    .slice(0, MOST_CARDS)
+    .sort((a, b) => b.score - a.score)
+    .slice(0, MAX_CARD_RESULTS)
     .map(({ card }) => {
       const row = collection.rows.get(card.id);
-      const shown = getCardWording(card, row);
-      const back =
-        'text' in shown
+      const wording = getCardWording(card, row);
+      const backTexts =
+        'text' in wording
           ? [
-              cardSideToPlainText(shown.text.answer || fillClozes(parseClozes(shown.text.prompt)), shown.text.markup),
-              ...shown.text.tags,
+              cardSideToPlainText(
+                wording.text.answer || fillClozes(parseClozes(wording.text.prompt)),
+                wording.text.markup,
+              ),
+              ...wording.text.tags,
             ]
-          : [shown.answer];
+          : [wording.answer];
       return {
         kind: 'ownCard',
         title: formatPromptLine(card, row),
         path: `/cards/?card=${encodeURIComponent(card.id)}`,
         about: listCardDeckNames(card, list).join(' · '),
         words: '',
-        passages: [{ text: back.join(' · ') }],
+        passages: [{ text: backTexts.join(' · ') }],
       };
     });
 }

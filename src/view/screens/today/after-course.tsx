@@ -4,7 +4,7 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { TotalsRow } from '#view/features/memory/totals-row.tsx';
 import { computeProgressTotals } from '#study/progress/course/totals.ts';
 
-/** The end of the page for somebody who has passed the course. */
+/** The bottom of the Today page for a learner who has passed the course. */
 export function AfterCourse({ day: { rows, puzzles, collection, plan } }: { readonly day: DayOverview }) {
   return (
     <>

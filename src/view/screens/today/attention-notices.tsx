@@ -1,4 +1,7 @@
-/** What only the learner can settle. It stands at the top of Today, so it comes with the first render and moves nothing. */
+/**
+ * Notices about problems that only the learner can resolve. They're at the top of Today, so they're part of the first
+ * render to avoid a layout shift.
+ */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
 import { syncNeedsAttention, needsNewToken, parseSyncStatus, useSync } from '#view/features/sync/sync-entry.ts';
@@ -11,43 +14,43 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import styles from './returning.module.css';
 
-const loadChoicesDialog = async () => (await import('./conflicts-dialog.tsx')).ConflictsDialog;
+const loadConflictsDialog = async () => (await import('./conflicts-dialog.tsx')).ConflictsDialog;
 
-export function AttentionNotices({ openChoices }: { readonly openChoices: number }) {
-  const [isChoosing, setChoosing] = useState(false);
-  if (isChoosing && openChoices === 0) setChoosing(false);
+export function AttentionNotices({ openChoices: conflictCount }: { readonly openChoices: number }) {
+  const [isDialogOpen, setDialogOpen] = useState(false);
+  if (isDialogOpen && conflictCount === 0) setDialogOpen(false);
   return (
     <>
-      {useServices().sync.isOn() && <SyncStopped />}
-      {openChoices > 0 && (
+      {useServices().sync.isOn() && <SyncProblemNotice />}
+      {conflictCount > 0 && (
         <Notice>
           <div class={styles.needed}>
-            <p>{formatCount(openChoices, 'item has', 'items have')} conflicting edits.</p>
-            <Button onClick={() => setChoosing(true)}>Choose</Button>
+            <p>{formatCount(conflictCount, 'item has', 'items have')} conflicting edits.</p>
+            <Button onClick={() => setDialogOpen(true)}>Choose</Button>
           </div>
         </Notice>
       )}
-      {isChoosing && <Deferred load={loadChoicesDialog} props={{ onClose: () => setChoosing(false) }} />}
+      {isDialogOpen && <Deferred load={loadConflictsDialog} props={{ onClose: () => setDialogOpen(false) }} />}
     </>
   );
 }
 
-function SyncStopped() {
+function SyncProblemNotice() {
   const status = useSync()?.state.value ?? parseSyncStatus(readWebStorage('localStorage', 'syncStatus'));
   const needsToken = needsNewToken(status.failed);
   const cause = needsToken
     ? 'Sync has stopped: your storage provider rejected the token.'
     : 'Sync needs your attention.';
-  const words = syncNeedsAttention(status) ? cause : null;
-  const atFirst = useRef(words);
+  const message = syncNeedsAttention(status) ? cause : null;
+  const initialMessageRef = useRef(message);
   useEffect(() => {
-    if (words !== null && words !== atFirst.current) announce(words);
-  }, [words]);
+    if (message !== null && message !== initialMessageRef.current) announce(message);
+  }, [message]);
   return (
-    words && (
+    message && (
       <Notice tone="bad">
         <div class={styles.needed}>
-          <p>{words}</p>
+          <p>{message}</p>
           <Button href={href(needsToken ? '/you/sync/#change' : '/you/sync/')}>
             {needsToken ? 'Renew it' : 'See why'}
           </Button>

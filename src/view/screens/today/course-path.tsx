@@ -5,9 +5,11 @@ import { href } from '#device/services/device/navigation-service.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import styles from './course-path.module.css';
 
-/** The whole course as one wire, beside the day on a wide screen. The module that the learner is in shows its sections. */
+/**
+ * The whole course as a path, shown beside today's plan on a wide screen. The current module also lists its sections.
+ */
 export function CoursePath({ day }: { readonly day: DayOverview }) {
-  const open = day.plan.step?.module.id;
+  const currentModuleId = day.plan.step?.module.id;
   return (
     <nav class={styles.path} aria-label="Your path">
       {day.modules.map((module) => (
@@ -17,30 +19,30 @@ export function CoursePath({ day }: { readonly day: DayOverview }) {
               <DrawingView drawing={module.cover} isDecorative />
             </span>
             <span class="kicker">
-              {module.id} · {standing(module, day)}{' '}
+              {module.id} · {formatModuleStatus(module, day)}{' '}
             </span>
             <b>{module.title}</b>
           </a>
-          {module.id === open && <Sections module={module} day={day} />}
+          {module.id === currentModuleId && <ModuleSteps module={module} day={day} />}
         </section>
       ))}
     </nav>
   );
 }
 
-function Sections({ module, day: { plan, rows } }: { readonly module: ModuleSummary; readonly day: DayOverview }) {
+function ModuleSteps({ module, day: { plan, rows } }: { readonly module: ModuleSummary; readonly day: DayOverview }) {
   const { known, passed } = rows;
-  const next = plan.step?.kind === 'section' ? plan.step.section.id : 'check';
+  const nextStepId = plan.step?.kind === 'section' ? plan.step.section.id : 'check';
   const isDeeper = plan.step?.kind === 'section' && plan.step.number === null;
-  const stops = (isDeeper ? module.deeper : module.sections).map(({ id, title }) => {
+  const sectionSteps = (isDeeper ? module.deeper : module.sections).map(({ id, title }) => {
     return { id, title, path: `/learn/${module.id}/${id}/`, isDone: known.has(id) };
   });
-  const check = { id: 'check', title: 'Module check', path: `/check/${module.id}/`, isDone: passed.has(module.id) };
+  const checkStep = { id: 'check', title: 'Module check', path: `/check/${module.id}/`, isDone: passed.has(module.id) };
   return (
     <ol class={styles.stops}>
-      {[...stops, ...(module.items > 0 && !isDeeper ? [check] : [])].map(({ id, title, path, isDone }) => (
+      {[...sectionSteps, ...(module.items > 0 && !isDeeper ? [checkStep] : [])].map(({ id, title, path, isDone }) => (
         <li key={id} data-done={isDone}>
-          <a href={href(path)} aria-current={id === next ? 'step' : undefined}>
+          <a href={href(path)} aria-current={id === nextStepId ? 'step' : undefined}>
             {title}
             {isDone && <span class="hidden-text">, done</span>}
           </a>
@@ -50,7 +52,7 @@ function Sections({ module, day: { plan, rows } }: { readonly module: ModuleSumm
   );
 }
 
-function standing(module: ModuleSummary, { rows: { known, passed } }: DayOverview): string {
+function formatModuleStatus(module: ModuleSummary, { rows: { known, passed } }: DayOverview): string {
   if (passed.has(module.id)) return 'passed';
   const { done } = computeModuleProgress(module, known);
   return done > 0 ? `${done} of ${module.sections.length} done` : `${module.minutes} min`;

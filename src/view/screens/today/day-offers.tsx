@@ -20,6 +20,7 @@ import {
   type TaskIllustration,
 } from './task-illustration.tsx';
 
+/** Optional activities beyond today's plan. */
 export function DayOffers({ day, drawings }: DayProps): VNode | null {
   if (day.offers.length === 0) return null;
   return (
@@ -27,13 +28,13 @@ export function DayOffers({ day, drawings }: DayProps): VNode | null {
       <h2>If you have time</h2>
       <ul aria-label="If you have time">
         {day.offers
-          .map((offer) => offerWords(offer, day))
-          .map(({ module, sight, kicker, title, note, path }) => (
+          .map((offer) => buildOfferTile(offer, day))
+          .map(({ module, sight: illustration, kicker, title, note, path }) => (
             <li key={path}>
               <Tile
                 href={href(path)}
                 hue={day.modules.find(({ id }) => id === module)?.hue}
-                picture={<TaskIllustrationView sight={sight} drawings={drawings} isSmall />}
+                picture={<TaskIllustrationView sight={illustration} drawings={drawings} isSmall />}
                 {...{ kicker, title, note }}
               />
             </li>
@@ -43,35 +44,36 @@ export function DayOffers({ day, drawings }: DayProps): VNode | null {
   );
 }
 
-interface OfferWords extends Readonly<Record<'kicker' | 'title' | 'path', string>> {
+interface OfferTile extends Readonly<Record<'kicker' | 'title' | 'path', string>> {
   readonly module?: string;
   readonly sight: TaskIllustration;
   readonly note?: string | undefined;
 }
 
-function offerWords(offer: DayOffer, day: DayOverview): OfferWords {
+function buildOfferTile(offer: DayOffer, day: DayOverview): OfferTile {
   switch (offer.kind) {
     case 'redo': {
       const { title, reason, path } = describeRedo(offer);
-      const sight = getStepIllustration(buildSectionStep(offer.module, offer.section, day.rows), day.rows);
+      const illustration = getStepIllustration(buildSectionStep(offer.module, offer.section, day.rows), day.rows);
       const kicker = `Worth redoing · ${offer.section.minutes} min`;
-      return { module: offer.module.id, sight, kicker, title, note: reason, path };
+      return { module: offer.module.id, sight: illustration, kicker, title, note: reason, path };
     }
     case 'step': {
       const { step } = offer;
       const { title, note, path } = describeCourseStep(step, day.rows);
-      const isBegun = step.kind === 'check' ? step.open !== undefined : step.at !== null;
-      const kind = step.kind === 'section' && step.number !== null ? 'Next section' : note;
+      const isStarted = step.kind === 'check' ? step.open !== undefined : step.at !== null;
+      const stepLabel = step.kind === 'section' && step.number !== null ? 'Next section' : note;
       const tile = { module: step.module.id, sight: getStepIllustration(step, day.rows), title, path };
-      const minutes = `${estimateStepMinutes(step)} min`;
-      if (hasLostAttempt(step, day.rows)) return { ...tile, kicker: `New attempt · ${minutes}`, note };
-      return { ...tile, kicker: `${isBegun ? 'Continue' : kind} · ${minutes}` };
+      const duration = `${estimateStepMinutes(step)} min`;
+      if (hasLostAttempt(step, day.rows)) return { ...tile, kicker: `New attempt · ${duration}`, note };
+      return { ...tile, kicker: `${isStarted ? 'Continue' : stepLabel} · ${duration}` };
     }
     case 'newCards': {
       const cards = day.collection ? buildReview(day.collection).entries : [];
-      const retries = cards.length - offer.cards;
+      const retryCount = cards.length - offer.cards;
       const title =
-        formatCount(offer.cards, 'new card') + (retries > 0 ? ` and ${formatCount(retries, 'retry', 'retries')}` : '');
+        formatCount(offer.cards, 'new card') +
+        (retryCount > 0 ? ` and ${formatCount(retryCount, 'retry', 'retries')}` : '');
       const kicker = `Study more · ${estimateReviewMinutes(cards.length)} min`;
       return { sight: buildCardsRing(day, cards), kicker, title, path: '/review/' };
     }

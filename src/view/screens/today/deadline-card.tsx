@@ -12,34 +12,40 @@ import { href } from '#device/services/device/navigation-service.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import styles from './returning.module.css';
 
-/** It names dates and weekdays instead of saying "today", because a study day lasts past midnight. */
+/** Uses dates and weekday names instead of "today", because a study day lasts past midnight. */
 export function DeadlineCard({ deadline, day }: { readonly deadline: Deadline; readonly day: DayOverview }): VNode {
   const { module, steps } = deadline;
-  const cards = day.collection && countNewDeadlineCards(day.collection);
-  const isFinished = steps.length === 0 && cards === 0;
+  const newCardCount = day.collection && countNewDeadlineCards(day.collection);
+  const isFinished = steps.length === 0 && newCardCount === 0;
   return (
     <a class={styles.deadline} href={href('/you/settings/#deadline')} data-hue={module?.hue}>
       <Icon name="clock" />
       <b>{`${module ? `Module ${module.id}` : 'Course'} deadline: ${formatDate(deadline.day, day.today)} `}</b>
       <span>{formatStepsLeft(deadline)} </span>
-      {cards !== null && <span>{formatCardsLeft(cards)} </span>}
+      {newCardCount !== null && <span>{formatCardsLeft(newCardCount)} </span>}
       {!isFinished && deadline.day > day.today && <StudyDays deadline={deadline} day={day} />}
     </a>
   );
 }
 
-/** Asks for the learner's days when the plan has reason to doubt them, and otherwise says which it counts on. */
+/**
+ * Prompts the learner if they haven't chosen their study days or keep missing them. Otherwise, describes the chosen
+ * days.
+ */
 function StudyDays({ deadline, day }: { readonly deadline: Deadline; readonly day: DayOverview }): VNode {
-  const question = findQuestion(day);
-  if (!question) return <span>{formatStudyDays(deadline, day)}</span>;
+  const prompt = findStudyDaysPrompt(day);
+  if (!prompt) return <span>{formatStudyDays(deadline, day)}</span>;
   return (
     <span class={styles.question}>
-      {question.reason} <u>{question.action}</u>
+      {prompt.reason} <u>{prompt.action}</u>
     </span>
   );
 }
 
-function findQuestion({ rows, today }: DayOverview): { readonly reason: string; readonly action: string } | undefined {
+function findStudyDaysPrompt({
+  rows,
+  today,
+}: DayOverview): { readonly reason: string; readonly action: string } | undefined {
   if (rows.settings.readyByWeekdays === 0) return { reason: 'Which days will you study?', action: 'Choose your days' };
   if (hasMissedChosenDays(rows, today)) return { reason: 'Do your study days still fit?', action: 'Check your days' };
   return undefined;
@@ -50,7 +56,7 @@ function formatStudyDays({ nextDay, stepsAhead }: Deadline, { rows: { settings }
   if (stepsAhead < 0 && !isChosenDay(settings, today)) {
     return `${formatWeekday(today)} is a day off, so this can wait until ${formatWeekday(nextDay)}.`;
   }
-  const chosen = weekdays.filter((_, index) => hasWeekday(settings.readyByWeekdays, index));
-  if (chosen.length === weekdays.length) return 'Your days: every day.';
-  return `Your days: ${chosen.map((name) => capitalise(name.slice(0, 3))).join(', ')}.`;
+  const chosenWeekdays = weekdays.filter((_, index) => hasWeekday(settings.readyByWeekdays, index));
+  if (chosenWeekdays.length === weekdays.length) return 'Your days: every day.';
+  return `Your days: ${chosenWeekdays.map((name) => capitalise(name.slice(0, 3))).join(', ')}.`;
 }

@@ -17,44 +17,49 @@ import styles from './today-screen.module.css';
 const loadReplay = async () => (await import('#view/figures/player/run-replay.tsx')).RunReplay;
 
 interface FirstQuestionProps {
+  /** The course's opening question. */
   readonly hook: NonNullable<TrackIndex['hook']>;
-  /** The address of the first lesson. */
+  /** The URL of the first lesson. */
   readonly start: string;
-  /** The first answer as the log has it, or `null`. */
+  /** The ID of the option that the log records as the learner's first answer, or `null`. */
   readonly answered: string | null;
   readonly onAnswer: () => void;
 }
 
-/** Stays open after a wrong answer, as a step does, also over a reload. Once the right one is found or shown, the run plays. */
-export function FirstQuestion({ hook, start, answered, onAnswer }: FirstQuestionProps) {
+/**
+ * The question on a learner's first visit. Like a lesson step, it stays open after a wrong answer, even across a
+ * reload. Once the correct answer is chosen or revealed, the run plays.
+ */
+export function FirstQuestion({ hook, start: firstLessonUrl, answered: loggedAnswer, onAnswer }: FirstQuestionProps) {
   const services = useServices();
-  const [tries, setTries] = useState<readonly string[]>([]);
-  const [isShown, setShown] = useState(false);
-  const top = useRef<HTMLDivElement>(null);
-  const right = hook.options.find(({ isRight }) => isRight);
-  const latest = hook.options.find(({ id }) => id === tries.at(-1));
-  const isClosed = isShown || latest?.isRight === true;
-  const missed = isClosed ? undefined : latest;
-  const drawing = missed?.drawing ?? hook.drawing;
-  // An answer that was given on this visit is soon in the log as well, but then its question may still be open.
-  const earlier = tries.length === 0 && !isShown && answered !== null;
+  const [triedOptionIds, setTriedOptionIds] = useState<readonly string[]>([]);
+  const [isRevealed, setRevealed] = useState(false);
+  const solutionRef = useRef<HTMLDivElement>(null);
+  const correctOption = hook.options.find(({ isRight }) => isRight);
+  const lastTriedOption = hook.options.find(({ id }) => id === triedOptionIds.at(-1));
+  const isClosed = isRevealed || lastTriedOption?.isRight === true;
+  const wrongOption = isClosed ? undefined : lastTriedOption;
+  const drawing = wrongOption?.drawing ?? hook.drawing;
+  // An answer from this visit soon appears in the log too, but doesn't count, as the question may still be open.
+  const wasAnsweredEarlier = triedOptionIds.length === 0 && !isRevealed && loggedAnswer !== null;
 
-  // The prerendered page has no tries, so the kept ones come after the first render.
+  // The prerendered page has no tries, so the saved ones are restored after the first render.
   useLayoutEffect(() => {
-    const kept = readWebStorage('localStorage', 'firstTries')?.split(' ');
-    if (kept) setTries(kept.filter((id) => hook.options.some((option) => option.id === id)));
+    const savedIds = readWebStorage('localStorage', 'firstTries')?.split(' ');
+    if (savedIds) setTriedOptionIds(savedIds.filter((id) => hook.options.some((option) => option.id === id)));
   }, []);
   useLayoutEffect(() => {
-    if (latest) writeWebStorage('localStorage', 'firstTries', isClosed ? null : tries.join(' '));
-  }, [tries, isClosed]);
+    if (lastTriedOption) writeWebStorage('localStorage', 'firstTries', isClosed ? null : triedOptionIds.join(' '));
+  }, [triedOptionIds, isClosed]);
 
   const tryAnswer = (choice: string): void => {
-    setTries([...tries, choice]);
-    if (tries.length > 0) return;
+    setTriedOptionIds([...triedOptionIds, choice]);
+    // Only the first try is logged.
+    if (triedOptionIds.length > 0) return;
     preloadComponent(loadReplay).catch(() => {});
     onAnswer();
-    const given = { prompt: 'hook', choice, isRight: choice === right?.id };
-    const entry = services.journal.add([{ kind: 'promptAnswered', ...given }], services.clock.now());
+    const answer = { prompt: 'hook', choice, isRight: choice === correctOption?.id };
+    const entry = services.journal.add([{ kind: 'promptAnswered', ...answer }], services.clock.now());
     // If the answer cannot be written now, it stays in the journal, and the next page tries again.
     void moveEntryToLog(services, entry);
   };
@@ -62,9 +67,12 @@ export function FirstQuestion({ hook, start, answered, onAnswer }: FirstQuestion
   const options = hook.options.map((option) => ({
     id: option.id,
     text: <Prose text={option.text} />,
-    isRight: (option === right ? isClosed : tries.includes(option.id)) ? option === right : undefined,
-    why: option === missed && (
-      <Verdict key={tries.length} kind="false">
+    // Mark the correct option once the question is closed, and a wrong option once it's been tried.
+    isRight: (option === correctOption ? isClosed : triedOptionIds.includes(option.id))
+      ? option === correctOption
+      : undefined,
+    why: option === wrongOption && (
+      <Verdict key={triedOptionIds.length} kind="false">
         <span class="hidden-text">Not quite. </span>
         <Prose text={option.why} />
         <span class="hidden-text">
@@ -74,14 +82,14 @@ export function FirstQuestion({ hook, start, answered, onAnswer }: FirstQuestion
     ),
   }));
   const outcome = <Prose as="p" class="read" text={hook.outcome} />;
-  const onward = (
-    <Button variant="go" href={start}>
+  const startButton = (
+    <Button variant="go" href={firstLessonUrl}>
       Start the first lesson
     </Button>
   );
-  const show = (
-    <Button variant="quiet" onClick={() => setShown(true)}>
-      {earlier ? 'Replay' : 'Show answer'}
+  const revealButton = (
+    <Button variant="quiet" onClick={() => setRevealed(true)}>
+      {wasAnsweredEarlier ? 'Replay' : 'Show answer'}
     </Button>
   );
   return (
@@ -94,11 +102,11 @@ export function FirstQuestion({ hook, start, answered, onAnswer }: FirstQuestion
       <h2 class={styles.question}>
         <Prose text={hook.prompt} />
       </h2>
-      {earlier ? (
+      {wasAnsweredEarlier ? (
         <>
-          <p class="quiet">Your first answer: {options.find(({ id }) => id === answered)?.text}</p>
+          <p class="quiet">Your first answer: {options.find(({ id }) => id === loggedAnswer)?.text}</p>
           {outcome}
-          {onward}
+          {startButton}
         </>
       ) : (
         <AnswerButtons
@@ -106,30 +114,30 @@ export function FirstQuestion({ hook, start, answered, onAnswer }: FirstQuestion
           onTap={isClosed ? undefined : tryAnswer}
         />
       )}
-      {(earlier || missed) && show}
+      {(wasAnsweredEarlier || wrongOption) && revealButton}
       {isClosed && (
         <>
-          {/* The options scroll out of view when the run plays, so this reason stands above the run. */}
-          <div class={`stack ${styles.solved}`} ref={top}>
-            <Verdict kind={isShown ? 'shown' : 'true'}>
-              <strong>{isShown ? <Prose text={`The answer is “${right?.text}”.`} /> : 'Correct.'}</strong>{' '}
-              <Prose text={right?.why ?? ''} />
+          {/* The options scroll out of view when the run plays, so the explanation goes just above the run. */}
+          <div class={`stack ${styles.solved}`} ref={solutionRef}>
+            <Verdict kind={isRevealed ? 'shown' : 'true'}>
+              <strong>{isRevealed ? <Prose text={`The answer is “${correctOption?.text}”.`} /> : 'Correct.'}</strong>{' '}
+              <Prose text={correctOption?.why ?? ''} />
             </Verdict>
-            <Deferred load={loadReplay} props={{ run: hook.run, title: 'What happened', top, outcome }} />
+            <Deferred load={loadReplay} props={{ run: hook.run, title: 'What happened', top: solutionRef, outcome }} />
           </div>
-          <div class={styles.onward}>{onward}</div>
+          <div class={styles.onward}>{startButton}</div>
         </>
       )}
     </>
   );
 }
 
-/** Takes the focus and comes into view when it appears. */
+/** Feedback on an answer, which takes focus and scrolls into view when it appears. */
 function Verdict({ kind, children }: { readonly kind: string; readonly children: ComponentChildren }) {
-  const words = useFocus<HTMLDivElement>();
-  useEffect(() => bringIntoView(words.current, 'nearest'), []);
+  const verdictRef = useFocus<HTMLDivElement>();
+  useEffect(() => bringIntoView(verdictRef.current, 'nearest'), []);
   return (
-    <div data-verdict={kind} ref={words}>
+    <div data-verdict={kind} ref={verdictRef}>
       <p>{children}</p>
     </div>
   );

@@ -9,29 +9,35 @@ import styles from './today-screen.module.css';
 
 interface FirstVisitProps {
   readonly track: TrackIndex;
-  /** The answer from an earlier visit, or `null`. */
+  /** The ID of the option that the learner chose on an earlier visit, or `null`. */
   readonly answered: string | null;
   readonly onAnswer: () => void;
 }
 
-/** The first question of the course, or else its title, and what the course is. */
-export function FirstVisit({ track: { title, hook, modules, subject }, answered, onAnswer }: FirstVisitProps) {
-  // Only a wide screen shows the covers, so the first paint of a phone must not pay for them.
+/** Shows the course's opening question, or its title if it has none, followed by an introduction to the course. */
+export function FirstVisit({
+  track: { title: courseTitle, hook, modules, subject },
+  answered: loggedAnswer,
+  onAnswer,
+}: FirstVisitProps) {
+  // Only wide screens show the module covers, so they're rendered later to keep the first paint on a phone fast.
   const [hasCovers, setCovers] = useState(false);
   const isWide = useMediaQuery('(min-width: 1080px)');
   useEffect(() => setCovers(isWide), [isWide]);
-  const first = modules[0];
-  const section = hook?.startsAt ?? first?.sections[0]?.id;
-  const start = href(first && section ? `/learn/${first.id}/${section}/` : '/learn/');
+  const firstModule = modules[0];
+  const firstSectionId = hook?.startsAt ?? firstModule?.sections[0]?.id;
+  const firstLessonUrl = href(
+    firstModule && firstSectionId ? `/learn/${firstModule.id}/${firstSectionId}/` : '/learn/',
+  );
   return (
     <>
-      <section class={`stack ${styles.hook}`} data-hue={first?.hue}>
+      <section class={`stack ${styles.hook}`} data-hue={firstModule?.hue}>
         {hook ? (
-          <FirstQuestion {...{ hook, start, answered, onAnswer }} />
+          <FirstQuestion {...{ hook, start: firstLessonUrl, answered: loggedAnswer, onAnswer }} />
         ) : (
           <>
-            <h2 class={styles.question}>{title}</h2>
-            <Button variant="go" href={start}>
+            <h2 class={styles.question}>{courseTitle}</h2>
+            <Button variant="go" href={firstLessonUrl}>
               Start the course
             </Button>
           </>
@@ -39,10 +45,10 @@ export function FirstVisit({ track: { title, hook, modules, subject }, answered,
       </section>
       <section class={`stack loose ${styles.about}`}>
         <p>Quorum is a course on {subject} that runs on your phone, works offline and needs no account.</p>
-        {first && first.items > 0 && (
+        {firstModule && firstModule.items > 0 && (
           <p>
-            Know some of it already? <a href={href(`/check/${first.id}/`)}>Take the check first</a>, and skip what you
-            pass.
+            Know some of it already? <a href={href(`/check/${firstModule.id}/`)}>Take the check first</a>, and skip what
+            you pass.
           </p>
         )}
         <ul class="stack loose">

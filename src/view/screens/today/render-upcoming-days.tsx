@@ -1,4 +1,4 @@
-/** Draws Today as it will look on the coming days if the log stays as it is. */
+/** Renders the Today screen as it will look on each of the coming days, assuming that the log doesn't change. */
 import { render, type VNode } from 'preact';
 import { DAY_MS, type Instant, type StudyDay } from '#study/scheduling/study-day.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
@@ -9,33 +9,33 @@ import { readToday } from '#device/services/study/read-day.ts';
 import { StudyWeek } from './study-week.tsx';
 
 /** Today and the week after it. */
-const DAYS = 8;
+const DAYS_TO_RENDER = 8;
 
-/** Yields nothing if the log or the course cannot be read, or if nobody has begun the course. */
+/** Yields nothing if the log or the course can't be read, or if the learner hasn't started studying. */
 export async function* renderUpcomingDays(
   services: Services,
   now: Instant,
 ): AsyncIterable<readonly [StudyDay, RememberedDay]> {
   const { content } = services;
-  const course = await Promise.all([content.track(), content.deck(), content.puzzles()]).catch(nullIfUnavailable);
-  const read = course && (await readToday(services, course[0].modules));
-  if (!read?.ok) return;
-  for (let ahead = 0; ahead < DAYS; ahead++) {
-    const day = read.value.dayAt({ ...now, at: now.at + ahead * DAY_MS });
-    // The notice about open choices has a button, which could not work before the app has started.
+  const courseFiles = await Promise.all([content.track(), content.deck(), content.puzzles()]).catch(nullIfUnavailable);
+  const result = courseFiles && (await readToday(services, courseFiles[0].modules));
+  if (!result?.ok) return;
+  for (let daysAhead = 0; daysAhead < DAYS_TO_RENDER; daysAhead++) {
+    const day = result.value.dayAt({ ...now, at: now.at + daysAhead * DAY_MS });
+    // The notice about edit conflicts has a button, which wouldn't work until the app has started.
     if (!day || day.openChoices > 0) return;
     yield [
       day.today,
-      { week: htmlOf(<StudyWeek day={day} />, services), steps: htmlOf(<DayView day={day} />, services) },
+      { week: renderToHtml(<StudyWeek day={day} />, services), steps: renderToHtml(<DayView day={day} />, services) },
     ];
   }
 }
 
-/** The HTML of the first render. The view is removed before its effects run, so it loads nothing. */
-function htmlOf(view: VNode, services: Services): string {
-  const holder = document.createElement('div');
-  render(<ServicesContext.Provider value={services}>{view}</ServicesContext.Provider>, holder);
-  const html = holder.innerHTML;
-  render(null, holder);
+/** Returns the HTML of the view's first render. The view is unmounted before its effects run, so it loads nothing. */
+function renderToHtml(view: VNode, services: Services): string {
+  const container = document.createElement('div');
+  render(<ServicesContext.Provider value={services}>{view}</ServicesContext.Provider>, container);
+  const html = container.innerHTML;
+  render(null, container);
   return html;
 }

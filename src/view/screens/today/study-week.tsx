@@ -8,15 +8,15 @@ import styles from './returning.module.css';
 import { DAYS_PER_WEEK } from '#study/planner/rhythm.ts';
 
 /**
- * All days of study as a count, and the last seven days, lit where the learner studied. In the first week, the days that
- * are still to come fill the row.
+ * Shows the total number of study days, and a dot for each of the last seven days, lit if the learner studied. In the
+ * first week, future days fill the rest of the row.
  */
 export function StudyWeek({ day: { rows, today, plan, modules } }: { readonly day: DayOverview }) {
   const { days } = rows;
   const week = getRecentActivity(days, today);
   return (
     <span class={styles.week} data-hue={(plan.step?.module ?? modules.at(-1))?.hue}>
-      <span>{daysWords(listActiveDays(days, today), today)}</span>
+      <span>{formatStudyDayCount(listActiveDays(days, today), today)}</span>
       <ProgressDots
         dots={Array.from({ length: DAYS_PER_WEEK }, (_, index) => ({ isLit: week[index] ?? false }))}
         currentIndex={week.length - 1}
@@ -25,9 +25,9 @@ export function StudyWeek({ day: { rows, today, plan, modules } }: { readonly da
   );
 }
 
-function daysWords(studied: readonly DayRow[], today: StudyDay): string {
-  if (studied.length === 0) return 'A fresh start';
-  return studied.every(({ day }) => day === today)
+function formatStudyDayCount(studiedDays: readonly DayRow[], today: StudyDay): string {
+  if (studiedDays.length === 0) return 'A fresh start';
+  return studiedDays.every(({ day }) => day === today)
     ? 'Your first day'
-    : `${formatCount(studied.length, 'day')} of study`;
+    : `${formatCount(studiedDays.length, 'day')} of study`;
 }

@@ -8,54 +8,58 @@ import { ITEMS_PER_CHECK } from '#study/assessment/check-size.ts';
 import type { CourseStep } from '#study/progress/course/next-step.ts';
 import { type Standing, findLastCheckResult } from '#study/progress/course/standing.ts';
 
-/** A ring that is computed from the day, or the name of one of the course's drawings. */
+/** A progress ring that's computed from the day, or the name of one of the course's drawings. */
 export type TaskIllustration = ProgressRingProps | string;
 
-interface SightPictureProps {
+interface TaskIllustrationViewProps {
   readonly sight: TaskIllustration;
-  /** `null` until they have been loaded, because the day does not wait for them. Meanwhile, their room is kept. */
+  /** `null` until they've loaded, because Today doesn't wait for them. A placeholder reserves the space until then. */
   readonly drawings: Drawings | null;
   readonly isSmall?: boolean;
 }
 
-export function TaskIllustrationView({ sight, drawings, isSmall }: SightPictureProps) {
-  if (typeof sight === 'string') return drawings ? <DrawingView drawing={drawings[sight]} isDecorative /> : <span />;
-  const { nodes, centre } = sight;
+export function TaskIllustrationView({ sight: illustration, drawings, isSmall }: TaskIllustrationViewProps) {
+  if (typeof illustration === 'string')
+    return drawings ? <DrawingView drawing={drawings[illustration]} isDecorative /> : <span />;
+  const { nodes, centre } = illustration;
   return (
     <ProgressRing nodes={nodes} centre={isSmall && centre && 'count' in centre ? { count: centre.count } : centre} />
   );
 }
 
-/** One node for each card of the day, in the hue of its module. Those that are done are lit. */
+/** Builds a ring with a node for each of the day's cards, in its module's hue. Finished cards are lit. */
 export function buildCardsRing(
   { collection, modules, today, isDone }: DayOverview,
   cards: readonly QueuedCard[],
 ): ProgressRingProps {
-  const waiting = cards.map(({ card }) => card);
-  const done = [...(collection?.rows.values() ?? [])].filter(({ card, lastDay }) => {
-    return lastDay === today && !waiting.includes(card);
+  const waitingIds = cards.map(({ card }) => card);
+  const doneRows = [...(collection?.rows.values() ?? [])].filter(({ card, lastDay }) => {
+    return lastDay === today && !waitingIds.includes(card);
   });
-  const node = (card: string, isLit: boolean) => ({
+  const buildNode = (card: string, isLit: boolean) => ({
     isLit,
     hue: modules.find(({ id }) => id === collection?.cards.get(card)?.module)?.hue,
   });
-  const unit = pluralise(waiting.length, 'card');
+  const unit = pluralise(waitingIds.length, 'card');
   return {
-    nodes: [...done.map(({ card }) => node(card, true)), ...waiting.map((card) => node(card, false))],
-    centre: waiting.length > 0 || !isDone ? { count: String(waiting.length), unit } : { seal: true },
+    nodes: [...doneRows.map(({ card }) => buildNode(card, true)), ...waitingIds.map((card) => buildNode(card, false))],
+    centre: waitingIds.length > 0 || !isDone ? { count: String(waitingIds.length), unit } : { seal: true },
   };
 }
 
-/** A section has its drawing. A check has a node for each question and, as everywhere, its score in the middle. */
+/**
+ * A section uses its drawing. A check uses a ring with a node for each question and, as elsewhere, its score in the
+ * centre.
+ */
 export function getStepIllustration(step: CourseStep, standing: Standing): TaskIllustration {
   if (step.kind === 'section') return `section:${step.section.id}`;
-  const last = step.open ? null : findLastCheckResult(step.module.id, standing);
-  const { right: lit, of } = last ?? {
+  const lastResult = step.open ? null : findLastCheckResult(step.module.id, standing);
+  const { right: litCount, of: questionCount } = lastResult ?? {
     right: step.open?.answers.length ?? 0,
     of: step.open?.items.length ?? ITEMS_PER_CHECK,
   };
   return {
-    nodes: Array.from({ length: of }, (_, index) => ({ isLit: index < lit })),
-    centre: { count: String(last?.right ?? '?'), unit: `of ${of}` },
+    nodes: Array.from({ length: questionCount }, (_, index) => ({ isLit: index < litCount })),
+    centre: { count: String(lastResult?.right ?? '?'), unit: `of ${questionCount}` },
   };
 }

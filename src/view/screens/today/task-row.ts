@@ -1,4 +1,4 @@
-/** What a row of Today's list says. */
+/** Builds the content of each row in Today's task list. */
 import { formatCount } from '#base/plural.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import type { Task } from '#study/planner/tasks.ts';
@@ -16,7 +16,7 @@ interface TaskRow extends Readonly<Record<'title' | 'note', string>> {
   readonly failedScore?: number;
 }
 
-const REVIEW = 'Today’s review';
+const REVIEW_TITLE = 'Today’s review';
 
 export function buildTaskRow(task: Task, day: DayOverview): TaskRow {
   const { laterMinutes } = day.plan;
@@ -24,24 +24,27 @@ export function buildTaskRow(task: Task, day: DayOverview): TaskRow {
     case 'course':
       return { ...describeTask(task, day.rows), minutes: task.minutes, isDone: false };
     case 'review': {
-      const words = describeTask(task, day.rows);
-      const note = laterMinutes > 0 ? `${words.note}, and more as you read` : words.note;
-      return { ...words, note, minutes: task.minutes + laterMinutes, isDone: false };
+      const labels = describeTask(task, day.rows);
+      const note = laterMinutes > 0 ? `${labels.note}, and more as you read` : labels.note;
+      return { ...labels, note, minutes: task.minutes + laterMinutes, isDone: false };
     }
     case 'reviewLater':
-      return { title: REVIEW, note: 'Opens after the next section', minutes: laterMinutes, isDone: false };
+      return { title: REVIEW_TITLE, note: 'Opens after the next section', minutes: laterMinutes, isDone: false };
     case 'reviewDone': {
       const { toRetry } = day.left;
       const note = formatCount(task.cards, 'card') + (toRetry > 0 ? ` · ${formatCount(toRetry, 'card')} to retry` : '');
-      return { title: REVIEW, note, ...(toRetry > 0 && { path: '/review/#retry' }), minutes: 0, isDone: true };
+      return { title: REVIEW_TITLE, note, ...(toRetry > 0 && { path: '/review/#retry' }), minutes: 0, isDone: true };
     }
     case 'courseDone':
-      return { ...finishedWords(task, day), minutes: 0, isDone: true };
+      return { ...describeFinishedSteps(task, day), minutes: 0, isDone: true };
   }
 }
 
-/** The task keeps the name of the day's first step. A deadline asks for several, and then a failed check must not hide among them. */
-function finishedWords(
+/**
+ * The row is named after the first step that was finished today. With a deadline there can be several steps, and a
+ * failed check is then named instead, so that it isn't hidden among them.
+ */
+function describeFinishedSteps(
   { sections, checks }: Extract<Task, { kind: 'courseDone' }>,
   day: DayOverview,
 ): Omit<TaskRow, 'minutes' | 'isDone'> {
@@ -50,25 +53,30 @@ function finishedWords(
     ({ kind }) => kind === 'check' || sections > 0,
   );
   // A section whose cards were started before today was probably only reopened to look something up.
-  const isNew = (step: FinishedStep): boolean =>
-    step.kind === 'check' ||
+  const isNew = (finishedStep: FinishedStep): boolean =>
+    finishedStep.kind === 'check' ||
     !collection?.deck.cards.some(
-      ({ id, section }) => section === step.section.id && (collection.rows.get(id)?.introducedDay ?? today) < today,
+      ({ id, section }) =>
+        section === finishedStep.section.id && (collection.rows.get(id)?.introducedDay ?? today) < today,
     );
-  const failed = steps.find((step) => plan.deadline && step.kind === 'check' && !step.result.passed);
-  const step = failed ?? steps.find(isNew) ?? steps[0];
+  const failedCheck = steps.find(
+    (finishedStep) => plan.deadline && finishedStep.kind === 'check' && !finishedStep.result.passed,
+  );
+  const step = failedCheck ?? steps.find(isNew) ?? steps[0];
   if (!step) return { title: 'The course', note: 'Finished for today', path: '/learn/' };
-  const others = Object.entries({ section: sections, check: checks }).flatMap(([kind, count]) => {
-    const rest = Math.min(count, steps.filter((each) => each.kind === kind).length) - Number(step.kind === kind);
-    return rest > 0 ? [formatCount(rest, kind === step.kind ? `more ${kind}` : kind)] : [];
+  // The keys of this object are displayed, as in "plus 1 more section and 1 check".
+  const otherStepCounts = Object.entries({ section: sections, check: checks }).flatMap(([kind, count]) => {
+    const otherCount =
+      Math.min(count, steps.filter((finishedStep) => finishedStep.kind === kind).length) - Number(step.kind === kind);
+    return otherCount > 0 ? [formatCount(otherCount, kind === step.kind ? `more ${kind}` : kind)] : [];
   });
-  const more = others.length > 0 ? ` · plus ${others.join(' and ')}` : '';
+  const moreText = otherStepCounts.length > 0 ? ` · plus ${otherStepCounts.join(' and ')}` : '';
   const { id } = step.module;
   if (step.kind === 'section') {
-    return { title: step.section.title, note: `Finished${more}`, path: `/learn/${id}/${step.section.id}/` };
+    return { title: step.section.title, note: `Finished${moreText}`, path: `/learn/${id}/${step.section.id}/` };
   }
   const { passed, right, of } = step.result;
-  const retake = rows.passed.has(id) ? '' : `. ${describeRetake(step.module, day)}`;
-  const note = `${passed ? 'Passed' : 'Not passed'} · ${right} of ${of}${more}${retake}`;
+  const retakeText = rows.passed.has(id) ? '' : `. ${describeRetake(step.module, day)}`;
+  const note = `${passed ? 'Passed' : 'Not passed'} · ${right} of ${of}${moreText}${retakeText}`;
   return { title: `Check ${id}`, note, path: `/check/${id}/`, ...(!passed && { failedScore: right }) };
 }

@@ -9,9 +9,9 @@ import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-mod
 import { loadDayContent, readToday } from '#device/services/study/read-day.ts';
 
 export interface TodayState {
-  /** The answer to the first question of the course, or `null`. */
+  /** The ID of the option that the learner chose for the course's first question, or `null`. */
   readonly answered: string | null;
-  /** `null` if nobody has begun the course on this device yet. */
+  /** `null` if the learner hasn't started studying on this device yet. */
   readonly day: DayOverview | null;
 }
 
@@ -20,17 +20,17 @@ export function createTodayModel(services: Services, { modules }: TrackIndex) {
   const state = signal<TodayState | null>(null);
   const error = signal<StorageError | null>(null);
 
-  let isClosed = false;
+  let isDisposed = false;
 
   const load = createLatestLoader(async (isLatest) => {
-    const keepForReview = startCollectionCache(progress);
-    const read = await readToday(services, modules);
-    if (isClosed || !isLatest()) return;
-    error.value = read.ok ? null : read.error;
-    if (!read.ok) return;
-    const day = read.value.dayAt(clock.now());
-    if (day?.collection) keepForReview(day.collection);
-    state.value = { answered: read.value.answered, day };
+    const cacheForReview = startCollectionCache(progress);
+    const result = await readToday(services, modules);
+    if (isDisposed || !isLatest()) return;
+    error.value = result.ok ? null : result.error;
+    if (!result.ok) return;
+    const day = result.value.dayAt(clock.now());
+    if (day?.collection) cacheForReview(day.collection);
+    state.value = { answered: result.value.answered, day };
   });
 
   return {
@@ -38,12 +38,12 @@ export function createTodayModel(services: Services, { modules }: TrackIndex) {
     error,
     load,
     watch: () => {
-      const stop = loadAndWatch(progress, load);
-      // These files are parsed while the database opens. Somebody who is new does not need them yet.
+      const stopWatching = loadAndWatch(progress, load);
+      // Parse these files while the database opens. A new visitor doesn't need them yet.
       if (readFirstPaint().isReturning) void loadDayContent(content);
       return () => {
-        isClosed = true;
-        stop();
+        isDisposed = true;
+        stopWatching();
         stopCollectionCache(progress);
       };
     },

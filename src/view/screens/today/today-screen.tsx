@@ -17,7 +17,7 @@ export const todayScreen: Screen<TrackIndex> = {
     // If this code cannot be loaded now, the view tries again.
     const [track] = await Promise.all([
       content.track(),
-      isExpectedBack() && preloadComponent(loadReturning).catch(() => {}),
+      isLikelyReturning() && preloadComponent(loadReturning).catch(() => {}),
     ]);
     return track;
   },
@@ -26,23 +26,25 @@ export const todayScreen: Screen<TrackIndex> = {
 };
 
 const loadReturning = async () => (await import('./returning.tsx')).ReturningView;
-const loadInstallLine = async () => (await import('#view/features/saving/install-banner.tsx')).InstallBanner;
-const isExpectedBack = (): boolean => readFirstPaint().isReturning === true;
+const loadInstallBanner = async () => (await import('#view/features/saving/install-banner.tsx')).InstallBanner;
+const isLikelyReturning = (): boolean => readFirstPaint().isReturning === true;
 
 /**
- * The prerendered page holds what a first visitor sees and what a returning learner sees. `data-returning`, which the
- * document gets before the first paint, shows one of the two until the log has been read, and then the log decides. The
- * part for returning learners is loaded together with the code that reads the log.
+ * The prerendered page contains both the first-visit view and the returning learner's view. The document's
+ * `data-returning` attribute, which is set before the first paint, picks one until the log has been read, and then the
+ * log decides. The returning learner's view is lazy-loaded together with the code that reads the log.
  */
 function TodayView({ data: track }: { readonly data: TrackIndex }) {
   const [visitor, setVisitor] = useState<VisitorKind>('unknown');
-  const [answered, setAnswered] = useState<string | null>(null);
+  const [loggedAnswer, setLoggedAnswer] = useState<string | null>(null);
   const [week, setWeek] = useState<ComponentChildren>(null);
-  const onVisitor = (next: VisitorKind, choice: string | null, days: ComponentChildren) => {
-    // Somebody who is answering the first question keeps seeing it, even if the log turns out to be unreadable.
-    setVisitor((before) => (before === 'first' && next !== 'returning' ? before : next));
-    setAnswered(choice);
-    setWeek(days);
+  const onVisitor = (nextVisitor: VisitorKind, choice: string | null, studyWeek: ComponentChildren) => {
+    // A visitor who's answering the first question keeps seeing it, even if the log turns out to be unreadable.
+    setVisitor((previousVisitor) =>
+      previousVisitor === 'first' && nextVisitor !== 'returning' ? previousVisitor : nextVisitor,
+    );
+    setLoggedAnswer(choice);
+    setWeek(studyWeek);
   };
   return (
     <div class="page" data-visitor={visitor} data-columns>
@@ -53,27 +55,29 @@ function TodayView({ data: track }: { readonly data: TrackIndex }) {
             <Logo />
           </span>
         }
-        end={visitor === 'unknown' ? <Remembered part="week" /> : week}
+        end={visitor === 'unknown' ? <CachedHtml part="week" /> : week}
       />
       {visitor !== 'returning' && (
         <div class={`page ${styles.first}`}>
-          {(visitor === 'first' || !isExpectedBack()) && (
-            <FirstVisit track={track} answered={answered} onAnswer={() => setVisitor('first')} />
+          {(visitor === 'first' || !isLikelyReturning()) && (
+            <FirstVisit track={track} answered={loggedAnswer} onAnswer={() => setVisitor('first')} />
           )}
         </div>
       )}
       <div class={`page ${styles.returning}`}>
-        {visitor === 'unknown' && <Remembered part="steps" />}
+        {visitor === 'unknown' && <CachedHtml part="steps" />}
         <Deferred load={loadReturning} props={{ track, onVisitor }} />
       </div>
       {isInstallBannerDue.value && visitor !== 'unknown' && (
-        <Deferred load={loadInstallLine} props={{ hasProgress: visitor === 'returning' }} />
+        <Deferred load={loadInstallBanner} props={{ hasProgress: visitor === 'returning' }} />
       )}
     </div>
   );
 }
 
-/** `public/boot.js` fills this element before the first paint, and Preact leaves what it finds there alone. */
-const Remembered = ({ part }: { readonly part: keyof RememberedDay }) => (
+/**
+ * `public/boot.js` fills this element with cached HTML before the first paint, and Preact leaves that content alone.
+ */
+const CachedHtml = ({ part }: { readonly part: keyof RememberedDay }) => (
   <div class={styles.remembered} data-remembered={part} dangerouslySetInnerHTML={{ __html: '' }} />
 );

@@ -14,28 +14,31 @@ import { observeSize } from '#view/ui/layout/observe-size.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import styles from './update-notes.module.css';
 
-interface UpdateNotesProps {
+interface UpdateNotesPanelProps {
   readonly notes: readonly UpdateNote[];
 }
 
-/** What has changed in the course. It waits for the learner's cards, because a link that arrived later would move it. */
-export function UpdateNotesPanel({ notes }: UpdateNotesProps): VNode | null {
+/**
+ * Shows what has changed in the course. It waits for the learner's cards, because adding the link to retired cards
+ * later would shift the layout.
+ */
+export function UpdateNotesPanel({ notes }: UpdateNotesPanelProps): VNode | null {
   const collection = useCollection();
   return collection && <NotesPanel notes={notes} retiredCount={findRetiredCards(collection).length} />;
 }
 
-function NotesPanel({ notes, retiredCount }: UpdateNotesProps & { readonly retiredCount: number }): VNode {
+function NotesPanel({ notes, retiredCount }: UpdateNotesPanelProps & { readonly retiredCount: number }): VNode {
   const headingId = useId();
-  const panel = useRef<HTMLElement>(null);
-  useLayoutEffect(() => keepBelowButtons(panel.current), []);
+  const panelRef = useRef<HTMLElement>(null);
+  useLayoutEffect(() => keepBelowButtons(panelRef.current), []);
   useLayoutEffect(() => announce('Quorum has been updated. See What’s new on this page.'), []);
   const dismiss = (): void => {
-    // This may be the learner's first input, and the app only starts handing the focus on after that.
+    // Move focus explicitly, because this may be the learner's first input, and focus recovery only starts after that.
     moveFocus(document.querySelector<HTMLElement>('main h1'));
     dismissUpdateNotes(notes);
   };
   return (
-    <section class={styles.panel} ref={panel} aria-labelledby={headingId} data-print="no">
+    <section class={styles.panel} ref={panelRef} aria-labelledby={headingId} data-print="no">
       <h2 id={headingId}>What’s new</h2>
       {notes.map(({ id, text }) => (
         <Prose key={id} as="p" text={text} />
@@ -51,8 +54,8 @@ function NotesPanel({ notes, retiredCount }: UpdateNotesProps & { readonly retir
 }
 
 /**
- * Sets `--overhang`, the part of the panel that doesn't fit below the buttons while the page is scrolled to its top.
- * Returns a function that stops this.
+ * Sets `--overhang` to the height of the part of the panel that doesn't fit below the buttons while the page is
+ * scrolled to the top. Returns a cleanup function.
  */
 function keepBelowButtons(panel: HTMLElement | null): (() => void) | undefined {
   const page = panel?.closest('main');
@@ -66,6 +69,6 @@ function keepBelowButtons(panel: HTMLElement | null): (() => void) | undefined {
       .map(({ bottom }) => bottom + scrollY);
     panel.style.setProperty('--overhang', `${Math.max(0, ...bottomsPx) + panel.offsetHeight - innerHeight}px`);
   };
-  const stops = [observeSize(page, measure), onWindowEvents({ resize: measure })];
-  return () => stops.forEach((stop) => stop());
+  const cleanups = [observeSize(page, measure), onWindowEvents({ resize: measure })];
+  return () => cleanups.forEach((cleanup) => cleanup());
 }
