@@ -1,4 +1,4 @@
-/** Aborts a transaction, unless it is committing or has ended, for example because a request has failed. */
+/** Aborts a transaction. Does nothing if it's already committing or has ended, for example after a failed request. */
 export function abortTransaction(transaction: Pick<IDBTransaction, 'abort'>): void {
   try {
     transaction.abort();

@@ -1,7 +1,6 @@
 /**
- * Reads a database that another version of the app has written, and never changes it. If the database is newer, because
- * the app was rolled back to an older version, the learner can still save a backup. If the database is older, the log
- * can be copied before the upgrade.
+ * Reads a database that another version of the app wrote, without changing it. If the database is newer, because the
+ * app was rolled back, the learner can still save a backup. If it's older, the log can be copied before the upgrade.
  */
 import { openDB, type IDBPDatabase } from 'idb';
 import type { LogEvent } from '#study/progress/log/event.ts';
@@ -10,8 +9,8 @@ import { withFreezeRetry } from './frozen-page.ts';
 import { unpackBatches } from './log-batches.ts';
 
 /**
- * Runs `read` on the database, whatever version it has. Returns `undefined` if that fails, most likely because that
- * version stores the log in a way that this one does not know.
+ * Runs `read` on the database, whatever its version. Returns `undefined` if that fails, which most likely means that
+ * the log is stored in a layout that this version doesn't support.
  */
 export async function readAnyVersion<Value>(
   name: string,
@@ -27,11 +26,11 @@ export async function readAnyVersion<Value>(
   }
 }
 
-/** Reads the log in the way that the database's version stores it. Schema 1 stored each event by itself. */
+/** Reads the log from either layout. Schema 1 stored events individually, instead of in batches. */
 export async function readEventsAtAnyVersion(connection: Connection): Promise<readonly LogEvent[]> {
   if (connection.objectStoreNames.contains('log')) return unpackBatches(await connection.getAll('log'));
-  const stored: readonly { readonly event: LogEvent }[] = await (connection as unknown as IDBPDatabase).getAll(
+  const records: readonly { readonly event: LogEvent }[] = await (connection as unknown as IDBPDatabase).getAll(
     'events',
   );
-  return stored.map(({ event }) => event);
+  return records.map(({ event }) => event);
 }

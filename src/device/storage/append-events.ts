@@ -1,5 +1,5 @@
 /**
- * Writes what has just happened: the new events, their place in the order and the rows that they change, all in one
+ * Appends new events to the log. The events, the log's updated head and the affected rows are all written in one
  * transaction.
  */
 import { assert } from '#base/assert.ts';
@@ -25,9 +25,10 @@ export interface AppendResult {
   readonly kinds: ReadonlySet<SubjectKind>;
 }
 
-/** An import changes thousands of rows. The page can respond between two slices of this many. */
+/** An import changes thousands of rows. They're written in slices, so that the page can respond in between. */
 const ROWS_PER_SLICE = 250;
 
+/** Implements `ProgressStore.append`. Repeating a call with the same `token` doesn't write the events twice. */
 export async function appendEvents(
   connection: Connection,
   bodies: readonly EventBody[],
@@ -36,63 +37,67 @@ export async function appendEvents(
   onProgress?: (fraction: number) => void,
 ): Promise<Result<AppendResult, StorageError>> {
   assert(Number.isSafeInteger(time.at) && time.at >= 0 && Number.isFinite(time.offset), 'an event needs a real time');
-  const reason = bodies.map(checkEventLimits).find((unfit) => unfit !== null);
-  if (reason !== undefined) return failed({ kind: 'unknown', message: reason });
-  // A transaction ends as soon as no request is pending, so everything that has to be loaded is loaded before it
-  // begins.
-  const memory = await loadMemoryModel(bodies.some((body) => 'card' in body));
+  const limitViolation = bodies.map(checkEventLimits).find((violation) => violation !== null);
+  if (limitViolation !== undefined) return failed({ kind: 'unknown', message: limitViolation });
+  // A transaction auto-commits as soon as it has no pending requests, so load everything it needs before starting it.
+  const memoryModel = await loadMemoryModel(bodies.some((body) => 'card' in body));
   return inWriteTransaction(connection, async (transaction) => {
-    const [head, written] = await Promise.all([
+    const [head, existingEvents] = await Promise.all([
       transaction.objectStore('meta').get('head'),
-      writtenByEarlierCall(transaction, bodies, time, token),
+      findEventsWithToken(transaction, bodies, time, token),
     ]);
     assert(head?.projection === projectionVersion, 'the rows were made by another version of the reducers');
-    if (written.length > 0) return ok({ events: written, kinds: new Set<SubjectKind>() });
+    if (existingEvents.length > 0) return ok({ events: existingEvents, kinds: new Set<SubjectKind>() });
     const needsCorrection = isAheadOfClock(head, time.at, bodies.length);
-    const corrections = needsCorrection ? buildClockCorrectionEvents(await eventsAheadOf(transaction, time.at)) : [];
-    const { events, end } = stampEvents(head, corrections, bodies, time, token);
-    for (const packed of packBatches(events)) await transaction.objectStore('log').add(packed);
-    const touched = groupBySubject(events);
-    const isBulk = touched.size > ROWS_PER_SLICE && bodies.every(({ kind }) => kind !== 'gradeUndone');
-    const sorted = [...touched].sort(([one], [other]) => (one < other ? -1 : 1));
-    for (const [index, slice] of splitIntoChunks(sorted, ROWS_PER_SLICE).entries()) {
-      onProgress?.((index * ROWS_PER_SLICE) / touched.size);
-      if (isBulk) await updateSortedRows(transaction, slice, memory);
-      else await requestEach(slice, ([subject, added]) => updateRow(transaction, subject, added, memory));
+    const corrections = needsCorrection
+      ? buildClockCorrectionEvents(await readEventsAheadOf(transaction, time.at))
+      : [];
+    const { events, end: logEnd } = stampEvents(head, corrections, bodies, time, token);
+    for (const batch of packBatches(events)) await transaction.objectStore('log').add(batch);
+    const eventsBySubject = groupBySubject(events);
+    const isBulk = eventsBySubject.size > ROWS_PER_SLICE && bodies.every(({ kind }) => kind !== 'gradeUndone');
+    const sortedEntries = [...eventsBySubject].sort(([a], [b]) => (a < b ? -1 : 1));
+    for (const [index, slice] of splitIntoChunks(sortedEntries, ROWS_PER_SLICE).entries()) {
+      onProgress?.((index * ROWS_PER_SLICE) / eventsBySubject.size);
+      if (isBulk) await updateSortedRows(transaction, slice, memoryModel);
+      else
+        await requestEach(slice, ([subject, subjectEvents]) =>
+          updateRow(transaction, subject, subjectEvents, memoryModel),
+        );
     }
-    await transaction.objectStore('meta').put({ ...head, ...end, events: head.events + events.length }, 'head');
-    return ok({ events: events.slice(corrections.length), kinds: collectSubjectKinds(touched.keys()) });
+    await transaction.objectStore('meta').put({ ...head, ...logEnd, events: head.events + events.length }, 'head');
+    return ok({ events: events.slice(corrections.length), kinds: collectSubjectKinds(eventsBySubject.keys()) });
   });
 }
 
-/** The events whose tick is later than the time `at`. */
-async function eventsAheadOf(transaction: WriteTransaction, at: number): Promise<readonly LogEvent[]> {
-  const batches = await transaction.objectStore('log').getAll(IDBKeyRange.lowerBound([at]));
-  return unpackBatches(batches).filter(({ tick }) => tick > at);
+/** Returns the events whose tick is later than `timeMs`. */
+async function readEventsAheadOf(transaction: WriteTransaction, timeMs: number): Promise<readonly LogEvent[]> {
+  const batches = await transaction.objectStore('log').getAll(IDBKeyRange.lowerBound([timeMs]));
+  return unpackBatches(batches).filter(({ tick }) => tick > timeMs);
 }
 
 /**
- * The events that an earlier call with this token has written, except for clock corrections, which the caller did not
- * ask for. We look for them by subject and not by the key of their batch, because after a restore they can be in
- * another batch, together with many other events.
+ * Returns the events that an earlier call with this token wrote, except for clock corrections, which the caller didn't
+ * ask for. They're looked up by subject instead of by batch key, because after a restore they can be in a different
+ * batch, along with many other events.
  */
-async function writtenByEarlierCall(
+async function findEventsWithToken(
   transaction: WriteTransaction,
   bodies: readonly EventBody[],
   time: Instant,
   token: string,
 ): Promise<readonly ProgressEvent[]> {
   const store = transaction.objectStore('log');
-  // The first subject of an event is never a day, so it is always in the index.
+  // An event's first subject is never a day, so it's always in the index.
   const subjects = new Set(
     bodies.flatMap((body) => getEventSubjects({ ...body, ...time } as ProgressEvent).slice(0, 1)),
   );
   const keys = await Promise.all(Array.from(subjects, (subject) => store.index('subjects').getAllKeys(subject)));
   // An event's tick is never before its time, so batches that end before that time can be skipped.
-  const candidates = new Map(keys.flat().flatMap((key) => (key[0] < time.at ? [] : [[key.join(' '), key]])));
-  const batches = await Promise.all(Array.from(candidates.values(), (key) => store.get(key)));
+  const candidateKeys = new Map(keys.flat().flatMap((key) => (key[0] < time.at ? [] : [[key.join(' '), key]])));
+  const batches = await Promise.all(Array.from(candidateKeys.values(), (key) => store.get(key)));
   const events = unpackBatches(batches.filter((batch) => batch !== undefined)) as readonly ProgressEvent[];
   return events
     .filter(({ id, kind }) => id.endsWith(`-${token}`) && kind !== 'clockCorrected')
-    .sort((one, other) => one.seq - other.seq);
+    .sort((a, b) => a.seq - b.seq);
 }

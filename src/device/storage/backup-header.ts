@@ -1,4 +1,6 @@
-/** The first line of a backup. It describes the file, and holds a checksum of every other line. */
+/**
+ * The header is the first line of a backup. It describes the file, and has a checksum for each of the remaining lines.
+ */
 import { computeChecksum } from '#base/checksum.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import { MAX_LOG_EVENTS } from '#study/progress/log/log-limits.ts';
@@ -12,31 +14,36 @@ interface Header {
   readonly version: number;
   /** UTC, as in 2026-03-01T09:00:00.000Z. */
   readonly exportedAt: string;
-  /** The device that saved the backup. A restore never gives this id to another device. */
+  /** The ID of the device that saved the backup. A restore never gives this ID to another device. */
   readonly device: string;
-  /** How many lines follow. */
+  /** The number of lines after the header. */
   readonly events: number;
-  /** The checksums of the lines that follow, in the same order and separated by spaces. Older backups have none. */
+  /** The checksums of the remaining lines, in order and separated by spaces. Older backups don't have them. */
   readonly checksums?: string;
-  /** Says that the lines were written with their keys in the order of `canonicalLine`. */
+  /** Present if each line's keys are in the order that `toCanonicalLine` in `backup-text.ts` writes them. */
   readonly keys?: 'sorted';
-  /** The name of the course. It stands after the fields that older versions know, which is where they expect it. */
+  /** The course's name. It comes after the fields that older versions know, because they expect it there. */
   readonly course?: string;
   /**
-   * The checksum of this line itself, as it is without this field. The line contains the checksums of all others, so
-   * this one protects the whole file.
+   * The checksum of the header itself, without this field. The header contains every other line's checksum, so the
+   * digest protects the whole file.
    */
   readonly digest?: string;
 }
-const fieldsOfOlderHeader: readonly string[] = ['format', 'version', 'exportedAt', 'device', 'events'];
-const fieldsInOrder: readonly string[] = [...fieldsOfOlderHeader, 'checksums', 'keys'];
+const LEGACY_HEADER_FIELDS: readonly string[] = ['format', 'version', 'exportedAt', 'device', 'events'];
+const HEADER_FIELD_ORDER: readonly string[] = [...LEGACY_HEADER_FIELDS, 'checksums', 'keys'];
 
-/** `at` is UTC ms. */
-export function serialiseBackupHeader(lines: readonly string[], device: string, at: number, course?: string): string {
+/** `exportedAtMs` is in UTC. */
+export function serialiseBackupHeader(
+  lines: readonly string[],
+  device: string,
+  exportedAtMs: number,
+  course?: string,
+): string {
   const header: Header = {
     format: FORMAT,
     version: VERSION,
-    exportedAt: new Date(at).toISOString(),
+    exportedAt: new Date(exportedAtMs).toISOString(),
     device,
     events: lines.length,
     checksums: lines.map(computeChecksum).join(' '),
@@ -47,70 +54,78 @@ export function serialiseBackupHeader(lines: readonly string[], device: string, 
 }
 
 export interface BackupHeaderInfo {
+  /** The number of events that the file should contain. */
   readonly events: number;
-  /** UTC ms; `null` if the first line is damaged and does not say. */
+  /** In UTC ms. `null` if the header is damaged or has no valid date. */
   readonly savedAt: number | null;
-  /** `null` if the first line is damaged, or if an older version wrote it. */
+  /** `null` if the header is damaged, or if an older version wrote it. */
   readonly course: string | null;
-  /** The checksums of all lines that were in the file when it was saved; `null` for an older backup, which has none. */
+  /**
+   * The checksums of all the lines that were in the file when it was saved. `null` for an older backup without
+   * checksums.
+   */
   readonly checksums: ReadonlySet<string> | null;
-  /** Whether the checksums depend on an order of keys that cannot be found again once it is changed. */
+  /** True if the checksums depend on a key order that can't be reconstructed once a tool has changed it. */
   readonly isOrderUnknown: boolean;
 }
 
-const notABackup = (reason: string): Result<never, BackupFileError> => failed({ kind: 'not-a-backup', reason });
+const failAsNotABackup = (reason: string): Result<never, BackupFileError> => failed({ kind: 'not-a-backup', reason });
 
-export function parseBackupHeader(line: string, others: readonly string[]): Result<BackupHeaderInfo, BackupFileError> {
-  if (others.length > MAX_LOG_EVENTS) return failed({ kind: 'too-many-events' });
-  const header = headerIn(line);
-  if (header !== null && (isOlder(header) || isIntact(header))) return versionErrorOf(header) ?? describe(header);
-  // A damaged first line can still be used if it contains the checksum of any other line, because that shows that the
-  // two belong together.
-  const checksums = checksumsIn(line);
-  if (others.some((other) => checksums.has(computeChecksum(other)))) {
-    return ok({ checksums, events: others.length, savedAt: null, course: null, isOrderUnknown: false });
+export function parseBackupHeader(
+  firstLine: string,
+  eventLines: readonly string[],
+): Result<BackupHeaderInfo, BackupFileError> {
+  if (eventLines.length > MAX_LOG_EVENTS) return failed({ kind: 'too-many-events' });
+  const header = tryParseHeader(firstLine);
+  if (header !== null && (isLegacyHeader(header) || hasValidDigest(header)))
+    return checkVersion(header) ?? toHeaderInfo(header);
+  // A damaged header is still usable if it contains the checksum of any event line, because that shows that it belongs
+  // to this file.
+  const checksums = findChecksums(firstLine);
+  if (eventLines.some((eventLine) => checksums.has(computeChecksum(eventLine)))) {
+    return ok({ checksums, events: eventLines.length, savedAt: null, course: null, isOrderUnknown: false });
   }
-  if (header === null) return notABackup(whyNoHeader(line, others));
-  return versionErrorOf(header) ?? notABackup('its first line is damaged');
+  if (header === null) return failAsNotABackup(explainMissingHeader(firstLine, eventLines));
+  return checkVersion(header) ?? failAsNotABackup('its first line is damaged');
 }
 
-function headerIn(line: string): Partial<Header> | null {
+function tryParseHeader(line: string): Partial<Header> | null {
   const header = tryParseJson(line) as Partial<Header> | null | undefined;
   return header?.format === FORMAT ? header : null;
 }
 
-const isOlder = (header: Partial<Header>): boolean =>
-  Object.keys(header).every((field) => fieldsOfOlderHeader.includes(field));
+const isLegacyHeader = (header: Partial<Header>): boolean =>
+  Object.keys(header).every((field) => LEGACY_HEADER_FIELDS.includes(field));
 
-/** The checksums are found by their form, because a damaged line may no longer be JSON. */
-const checksumsIn = (text: string): ReadonlySet<string> => new Set(text.match(/\b[0-9a-z]{11}\b/g));
+/** Matches checksums by pattern, because a damaged header may no longer be valid JSON. */
+const findChecksums = (text: string): ReadonlySet<string> => new Set(text.match(/\b[0-9a-z]{11}\b/g));
 
-/** How many further lines are searched for a header that is out of place. */
-const LINES_SEARCHED = 12;
+/** How many lines after the first are searched for a misplaced header. */
+const MAX_HEADER_SEARCH_LINES = 12;
 
-function whyNoHeader(line: string, others: readonly string[]): string {
-  const nextLines = others.slice(0, LINES_SEARCHED);
-  const opensBrackets = /^\s*(?:\[|\{\s*$)/.test(line);
-  if (opensBrackets && [line, ...nextLines].some((one) => one.includes(FORMAT))) {
+function explainMissingHeader(firstLine: string, eventLines: readonly string[]): string {
+  const nextLines = eventLines.slice(0, MAX_HEADER_SEARCH_LINES);
+  const looksReformatted = /^\s*(?:\[|\{\s*$)/.test(firstLine);
+  if (looksReformatted && [firstLine, ...nextLines].some((candidate) => candidate.includes(FORMAT))) {
     return 'it was reformatted, and a backup needs each answer or change on a line of its own, without brackets around them';
   }
-  if (nextLines.some((one) => one.includes(`"${FORMAT}"`))) {
+  if (nextLines.some((candidate) => candidate.includes(`"${FORMAT}"`))) {
     return `there’s other text before the line that says "${FORMAT}", so remove that text`;
   }
   return `its first line doesn’t say "${FORMAT}"`;
 }
 
-function versionErrorOf({ version }: Partial<Header>): Result<never, BackupFileError> | null {
-  if (!isCount(version) || version < 1) return notABackup('its first line has no version');
+function checkVersion({ version }: Partial<Header>): Result<never, BackupFileError> | null {
+  if (!isCount(version) || version < 1) return failAsNotABackup('its first line has no version');
   return version > VERSION ? failed({ kind: 'newer-backup', found: version, known: VERSION }) : null;
 }
 
-function describe(header: Partial<Header>): Result<BackupHeaderInfo, BackupFileError> {
-  if (!isCount(header.events)) return notABackup('its first line doesn’t say how many lines follow');
+function toHeaderInfo(header: Partial<Header>): Result<BackupHeaderInfo, BackupFileError> {
+  if (!isCount(header.events)) return failAsNotABackup('its first line doesn’t say how many lines follow');
   if (header.events > MAX_LOG_EVENTS) return failed({ kind: 'too-many-events' });
   const savedAt = Date.parse(header.exportedAt ?? '');
   return ok({
-    checksums: isOlder(header) ? null : checksumsIn(String(header.checksums)),
+    checksums: isLegacyHeader(header) ? null : findChecksums(String(header.checksums)),
     events: header.events,
     savedAt: Number.isNaN(savedAt) ? null : savedAt,
     course: typeof header.course === 'string' ? header.course : null,
@@ -118,13 +133,14 @@ function describe(header: Partial<Header>): Result<BackupHeaderInfo, BackupFileE
   });
 }
 
-function isIntact({ digest, ...header }: Partial<Header>): boolean {
+function hasValidDigest({ digest, ...header }: Partial<Header>): boolean {
   const isFlat = Object.values(header).every((value) => typeof value !== 'object');
-  const orders = [Object.keys(header), [...fieldsInOrder, ...Object.keys(header).sort()]];
-  return isFlat && orders.some((order) => digest === computeChecksum(JSON.stringify(header, order)));
+  // A tool may have reordered the keys, so try the original order as well as the current one.
+  const keyOrders = [Object.keys(header), [...HEADER_FIELD_ORDER, ...Object.keys(header).sort()]];
+  return isFlat && keyOrders.some((keyOrder) => digest === computeChecksum(JSON.stringify(header, keyOrder)));
 }
 
-/** Returns `undefined` if the text is not JSON. */
+/** Returns `undefined` if the line isn't valid JSON. */
 export function tryParseJson(line: string): unknown {
   try {
     return JSON.parse(line);

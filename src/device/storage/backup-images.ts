@@ -5,7 +5,10 @@ import { fsrs } from '#study/scheduling/fsrs.ts';
 import { parseBackup } from './backup-text.ts';
 import { validateEvent } from './event-schema.ts';
 
-/** The images that the cards of a backup show. Its text also names those of deleted cards and of earlier wordings. */
+/**
+ * Returns the IDs of the images that the backup's current cards use. Searching the text isn't enough, because it also
+ * refers to images from deleted cards and earlier edits.
+ */
 export async function findBackupImageIds(text: string): Promise<ReadonlySet<string>> {
   const backup = await parseBackup(text, validateEvent, () => new Promise((resolve) => void setTimeout(resolve)));
   const lines = backup.ok ? backup.value.lines : [];

@@ -1,15 +1,15 @@
 import type { DatabaseDependencies } from './database.ts';
 import { newToken } from './new-token.ts';
 
-/** What the database needs from its environment, for pages and workers in a browser. */
+/** The database's dependencies in a browser, for both pages and workers. */
 export const browserDependencies: DatabaseDependencies = {
   newToken,
-  setTimer: (run, ms) => {
-    const timer = setTimeout(run, ms);
+  setTimer: (callback, ms) => {
+    const timer = setTimeout(callback, ms);
     return () => clearTimeout(timer);
   },
-  onPageLeave: (run) => {
-    addEventListener('pagehide', run);
-    return () => removeEventListener('pagehide', run);
+  onPageLeave: (callback) => {
+    addEventListener('pagehide', callback);
+    return () => removeEventListener('pagehide', callback);
   },
 };

@@ -4,22 +4,23 @@ import { loadMemoryModel } from './memory-model.ts';
 import { readClockCorrections, readSubjectEvents } from './packing.ts';
 import type { Connection } from './schema.ts';
 
+/** Computes each card's history by replaying its events, all in one read transaction. */
 export async function readCardHistories(
   connection: Connection,
   cards: readonly string[],
 ): Promise<ReadonlyMap<string, CardHistory>> {
-  const memory = await loadMemoryModel();
+  const memoryModel = await loadMemoryModel();
   const histories = new Map<string, CardHistory>();
   const transaction = connection.transaction(['log', 'rows', 'meta']);
-  const read = async () => {
+  const readHistories = async () => {
     const corrections = await readClockCorrections(transaction);
     for (const card of cards) {
       histories.set(
         card,
-        replayCardHistory(card, await readSubjectEvents(transaction, `card:${card}`), corrections, memory),
+        replayCardHistory(card, await readSubjectEvents(transaction, `card:${card}`), corrections, memoryModel),
       );
     }
   };
-  await Promise.all([read(), transaction.done]);
+  await Promise.all([readHistories(), transaction.done]);
   return histories;
 }

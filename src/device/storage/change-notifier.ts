@@ -1,6 +1,6 @@
 import type { SubjectKind } from '#study/progress/projections/rows.ts';
 
-/** The part of `BroadcastChannel` that we use to tell other tabs about changes. */
+/** The subset of `BroadcastChannel` that's used to notify other tabs of changes. */
 export interface ChangeChannel {
   postMessage(message: unknown): void;
   addEventListener(type: 'message', listener: (event: { readonly data: unknown }) => void): void;
@@ -11,18 +11,18 @@ type Listener = (kinds: ReadonlySet<SubjectKind>) => void;
 
 export interface ChangeNotifier {
   readonly subscribe: (listener: Listener) => () => void;
-  /** Calls the listeners in this tab and in all others. */
+  /** Calls the listeners in this tab and in all other tabs. */
   readonly announce: (kinds: ReadonlySet<SubjectKind>) => void;
   readonly close: () => void;
 }
 
 export function createChangeNotifier(channel?: ChangeChannel): ChangeNotifier {
   const listeners = new Set<Listener>();
-  const tellThisTab = (kinds: ReadonlySet<SubjectKind>): void => {
+  const notifyThisTab = (kinds: ReadonlySet<SubjectKind>): void => {
     for (const listener of [...listeners]) callListener(() => listener(kinds));
   };
   channel?.addEventListener('message', ({ data }) => {
-    if (Array.isArray(data)) tellThisTab(new Set(data as SubjectKind[]));
+    if (Array.isArray(data)) notifyThisTab(new Set(data as SubjectKind[]));
   });
   return {
     subscribe: (listener) => {
@@ -32,19 +32,19 @@ export function createChangeNotifier(channel?: ChangeChannel): ChangeNotifier {
     announce: (kinds) => {
       if (kinds.size === 0) return;
       channel?.postMessage([...kinds]);
-      tellThisTab(kinds);
+      notifyThisTab(kinds);
     },
     close: () => channel?.close(),
   };
 }
 
 /**
- * If a listener throws, its error is thrown again a moment later. The browser then still reports it, but the code that
- * has just saved an answer does not mistake it for a failure to save.
+ * If a listener throws, the error is rethrown in a microtask. The browser still reports it, but the code that has just
+ * saved an answer doesn't mistake it for a failed save.
  */
-function callListener(run: () => void): void {
+function callListener(call: () => void): void {
   try {
-    run();
+    call();
   } catch (error) {
     queueMicrotask(() => {
       throw error;

@@ -1,4 +1,4 @@
-/** All calls of a tab share one connection, which is opened again when the browser drops it. */
+/** All of a tab's database calls share one connection, which is reopened if the browser drops it. */
 import { failed, type Result } from '#base/result.ts';
 import { openDatabase, type DatabaseDependencies, type OnClosed } from './database.ts';
 import type { Connection } from './schema.ts';
@@ -8,8 +8,8 @@ import type { StorageError } from './progress-store.ts';
 
 export interface SharedConnection {
   /**
-   * Runs `work` on the tab's only connection, which is opened when it is first needed. If the connection was lost,
-   * opens a new one and runs `work` once more.
+   * Runs `work` on the tab's connection, which is opened on first use. If the connection was lost, opens a new one and
+   * retries `work` once.
    */
   readonly run: <Value, ExpectedError = never>(
     work: (connection: Connection) => Promise<Result<Value, ExpectedError>>,
@@ -17,92 +17,93 @@ export interface SharedConnection {
   readonly close: () => void;
 }
 
-type Opened = Result<Connection, StorageError>;
+type OpenResult = Result<Connection, StorageError>;
 
 /**
- * How long to wait before replacing a dropped connection. A browser refuses every connection while it clears the data
- * of a site, which takes a moment.
+ * The delay before reopening a dropped connection. The browser refuses all connections while it's clearing a site's
+ * data, which takes a moment.
  */
-const REPLACE_AFTER_MS = 300;
-const MOST_REPLACE_TRIES = 3;
+const RECONNECT_DELAY_MS = 300;
+const MAX_RECONNECT_ATTEMPTS = 3;
 
 /**
- * `prepare` runs on every new connection before anything else may use it. If the browser drops the connection, we open
- * a new one even if nobody needs it yet, because `prepare` then notices whether the log was deleted too.
+ * `prepare` runs on each new connection before anything else can use it. If the browser drops the connection, it's
+ * reopened even if nothing needs it yet, so that `prepare` can detect whether the log was deleted too.
  */
 export function createSharedConnection(
   name: string,
   dependencies: DatabaseDependencies,
   prepare: (connection: Connection) => Promise<void>,
 ): SharedConnection {
-  let current: Promise<Opened> | null = null;
+  let currentAttempt: Promise<OpenResult> | null = null;
   let isClosed = false;
 
-  /** Makes sure that a connection that has closed, or that never opened, is not used again. */
-  const forget = (attempt: Promise<Opened>): void => {
-    if (current === attempt) current = null;
+  /** Makes sure that a connection that has closed, or failed to open, isn't reused. */
+  const discard = (attempt: Promise<OpenResult>): void => {
+    if (currentAttempt === attempt) currentAttempt = null;
   };
-  const open = (isReplacement = false): Promise<Opened> => {
-    const attempt = openPrepared(name, dependencies, prepare, (wasDropped) => {
-      forget(attempt);
-      // Do not replace a replacement, because the browser may drop every new connection if the disk is broken.
-      if (wasDropped && !isReplacement) replace(MOST_REPLACE_TRIES);
+  const open = (isReconnect = false): Promise<OpenResult> => {
+    const attempt = openAndPrepare(name, dependencies, prepare, (wasDropped) => {
+      discard(attempt);
+      // Don't reconnect if this was already a reconnection, because a broken disk can make the browser drop every new
+      // connection.
+      if (wasDropped && !isReconnect) scheduleReconnect(MAX_RECONNECT_ATTEMPTS);
     });
-    current = attempt;
+    currentAttempt = attempt;
     attempt.then(
-      (opened) => opened.ok || forget(attempt),
-      () => forget(attempt),
+      (openResult) => openResult.ok || discard(attempt),
+      () => discard(attempt),
     );
     return attempt;
   };
 
-  const replace = (tries: number): void => {
+  const scheduleReconnect = (attemptsLeft: number): void => {
     dependencies.setTimer(() => {
-      if (isClosed || current !== null || tries === 0) return;
+      if (isClosed || currentAttempt !== null || attemptsLeft === 0) return;
       open(true).then(
-        (opened) => opened.ok || replace(tries - 1),
+        (openResult) => openResult.ok || scheduleReconnect(attemptsLeft - 1),
         () => {},
       );
-    }, REPLACE_AFTER_MS);
+    }, RECONNECT_DELAY_MS);
   };
 
   return {
     run: async (work) => {
       for (let isRetry = false; ; isRetry = true) {
         if (isClosed) return failed({ kind: 'lost' });
-        const attempt = current ?? open();
-        const opened = await attempt;
-        if (!opened.ok) return opened;
+        const attempt = currentAttempt ?? open();
+        const openResult = await attempt;
+        if (!openResult.ok) return openResult;
         try {
-          return await withFreezeRetry(opened.value, work);
+          return await withFreezeRetry(openResult.value, work);
         } catch (error) {
           const storageError = toStorageError(error);
           if (storageError.kind !== 'lost' || isRetry) return failed(storageError);
-          opened.value.close();
-          forget(attempt);
+          openResult.value.close();
+          discard(attempt);
         }
       }
     },
     close: () => {
       isClosed = true;
-      void current?.then((opened) => opened.ok && opened.value.close());
+      void currentAttempt?.then((openResult) => openResult.ok && openResult.value.close());
     },
   };
 }
 
-async function openPrepared(
+async function openAndPrepare(
   name: string,
   dependencies: DatabaseDependencies,
   prepare: (connection: Connection) => Promise<void>,
   onClosed: OnClosed,
-): Promise<Opened> {
-  const opened = await openDatabase(name, dependencies, onClosed);
-  if (!opened.ok) return opened;
+): Promise<OpenResult> {
+  const openResult = await openDatabase(name, dependencies, onClosed);
+  if (!openResult.ok) return openResult;
   try {
-    await withFreezeRetry(opened.value, prepare);
-    return opened;
+    await withFreezeRetry(openResult.value, prepare);
+    return openResult;
   } catch (error) {
-    opened.value.close();
+    openResult.value.close();
     return failed(toStorageError(error));
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Creates the database, opens it, and upgrades older versions. No migration may lose any event of the log, but `rows`
- * can always be rebuilt from it.
+ * Creates, opens and upgrades the database. A migration must never lose an event from the log, but `rows` can always be
+ * rebuilt from the log.
  */
 import { openDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
@@ -19,14 +19,14 @@ export type UpgradeReply = Result<null, StorageError>;
 
 /** What the database needs from its environment. */
 export interface DatabaseDependencies {
-  /** Returns random lower-case letters and digits, so many that no two tokens are ever equal. */
+  /** Returns a string of random lower-case letters and digits, long enough that tokens never collide. */
   readonly newToken: () => string;
-  /** Calls `run` once after `ms`, unless the function it returns is called first. */
-  readonly setTimer: (run: () => void, ms: number) => () => void;
-  /** Calls `run` when the learner leaves the page, unless the function it returns is called first. */
-  readonly onPageLeave: (run: () => void) => () => void;
+  /** Calls `callback` once after `ms`. Returns a function that cancels the timer. */
+  readonly setTimer: (callback: () => void, ms: number) => () => void;
+  /** Calls `callback` when the learner leaves the page. Returns a function that unsubscribes. */
+  readonly onPageLeave: (callback: () => void) => () => void;
   /**
-   * Runs before an upgrade, while the older database can still be read as it is. The upgrade waits for the promise,
+   * Runs before an upgrade, while the old database can still be read unchanged. The upgrade waits for the promise,
    * which must never reject.
    */
   readonly beforeUpgrade?: () => Promise<void>;
@@ -42,7 +42,7 @@ export const createLogHead = (newToken: () => string): LogHead => ({
   projection: projectionVersion,
 });
 
-/** Creates the stores of a new database. An older database is upgraded step by step in `migrations.ts`. */
+/** Creates the object stores of a new database. Older databases are upgraded step by step in `migrations.ts`. */
 function createStores({ db }: UpgradeTransaction, newToken: () => string): void {
   db.createObjectStore('log', { keyPath: ['lastTick', 'firstId'] }).createIndex('subjects', 'subjects', {
     multiEntry: true,
@@ -51,57 +51,60 @@ function createStores({ db }: UpgradeTransaction, newToken: () => string): void 
   void db.createObjectStore('meta').put(createLogHead(newToken), 'head');
 }
 
-/** Increase this number with every change to the stores, and add a step to `migrations.ts`. */
+/** Increment this whenever the object stores change, and add a step to `migrations.ts`. */
 const SCHEMA_VERSION = 2;
-/** Leaves room for this many versions of the projection before the next schema. */
+/** How many projection versions fit between two schema versions in `databaseVersion`. */
 const PROJECTIONS_PER_SCHEMA = 1000;
 
 /**
- * The version of the database also contains the version of the projection, because older reducers would update the new
- * rows wrongly. So when a newer version opens the database, a tab with older code has to close its connection. If that
- * tab opens the database again, it learns that the database is too new for it.
+ * The database version includes the projection version, because older reducers would update newer rows incorrectly. So
+ * when a newer app opens the database, any tab running older code has to close its connection. If that tab reopens the
+ * database, it gets a `newer` error.
  */
 export const databaseVersion = SCHEMA_VERSION * PROJECTIONS_PER_SCHEMA + projectionVersion;
 
-/** If another tab has not closed an older version of the database after this time, opening it fails as `blocked`. */
-const OPEN_LIMIT_MS = 5000;
+/** Opening fails with `blocked` if another tab hasn't closed its connection to an older version within this time. */
+const OPEN_TIMEOUT_MS = 5000;
 
 /**
- * Called when a connection closes although we did not ask for it. `wasDropped` is false when another tab needs a newer
- * version, and true when the browser dropped the connection or the database was deleted.
+ * Called when a connection closes unexpectedly. `wasDropped` is true if the browser dropped the connection or the
+ * database was deleted, and false if another tab needs a newer version.
  */
 export type OnClosed = (wasDropped: boolean) => void;
 
-/** Opens the database. If it has an older version, nothing in it changes until `beforeUpgrade` is done. */
+/**
+ * Opens the database, upgrading it if necessary. An older database isn't changed until `beforeUpgrade` has finished.
+ */
 export async function openDatabase(
   name: string,
   dependencies: DatabaseDependencies,
   onClosed: OnClosed,
 ): Promise<Result<Connection, StorageError>> {
-  // First open the database as it is, to find out its version. Starting an upgrade and aborting it would also tell us,
-  // but Safari does not cope with a page that is closed during an upgrade (see `openOrUpgrade`).
-  const opened = await openOrUpgrade(name, dependencies, onClosed);
-  if (!opened.ok || opened.value.version === databaseVersion) return opened;
-  const found = opened.value.version;
-  opened.value.close();
-  if (found > databaseVersion) return failed({ kind: 'newer', found, known: databaseVersion });
-  const oldSchema = Math.floor(found / PROJECTIONS_PER_SCHEMA);
+  // Open the database without upgrading first, to find out its version. Starting an upgrade and aborting it would work
+  // too, but Safari can't cope with a page closing during an upgrade (see `openOrUpgrade`).
+  const openResult = await openOrUpgrade(name, dependencies, onClosed);
+  if (!openResult.ok || openResult.value.version === databaseVersion) return openResult;
+  const existingVersion = openResult.value.version;
+  openResult.value.close();
+  if (existingVersion > databaseVersion)
+    return failed({ kind: 'newer', found: existingVersion, known: databaseVersion });
+  const oldSchema = Math.floor(existingVersion / PROJECTIONS_PER_SCHEMA);
   // If there was no database, the browser has just created an empty one with version 1.
   if (oldSchema === 0) {
     return openOrUpgrade(name, dependencies, onClosed, async (upgrade) => createStores(upgrade, dependencies.newToken));
   }
-  // Upgrades are rare, so their code is loaded only when it is needed.
+  // Upgrades are rare, so their code is loaded on demand.
   const { migrate } = await import('./migrations.ts');
   await dependencies.beforeUpgrade?.();
-  const upgraded = await dependencies.upgradeInWorker?.({ name, oldSchema });
-  if (upgraded && !upgraded.ok) return upgraded;
+  const workerResult = await dependencies.upgradeInWorker?.({ name, oldSchema });
+  if (workerResult && !workerResult.ok) return workerResult;
   // If the worker has upgraded the database, this only opens it.
   return openOrUpgrade(name, dependencies, onClosed, (upgrade) => migrate(upgrade, oldSchema));
 }
 
 /**
- * Opens the database as it is, or upgrades it to this version with `upgradeStores`. If that throws, the database stays
- * as it was.
+ * Opens the database at its existing version or, if `upgradeStores` is given, upgrades it to `databaseVersion`. If
+ * `upgradeStores` throws, the database is left unchanged.
  */
 export async function openOrUpgrade(
   name: string,
@@ -109,53 +112,55 @@ export async function openOrUpgrade(
   onClosed: OnClosed,
   upgradeStores?: (upgrade: UpgradeTransaction) => Promise<void>,
 ): Promise<Result<Connection, StorageError>> {
-  let stopTimer = (): void => {};
+  let cancelTimeout = (): void => {};
   let stopListening = (): void => {};
-  /** Why the upgrade failed. We keep the reason here, because `openDB` only reports that the upgrade was aborted. */
-  let reason: unknown;
+  /** Captured here because `openDB` only reports that the upgrade was aborted, not why. */
+  let upgradeError: unknown;
   try {
-    const opening = openDB<ProgressSchema>(name, upgradeStores && databaseVersion, {
+    const openPromise = openDB<ProgressSchema>(name, upgradeStores && databaseVersion, {
       upgrade: (_database, _oldVersion, _newVersion, upgrade) => {
-        // Once the upgrade runs, no other tab can block it, so it may take as long as it needs.
-        stopTimer();
-        // If a page is closed during an upgrade, Safari refuses to open the database until the browser restarts, so
-        // abort the upgrade before the page goes.
+        // Once the upgrade has started, no other tab can block it, so it can take as long as it needs.
+        cancelTimeout();
+        // If a page closes during an upgrade, Safari refuses to open the database until the browser restarts, so abort
+        // the upgrade first.
         stopListening = onPageLeave(() => abortTransaction(upgrade));
         upgrade.done.catch((error: unknown) => {
-          reason ??= error;
+          upgradeError ??= error;
         });
         upgradeStores?.(upgrade).catch((error: unknown) => {
-          reason = error;
+          upgradeError = error;
           abortTransaction(upgrade);
         });
       },
-      blocking: (_current, wanted, event) => {
+      blocking: (_currentVersion, requestedVersion, event) => {
         (event.target as IDBDatabase).close();
-        onClosed(wanted === null);
+        // There's no requested version when the database is being deleted.
+        onClosed(requestedVersion === null);
       },
       terminated: () => onClosed(true),
     });
-    const limit = new Promise<undefined>((resolve) => {
-      stopTimer = setTimer(() => resolve(undefined), OPEN_LIMIT_MS);
+    const timeout = new Promise<undefined>((resolve) => {
+      cancelTimeout = setTimer(() => resolve(undefined), OPEN_TIMEOUT_MS);
     });
-    const connection = await Promise.race([opening, limit]);
+    const connection = await Promise.race([openPromise, timeout]);
     if (connection !== undefined) return ok(connection);
-    // If the database still opens later, close it, because nobody will use this connection. If opening fails later,
-    // there is nothing more to report, because the caller has already been told `blocked`.
-    opening.then((late) => late.close()).catch(() => {});
+    // If the database does open later, close it, because nothing will use the connection. A later failure can be
+    // ignored, because the caller has already received `blocked`.
+    openPromise.then((lateConnection) => lateConnection.close()).catch(() => {});
     return failed({ kind: 'blocked' });
   } catch (error) {
-    return failed(openingError(reason ?? error));
+    return failed(toOpenError(upgradeError ?? error));
   } finally {
-    stopTimer();
+    cancelTimeout();
     stopListening();
   }
 }
 
-function openingError(error: unknown): StorageError {
-  // If the browser offers no IndexedDB, `indexedDB` is undefined or not an object, and using it throws a plain error.
+function toOpenError(error: unknown): StorageError {
+  // If the browser doesn't provide IndexedDB, `indexedDB` is undefined or not an object, and using it throws a plain
+  // error.
   if (!(error instanceof DOMException) && typeof globalThis.indexedDB?.open !== 'function') return { kind: 'denied' };
   const storageError = toStorageError(error);
-  // Firefox reports `InvalidStateError` in private windows that store nothing.
+  // Firefox throws `InvalidStateError` in private windows that don't allow storage.
   return error instanceof DOMException && error.name === 'InvalidStateError' ? { kind: 'denied' } : storageError;
 }

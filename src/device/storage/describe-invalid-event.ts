@@ -1,10 +1,10 @@
-/** Says in a learner's words what is wrong with a line of a backup. Each reason follows "Line 7 was left out:". */
+/** Explains to the learner what's wrong with a line in a backup. Each reason follows "Line 7 was left out:". */
 import type { core } from 'zod/mini';
 
 export const NOT_AN_EVENT_MESSAGE = 'it doesn’t contain anything saved by Quorum';
 
-/** By how the kind of an event starts, so that a new kind of a known family needs no words of its own. */
-const subjects: readonly (readonly [RegExp, string])[] = [
+/** Matched against the start of an event's kind, so a new kind in an existing family doesn't need its own label. */
+const EVENT_LABELS: readonly (readonly [RegExp, string])[] = [
   [/^(?:cardGraded|gradeUndone)/, 'a card review'],
   [/^card/, 'a change to a card'],
   [/^(?:section|prompt)/, 'your progress in a section'],
@@ -18,8 +18,8 @@ const subjects: readonly (readonly [RegExp, string])[] = [
   [/^setting/, 'a setting'],
 ];
 
-/** What the fields of events stand for. */
-const parts: readonly (readonly [RegExp, string])[] = [
+/** Matched against a field's name. */
+const FIELD_LABELS: readonly (readonly [RegExp, string])[] = [
   [/^(?:id|device|seq|seen)$/, 'the id of the device that saved it'],
   [/^(?:at|tick|offset|elapsedMs)$/, 'its time'],
   [/^(?:day|dueDay|lastDay|until)$/, 'a date'],
@@ -31,36 +31,36 @@ const parts: readonly (readonly [RegExp, string])[] = [
   [/^(?:edits|rows|cards|items)$/, 'its list of entries'],
 ];
 
-const wordsIn = (table: typeof parts, key: unknown): string | undefined =>
+const findLabel = (table: typeof FIELD_LABELS, key: unknown): string | undefined =>
   typeof key === 'string' ? table.find(([pattern]) => pattern.test(key))?.[1] : undefined;
 
-/** As in "it holds a review of a card, but a date is impossible". */
-export function describeInvalidField(event: unknown, field: string, fault: string): string {
-  return sentenceOf(event, [`${wordsIn(parts, field)} ${fault}`]);
+/** Returns a reason such as "it contains a card review, but a date is impossible". */
+export function describeInvalidField(event: unknown, field: string, problem: string): string {
+  return buildReason(event, [`${findLabel(FIELD_LABELS, field)} ${problem}`]);
 }
 
-function sentenceOf(event: unknown, faults: readonly string[]): string {
-  const subject = wordsIn(subjects, valueAt(event, ['kind'])) ?? 'an answer or change';
-  return `it contains ${subject}, but ${faults.join(' and ')}`;
+function buildReason(event: unknown, problems: readonly string[]): string {
+  const eventLabel = findLabel(EVENT_LABELS, getAtPath(event, ['kind'])) ?? 'an answer or change';
+  return `it contains ${eventLabel}, but ${problems.join(' and ')}`;
 }
 
-const MOST_FAULTS = 2;
+const MAX_LISTED_PROBLEMS = 2;
 
 export function describeEventIssues(event: unknown, issues: readonly core.$ZodIssue[]): string {
-  if (['id', 'kind'].every((field) => valueAt(event, [field]) === undefined)) return NOT_AN_EVENT_MESSAGE;
-  const faults = issues.map((issue) => {
-    const part = issue.path.map((key) => wordsIn(parts, key)).findLast(Boolean) ?? 'a detail';
-    return `${part} ${faultOf(issue, valueAt(event, issue.path))}`;
+  if (['id', 'kind'].every((field) => getAtPath(event, [field]) === undefined)) return NOT_AN_EVENT_MESSAGE;
+  const problems = issues.map((issue) => {
+    const fieldLabel = issue.path.map((key) => findLabel(FIELD_LABELS, key)).findLast(Boolean) ?? 'a detail';
+    return `${fieldLabel} ${describeIssue(issue, getAtPath(event, issue.path))}`;
   });
-  return sentenceOf(event, [...new Set(faults)].slice(0, MOST_FAULTS));
+  return buildReason(event, [...new Set(problems)].slice(0, MAX_LISTED_PROBLEMS));
 }
 
-function faultOf({ code }: core.$ZodIssue, value: unknown): string {
+function describeIssue({ code }: core.$ZodIssue, value: unknown): string {
   if (value === undefined || value === null || code === 'custom') return 'is missing';
   if (code !== 'too_big' && code !== 'too_small') return 'cannot be read';
   if (typeof value === 'number') return 'is impossible';
   return code === 'too_big' ? 'is too long' : 'is empty';
 }
 
-const valueAt = (value: unknown, path: readonly PropertyKey[]): unknown =>
-  path.reduce((within, key) => (within as Record<PropertyKey, unknown> | null | undefined)?.[key], value);
+const getAtPath = (value: unknown, path: readonly PropertyKey[]): unknown =>
+  path.reduce((parent, key) => (parent as Record<PropertyKey, unknown> | null | undefined)?.[key], value);

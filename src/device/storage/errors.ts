@@ -1,8 +1,8 @@
 import type { StorageError } from './progress-store.ts';
 
 /**
- * Translates an exception from IndexedDB into a `StorageError`. Any other exception is a bug, so it is thrown again. Safari reports
- * a lost connection as `UnknownError`, other browsers as `InvalidStateError` or `AbortError`.
+ * Converts an IndexedDB exception to a `StorageError`. Any other exception is a bug, so it's rethrown. Safari reports a
+ * lost connection as `UnknownError`, and other browsers as `InvalidStateError` or `AbortError`.
  */
 export function toStorageError(error: unknown): StorageError {
   if (!(error instanceof DOMException)) throw error;
@@ -14,7 +14,7 @@ export function toStorageError(error: unknown): StorageError {
     case 'InvalidStateError':
     case 'AbortError':
     case 'UnknownError':
-    // Another tab has just upgraded the database. Opening it again will show that it is newer.
+    // Another tab has just upgraded the database. Reopening it will fail with `newer`.
     case 'VersionError':
       return { kind: 'lost' };
     default:

@@ -1,6 +1,7 @@
 /**
- * Checks each line of a backup before it may enter the log. Only a restore loads this file, because zod is large. An
- * event is passed on as it was read, and not as zod parsed it, so that fields which a newer version added are kept.
+ * Validates events from backups and sync files before they're added to the log. zod is large, so this file is only
+ * loaded when it's needed. The original event is passed on, instead of zod's parsed copy, so that fields added by newer
+ * versions are preserved.
  */
 import * as z from 'zod/mini';
 import type { ItemResponse } from '#study/assessment/item-kinds.ts';
@@ -21,27 +22,28 @@ import { MAX_INTERVAL_DAYS } from '#study/scheduling/fuzz.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { describeInvalidField, NOT_AN_EVENT_MESSAGE, describeEventIssues } from './describe-invalid-event.ts';
 
-/** The latest time that a `Date` can hold, 275760-09-13. */
-const LAST_MS = 8.64e15;
+/** The latest time that a `Date` can represent, 275760-09-13. */
+const MAX_DATE_MS = 8.64e15;
 
-/** Unknown fields are kept, so this limits how deeply a file can nest values in them. */
-const DEEPEST_NESTING = 16;
+/** Unknown fields are preserved, so this limits how deeply a file can nest values inside them. */
+const MAX_NESTING_DEPTH = 16;
 
 const shortText = z.string().check(z.minLength(1), z.maxLength(MAX_IDENTIFIER_CHARACTERS));
 const text = z.string().check(z.maxLength(MAX_EVENT_CHARACTERS));
 const count = z.int().check(z.minimum(0), z.maximum(1_000_000));
 const fraction = z.number().check(z.minimum(0), z.maximum(1));
-/** The earliest study day is −1, because the first moment of 1970 was still in 1969 west of Greenwich. */
-const studyDay = z.int().check(z.minimum(-1), z.maximum(LAST_MS / DAY_MS));
+/** The earliest study day is −1, because at the Unix epoch it was still 1969 west of Greenwich. */
+const studyDay = z.int().check(z.minimum(-1), z.maximum(MAX_DATE_MS / DAY_MS));
 const shortTexts = z.array(shortText).check(z.maxLength(1000));
 
-const seq = z.int().check(z.minimum(1), z.maximum(MAX_SEQ));
+const seqSchema = z.int().check(z.minimum(1), z.maximum(MAX_SEQ));
 
+/** The fields that every event has. */
 const head = {
   id: z.string(),
   device: z.string(),
-  seq,
-  at: z.int().check(z.minimum(0), z.maximum(LAST_MS)),
+  seq: seqSchema,
+  at: z.int().check(z.minimum(0), z.maximum(MAX_DATE_MS)),
   offset: z.number().check(z.minimum(-MAX_UTC_OFFSET_MINUTES), z.maximum(MAX_UTC_OFFSET_MINUTES)),
   tick: z.int(),
 };
@@ -59,28 +61,28 @@ const outcome = {
   isCardOnly: z.exactOptional(z.boolean()),
 };
 const confidence = z.enum(['guess', 'think', 'sure']);
-const puzzleTry = {
+const puzzleAttempt = {
   puzzle: shortText,
   round: shortText,
   rung: z.enum(['watch', 'lastMove', 'lastTwoMoves', 'alone']),
   hints: count,
   wrongClaims: count,
 };
-const choices = z.record(shortText, shortText);
+const shortTextMap = z.record(shortText, shortText);
 const answerForms: { readonly [Form in keyof AnswerForms]: z.ZodMiniType<AnswerForms[Form]> } = {
   chosen: z.union([shortText, shortTexts]),
   order: shortTexts,
-  matches: choices,
+  matches: shortTextMap,
   value: z.number(),
-  filled: choices,
+  filled: shortTextMap,
 };
 /**
- * The log keeps answers of every kind, even of kinds that only a newer version knows. So this only checks that there is
- * an answer, in one of the forms that this version knows.
+ * The log keeps answers of every kind, including kinds that only a newer version knows. So this only checks that
+ * there's an answer in one of the forms that this version knows.
  */
 const response = z
   .looseObject({ kind: shortText, ...z.partial(z.object(answerForms)).shape })
-  .check(z.refine((given) => Object.keys(answerForms).some((form) => form in given)));
+  .check(z.refine((candidate) => Object.keys(answerForms).some((form) => form in candidate)));
 
 const writingEdit = z.looseObject({
   key: shortText,
@@ -92,7 +94,7 @@ const writingEdit = z.looseObject({
 
 const importedRow = z.looseObject({
   row: shortText,
-  checksums: choices,
+  checksums: shortTextMap,
   tags: text,
   sides: z.exactOptional(z.record(shortText, text)),
 });
@@ -110,33 +112,33 @@ const importedSchedule = z.looseObject({
   isSuspended: z.exactOptional(z.boolean()),
 });
 
-const schemas = acceptingEveryEvent({
-  cardGraded: event('cardGraded', {
+const schemas = assertAcceptsEveryEvent({
+  cardGraded: eventSchema('cardGraded', {
     ...card,
     ...revision,
     ...outcome,
     during: z.enum(['review', 'recall']),
     elapsedMs: z.number(),
   }),
-  gradeUndone: event('gradeUndone', { ...card, target: shortText, day: studyDay }),
-  cardSuspended: event('cardSuspended', card),
-  cardResumed: event('cardResumed', card),
-  cardBuried: event('cardBuried', { ...card, until: studyDay }),
-  cardReset: event('cardReset', card),
-  cardReworded: event('cardReworded', { ...card, prompt: text, answer: text }),
-  sectionReached: event('sectionReached', {
+  gradeUndone: eventSchema('gradeUndone', { ...card, target: shortText, day: studyDay }),
+  cardSuspended: eventSchema('cardSuspended', card),
+  cardResumed: eventSchema('cardResumed', card),
+  cardBuried: eventSchema('cardBuried', { ...card, until: studyDay }),
+  cardReset: eventSchema('cardReset', card),
+  cardReworded: eventSchema('cardReworded', { ...card, prompt: text, answer: text }),
+  sectionReached: eventSchema('sectionReached', {
     ...section,
     screen: count,
     step: z.optional(shortText),
     stepIndex: z.optional(count),
   }),
-  sectionRead: event('sectionRead', section),
-  sectionMarked: event('sectionMarked', { ...section, isKnown: z.boolean() }),
-  promptAnswered: event('promptAnswered', { prompt: shortText, choice: shortText, isRight: z.boolean() }),
-  conceptKept: event('conceptKept', { concept: shortText }),
-  conceptDropped: event('conceptDropped', { concept: shortText }),
-  checkStarted: event('checkStarted', { ...attempt, items: shortTexts }),
-  checkAnswered: event('checkAnswered', {
+  sectionRead: eventSchema('sectionRead', section),
+  sectionMarked: eventSchema('sectionMarked', { ...section, isKnown: z.boolean() }),
+  promptAnswered: eventSchema('promptAnswered', { prompt: shortText, choice: shortText, isRight: z.boolean() }),
+  conceptKept: eventSchema('conceptKept', { concept: shortText }),
+  conceptDropped: eventSchema('conceptDropped', { concept: shortText }),
+  checkStarted: eventSchema('checkStarted', { ...attempt, items: shortTexts }),
+  checkAnswered: eventSchema('checkAnswered', {
     ...attempt,
     ...card,
     ...revision,
@@ -148,11 +150,16 @@ const schemas = acceptingEveryEvent({
     confidence,
     outcome: z.nullable(z.looseObject(outcome)),
   }),
-  checkFinished: event('checkFinished', { ...attempt, right: count, of: count, passed: z.boolean() }),
-  questionAnswered: event('questionAnswered', { ...card, item: shortText, module: shortText, isRight: z.boolean() }),
-  drillAnswered: event('drillAnswered', { family: shortText, level: count, isRight: z.boolean() }),
-  cardsCrammed: event('cardsCrammed', {}),
-  puzzlePredicted: event('puzzlePredicted', {
+  checkFinished: eventSchema('checkFinished', { ...attempt, right: count, of: count, passed: z.boolean() }),
+  questionAnswered: eventSchema('questionAnswered', {
+    ...card,
+    item: shortText,
+    module: shortText,
+    isRight: z.boolean(),
+  }),
+  drillAnswered: eventSchema('drillAnswered', { family: shortText, level: count, isRight: z.boolean() }),
+  cardsCrammed: eventSchema('cardsCrammed', {}),
+  puzzlePredicted: eventSchema('puzzlePredicted', {
     ...card,
     ...revision,
     puzzle: shortText,
@@ -162,101 +169,107 @@ const schemas = acceptingEveryEvent({
     confidence,
     outcome: z.nullable(z.looseObject(outcome)),
   }),
-  puzzleAttempted: event('puzzleAttempted', { ...puzzleTry, path: z.array(count).check(z.maxLength(10_000)) }),
-  puzzleSolved: event('puzzleSolved', {
-    ...puzzleTry,
+  puzzleAttempted: eventSchema('puzzleAttempted', {
+    ...puzzleAttempt,
+    path: z.array(count).check(z.maxLength(10_000)),
+  }),
+  puzzleSolved: eventSchema('puzzleSolved', {
+    ...puzzleAttempt,
     moves: count,
     by: z.enum(['moves', 'claim']),
     isClean: z.boolean(),
     cards: shortTexts,
   }),
-  textsWritten: event('textsWritten', {
+  textsWritten: eventSchema('textsWritten', {
     of: z.enum(writingKinds),
     version: shortText,
     edits: z.array(writingEdit).check(z.minLength(1), z.maxLength(MAX_EDITS_PER_EVENT)),
   }),
-  rowsImported: event('rowsImported', {
+  rowsImported: eventSchema('rowsImported', {
     version: shortText,
     rows: z.array(importedRow).check(z.maxLength(MAX_EDITS_PER_EVENT)),
   }),
-  importChanged: event('importChanged', {
+  importChanged: eventSchema('importChanged', {
     version: shortText,
     import: shortText,
     label: shortText,
     holds: shortTexts,
     releases: shortTexts,
   }),
-  cardsPaired: event('cardsPaired', {
+  cardsPaired: eventSchema('cardsPaired', {
     version: shortText,
     pairs: z.array(z.looseObject({ row: shortText, key: shortText })).check(z.maxLength(MAX_EDITS_PER_EVENT)),
   }),
-  schedulesImported: event('schedulesImported', {
+  schedulesImported: eventSchema('schedulesImported', {
     cards: z.array(importedSchedule).check(z.maxLength(MAX_EDITS_PER_EVENT)),
   }),
-  deckNamed: event('deckNamed', { version: shortText, import: shortText, name: shortText, replaces: shortTexts }),
-  importUndone: event('importUndone', { version: shortText }),
-  designReviewSaved: event('designReviewSaved', {
+  deckNamed: eventSchema('deckNamed', { version: shortText, import: shortText, name: shortText, replaces: shortTexts }),
+  importUndone: eventSchema('importUndone', { version: shortText }),
+  designReviewSaved: eventSchema('designReviewSaved', {
     review: shortText,
     system: text,
     answers: z.record(shortText, text),
   }),
-  designReviewDeleted: event('designReviewDeleted', { review: shortText }),
-  // Settings of a newer version are kept. The reducer in `settings-projection.ts` ignores those that this version
-  // cannot use.
-  settingChanged: event('settingChanged', {
+  designReviewDeleted: eventSchema('designReviewDeleted', { review: shortText }),
+  // Settings from newer versions are kept. The reducer in `settings-projection.ts` ignores any that this version can't
+  // use.
+  settingChanged: eventSchema('settingChanged', {
     name: z.string() as z.ZodMiniType<EventOf<'settingChanged'>['name']>,
     value: z.union([text, z.number(), z.boolean()]),
   }),
-  clockCorrected: event('clockCorrected', {
-    seen: z.array(z.looseObject({ device: shortText, seq })).check(z.maxLength(1000)),
+  clockCorrected: eventSchema('clockCorrected', {
+    seen: z.array(z.looseObject({ device: shortText, seq: seqSchema })).check(z.maxLength(1000)),
   }),
 });
 
-function event<Kind extends EventKind, Shape extends z.core.$ZodLooseShape>(kind: Kind, shape: Shape) {
+function eventSchema<Kind extends EventKind, Shape extends z.core.$ZodLooseShape>(kind: Kind, shape: Shape) {
   return z.looseObject({ ...head, kind: z.literal(kind), ...shape });
 }
 
-type Schemas = { readonly [Kind in EventKind]: z.ZodMiniType<EventOf<Kind>> };
+type EventSchemas = { readonly [Kind in EventKind]: z.ZodMiniType<EventOf<Kind>> };
 
-/** The type without `readonly`, and without the index signature that lets a loose object have unknown fields. */
-type Plain<Value> = Value extends readonly (infer Element)[]
-  ? Plain<Element>[]
+/** Recursively removes `readonly`, and the index signature that lets a loose object have unknown fields. */
+type StripModifiers<Value> = Value extends readonly (infer Element)[]
+  ? StripModifiers<Element>[]
   : Value extends object
-    ? { -readonly [Key in keyof Value as unknown extends Value[Key] ? never : Key]: Plain<Value[Key]> }
+    ? { -readonly [Key in keyof Value as unknown extends Value[Key] ? never : Key]: StripModifiers<Value[Key]> }
     : Value;
 
 /**
- * Compiles only if each schema accepts every event of its kind. The type `Schemas` alone does not ensure that: it would
- * allow a schema that lacks a member of a union. Without the grade `easy`, for instance, a schema would still fit
- * `Schemas`, but reject backups that the app itself has written.
+ * A compile-time check that each schema accepts every event of its kind. The `EventSchemas` type alone would allow a
+ * schema that's missing a union member. For example, a schema without the grade `easy` would still type-check, but
+ * would reject backups that the app itself wrote.
  */
-function acceptingEveryEvent<Given extends Schemas>(
-  schemas: Given & {
-    readonly [Kind in EventKind]: Plain<EventOf<Kind>> extends Plain<z.output<Given[Kind]>> ? unknown : never;
+function assertAcceptsEveryEvent<ActualSchemas extends EventSchemas>(
+  actualSchemas: ActualSchemas & {
+    readonly [Kind in EventKind]: StripModifiers<EventOf<Kind>> extends StripModifiers<z.output<ActualSchemas[Kind]>>
+      ? unknown
+      : never;
   },
-): Schemas {
-  return schemas;
+): EventSchemas {
+  return actualSchemas;
 }
 
 /**
- * Returns the event unchanged, or the reason why the value is not a valid event. If this version does not know the
- * event, only its head is checked.
+ * Returns the event unchanged, or the reason why the value isn't a valid event. If this version doesn't know the
+ * event's kind, only its head is checked.
  */
 export function validateEvent(value: unknown): Result<LogEvent, string> {
-  if (isDeeperThan(value, DEEPEST_NESTING)) return failed(NOT_AN_EVENT_MESSAGE);
+  if (isDeeperThan(value, MAX_NESTING_DEPTH)) return failed(NOT_AN_EVENT_MESSAGE);
   const event = value as LogEvent;
-  // The schema of a known kind checks the head too, so we do not lose time by checking the head separately as well.
+  // Each known kind's schema includes the head, so there's no need to spend time checking the head separately.
   const isObject = typeof value === 'object' && value !== null;
-  const parsed = (isObject && isKnownEvent(event) ? schemas[event.kind] : anyEvent).safeParse(value);
-  if (!parsed.success) return failed(describeEventIssues(value, parsed.error.issues));
+  const parseResult = (isObject && isKnownEvent(event) ? schemas[event.kind] : anyEvent).safeParse(value);
+  if (!parseResult.success) return failed(describeEventIssues(value, parseResult.error.issues));
   const { id, device, seq, at, tick } = event;
-  const named = parseEventId(id);
-  if (named?.device !== device || named.seq !== seq) return failed(describeInvalidField(event, 'id', 'cannot be read'));
+  const idParts = parseEventId(id);
+  if (idParts?.device !== device || idParts.seq !== seq)
+    return failed(describeInvalidField(event, 'id', 'cannot be read'));
   if (tick < at || tick > getMaxTick(at)) return failed(describeInvalidField(event, 'tick', 'is impossible'));
   return ok(event);
 }
 
-function isDeeperThan(value: unknown, levels: number): boolean {
+function isDeeperThan(value: unknown, maxDepth: number): boolean {
   if (typeof value !== 'object' || value === null) return false;
-  return levels === 0 || Object.values(value).some((inner) => isDeeperThan(inner, levels - 1));
+  return maxDepth === 0 || Object.values(value).some((child) => isDeeperThan(child, maxDepth - 1));
 }

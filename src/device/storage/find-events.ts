@@ -2,39 +2,43 @@ import type { LogEvent } from '#study/progress/log/event.ts';
 import { readLogInSlices } from './log-slices.ts';
 import type { Connection } from './schema.ts';
 
-/** How many of the newest events are looked at one batch at a time, before the whole log is read. */
-const NEWEST_EVENTS = 1000;
+/** How many of the newest events are scanned batch by batch, before falling back to reading the whole log. */
+const MAX_RECENT_EVENTS = 1000;
 const BATCHES_PER_TRANSACTION = 50;
 
-/** Finds the wanted events, in any order. If `enough` of them are at the end of the log, it looks no further. */
+/** Returns the matching events, in any order. Stops early if it finds `targetCount` of them near the end of the log. */
 export async function findEvents(
   connection: Connection,
-  isWanted: (event: LogEvent) => boolean,
-  enough: number,
+  isMatch: (event: LogEvent) => boolean,
+  targetCount: number,
 ): Promise<readonly LogEvent[]> {
-  const newest = enough <= NEWEST_EVENTS ? await findNewest(connection, isWanted, enough) : [];
-  if (newest.length >= enough) return newest;
-  const found: LogEvent[] = [];
+  const recentMatches =
+    targetCount <= MAX_RECENT_EVENTS ? await findRecentEvents(connection, isMatch, targetCount) : [];
+  if (recentMatches.length >= targetCount) return recentMatches;
+  const matches: LogEvent[] = [];
   for await (const slice of readLogInSlices(connection))
-    for (const event of slice) if (isWanted(event)) found.push(event);
-  return found;
+    for (const event of slice) if (isMatch(event)) matches.push(event);
+  return matches;
 }
 
-async function findNewest(
+async function findRecentEvents(
   connection: Connection,
-  isWanted: (event: LogEvent) => boolean,
-  enough: number,
+  isMatch: (event: LogEvent) => boolean,
+  targetCount: number,
 ): Promise<readonly LogEvent[]> {
-  const found: LogEvent[] = [];
-  const openAt = (range: IDBKeyRange | null) => connection.transaction('log').store.openCursor(range, 'prev');
-  let cursor = await openAt(null);
-  for (let batches = 1, seen = 0; cursor !== null && seen < NEWEST_EVENTS; batches++) {
-    seen += cursor.value.events.length;
-    found.push(...cursor.value.events.filter(isWanted));
-    if (found.length >= enough) break;
-    // A new transaction now and then lets a waiting grade go first.
-    const isLong = batches % BATCHES_PER_TRANSACTION === 0;
-    cursor = await (isLong ? openAt(IDBKeyRange.upperBound(cursor.key, true)) : cursor.continue());
+  const matches: LogEvent[] = [];
+  const openReverseCursor = (range: IDBKeyRange | null) =>
+    connection.transaction('log').store.openCursor(range, 'prev');
+  let cursor = await openReverseCursor(null);
+  for (let batchCount = 1, scannedCount = 0; cursor !== null && scannedCount < MAX_RECENT_EVENTS; batchCount++) {
+    scannedCount += cursor.value.events.length;
+    matches.push(...cursor.value.events.filter(isMatch));
+    if (matches.length >= targetCount) break;
+    // Start a new transaction periodically, so that a grade that's waiting to be saved can go first.
+    const shouldRestartTransaction = batchCount % BATCHES_PER_TRANSACTION === 0;
+    cursor = await (shouldRestartTransaction
+      ? openReverseCursor(IDBKeyRange.upperBound(cursor.key, true))
+      : cursor.continue());
   }
-  return found;
+  return matches;
 }

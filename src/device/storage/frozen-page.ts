@@ -1,62 +1,68 @@
 /**
- * A browser may freeze a page that the learner leaves, so that Back can show it at once. In WebKit, a transaction of such
- * a page keeps its locks, and every other page of the app then waits for the database without end. Closing the
- * connection does not release them, so we abort the transactions, and repeat the work if the page comes back.
+ * When the learner navigates away, the browser may freeze the page in its back/forward cache. In WebKit, a frozen
+ * page's transactions keep their locks, so every other page of the app waits for the database forever. Closing the
+ * connection doesn't release the locks, so we abort the transactions, and retry the work if the page resumes.
  */
 import { type IDBPDatabase, unwrap, wrap } from 'idb';
 import { abortTransaction } from './abort.ts';
 
-const listeners = new Set<() => void>();
-const watched = new WeakSet<IDBDatabase>();
-/** Set from the moment at which the page is left until it comes back. */
-let returning: Promise<unknown> | undefined;
+const freezeListeners = new Set<() => void>();
+const watchedDatabases = new WeakSet<IDBDatabase>();
+/** Only set while the page is frozen. Resolves when it resumes. */
+let resumePromise: Promise<unknown> | undefined;
 
 function onPageHide({ persisted }: PageTransitionEvent): void {
   if (!persisted) return;
-  const shown = new Promise((resolve) => addEventListener('pageshow', resolve, { once: true }));
-  returning = shown.then(() => (returning = undefined));
-  for (const listener of listeners) listener();
+  const pageShown = new Promise((resolve) => addEventListener('pageshow', resolve, { once: true }));
+  resumePromise = pageShown.then(() => (resumePromise = undefined));
+  for (const listener of freezeListeners) listener();
 }
 
-/** Calls `listener` just before the page is frozen, until the function that it returns is called. */
+/** Calls `listener` just before the page is frozen. Returns a function that unsubscribes. */
 export function onFreeze(listener: () => void): () => void {
-  // Node has no such events, and a browser adds the same function only once.
+  // Node has no page events. In a browser, adding the same listener again has no effect.
   globalThis.addEventListener?.('pagehide', onPageHide);
-  listeners.add(listener);
-  return () => void listeners.delete(listener);
+  freezeListeners.add(listener);
+  return () => void freezeListeners.delete(listener);
 }
 
-/** Resolves when the page has come back, or at once if it was not left. */
-export const waitForPageResume = (): Promise<unknown> => returning ?? Promise.resolve();
+/** Resolves when the page resumes, or immediately if it isn't frozen. */
+export const waitForPageResume = (): Promise<unknown> => resumePromise ?? Promise.resolve();
 
-/** Runs `work`, which uses `database` and must be safe to repeat, so that a frozen page holds none of its locks. */
+/**
+ * Runs `work` on `database`. If the page freezes, its transactions are aborted to release their locks, and `work` is
+ * retried when the page resumes. So `work` must be safe to repeat.
+ */
 export async function withFreezeRetry<Schema, Value>(
   database: IDBPDatabase<Schema>,
   work: (database: IDBPDatabase<Schema>) => Promise<Value>,
 ): Promise<Value> {
   watchTransactions(unwrap(database as IDBPDatabase));
   for (;;) {
-    if (returning) await returning;
+    if (resumePromise) await resumePromise;
     let wasFrozen = false;
-    const stop = onFreeze(() => (wasFrozen = true));
+    const unsubscribe = onFreeze(() => (wasFrozen = true));
     try {
       return await work(database);
     } catch (error) {
       if (!wasFrozen) throw error;
     } finally {
-      stop();
+      unsubscribe();
     }
   }
 }
 
-/** IndexedDB does not list a connection's transactions, and idb's shortcuts hide theirs, so we note each as it begins. */
+/**
+ * Patches `database.transaction` so that every transaction is aborted on freeze. There's no other way to find them,
+ * because IndexedDB doesn't list a connection's transactions, and idb's shortcut methods hide theirs.
+ */
 function watchTransactions(database: IDBDatabase): void {
-  if (watched.has(database)) return;
-  watched.add(database);
-  database.transaction = (...given): IDBTransaction => {
-    const transaction = IDBDatabase.prototype.transaction.apply(database, given);
-    const stop = onFreeze(() => abortTransaction(transaction));
-    wrap(transaction).done.then(stop, stop);
+  if (watchedDatabases.has(database)) return;
+  watchedDatabases.add(database);
+  database.transaction = (...args): IDBTransaction => {
+    const transaction = IDBDatabase.prototype.transaction.apply(database, args);
+    const unsubscribe = onFreeze(() => abortTransaction(transaction));
+    wrap(transaction).done.then(unsubscribe, unsubscribe);
     return transaction;
   };
 }

@@ -1,9 +1,13 @@
-/** Compresses and decompresses, in pages and in workers. Where the browser cannot, `src/device/fallbacks` supplies a library. */
+/**
+ * Works in both pages and workers. If the browser has no compression streams, `src/device/fallbacks` supplies a
+ * polyfill.
+ */
 
-export const gzip = (plain: Blob): Promise<Blob> => through(plain, new CompressionStream('gzip'));
+export const gzip = (blob: Blob): Promise<Blob> => pipeBlobThrough(blob, new CompressionStream('gzip'));
 
-/** Rejects if the data is not gzip, or is cut short. */
-export const gunzip = (packed: Blob): Promise<Blob> => through(packed, new DecompressionStream('gzip'));
+/** Rejects if the data isn't gzip, or is truncated. */
+export const gunzip = (compressedBlob: Blob): Promise<Blob> =>
+  pipeBlobThrough(compressedBlob, new DecompressionStream('gzip'));
 
-const through = async (blob: Blob, stream: CompressionStream): Promise<Blob> =>
+const pipeBlobThrough = async (blob: Blob, stream: CompressionStream): Promise<Blob> =>
   new Blob([await new Response(blob.stream().pipeThrough(stream)).arrayBuffer()]);

@@ -1,6 +1,6 @@
 /**
- * A ZIP file with one text, which is a backup or a file of cards, and the images that it names. Both directions hold one
- * image in memory at a time, and leave it to the browser to keep a large file on its disk.
+ * Reads and writes ZIP files that contain one text file (a backup or a card file) and the images that it refers to.
+ * Both directions hold only one image in memory at a time, and rely on the browser to keep a large file on disk.
  */
 import {
   BlobReader,
@@ -20,33 +20,34 @@ import type { ImageSizes } from './image-store.ts';
 
 configure({ useWebWorkers: false });
 
-const FOLDER = 'pictures/';
+const IMAGE_FOLDER = 'pictures/';
 
-/** `text` is asked for last, so that it can use the names of the images' files. */
+/** `buildText` is called last, with each image's file name by ID, so that the text can refer to those files. */
 export async function writeImageArchive(
   images: AsyncIterable<CardImage>,
-  name: string,
-  text: (fileNames: ReadonlyMap<string, string>) => string,
+  textFileName: string,
+  buildText: (fileNames: ReadonlyMap<string, string>) => string,
 ): Promise<Blob> {
-  // Images are compressed already.
+  // Level 0, because images are already compressed.
   const zip = new ZipWriter(new BlobWriter('application/zip'), { level: 0 });
   const fileNames = new Map<string, string>();
   for await (const image of images) {
     fileNames.set(image.id, imageFileName(image));
-    await zip.add(FOLDER + imageFileName(image), new Uint8ArrayReader(image.bytes));
+    await zip.add(IMAGE_FOLDER + imageFileName(image), new Uint8ArrayReader(image.bytes));
   }
-  await zip.add(name, new BlobReader(new Blob([text(fileNames)])));
+  await zip.add(textFileName, new BlobReader(new Blob([buildText(fileNames)])));
   return zip.close();
 }
 
 export interface ImageArchive {
+  /** The backup or card file. */
   readonly text: File;
   readonly sizes: ImageSizes;
-  /** Resolves with `undefined` if the archive does not have the image, or if it is damaged. */
+  /** Resolves with `undefined` if the image isn't in the archive or is damaged. */
   readonly image: (id: string) => Promise<CardImage | undefined>;
 }
 
-/** Why the text of an archive cannot be had. The names are those of files in it, with their folders. */
+/** The reason why an archive's text file can't be read. `names` are paths within the archive. */
 export type ArchiveError =
   | { readonly kind: 'archive-damaged' }
   | { readonly kind: 'archive-encrypted' }
@@ -54,54 +55,65 @@ export type ArchiveError =
   | { readonly kind: 'archive-with-several'; readonly names: readonly string[] }
   | { readonly kind: 'too-large'; readonly bytes: number };
 
-/** Some tools on Windows separate folders by backslashes. */
-const pathOf = ({ filename }: Entry): string => filename.replaceAll('\\', '/');
+/** Some Windows tools use backslashes as path separators. */
+const getEntryPath = ({ filename }: Entry): string => filename.replaceAll('\\', '/');
 
-/** Opens the one text whose name matches. Tools may have packed the archive again. */
-export async function openImageArchive(file: Blob, textName: RegExp): Promise<Result<ImageArchive, ArchiveError>> {
-  const listed = await new ZipReader(new BlobReader(file)).getEntries().catch(() => null);
-  if (listed === null) return failed({ kind: 'archive-damaged' });
-  // macOS adds a hidden file for each real one.
-  const entries = listed.filter((entry): entry is FileEntry => !entry.directory && !/(^|\/)\._/.test(pathOf(entry)));
+/**
+ * Opens an archive with exactly one file that matches `textNamePattern`. Another tool may have repacked the archive.
+ */
+export async function openImageArchive(
+  file: Blob,
+  textNamePattern: RegExp,
+): Promise<Result<ImageArchive, ArchiveError>> {
+  const allEntries = await new ZipReader(new BlobReader(file)).getEntries().catch(() => null);
+  if (allEntries === null) return failed({ kind: 'archive-damaged' });
+  // Skip the hidden `._` file that macOS adds for each real file.
+  const entries = allEntries.filter(
+    (entry): entry is FileEntry => !entry.directory && !/(^|\/)\._/.test(getEntryPath(entry)),
+  );
   if (entries.some(({ encrypted }) => encrypted)) return failed({ kind: 'archive-encrypted' });
-  const texts = entries.filter((one) => textName.test(pathOf(one)));
-  const [entry] = texts;
-  if (entry === undefined) return failed({ kind: 'archive-without-text', names: entries.map(pathOf) });
-  if (texts.length > 1) return failed({ kind: 'archive-with-several', names: texts.map(pathOf) });
-  if (entry.uncompressedSize > MAX_BACKUP_BYTES) {
-    return failed({ kind: 'too-large', bytes: entry.uncompressedSize });
+  const textEntries = entries.filter((entry) => textNamePattern.test(getEntryPath(entry)));
+  const [textEntry] = textEntries;
+  if (textEntry === undefined) return failed({ kind: 'archive-without-text', names: entries.map(getEntryPath) });
+  if (textEntries.length > 1) return failed({ kind: 'archive-with-several', names: textEntries.map(getEntryPath) });
+  if (textEntry.uncompressedSize > MAX_BACKUP_BYTES) {
+    return failed({ kind: 'too-large', bytes: textEntry.uncompressedSize });
   }
-  const text = await read(entry, MAX_BACKUP_BYTES);
-  if (text === undefined) return failed({ kind: 'archive-damaged' });
-  const images = new Map(
-    entries.flatMap((image) => {
-      const id = /(?:^|\/)([0-9a-f]{32})\.\w+$/.exec(pathOf(image))?.[1];
-      return id === undefined ? [] : [[id, image] as const];
+  const textBlob = await readEntry(textEntry, MAX_BACKUP_BYTES);
+  if (textBlob === undefined) return failed({ kind: 'archive-damaged' });
+  const imageEntriesById = new Map(
+    entries.flatMap((entry) => {
+      const id = /(?:^|\/)([0-9a-f]{32})\.\w+$/.exec(getEntryPath(entry))?.[1];
+      return id === undefined ? [] : [[id, entry] as const];
     }),
   );
   return ok({
-    text: new File([text], pathOf(entry).replace(/.*\//, '')),
-    sizes: new Map(Array.from(images, ([id, { uncompressedSize }]) => [id, uncompressedSize])),
+    text: new File([textBlob], getEntryPath(textEntry).replace(/.*\//, '')),
+    sizes: new Map(Array.from(imageEntriesById, ([id, { uncompressedSize }]) => [id, uncompressedSize])),
     image: async (id) => {
-      const wanted = images.get(id);
-      const blob = wanted && (await read(wanted, MAX_IMAGE_BYTES));
+      const imageEntry = imageEntriesById.get(id);
+      const blob = imageEntry && (await readEntry(imageEntry, MAX_IMAGE_BYTES));
       const image = blob && (await parseImageFile(new Uint8Array(await blob.arrayBuffer())));
       return image?.ok && image.value.id === id ? image.value : undefined;
     },
   });
 }
 
-/** Stops at the size that the entry claims to have, so a small file cannot unpack into an endless one. */
-async function read(entry: FileEntry, mostBytes: number): Promise<Blob | undefined> {
-  if (entry.uncompressedSize > mostBytes) return undefined;
+/**
+ * Returns `undefined` if the entry is too large or damaged. Reading stops at the entry's declared size, which guards
+ * against ZIP bombs.
+ */
+async function readEntry(entry: FileEntry, maxBytes: number): Promise<Blob | undefined> {
+  if (entry.uncompressedSize > maxBytes) return undefined;
   const chunks: Uint8Array<ArrayBuffer>[] = [];
-  let length = 0;
+  let bytesRead = 0;
   const write = (chunk: Uint8Array<ArrayBuffer>): void => {
-    length += chunk.length;
-    if (length > entry.uncompressedSize) throw new RangeError('The entry is longer than it says.');
+    bytesRead += chunk.length;
+    if (bytesRead > entry.uncompressedSize) throw new RangeError('The entry is longer than it says.');
     chunks.push(chunk);
   };
-  // An image is checked by its hash, and a backup has a checksum for each line, so a damaged line costs only itself.
+  // Only `.txt` files need the CRC. An image is verified by its hash, and a backup has a checksum for each line, so a
+  // damaged line doesn't have to fail the whole file.
   return entry.getData(new WritableStream({ write }), { checkCrc32: entry.filename.endsWith('.txt') }).then(
     () => new Blob(chunks),
     () => undefined,

@@ -1,10 +1,10 @@
-/** Recognises an image by its first bytes, whatever its file is called, and gives it its id. */
+/** Detects an image's type from its first bytes, regardless of its file name, and computes its ID. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { failed, ok, type Result } from '#base/result.ts';
 import { MAX_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
 
 export interface CardImage {
-  /** The first half of the SHA-256 of the bytes, in hexadecimal. */
+  /** The first half of the bytes' SHA-256 hash, in hexadecimal. */
   readonly id: string;
   /** The media type, such as `image/png`. */
   readonly type: string;
@@ -13,7 +13,7 @@ export interface CardImage {
 
 export type ImageFileError = { readonly kind: 'not-an-image' } | { readonly kind: 'image-too-large' };
 
-const signatures: readonly (readonly [type: string, start: RegExp])[] = [
+const SIGNATURES: readonly (readonly [type: string, start: RegExp])[] = [
   ['image/png', /^\x89PNG/],
   ['image/jpeg', /^\xff\xd8\xff/],
   ['image/gif', /^GIF8[79]a/],
@@ -23,20 +23,23 @@ const signatures: readonly (readonly [type: string, start: RegExp])[] = [
   ['image/svg+xml', /^(?:\xef\xbb\xbf)?\s*(?:<(?:\?xml|!--|!DOCTYPE svg)[^]*)?<svg[\s>]/],
 ];
 
-/** An SVG file may begin with a long comment. */
+/** This is generous, because an SVG file can start with a long comment. */
 const SIGNATURE_BYTES = 2048;
 
 export async function parseImageFile(bytes: Uint8Array): Promise<Result<CardImage, ImageFileError>> {
-  const start = String.fromCharCode(...bytes.subarray(0, SIGNATURE_BYTES));
-  const type = signatures.find(([, signature]) => signature.test(start))?.[0];
+  const prefix = String.fromCharCode(...bytes.subarray(0, SIGNATURE_BYTES));
+  const type = SIGNATURES.find(([, signature]) => signature.test(prefix))?.[0];
   if (type === undefined) return failed({ kind: 'not-an-image' });
   if (bytes.length > MAX_IMAGE_BYTES) return failed({ kind: 'image-too-large' });
-  // The database would store the whole buffer of which these bytes are a part.
-  const own = bytes.length === bytes.buffer.byteLength ? (bytes as CardImage['bytes']) : new Uint8Array(bytes);
-  // A page that came over plain HTTP has no `crypto.subtle`.
-  const digest = crypto.subtle ? new Uint8Array(await crypto.subtle.digest('SHA-256', own)) : sha256(own);
+  // Copy the bytes if they're a view into a larger buffer, because IndexedDB would store the whole buffer.
+  const standaloneBytes =
+    bytes.length === bytes.buffer.byteLength ? (bytes as CardImage['bytes']) : new Uint8Array(bytes);
+  // `crypto.subtle` isn't available on pages served over plain HTTP.
+  const digest = crypto.subtle
+    ? new Uint8Array(await crypto.subtle.digest('SHA-256', standaloneBytes))
+    : sha256(standaloneBytes);
   const id = Array.from(digest.subarray(0, 16), (byte) => byte.toString(16).padStart(2, '0')).join('');
-  return ok({ id, type, bytes: own });
+  return ok({ id, type, bytes: standaloneBytes });
 }
 
 export const imageFileName = ({ id, type }: CardImage): string => `${id}.${type.replaceAll(/^image\/|\+xml$/g, '')}`;

@@ -1,6 +1,6 @@
 /**
- * Keeps the images of own cards in a database of their own, so that nothing which reads the log or its rows ever meets
- * them, and no grade waits while they are written. Pages and workers can both open it.
+ * Stores the images for the learner's own cards. They have a separate database, so reading the log or its rows never
+ * touches them, and saving a grade never waits for an image write. Both pages and workers can open it.
  */
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
@@ -11,23 +11,29 @@ import type { CardImage } from './image-file.ts';
 import { throwIfInterrupted } from './interruptible.ts';
 import type { StorageError } from './progress-store.ts';
 
-/** `too-many-images` tells what the device would hold, which is beyond `MOST_IMAGES` or `MOST_IMAGE_BYTES`. */
+/**
+ * `too-many-images` has the totals that the device would end up with, which exceed `MAX_IMAGE_COUNT` or
+ * `MAX_TOTAL_IMAGE_BYTES`.
+ */
 export type ImageError =
   | StorageError
   | { readonly kind: 'too-many-images'; readonly count: number; readonly bytes: number };
 
-/** The number of bytes of each image, by its id. */
+/** Each image's size in bytes, by ID. */
 export type ImageSizes = ReadonlyMap<string, number>;
 
 export interface ImageStore {
   readonly get: (id: string) => Promise<Result<CardImage | undefined, StorageError>>;
-  /** Reads no image. */
+  /** Returns the sizes without reading the images themselves. */
   readonly sizes: () => Promise<Result<ImageSizes, StorageError>>;
-  /** Says at once whether adding these would pass a limit or, as far as the browser tells, fill the disk. */
-  readonly checkCapacity: (wanted: ImageSizes) => Promise<Result<void, ImageError>>;
   /**
-   * Stores the images that are not there yet, and resolves with their ids, which `remove` takes to undo it. It holds only
-   * a few of them in memory. After an error, even one that `images` throws, it removes what it has stored.
+   * Checks in advance whether adding these images would exceed a limit or, by the browser's estimate, fill the disk.
+   */
+  readonly checkCapacity: (newSizes: ImageSizes) => Promise<Result<void, ImageError>>;
+  /**
+   * Stores any images that aren't stored yet, and resolves with their IDs, which can be passed to `remove` to undo the
+   * call. Only a few images are in memory at a time. After any error, including one thrown by `images`, the images
+   * added so far are removed.
    */
   readonly add: (
     images: AsyncIterable<CardImage> | Iterable<CardImage>,
@@ -35,8 +41,8 @@ export interface ImageStore {
   readonly remove: (ids: readonly string[]) => Promise<Result<void, StorageError>>;
 }
 
-interface Schema extends DBSchema {
-  // Safari cannot store a `Blob` in a private window, so these are plain bytes.
+interface ImageSchema extends DBSchema {
+  // Images are stored as plain bytes, because Safari can't store a `Blob` in a private window.
   images: { key: string; value: CardImage };
   sizes: { key: string; value: readonly [id: string, bytes: number] };
 }
@@ -44,13 +50,15 @@ interface Schema extends DBSchema {
 const BYTES_PER_TRANSACTION = 8_000_000;
 
 export function openImageStore(name: string): ImageStore {
-  async function run<Value>(work: (db: IDBPDatabase<Schema>) => Promise<Value>): Promise<Result<Value, StorageError>> {
-    let database: IDBPDatabase<Schema> | undefined;
+  async function withDatabase<Value>(
+    work: (db: IDBPDatabase<ImageSchema>) => Promise<Value>,
+  ): Promise<Result<Value, StorageError>> {
+    let database: IDBPDatabase<ImageSchema> | undefined;
     try {
-      database = await openDB<Schema>(name, 1, {
-        upgrade: (created) => {
-          created.createObjectStore('images', { keyPath: 'id' });
-          created.createObjectStore('sizes');
+      database = await openDB<ImageSchema>(name, 1, {
+        upgrade: (newDatabase) => {
+          newDatabase.createObjectStore('images', { keyPath: 'id' });
+          newDatabase.createObjectStore('sizes');
         },
       });
       return ok(await withFreezeRetry(database, work));
@@ -61,80 +69,90 @@ export function openImageStore(name: string): ImageStore {
     }
   }
 
-  const change = (put: readonly CardImage[], removed: readonly string[]): Promise<Result<void, StorageError>> =>
-    run(async (database) => {
+  const writeChanges = (
+    imagesToPut: readonly CardImage[],
+    idsToRemove: readonly string[],
+  ): Promise<Result<void, StorageError>> =>
+    withDatabase(async (database) => {
       throwIfInterrupted();
       const transaction = database.transaction(['images', 'sizes'], 'readwrite', { durability: 'strict' });
-      const images = transaction.objectStore('images');
-      const sizes = transaction.objectStore('sizes');
+      const imageStore = transaction.objectStore('images');
+      const sizeStore = transaction.objectStore('sizes');
       const requests = [
-        ...put.flatMap((image) => [images.put(image), sizes.put([image.id, image.bytes.length], image.id)]),
-        ...removed.flatMap((id) => [images.delete(id), sizes.delete(id)]),
+        ...imagesToPut.flatMap((image) => [
+          imageStore.put(image),
+          sizeStore.put([image.id, image.bytes.length], image.id),
+        ]),
+        ...idsToRemove.flatMap((id) => [imageStore.delete(id), sizeStore.delete(id)]),
       ];
-      // When the disk is full, the requests only say that they were aborted, and the transaction says why.
+      // When the disk is full, the requests only report an abort. The real error comes from the transaction.
       await Promise.all([Promise.allSettled(requests), transaction.done]);
     });
 
-  const sizes: ImageStore['sizes'] = () => run(async (database) => new Map(await database.getAll('sizes')));
+  const readSizes: ImageStore['sizes'] = () =>
+    withDatabase(async (database) => new Map(await database.getAll('sizes')));
 
-  /** Notes in `added` what it has stored so far. */
-  async function addAll(images: Parameters<ImageStore['add']>[0], added: string[]): Promise<Result<void, ImageError>> {
-    const stored = await sizes();
-    if (!stored.ok) return stored;
-    const ids = new Set(stored.value.keys());
-    let bytes = totalOf(stored.value);
+  /** Pushes each batch's IDs onto `addedIds` before writing it, so that the caller can roll back after an error. */
+  async function addAll(
+    images: Parameters<ImageStore['add']>[0],
+    addedIds: string[],
+  ): Promise<Result<void, ImageError>> {
+    const storedSizes = await readSizes();
+    if (!storedSizes.ok) return storedSizes;
+    const knownIds = new Set(storedSizes.value.keys());
+    let totalBytes = sumBytes(storedSizes.value);
     let batch: CardImage[] = [];
-    let flushAt: number = bytes + BYTES_PER_TRANSACTION;
+    let nextFlushAtBytes: number = totalBytes + BYTES_PER_TRANSACTION;
     const flush = (): Promise<Result<void, StorageError>> => {
-      const put = batch;
-      [batch, flushAt] = [[], bytes + BYTES_PER_TRANSACTION];
-      added.push(...put.map(({ id }) => id));
-      return change(put, []);
+      const imagesToWrite = batch;
+      [batch, nextFlushAtBytes] = [[], totalBytes + BYTES_PER_TRANSACTION];
+      addedIds.push(...imagesToWrite.map(({ id }) => id));
+      return writeChanges(imagesToWrite, []);
     };
     for await (const image of images) {
-      if (ids.has(image.id)) continue;
-      ids.add(image.id);
-      bytes += image.bytes.length;
+      if (knownIds.has(image.id)) continue;
+      knownIds.add(image.id);
+      totalBytes += image.bytes.length;
       batch.push(image);
-      const written = bytes < flushAt ? withinLimits(ids.size, bytes) : await flush();
-      if (!written.ok) return written;
+      const result = totalBytes < nextFlushAtBytes ? checkLimits(knownIds.size, totalBytes) : await flush();
+      if (!result.ok) return result;
     }
-    const fits = withinLimits(ids.size, bytes);
-    return fits.ok && batch.length > 0 ? flush() : fits;
+    const limitCheck = checkLimits(knownIds.size, totalBytes);
+    return limitCheck.ok && batch.length > 0 ? flush() : limitCheck;
   }
 
   return {
-    get: (id) => run((database) => database.get('images', id)),
-    sizes,
-    checkCapacity: async (wanted) => {
-      const stored = await sizes();
-      if (!stored.ok) return stored;
-      const all = new Map([...stored.value, ...wanted]);
-      const fits = withinLimits(all.size, totalOf(all));
-      if (!fits.ok) return fits;
+    get: (id) => withDatabase((database) => database.get('images', id)),
+    sizes: readSizes,
+    checkCapacity: async (newSizes) => {
+      const storedSizes = await readSizes();
+      if (!storedSizes.ok) return storedSizes;
+      const combinedSizes = new Map([...storedSizes.value, ...newSizes]);
+      const limitCheck = checkLimits(combinedSizes.size, sumBytes(combinedSizes));
+      if (!limitCheck.ok) return limitCheck;
       const { quota = Infinity, usage = 0 } =
         (await globalThis.navigator?.storage?.estimate?.().catch(() => null)) ?? {};
-      const neededBytes = totalOf(all) - totalOf(stored.value);
-      return neededBytes > 0 && neededBytes > quota - usage ? failed({ kind: 'quota' }) : fits;
+      const neededBytes = sumBytes(combinedSizes) - sumBytes(storedSizes.value);
+      return neededBytes > 0 && neededBytes > quota - usage ? failed({ kind: 'quota' }) : limitCheck;
     },
     add: async (images) => {
-      const added: string[] = [];
-      let isDone = false;
+      const addedIds: string[] = [];
+      let hasSucceeded = false;
       try {
-        const all = await addAll(images, added);
-        isDone = all.ok;
-        return all.ok ? ok(added) : all;
+        const result = await addAll(images, addedIds);
+        hasSucceeded = result.ok;
+        return result.ok ? ok(addedIds) : result;
       } finally {
-        if (!isDone && added.length > 0) await change([], added);
+        if (!hasSucceeded && addedIds.length > 0) await writeChanges([], addedIds);
       }
     },
-    remove: (ids) => change([], ids),
+    remove: (ids) => writeChanges([], ids),
   };
 }
 
-const totalOf = (sizes: ImageSizes): number => [...sizes.values()].reduce((sum, bytes) => sum + bytes, 0);
+const sumBytes = (sizes: ImageSizes): number => [...sizes.values()].reduce((sum, bytes) => sum + bytes, 0);
 
-const withinLimits = (count: number, bytes: number): Result<void, ImageError> =>
+const checkLimits = (count: number, bytes: number): Result<void, ImageError> =>
   count > MAX_IMAGE_COUNT || bytes > MAX_TOTAL_IMAGE_BYTES
     ? failed({ kind: 'too-many-images', count, bytes })
     : ok(undefined);

@@ -1,6 +1,6 @@
 /**
- * Keeps the learner's progress in IndexedDB. Only the code for reading is here. Everything that changes the log is
- * loaded when it is first needed, so that a page that only shows progress stays small.
+ * Stores the learner's progress in IndexedDB. Only the code for reading is here. Everything that changes the log is
+ * loaded on demand, so a page that only displays progress stays small.
  */
 import { assert } from '#base/assert.ts';
 import { ok } from '#base/result.ts';
@@ -20,43 +20,42 @@ import { allSubjectKinds } from './subject-kinds.ts';
 export interface IndexedDbOptions extends DatabaseDependencies {
   /** The database's name. */
   readonly name: string;
-  /** Tells the other tabs about changes. Without it, they notice a change the next time they read. */
+  /** Notifies other tabs of changes. Without it, they only see a change the next time they read. */
   readonly channel?: ChangeChannel;
   /** Replays a log in a worker. Without this function, the log is replayed on the main thread, in slices. */
   readonly replayInWorker?: ReplayInWorker;
-  /** Appends in a worker, which tells the tabs about it through `channel`. Resolves with `null` if it cannot. */
+  /** Appends in a worker, which notifies the tabs through `channel`. Resolves with `null` if that isn't possible. */
   readonly appendInWorker?: (
     ...parameters: Required<Parameters<ProgressStore['append']>>
   ) => Promise<Awaited<ReturnType<ProgressStore['append']>> | null>;
-  /** Called during a rebuild with the fraction that is done, 0 to 1. Everything else waits for the rebuild. */
+  /** Called with a rebuild's progress, from 0 to 1. All other calls wait for the rebuild to finish. */
   readonly onRebuild?: (fraction: number) => void;
   /**
-   * Called each time the database is opened, with a summary of its log. If the browser has emptied the database, it now
-   * holds a new log with another device id.
+   * Called with a summary of the log each time the database is opened. If the browser has cleared the database, it now
+   * contains a new log with a different device ID.
    */
   readonly onOpened?: (log: StoreSummary) => void;
 }
 
-/** An import of so many events has about 1,000 cards. A larger one would hold up the page. */
-const MOST_EVENTS_ON_PAGE = 4;
+/** An import with this many events has about 1,000 cards. Appending more on the main thread would block the page. */
+const MAX_MAIN_THREAD_EVENTS = 4;
 
-/** The database is only opened at the first call. */
+/** The database isn't opened until the store is first used. */
 export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
-  const changes = createChangeNotifier(options.channel);
-  let knownDevice: string | undefined;
+  const notifier = createChangeNotifier(options.channel);
+  let lastDeviceId: string | undefined;
   const { run, close } = createSharedConnection(options.name, options, async (connection) => {
     const head = await connection.get('meta', 'head');
     if (head) options.onOpened?.(head);
-    // If the device id is new, the browser emptied the storage while the app was open, so everything on screen is out
-    // of date.
-    if (knownDevice !== undefined && knownDevice !== head?.device) changes.announce(allSubjectKinds);
-    knownDevice = head?.device;
+    // A new device ID means that the browser cleared storage while the app was open, so everything on screen is stale.
+    if (lastDeviceId !== undefined && lastDeviceId !== head?.device) notifier.announce(allSubjectKinds);
+    lastDeviceId = head?.device;
     if (head?.projection === projectionVersion) return;
     const { rebuildProjections } = await import('./rebuild.ts');
     await rebuildProjections(connection, options);
   });
 
-  /** Reads the log. That does not need the rows, so it also works if a newer version has upgraded the database. */
+  /** Reading the log doesn't need the rows, so it works even if a newer version has upgraded the database. */
   const readLog = async <Value>(read: (connection: Connection) => Promise<Value>) => {
     const result = await run(async (connection) => ok(await read(connection)));
     if (result.ok || result.error.kind !== 'newer') return result;
@@ -67,32 +66,33 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
 
   return {
     append: async (bodies, time, token = options.newToken(), onProgress) => {
-      const isLarge = onProgress && options.channel && bodies.length > MOST_EVENTS_ON_PAGE;
-      const written = isLarge && (await options.appendInWorker?.(bodies, time, token, onProgress));
-      if (written) return written;
+      const shouldUseWorker = onProgress && options.channel && bodies.length > MAX_MAIN_THREAD_EVENTS;
+      const workerResult = shouldUseWorker && (await options.appendInWorker?.(bodies, time, token, onProgress));
+      if (workerResult) return workerResult;
       const { appendEvents } = await import('./append-events.ts');
-      const appended = await run((connection) => appendEvents(connection, bodies, time, token, onProgress));
-      if (!appended.ok) return appended;
-      changes.announce(appended.value.kinds);
-      return ok(appended.value.events);
+      const result = await run((connection) => appendEvents(connection, bodies, time, token, onProgress));
+      if (!result.ok) return result;
+      notifier.announce(result.value.kinds);
+      return ok(result.value.events);
     },
     merge: async (events, onProgress) => {
       const { mergeEvents } = await import('./merge-events.ts');
-      const merged = await run((connection) =>
+      const result = await run((connection) =>
         mergeEvents(connection, events, { newToken: options.newToken, onProgress }),
       );
-      if (!merged.ok) return merged;
-      changes.announce(merged.value.kinds);
-      return ok(merged.value.report);
+      if (!result.ok) return result;
+      notifier.announce(result.value.kinds);
+      return ok(result.value.report);
     },
-    row: (kind, key) => run(async (connection) => ok(rowIn(kind, await connection.get('rows', `${kind}:${key}`)))),
+    row: (kind, key) => run(async (connection) => ok(unwrapRow(kind, await connection.get('rows', `${kind}:${key}`)))),
     rows: (kind) => run(async (connection) => ok(await readRowsOfKind(connection, kind))),
     touchedCards: () =>
       run(async (connection) => {
-        const stored = await connection.getAllFromIndex('rows', 'due', IDBKeyRange.upperBound([2], true));
-        return ok(stored.map(({ row }) => row as RowsByKind['card']));
+        // In the `due` index, cards have ranks below 2, and writings with a conflict have rank 2. See `StoredRow.due`.
+        const storedRows = await connection.getAllFromIndex('rows', 'due', IDBKeyRange.upperBound([2], true));
+        return ok(storedRows.map(({ row }) => row as RowsByKind['card']));
       }),
-    dueCounts: (from, to) => run(async (connection) => ok(await dueCounts(connection, from, to))),
+    dueCounts: (from, to) => run(async (connection) => ok(await countDueCardsByDay(connection, from, to))),
     countOpenChoices: () => run(async (connection) => ok(await connection.countFromIndex('rows', 'due', [2]))),
     cardHistories: async (cards) => {
       if (cards.length === 0) return ok(new Map());
@@ -101,9 +101,9 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
     },
     takeBack: async (addedIds) => {
       const { undoMerge } = await import('./undo-merge.ts');
-      const taken = await run(async (connection) => ok(await undoMerge(connection, addedIds)));
-      if (taken.ok) changes.announce(allSubjectKinds);
-      return taken;
+      const result = await run(async (connection) => ok(await undoMerge(connection, addedIds)));
+      if (result.ok) notifier.announce(allSubjectKinds);
+      return result;
     },
     events: () =>
       readLog(async (connection) => {
@@ -121,37 +121,47 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
       }),
     deleteEverything: async () => {
       const { deleteEverything } = await import('./delete-everything.ts');
-      const deleted = await run(async (connection) => ok(await deleteEverything(connection, options.newToken)));
-      if (deleted.ok) changes.announce(allSubjectKinds);
-      return deleted;
+      const result = await run(async (connection) => ok(await deleteEverything(connection, options.newToken)));
+      if (result.ok) notifier.announce(allSubjectKinds);
+      return result;
     },
-    subscribe: changes.subscribe,
+    subscribe: notifier.subscribe,
     close: () => {
-      changes.close();
+      notifier.close();
       close();
     },
   };
 }
 
-/** The kind in a row's key decides the type of the row, but TypeScript cannot infer that from a string. */
-function rowIn<Kind extends SubjectKind>(_kind: Kind, stored: StoredRow | undefined): RowsByKind[Kind] | undefined {
-  return stored?.row as RowsByKind[Kind] | undefined;
+/** The kind in a row's key determines the row's type, but TypeScript can't infer that from a string. */
+function unwrapRow<Kind extends SubjectKind>(
+  _kind: Kind,
+  storedRow: StoredRow | undefined,
+): RowsByKind[Kind] | undefined {
+  return storedRow?.row as RowsByKind[Kind] | undefined;
 }
 
-/** `dueCounts` counts at most this many days at once. No forecast looks further ahead than a year and a month. */
-const MOST_COUNTED_DAYS = 400;
+/** No forecast looks further ahead than a year and a month. */
+const MAX_COUNTED_DAYS = 400;
 
-/** Counts the entries of the index instead of reading the rows, because there may be very many rows. */
-async function dueCounts(connection: Connection, from: StudyDay, to: StudyDay): Promise<ReadonlyMap<StudyDay, number>> {
-  assert(to - from < MOST_COUNTED_DAYS, `at most ${MOST_COUNTED_DAYS} days are counted at once`);
+/** Counts index entries instead of reading the rows, because there can be a very large number of rows. */
+async function countDueCardsByDay(
+  connection: Connection,
+  from: StudyDay,
+  to: StudyDay,
+): Promise<ReadonlyMap<StudyDay, number>> {
+  assert(to - from < MAX_COUNTED_DAYS, `at most ${MAX_COUNTED_DAYS} days are counted at once`);
   const { store } = connection.transaction('rows');
   const index = store.index('due');
-  const days = Array.from({ length: Math.max(0, to - from + 1) }, (_, ahead) => from + ahead);
-  const countOf = async (rank: 0 | 1): Promise<readonly number[]> => {
-    const all = await index.count(IDBKeyRange.bound([rank, from], [rank, to]));
-    return all === 0 ? [] : Promise.all(days.map((day) => index.count([rank, day])));
+  const days = Array.from({ length: Math.max(0, to - from + 1) }, (_, dayIndex) => from + dayIndex);
+  const countByDay = async (rank: 0 | 1): Promise<readonly number[]> => {
+    const total = await index.count(IDBKeyRange.bound([rank, from], [rank, to]));
+    return total === 0 ? [] : Promise.all(days.map((day) => index.count([rank, day])));
   };
-  const [first, others] = days.length === 0 ? [[], []] : await Promise.all([countOf(0), countOf(1)]);
-  const counts = days.map((day, ahead) => [day, (first[ahead] ?? 0) + (others[ahead] ?? 0)] as const);
+  const [sureAndWrongCounts, otherCounts] =
+    days.length === 0 ? [[], []] : await Promise.all([countByDay(0), countByDay(1)]);
+  const counts = days.map(
+    (day, dayIndex) => [day, (sureAndWrongCounts[dayIndex] ?? 0) + (otherCounts[dayIndex] ?? 0)] as const,
+  );
   return new Map(counts.filter(([, count]) => count > 0));
 }

@@ -1,25 +1,28 @@
-/** Older apps kept the lab's set-ups in a database of their own. They are in the log now, so this only empties it. */
+/**
+ * Older versions stored lab configurations in a separate database. They're in the log now, so that database is only
+ * read and deleted.
+ */
 import { deleteDB, openDB } from 'idb';
 import { withFreezeRetry } from './frozen-page.ts';
 
-interface SavedSetUp {
+interface LegacyLabConfig {
   readonly name: string;
-  /** The part of the lab's address after the `#`. */
+  /** The part of the lab's URL after the `#`. */
   readonly link: string;
 }
 
-export async function readLegacyLabConfigs(database: string): Promise<readonly SavedSetUp[]> {
-  // Opening a database creates it, so we look first wherever the browser lets us.
-  const existing = await indexedDB.databases?.();
-  if (existing?.every(({ name }) => name !== database)) return [];
-  const connection = await openDB(database, 1, {
-    upgrade: (created) => void created.createObjectStore('setUps', { keyPath: 'name' }),
+export async function readLegacyLabConfigs(databaseName: string): Promise<readonly LegacyLabConfig[]> {
+  // Opening a database creates it, so check whether it exists first, if the browser supports that.
+  const existingDatabases = await indexedDB.databases?.();
+  if (existingDatabases?.every(({ name }) => name !== databaseName)) return [];
+  const connection = await openDB(databaseName, 1, {
+    upgrade: (newDatabase) => void newDatabase.createObjectStore('setUps', { keyPath: 'name' }),
   });
   try {
-    return (await withFreezeRetry(connection, () => connection.getAll('setUps'))) as SavedSetUp[];
+    return (await withFreezeRetry(connection, () => connection.getAll('setUps'))) as LegacyLabConfig[];
   } finally {
     connection.close();
   }
 }
 
-export const deleteLegacyLabDatabase = (database: string): Promise<void> => deleteDB(database);
+export const deleteLegacyLabDatabase = (databaseName: string): Promise<void> => deleteDB(databaseName);

@@ -10,18 +10,21 @@ import type { Connection, ProgressSchema } from './schema.ts';
 
 export type LogReader = Pick<ProgressStore, 'rows' | 'events'>;
 
-/** The page must have read from its own store before, so that the database is of this version and has its rows. */
-export function createLogReader(database: string): LogReader {
-  const read = async <Value>(use: (connection: Connection) => Promise<Value>) => {
+/**
+ * The page must already have read from its own store, which ensures that the database is upgraded and its rows are
+ * built.
+ */
+export function createLogReader(databaseName: string): LogReader {
+  const withConnection = async <Value>(work: (connection: Connection) => Promise<Value>) => {
     try {
-      const connection = await openDB<ProgressSchema>(database);
-      return ok(await use(connection).finally(() => connection.close()));
+      const connection = await openDB<ProgressSchema>(databaseName);
+      return ok(await work(connection).finally(() => connection.close()));
     } catch (error) {
       return failed(toStorageError(error));
     }
   };
   return {
-    rows: (kind) => read((connection) => readRowsOfKind(connection, kind)),
-    events: () => read(async (connection) => sortEvents(unpackBatches(await connection.getAll('log')))),
+    rows: (kind) => withConnection((connection) => readRowsOfKind(connection, kind)),
+    events: () => withConnection(async (connection) => sortEvents(unpackBatches(await connection.getAll('log')))),
   };
 }

@@ -1,23 +1,29 @@
-/** Reads the log in many short transactions, so that a grade never waits for more than one of them. */
+/** Reads the log in many short transactions, so that saving a grade never waits for more than one of them. */
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { unpackBatches, type LogBatch } from './log-batches.ts';
 import type { Connection } from './schema.ts';
 
-/** A batch has one event or a hundred, so the size of each slice is chosen from the one before. */
-const EVENTS_PER_SLICE = 1000;
-const FEWEST_BATCHES = 10;
-const MOST_BATCHES = 200;
+/**
+ * A batch can hold anything from one event to a hundred, so the number of batches in each slice is adjusted towards
+ * this target, based on the previous slice.
+ */
+const TARGET_EVENTS_PER_SLICE = 1000;
+const MIN_BATCHES_PER_SLICE = 10;
+const MAX_BATCHES_PER_SLICE = 200;
 
-/** An event that is appended meanwhile may or may not be among the slices. */
+/** An event that's appended during the read may or may not be included. */
 export async function* readLogInSlices(connection: Connection): AsyncGenerator<readonly LogEvent[]> {
   let range: IDBKeyRange | null = null;
-  for (let count = FEWEST_BATCHES; ;) {
-    const batches: readonly LogBatch[] = await connection.getAll('log', range, count);
-    const last = batches.at(-1);
-    if (last === undefined) return;
+  for (let batchCount = MIN_BATCHES_PER_SLICE; ;) {
+    const batches: readonly LogBatch[] = await connection.getAll('log', range, batchCount);
+    const lastBatch = batches.at(-1);
+    if (lastBatch === undefined) return;
     const events = unpackBatches(batches);
     yield events;
-    range = IDBKeyRange.lowerBound([last.lastTick, last.firstId], true);
-    count = Math.min(MOST_BATCHES, Math.max(FEWEST_BATCHES, Math.round((count * EVENTS_PER_SLICE) / events.length)));
+    range = IDBKeyRange.lowerBound([lastBatch.lastTick, lastBatch.firstId], true);
+    batchCount = Math.min(
+      MAX_BATCHES_PER_SLICE,
+      Math.max(MIN_BATCHES_PER_SLICE, Math.round((batchCount * TARGET_EVENTS_PER_SLICE) / events.length)),
+    );
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Merges events that were written elsewhere into the log. Afterwards, the log holds the old events and the new ones,
- * and the rows are what a replay of it gives. A grade has to wait for every transaction of a merge, so none of them
- * reads the whole log if that can be avoided.
+ * Merges events that were written elsewhere into the log. Afterwards, the log has both the old and the new events, and
+ * the rows match a full replay. Saving a grade has to wait for any merge transaction, so the transactions avoid reading
+ * the whole log where possible.
  */
 import { assert } from '#base/assert.ts';
 import { failed, ok, type Result } from '#base/result.ts';
@@ -34,13 +34,12 @@ export interface MergeEventsResult {
 
 export interface MergeOptions {
   readonly newToken: () => string;
-  /** Called with the fraction that is done, 0 to 1. */
+  /** Called with the progress, from 0 to 1. */
   readonly onProgress?: ((fraction: number) => void) | undefined;
 }
 
-/** What a merge is going to write. */
-interface Plan {
-  /** The incoming events that the log lacks. */
+interface MergePlan {
+  /** The incoming events that aren't in the log yet. */
   readonly fresh: readonly LogEvent[];
   /** The log after the merge. */
   readonly union: readonly LogEvent[];
@@ -52,140 +51,161 @@ export async function mergeEvents(
   events: readonly LogEvent[],
   options: MergeOptions,
 ): Promise<Result<MergeEventsResult, MergeError>> {
-  // Merging with an empty log removes duplicates, and finds events that contradict each other.
-  const distinct = mergeLogs(events, []);
-  if (!distinct.ok) return distinct;
-  const incoming = distinct.value;
-  const memory = await loadMemoryModel();
-  const kinds = await mergeRecentEvents(connection, incoming, memory, options.newToken);
-  if (kinds !== null) return ok({ report: reportOf(incoming, incoming), kinds });
+  // Merging with an empty log removes duplicates and detects conflicting events.
+  const deduplicateResult = mergeLogs(events, []);
+  if (!deduplicateResult.ok) return deduplicateResult;
+  const incomingEvents = deduplicateResult.value;
+  const memoryModel = await loadMemoryModel();
+  const kinds = await mergeRecentEvents(connection, incomingEvents, memoryModel, options.newToken);
+  if (kinds !== null) return ok({ report: buildReport(incomingEvents, incomingEvents), kinds });
 
-  // The log is read and replayed before the transaction begins, so that the learner can go on grading meanwhile.
-  const { head: before, stored } = await readLogWithHead(connection);
-  const early = planMerge(stored, incoming, memory);
-  if (!early.ok) return early;
+  // Read and replay the log before starting the transaction, so that the learner can keep grading in the meantime.
+  const { head: previousHead, stored: storedEvents } = await readLogWithHead(connection);
+  const initialPlan = planMerge(storedEvents, incomingEvents, memoryModel);
+  if (!initialPlan.ok) return initialPlan;
   return inWriteTransaction(connection, async (transaction) => {
     const head = await transaction.objectStore('meta').get('head');
     assert(head !== undefined, 'the log has no head');
-    const late = await readEventsAppendedSince(transaction, before, head, stored);
+    const lateEvents = await readEventsAppendedSince(transaction, previousHead, head, storedEvents);
     const plan =
-      late === null
-        ? planMerge(unpackBatches(await transaction.objectStore('log').getAll()), incoming, memory)
-        : ok(withLateEvents(early.value, late, memory));
+      lateEvents === null
+        ? planMerge(unpackBatches(await transaction.objectStore('log').getAll()), incomingEvents, memoryModel)
+        : ok(withLateEvents(initialPlan.value, lateEvents, memoryModel));
     if (!plan.ok) return plan;
-    const changed = await write(transaction, head, plan.value, options);
-    return ok({ report: reportOf(incoming, plan.value.fresh), kinds: changed });
+    const changedKinds = await writePlan(transaction, head, plan.value, options);
+    return ok({ report: buildReport(incomingEvents, plan.value.fresh), kinds: changedKinds });
   });
 }
 
-/** The events of the log, and its head from before they were read. */
+/** Returns all the events in the log, and the head as it was just before they were read. */
 export async function readLogWithHead(
   connection: Connection,
 ): Promise<{ readonly head: LogHead; readonly stored: readonly LogEvent[] }> {
   const head = await connection.get('meta', 'head');
   assert(head !== undefined, 'the log has no head');
-  const stored: LogEvent[] = [];
-  for await (const slice of readLogInSlices(connection)) for (const event of slice) stored.push(event);
-  return { head, stored };
+  const storedEvents: LogEvent[] = [];
+  for await (const slice of readLogInSlices(connection)) for (const event of slice) storedEvents.push(event);
+  return { head, stored: storedEvents };
 }
 
 function planMerge(
-  stored: readonly LogEvent[],
-  incoming: readonly LogEvent[],
-  memory: MemoryModel,
-): Result<Plan, MergeError> {
-  const fresh = selectNewEvents(stored, incoming);
-  if (!fresh.ok) return fresh;
-  const union = [...stored, ...fresh.value];
-  return ok({ fresh: fresh.value, union, rows: fresh.value.length === 0 ? new Map() : replayLog(union, memory) });
-}
-
-/** The incoming events that the log lacks, unless it cannot take them. */
-export function selectNewEvents(
-  stored: readonly LogEvent[],
-  incoming: readonly LogEvent[],
-): Result<readonly LogEvent[], MergeError> {
-  const known = new Map(stored.map((event) => [event.id, event]));
-  const conflicts = incoming.filter((event) => known.has(event.id) && !isJsonEqual(known.get(event.id), event));
-  if (conflicts.length > 0) return failed({ kind: 'conflict', ids: conflicts.map(({ id }) => id).sort() });
-  const fresh = incoming.filter(({ id }) => !known.has(id));
-  if (stored.length + fresh.length > MAX_LOG_EVENTS) return failed({ kind: 'too-many-events' });
-  const newCorrections = findClockCorrections(fresh).length;
-  if (newCorrections > 0 && findClockCorrections(stored).length + newCorrections > MAX_CLOCK_CORRECTIONS) {
-    return failed({ kind: 'unknown', message: `a log holds at most ${MAX_CLOCK_CORRECTIONS} clock corrections` });
-  }
-  return ok(fresh);
+  storedEvents: readonly LogEvent[],
+  incomingEvents: readonly LogEvent[],
+  memoryModel: MemoryModel,
+): Result<MergePlan, MergeError> {
+  const newEvents = selectNewEvents(storedEvents, incomingEvents);
+  if (!newEvents.ok) return newEvents;
+  const mergedLog = [...storedEvents, ...newEvents.value];
+  return ok({
+    fresh: newEvents.value,
+    union: mergedLog,
+    rows: newEvents.value.length === 0 ? new Map() : replayLog(mergedLog, memoryModel),
+  });
 }
 
 /**
- * The events that this device has appended since `stored` was read, which began when the head was `before`. Returns
- * `null` if the log has changed in another way, or if one of them corrects the clock.
+ * Returns the incoming events that aren't in the log yet. Fails if any conflict with it, or it would exceed a limit.
+ */
+export function selectNewEvents(
+  storedEvents: readonly LogEvent[],
+  incomingEvents: readonly LogEvent[],
+): Result<readonly LogEvent[], MergeError> {
+  const storedById = new Map(storedEvents.map((event) => [event.id, event]));
+  const conflicts = incomingEvents.filter(
+    (event) => storedById.has(event.id) && !isJsonEqual(storedById.get(event.id), event),
+  );
+  if (conflicts.length > 0) return failed({ kind: 'conflict', ids: conflicts.map(({ id }) => id).sort() });
+  const newEvents = incomingEvents.filter(({ id }) => !storedById.has(id));
+  if (storedEvents.length + newEvents.length > MAX_LOG_EVENTS) return failed({ kind: 'too-many-events' });
+  const newCorrectionCount = findClockCorrections(newEvents).length;
+  if (
+    newCorrectionCount > 0 &&
+    findClockCorrections(storedEvents).length + newCorrectionCount > MAX_CLOCK_CORRECTIONS
+  ) {
+    return failed({ kind: 'unknown', message: `a log holds at most ${MAX_CLOCK_CORRECTIONS} clock corrections` });
+  }
+  return ok(newEvents);
+}
+
+/**
+ * Returns the events that this device has appended and that aren't in `storedEvents`. `previousHead` is the head from
+ * just before `storedEvents` was read. Returns `null` if the log has changed in any other way, or if one of the
+ * appended events is a clock correction.
  */
 export async function readEventsAppendedSince(
   transaction: WriteTransaction,
-  before: LogHead,
+  previousHead: LogHead,
   head: LogHead,
-  stored: readonly LogEvent[],
+  storedEvents: readonly LogEvent[],
 ): Promise<readonly LogEvent[] | null> {
-  const appended = head.nextSeq - before.nextSeq;
-  const isSameLog = head.device === before.device && head.merges?.count === before.merges?.count;
-  if (!isSameLog || head.events !== before.events + appended) return null;
-  const isLate = ({ device, seq }: LogEvent): boolean => device === head.device && seq >= before.nextSeq;
-  const batches = await transaction.objectStore('log').getAll(IDBKeyRange.lowerBound([before.nextTick]));
-  const read = new Set(stored.filter(isLate).map(({ id }) => id));
-  const late = unpackBatches(batches).filter((event) => isLate(event) && !read.has(event.id));
-  return stored.length + late.length === head.events && findClockCorrections(late).length === 0 ? late : null;
+  const appendedCount = head.nextSeq - previousHead.nextSeq;
+  const isSameLog = head.device === previousHead.device && head.merges?.count === previousHead.merges?.count;
+  if (!isSameLog || head.events !== previousHead.events + appendedCount) return null;
+  const isLate = ({ device, seq }: LogEvent): boolean => device === head.device && seq >= previousHead.nextSeq;
+  const batches = await transaction.objectStore('log').getAll(IDBKeyRange.lowerBound([previousHead.nextTick]));
+  const alreadyReadIds = new Set(storedEvents.filter(isLate).map(({ id }) => id));
+  const lateEvents = unpackBatches(batches).filter((event) => isLate(event) && !alreadyReadIds.has(event.id));
+  return storedEvents.length + lateEvents.length === head.events && findClockCorrections(lateEvents).length === 0
+    ? lateEvents
+    : null;
 }
 
-/** Brings a plan up to date by replaying only the subjects of the late events. */
-function withLateEvents(plan: Plan, late: readonly LogEvent[], memory: MemoryModel): Plan {
-  if (late.length === 0 || plan.fresh.length === 0) return plan;
-  const union = [...plan.union, ...late];
-  const subjects = new Set(late.flatMap(getEventSubjects));
-  const matters = (event: LogEvent): boolean =>
+/** Updates a plan with events that were appended after it was made, replaying only their subjects. */
+function withLateEvents(plan: MergePlan, lateEvents: readonly LogEvent[], memoryModel: MemoryModel): MergePlan {
+  if (lateEvents.length === 0 || plan.fresh.length === 0) return plan;
+  const mergedLog = [...plan.union, ...lateEvents];
+  const subjects = new Set(lateEvents.flatMap(getEventSubjects));
+  const isRelevant = (event: LogEvent): boolean =>
     event.kind === 'clockCorrected' || getEventSubjects(event).some((subject) => subjects.has(subject));
-  const replayed = replayLog(union.filter(matters), memory);
+  const replayedRows = replayLog(mergedLog.filter(isRelevant), memoryModel);
   const rows = new Map(plan.rows);
   for (const subject of subjects) {
-    const row = replayed.get(subject);
+    const row = replayedRows.get(subject);
     if (row === undefined) rows.delete(subject);
     else rows.set(subject, row);
   }
-  return { ...plan, union, rows };
+  return { ...plan, union: mergedLog, rows };
 }
 
 /** Returns the kinds of subjects whose rows have changed. */
-async function write(
+async function writePlan(
   transaction: WriteTransaction,
   head: LogHead,
-  { fresh, union, rows }: Plan,
+  { fresh: newEvents, union: mergedLog, rows }: MergePlan,
   { newToken, onProgress }: MergeOptions,
 ): Promise<ReadonlySet<SubjectKind>> {
-  if (fresh.length === 0) return new Set();
-  const log = getNativeStore(transaction, 'log');
+  if (newEvents.length === 0) return new Set();
+  const logStore = getNativeStore(transaction, 'log');
   const rowStore = getNativeStore(transaction, 'rows');
-  writeMany(packBatches(fresh), (batch) => log.add(batch));
+  writeMany(packBatches(newEvents), (batch) => logStore.add(batch));
   // A clock correction from another device can change the order of any two events.
-  const isReordered = findClockCorrections(fresh).length > 0;
-  const touched: readonly Subject[] = [...new Set((isReordered ? union : fresh).flatMap(getEventSubjects))];
+  const isReordered = findClockCorrections(newEvents).length > 0;
+  const touchedSubjects: readonly Subject[] = [
+    ...new Set((isReordered ? mergedLog : newEvents).flatMap(getEventSubjects)),
+  ];
   writeMany(
-    touched,
+    touchedSubjects,
     (subject) => {
       const row = rows.get(subject);
       return row === undefined ? rowStore.delete(subject) : rowStore.put(toStoredRow(subject, row));
     },
-    (written) => onProgress?.(written / touched.length),
+    (writtenCount) => onProgress?.(writtenCount / touchedSubjects.length),
   );
-  // The next tick is computed anew from the whole log, because a clock correction can make it smaller.
-  const end = computeLogEndAfterMerge({ ...head, nextTick: 0 }, union, findClockCorrections(union), newToken);
-  const merges = updateMergeMarks(head, union);
-  await transaction.objectStore('meta').put({ ...head, ...end, merges, events: union.length }, 'head');
-  return isReordered ? allSubjectKinds : collectSubjectKinds(touched);
+  // Recompute the next tick from the whole log, because a clock correction can lower it.
+  const logEnd = computeLogEndAfterMerge(
+    { ...head, nextTick: 0 },
+    mergedLog,
+    findClockCorrections(mergedLog),
+    newToken,
+  );
+  const merges = updateMergeMarks(head, mergedLog);
+  await transaction.objectStore('meta').put({ ...head, ...logEnd, merges, events: mergedLog.length }, 'head');
+  return isReordered ? allSubjectKinds : collectSubjectKinds(touchedSubjects);
 }
 
-const reportOf = (incoming: readonly LogEvent[], fresh: readonly LogEvent[]): MergeReport => ({
-  added: fresh.length,
-  addedIds: fresh.map(({ id }) => id),
-  alreadyInLog: incoming.length - fresh.length,
-  ofUnknownKind: fresh.filter((event) => !isKnownEvent(event)).length,
+const buildReport = (incomingEvents: readonly LogEvent[], newEvents: readonly LogEvent[]): MergeReport => ({
+  added: newEvents.length,
+  addedIds: newEvents.map(({ id }) => id),
+  alreadyInLog: incomingEvents.length - newEvents.length,
+  ofUnknownKind: newEvents.filter((event) => !isKnownEvent(event)).length,
 });

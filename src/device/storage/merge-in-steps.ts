@@ -1,7 +1,7 @@
 /**
- * Merges many events in short transactions, so that a grade during a long sync waits for only one of them. After each
- * step the rows are what a replay of the log gives, so the merge may be cut off anywhere and repeated. A restore does
- * not use this, because it must be taken whole or not at all.
+ * Merges a large number of events in short transactions, so that a grade during a long sync waits for one transaction
+ * at most. After each step, the rows match a full replay of the log, so the merge can be interrupted at any point and
+ * repeated. A restore doesn't use this, because it has to be atomic.
  */
 import { assert } from '#base/assert.ts';
 import { ok, type Result } from '#base/result.ts';
@@ -29,115 +29,121 @@ import { toStoredRow } from './update-rows.ts';
 import type { Connection, LogHead } from './schema.ts';
 import { inWriteTransaction, getNativeStore, writeMany } from './transaction.ts';
 
-/** What one step may write, counted in events. A row takes the browser about as long as this many events. */
-const STEP_SIZE = 4000;
-const EVENTS_PER_ROW = 10;
+/** The approximate amount that one step writes, measured in events. */
+const DEFAULT_STEP_SIZE = 4000;
+/** Writing one row takes the browser about as long as writing this many events. */
+const ROW_COST_IN_EVENTS = 10;
 
-/** Resolves with the number of events that were added. If two events with the same id differ, it adds none. */
+/** Resolves with the number of events added. If two events have the same ID but differ, nothing is added. */
 export async function mergeInSteps(
   connection: Connection,
   events: readonly LogEvent[],
   options: MergeOptions,
-  stepSize = STEP_SIZE,
+  stepSize = DEFAULT_STEP_SIZE,
 ): Promise<Result<{ readonly added: number }, MergeError>> {
-  const incoming = mergeLogs(events, []);
-  if (!incoming.ok) return incoming;
-  const memory = await loadMemoryModel();
-  // We begin again with the rest whenever the log has changed by more than the learner's own answers.
-  for (let added = 0; ;) {
-    const { head, stored } = await readLogWithHead(connection);
-    const fresh = selectNewEvents(stored, incoming.value);
-    if (!fresh.ok) return fresh;
-    // A clock correction can change every row, so the corrections come first, while the log is still short.
-    const corrections = fresh.value.filter(({ kind }) => kind === 'clockCorrected');
+  const incomingEvents = mergeLogs(events, []);
+  if (!incomingEvents.ok) return incomingEvents;
+  const memoryModel = await loadMemoryModel();
+  // Start again with the remaining events whenever the log changes in any way other than the learner's own answers.
+  for (let addedCount = 0; ;) {
+    const { head, stored: storedEvents } = await readLogWithHead(connection);
+    const newEvents = selectNewEvents(storedEvents, incomingEvents.value);
+    if (!newEvents.ok) return newEvents;
+    // A clock correction can change every row, so merge corrections first, while the log is still short.
+    const corrections = newEvents.value.filter(({ kind }) => kind === 'clockCorrected');
     if (corrections.length > 0) {
-      const corrected = await mergeEvents(connection, corrections, { newToken: options.newToken });
-      if (!corrected.ok) return corrected;
-      added += corrected.value.report.added;
+      const correctionResult = await mergeEvents(connection, corrections, { newToken: options.newToken });
+      if (!correctionResult.ok) return correctionResult;
+      addedCount += correctionResult.value.report.added;
       continue;
     }
-    const write = stepWriter(connection, head, stored, memory, options.newToken);
-    let left = fresh.value.length;
-    for (const step of stepsOf(packBatches(fresh.value), stepSize)) {
-      if (!(await write(step))) break;
-      const count = unpackBatches(step).length;
-      added += count;
-      left -= count;
-      options.onProgress?.(1 - left / fresh.value.length);
+    const writeStep = createStepWriter(connection, head, storedEvents, memoryModel, options.newToken);
+    let remainingCount = newEvents.value.length;
+    for (const step of splitIntoSteps(packBatches(newEvents.value), stepSize)) {
+      if (!(await writeStep(step))) break;
+      const stepEventCount = unpackBatches(step).length;
+      addedCount += stepEventCount;
+      remainingCount -= stepEventCount;
+      options.onProgress?.(1 - remainingCount / newEvents.value.length);
     }
-    if (left === 0) return ok({ added });
+    if (remainingCount === 0) return ok({ added: addedCount });
   }
 }
 
-/** The batches hold the events of one card side by side, so few steps write the same card's row. */
-function* stepsOf(batches: readonly LogBatch[], stepSize: number): Generator<readonly LogBatch[]> {
+/** Batches keep each card's events together, so only a few steps have to write the same card's row. */
+function* splitIntoSteps(batches: readonly LogBatch[], stepSize: number): Generator<readonly LogBatch[]> {
   let step = [] as LogBatch[];
-  let events = 0;
-  let rows = new Set<Subject>();
+  let eventCount = 0;
+  let subjects = new Set<Subject>();
   for (const batch of batches) {
     step.push(batch);
-    events += batch.events.length;
-    for (const event of batch.events) for (const subject of getEventSubjects(event)) rows.add(subject);
-    if (events + rows.size * EVENTS_PER_ROW < stepSize) continue;
+    eventCount += batch.events.length;
+    for (const event of batch.events) for (const subject of getEventSubjects(event)) subjects.add(subject);
+    if (eventCount + subjects.size * ROW_COST_IN_EVENTS < stepSize) continue;
     yield step;
-    [step, events, rows] = [[], 0, new Set()];
+    [step, eventCount, subjects] = [[], 0, new Set()];
   }
   if (step.length > 0) yield step;
 }
 
 /**
- * Keeps a copy of the log in memory, from which the rows of a step are computed before its transaction begins. The
- * function that it returns resolves with false, and writes nothing, once that copy is out of date.
+ * Returns a function that writes one step. It keeps a copy of the log in memory, so that a step's rows can be computed
+ * before the transaction starts. If that copy is stale, the function writes nothing and resolves with false.
  */
-function stepWriter(
+function createStepWriter(
   connection: Connection,
   headWhenRead: LogHead,
-  stored: readonly LogEvent[],
-  memory: MemoryModel,
+  storedEvents: readonly LogEvent[],
+  memoryModel: MemoryModel,
   newToken: () => string,
 ): (step: readonly LogBatch[]) => Promise<boolean> {
-  let before = headWhenRead;
-  const log = [...stored];
-  const corrections = findClockCorrections(stored);
-  const bySubject = new Map<Subject, LogEvent[]>();
-  const lastByDevice = new Map<string, LogEvent>();
-  /** Returns the subjects of the events. */
-  const note = (events: readonly LogEvent[]): readonly Subject[] => {
-    const touched = new Set<Subject>();
+  let previousHead = headWhenRead;
+  const logCopy = [...storedEvents];
+  const corrections = findClockCorrections(storedEvents);
+  const eventsBySubject = new Map<Subject, LogEvent[]>();
+  const lastEventByDevice = new Map<string, LogEvent>();
+  /** Adds the events to the two maps above, and returns their subjects. */
+  const indexEvents = (events: readonly LogEvent[]): readonly Subject[] => {
+    const touchedSubjects = new Set<Subject>();
     for (const event of events) {
-      if (event.seq > (lastByDevice.get(event.device)?.seq ?? 0)) lastByDevice.set(event.device, event);
+      if (event.seq > (lastEventByDevice.get(event.device)?.seq ?? 0)) lastEventByDevice.set(event.device, event);
       for (const subject of getEventSubjects(event)) {
-        touched.add(subject);
-        if (bySubject.get(subject)?.push(event) === undefined) bySubject.set(subject, [event]);
+        touchedSubjects.add(subject);
+        if (eventsBySubject.get(subject)?.push(event) === undefined) eventsBySubject.set(subject, [event]);
       }
     }
-    return [...touched];
+    return [...touchedSubjects];
   };
-  const rowOf = (subject: Subject) => {
+  const computeRow = (subject: Subject) => {
     const { kind, key } = parseSubject(subject);
-    return replaySubject(kind, key, bySubject.get(subject) ?? [], corrections, memory);
+    return replaySubject(kind, key, eventsBySubject.get(subject) ?? [], corrections, memoryModel);
   };
-  note(stored);
+  indexEvents(storedEvents);
 
   return (step) => {
     const events = unpackBatches(step);
-    const rows = new Map(note(events).map((subject) => [subject, rowOf(subject)]));
+    const rows = new Map(indexEvents(events).map((subject) => [subject, computeRow(subject)]));
     return inWriteTransaction(connection, async (transaction) => {
       const head = await transaction.objectStore('meta').get('head');
       assert(head !== undefined, 'the log has no head');
-      const late = await readEventsAppendedSince(transaction, before, head, log);
-      if (late === null) return false;
-      for (const subject of note(late)) if (rows.has(subject)) rows.set(subject, rowOf(subject));
+      const lateEvents = await readEventsAppendedSince(transaction, previousHead, head, logCopy);
+      if (lateEvents === null) return false;
+      for (const subject of indexEvents(lateEvents)) if (rows.has(subject)) rows.set(subject, computeRow(subject));
       const logStore = getNativeStore(transaction, 'log');
       const rowStore = getNativeStore(transaction, 'rows');
       writeMany(step, (batch) => logStore.add(batch));
       writeMany([...rows], ([subject, row]) =>
         row === undefined ? rowStore.delete(subject) : rowStore.put(toStoredRow(subject, row)),
       );
-      for (const event of [...late, ...events]) log.push(event);
-      const end = computeLogEndAfterMerge(head, events, corrections, newToken);
-      before = { ...head, ...end, merges: updateMergeMarks(head, [...lastByDevice.values()]), events: log.length };
-      await transaction.objectStore('meta').put(before, 'head');
+      for (const event of [...lateEvents, ...events]) logCopy.push(event);
+      const logEnd = computeLogEndAfterMerge(head, events, corrections, newToken);
+      previousHead = {
+        ...head,
+        ...logEnd,
+        merges: updateMergeMarks(head, [...lastEventByDevice.values()]),
+        events: logCopy.length,
+      };
+      await transaction.objectStore('meta').put(previousHead, 'head');
       return true;
     });
   };

@@ -1,20 +1,22 @@
-/** Notes how far the log has got with the events of each device, so that a merge recognises new ones without a search. */
+/** Tracks the highest seq in the log for each device, so that a merge can recognise new events without searching. */
 import type { LogEvent } from '#study/progress/log/event.ts';
 import type { LogHead, MergeMarks } from './schema.ts';
 
-/** The head is read at every grade, so it must stay small. A log of more devices is searched at every merge. */
-const MOST_MARKED_DEVICES = 200;
+/**
+ * The head is read for every grade, so it has to stay small. With more devices than this, every merge searches the log.
+ */
+const MAX_MARKED_DEVICES = 200;
 
-/** Whether the head shows that the log has none of these events. */
-export function areAllEventsNew({ device: own, merges }: LogHead, events: readonly LogEvent[]): boolean {
+/** Returns true if the head alone proves that none of these events are in the log. */
+export function areAllEventsNew({ device: thisDevice, merges }: LogHead, events: readonly LogEvent[]): boolean {
   if (!merges?.lastSeqs) return false;
   const lastSeqs = new Map(merges.lastSeqs);
-  return events.every(({ device, seq }) => device !== own && seq > (lastSeqs.get(device) ?? 0));
+  return events.every(({ device, seq }) => device !== thisDevice && seq > (lastSeqs.get(device) ?? 0));
 }
 
-/** The marks after a merge. `events` are the whole log, or only the added events if `areAllNew` was true of them. */
+/** Returns the marks after a merge. Pass the whole log, or just the added events if they passed `areAllEventsNew`. */
 export function updateMergeMarks({ merges }: LogHead, events: readonly LogEvent[]): MergeMarks {
   const lastSeqs = new Map(merges?.lastSeqs);
   for (const { device, seq } of events) lastSeqs.set(device, Math.max(seq, lastSeqs.get(device) ?? 0));
-  return { count: (merges?.count ?? 0) + 1, lastSeqs: lastSeqs.size > MOST_MARKED_DEVICES ? null : [...lastSeqs] };
+  return { count: (merges?.count ?? 0) + 1, lastSeqs: lastSeqs.size > MAX_MARKED_DEVICES ? null : [...lastSeqs] };
 }

@@ -1,6 +1,6 @@
 /**
- * The usual merge of a sync: another device has added a few events, and they belong at or near the end of the log. Its
- * cost depends on these events and on what this device did in the same time, and not on the size of the log.
+ * The fast path for a typical sync, where another device has added a few events that belong at or near the end of the
+ * log. The cost depends on those events and on what this device did over the same period, not on the size of the log.
  */
 import { assert } from '#base/assert.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
@@ -18,83 +18,85 @@ import { groupBySubject, collectSubjectKinds, putRow, updateRow } from './update
 import type { Connection } from './schema.ts';
 import { inWriteTransaction, requestEach, type WriteTransaction } from './transaction.ts';
 
-/** Beyond these limits, the transaction would keep a grade waiting for longer than a merge of the whole log does. */
-const MOST_EVENTS_HANDLED = 3000;
-const MOST_ROWS = 1000;
-const MOST_REPLAYED_ROWS = 100;
+/** Beyond these limits, the transaction would block a grade for longer than a full merge does. */
+const MAX_EVENTS = 3000;
+const MAX_TOUCHED_ROWS = 1000;
+const MAX_REPLAYED_ROWS = 100;
 
 const BATCHES_PER_READ = 30;
 
 /**
- * `incoming` are distinct and in total order. Returns the kinds of subjects that have changed, or `null` if this is not
- * such a merge, in which case nothing was written.
+ * `incomingEvents` must be distinct and in log order. Returns the kinds of subjects that have changed, or `null`
+ * without writing anything if the fast path doesn't apply.
  */
 export async function mergeRecentEvents(
   connection: Connection,
-  incoming: readonly LogEvent[],
-  memory: MemoryModel,
+  incomingEvents: readonly LogEvent[],
+  memoryModel: MemoryModel,
   newToken: () => string,
 ): Promise<ReadonlySet<SubjectKind> | null> {
-  if (incoming.length === 0) return new Set();
-  if (incoming.length > MOST_EVENTS_HANDLED || findClockCorrections(incoming).length > 0) return null;
-  const touched = groupBySubject(incoming);
-  if (touched.size > MOST_ROWS) return null;
+  if (incomingEvents.length === 0) return new Set();
+  if (incomingEvents.length > MAX_EVENTS || findClockCorrections(incomingEvents).length > 0) return null;
+  const eventsBySubject = groupBySubject(incomingEvents);
+  if (eventsBySubject.size > MAX_TOUCHED_ROWS) return null;
   return inWriteTransaction(connection, async (transaction) => {
     const head = await transaction.objectStore('meta').get('head');
     assert(head !== undefined, 'the log has no head');
-    const events = head.events + incoming.length;
-    if (events > MAX_LOG_EVENTS || !areAllEventsNew(head, incoming)) return null;
+    const eventCount = head.events + incomingEvents.length;
+    if (eventCount > MAX_LOG_EVENTS || !areAllEventsNew(head, incomingEvents)) return null;
     const corrections = await readClockCorrections(transaction);
-    if (incoming.some((event) => isSeen(event, corrections))) return null;
-    const contested = await contestedSubjects(transaction, incoming, [...touched.keys()]);
-    if (contested === null || contested.size > MOST_REPLAYED_ROWS) return null;
+    if (incomingEvents.some((event) => isSeenByCorrection(event, corrections))) return null;
+    const subjectsToReplay = await findSubjectsToReplay(transaction, incomingEvents, [...eventsBySubject.keys()]);
+    if (subjectsToReplay === null || subjectsToReplay.size > MAX_REPLAYED_ROWS) return null;
 
-    await requestEach(packBatches(incoming), (batch) => transaction.objectStore('log').add(batch));
-    await requestEach(touched, async ([subject, added]) => {
-      if (!contested.has(subject)) return updateRow(transaction, subject, added, memory);
+    await requestEach(packBatches(incomingEvents), (batch) => transaction.objectStore('log').add(batch));
+    await requestEach(eventsBySubject, async ([subject, subjectEvents]) => {
+      if (!subjectsToReplay.has(subject)) return updateRow(transaction, subject, subjectEvents, memoryModel);
       const { kind, key } = parseSubject(subject);
-      const row = replaySubject(kind, key, await readSubjectEvents(transaction, subject), corrections, memory);
+      const row = replaySubject(kind, key, await readSubjectEvents(transaction, subject), corrections, memoryModel);
       return putRow(transaction, subject, row);
     });
-    const end = computeLogEndAfterMerge(head, incoming, corrections, newToken);
+    const logEnd = computeLogEndAfterMerge(head, incomingEvents, corrections, newToken);
     await transaction
       .objectStore('meta')
-      .put({ ...head, ...end, merges: updateMergeMarks(head, incoming), events }, 'head');
-    return collectSubjectKinds(touched.keys());
+      .put({ ...head, ...logEnd, merges: updateMergeMarks(head, incomingEvents), events: eventCount }, 'head');
+    return collectSubjectKinds(eventsBySubject.keys());
   });
 }
 
-/** A clock correction can move an event that it has seen, so the tick of that event does not tell its place. */
-const isSeen = ({ device, seq }: LogEvent, corrections: readonly ClockCorrection[]): boolean =>
+/** A clock correction can move any event that it has seen, so that event's tick doesn't determine its position. */
+const isSeenByCorrection = ({ device, seq }: LogEvent, corrections: readonly ClockCorrection[]): boolean =>
   corrections.some(({ seen }) => seq <= (seen.get(device) ?? 0));
 
 /**
- * Those of the `touched` subjects whose rows must be replayed, because the log has an event about them that may sort
- * after an incoming one, or that undoes one. Returns `null` if finding them would mean reading much of the log.
+ * Returns the touched subjects whose rows need a full replay, because they have a stored event that may sort after an
+ * incoming event, or that undoes one. Returns `null` if finding them would mean reading too much of the log.
  */
-async function contestedSubjects(
+async function findSubjectsToReplay(
   transaction: WriteTransaction,
-  incoming: readonly LogEvent[],
-  touched: readonly Subject[],
+  incomingEvents: readonly LogEvent[],
+  touchedSubjects: readonly Subject[],
 ): Promise<ReadonlySet<Subject> | null> {
-  const log = transaction.objectStore('log');
-  const firstTick = incoming[0]?.tick ?? 0;
-  const later: LogEvent[] = [];
+  const logStore = transaction.objectStore('log');
+  const firstTick = incomingEvents[0]?.tick ?? 0;
+  const recentEvents: LogEvent[] = [];
   for (let range = IDBKeyRange.lowerBound([firstTick]); ;) {
-    const batches: readonly LogBatch[] = await log.getAll(range, BATCHES_PER_READ);
-    const last = batches.at(-1);
-    if (last === undefined) break;
-    for (const event of unpackBatches(batches)) later.push(event);
-    if (later.length > MOST_EVENTS_HANDLED) return null;
-    range = IDBKeyRange.lowerBound([last.lastTick, last.firstId], true);
+    const batches: readonly LogBatch[] = await logStore.getAll(range, BATCHES_PER_READ);
+    const lastBatch = batches.at(-1);
+    if (lastBatch === undefined) break;
+    for (const event of unpackBatches(batches)) recentEvents.push(event);
+    if (recentEvents.length > MAX_EVENTS) return null;
+    range = IDBKeyRange.lowerBound([lastBatch.lastTick, lastBatch.firstId], true);
   }
-  // The index lists a batch under a day only if it has an undo.
-  const days = touched.filter((subject) => parseSubject(subject).kind === 'day');
-  const withUndos = await Promise.all(days.map((day) => log.index('subjects').getAll(day)));
-  const ids = new Set(incoming.map(({ id }) => id));
-  const undos = unpackBatches(withUndos.flat()).filter(
-    (event) => isKnownEvent(event) && event.kind === 'gradeUndone' && ids.has(event.target),
+  // A batch is only indexed under a day if it contains an undo.
+  const days = touchedSubjects.filter((subject) => parseSubject(subject).kind === 'day');
+  const batchesWithUndos = await Promise.all(days.map((day) => logStore.index('subjects').getAll(day)));
+  const incomingIds = new Set(incomingEvents.map(({ id }) => id));
+  const undos = unpackBatches(batchesWithUndos.flat()).filter(
+    (event) => isKnownEvent(event) && event.kind === 'gradeUndone' && incomingIds.has(event.target),
   );
-  const others = new Set([...later.filter(({ tick }) => tick >= firstTick), ...undos].flatMap(getEventSubjects));
-  return new Set(touched.filter((subject) => others.has(subject)));
+  const affectedSubjects = new Set(
+    [...recentEvents.filter(({ tick }) => tick >= firstTick), ...undos].flatMap(getEventSubjects),
+  );
+  return new Set(touchedSubjects.filter((subject) => affectedSubjects.has(subject)));
 }

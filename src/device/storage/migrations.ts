@@ -1,30 +1,30 @@
-/** Upgrades a database of an older version. All steps run in the one transaction of the upgrade. */
+/** Upgrades an older database. All the steps run in the upgrade's single transaction. */
 import type { DBSchema, IDBPTransaction } from 'idb';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import type { UpgradeTransaction } from './schema.ts';
 import { packBatches } from './packing.ts';
 import { requestEach } from './transaction.ts';
 
-/** Schema 1 stored each event by itself. */
-interface FirstSchema extends DBSchema {
+/** Schema 1 stored events individually, instead of in batches. */
+interface SchemaV1 extends DBSchema {
   events: { key: string; value: { readonly event: LogEvent } };
 }
-const asFirstSchema = (upgrade: UpgradeTransaction) =>
-  upgrade as unknown as IDBPTransaction<FirstSchema, ['events'], 'versionchange'>;
+const asSchemaV1 = (upgrade: UpgradeTransaction) =>
+  upgrade as unknown as IDBPTransaction<SchemaV1, ['events'], 'versionchange'>;
 
-/** One step for each older schema, in order. Each upgrades the database to the next schema. */
-const steps: readonly ((upgrade: UpgradeTransaction) => Promise<void>)[] = [
+/** One step for each older schema, in order. Each step upgrades the database to the next schema. */
+const MIGRATION_STEPS: readonly ((upgrade: UpgradeTransaction) => Promise<void>)[] = [
   async (upgrade) => {
-    const log = upgrade.db.createObjectStore('log', { keyPath: ['lastTick', 'firstId'] });
-    log.createIndex('subjects', 'subjects', { multiEntry: true });
-    const old = asFirstSchema(upgrade);
-    const stored = await old.objectStore('events').getAll();
-    const batches = packBatches(stored.map(({ event }) => event));
-    await requestEach(batches, (batch) => log.add(batch));
-    old.db.deleteObjectStore('events');
+    const logStore = upgrade.db.createObjectStore('log', { keyPath: ['lastTick', 'firstId'] });
+    logStore.createIndex('subjects', 'subjects', { multiEntry: true });
+    const v1Transaction = asSchemaV1(upgrade);
+    const records = await v1Transaction.objectStore('events').getAll();
+    const batches = packBatches(records.map(({ event }) => event));
+    await requestEach(batches, (batch) => logStore.add(batch));
+    v1Transaction.db.deleteObjectStore('events');
   },
 ];
 
 export async function migrate(upgrade: UpgradeTransaction, oldSchema: number): Promise<void> {
-  for (const step of steps.slice(oldSchema - 1)) await step(upgrade);
+  for (const step of MIGRATION_STEPS.slice(oldSchema - 1)) await step(upgrade);
 }

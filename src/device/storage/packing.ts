@@ -1,7 +1,4 @@
-/**
- * Packs events into the batches of the log, and finds all events of a subject with the index entries that each batch
- * has.
- */
+/** Packs events into log batches, and uses the batches' index entries to find all the events for a subject. */
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { MAX_UTC_OFFSET_MINUTES } from '#study/progress/log/log-limits.ts';
 import { compareText, type ClockCorrection, findClockCorrections } from '#study/progress/log/event-order.ts';
@@ -11,85 +8,84 @@ import { dayStartMs } from '#study/scheduling/study-day.ts';
 import { unpackBatches, type LogBatch } from './log-batches.ts';
 import type { Transaction } from './transaction.ts';
 
-/**
- * A hundred events take about 30 KB. Chromium stores a value of more than 64 KB in a file of its own, which takes much
- * longer.
- */
+/** A hundred events take about 30 KB. Chromium stores values over 64 KB in separate files, which is much slower. */
 const EVENTS_PER_BATCH = 100;
-/** We pack the log in stretches of this many events, so that a search by time does not have to read all of it. */
-const EVENTS_PER_STRETCH = 20_000;
+/**
+ * The log is packed in consecutive segments of this many events, so that a search by time doesn't read the whole log.
+ */
+const EVENTS_PER_SEGMENT = 20_000;
 
 /**
- * Packs many events into few batches. The browser keeps an index entry for each subject in a batch, so events of the
- * same card are put together, separately for each stretch of the log.
+ * Packs events into as few batches as is practical. The browser keeps an index entry for each subject in a batch, so
+ * within each segment of the log, events for the same card are grouped together.
  */
 export function packBatches(events: readonly LogEvent[]): readonly LogBatch[] {
-  const byTick = [...events].sort((one, other) => one.tick - other.tick);
-  const small = byTick.filter((event) => !isBatch(event));
+  const sortedEvents = [...events].sort((a, b) => a.tick - b.tick);
+  const smallEvents = sortedEvents.filter((event) => !isLargeEvent(event));
   return [
-    ...splitIntoChunks(small, EVENTS_PER_STRETCH).flatMap((stretch) =>
-      splitIntoChunks(sortedBySubject(stretch), EVENTS_PER_BATCH),
+    ...splitIntoChunks(smallEvents, EVENTS_PER_SEGMENT).flatMap((segment) =>
+      splitIntoChunks(sortBySubject(segment), EVENTS_PER_BATCH),
     ),
-    ...splitIntoChunks(byTick.filter(isBatch), 1),
+    ...splitIntoChunks(sortedEvents.filter(isLargeEvent), 1),
   ].map(packBatch);
 }
 
-const MOST_CHANGES_OF_SMALL_EVENT = 10;
+const MAX_SMALL_EVENT_CHANGES = 10;
 
-/** An event that changes many texts or cards, as in an import, is large enough to fill a batch by itself. */
-function isBatch(event: LogEvent): boolean {
+/** An event that changes many writings or cards, as in an import, is large enough to fill a batch by itself. */
+function isLargeEvent(event: LogEvent): boolean {
   if (!isKnownEvent(event)) return false;
-  if (event.kind === 'textsWritten') return event.edits.length > MOST_CHANGES_OF_SMALL_EVENT;
-  if (event.kind === 'schedulesImported') return event.cards.length > MOST_CHANGES_OF_SMALL_EVENT;
+  if (event.kind === 'textsWritten') return event.edits.length > MAX_SMALL_EVENT_CHANGES;
+  if (event.kind === 'schedulesImported') return event.cards.length > MAX_SMALL_EVENT_CHANGES;
   return false;
 }
 
 /** Packs events that are written together into one batch. There must be at least one event. */
 export function packBatch(events: readonly LogEvent[]): LogBatch {
   return {
-    lastTick: events.reduce((last, { tick }) => Math.max(last, tick), 0),
+    lastTick: events.reduce((maxTick, { tick }) => Math.max(maxTick, tick), 0),
     firstId: events[0]?.id ?? '',
     events,
-    subjects: [...new Set(events.flatMap(indexEntriesOf))],
+    subjects: [...new Set(events.flatMap(getIndexEntries))],
   };
 }
 
 /**
- * The index entries by which an event is found: its subjects or, for a clock correction, which has no subjects, its
- * kind. Days are not in the index, because their events can be found by time, and the hundred events of a batch often
- * fall on nearly as many days. An undo is the exception: it can happen on a later day than its grade, so it is found by
- * the day of the grade.
+ * Returns the index entries for an event: its subjects or, for a clock correction, which has none, its kind.
+ *
+ * Days aren't indexed, because their events can be found by time, and a batch's hundred events often fall on nearly as
+ * many days. An undo is the exception. It can happen on a later day than its grade, so it's indexed under the grade's
+ * day.
  */
-function indexEntriesOf(event: LogEvent): LogBatch['subjects'] {
+function getIndexEntries(event: LogEvent): LogBatch['subjects'] {
   if (event.kind === 'clockCorrected') return [event.kind];
   const subjects = getEventSubjects(event);
   return event.kind === 'gradeUndone' ? subjects : subjects.filter((subject) => !subject.startsWith('day:'));
 }
 
-/** All events of a subject. */
 export async function readSubjectEvents(transaction: Transaction, subject: Subject): Promise<readonly LogEvent[]> {
-  const log = transaction.objectStore('log');
+  const logStore = transaction.objectStore('log');
   const { kind, key } = parseSubject(subject);
-  const batches = await log.index('subjects').getAll(subject);
+  const batches = await logStore.index('subjects').getAll(subject);
   if (kind === 'day') {
     // An event's tick is never before its time, so batches that end before the day began can be skipped.
-    const earliest = dayStartMs(Number(key), MAX_UTC_OFFSET_MINUTES);
-    batches.push(...(await log.getAll(IDBKeyRange.lowerBound([earliest]))));
+    const earliestStartMs = dayStartMs(Number(key), MAX_UTC_OFFSET_MINUTES);
+    batches.push(...(await logStore.getAll(IDBKeyRange.lowerBound([earliestStartMs]))));
   }
-  const events = new Map(unpackBatches(batches).map((event) => [event.id, event]));
-  return [...events.values()].filter((event) => getEventSubjects(event).includes(subject));
+  const eventsById = new Map(unpackBatches(batches).map((event) => [event.id, event]));
+  return [...eventsById.values()].filter((event) => getEventSubjects(event).includes(subject));
 }
 
-/** All clock corrections of the log, which are needed to put any of its events in order. */
+/** Returns all the log's clock corrections, which are needed to sort any of its events. */
 export async function readClockCorrections(transaction: Transaction): Promise<readonly ClockCorrection[]> {
   return findClockCorrections(
     unpackBatches(await transaction.objectStore('log').index('subjects').getAll('clockCorrected')),
   );
 }
 
-function sortedBySubject(events: readonly LogEvent[]): readonly LogEvent[] {
-  const subjects = new Map(events.map((event) => [event, indexEntriesOf(event)[0] ?? '']));
-  return [...events].sort((one, other) => compareText(subjects.get(one) ?? '', subjects.get(other) ?? ''));
+function sortBySubject(events: readonly LogEvent[]): readonly LogEvent[] {
+  const subjectByEvent = new Map(events.map((event) => [event, getIndexEntries(event)[0] ?? '']));
+  return [...events].sort((a, b) => compareText(subjectByEvent.get(a) ?? '', subjectByEvent.get(b) ?? ''));
 }
 
 export function splitIntoChunks<Value>(values: readonly Value[], size: number): readonly (readonly Value[])[] {

@@ -1,6 +1,6 @@
 /**
- * What storage offers the rest of the app. The app uses `indexeddb-store.ts`. Tests use a store in memory, and
- * `tests/device/storage/progress-store.test.ts` makes sure that both behave alike.
+ * The interface between storage and the rest of the app. The app uses `indexeddb-store.ts` and tests use an in-memory
+ * store. `tests/device/storage/progress-store.test.ts` checks that both behave the same.
  */
 import type { Result } from '#base/result.ts';
 import type { EventBody, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
@@ -13,12 +13,15 @@ import type { Instant, StudyDay } from '#study/scheduling/study-day.ts';
 export type StorageError =
   /** Another tab still has an older version of the database open. */
   | { readonly kind: 'blocked' }
-  /** The database was written by a newer version of the app; it is left as it is. */
+  /**
+   * A newer app wrote the database, so it's left unchanged. `found` is the database's version, and `known` is this
+   * app's.
+   */
   | { readonly kind: 'newer'; readonly found: number; readonly known: number }
   | { readonly kind: 'quota' }
-  /** The browser allows no storage here, for example in private mode or because cookies are blocked. */
+  /** The browser doesn't allow storage, for example in private mode or because cookies are blocked. */
   | { readonly kind: 'denied' }
-  /** The connection was lost, and opening it again failed. */
+  /** The connection was lost, and reopening it failed. */
   | { readonly kind: 'lost' }
   /** The page was frozen during an action that isn't safe to repeat. The action may or may not have taken effect. */
   | { readonly kind: 'interrupted' }
@@ -28,26 +31,29 @@ export type MergeError = StorageError | LogConflict | TooManyEventsError;
 
 export interface MergeReport {
   readonly added: number;
-  /** The ids of the added events, which `takeBack` needs to undo the merge. */
+  /** The IDs of the added events, which `takeBack` needs to undo the merge. */
   readonly addedIds: readonly string[];
   readonly alreadyInLog: number;
-  /** How many of the added events are of a kind that this version does not know. */
+  /** How many of the added events are of a kind that this version doesn't know. */
   readonly ofUnknownKind: number;
 }
 
 export interface StoreSummary {
+  /** The number of events in the log. */
   readonly events: number;
   readonly device: string;
 }
 
 export interface ProgressStore {
   /**
-   * Writes events and the rows that they change in one transaction. Resolves once everything is on disk. The result is
-   * the events with the head that the store has given them (id, device, seq, tick).
+   * Writes events and the rows that they change in one transaction, and resolves once everything is on disk. The result
+   * is the events with the head fields that the store assigned (id, device, seq, tick).
    *
-   * `token` consists of random lower-case letters and digits, and becomes the last part of the events' ids. If you do
-   * not know whether a call has succeeded, repeat it with the same token: the events are written only once, and every
-   * call returns them. `onProgress` is called now and then with the fraction of the rows that is written, 0 to 1.
+   * `token` is an idempotency key made of random lower-case letters and digits, and becomes the last part of each
+   * event's ID. If you don't know whether a call succeeded, repeat it with the same token: the events are only written
+   * once, and every call returns them.
+   *
+   * `onProgress` is called periodically with the fraction of rows written, from 0 to 1.
    */
   readonly append: (
     bodies: readonly EventBody[],
@@ -59,43 +65,43 @@ export interface ProgressStore {
     kind: Kind,
     key: string,
   ) => Promise<Result<RowsByKind[Kind] | undefined, StorageError>>;
-  /** Every row of a kind, in no particular order. */
+  /** Returns every row of a kind, in no particular order. */
   readonly rows: <Kind extends SubjectKind>(kind: Kind) => Promise<Result<readonly RowsByKind[Kind][], StorageError>>;
-  /** The rows of all cards but those that only imports have changed, of which there can be tens of thousands. */
+  /**
+   * Returns all card rows, except for cards that only imports have changed, since there can be tens of thousands of
+   * those.
+   */
   readonly touchedCards: () => Promise<Result<readonly RowsByKind['card'][], StorageError>>;
   /**
-   * How many of those are due on each day from `from` to `to`, both included, for at most 400 days. Days without due cards
-   * are left out.
+   * Counts the `touchedCards` that are due on each day from `from` to `to` inclusive, for at most 400 days. Days with
+   * no due cards are omitted.
    */
   readonly dueCounts: (from: StudyDay, to: StudyDay) => Promise<Result<ReadonlyMap<StudyDay, number>, StorageError>>;
-  /** How many writings wait for the learner to choose a version. It reads none of them. */
+  /** Counts the writings with conflicting versions for the learner to choose between, without reading them. */
   readonly countOpenChoices: () => Promise<Result<number, StorageError>>;
-  /** The history of each of these cards. It is computed from the log at every call, so ask only for a few cards. */
+  /** Returns each card's history. It's computed from the log on every call, so only ask for a few cards. */
   readonly cardHistories: (cards: readonly string[]) => Promise<Result<ReadonlyMap<string, CardHistory>, StorageError>>;
-  /**
-   * The whole log in total order. Like the summary, it can be read even if a newer version has upgraded the database.
-   */
+  /** Returns the whole log, sorted. Like `summary`, this works even if a newer version has upgraded the database. */
   readonly events: () => Promise<Result<readonly LogEvent[], StorageError>>;
   /**
-   * Adds the events that are not in the log yet, and updates the rows to what a replay of the whole log gives. The
-   * events must be valid. If two events with the same id differ, nothing is changed.
+   * Adds any events that aren't in the log yet, and updates the rows to match a full replay. The events must be valid.
+   * If two events have the same ID but differ, nothing is changed.
    */
   readonly merge: (
     events: readonly LogEvent[],
     onProgress?: (fraction: number) => void,
   ) => Promise<Result<MergeReport, MergeError>>;
   /**
-   * Undoes a merge: removes the events that it added, given as the `addedIds` of its report, and keeps everything that
-   * was written since. Afterwards, the rows are what a replay of the remaining log gives. Apart from
-   * `deleteEverything`, nothing else removes an event.
+   * Undoes a merge by removing the events in its report's `addedIds`, and keeps everything written since. Afterwards,
+   * the rows match a replay of the remaining log. This and `deleteEverything` are the only ways to remove an event.
    */
   readonly takeBack: (addedIds: readonly string[]) => Promise<Result<void, StorageError>>;
   readonly summary: () => Promise<Result<StoreSummary, StorageError>>;
-  /** Deletes all events and rows, and gives the device a new id. */
+  /** Deletes all events and rows, and gives the device a new ID. */
   readonly deleteEverything: () => Promise<Result<void, StorageError>>;
   /**
-   * Calls `listener` after every change, made in this tab or another, with the kinds of subjects that have changed.
-   * Returns a function that unsubscribes.
+   * Calls `listener` after every change in any tab, with the kinds of subjects that have changed. Returns a function
+   * that unsubscribes.
    */
   readonly subscribe: (listener: (kinds: ReadonlySet<SubjectKind>) => void) => () => void;
   readonly close: () => void;

@@ -1,6 +1,7 @@
 /**
- * Rebuilds all rows from the log after an update has changed how they are made. The log is read in slices and, where
- * possible, replayed off the main thread. Then one transaction writes the rows that have changed, which are usually few.
+ * Rebuilds all rows from the log after an app update has changed the projections. The log is read in slices and, where
+ * possible, replayed off the main thread. Then one transaction writes the rows that have changed, which are usually
+ * few.
  */
 import { assert } from '#base/assert.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
@@ -16,7 +17,7 @@ import { packBatch } from './packing.ts';
 import { toStoredRow } from './update-rows.ts';
 import { requestEach, inWriteTransaction } from './transaction.ts';
 
-/** Replays a log in a worker. Resolves with `null` if that is not possible. */
+/** Replays a log in a worker. Resolves with `null` if that isn't possible. */
 export type ReplayInWorker = (
   events: readonly LogEvent[],
   onProgress: (fraction: number) => void,
@@ -30,55 +31,58 @@ export interface RebuildOptions extends Pick<DatabaseDependencies, 'setTimer'> {
 const BATCHES_PER_SLICE = 100;
 const EVENTS_PER_SLICE = 5000;
 
-/** Reading and replaying take the progress, which goes from 0 to 1, this far. Writing does the rest. */
-const READING_ENDS_AT = 0.4;
-const REPLAY_ENDS_AT = 0.8;
+/** The overall progress, from 0 to 1, at the end of the read and replay phases. Writing takes up the rest. */
+const PROGRESS_AFTER_READ = 0.4;
+const PROGRESS_AFTER_REPLAY = 0.8;
 
 export async function rebuildProjections(connection: Connection, options: RebuildOptions): Promise<void> {
   const onProgress = options.onRebuild ?? ((): void => {});
   for (;;) {
-    const { events, reindexed } = await readLog(connection, (fraction) => onProgress(fraction * READING_ENDS_AT));
+    const { events, reindexed } = await readLog(connection, (fraction) => onProgress(fraction * PROGRESS_AFTER_READ));
     const onReplayProgress = (fraction: number): void =>
-      onProgress(READING_ENDS_AT + fraction * (REPLAY_ENDS_AT - READING_ENDS_AT));
-    // The old rows are read while the worker replays.
-    const old = readRows(connection);
+      onProgress(PROGRESS_AFTER_READ + fraction * (PROGRESS_AFTER_REPLAY - PROGRESS_AFTER_READ));
+    // Read the old rows while the worker is replaying.
+    const oldRowsPromise = readRows(connection);
     const rows =
       (await options.replayInWorker?.(events, onReplayProgress)) ??
       (await replayOnThisThread(events, options, onReplayProgress));
-    if (await replaceRows(connection, await old, rows, reindexed, events)) break;
+    if (await replaceRows(connection, await oldRowsPromise, rows, reindexed, events)) break;
   }
   onProgress(1);
 }
 
 /**
- * Reads the log. `reindexed` are the batches whose index entries have changed, with their new entries. They change, for
- * example, if this version knows a kind of event that the older version did not know.
+ * Reads the whole log. `reindexed` has the batches whose index entries have changed, with their new entries. That
+ * happens, for example, if this version knows a kind of event that the previous version didn't.
  */
 async function readLog(
   connection: Connection,
   onProgress: (fraction: number) => void,
 ): Promise<{ events: readonly LogEvent[]; reindexed: readonly LogBatch[] }> {
-  const total = (await connection.get('meta', 'head'))?.events ?? 0;
+  const totalEvents = (await connection.get('meta', 'head'))?.events ?? 0;
   const events: LogEvent[] = [];
   const reindexed: LogBatch[] = [];
-  for (let last: readonly [number, string] = [0, '']; ;) {
-    const slice = await connection.getAll('log', IDBKeyRange.lowerBound(last, true), BATCHES_PER_SLICE);
+  for (let lastKey: readonly [number, string] = [0, '']; ;) {
+    const slice = await connection.getAll('log', IDBKeyRange.lowerBound(lastKey, true), BATCHES_PER_SLICE);
     for (const batch of slice) {
       events.push(...batch.events);
-      const repacked = packBatch(batch.events);
-      if (repacked.subjects.join(' ') !== batch.subjects.join(' ')) reindexed.push(repacked);
-      last = [batch.lastTick, batch.firstId];
+      const repackedBatch = packBatch(batch.events);
+      if (repackedBatch.subjects.join(' ') !== batch.subjects.join(' ')) reindexed.push(repackedBatch);
+      lastKey = [batch.lastTick, batch.firstId];
     }
-    onProgress(Math.min(1, events.length / Math.max(1, total)));
+    onProgress(Math.min(1, events.length / Math.max(1, totalEvents)));
     if (slice.length < BATCHES_PER_SLICE) return { events, reindexed };
   }
 }
 
-/** Resolves with `null` if a row is unreadable. Nothing but a rebuild writes to the rows of an older version. */
+/**
+ * Resolves with `null` if a row is unreadable. It's safe to read the rows before the write transaction, because only a
+ * rebuild writes to rows from an older version.
+ */
 function readRows(connection: Connection): Promise<ReadonlyMap<Subject, StoredRow> | null> {
   return connection
     .getAll('rows')
-    .then((rows) => new Map(rows.map((stored) => [stored.subject, stored])))
+    .then((rows) => new Map(rows.map((storedRow) => [storedRow.subject, storedRow])))
     .catch(() => null);
 }
 
@@ -87,56 +91,56 @@ async function replayOnThisThread(
   { setTimer }: Pick<DatabaseDependencies, 'setTimer'>,
   onProgress: (fraction: number) => void,
 ): Promise<ReplayedRows> {
-  const replaying = replayInSlices(events, await loadMemoryModel(), EVENTS_PER_SLICE);
+  const replay = replayInSlices(events, await loadMemoryModel(), EVENTS_PER_SLICE);
   for (;;) {
-    const step = replaying.next();
+    const step = replay.next();
     if (step.done) return step.value;
     onProgress(step.value / events.length);
     await new Promise<void>((resolve) => void setTimer(resolve, 0));
   }
 }
 
-/** Resolves with false if the log has changed since it was read, so that it has to be read again. */
+/** Resolves with false if the log has changed since it was read, in which case the rebuild has to start again. */
 function replaceRows(
   connection: Connection,
-  old: ReadonlyMap<Subject, StoredRow> | null,
-  rebuilt: ReplayedRows,
+  oldRows: ReadonlyMap<Subject, StoredRow> | null,
+  rebuiltRows: ReplayedRows,
   reindexed: readonly LogBatch[],
   eventsRead: readonly LogEvent[],
 ): Promise<boolean> {
   const nextTick = computeNextTick(eventsRead, findClockCorrections(eventsRead));
-  const gone = [...(old?.keys() ?? [])].filter((subject) => !rebuilt.has(subject));
-  const changed = Array.from(rebuilt, ([subject, row]) => toStoredRow(subject, row)).filter(
-    (stored) => !isSameValue(stored, old?.get(stored.subject)),
+  const removedSubjects = [...(oldRows?.keys() ?? [])].filter((subject) => !rebuiltRows.has(subject));
+  const changedRows = Array.from(rebuiltRows, ([subject, row]) => toStoredRow(subject, row)).filter(
+    (storedRow) => !isDeepEqual(storedRow, oldRows?.get(storedRow.subject)),
   );
   return inWriteTransaction(connection, async (transaction) => {
-    const meta = transaction.objectStore('meta');
-    const head = await meta.get('head');
+    const metaStore = transaction.objectStore('meta');
+    const head = await metaStore.get('head');
     assert(head !== undefined, 'the log has no head');
     // Another tab has already rebuilt the rows.
     if (head.projection === projectionVersion) return true;
     if (head.events !== eventsRead.length) return false;
-    const rows = transaction.objectStore('rows');
-    const log = transaction.objectStore('log');
-    if (old === null) await rows.clear();
-    await requestEach(gone, (subject) => rows.delete(subject));
-    await requestEach(changed, (stored) => rows.put(stored));
-    await requestEach(reindexed, (batch) => log.put(batch));
-    await meta.put({ ...head, nextTick, projection: projectionVersion }, 'head');
+    const rowStore = transaction.objectStore('rows');
+    const logStore = transaction.objectStore('log');
+    if (oldRows === null) await rowStore.clear();
+    await requestEach(removedSubjects, (subject) => rowStore.delete(subject));
+    await requestEach(changedRows, (storedRow) => rowStore.put(storedRow));
+    await requestEach(reindexed, (batch) => logStore.put(batch));
+    await metaStore.put({ ...head, nextTick, projection: projectionVersion }, 'head');
     return true;
   });
 }
 
-/** Unlike in JSON, the order of keys counts. Objects of a kind that no row holds, such as dates, always differ. */
-function isSameValue(one: unknown, other: unknown): boolean {
-  if (typeof one !== 'object' || typeof other !== 'object' || !one || !other) return Object.is(one, other);
-  const prototype: unknown = Object.getPrototypeOf(one);
-  if (prototype !== Object.getPrototypeOf(other)) return false;
-  if (one instanceof Map || one instanceof Set) return isSameValue([...one], [...(other as Iterable<unknown>)]);
-  if (Array.isArray(one) ? one.length !== (other as unknown[]).length : prototype !== Object.prototype) return false;
-  const keys = Object.keys(one);
-  const otherKeys = Object.keys(other);
-  const isSameAt = (key: string, index: number): boolean =>
-    key === otherKeys[index] && isSameValue(Reflect.get(one, key), Reflect.get(other, key));
-  return keys.length === otherKeys.length && keys.every(isSameAt);
+/** Key order matters here, unlike in JSON. Types of object that rows never contain, such as dates, are never equal. */
+function isDeepEqual(a: unknown, b: unknown): boolean {
+  if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return Object.is(a, b);
+  const prototype: unknown = Object.getPrototypeOf(a);
+  if (prototype !== Object.getPrototypeOf(b)) return false;
+  if (a instanceof Map || a instanceof Set) return isDeepEqual([...a], [...(b as Iterable<unknown>)]);
+  if (Array.isArray(a) ? a.length !== (b as unknown[]).length : prototype !== Object.prototype) return false;
+  const keysA = Object.keys(a);
+  const keysB = Object.keys(b);
+  const isSameEntry = (key: string, index: number): boolean =>
+    key === keysB[index] && isDeepEqual(Reflect.get(a, key), Reflect.get(b, key));
+  return keysA.length === keysB.length && keysA.every(isSameEntry);
 }

@@ -1,6 +1,6 @@
 /**
- * Restores a backup: merges every valid event into the log, and returns the other lines, each with the reason why it
- * was left out.
+ * Restores a backup by merging every valid event into the log. The remaining lines are returned, each with the reason
+ * why it was skipped.
  */
 import { failed, ok, type Result } from '#base/result.ts';
 import { readBackupText, type BackupFileError } from './backup-file.ts';
@@ -9,49 +9,49 @@ import { validateEvent } from './event-schema.ts';
 import type { MergeReport, ProgressStore, StorageError } from './progress-store.ts';
 
 export interface RestoreReport extends MergeReport {
-  /** The lines that were left out, in the order of the file. */
+  /** The skipped lines, in file order. */
   readonly leftOut: readonly SkippedBackupLine[];
-  /** How many events are missing because the end of the file was cut off. */
+  /** The number of events that are missing because the file was truncated. */
   readonly missing: number;
 }
 
 export type RestoreError = BackupFileError | StorageError;
 
-/** Reading takes the progress, which goes from 0 to 1, this far. Merging does the rest. */
-const READING_ENDS_AT = 0.5;
+/** The overall progress, from 0 to 1, at the end of the read phase. Merging takes up the rest. */
+const PROGRESS_AFTER_READ = 0.5;
 
 export async function restoreBackup(
   store: Pick<ProgressStore, 'merge'>,
   file: Blob | string,
   onProgress: (fraction: number) => void,
 ): Promise<Result<RestoreReport, RestoreError>> {
-  const text = await readBackupText(file);
-  if (!text.ok) return text;
-  const backup = await parseBackup(text.value, validateEvent, async (fraction) => {
-    onProgress(fraction * READING_ENDS_AT);
-    // Pause, so that the page can paint and respond to taps if this does not run in a worker.
+  const fileText = await readBackupText(file);
+  if (!fileText.ok) return fileText;
+  const backup = await parseBackup(fileText.value, validateEvent, async (fraction) => {
+    onProgress(fraction * PROGRESS_AFTER_READ);
+    // Yield, so that the page can paint and respond to input if this isn't running in a worker.
     await new Promise((resolve) => void setTimeout(resolve));
   });
   if (!backup.ok) return backup;
   const { missing } = backup.value;
   let { lines, leftOut } = backup.value;
-  // A merge with contradictory events changes nothing, so leave those out and merge again.
+  // A merge with conflicting events changes nothing, so drop those events and try again.
   for (;;) {
-    const merged = await store.merge(
+    const mergeResult = await store.merge(
       lines.map(({ event }) => event),
-      (fraction) => onProgress(READING_ENDS_AT + fraction * (1 - READING_ENDS_AT)),
+      (fraction) => onProgress(PROGRESS_AFTER_READ + fraction * (1 - PROGRESS_AFTER_READ)),
     );
-    if (merged.ok) {
+    if (mergeResult.ok) {
       onProgress(1);
-      return ok({ ...merged.value, leftOut, missing });
+      return ok({ ...mergeResult.value, leftOut, missing });
     }
-    if (merged.error.kind !== 'conflict') return failed(merged.error);
-    const conflicting = new Set(merged.error.ids);
+    if (mergeResult.error.kind !== 'conflict') return failed(mergeResult.error);
+    const conflictingIds = new Set(mergeResult.error.ids);
     const reason = 'it contradicts another copy of the same answer or change';
-    const contradictions = lines.filter(({ event }) => conflicting.has(event.id));
-    lines = lines.filter(({ event }) => !conflicting.has(event.id));
-    leftOut = [...leftOut, ...contradictions.map(({ line, text }) => ({ line, text, reason }))].toSorted(
-      (one, other) => one.line - other.line,
+    const conflictingLines = lines.filter(({ event }) => conflictingIds.has(event.id));
+    lines = lines.filter(({ event }) => !conflictingIds.has(event.id));
+    leftOut = [...leftOut, ...conflictingLines.map(({ line, text }) => ({ line, text, reason }))].toSorted(
+      (a, b) => a.line - b.line,
     );
   }
 }

@@ -1,4 +1,4 @@
-/** What the stores of the database hold. */
+/** The types of the database's object stores. */
 import type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames } from 'idb';
 import type { LogEnd } from '#study/progress/log/log-end.ts';
 import type { RowsByKind, Subject, SubjectKind } from '#study/progress/projections/rows.ts';
@@ -9,27 +9,33 @@ export interface StoredRow {
   readonly subject: Subject;
   readonly row: RowsByKind[SubjectKind];
   /**
-   * The key in the index `due`. A card with a due day has the rank 0 if the learner was sure of a wrong answer, and
-   * otherwise 1. A card without one is under `[-1]`, and a card that only imports have changed is not in the index. A
-   * writing that waits for the learner to choose a version is under `[2]`.
+   * The row's key in the `due` index:
+   * - `[0, dueDay]` for a card that the learner got wrong despite being sure
+   * - `[1, dueDay]` for any other card with a due day
+   * - `[-1]` for a card without a due day
+   * - `[2]` for a writing with conflicting versions for the learner to choose between
+   *
+   * Cards that only imports have changed aren't in the index.
    */
   readonly due?: readonly [rank: 0 | 1, dueDay: StudyDay] | readonly [rank: -1 | 2];
 }
 
-/** What is stored about the log as a whole. */
+/** Metadata about the log as a whole. */
 export interface LogHead extends LogEnd {
-  /** How many events the log holds. */
+  /** The number of events in the log. */
   readonly events: number;
-  /** The version of the projection that made all the rows in `rows`. */
+  /** The projection version that built all the rows in `rows`. */
   readonly projection: number;
-  /** Missing until a merge has looked at the whole log. */
+  /** Absent until a merge has scanned the whole log. */
   readonly merges?: MergeMarks;
 }
 
 export interface MergeMarks {
-  /** How many merges have added events. */
+  /** The number of merges that have added events. */
   readonly count: number;
-  /** No event of another device has a larger seq than this says. It is `null` if there are too many devices. */
+  /**
+   * For each other device, an upper bound on the seqs of its events in the log. `null` if there are too many devices.
+   */
   readonly lastSeqs: readonly (readonly [device: string, seq: number])[] | null;
 }
 

@@ -1,7 +1,7 @@
 import type { SubjectKind } from '#study/progress/projections/rows.ts';
 
-/** This is an object, so that the compiler notices if a kind is missing. */
-const kinds: { readonly [Kind in SubjectKind]: true } = {
+/** An object instead of an array, so that the compiler reports a missing kind. */
+const SUBJECT_KINDS: { readonly [Kind in SubjectKind]: true } = {
   card: true,
   section: true,
   prompt: true,
@@ -22,4 +22,4 @@ const kinds: { readonly [Kind in SubjectKind]: true } = {
   labSetUp: true,
   settings: true,
 };
-export const allSubjectKinds: ReadonlySet<SubjectKind> = new Set(Object.keys(kinds) as SubjectKind[]);
+export const allSubjectKinds: ReadonlySet<SubjectKind> = new Set(Object.keys(SUBJECT_KINDS) as SubjectKind[]);

@@ -1,36 +1,42 @@
 /**
- * Notes an import or a restore while it runs, in a database that exists only for that long. `localStorage` would not do,
- * because a browser writes it to the disk seconds later, and a kill in between would lose the note.
+ * Records that an import or restore is in progress, in a database that only exists for that long. `localStorage`
+ * wouldn't work, because browsers flush it to disk seconds later, so the record would be lost if the browser were
+ * killed in between.
  */
 import { deleteDB, type IDBPDatabase, openDB } from 'idb';
 import { withFreezeRetry } from './frozen-page.ts';
 
 export interface UnfinishedWork {
   readonly kind: 'import' | 'restore';
-  /** The file that the learner has chosen. It is empty for pasted rows and for a copy that the app has made. */
+  /** The file that the learner chose. Empty for pasted rows, and for a copy that the app made. */
   readonly fileName: string;
-  /** The pictures that come with it. */
+  /** The images that come with the import or restore. */
   readonly imageIds: readonly string[];
 }
 
-const STORE = 'work';
-const KEY = 'latest';
+const STORE_NAME = 'work';
+const RECORD_KEY = 'latest';
 
-async function inDatabase<Value>(name: string, use: (database: IDBPDatabase) => Promise<Value>): Promise<Value> {
-  const database = await openDB(name, 1, { upgrade: (created) => void created.createObjectStore(STORE) });
+async function withDatabase<Value>(
+  databaseName: string,
+  callback: (database: IDBPDatabase) => Promise<Value>,
+): Promise<Value> {
+  const database = await openDB(databaseName, 1, {
+    upgrade: (newDatabase) => void newDatabase.createObjectStore(STORE_NAME),
+  });
   try {
-    return await withFreezeRetry(database, use);
+    return await withFreezeRetry(database, callback);
   } finally {
     database.close();
   }
 }
 
-export const saveUnfinishedWork = (name: string, work: UnfinishedWork): Promise<unknown> =>
-  inDatabase(name, (database) => database.put(STORE, work, KEY));
+export const saveUnfinishedWork = (databaseName: string, work: UnfinishedWork): Promise<unknown> =>
+  withDatabase(databaseName, (database) => database.put(STORE_NAME, work, RECORD_KEY));
 
-export const readUnfinishedWork = (name: string): Promise<UnfinishedWork | undefined> =>
-  inDatabase(name, (database) => database.get(STORE, KEY));
+export const readUnfinishedWork = (databaseName: string): Promise<UnfinishedWork | undefined> =>
+  withDatabase(databaseName, (database) => database.get(STORE_NAME, RECORD_KEY));
 
-export async function clearUnfinishedWork(name: string): Promise<void> {
-  await deleteDB(name);
+export async function clearUnfinishedWork(databaseName: string): Promise<void> {
+  await deleteDB(databaseName);
 }

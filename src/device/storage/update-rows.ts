@@ -11,6 +11,7 @@ import type { StoredRow } from './schema.ts';
 import { readClockCorrections, readSubjectEvents } from './packing.ts';
 import { getNativeStore, writeMany, type WriteTransaction } from './transaction.ts';
 
+/** Wraps a row with its subject and its key in the `due` index. See `StoredRow.due` for what the keys mean. */
 export function toStoredRow(subject: Subject, row: RowsByKind[SubjectKind]): StoredRow {
   if (isWriting(subject)) return hasWritingConflict(row as WritingRow) ? { subject, row, due: [2] } : { subject, row };
   if (!subject.startsWith('card:')) return { subject, row };
@@ -23,15 +24,15 @@ const isWriting = (subject: Subject): boolean => writingKinds.some((kind) => sub
 
 /** Groups events by the subjects that they touch, without changing their order. */
 export function groupBySubject(events: readonly LogEvent[]): ReadonlyMap<Subject, readonly ProgressEvent[]> {
-  const touched = new Map<Subject, ProgressEvent[]>();
+  const eventsBySubject = new Map<Subject, ProgressEvent[]>();
   for (const event of events.filter(isKnownEvent)) {
     for (const subject of getEventSubjects(event)) {
-      const known = touched.get(subject);
-      if (known === undefined) touched.set(subject, [event]);
-      else known.push(event);
+      const subjectEvents = eventsBySubject.get(subject);
+      if (subjectEvents === undefined) eventsBySubject.set(subject, [event]);
+      else subjectEvents.push(event);
     }
   }
-  return touched;
+  return eventsBySubject;
 }
 
 export function collectSubjectKinds(subjects: Iterable<Subject>): ReadonlySet<SubjectKind> {
@@ -39,67 +40,67 @@ export function collectSubjectKinds(subjects: Iterable<Subject>): ReadonlySet<Su
 }
 
 /**
- * Updates a row with events that this device has just written, in the order of the log. New events sort after
- * everything else in the log, so the reducers can apply them to the stored row. Only an undo needs a replay, because the
- * row already contains the grade that is undone. The events must already be in the log.
+ * Updates a row with new events, given in log order. They must sort after the subject's other events, as newly appended
+ * events always do, so that the reducers can apply them directly to the stored row. Only an undo needs a replay,
+ * because the row already includes the undone grade. The events must already be in the log.
  */
 export async function updateRow(
   transaction: WriteTransaction,
   subject: Subject,
-  added: readonly ProgressEvent[],
-  memory: MemoryModel,
+  newEvents: readonly ProgressEvent[],
+  memoryModel: MemoryModel,
 ): Promise<void> {
   const { kind, key } = parseSubject(subject);
-  if (added.some((event) => event.kind === 'gradeUndone')) {
+  if (newEvents.some((event) => event.kind === 'gradeUndone')) {
     const corrections = await readClockCorrections(transaction);
     const events = await readSubjectEvents(transaction, subject);
-    await putRow(transaction, subject, replaySubject(kind, key, events, corrections, memory));
+    await putRow(transaction, subject, replaySubject(kind, key, events, corrections, memoryModel));
     return;
   }
-  const stored = await transaction.objectStore('rows').get(subject);
-  await putRow(transaction, subject, advanced(subject, stored?.row, added, memory));
+  const storedRow = await transaction.objectStore('rows').get(subject);
+  await putRow(transaction, subject, applyEvents(subject, storedRow?.row, newEvents, memoryModel));
 }
 
 /**
- * Does what `updateRow` does for many subjects, which must be sorted and must have no undo among their events. One
- * request reads all their rows, because a request for each would take as long as the writing.
+ * A bulk version of `updateRow`. The entries must be sorted by subject, and mustn't contain an undo. All the rows are
+ * read in one request, because a request for each would take as long as the writes.
  */
 export async function updateSortedRows(
   transaction: WriteTransaction,
-  touched: readonly (readonly [Subject, readonly ProgressEvent[]])[],
-  memory: MemoryModel,
+  sortedEntries: readonly (readonly [Subject, readonly ProgressEvent[]])[],
+  memoryModel: MemoryModel,
 ): Promise<void> {
-  const range = IDBKeyRange.bound(touched[0]?.[0], touched.at(-1)?.[0]);
-  const stored = new Map(
+  const range = IDBKeyRange.bound(sortedEntries[0]?.[0], sortedEntries.at(-1)?.[0]);
+  const rowsBySubject = new Map(
     (await transaction.objectStore('rows').getAll(range)).map(({ subject, row }) => [subject, row]),
   );
-  const rows = getNativeStore(transaction, 'rows');
-  writeMany(touched, ([subject, added]) =>
-    rows.put(toStoredRow(subject, advanced(subject, stored.get(subject), added, memory))),
+  const rowStore = getNativeStore(transaction, 'rows');
+  writeMany(sortedEntries, ([subject, newEvents]) =>
+    rowStore.put(toStoredRow(subject, applyEvents(subject, rowsBySubject.get(subject), newEvents, memoryModel))),
   );
 }
 
-function advanced(
+function applyEvents(
   subject: Subject,
-  stored: RowsByKind[SubjectKind] | undefined,
-  added: readonly ProgressEvent[],
-  memory: MemoryModel,
+  initialRow: RowsByKind[SubjectKind] | undefined,
+  newEvents: readonly ProgressEvent[],
+  memoryModel: MemoryModel,
 ): RowsByKind[SubjectKind] {
   const { kind, key } = parseSubject(subject);
-  const row = added.reduce((row, event) => applyEventToRow(kind, key, row, event, memory), stored);
-  assert(row !== undefined, 'a subject was touched by no event');
-  return row;
+  const finalRow = newEvents.reduce((row, event) => applyEventToRow(kind, key, row, event, memoryModel), initialRow);
+  assert(finalRow !== undefined, 'a subject was touched by no event');
+  return finalRow;
 }
 
 /** Rebuilds all rows from the whole log, which may be in any order. */
 export async function rebuildAllRows(
   transaction: WriteTransaction,
   log: readonly LogEvent[],
-  memory: MemoryModel,
+  memoryModel: MemoryModel,
 ): Promise<void> {
   await transaction.objectStore('rows').clear();
-  const rows = getNativeStore(transaction, 'rows');
-  writeMany([...replayLog(log, memory)], ([subject, row]) => rows.put(toStoredRow(subject, row)));
+  const rowStore = getNativeStore(transaction, 'rows');
+  writeMany([...replayLog(log, memoryModel)], ([subject, row]) => rowStore.put(toStoredRow(subject, row)));
 }
 
 /** Deletes the row if it is `undefined`. */
@@ -108,6 +109,6 @@ export function putRow(
   subject: Subject,
   row: RowsByKind[SubjectKind] | undefined,
 ): Promise<unknown> {
-  const rows = transaction.objectStore('rows');
-  return row === undefined ? rows.delete(subject) : rows.put(toStoredRow(subject, row));
+  const rowStore = transaction.objectStore('rows');
+  return row === undefined ? rowStore.delete(subject) : rowStore.put(toStoredRow(subject, row));
 }

@@ -1,17 +1,17 @@
 export type Bytes = Uint8Array<ArrayBuffer>;
 
-/** A function takes only so many arguments. */
+/** There's a limit to how many arguments a call can have, so `String.fromCharCode` is called in chunks. */
 const BYTES_PER_CALL = 0x4000;
 
 export function toBase64(bytes: Uint8Array): string {
-  let text = '';
-  for (let from = 0; from < bytes.length; from += BYTES_PER_CALL) {
-    text += String.fromCharCode(...bytes.subarray(from, from + BYTES_PER_CALL));
+  let binary = '';
+  for (let offset = 0; offset < bytes.length; offset += BYTES_PER_CALL) {
+    binary += String.fromCharCode(...bytes.subarray(offset, offset + BYTES_PER_CALL));
   }
-  return btoa(text);
+  return btoa(binary);
 }
 
-/** Ignores line breaks, and returns `null` if the text is not base64. */
+/** Ignores line breaks. Returns `null` if the text isn't valid base64. */
 export function fromBase64(text: string): Bytes | null {
   let binary: string;
   try {

@@ -1,4 +1,4 @@
-/** An S3-compatible bucket as a storage. It needs the permissions to list, get and put, and never deletes. */
+/** A sync remote in an S3-compatible bucket. It needs permission to list, get and put, and never deletes anything. */
 import { AwsV4Signer } from 'aws4fetch';
 import { failed, ok } from '#base/result.ts';
 import type { Bytes } from './base64.ts';
@@ -8,13 +8,13 @@ import { getRemoteUrl, type RemoteAccess } from './pairing.ts';
 import { classifyErrorResponse } from './error-responses.ts';
 import { type RemoteResult, REMOTE_FOLDER, type Remote, type RemoteError, type RemoteFile } from './remote.ts';
 
-type Bucket = Extract<RemoteAccess, { kind: 's3' }>;
+type BucketAccess = Extract<RemoteAccess, { kind: 's3' }>;
 
-/** A page of a list has up to 1,000 files, but a server may send fewer. */
-const MOST_PAGES = 100;
+/** A listing has up to 1,000 files per page, but a server may send fewer. */
+const MAX_LIST_PAGES = 100;
 
-/** A server takes a folder at the end of the address for the name of a file, and answers in one of these ways. */
-const afterFolder: ReadonlySet<RemoteError['kind']> = new Set([
+/** If the bucket's URL ends in a folder, the server treats it as a file name, and fails in one of these ways. */
+const FOLDER_IN_URL_ERRORS: ReadonlySet<RemoteError['kind']> = new Set([
   'not-found',
   'forbidden',
   'unexpected',
@@ -22,41 +22,42 @@ const afterFolder: ReadonlySet<RemoteError['kind']> = new Set([
   'no-cors',
 ]);
 
-export function openBucket(given: Bucket, network: SyncNetwork): Remote {
-  let access = given;
-  /** How far the server's clock is ahead of ours. S3 refuses a signature whose time is more than 15 minutes off. */
-  let skewMs: number | null = null;
-  /** The region that the server has named in place of ours. */
-  let region: string | undefined;
+export function openBucket(initialAccess: BucketAccess, network: SyncNetwork): Remote {
+  let access = initialAccess;
+  /** How far the server's clock is ahead of ours. S3 rejects a signature whose time is off by more than 15 minutes. */
+  let clockSkewMs: number | null = null;
+  /** The region that the server told us to use instead of the configured one. */
+  let correctedRegion: string | undefined;
 
-  async function ask(address: string, body?: Bytes): Promise<RemoteResult<HttpResponse>> {
-    // The signer reads a plus as a space, and servers do not, so the signature would be refused.
-    const url = address.replaceAll('+', '%2B');
+  /** Sends a signed GET, or a PUT if there's a body. Corrects the clock and the region once each, and retries. */
+  async function ask(rawUrl: string, body?: Bytes): Promise<RemoteResult<HttpResponse>> {
+    // The signer treats `+` as a space but servers don't, so the signature would be rejected.
+    const url = rawUrl.replaceAll('+', '%2B');
     const method = body ? 'PUT' : 'GET';
     const { headers } = await new AwsV4Signer({
       url,
       method,
       service: 's3',
-      region: region ?? access.region,
+      region: correctedRegion ?? access.region,
       accessKeyId: access.accessKeyId,
       secretAccessKey: access.secret,
-      datetime: new Date(network.nowMs() + (skewMs ?? 0)).toISOString().replace(/[:-]|\.\d+/g, ''),
+      datetime: new Date(network.nowMs() + (clockSkewMs ?? 0)).toISOString().replace(/[:-]|\.\d+/g, ''),
     }).sign();
-    const reply = await sendRequest(network, url, { method, headers, ...(body && { body }) });
-    if (!reply.ok || reply.value.status < 400) return reply;
-    const xml = decodeResponseText(reply.value);
-    const cause = classifyErrorResponse(reply.value, access, network.nowMs());
-    const serverMs = Date.parse(findXmlElementText(xml, 'ServerTime') ?? reply.value.headers.get('date') ?? '');
-    if (cause.kind === 'wrong-clock' && skewMs === null && !Number.isNaN(serverMs)) {
-      skewMs = serverMs - network.nowMs();
+    const response = await sendRequest(network, url, { method, headers, ...(body && { body }) });
+    if (!response.ok || response.value.status < 400) return response;
+    const xml = decodeResponseText(response.value);
+    const cause = classifyErrorResponse(response.value, access, network.nowMs());
+    const serverTimeMs = Date.parse(findXmlElementText(xml, 'ServerTime') ?? response.value.headers.get('date') ?? '');
+    if (cause.kind === 'wrong-clock' && clockSkewMs === null && !Number.isNaN(serverTimeMs)) {
+      clockSkewMs = serverTimeMs - network.nowMs();
       return ask(url, body);
     }
-    const named =
+    const suggestedRegion =
       findXmlElementText(xml, 'Region') ??
       /expecting '([^']+)'/.exec(findXmlElementText(xml, 'Message') ?? '')?.[1] ??
       '';
-    if (cause.kind === 'wrong-region' && region === undefined && /^[\w-]{1,64}$/.test(named)) {
-      region = named;
+    if (cause.kind === 'wrong-region' && correctedRegion === undefined && /^[\w-]{1,64}$/.test(suggestedRegion)) {
+      correctedRegion = suggestedRegion;
       return ask(url, body);
     }
     return failed(cause);
@@ -66,80 +67,93 @@ export function openBucket(given: Bucket, network: SyncNetwork): Remote {
     const prefix =
       access.folder === undefined ? REMOTE_FOLDER : `${decodeURIComponent(access.folder)}/${REMOTE_FOLDER}`;
     const files: RemoteFile[] = [];
-    let next = '';
-    for (let page = 0; page < MOST_PAGES && files.length <= MAX_REMOTE_FILES; page++) {
-      const reply = await ask(`${access.address}?list-type=2&prefix=${encodeURIComponent(prefix)}${next}`);
-      if (!reply.ok) return reply;
-      const xml = decodeResponseText(reply.value);
-      // An answer that is not a whole list must not pass for an empty bucket.
-      if (!xml.includes('</ListBucketResult>')) return failed({ kind: 'unexpected', status: reply.value.status });
-      files.push(...filesIn(xml, prefix));
+    let continuationParam = '';
+    for (let page = 0; page < MAX_LIST_PAGES && files.length <= MAX_REMOTE_FILES; page++) {
+      const response = await ask(
+        `${access.address}?list-type=2&prefix=${encodeURIComponent(prefix)}${continuationParam}`,
+      );
+      if (!response.ok) return response;
+      const xml = decodeResponseText(response.value);
+      // Don't mistake a truncated or unrelated response for an empty bucket.
+      if (!xml.includes('</ListBucketResult>')) return failed({ kind: 'unexpected', status: response.value.status });
+      files.push(...parseFileList(xml, prefix));
       if (findXmlElementText(xml, 'IsTruncated') !== 'true') return ok(files);
-      next = `&continuation-token=${encodeURIComponent(findXmlElementText(xml, 'NextContinuationToken') ?? '')}`;
+      continuationParam = `&continuation-token=${encodeURIComponent(findXmlElementText(xml, 'NextContinuationToken') ?? '')}`;
     }
     return failed({ kind: 'too-large' });
   }
 
   return {
     locate: async () => {
-      access = given;
-      const listed = await list();
-      if (listed.ok) return ok({ ...access, region: region ?? access.region });
-      for (const reading of afterFolder.has(listed.error.kind) ? otherReadingsOf(given) : []) {
-        access = reading;
-        if ((await list()).ok) return ok({ ...access, region: region ?? access.region });
+      access = initialAccess;
+      const listResult = await list();
+      if (listResult.ok) return ok({ ...access, region: correctedRegion ?? access.region });
+      for (const candidate of FOLDER_IN_URL_ERRORS.has(listResult.error.kind)
+        ? listFolderCandidates(initialAccess)
+        : []) {
+        access = candidate;
+        if ((await list()).ok) return ok({ ...access, region: correctedRegion ?? access.region });
       }
-      return listed;
+      return listResult;
     },
     list,
     read: async ({ name, version }) => {
-      const reply = await ask(`${getRemoteUrl(access)}/${REMOTE_FOLDER}${name}`);
-      if (reply.ok) return ok({ content: reply.value.body, version: versionOf(reply.value) ?? version });
-      // The file was deleted after we had listed it.
-      return reply.error.kind === 'not-found' ? failed({ ...reply.error, kind: 'busy', status: 404 }) : reply;
+      const response = await ask(`${getRemoteUrl(access)}/${REMOTE_FOLDER}${name}`);
+      if (response.ok) return ok({ content: response.value.body, version: getFileVersion(response.value) ?? version });
+      // The file was deleted after we listed it, so report an error that gets retried.
+      return response.error.kind === 'not-found' ? failed({ ...response.error, kind: 'busy', status: 404 }) : response;
     },
-    // Not every server has conditional writes. We do without them, since the next list shows what a file has become.
+    // Not every server supports conditional writes. We don't need them, because the next listing shows each file's
+    // current version.
     write: async (name, content) => {
-      const reply = await ask(`${getRemoteUrl(access)}/${REMOTE_FOLDER}${name}`, content);
-      return reply.ok ? ok(versionOf(reply.value)) : reply;
+      const response = await ask(`${getRemoteUrl(access)}/${REMOTE_FOLDER}${name}`, content);
+      return response.ok ? ok(getFileVersion(response.value)) : response;
     },
   };
 }
 
-/** We look for the bucket among this many parts of a path, as in `/storage/v1/s3/my-bucket`. */
-const MOST_PARTS_TO_BUCKET = 4;
+/** The bucket's name is looked for within this many path segments, as in `/storage/v1/s3/my-bucket`. */
+const MAX_BUCKET_PATH_SEGMENTS = 4;
 
 /**
- * The name of a bucket may stand in the host or in the path, so any part of the path may be where a folder begins. If
- * the address ends in Quorum's own folder, that is the one which the learner means.
+ * Lists the ways to split the URL into a bucket and a folder. The bucket's name can be in the host or the path, so the
+ * folder could start at any segment. If the URL ends in Quorum's own folder, the learner means that folder, so it's not
+ * treated as a parent.
  */
-function otherReadingsOf(access: Bucket): readonly Bucket[] {
+function listFolderCandidates(access: BucketAccess): readonly BucketAccess[] {
   if (access.folder !== undefined) return [];
   const { origin, pathname } = new URL(access.address);
-  const parts = pathname.split('/').filter(Boolean);
-  const ends = Array.from({ length: Math.min(parts.length, MOST_PARTS_TO_BUCKET + 1) }, (_, end) => end);
-  return ends.toReversed().map((end) => {
-    const folders = parts.slice(end, `${parts.at(-1)}/` === REMOTE_FOLDER ? -1 : undefined);
-    const folder = folders.map((name) => encodeURIComponent(decodeURIComponent(name))).join('/');
-    return { ...access, address: [origin, ...parts.slice(0, end)].join('/'), ...(folder !== '' && { folder }) };
+  const segments = pathname.split('/').filter(Boolean);
+  const splitIndexes = Array.from(
+    { length: Math.min(segments.length, MAX_BUCKET_PATH_SEGMENTS + 1) },
+    (_, splitIndex) => splitIndex,
+  );
+  return splitIndexes.toReversed().map((splitIndex) => {
+    const folderSegments = segments.slice(splitIndex, `${segments.at(-1)}/` === REMOTE_FOLDER ? -1 : undefined);
+    const folder = folderSegments.map((name) => encodeURIComponent(decodeURIComponent(name))).join('/');
+    return {
+      ...access,
+      address: [origin, ...segments.slice(0, splitIndex)].join('/'),
+      ...(folder !== '' && { folder }),
+    };
   });
 }
 
-const bare = (tag: string): string => tag.replace(/^W\/|"/g, '');
+const normaliseEtag = (etag: string): string => etag.replace(/^W\/|"/g, '');
 
-/** `null` if the CORS rule does not expose the header. */
-function versionOf({ headers }: HttpResponse): string | null {
-  const tag = headers.get('etag');
-  return tag === null ? null : bare(tag);
+/** Returns the ETag, or `null` if the bucket's CORS rule doesn't expose that header. */
+function getFileVersion({ headers }: HttpResponse): string | null {
+  const etag = headers.get('etag');
+  return etag === null ? null : normaliseEtag(etag);
 }
 
-function filesIn(xml: string, prefix: string): readonly RemoteFile[] {
+function parseFileList(xml: string, prefix: string): readonly RemoteFile[] {
   return xml
     .split('<Contents>')
     .slice(1)
     .map((entry) => ({
       name: (findXmlElementText(entry, 'Key') ?? '').slice(prefix.length),
-      version: bare(findXmlElementText(entry, 'ETag') ?? ''),
+      version: normaliseEtag(findXmlElementText(entry, 'ETag') ?? ''),
       bytes: Number(findXmlElementText(entry, 'Size')),
     }))
     .filter(({ name }) => name !== '' && !name.includes('/'));

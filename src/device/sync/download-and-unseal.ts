@@ -3,24 +3,27 @@ import type { Bytes } from './base64.ts';
 import type { Remote, RemoteFile, RemoteResult } from './remote.ts';
 import type { UnsealError } from './sealing.ts';
 
-interface OpenedFile<Value> {
+interface UnsealedFile<Value> {
   readonly version: string;
+  /** The result of unsealing the file. */
   readonly opened: Result<Value, UnsealError>;
 }
 
 /**
- * Downloads a file and opens it. An unreadable version is not downloaded again by later syncs, so we ask a second time
- * before we believe it, because a proxy may have cut the first answer short or replaced it.
+ * Downloads and unseals a file. If it can't be unsealed, it's downloaded once more, because a proxy may have truncated
+ * or replaced the first response, and later syncs won't download an unreadable version again.
  */
 export async function downloadAndUnseal<Value>(
   remote: Remote,
   file: RemoteFile,
-  open: (content: Bytes) => Promise<Result<Value, UnsealError>>,
-): Promise<RemoteResult<OpenedFile<Value>>> {
-  const readOnce = async (): Promise<RemoteResult<OpenedFile<Value>>> => {
-    const read = await remote.read(file);
-    return read.ok ? ok({ version: read.value.version, opened: await open(read.value.content) }) : read;
+  unseal: (content: Bytes) => Promise<Result<Value, UnsealError>>,
+): Promise<RemoteResult<UnsealedFile<Value>>> {
+  const downloadOnce = async (): Promise<RemoteResult<UnsealedFile<Value>>> => {
+    const download = await remote.read(file);
+    return download.ok
+      ? ok({ version: download.value.version, opened: await unseal(download.value.content) })
+      : download;
   };
-  const first = await readOnce();
-  return first.ok && !first.value.opened.ok ? readOnce() : first;
+  const firstAttempt = await downloadOnce();
+  return firstAttempt.ok && !firstAttempt.value.opened.ok ? downloadOnce() : firstAttempt;
 }

@@ -1,4 +1,4 @@
-/** Reads the files that are new or have changed, and merges their events into the log. */
+/** Downloads new and changed log files, and merges their events into the log. */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { validateEvent } from '#device/storage/event-schema.ts';
@@ -15,83 +15,89 @@ import {
   type SyncDependencies,
 } from './sync-types.ts';
 
-/** A year of daily use leaves about a hundred files, and a new device should not wait for each of them in turn. */
-const DOWNLOADS_AT_ONCE = 8;
+/**
+ * A year of daily use produces about a hundred files, and a new device shouldn't have to download them one at a time.
+ */
+const MAX_CONCURRENT_DOWNLOADS = 8;
 
-interface Downloaded {
+interface DownloadedFile {
   readonly file: KnownFile;
   readonly events: readonly LogEvent[];
+  /** The length of the file's text. */
   readonly characters: number;
 }
 
-/** Resolves with what is now known about each of the `listed` files. */
+/** Resolves with an up-to-date `KnownFile` for each of `remoteFiles`. */
 export async function downloadEvents(
-  parts: SyncDependencies,
+  dependencies: SyncDependencies,
   device: string,
-  listed: readonly RemoteFile[],
-  remembered: readonly KnownFile[],
+  remoteFiles: readonly RemoteFile[],
+  cachedFiles: readonly KnownFile[],
   onAdded: (count: number) => void,
 ): Promise<Result<readonly KnownFile[], SyncError>> {
-  const versions = new Map(listed.map(({ name, version }) => [name, version]));
-  const known = new Map(
-    remembered.flatMap((file) => (versions.get(file.name) === file.version ? [[file.name, file]] : [])),
+  const remoteVersions = new Map(remoteFiles.map(({ name, version }) => [name, version]));
+  const upToDateFiles = new Map(
+    cachedFiles.flatMap((file) => (remoteVersions.get(file.name) === file.version ? [[file.name, file]] : [])),
   );
-  const gone = remembered.map(({ name }) => name).filter((name) => !versions.has(name));
-  const forgotten = await parts.knownFiles.change([], gone);
-  if (!forgotten.ok) return failed(toDeviceSyncError(forgotten.error));
+  const deletedNames = cachedFiles.map(({ name }) => name).filter((name) => !remoteVersions.has(name));
+  const removeResult = await dependencies.knownFiles.change([], deletedNames);
+  if (!removeResult.ok) return failed(toDeviceSyncError(removeResult.error));
 
-  const changed = listed.filter(({ name }) => !known.has(name));
-  const inLog = new Set(changed.length === 0 ? [] : remembered.flatMap(getKnownFileIds));
-  const atOnce = parts.remote.isSerial ? 1 : DOWNLOADS_AT_ONCE;
-  let batch: Downloaded[] = [];
-  for (let from = 0; from < changed.length; from += atOnce) {
-    parts.onProgress({ step: 'download', fraction: from / changed.length });
-    const files = changed.slice(from, from + atOnce);
-    const results = await Promise.all(files.map((file) => readFile(parts, device, file)));
+  const changedFiles = remoteFiles.filter(({ name }) => !upToDateFiles.has(name));
+  const idsInLog = new Set(changedFiles.length === 0 ? [] : cachedFiles.flatMap(getKnownFileIds));
+  const concurrency = dependencies.remote.isSerial ? 1 : MAX_CONCURRENT_DOWNLOADS;
+  let batch: DownloadedFile[] = [];
+  for (let startIndex = 0; startIndex < changedFiles.length; startIndex += concurrency) {
+    dependencies.onProgress({ step: 'download', fraction: startIndex / changedFiles.length });
+    const files = changedFiles.slice(startIndex, startIndex + concurrency);
+    const results = await Promise.all(files.map((file) => downloadFile(dependencies, device, file)));
     batch.push(...results.flatMap((result) => (result.ok ? [result.value] : [])));
     const failure = results.find((result) => !result.ok);
-    const isFull = batch.reduce((sum, { characters }) => sum + characters, 0) >= CHARACTERS_PER_MERGE;
-    // What has arrived before an error is merged too, so that a bad connection still gets on.
-    if (!failure && !isFull && from + atOnce < changed.length) continue;
-    const merged = await mergeFiles(parts, batch, inLog, onAdded);
-    if (!merged.ok) return merged;
-    for (const { file } of batch) known.set(file.name, file);
+    const isBatchFull = batch.reduce((sum, { characters }) => sum + characters, 0) >= CHARACTERS_PER_MERGE;
+    // Files that arrived before an error are merged too, so that sync still makes progress on a bad connection.
+    if (!failure && !isBatchFull && startIndex + concurrency < changedFiles.length) continue;
+    const mergeResult = await mergeFiles(dependencies, batch, idsInLog, onAdded);
+    if (!mergeResult.ok) return mergeResult;
+    for (const { file } of batch) upToDateFiles.set(file.name, file);
     batch = [];
     if (failure) return failure;
   }
-  return ok([...known.values()]);
+  return ok([...upToDateFiles.values()]);
 }
 
-async function readFile(
+async function downloadFile(
   { remote, key }: SyncDependencies,
   device: string,
-  listed: RemoteFile,
-): Promise<RemoteResult<Downloaded>> {
-  const { name } = listed;
-  const unreadable = (version: string, trouble: NonNullable<KnownFile['trouble']>) =>
+  remoteFile: RemoteFile,
+): Promise<RemoteResult<DownloadedFile>> {
+  const { name } = remoteFile;
+  const toUnreadableFile = (version: string, trouble: NonNullable<KnownFile['trouble']>) =>
     ok({ file: { name, version, ids: '', trouble }, events: [], characters: 0 });
-  if (listed.bytes > MAX_SYNC_DOWNLOAD_BYTES) return unreadable(listed.version, 'too-large');
-  const read = await downloadAndUnseal(remote, listed, (content) => unseal(key, name, content));
-  if (!read.ok) return read;
-  const { opened, version } = read.value;
-  if (!opened.ok) return unreadable(version, opened.error);
+  if (remoteFile.bytes > MAX_SYNC_DOWNLOAD_BYTES) return toUnreadableFile(remoteFile.version, 'too-large');
+  const download = await downloadAndUnseal(remote, remoteFile, (content) => unseal(key, name, content));
+  if (!download.ok) return download;
+  const { opened, version } = download.value;
+  if (!opened.ok) return toUnreadableFile(version, opened.error);
   const text = opened.value;
   const lines = text.split('\n').filter((line) => line !== '');
-  const events = lines.flatMap(eventIn);
-  const isWhole = events.length === lines.length;
-  const isOpen = isWhole && text.length < MAX_APPENDABLE_FILE_CHARACTERS && parseSyncFileName(name)?.device === device;
+  const events = lines.flatMap(parseEventLine);
+  const areAllLinesValid = events.length === lines.length;
+  const isAppendable =
+    areAllLinesValid && text.length < MAX_APPENDABLE_FILE_CHARACTERS && parseSyncFileName(name)?.device === device;
   const file: KnownFile = {
     name,
     version,
     ids: events.map(({ id }) => id).join(' '),
-    ...(isOpen && { openText: text }),
-    ...(!isWhole && { trouble: 'partly' }),
+    ...(isAppendable && { openText: text }),
+    ...(!areAllLinesValid && { trouble: 'partly' }),
   };
   return ok({ file, events, characters: text.length });
 }
 
-/** An event of an unknown kind is valid, so the events of a newer version are kept. */
-function eventIn(line: string): readonly LogEvent[] {
+/**
+ * Returns an empty array for an invalid line. Events of unknown kinds are valid, so a newer version's events are kept.
+ */
+function parseEventLine(line: string): readonly LogEvent[] {
   let value: unknown;
   try {
     value = JSON.parse(line);
@@ -102,30 +108,33 @@ function eventIn(line: string): readonly LogEvent[] {
   return event.ok ? [event.value] : [];
 }
 
-/** The files are noted only after their events are in the log, so a sync that is cut off in between loses nothing. */
+/** The files are only recorded as known once their events are in the log, so an interrupted sync loses nothing. */
 async function mergeFiles(
   { log, knownFiles, onProgress }: SyncDependencies,
-  batch: readonly Downloaded[],
-  inLog: ReadonlySet<string>,
+  batch: readonly DownloadedFile[],
+  idsInLog: ReadonlySet<string>,
   onAdded: (count: number) => void,
 ): Promise<Result<void, SyncError>> {
-  // If two files disagree about an event, the first one counts.
-  const byId = new Map<string, LogEvent>();
+  // If two files disagree about an event, the first file wins.
+  const eventsById = new Map<string, LogEvent>();
   for (const { events } of batch) {
-    for (const event of events) if (!inLog.has(event.id) && !byId.has(event.id)) byId.set(event.id, event);
+    for (const event of events)
+      if (!idsInLog.has(event.id) && !eventsById.has(event.id)) eventsById.set(event.id, event);
   }
-  while (byId.size > 0) {
+  while (eventsById.size > 0) {
     onProgress({ step: 'merge', fraction: 0 });
-    const merged = await log.merge([...byId.values()], (fraction) => onProgress({ step: 'merge', fraction }));
-    if (merged.ok) {
-      onAdded(merged.value.added);
+    const mergeResult = await log.merge([...eventsById.values()], (fraction) =>
+      onProgress({ step: 'merge', fraction }),
+    );
+    if (mergeResult.ok) {
+      onAdded(mergeResult.value.added);
       break;
     }
-    if (merged.error.kind === 'too-many-events') return failed(merged.error);
-    if (merged.error.kind !== 'conflict') return failed(toDeviceSyncError(merged.error));
-    // The log keeps its own event of that id.
-    for (const id of merged.error.ids) byId.delete(id);
+    if (mergeResult.error.kind === 'too-many-events') return failed(mergeResult.error);
+    if (mergeResult.error.kind !== 'conflict') return failed(toDeviceSyncError(mergeResult.error));
+    // On a conflict, the log keeps its own version of the event.
+    for (const id of mergeResult.error.ids) eventsById.delete(id);
   }
-  const noted = await knownFiles.change(batch.map(({ file }) => file));
-  return noted.ok ? noted : failed(toDeviceSyncError(noted.error));
+  const saveResult = await knownFiles.change(batch.map(({ file }) => file));
+  return saveResult.ok ? saveResult : failed(toDeviceSyncError(saveResult.error));
 }

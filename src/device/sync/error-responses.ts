@@ -1,23 +1,26 @@
 /**
- * Finds the cause of a server's refusal. A status alone often names the wrong one, so we also read the server's message.
- * `tests/device/sync/error-responses.test.ts` lists the answers that these rules come from.
+ * Works out why a server rejected a request. The status code alone is often misleading, so the server's message is
+ * checked too. `tests/device/sync/error-responses.test.ts` lists the responses that these rules are based on.
  */
 import { findXmlElementText, parseResponseJson, type HttpResponse, decodeResponseText } from './http.ts';
 import type { RemoteAccess } from './pairing.ts';
 import type { RemoteError } from './remote.ts';
 
-/** `reply` has a status of 400 or more. */
-export function classifyErrorResponse(reply: HttpResponse, access: RemoteAccess, nowMs: number): RemoteError {
+/** `response` must have a status of 400 or above. */
+export function classifyErrorResponse(response: HttpResponse, access: RemoteAccess, nowMs: number): RemoteError {
   const isBucket = access.kind === 's3';
   const message =
-    (isBucket ? findXmlElementText(decodeResponseText(reply), 'Message') : messageIn(parseResponseJson(reply))) ?? '';
+    (isBucket
+      ? findXmlElementText(decodeResponseText(response), 'Message')
+      : getJsonMessage(parseResponseJson(response))) ?? '';
   const cause =
-    (isBucket ? causeInBucket : causeInRepository)(reply, message, nowMs) ?? causeOfStatus(reply, message, nowMs);
+    (isBucket ? classifyBucketError : classifyRepositoryError)(response, message, nowMs) ??
+    classifyStatus(response, message, nowMs);
   const secrets = isBucket ? [access.secret, access.accessKeyId] : [access.token];
-  return message.trim() === '' ? cause : { ...cause, serverMessage: shortened(message, secrets) };
+  return message.trim() === '' ? cause : { ...cause, serverMessage: sanitiseMessage(message, secrets) };
 }
 
-const causesByCode = new Map<string, RemoteError>([
+const ERRORS_BY_S3_CODE = new Map<string, RemoteError>([
   ['InvalidAccessKeyId', { kind: 'bad-token' }],
   ['SignatureDoesNotMatch', { kind: 'bad-token' }],
   ['ExpiredToken', { kind: 'bad-token' }],
@@ -35,65 +38,71 @@ const causesByCode = new Map<string, RemoteError>([
   ['RequestTimeout', { kind: 'busy', status: 400 }],
 ]);
 
-function causeInBucket(reply: HttpResponse, message: string, nowMs: number): RemoteError | undefined {
-  const code = findXmlElementText(decodeResponseText(reply), 'Code') ?? '';
-  if (code === 'SlowDown') return rateLimit(reply, nowMs);
-  // Garage and Backblaze use general codes for these.
+function classifyBucketError(response: HttpResponse, message: string, nowMs: number): RemoteError | undefined {
+  const code = findXmlElementText(decodeResponseText(response), 'Code') ?? '';
+  if (code === 'SlowDown') return toRateLimitError(response, nowMs);
+  // Garage and Backblaze use generic error codes for these, so match on the message.
   if (/invalid signature|no such key:/i.test(message)) return { kind: 'bad-token' };
   if (/date is too old/i.test(message)) return { kind: 'wrong-clock' };
   if (/storage cap exceeded|quota is reached/i.test(message)) return { kind: 'storage-full' };
   if (/cap exceeded/i.test(message)) return { kind: 'daily-cap' };
-  return causesByCode.get(code);
+  return ERRORS_BY_S3_CODE.get(code);
 }
 
-const PROTECTED = /protected[ -]branch|rule violations|pull request|status check|cannot commit to repo/i;
-/** Another write came first, so the file is not in the version that we named. */
-const OUTDATED = /does not match|already exists|wasn't supplied|object does not exist/i;
+const PROTECTED_BRANCH_PATTERN = /protected[ -]branch|rule violations|pull request|status check|cannot commit to repo/i;
+/** Another write got there first, so the file is no longer at the version that we sent. */
+const WRITE_CONFLICT_PATTERN = /does not match|already exists|wasn't supplied|object does not exist/i;
 
-function causeInRepository(reply: HttpResponse, message: string, nowMs: number): RemoteError | undefined {
-  const { status, headers } = reply;
-  const isLimited = headers.get('x-ratelimit-remaining') === '0' || headers.has('retry-after');
-  if (status === 403 && (isLimited || /rate limit/i.test(message))) return rateLimit(reply, nowMs);
+function classifyRepositoryError(response: HttpResponse, message: string, nowMs: number): RemoteError | undefined {
+  const { status, headers } = response;
+  const isRateLimited = headers.get('x-ratelimit-remaining') === '0' || headers.has('retry-after');
+  if (status === 403 && (isRateLimited || /rate limit/i.test(message))) return toRateLimitError(response, nowMs);
   if (status === 423 || (status === 403 && /was archived/i.test(message))) return { kind: 'archived' };
-  if ([403, 409, 422].includes(status) && PROTECTED.test(decodeResponseText(reply)))
+  if ([403, 409, 422].includes(status) && PROTECTED_BRANCH_PATTERN.test(decodeResponseText(response)))
     return { kind: 'protected-branch' };
-  return [404, 422].includes(status) && OUTDATED.test(message) ? { kind: 'busy', status } : undefined;
+  return [404, 422].includes(status) && WRITE_CONFLICT_PATTERN.test(message) ? { kind: 'busy', status } : undefined;
 }
 
-/** What a status means on every server. */
-function causeOfStatus(reply: HttpResponse, message: string, nowMs: number): RemoteError {
-  const { status } = reply;
+/** The fallback, based on what each status means on any server. */
+function classifyStatus(response: HttpResponse, message: string, nowMs: number): RemoteError {
+  const { status } = response;
   if (status === 401) return { kind: 'bad-token' };
   if (status === 403) return { kind: 'forbidden' };
   if (status === 404) return { kind: 'not-found' };
   if (status === 413) return { kind: 'upload-too-large' };
   if (status === 507) return { kind: 'storage-full' };
-  if (status === 429) return rateLimit(reply, nowMs);
+  if (status === 429) return toRateLimitError(response, nowMs);
   const isUnsupported = status === 501 || status === 505;
   if ((status >= 500 && !isUnsupported) || status === 408 || status === 409) return { kind: 'busy', status };
   return { kind: message === '' ? 'unexpected' : 'refused', status };
 }
 
-/** GitHub asks for a minute's pause if it names no time. No limit of it lasts longer than an hour. */
-const SHORTEST_WAIT_MS = 60_000;
-const LONGEST_WAIT_MS = 3_600_000;
+/** GitHub asks clients to wait a minute if it doesn't give a time. None of its limits last longer than an hour. */
+const MIN_RATE_LIMIT_WAIT_MS = 60_000;
+const MAX_RATE_LIMIT_WAIT_MS = 3_600_000;
 
 /** A browser can read these headers only if the server exposes them. */
-function rateLimit({ headers }: HttpResponse, nowMs: number): RemoteError {
-  const isUsedUp = headers.get('x-ratelimit-remaining') === '0';
-  const untilResetMs = isUsedUp ? Number(headers.get('x-ratelimit-reset')) * 1000 - nowMs : 0;
-  const askedMs = Number(headers.get('retry-after')) * 1000 || untilResetMs || 0;
-  return { kind: 'rate-limit', waitMs: Math.min(LONGEST_WAIT_MS, Math.max(SHORTEST_WAIT_MS, askedMs)) };
+function toRateLimitError({ headers }: HttpResponse, nowMs: number): RemoteError {
+  const isQuotaExhausted = headers.get('x-ratelimit-remaining') === '0';
+  const untilResetMs = isQuotaExhausted ? Number(headers.get('x-ratelimit-reset')) * 1000 - nowMs : 0;
+  const requestedWaitMs = Number(headers.get('retry-after')) * 1000 || untilResetMs || 0;
+  return {
+    kind: 'rate-limit',
+    waitMs: Math.min(MAX_RATE_LIMIT_WAIT_MS, Math.max(MIN_RATE_LIMIT_WAIT_MS, requestedWaitMs)),
+  };
 }
 
-const messageIn = (json: unknown): string | undefined =>
+const getJsonMessage = (json: unknown): string | undefined =>
   json instanceof Object && 'message' in json && typeof json.message === 'string' ? json.message : undefined;
 
-const LONGEST_MESSAGE = 240;
+const MAX_MESSAGE_CHARACTERS = 240;
 
-/** Some servers repeat the token that they refuse, and it must not reach the screen or the stored status. */
-function shortened(message: string, secrets: readonly string[]): string {
-  const harmless = secrets.reduce((text, secret) => text.replaceAll(secret, '…'), message);
-  const line = harmless.replace(/[\s\p{Cc}\p{Cf}]+/gu, ' ').trim();
-  return line.length > LONGEST_MESSAGE ? `${line.slice(0, LONGEST_MESSAGE)}…` : line;
+/**
+ * Redacts secrets, and shortens the message to one line. Some servers echo the token that they reject, and it mustn't
+ * end up on screen or in the stored status.
+ */
+function sanitiseMessage(message: string, secrets: readonly string[]): string {
+  const redactedMessage = secrets.reduce((text, secret) => text.replaceAll(secret, '…'), message);
+  const line = redactedMessage.replace(/[\s\p{Cc}\p{Cf}]+/gu, ' ').trim();
+  return line.length > MAX_MESSAGE_CHARACTERS ? `${line.slice(0, MAX_MESSAGE_CHARACTERS)}…` : line;
 }

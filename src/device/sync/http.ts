@@ -1,4 +1,4 @@
-/** Sends a request to the learner's storage. This is the only place in the app that contacts another host. */
+/** Sends requests to the learner's sync remote. This is the only place in the app that contacts another host. */
 import { failed, ok } from '#base/result.ts';
 import type { Bytes } from './base64.ts';
 import { MAX_RESPONSE_BYTES } from './sync-limits.ts';
@@ -12,7 +12,7 @@ export interface SyncNetwork {
   readonly isOnline: () => boolean;
   readonly nowMs: () => number;
   readonly wait: (ms: number) => Promise<void>;
-  /** From 0 to 1. */
+  /** Returns a number from 0 to 1. */
   readonly random: () => number;
 }
 
@@ -28,73 +28,87 @@ export interface HttpRequest {
   readonly body?: Bytes | string;
 }
 
-/** A request is given up when nothing has arrived for this long. An upload gets more time, according to its size. */
-const SILENCE_MS = 30_000;
-const SLOWEST_BYTES_PER_MS = 5;
+/** A request is aborted if no data arrives for this long. */
+const IDLE_TIMEOUT_MS = 30_000;
+/** An upload gets extra time, assuming that it's at least this fast. */
+const MIN_UPLOAD_BYTES_PER_MS = 5;
 
 /**
- * GitHub lets browsers cache an answer for a minute, and its CORS rule does not allow a `Cache-Control` header, so we
- * use the option. No cookie and no address of the page go along.
+ * GitHub lets browsers cache a response for a minute, and its CORS rule doesn't allow a `Cache-Control` header, so we
+ * use the `cache` option instead. Cookies and the referrer are never sent.
  */
-const discreet: RequestInit = { cache: 'no-store', credentials: 'omit', referrerPolicy: 'no-referrer' };
+const BASE_FETCH_OPTIONS: RequestInit = { cache: 'no-store', credentials: 'omit', referrerPolicy: 'no-referrer' };
 
-/** Resolves with the reply, whatever its status, unless it is a redirect. */
+/** Resolves with the response whatever its status, except that a redirect fails with `moved`. */
 export async function sendRequest(
   network: SyncNetwork,
   url: string,
-  asked: HttpRequest,
+  request: HttpRequest,
 ): Promise<RemoteResult<HttpResponse>> {
   if (!isHttpsOrLoopback(new URL(url))) return failed({ kind: 'insecure' });
-  const abort = new AbortController();
-  let timer = setTimeout(() => abort.abort(), SILENCE_MS + (asked.body?.length ?? 0) / SLOWEST_BYTES_PER_MS);
-  const heard = (): void => {
+  const controller = new AbortController();
+  let timer = setTimeout(
+    () => controller.abort(),
+    IDLE_TIMEOUT_MS + (request.body?.length ?? 0) / MIN_UPLOAD_BYTES_PER_MS,
+  );
+  const resetTimeout = (): void => {
     clearTimeout(timer);
-    timer = setTimeout(() => abort.abort(), SILENCE_MS);
+    timer = setTimeout(() => controller.abort(), IDLE_TIMEOUT_MS);
   };
   let response: Response | undefined;
   try {
-    response = await network.fetch(url, { ...asked, ...discreet, redirect: 'manual', signal: abort.signal });
+    response = await network.fetch(url, {
+      ...request,
+      ...BASE_FETCH_OPTIONS,
+      redirect: 'manual',
+      signal: controller.signal,
+    });
     const { type, status, headers } = response;
     if (type === 'opaqueredirect' || (status >= 300 && status < 400)) return failed({ kind: 'moved' });
-    const body = response.body ? await readAtMost(response.body, MAX_RESPONSE_BYTES, heard) : new Uint8Array();
+    const body = response.body ? await readAtMost(response.body, MAX_RESPONSE_BYTES, resetTimeout) : new Uint8Array();
     return body === null ? failed({ kind: 'too-large' }) : ok({ status, headers, body });
   } catch {
     if (!network.isOnline()) return failed({ kind: 'offline' });
-    const isBlocked = response === undefined && !abort.signal.aborted && (await answers(network, url, abort.signal));
-    return failed({ kind: isBlocked ? 'no-cors' : 'unreachable' });
+    const isBlockedByCors =
+      response === undefined && !controller.signal.aborted && (await isReachable(network, url, controller.signal));
+    return failed({ kind: isBlockedByCors ? 'no-cors' : 'unreachable' });
   } finally {
     clearTimeout(timer);
   }
 }
 
 /**
- * A browser gives the same error for a missing CORS rule as for a server that is down. But a request without a token,
- * whose answer we do not ask to read, needs no such rule, so it fails only in the second case. The error page of a proxy
- * answers it too, and its status is hidden from us, so `no-cors` can still mean an outage.
+ * Browsers report the same error for a missing CORS rule as for a server that's down. A `no-cors` request without a
+ * token doesn't need a rule, so it only fails if the server is down. But a proxy's error page also counts as a
+ * response, and its status is hidden, so the `no-cors` error can still mean an outage.
  */
-const answers = (network: SyncNetwork, url: string, signal: AbortSignal): Promise<boolean> =>
-  network.fetch(url, { ...discreet, method: 'HEAD', mode: 'no-cors', signal }).then(
+const isReachable = (network: SyncNetwork, url: string, signal: AbortSignal): Promise<boolean> =>
+  network.fetch(url, { ...BASE_FETCH_OPTIONS, method: 'HEAD', mode: 'no-cors', signal }).then(
     () => true,
     () => false,
   );
 
 export const decodeResponseText = ({ body }: HttpResponse): string => new TextDecoder().decode(body);
 
-export function parseResponseJson(reply: HttpResponse): unknown {
+export function parseResponseJson(response: HttpResponse): unknown {
   try {
-    return JSON.parse(decodeResponseText(reply));
+    return JSON.parse(decodeResponseText(response));
   } catch {
     return undefined;
   }
 }
 
-const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
+const XML_ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
 
-/** The text of the first element with this name. Workers have no XML parser, and these elements hold only text. */
+/**
+ * Returns the text of the first element with this name, with entities decoded. Workers have no XML parser, and the
+ * elements that we need only contain text.
+ */
 export function findXmlElementText(xml: string, name: string): string | undefined {
   return new RegExp(`<${name}>([^<]*)</${name}>`)
     .exec(xml)?.[1]
-    ?.replace(/&(?:#(\d{1,5}|x[\da-f]{1,4})|(amp|lt|gt|quot|apos));/gi, (whole, code?: string, entity?: string) =>
-      code === undefined ? (entities[entity ?? ''] ?? whole) : String.fromCharCode(Number(`0${code}`)),
+    ?.replace(/&(?:#(\d{1,5}|x[\da-f]{1,4})|(amp|lt|gt|quot|apos));/gi, (match, code?: string, entity?: string) =>
+      // The leading 0 turns a code such as `x41` into a hexadecimal literal.
+      code === undefined ? (XML_ENTITIES[entity ?? ''] ?? match) : String.fromCharCode(Number(`0${code}`)),
     );
 }

@@ -1,4 +1,4 @@
-/** What one sync knows about images, which its downloads and its uploads both bring up to date. */
+/** The state of one image sync, which both its downloads and its uploads update. */
 import { failed, type Result } from '#base/result.ts';
 import {
   getKnownFileIds,
@@ -12,16 +12,17 @@ import {
 export interface ImageSyncState {
   readonly dependencies: SyncDependencies;
   readonly maxBundles: number;
-  readonly onTransfer: (fraction: number, soFar: ImageSyncReport) => void;
-  /** The bytes of each image on this device, by its id. */
+  readonly onTransfer: (fraction: number, reportSoFar: ImageSyncReport) => void;
+  /** The size in bytes of each image on this device, by ID. */
   readonly sizes: Map<string, number>;
-  /** The bundles of the storage that this device has read or written, by name. */
+  /** The remote bundles that this device has read or written, by name. */
   readonly bundles: Map<string, KnownFile>;
-  /** The size of the smallest bundle that the storage has refused as too large, or infinity. */
+  /** The size of the smallest bundle that the remote has rejected as too large, or infinity if there's none. */
   refusedBytes: number;
-  /** Whether a recent sync has had a bundle refused too. */
+  /** True if a recent sync also had a bundle rejected as too large. */
   readonly wasRefused: boolean;
   readonly nowMs: number;
+  /** The number of bundle transfers that this sync has started. */
   transfers: number;
   readonly report: { -readonly [Field in keyof ImageSyncReport]: ImageSyncReport[Field] };
 }
@@ -29,7 +30,10 @@ export interface ImageSyncState {
 export const getRemoteImageIds = ({ bundles }: ImageSyncState): ReadonlySet<string> =>
   new Set([...bundles.values()].flatMap(getKnownFileIds));
 
-/** Returns false if this sync has transferred its share of bundles, so that the rest waits for the next one. */
+/**
+ * Counts a transfer and reports progress. Returns false if this sync has reached `maxBundles`, in which case the
+ * remaining bundles wait for the next sync.
+ */
 export function tryStartTransfer(state: ImageSyncState): boolean {
   if (state.transfers >= state.maxBundles) {
     state.report.hasMore = true;
@@ -41,6 +45,6 @@ export function tryStartTransfer(state: ImageSyncState): boolean {
 
 export async function recordBundle(state: ImageSyncState, bundle: KnownFile): Promise<Result<void, SyncError>> {
   state.bundles.set(bundle.name, bundle);
-  const noted = await state.dependencies.knownBundles.change([bundle]);
-  return noted.ok ? noted : failed(toDeviceSyncError(noted.error));
+  const saveResult = await state.dependencies.knownBundles.change([bundle]);
+  return saveResult.ok ? saveResult : failed(toDeviceSyncError(saveResult.error));
 }

@@ -1,4 +1,6 @@
-/** Keeps what this device knows about the files of the storage in a database of its own, so no grade waits for it. */
+/**
+ * Caches what this device knows about the remote's files. It's a separate database, so it never blocks saving a grade.
+ */
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
 import { toStorageError } from '#device/storage/errors.ts';
@@ -6,27 +8,29 @@ import { withFreezeRetry } from '#device/storage/frozen-page.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { getKnownFileIds, type KnownFile, type KnownFiles } from './sync-types.ts';
 
-interface Schema extends DBSchema {
+interface KnownFilesSchema extends DBSchema {
   files: { key: string; value: KnownFile };
   meta: { key: 'scope'; value: string };
 }
 
 export interface StoredKnownFiles extends KnownFiles {
-  /** Whether any of these events is in the storage, or may be. */
+  /** Resolves with true if any of these events is on the remote, or might be. */
   readonly hasAnyEvent: (ids: readonly string[]) => Promise<Result<boolean, StorageError>>;
-  /** How many events the storage has confirmed or sent. */
+  /** Counts the events that are confirmed to be on the remote, by an upload or a download. */
   readonly countStored: () => Promise<Result<number, StorageError>>;
   readonly clear: () => Promise<Result<unknown, StorageError>>;
 }
 
-export function openKnownFiles(name: string): StoredKnownFiles {
-  async function run<Value>(work: (db: IDBPDatabase<Schema>) => Promise<Value>): Promise<Result<Value, StorageError>> {
-    let database: IDBPDatabase<Schema> | undefined;
+export function openKnownFiles(databaseName: string): StoredKnownFiles {
+  async function withDatabase<Value>(
+    work: (db: IDBPDatabase<KnownFilesSchema>) => Promise<Value>,
+  ): Promise<Result<Value, StorageError>> {
+    let database: IDBPDatabase<KnownFilesSchema> | undefined;
     try {
-      database = await openDB<Schema>(name, 1, {
-        upgrade: (created) => {
-          created.createObjectStore('files', { keyPath: 'name' });
-          created.createObjectStore('meta');
+      database = await openDB<KnownFilesSchema>(databaseName, 1, {
+        upgrade: (newDatabase) => {
+          newDatabase.createObjectStore('files', { keyPath: 'name' });
+          newDatabase.createObjectStore('meta');
         },
       });
       return ok(await withFreezeRetry(database, work));
@@ -38,7 +42,7 @@ export function openKnownFiles(name: string): StoredKnownFiles {
   }
 
   const load: KnownFiles['load'] = (scope) =>
-    run(async (database) => {
+    withDatabase(async (database) => {
       if ((await database.get('meta', 'scope')) === scope) return database.getAll('files');
       await database.clear('files');
       await database.put('meta', scope, 'scope');
@@ -47,26 +51,32 @@ export function openKnownFiles(name: string): StoredKnownFiles {
 
   return {
     load,
-    change: async (put, forget = []) => {
-      if (put.length + forget.length === 0) return ok(undefined);
-      return run(async (database) => {
+    change: async (filesToPut, namesToRemove = []) => {
+      if (filesToPut.length + namesToRemove.length === 0) return ok(undefined);
+      return withDatabase(async (database) => {
         const { store, done } = database.transaction('files', 'readwrite');
-        await Promise.all([...forget.map((file) => store.delete(file)), ...put.map((file) => store.put(file)), done]);
+        await Promise.all([
+          ...namesToRemove.map((name) => store.delete(name)),
+          ...filesToPut.map((file) => store.put(file)),
+          done,
+        ]);
       });
     },
     hasAnyEvent: (ids) =>
-      run(async (database) => {
-        const stored = new Set((await database.getAll('files')).flatMap(getKnownFileIds));
-        return ids.some((id) => stored.has(id));
+      withDatabase(async (database) => {
+        const remoteIds = new Set((await database.getAll('files')).flatMap(getKnownFileIds));
+        return ids.some((id) => remoteIds.has(id));
       }),
-    countStored: () => run(async (database) => new Set((await database.getAll('files')).flatMap(confirmedIdsIn)).size),
+    countStored: () =>
+      withDatabase(async (database) => new Set((await database.getAll('files')).flatMap(getConfirmedIds)).size),
+    // Loading a different scope clears the cache.
     clear: () => load(''),
   };
 }
 
-function confirmedIdsIn(file: KnownFile): readonly string[] {
+function getConfirmedIds(file: KnownFile): readonly string[] {
   const ids = getKnownFileIds(file);
-  // The release before this field noted only that an upload had begun.
+  // Entries from older releases have no `unconfirmed` field, and only record that an upload had started.
   const { unconfirmed = file.version === null ? ids.length : 0 } = file;
   return ids.slice(0, ids.length - unconfirmed);
 }

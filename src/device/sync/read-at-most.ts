@@ -1,28 +1,28 @@
 import type { Bytes } from './base64.ts';
 
-/** Reads a stream to its end. Returns `null` as soon as it has more than `mostBytes`, and rejects if the stream does. */
+/** Reads a stream to the end. Returns `null` as soon as it exceeds `maxBytes`, and rejects if the stream fails. */
 export async function readAtMost(
   stream: ReadableStream<Uint8Array>,
-  mostBytes: number,
+  maxBytes: number,
   onChunk: () => void = () => {},
 ): Promise<Bytes | null> {
   const reader = stream.getReader();
   const chunks: Uint8Array[] = [];
-  let length = 0;
-  for (let next = await reader.read(); !next.done; next = await reader.read()) {
-    length += next.value.length;
-    if (length > mostBytes) {
+  let totalBytes = 0;
+  for (let result = await reader.read(); !result.done; result = await reader.read()) {
+    totalBytes += result.value.length;
+    if (totalBytes > maxBytes) {
       await reader.cancel();
       return null;
     }
-    chunks.push(next.value);
+    chunks.push(result.value);
     onChunk();
   }
-  const bytes = new Uint8Array(length);
-  let filled = 0;
+  const bytes = new Uint8Array(totalBytes);
+  let offset = 0;
   for (const chunk of chunks) {
-    bytes.set(chunk, filled);
-    filled += chunk.length;
+    bytes.set(chunk, offset);
+    offset += chunk.length;
   }
   return bytes;
 }

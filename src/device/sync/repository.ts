@@ -1,6 +1,6 @@
 /**
- * A Git repository on GitHub or Gitea as a storage. Files are listed as a tree, because a list of contents stops at
- * 1,000 files, and read as blobs, because contents above 1 MB come back empty.
+ * A sync remote in a Git repository on GitHub or Gitea. Files are listed with the trees API, because the contents API
+ * stops at 1,000 files. They're read with the blobs API, because the contents API returns nothing for files over 1 MB.
  */
 import * as z from 'zod/mini';
 import { failed, ok } from '#base/result.ts';
@@ -11,25 +11,25 @@ import { getRemoteUrl, type RemoteAccess } from './pairing.ts';
 import { classifyErrorResponse } from './error-responses.ts';
 import { type RemoteResult, REMOTE_FOLDER, type Remote, type RemoteError, type RemoteFile } from './remote.ts';
 
-const about = z.object({ private: z.boolean(), default_branch: z.string(), empty: z.optional(z.boolean()) });
-const tree = z.object({
+const repositorySchema = z.object({ private: z.boolean(), default_branch: z.string(), empty: z.optional(z.boolean()) });
+const treeSchema = z.object({
   tree: z.nullable(
     z.array(z.object({ path: z.string(), type: z.string(), sha: z.string(), size: z.optional(z.number()) })),
   ),
   truncated: z.boolean(),
-  /** Only Gitea has pages, and says how many entries there are on all of them. */
+  /** The number of entries across all pages. Only Gitea paginates trees. */
   total_count: z.optional(z.number()),
 });
-const blob = z.object({ content: z.string() });
-const written = z.object({ content: z.object({ sha: z.string() }) });
+const blobSchema = z.object({ content: z.string() });
+const writeResponseSchema = z.object({ content: z.object({ sha: z.string() }) });
 
-/** GitHub asks for a second between two writes, which also keeps us below its limit of 80 a minute. */
-const GITHUB_WRITE_GAP_MS = 1000;
+/** GitHub asks for a second between writes, which also keeps us under its limit of 80 a minute. */
+const GITHUB_WRITE_DELAY_MS = 1000;
 /**
- * GitHub recommends at most 1 MB for a file and six pushes a minute. The gap leaves room for the log, and for the first
- * bundle of the next sync, which does not wait.
+ * GitHub recommends at most 1 MB per file and six pushes a minute. The delay leaves room for the log's upload, and for
+ * the next sync's first bundle, which isn't delayed.
  */
-const GITHUB_BUNDLES = { bytes: 1_000_000, gapMs: 15_000 };
+const GITHUB_BUNDLE_LIMITS = { bytes: 1_000_000, gapMs: 15_000 };
 
 export function openRepository(
   access: Extract<RemoteAccess, { kind: 'github' | 'gitea' }>,
@@ -38,83 +38,85 @@ export function openRepository(
   const isGitHub = access.kind === 'github';
   let hasWritten = false;
 
+  /** Sends an authenticated API request, which is a GET by default, and validates the response against `schema`. */
   async function ask<Value>(
     path: string,
     schema: z.ZodMiniType<Value>,
-    sent?: Omit<HttpRequest, 'headers'>,
+    request?: Omit<HttpRequest, 'headers'>,
   ): Promise<RemoteResult<Value>> {
-    // `X-GitHub-Api-Version` is left out, because it has failed GitHub's own CORS check.
+    // `X-GitHub-Api-Version` is omitted, because it has been known to fail GitHub's own CORS check.
     const headers = {
       authorization: `Bearer ${access.token}`,
       accept: isGitHub ? 'application/vnd.github+json' : 'application/json',
-      ...(sent && { 'content-type': 'application/json' }),
+      ...(request && { 'content-type': 'application/json' }),
     };
-    const reply = await sendRequest(network, getRemoteUrl(access) + path, { method: 'GET', ...sent, headers });
-    if (!reply.ok) return reply;
-    if (reply.value.status >= 400) return failed(classifyErrorResponse(reply.value, access, network.nowMs()));
-    const parsed = schema.safeParse(parseResponseJson(reply.value));
-    return parsed.success ? ok(parsed.data) : failed({ kind: 'unexpected', status: reply.value.status });
+    const response = await sendRequest(network, getRemoteUrl(access) + path, { method: 'GET', ...request, headers });
+    if (!response.ok) return response;
+    if (response.value.status >= 400) return failed(classifyErrorResponse(response.value, access, network.nowMs()));
+    const parseResult = schema.safeParse(parseResponseJson(response.value));
+    return parseResult.success ? ok(parseResult.data) : failed({ kind: 'unexpected', status: response.value.status });
   }
 
-  async function listAt(ref: string): Promise<RemoteResult<readonly RemoteFile[]>> {
+  async function listFilesAt(ref: string): Promise<RemoteResult<readonly RemoteFile[]>> {
     const files: RemoteFile[] = [];
-    for (let page = 1, seen = 0; ; page++) {
-      const paging = isGitHub ? '' : `&per_page=1000&page=${page}`;
-      const listed = await ask(`/git/trees/${encodeURIComponent(ref)}?recursive=true${paging}`, tree);
-      if (!listed.ok) return listed;
-      const { truncated, total_count: total } = listed.value;
-      const entries = listed.value.tree ?? [];
-      seen += entries.length;
+    for (let page = 1, entryCount = 0; ; page++) {
+      const pageParams = isGitHub ? '' : `&per_page=1000&page=${page}`;
+      const treeResult = await ask(`/git/trees/${encodeURIComponent(ref)}?recursive=true${pageParams}`, treeSchema);
+      if (!treeResult.ok) return treeResult;
+      const { truncated, total_count: totalCount } = treeResult.value;
+      const entries = treeResult.value.tree ?? [];
+      entryCount += entries.length;
       for (const { path, type, sha, size = 0 } of entries) {
         const name = path.slice(REMOTE_FOLDER.length);
         if (type === 'blob' && path === REMOTE_FOLDER + name && !name.includes('/')) {
           files.push({ name, version: sha, bytes: size });
         }
       }
-      if (seen > MAX_REMOTE_FILES || (truncated && total === undefined)) return failed({ kind: 'too-large' });
-      if (seen >= (total ?? 0) || entries.length === 0) return ok(files);
+      if (entryCount > MAX_REMOTE_FILES || (truncated && totalCount === undefined))
+        return failed({ kind: 'too-large' });
+      if (entryCount >= (totalCount ?? 0) || entries.length === 0) return ok(files);
     }
   }
 
   return {
     isSerial: isGitHub,
-    // A company's own GitHub may stand behind a proxy.
+    // A self-hosted GitHub may be behind a proxy.
     hasReadableRefusals: new URL(getRemoteUrl(access)).host === 'api.github.com',
-    ...(isGitHub && { bundleLimits: GITHUB_BUNDLES }),
+    ...(isGitHub && { bundleLimits: GITHUB_BUNDLE_LIMITS }),
     check: async () => {
-      const repository = await ask('', about);
+      const repository = await ask('', repositorySchema);
       if (!repository.ok) return repository;
       return repository.value.private ? ok(undefined) : failed({ kind: 'public-repository' });
     },
     list: async () => {
-      const listed = await listAt('HEAD');
-      if (listed.ok || !mayBeEmpty(listed.error)) return listed;
-      // A repository without a commit has no tree, and we have to tell it from one that does not exist.
-      const repository = await ask('', about);
+      const headListResult = await listFilesAt('HEAD');
+      if (headListResult.ok || !mayMeanEmptyRepository(headListResult.error)) return headListResult;
+      // A repository without commits has no tree, so we have to distinguish it from one that doesn't exist.
+      const repository = await ask('', repositorySchema);
       if (!repository.ok) return repository;
       if (repository.value.empty === true) return ok([]);
-      const again = await listAt(repository.value.default_branch);
-      return !again.ok && mayBeEmpty(again.error) ? ok([]) : again;
+      const branchListResult = await listFilesAt(repository.value.default_branch);
+      return !branchListResult.ok && mayMeanEmptyRepository(branchListResult.error) ? ok([]) : branchListResult;
     },
     read: async ({ version }) => {
-      const read = await ask(`/git/blobs/${encodeURIComponent(version)}`, blob);
-      if (!read.ok) return read;
-      const content = fromBase64(read.value.content);
+      const blobResult = await ask(`/git/blobs/${encodeURIComponent(version)}`, blobSchema);
+      if (!blobResult.ok) return blobResult;
+      const content = fromBase64(blobResult.value.content);
       return content === null ? failed({ kind: 'unexpected', status: 200 }) : ok({ content, version });
     },
-    write: async (name, content, replaced) => {
-      if (isGitHub && hasWritten) await network.wait(GITHUB_WRITE_GAP_MS);
+    write: async (name, content, replacedVersion) => {
+      if (isGitHub && hasWritten) await network.wait(GITHUB_WRITE_DELAY_MS);
       hasWritten = true;
-      const body = JSON.stringify({ message: 'Sync', content: toBase64(content), sha: replaced ?? undefined });
-      const method = isGitHub || replaced !== null ? 'PUT' : 'POST';
-      const put = await ask(`/contents/${REMOTE_FOLDER}${name}`, written, { method, body });
-      if (put.ok) return ok(put.value.content.sha);
-      // We could list the repository, so it exists. GitHub answers 404 to a token that may only read it.
-      return put.error.kind === 'not-found' ? failed({ ...put.error, kind: 'forbidden' }) : put;
+      const body = JSON.stringify({ message: 'Sync', content: toBase64(content), sha: replacedVersion ?? undefined });
+      const method = isGitHub || replacedVersion !== null ? 'PUT' : 'POST';
+      const writeResult = await ask(`/contents/${REMOTE_FOLDER}${name}`, writeResponseSchema, { method, body });
+      if (writeResult.ok) return ok(writeResult.value.content.sha);
+      // Listing succeeded, so the repository exists. GitHub responds with 404 if the token is read-only.
+      return writeResult.error.kind === 'not-found' ? failed({ ...writeResult.error, kind: 'forbidden' }) : writeResult;
     },
   };
 }
 
-/** Asked for the tree of an empty repository, GitHub answers 409 and Gitea 400 or 404. */
-const mayBeEmpty = (error: RemoteError): boolean =>
+/** When asked for an empty repository's tree, GitHub responds with 409, and Gitea with 400 or 404. */
+const mayMeanEmptyRepository = (error: RemoteError): boolean =>
   error.kind === 'not-found' || ('status' in error && [400, 409, 422].includes(error.status));

@@ -1,4 +1,6 @@
-/** Compresses and encrypts the text of a file, and opens it again. docs/formats.md describes the bytes. */
+/**
+ * Sealing a file compresses and encrypts its text, and unsealing reverses that. docs/formats.md describes the format.
+ */
 import { assert } from '#base/assert.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import { type Bytes, fromBase64 } from './base64.ts';
@@ -6,17 +8,18 @@ import { MAX_DECOMPRESSED_FILE_BYTES } from './sync-limits.ts';
 import { readAtMost } from './read-at-most.ts';
 
 const MAGIC = 'QSYN';
-const FORMAT = 1;
-const NONCE_AT = MAGIC.length + 1;
-const CIPHERTEXT_AT = NONCE_AT + 12;
+const FORMAT_VERSION = 1;
+// A file consists of the magic bytes, a one-byte format version, a 12-byte nonce and the ciphertext.
+const NONCE_OFFSET = MAGIC.length + 1;
+const CIPHERTEXT_OFFSET = NONCE_OFFSET + 12;
 
 export interface SyncKey {
-  /** Tells keys apart in the names of files, without giving the key away. */
+  /** Identifies the key in file names, without revealing it. */
   readonly id: string;
   readonly secret: CryptoKey;
 }
 
-/** Why a file cannot be read. */
+/** The reason why a file can't be read. */
 export type UnsealError = 'damaged' | 'too-large' | 'newer-format';
 
 export async function importSyncKey(base64: string): Promise<SyncKey> {
@@ -29,29 +32,30 @@ export async function importSyncKey(base64: string): Promise<SyncKey> {
   };
 }
 
-/** The name is authenticated too, so a file does not open under another one. */
-const cipher = (name: string, iv: Bytes): AesGcmParams => ({
+/** The file's name is authenticated too, so a renamed file fails to decrypt. */
+const buildCipherParams = (name: string, iv: Bytes): AesGcmParams => ({
   name: 'AES-GCM',
   iv,
   additionalData: new TextEncoder().encode(name),
 });
 
-const streamOf = (bytes: Bytes): ReadableStream<Bytes> =>
+const toChunkedStream = (bytes: Bytes): ReadableStream<Bytes> =>
   new ReadableStream({
     start: (controller) => {
-      // In small chunks, so that decompressing can stop at the limit before it has used up the memory.
-      for (let from = 0; from < bytes.length; from += 16_384) controller.enqueue(bytes.subarray(from, from + 16_384));
+      // Use small chunks, so that decompression can stop at the size limit before it runs out of memory.
+      for (let offset = 0; offset < bytes.length; offset += 16_384)
+        controller.enqueue(bytes.subarray(offset, offset + 16_384));
       controller.close();
     },
   });
 
-/** `magic` has four letters, and says what kind of file this is. */
+/** `magic` is four letters that identify the kind of file. */
 export async function encrypt({ secret }: SyncKey, magic: string, name: string, content: BufferSource): Promise<Bytes> {
-  const nonce = crypto.getRandomValues(new Uint8Array(CIPHERTEXT_AT - NONCE_AT));
-  const ciphertext = new Uint8Array(await crypto.subtle.encrypt(cipher(name, nonce), secret, content));
-  const file = new Uint8Array(CIPHERTEXT_AT + ciphertext.length);
-  file.set([...new TextEncoder().encode(magic), FORMAT, ...nonce]);
-  file.set(ciphertext, CIPHERTEXT_AT);
+  const nonce = crypto.getRandomValues(new Uint8Array(CIPHERTEXT_OFFSET - NONCE_OFFSET));
+  const ciphertext = new Uint8Array(await crypto.subtle.encrypt(buildCipherParams(name, nonce), secret, content));
+  const file = new Uint8Array(CIPHERTEXT_OFFSET + ciphertext.length);
+  file.set([...new TextEncoder().encode(magic), FORMAT_VERSION, ...nonce]);
+  file.set(ciphertext, CIPHERTEXT_OFFSET);
   return file;
 }
 
@@ -61,32 +65,33 @@ export async function decrypt(
   name: string,
   file: Bytes,
 ): Promise<Result<Bytes, UnsealError>> {
-  const format = file[magic.length] ?? 0;
-  if (new TextDecoder().decode(file.subarray(0, magic.length)) !== magic || format < FORMAT) return failed('damaged');
-  if (format > FORMAT) return failed('newer-format');
-  const nonce = file.slice(NONCE_AT, CIPHERTEXT_AT);
-  return crypto.subtle.decrypt(cipher(name, nonce), secret, file.subarray(CIPHERTEXT_AT)).then(
+  const formatVersion = file[magic.length] ?? 0;
+  if (new TextDecoder().decode(file.subarray(0, magic.length)) !== magic || formatVersion < FORMAT_VERSION)
+    return failed('damaged');
+  if (formatVersion > FORMAT_VERSION) return failed('newer-format');
+  const nonce = file.slice(NONCE_OFFSET, CIPHERTEXT_OFFSET);
+  return crypto.subtle.decrypt(buildCipherParams(name, nonce), secret, file.subarray(CIPHERTEXT_OFFSET)).then(
     (content) => ok(new Uint8Array(content)),
     () => failed('damaged' as const),
   );
 }
 
 export async function seal(key: SyncKey, name: string, text: string): Promise<Bytes> {
-  const packing = streamOf(new TextEncoder().encode(text)).pipeThrough(new CompressionStream('gzip'));
-  return encrypt(key, MAGIC, name, await new Response(packing).arrayBuffer());
+  const gzipStream = toChunkedStream(new TextEncoder().encode(text)).pipeThrough(new CompressionStream('gzip'));
+  return encrypt(key, MAGIC, name, await new Response(gzipStream).arrayBuffer());
 }
 
 export async function unseal(key: SyncKey, name: string, file: Bytes): Promise<Result<string, UnsealError>> {
-  const packed = await decrypt(key, MAGIC, name, file);
-  if (!packed.ok) return packed;
+  const decryptResult = await decrypt(key, MAGIC, name, file);
+  if (!decryptResult.ok) return decryptResult;
   try {
-    const text = await readAtMost(
-      streamOf(packed.value).pipeThrough(new DecompressionStream('gzip')),
+    const textBytes = await readAtMost(
+      toChunkedStream(decryptResult.value).pipeThrough(new DecompressionStream('gzip')),
       MAX_DECOMPRESSED_FILE_BYTES,
     );
-    return text === null ? failed('too-large') : ok(new TextDecoder().decode(text));
+    return textBytes === null ? failed('too-large') : ok(new TextDecoder().decode(textBytes));
   } catch {
-    // Browsers throw different errors for bad gzip data, and all of them mean the same here.
+    // Browsers throw different errors for invalid gzip data, and they all mean the same thing here.
     return failed('damaged');
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Syncs the images of own cards, after the log. A device downloads those that its cards name and that it lacks, and uploads
- * those that its cards name and that no bundle holds. As with the log, that also repairs whatever was lost or damaged.
+ * Syncs the images for the learner's own cards, after the log. A device downloads the images that its cards use and
+ * that it doesn't have, and uploads those that aren't in any bundle. As with the log, this also replaces anything that
+ * was lost or damaged.
  */
 import { computeChecksum } from '#base/checksum.ts';
 import { failed, ok, type Result } from '#base/result.ts';
@@ -22,127 +23,144 @@ import {
 import { uploadImages } from './upload-images.ts';
 import { isUploadLimitActive, UPLOAD_LIMIT_NOTE, wasUploadRecentlyRejected } from './upload-limit.ts';
 
-interface ImageOptions {
+interface ImageSyncOptions {
   readonly isThorough: boolean;
   readonly nowMs: number;
-  /** How many bundles may be transferred. The report says whether more are waiting. */
+  /** The maximum number of bundles to transfer. The report's `hasMore` says whether any are left. */
   readonly maxBundles: number;
-  /** Called before each transfer, with what has been done so far. */
+  /** Called before each transfer, with the progress so far. */
   readonly onTransfer: ImageSyncState['onTransfer'];
 }
 
-type Outcome<Value> = Promise<Result<Value, SyncError>>;
+type AsyncSyncResult<Value> = Promise<Result<Value, SyncError>>;
 
-/** Among the known bundles, this note holds a checksum of the last state in which nothing was left to download. */
-const SETTLED_NOTE = 'settled';
+/**
+ * The name of a special entry in `knownBundles`. Its `version` is a checksum of the last state in which there was
+ * nothing left to download.
+ */
+const SETTLED_ENTRY_NAME = 'settled';
 
+/** Resolves with `null` if neither the device nor the remote has any images. */
 export async function syncImages(
-  parts: SyncDependencies,
-  listed: readonly RemoteFile[],
-  { isThorough, ...options }: ImageOptions,
-): Outcome<{ readonly report: ImageSyncReport; readonly bundles: readonly KnownFile[] } | null> {
-  const { log, images, knownBundles, key, address } = parts;
-  const files = listed.filter(({ name }) => isBundleForKey(key, name));
+  dependencies: SyncDependencies,
+  remoteFiles: readonly RemoteFile[],
+  { isThorough, ...options }: ImageSyncOptions,
+): AsyncSyncResult<{ readonly report: ImageSyncReport; readonly bundles: readonly KnownFile[] } | null> {
+  const { log, images, knownBundles, key, address } = dependencies;
+  const bundleFiles = remoteFiles.filter(({ name }) => isBundleForKey(key, name));
   const sizes = await images.sizes();
   if (!sizes.ok) return failed(toDeviceSyncError(sizes.error));
-  if (files.length === 0 && sizes.value.size === 0) return ok(null);
-  const [remembered, deck] = await Promise.all([knownBundles.load(`${address} ${key.id}`), log.row('ownDeck', 'all')]);
-  if (!remembered.ok) return failed(toDeviceSyncError(remembered.error));
+  if (bundleFiles.length === 0 && sizes.value.size === 0) return ok(null);
+  const [cachedEntries, deck] = await Promise.all([
+    knownBundles.load(`${address} ${key.id}`),
+    log.row('ownDeck', 'all'),
+  ]);
+  if (!cachedEntries.ok) return failed(toDeviceSyncError(cachedEntries.error));
   if (!deck.ok) return failed(toDeviceSyncError(deck.error));
-  const current = stillValid(remembered.value, files, isThorough, options.nowMs);
-  const outdated = remembered.value.filter(({ name }) => !current.has(name)).map(({ name }) => name);
-  const forgotten = await knownBundles.change([], outdated);
-  if (!forgotten.ok) return failed(toDeviceSyncError(forgotten.error));
+  const validEntries = selectValidEntries(cachedEntries.value, bundleFiles, isThorough, options.nowMs);
+  const staleNames = cachedEntries.value.filter(({ name }) => !validEntries.has(name)).map(({ name }) => name);
+  const removeResult = await knownBundles.change([], staleNames);
+  if (!removeResult.ok) return failed(toDeviceSyncError(removeResult.error));
 
   const state: ImageSyncState = {
     ...options,
-    dependencies: parts,
+    dependencies,
     sizes: new Map(sizes.value),
-    bundles: new Map([...current].filter(([name]) => isBundleForKey(key, name))),
-    refusedBytes: Number(current.get(UPLOAD_LIMIT_NOTE)?.version ?? Number.POSITIVE_INFINITY),
+    bundles: new Map([...validEntries].filter(([name]) => isBundleForKey(key, name))),
+    refusedBytes: Number(validEntries.get(UPLOAD_LIMIT_NOTE)?.version ?? Number.POSITIVE_INFINITY),
     wasRefused: wasUploadRecentlyRejected(
-      remembered.value.find(({ name }) => name === UPLOAD_LIMIT_NOTE),
+      cachedEntries.value.find(({ name }) => name === UPLOAD_LIMIT_NOTE),
       options.nowMs,
     ),
     transfers: 0,
     report: { received: 0, sent: 0, unsent: 0, hasMore: false },
   };
-  // Reading the texts of all cards takes a while, so the usual sync finds out without them that there is nothing to do.
-  const isSettled = current.get(SETTLED_NOTE)?.version === stateOf(state, deck.value);
-  if (!isSettled || state.bundles.size < files.length || hasUnstoredImages(state)) {
-    const transferred = await transfer(state, files, deck.value);
-    if (!transferred.ok) return transferred;
+  // Reading every card's text is slow, so a typical sync uses these checks to see that there's nothing to do.
+  const isSettled = validEntries.get(SETTLED_ENTRY_NAME)?.version === computeSettledChecksum(state, deck.value);
+  if (!isSettled || state.bundles.size < bundleFiles.length || hasLocalOnlyImages(state)) {
+    const transferResult = await transferImages(state, bundleFiles, deck.value);
+    if (!transferResult.ok) return transferResult;
   }
   return ok({ report: state.report, bundles: [...state.bundles.values()] });
 }
 
-/** A thorough sync reads troubled bundles again and drops the notes, so it also notices a limit that has been raised. */
-function stillValid(
-  remembered: readonly KnownFile[],
-  files: readonly RemoteFile[],
+/**
+ * Returns the cache entries that are still valid, by name. A thorough sync drops unreadable bundles so that they're
+ * retried. It drops the special entries too, so it notices if the upload limit has been raised.
+ */
+function selectValidEntries(
+  cachedEntries: readonly KnownFile[],
+  bundleFiles: readonly RemoteFile[],
   isThorough: boolean,
   nowMs: number,
 ): ReadonlyMap<string, KnownFile> {
-  const versions = new Map(files.map(({ name, version }) => [name, version]));
-  const isValid = (bundle: KnownFile): boolean => {
-    const { name, version, trouble } = bundle;
-    if (name === SETTLED_NOTE) return !isThorough;
-    if (name === UPLOAD_LIMIT_NOTE) return !isThorough && isUploadLimitActive(bundle, nowMs);
-    return versions.get(name) === version && !(isThorough && trouble);
+  const remoteVersions = new Map(bundleFiles.map(({ name, version }) => [name, version]));
+  const isValid = (entry: KnownFile): boolean => {
+    const { name, version, trouble } = entry;
+    if (name === SETTLED_ENTRY_NAME) return !isThorough;
+    if (name === UPLOAD_LIMIT_NOTE) return !isThorough && isUploadLimitActive(entry, nowMs);
+    return remoteVersions.get(name) === version && !(isThorough && trouble);
   };
-  return new Map(remembered.filter(isValid).map((bundle) => [bundle.name, bundle]));
+  return new Map(cachedEntries.filter(isValid).map((entry) => [entry.name, entry]));
 }
 
-function stateOf(state: ImageSyncState, deck: unknown): string {
-  const onlyInStorage = [...getRemoteImageIds(state)].filter((id) => !state.sizes.has(id));
-  return computeChecksum(JSON.stringify([deck, onlyInStorage.sort()]));
+function computeSettledChecksum(state: ImageSyncState, deck: unknown): string {
+  const remoteOnlyIds = [...getRemoteImageIds(state)].filter((id) => !state.sizes.has(id));
+  return computeChecksum(JSON.stringify([deck, remoteOnlyIds.sort()]));
 }
 
-function hasUnstoredImages(state: ImageSyncState): boolean {
-  const stored = getRemoteImageIds(state);
-  return [...state.sizes.keys()].some((id) => !stored.has(id));
+function hasLocalOnlyImages(state: ImageSyncState): boolean {
+  const remoteIds = getRemoteImageIds(state);
+  return [...state.sizes.keys()].some((id) => !remoteIds.has(id));
 }
 
-async function transfer(state: ImageSyncState, files: readonly RemoteFile[], deck: unknown): Outcome<void> {
+async function transferImages(
+  state: ImageSyncState,
+  bundleFiles: readonly RemoteFile[],
+  deck: unknown,
+): AsyncSyncResult<void> {
   const { log, knownBundles } = state.dependencies;
   const rows = await log.rows('ownCard');
   if (!rows.ok) return failed(toDeviceSyncError(rows.error));
-  const shown = collectCardImageIds(rows.value.filter(hasWritingContent));
-  // A deleted card can be restored on any device, so its images are sent too.
-  const named = collectCardImageIds(rows.value);
-  const unsent = (): readonly string[] => {
-    const stored = getRemoteImageIds(state);
-    return [...named].filter((id) => state.sizes.has(id) && !stored.has(id));
+  const liveCardImageIds = collectCardImageIds(rows.value.filter(hasWritingContent));
+  // A deleted card can be restored on any device, so its images are uploaded too.
+  const allCardImageIds = collectCardImageIds(rows.value);
+  const listUnsentIds = (): readonly string[] => {
+    const remoteIds = getRemoteImageIds(state);
+    return [...allCardImageIds].filter((id) => state.sizes.has(id) && !remoteIds.has(id));
   };
-  state.report.unsent = unsent().length;
-  const downloaded = await downloadImages(state, files, shown);
-  if (!downloaded.ok) return downloaded;
-  const uploaded = await uploadImages(state, unsent());
-  if (!uploaded.ok) return uploaded;
-  const tooLarge = uploaded.value.filter(({ id }) => shown.has(id));
-  if (tooLarge.length > 0) {
-    // The first refusal fails the sync like any other, so that a later one tries again before a picture is blamed.
-    if (state.wasRefused) state.report.tooLarge = tooLarge;
+  state.report.unsent = listUnsentIds().length;
+  const downloadResult = await downloadImages(state, bundleFiles, liveCardImageIds);
+  if (!downloadResult.ok) return downloadResult;
+  const uploadResult = await uploadImages(state, listUnsentIds());
+  if (!uploadResult.ok) return uploadResult;
+  const tooLargeImages = uploadResult.value.filter(({ id }) => liveCardImageIds.has(id));
+  if (tooLargeImages.length > 0) {
+    // The first rejection fails the sync like any other error, so that a later sync retries before an image is reported
+    // as too large.
+    if (state.wasRefused) state.report.tooLarge = tooLargeImages;
     else if (!state.report.hasMore) return failed({ kind: 'upload-too-large' });
   }
 
-  const settled = state.report.hasMore ? [] : [{ name: SETTLED_NOTE, version: stateOf(state, deck), ids: '' }];
-  const noted = await knownBundles.change(settled, [SETTLED_NOTE]);
-  return noted.ok ? noted : failed(toDeviceSyncError(noted.error));
+  const settledEntries = state.report.hasMore
+    ? []
+    : [{ name: SETTLED_ENTRY_NAME, version: computeSettledChecksum(state, deck), ids: '' }];
+  const saveResult = await knownBundles.change(settledEntries, [SETTLED_ENTRY_NAME]);
+  return saveResult.ok ? saveResult : failed(toDeviceSyncError(saveResult.error));
 }
 
 async function downloadImages(
   state: ImageSyncState,
-  files: readonly RemoteFile[],
-  wanted: ReadonlySet<string>,
-): Outcome<void> {
-  const isLacking = (id: string): boolean => wanted.has(id) && !state.sizes.has(id);
-  for (const file of files) {
-    const known = state.bundles.get(file.name);
-    if (known && !getKnownFileIds(known).some(isLacking)) continue;
+  bundleFiles: readonly RemoteFile[],
+  neededIds: ReadonlySet<string>,
+): AsyncSyncResult<void> {
+  const isMissing = (id: string): boolean => neededIds.has(id) && !state.sizes.has(id);
+  for (const file of bundleFiles) {
+    const knownBundle = state.bundles.get(file.name);
+    if (knownBundle && !getKnownFileIds(knownBundle).some(isMissing)) continue;
     if (!tryStartTransfer(state)) break;
-    const read = await downloadBundle(state, file, isLacking);
-    if (!read.ok) return read;
+    const download = await downloadBundle(state, file, isMissing);
+    if (!download.ok) return download;
   }
   return ok(undefined);
 }
@@ -150,25 +168,25 @@ async function downloadImages(
 async function downloadBundle(
   state: ImageSyncState,
   file: RemoteFile,
-  isLacking: (id: string) => boolean,
-): Outcome<void> {
+  isMissing: (id: string) => boolean,
+): AsyncSyncResult<void> {
   const { remote, key, images } = state.dependencies;
   const { name } = file;
   if (file.bytes > MAX_SYNC_DOWNLOAD_BYTES) {
     return recordBundle(state, { name, version: file.version, ids: '', trouble: 'too-large' });
   }
-  const read = await downloadAndUnseal(remote, file, (content) => unsealBundle(key, name, content));
-  if (!read.ok) return read;
-  const { opened, version } = read.value;
+  const download = await downloadAndUnseal(remote, file, (content) => unsealBundle(key, name, content));
+  if (!download.ok) return download;
+  const { opened, version } = download.value;
   if (!opened.ok) return recordBundle(state, { name, version, ids: '', trouble: opened.error });
-  const received = opened.value.filter(({ id }) => isLacking(id));
-  const added = await images.add(received);
-  if (!added.ok) {
+  const receivedImages = opened.value.filter(({ id }) => isMissing(id));
+  const addResult = await images.add(receivedImages);
+  if (!addResult.ok) {
     return failed(
-      added.error.kind === 'too-many-images' ? { kind: 'too-many-images' } : toDeviceSyncError(added.error),
+      addResult.error.kind === 'too-many-images' ? { kind: 'too-many-images' } : toDeviceSyncError(addResult.error),
     );
   }
-  for (const { id, bytes } of received) state.sizes.set(id, bytes.length);
-  state.report.received += received.length;
+  for (const { id, bytes } of receivedImages) state.sizes.set(id, bytes.length);
+  state.report.received += receivedImages.length;
   return recordBundle(state, { name, version, ids: opened.value.map(({ id }) => id).join(' ') });
 }

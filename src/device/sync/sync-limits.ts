@@ -1,25 +1,24 @@
-/** The limits of sync, which docs/formats.md states too. */
+/** Sync's limits, which are also documented in docs/formats.md. */
 
-/** The largest file that is downloaded. Gitea hands out no more than 10 MB through its API. */
+/** Larger files aren't downloaded. Gitea's API serves at most 10 MB. */
 export const MAX_SYNC_DOWNLOAD_BYTES = 6_000_000;
-/** The most that a file may hold once it is decompressed. */
 export const MAX_DECOMPRESSED_FILE_BYTES = 12_000_000;
-/** The longest answer that is read. It has room for the largest file in base64. */
+/** This leaves room for the largest file in base64. */
 export const MAX_RESPONSE_BYTES = 10_000_000;
-/** The most files that are listed. The longest log that Quorum accepts needs about a quarter of them. */
+/** The maximum number of files in a listing. The longest log that Quorum accepts needs about a quarter of this. */
 export const MAX_REMOTE_FILES = 10_000;
 
 /**
- * A device rewrites its last file until that holds this much, which is about 400 reviews or 25 KB in the storage. A
- * smaller number would make the list of files longer, and a larger one each upload.
+ * A device keeps rewriting its latest file until it reaches this length, which is about 400 reviews, or 25 KB on the
+ * remote. A lower limit would mean more files to list, and a higher one would mean larger uploads.
  */
 export const MAX_APPENDABLE_FILE_CHARACTERS = 120_000;
 /**
- * A device adds to a bundle that it has written until that is this large, so that pictures which come one by one do not
- * each make a file. A repository keeps every version, which is why the number is not larger.
+ * A device keeps adding to one of its own bundles until it reaches this size, so that images added one at a time don't
+ * each create a file. The limit is low because a repository keeps every version of a file.
  */
 export const MAX_APPENDABLE_BUNDLE_BYTES = 300_000;
-/** The most that is written into one file. Even at three bytes for a character, it stays below the limits above. */
+/** The most text that's written to one file. Even at three bytes per character, this stays within the limits above. */
 export const MAX_SYNC_FILE_CHARACTERS = 1_500_000;
-/** Downloaded events are merged whenever their text has grown this long, which limits the memory that a sync needs. */
+/** Downloaded events are merged whenever their text reaches this length, which limits a sync's memory use. */
 export const CHARACTERS_PER_MERGE = 30_000_000;

@@ -1,4 +1,4 @@
-/** What one sync works with, and what comes of it. */
+/** The inputs and results of a sync. */
 import type { Result } from '#base/result.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import type { TooManyEventsError } from '#study/progress/log/log-limits.ts';
@@ -8,50 +8,60 @@ import type { SyncNetwork } from './http.ts';
 import type { Remote, RemoteError } from './remote.ts';
 import type { SyncKey, UnsealError } from './sealing.ts';
 
-/** What this device knows about one version of a file in the storage. */
+/** What this device knows about one version of a file on the remote. */
 export interface KnownFile {
   readonly name: string;
-  /** `null` while an upload has not been confirmed, so the file is read again before we rely on it. */
+  /** `null` until an upload is confirmed, so that the file is downloaded again before we rely on it. */
   readonly version: string | null;
-  /** The ids of its events, separated by spaces. The log has all of them. */
+  /** The IDs of the file's events, separated by spaces. All of these events are in the log. */
   readonly ids: string;
-  /** How many of the last ids belong to an upload that has not been confirmed. */
+  /** How many IDs at the end of `ids` belong to an unconfirmed upload. */
   readonly unconfirmed?: number;
-  /** The text of the file, if this device may still add to it. */
+  /** The file's text, if this device can still append to it. */
   readonly openText?: string;
-  /** Whether this device has written this version of a bundle, which allows it to add to the bundle. */
+  /** True if this device wrote this version of a bundle, which allows it to add to the bundle. */
   readonly isWrittenHere?: boolean;
-  /** Only in the note of a refused upload: when that was, and whether an earlier sync was refused too. */
+  /** Only on the `UPLOAD_LIMIT_NOTE` entry: when an upload was rejected, and whether an earlier sync's was too. */
   readonly refusal?: { readonly at: number; readonly isRepeated: boolean };
-  /** `partly` means that some lines are no valid events for this version of the app. */
+  /** Why the file couldn't be read in full. `partly` means that some lines aren't valid events for this version. */
   readonly trouble?: UnsealError | 'partly';
 }
 
-/** It is only a cache: without it, every file is downloaded once more. */
+/** This is only a cache. If it's lost, every file is downloaded again. */
 export interface KnownFiles {
-  /** Returns the files. If they were noted for another `scope`, it forgets them and returns none. */
+  /** Returns the cached files. If they were cached for a different `scope`, clears them and returns none. */
   readonly load: (scope: string) => Promise<Result<readonly KnownFile[], StorageError>>;
-  readonly change: (put: readonly KnownFile[], forget?: readonly string[]) => Promise<Result<void, StorageError>>;
+  /** Saves `filesToPut`, and removes the entries in `namesToRemove`. */
+  readonly change: (
+    filesToPut: readonly KnownFile[],
+    namesToRemove?: readonly string[],
+  ) => Promise<Result<void, StorageError>>;
 }
 
 export interface SyncedLog extends Pick<ProgressStore, 'summary' | 'row' | 'rows'> {
-  /** Like `merge` of the store, except that some of the events may have been added when the device's storage fails. */
+  /**
+   * Like `ProgressStore.merge`, but not atomic: if the device's storage fails, some of the events may already have been
+   * added.
+   */
   readonly merge: (
     events: readonly LogEvent[],
     onProgress?: (fraction: number) => void,
   ) => Promise<Result<{ readonly added: number }, MergeError>>;
-  /** The wanted events, in any order. It may stop looking when it has found `enough`, and looks at new events first. */
+  /** Returns the matching events, in any order. It checks the newest first, and may stop once it has `targetCount`. */
   readonly find: (
-    isWanted: (event: LogEvent) => boolean,
-    enough: number,
+    isMatch: (event: LogEvent) => boolean,
+    targetCount: number,
   ) => Promise<Result<readonly LogEvent[], StorageError>>;
 }
 
 export interface SyncProgress {
   readonly step: 'download' | 'merge' | 'upload' | 'images';
-  /** Of this step, from 0 to 1. */
+  /** The progress of this step, from 0 to 1. */
   readonly fraction: number;
-  /** Only in the step `images`, when the log is synced: the report to keep if the rest of this sync is given up. */
+  /**
+   * Only set in the `images` step, once the log is synced. It's the report to save if the rest of the sync is
+   * abandoned.
+   */
   readonly soFar?: SyncReport;
 }
 
@@ -59,10 +69,10 @@ export interface SyncDependencies {
   readonly log: SyncedLog;
   readonly knownFiles: KnownFiles;
   readonly images: ImageStore;
-  /** The same for the bundles, whose `ids` are those of images. */
+  /** Like `knownFiles`, but for image bundles, so `ids` are image IDs. */
   readonly knownBundles: KnownFiles;
   readonly remote: Remote;
-  /** The address of the storage. */
+  /** The remote's URL. */
   readonly address: string;
   readonly key: SyncKey;
   readonly network: Pick<SyncNetwork, 'wait' | 'random'>;
@@ -72,11 +82,11 @@ export interface SyncDependencies {
 export interface ImageSyncReport {
   readonly received: number;
   readonly sent: number;
-  /** How many images of this device the storage still lacks. */
+  /** The number of this device's images that aren't on the remote yet. */
   readonly unsent: number;
-  /** Whether another sync should follow at once, because this one has transferred only a part. */
+  /** True if this sync only transferred some of the bundles, so another should follow immediately. */
   readonly hasMore: boolean;
-  /** The images on cards that the storage has refused for their size in two syncs. They count as unsent too. */
+  /** Images on cards that the remote has rejected as too large in two syncs. They also count as unsent. */
   readonly tooLarge?: readonly TooLargeImage[];
 }
 
@@ -86,13 +96,14 @@ export interface TooLargeImage {
 }
 
 export interface SyncReport {
+  /** `received` and `sent` are numbers of events. */
   readonly received: number;
   readonly sent: number;
-  /** How many events of the log the storage is known to hold. */
+  /** The number of the log's events that are known to be on the remote. */
   readonly stored: number;
-  /** Missing if neither the device nor the storage has any. */
+  /** Absent if neither the device nor the remote has any images. */
   readonly images?: ImageSyncReport;
-  /** The files that could not be read, or only in part. Everything else was synced. */
+  /** The files that were partly or completely unreadable. Everything else was synced. */
   readonly troubles: readonly {
     readonly name: string;
     readonly trouble: NonNullable<KnownFile['trouble']> | 'other-key';
@@ -101,13 +112,12 @@ export interface SyncReport {
 
 export type SyncError =
   | RemoteError
-  /** The storage has files of Quorum, but none for this key. */
+  /** The remote has Quorum files, but none for this key. */
   | { readonly kind: 'wrong-key' }
-  /** The cards name more images than one device keeps. */
+  /** The cards use more images than a device can store. */
   | { readonly kind: 'too-many-images' }
   | TooManyEventsError
-  /** This device's own storage failed. */
-  /** The status of sync is stored in this form, so the field keeps the name that it was released with. */
+  /** This device's own storage failed. `fault` can't be renamed, because it's stored in the sync status. */
   | { readonly kind: 'device'; readonly fault: StorageError };
 
 export const toDeviceSyncError = (error: StorageError): SyncError => ({ kind: 'device', fault: error });

@@ -1,8 +1,8 @@
 /**
- * One sync: list the files, merge those that have changed, and upload every event that no file holds. The rule for
- * uploading does not ask who wrote an event or why it is missing, so it also passes on a restored backup, fills an
- * emptied storage and makes up for a damaged file. Nothing here can remove an event from the log, and any step may be
- * cut off and repeated.
+ * Runs one sync: lists the remote's files, merges those that have changed, and uploads every event that isn't in any
+ * file. It doesn't matter who wrote an event or why it's missing, so the same rule propagates a restored backup,
+ * refills an emptied remote and recovers from a damaged file. Nothing here can remove an event from the log, and any
+ * step can be interrupted and repeated.
  */
 import { failed, ok, type Result } from '#base/result.ts';
 import { downloadEvents } from './download.ts';
@@ -21,89 +21,103 @@ import { uploadEvents } from './upload.ts';
 
 export interface SyncOptions {
   /**
-   * Compares the whole log with what is known of the files, and reads those again that gave trouble. That takes longer,
-   * so it is for a learner who asks for a sync, and for the first sync after an update.
+   * Checks the cached files against the whole log, and downloads unreadable files again. That's slower, so it's only
+   * used for a manual sync and for the first sync after an app update.
    */
   readonly isThorough: boolean;
-  /** When the sync begins, in UTC ms. */
+  /** The sync's start time, in UTC ms. */
   readonly nowMs: number;
 }
 
-/** A large collection of images takes several syncs, so that new answers wait only for this many bundles. */
-const BUNDLES_PER_SYNC = 10;
+/** A large image collection is spread over several syncs, so that new answers wait for at most this many bundles. */
+const MAX_BUNDLES_PER_SYNC = 10;
 
 export function sync(
-  parts: SyncDependencies,
+  dependencies: SyncDependencies,
   { isThorough, nowMs }: SyncOptions,
 ): Promise<Result<SyncReport, SyncError>> {
   const counts = { received: 0, sent: 0 };
-  return withRetries(parts.network, (tries) =>
-    syncOnce(parts, { isThorough: isThorough && tries === 0, nowMs }, counts),
+  return withRetries(dependencies.network, (attempt) =>
+    syncOnce(dependencies, { isThorough: isThorough && attempt === 0, nowMs }, counts),
   );
 }
 
 async function syncOnce(
-  parts: SyncDependencies,
+  dependencies: SyncDependencies,
   { isThorough, nowMs }: SyncOptions,
   counts: { received: number; sent: number },
 ): Promise<Result<SyncReport, SyncError>> {
-  const { log, knownFiles, remote, address, key } = parts;
+  const { log, knownFiles, remote, address, key } = dependencies;
   const summary = await log.summary();
   if (!summary.ok) return failed(toDeviceSyncError(summary.error));
   const { device } = summary.value;
-  // An emptied log has a new device id, so what was known about the old one is forgotten.
-  const loaded = await knownFiles.load(`${address} ${key.id} ${device}`);
-  if (!loaded.ok) return failed(toDeviceSyncError(loaded.error));
-  const remembered = isThorough ? await verified(parts, loaded.value) : loaded;
-  if (!remembered.ok) return failed(toDeviceSyncError(remembered.error));
+  // A cleared log has a new device ID, which changes the scope and so invalidates the cache.
+  const loadResult = await knownFiles.load(`${address} ${key.id} ${device}`);
+  if (!loadResult.ok) return failed(toDeviceSyncError(loadResult.error));
+  const cachedFiles = isThorough ? await pruneKnownFiles(dependencies, loadResult.value) : loadResult;
+  if (!cachedFiles.ok) return failed(toDeviceSyncError(cachedFiles.error));
 
-  const listed = await remote.list();
-  if (!listed.ok) return listed;
-  const files = partitionFilesByKey(listed.value, key.id);
-  if (!files.ok) return files;
-  const { ours, others } = files.value;
+  const remoteFiles = await remote.list();
+  if (!remoteFiles.ok) return remoteFiles;
+  const logFiles = partitionFilesByKey(remoteFiles.value, key.id);
+  if (!logFiles.ok) return logFiles;
+  const { ours, others } = logFiles.value;
 
-  const known = await downloadEvents(parts, device, ours, remembered.value, (added) => (counts.received += added));
-  if (!known.ok) return known;
-  const uploaded = await uploadEvents(parts, device, known.value, (sent) => (counts.sent += sent));
-  if (!uploaded.ok) return uploaded;
+  const downloadResult = await downloadEvents(
+    dependencies,
+    device,
+    ours,
+    cachedFiles.value,
+    (count) => (counts.received += count),
+  );
+  if (!downloadResult.ok) return downloadResult;
+  const uploadResult = await uploadEvents(
+    dependencies,
+    device,
+    downloadResult.value,
+    (count) => (counts.sent += count),
+  );
+  if (!uploadResult.ok) return uploadResult;
   const logReport: SyncReport = {
     ...counts,
-    stored: uploaded.value.stored,
+    stored: uploadResult.value.stored,
     troubles: [
-      ...troublesOf(uploaded.value.files),
+      ...listUnreadableFiles(uploadResult.value.files),
       ...others.map(({ name }) => ({ name, trouble: 'other-key' as const })),
     ],
   };
-  const images = await syncImages(parts, listed.value, {
+  const imageResult = await syncImages(dependencies, remoteFiles.value, {
     isThorough,
     nowMs,
-    // The page should hear of new events before it waits for their images.
-    maxBundles: counts.received > 0 ? 0 : BUNDLES_PER_SYNC,
+    // If events were received, leave the images for the next sync, so that the page gets the events without waiting.
+    maxBundles: counts.received > 0 ? 0 : MAX_BUNDLES_PER_SYNC,
     onTransfer: (fraction, soFar) =>
-      parts.onProgress({ step: 'images', fraction, soFar: { ...logReport, images: soFar } }),
+      dependencies.onProgress({ step: 'images', fraction, soFar: { ...logReport, images: soFar } }),
   });
-  if (!images.ok) return images;
-  if (images.value === null) return ok(logReport);
-  const { report, bundles } = images.value;
-  return ok({ ...logReport, images: report, troubles: [...logReport.troubles, ...troublesOf(bundles)] });
+  if (!imageResult.ok) return imageResult;
+  if (imageResult.value === null) return ok(logReport);
+  const { report, bundles } = imageResult.value;
+  return ok({ ...logReport, images: report, troubles: [...logReport.troubles, ...listUnreadableFiles(bundles)] });
 }
 
-const troublesOf = (files: readonly KnownFile[]): SyncReport['troubles'] =>
+const listUnreadableFiles = (files: readonly KnownFile[]): SyncReport['troubles'] =>
   files.flatMap(({ name, trouble }) => (trouble === undefined ? [] : [{ name, trouble }]));
 
-/** Forgets the files that gave trouble, and those with an event that the log does not have after all. */
-async function verified(
+/**
+ * Removes files from the cache if they were unreadable, or have an event that turns out not to be in the log. Returns
+ * the remaining files.
+ */
+async function pruneKnownFiles(
   { log, knownFiles }: SyncDependencies,
   files: readonly KnownFile[],
 ): ReturnType<SyncDependencies['knownFiles']['load']> {
   if (files.length === 0) return ok(files);
   const events = await log.find(() => true, Number.POSITIVE_INFINITY);
   if (!events.ok) return events;
-  const inLog = new Set(events.value.map(({ id }) => id));
-  const isSound = (file: KnownFile): boolean =>
-    file.trouble === undefined && getKnownFileIds(file).every((id) => inLog.has(id));
-  const doubtful = new Set(files.filter((file) => !isSound(file)).map(({ name }) => name));
-  const changed = await knownFiles.change([], [...doubtful]);
-  return changed.ok ? ok(files.filter(({ name }) => !doubtful.has(name))) : changed;
+  const idsInLog = new Set(events.value.map(({ id }) => id));
+  const isValid = (file: KnownFile): boolean =>
+    file.trouble === undefined && getKnownFileIds(file).every((id) => idsInLog.has(id));
+  const invalidNames = new Set(files.filter((file) => !isValid(file)).map(({ name }) => name));
+  const removeResult = await knownFiles.change([], [...invalidNames]);
+  return removeResult.ok ? ok(files.filter(({ name }) => !invalidNames.has(name))) : removeResult;
 }

@@ -6,35 +6,36 @@ import { seal } from './sealing.ts';
 import { toDeviceSyncError, type SyncError, type SyncDependencies } from './sync-types.ts';
 
 export interface ConnectionTestResult {
-  /** The access as the server has corrected it, if it can do that. */
+  /** The access details with the server's corrections, if the remote supports `locate`. */
   readonly located: RemoteAccess | undefined;
 }
 
-/** Finds out, before sync is switched on, whether this device can list the storage, has its key, and may write to it. */
-export const testConnection = (parts: SyncDependencies): Promise<Result<ConnectionTestResult, SyncError>> =>
-  withRetries(parts.network, () => testOnce(parts), isDoubted);
+/** Before sync is turned on, checks that this device can list the remote, has the right key, and can write to it. */
+export const testConnection = (dependencies: SyncDependencies): Promise<Result<ConnectionTestResult, SyncError>> =>
+  withRetries(dependencies.network, () => testOnce(dependencies), shouldRetryOnce);
 
 /**
- * A device may join a storage that works for others, so one refusal must not condemn its code. Only a server that is
- * silent or asks for a pause is not asked a second time.
+ * The remote may already work for other devices, so one rejection isn't enough to call the sync code invalid. Every
+ * error is retried at least once, unless the server can't be reached or has rate-limited us.
  */
-const isDoubted = ({ kind }: SyncError): boolean => !['offline', 'unreachable', 'rate-limit'].includes(kind);
+const shouldRetryOnce = ({ kind }: SyncError): boolean => !['offline', 'unreachable', 'rate-limit'].includes(kind);
 
 async function testOnce({ log, remote, key }: SyncDependencies): Promise<Result<ConnectionTestResult, SyncError>> {
-  const located = await remote.locate?.();
-  if (located?.ok === false) return located;
-  const tested = ok({ located: located?.value });
-  const checked = await remote.check?.();
-  if (checked?.ok === false) return checked;
-  const listed = await remote.list();
-  if (!listed.ok) return listed;
-  const files = partitionFilesByKey(listed.value, key.id);
-  if (!files.ok) return files;
+  const locateResult = await remote.locate?.();
+  if (locateResult?.ok === false) return locateResult;
+  const success = ok({ located: locateResult?.value });
+  const checkResult = await remote.check?.();
+  if (checkResult?.ok === false) return checkResult;
+  const remoteFiles = await remote.list();
+  if (!remoteFiles.ok) return remoteFiles;
+  const logFiles = partitionFilesByKey(remoteFiles.value, key.id);
+  if (!logFiles.ok) return logFiles;
   const summary = await log.summary();
   if (!summary.ok) return failed(toDeviceSyncError(summary.error));
-  // The device's first file begins empty. If it exists, the device has been here before, and it is left as it is.
+  // Test writing by creating the device's first file, with no events. If it exists, the device has connected before, so
+  // leave it alone.
   const name = formatSyncFileName({ keyId: key.id, device: summary.value.device, number: 1 });
-  if (listed.value.some((file) => file.name === name)) return tested;
-  const written = await remote.write(name, await seal(key, name, ''), null);
-  return written.ok ? tested : written;
+  if (remoteFiles.value.some((file) => file.name === name)) return success;
+  const writeResult = await remote.write(name, await seal(key, name, ''), null);
+  return writeResult.ok ? success : writeResult;
 }

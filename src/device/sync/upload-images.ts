@@ -1,4 +1,6 @@
-/** Packs images into bundles that the storage accepts. Its limit is not known, so we learn it from what it refuses. */
+/**
+ * Packs images into bundles and uploads them. The remote's size limit is unknown, so we learn it from rejected uploads.
+ */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { CardImage } from '#device/storage/image-file.ts';
 import type { Bytes } from './base64.ts';
@@ -15,119 +17,132 @@ import {
 } from './sync-types.ts';
 import { UPLOAD_LIMIT_NOTE } from './upload-limit.ts';
 
-type Outcome<Value> = Promise<Result<Value, SyncError>>;
+type AsyncSyncResult<Value> = Promise<Result<Value, SyncError>>;
 
-/** A bundle as it is going to be. */
-interface Draft {
+/** A bundle that's about to be uploaded. */
+interface BundleDraft {
+  /** The existing bundle that this one overwrites, if any. */
   readonly replaced: KnownFile | undefined;
   readonly ids: readonly string[];
-  /** How many of its images are new to the storage. */
+  /** The number of its images that aren't on the remote yet. */
   readonly added: number;
   readonly bytes: number;
 }
 
-/** The rest of the files that a device lists is kept free for the log. */
-const MOST_BUNDLES = 0.7 * MAX_REMOTE_FILES;
+/** The rest of the file limit is reserved for the log. */
+const MAX_REMOTE_BUNDLES = 0.7 * MAX_REMOTE_FILES;
 
-/** Resolves with the images that the storage refuses even in a bundle of their own. */
+/** Resolves with the images that are too large for the remote even in a bundle of their own. */
 export async function uploadImages(
   state: ImageSyncState,
-  unsent: readonly string[],
-): Outcome<readonly TooLargeImage[]> {
+  unsentIds: readonly string[],
+): AsyncSyncResult<readonly TooLargeImage[]> {
   const { remote, network, knownBundles } = state.dependencies;
-  // The small images go first, so that they do not wait behind a large one that stalls.
-  let waiting = unsent
+  // Upload small images first, so that they aren't stuck behind a large one that stalls.
+  let pendingImages = unsentIds
     .map((id) => ({ id, bytes: state.sizes.get(id) ?? 0 }))
-    .sort((one, other) => one.bytes - other.bytes);
+    .sort((a, b) => a.bytes - b.bytes);
   const isTooLarge = ({ bytes }: TooLargeImage): boolean => estimateBundleBytes([bytes]) >= state.refusedBytes;
-  state.report.unsent = waiting.length;
-  for (let isFirst = true; !waiting.every(isTooLarge) && tryStartTransfer(state); isFirst = false) {
+  state.report.unsent = pendingImages.length;
+  for (let isFirst = true; !pendingImages.every(isTooLarge) && tryStartTransfer(state); isFirst = false) {
     // A repository may have been made public since sync was set up.
-    const checked = isFirst ? await remote.check?.() : undefined;
-    if (checked?.ok === false) return checked;
+    const checkResult = isFirst ? await remote.check?.() : undefined;
+    if (checkResult?.ok === false) return checkResult;
     if (state.report.sent > 0 && remote.bundleLimits) await network.wait(remote.bundleLimits.gapMs);
-    const draft = nextDraft(state, waiting);
-    const sent = await uploadBundle(state, draft);
-    if (sent.ok) {
-      waiting = waiting.slice(draft.added);
+    const draft = planNextBundle(state, pendingImages);
+    const uploadResult = await uploadBundle(state, draft);
+    if (uploadResult.ok) {
+      pendingImages = pendingImages.slice(draft.added);
       state.report.sent += draft.added;
-      state.report.unsent = waiting.length;
+      state.report.unsent = pendingImages.length;
       continue;
     }
-    if (sent.error.kind !== 'upload-too-large') return sent;
+    if (uploadResult.error.kind !== 'upload-too-large') return uploadResult;
     state.refusedBytes = draft.bytes;
     const refusal = { at: state.nowMs, isRepeated: state.wasRefused };
-    const noted = await knownBundles.change([{ name: UPLOAD_LIMIT_NOTE, version: `${draft.bytes}`, ids: '', refusal }]);
-    if (!noted.ok) return failed(toDeviceSyncError(noted.error));
+    const saveResult = await knownBundles.change([
+      { name: UPLOAD_LIMIT_NOTE, version: `${draft.bytes}`, ids: '', refusal },
+    ]);
+    if (!saveResult.ok) return failed(toDeviceSyncError(saveResult.error));
   }
-  return ok(waiting.filter(isTooLarge));
+  return ok(pendingImages.filter(isTooLarge));
 }
 
-/** Takes at least the first waiting image. It replaces a damaged bundle, or else adds to a small one of this device. */
-function nextDraft(state: ImageSyncState, waiting: readonly TooLargeImage[]): Draft {
+/**
+ * Plans a bundle with at least the first pending image. It overwrites a damaged bundle if there is one, or else adds to
+ * a small bundle that this device wrote. Failing that, it's a new bundle.
+ */
+function planNextBundle(state: ImageSyncState, pendingImages: readonly TooLargeImage[]): BundleDraft {
   const { sizes, dependencies, refusedBytes } = state;
-  const mostBytes = Math.min(dependencies.remote.bundleLimits?.bytes ?? MAX_SYNC_DOWNLOAD_BYTES, refusedBytes / 2);
-  // An image that was removed from this device cannot be written again, so its bundle counts as full.
-  const bytesOf = (ids: readonly string[]): number => estimateBundleBytes(ids.map((id) => sizes.get(id) ?? Infinity));
-  const firstId = waiting.slice(0, 1).map(({ id }) => id);
+  // After a rejection, aim for half the rejected size.
+  const maxBytes = Math.min(dependencies.remote.bundleLimits?.bytes ?? MAX_SYNC_DOWNLOAD_BYTES, refusedBytes / 2);
+  // An image that was removed from this device can't be written again, so its bundle counts as full.
+  const estimateBytes = (ids: readonly string[]): number =>
+    estimateBundleBytes(ids.map((id) => sizes.get(id) ?? Infinity));
+  const firstPendingIds = pendingImages.slice(0, 1).map(({ id }) => id);
   const hasRoom = (bundle: KnownFile): boolean =>
-    bytesOf(getKnownFileIds(bundle)) < MAX_APPENDABLE_BUNDLE_BYTES &&
-    bytesOf([...getKnownFileIds(bundle), ...firstId]) <= mostBytes;
+    estimateBytes(getKnownFileIds(bundle)) < MAX_APPENDABLE_BUNDLE_BYTES &&
+    estimateBytes([...getKnownFileIds(bundle), ...firstPendingIds]) <= maxBytes;
   const bundles = [...state.bundles.values()];
   const replaced =
     bundles.find(({ trouble }) => trouble === 'damaged') ??
     bundles.find((bundle) => bundle.isWrittenHere && hasRoom(bundle));
 
   const ids = replaced ? [...getKnownFileIds(replaced)] : [];
-  let added = 0;
-  let bytes = bytesOf(ids);
-  for (const image of waiting) {
-    const grownBytes = bytes + estimateBundleBytes([image.bytes]) - estimateBundleBytes([]);
-    if (added > 0 && grownBytes > mostBytes) break;
+  let addedCount = 0;
+  let bytes = estimateBytes(ids);
+  for (const image of pendingImages) {
+    const bytesWithImage = bytes + estimateBundleBytes([image.bytes]) - estimateBundleBytes([]);
+    if (addedCount > 0 && bytesWithImage > maxBytes) break;
     ids.push(image.id);
-    added++;
-    bytes = grownBytes;
+    addedCount++;
+    bytes = bytesWithImage;
   }
-  return { replaced, ids, added, bytes };
+  return { replaced, ids, added: addedCount, bytes };
 }
 
-async function uploadBundle(state: ImageSyncState, { ids, replaced }: Draft): Outcome<void> {
+async function uploadBundle(state: ImageSyncState, { ids, replaced }: BundleDraft): AsyncSyncResult<void> {
   const { images, key, remote } = state.dependencies;
-  if (!replaced && state.bundles.size >= MOST_BUNDLES) return failed({ kind: 'storage-full' });
-  const found: CardImage[] = [];
+  if (!replaced && state.bundles.size >= MAX_REMOTE_BUNDLES) return failed({ kind: 'storage-full' });
+  const bundleImages: CardImage[] = [];
   for (const id of ids) {
     const image = await images.get(id);
     if (!image.ok) return failed(toDeviceSyncError(image.error));
-    if (image.value) found.push(image.value);
+    if (image.value) bundleImages.push(image.value);
   }
   const name = replaced?.name ?? newBundleName(key);
-  const written = await writeBundle(remote, name, await sealBundle(key, name, found), replaced?.version ?? null);
-  if (!written.ok) return written;
-  const storedIds = found.map(({ id }) => id).join(' ');
-  return recordBundle(state, { name, version: written.value, ids: storedIds, isWrittenHere: true });
+  const writeResult = await writeBundle(
+    remote,
+    name,
+    await sealBundle(key, name, bundleImages),
+    replaced?.version ?? null,
+  );
+  if (!writeResult.ok) return writeResult;
+  const storedIds = bundleImages.map(({ id }) => id).join(' ');
+  return recordBundle(state, { name, version: writeResult.value, ids: storedIds, isWrittenHere: true });
 }
 
-/** We assume that no server refuses less than this for its size, because the files of the log are often that large. */
+/** We assume that no server rejects an upload this small because of its size, since log files are often this large. */
 const ALWAYS_ACCEPTED_BYTES = 100_000;
 
 /**
- * A proxy such as nginx refuses a large upload with an error page that has no CORS headers, so a browser hides its
- * status. We take that for a refusal if it happens twice, while the storage can be listed and the file stays as it was.
+ * A proxy such as nginx rejects a large upload with an error page that has no CORS headers, so the browser hides its
+ * status. We treat that as `upload-too-large` if it happens twice, while listing still works and the file is unchanged.
  */
 async function writeBundle(
   remote: Remote,
   name: string,
   content: Bytes,
-  replaced: string | null,
+  replacedVersion: string | null,
 ): Promise<RemoteResult<string | null>> {
-  const mayHideRefusal = !remote.hasReadableRefusals && content.length > ALWAYS_ACCEPTED_BYTES;
-  for (let tries = 0; tries < 2; tries++) {
-    const written = await remote.write(name, content, replaced);
-    if (written.ok || written.error.kind !== 'no-cors' || !mayHideRefusal) return written;
-    const listed = await remote.list();
-    if (!listed.ok) return listed;
-    const version = listed.value.find((file) => file.name === name)?.version ?? null;
-    if (version !== replaced) return written;
+  const mayHideRejection = !remote.hasReadableRefusals && content.length > ALWAYS_ACCEPTED_BYTES;
+  for (let attempt = 0; attempt < 2; attempt++) {
+    const writeResult = await remote.write(name, content, replacedVersion);
+    if (writeResult.ok || writeResult.error.kind !== 'no-cors' || !mayHideRejection) return writeResult;
+    const remoteFiles = await remote.list();
+    if (!remoteFiles.ok) return remoteFiles;
+    const version = remoteFiles.value.find((file) => file.name === name)?.version ?? null;
+    if (version !== replacedVersion) return writeResult;
   }
   return failed({ kind: 'upload-too-large' });
 }

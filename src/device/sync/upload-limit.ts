@@ -1,25 +1,28 @@
 /**
- * What a device remembers about the storage's limit on uploads. A bad connection can look like such a limit, and a real
- * one can be raised, so it holds only once two syncs have met it, and then only for a day.
+ * Tracks the remote's upload size limit. A bad connection can look like a limit, and a real limit can be raised, so a
+ * limit only applies once two syncs have hit it, and then only for a day.
  */
 import type { KnownFile } from './sync-types.ts';
 
-/** Among the known bundles, this note has the size of the last refused bundle as its version. */
+/** The name of a special entry in `knownBundles`. Its `version` is the size of the last rejected bundle, in bytes. */
 export const UPLOAD_LIMIT_NOTE = 'refused';
 
-const HOLDS_MS = 86_400_000;
-/** This is longer, so that the daily attempt renews a real limit in one sync. */
-const CONFIRMS_MS = 2 * HOLDS_MS;
+const LIMIT_LIFETIME_MS = 86_400_000;
+/** Longer than the limit's lifetime, so that the daily retry can renew a real limit in a single sync. */
+const CONFIRMATION_WINDOW_MS = 2 * LIMIT_LIFETIME_MS;
 
-/** Whether an earlier sync has been refused so recently that another refusal confirms it. */
-export const wasUploadRecentlyRejected = (note: KnownFile | undefined, nowMs: number): boolean =>
-  isYounger(note, CONFIRMS_MS, nowMs);
+/** Returns true if an earlier sync's upload was rejected recently enough for another rejection to confirm the limit. */
+export const wasUploadRecentlyRejected = (entry: KnownFile | undefined, nowMs: number): boolean =>
+  wasRejectedWithin(entry, CONFIRMATION_WINDOW_MS, nowMs);
 
-export const isUploadLimitActive = (note: KnownFile, nowMs: number): boolean =>
-  note.refusal?.isRepeated === true && isYounger(note, HOLDS_MS, nowMs);
+export const isUploadLimitActive = (entry: KnownFile, nowMs: number): boolean =>
+  entry.refusal?.isRepeated === true && wasRejectedWithin(entry, LIMIT_LIFETIME_MS, nowMs);
 
-/** The note of an earlier release has no time, and one from the future was written under a wrong clock. */
-function isYounger(note: KnownFile | undefined, ageMs: number, nowMs: number): boolean {
-  const at = note?.refusal?.at;
-  return at !== undefined && at <= nowMs && nowMs < at + ageMs;
+/**
+ * Returns false for an entry from an older release, which has no time, and for one dated in the future by a wrong
+ * clock.
+ */
+function wasRejectedWithin(entry: KnownFile | undefined, windowMs: number, nowMs: number): boolean {
+  const rejectedAt = entry?.refusal?.at;
+  return rejectedAt !== undefined && rejectedAt <= nowMs && nowMs < rejectedAt + windowMs;
 }

@@ -1,4 +1,4 @@
-/** Writes the events that no file holds into this device's own files. */
+/** Uploads the events that aren't in any remote file, by writing them to this device's own files. */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { formatSyncFileName, parseSyncFileName } from './file-names.ts';
@@ -12,84 +12,90 @@ import {
   type SyncDependencies,
 } from './sync-types.ts';
 
-interface Uploaded {
+interface UploadResult {
   readonly files: readonly KnownFile[];
-  /** How many different events they hold. */
+  /** The number of distinct events in those files. */
   readonly stored: number;
 }
 
-/** A file as it is going to be. */
-interface Draft {
+/** A file that's about to be uploaded. */
+interface FileDraft {
   readonly name: string;
+  /** The version that this upload overwrites, or `null` for a new file. */
   readonly replaced: string | null;
   readonly ids: string[];
   text: string;
+  /** The number of its events that aren't on the remote yet. */
   added: number;
 }
 
-/** `known` are all files of the storage, as they have just been listed and read. */
+/** `remoteFiles` must be all the remote's log files for this key, freshly listed and downloaded. */
 export async function uploadEvents(
-  parts: SyncDependencies,
+  dependencies: SyncDependencies,
   device: string,
-  known: readonly KnownFile[],
+  remoteFiles: readonly KnownFile[],
   onSent: (count: number) => void,
-): Promise<Result<Uploaded, SyncError>> {
-  const { log, knownFiles, remote, key, onProgress } = parts;
+): Promise<Result<UploadResult, SyncError>> {
+  const { log, knownFiles, remote, key, onProgress } = dependencies;
   const summary = await log.summary();
   if (!summary.ok) return failed(toDeviceSyncError(summary.error));
-  const stored = new Set(known.flatMap(getKnownFileIds));
-  // The log has every stored event, so the difference says how many to look for, and usually they are the newest.
-  const lacking = summary.value.events - stored.size;
-  const missing = lacking > 0 ? await log.find(({ id }) => !stored.has(id), lacking) : ok([]);
-  if (!missing.ok) return failed(toDeviceSyncError(missing.error));
+  const remoteIds = new Set(remoteFiles.flatMap(getKnownFileIds));
+  // Every remote event is in the log, so the difference is how many events to look for. They're usually the newest.
+  const missingCount = summary.value.events - remoteIds.size;
+  const missingEvents = missingCount > 0 ? await log.find(({ id }) => !remoteIds.has(id), missingCount) : ok([]);
+  if (!missingEvents.ok) return failed(toDeviceSyncError(missingEvents.error));
 
-  const files = new Map(known.map((file) => [file.name, file]));
-  const drafts = draftsFor(missing.value, known, key.id, device);
+  const filesByName = new Map(remoteFiles.map((file) => [file.name, file]));
+  const drafts = planFiles(missingEvents.value, remoteFiles, key.id, device);
   // A repository may have been made public since sync was set up.
-  const checked = drafts.length > 0 ? await remote.check?.() : undefined;
-  if (checked?.ok === false) return checked;
+  const checkResult = drafts.length > 0 ? await remote.check?.() : undefined;
+  if (checkResult?.ok === false) return checkResult;
   for (const [index, { name, replaced, ids, text, added }] of drafts.entries()) {
     onProgress({ step: 'upload', fraction: index / drafts.length });
-    const file = {
+    const pendingFile = {
       name,
       version: null,
       ids: ids.join(' '),
       unconfirmed: added,
       ...(text.length < MAX_APPENDABLE_FILE_CHARACTERS && { openText: text }),
     };
-    // From now on these events may be in the storage, even if we never hear so, and a restore cannot be taken back.
-    const announced = await knownFiles.change([file]);
-    if (!announced.ok) return failed(toDeviceSyncError(announced.error));
-    const written = await remote.write(name, await seal(key, name, text), replaced);
-    if (!written.ok) return written;
+    // Record the file before uploading it. From here on, its events may be on the remote even if we never get a
+    // response, so a restore that added them can't be undone.
+    const savePendingResult = await knownFiles.change([pendingFile]);
+    if (!savePendingResult.ok) return failed(toDeviceSyncError(savePendingResult.error));
+    const writeResult = await remote.write(name, await seal(key, name, text), replaced);
+    if (!writeResult.ok) return writeResult;
     onSent(added);
-    const confirmed = { ...file, version: written.value, unconfirmed: 0 };
-    files.set(name, confirmed);
-    const noted = await knownFiles.change([confirmed]);
-    if (!noted.ok) return failed(toDeviceSyncError(noted.error));
+    const confirmedFile = { ...pendingFile, version: writeResult.value, unconfirmed: 0 };
+    filesByName.set(name, confirmedFile);
+    const saveConfirmedResult = await knownFiles.change([confirmedFile]);
+    if (!saveConfirmedResult.ok) return failed(toDeviceSyncError(saveConfirmedResult.error));
   }
-  return ok({ files: [...files.values()], stored: stored.size + missing.value.length });
+  return ok({ files: [...filesByName.values()], stored: remoteIds.size + missingEvents.value.length });
 }
 
-/** Fills the device's damaged files first, then its last file while that is small, and then new ones. */
-function draftsFor(
+/**
+ * Fills the device's damaged files first. If there are none, appends to its last file while that's small. The remaining
+ * events go into new files.
+ */
+function planFiles(
   events: readonly LogEvent[],
-  known: readonly KnownFile[],
+  remoteFiles: readonly KnownFile[],
   keyId: string,
   device: string,
-): readonly Draft[] {
-  const numberOf = ({ name }: KnownFile): number => parseSyncFileName(name)?.number ?? 0;
-  const own = known
+): readonly FileDraft[] {
+  const getFileNumber = ({ name }: KnownFile): number => parseSyncFileName(name)?.number ?? 0;
+  const deviceFiles = remoteFiles
     .filter(({ name }) => parseSyncFileName(name)?.device === device)
-    .sort((one, other) => numberOf(one) - numberOf(other));
-  const last = own.at(-1);
-  let number = last === undefined ? 0 : numberOf(last);
-  const next = (): KnownFile => ({
-    name: formatSyncFileName({ keyId, device, number: ++number }),
+    .sort((a, b) => getFileNumber(a) - getFileNumber(b));
+  const lastFile = deviceFiles.at(-1);
+  let lastNumber = lastFile === undefined ? 0 : getFileNumber(lastFile);
+  const allocateFile = (): KnownFile => ({
+    name: formatSyncFileName({ keyId, device, number: ++lastNumber }),
     version: null,
     ids: '',
   });
-  const draftOf = (file: KnownFile): Draft => ({
+  const toDraft = (file: KnownFile): FileDraft => ({
     name: file.name,
     replaced: file.version,
     ids: [...getKnownFileIds(file)],
@@ -97,16 +103,16 @@ function draftsFor(
     added: 0,
   });
 
-  // No other version of the app writes this device's files, so one that claims a newer format is damaged too.
-  const drafts = own.filter(({ trouble }) => trouble !== undefined && trouble !== 'partly').map(draftOf);
-  // A device without events writes a file too, which shows other devices the key that the storage is for.
-  if (last === undefined) drafts.push(draftOf(next()));
-  else if (events.length > 0 && drafts.length === 0 && last.openText !== undefined) drafts.push(draftOf(last));
-  let filling = 0;
-  for (const event of events.toSorted((one, other) => one.tick - other.tick)) {
+  // No other version of the app writes this device's files, so a file that claims a newer format counts as damaged too.
+  const drafts = deviceFiles.filter(({ trouble }) => trouble !== undefined && trouble !== 'partly').map(toDraft);
+  // Even a device with no events writes a file, so that other devices can tell which key the remote uses.
+  if (lastFile === undefined) drafts.push(toDraft(allocateFile()));
+  else if (events.length > 0 && drafts.length === 0 && lastFile.openText !== undefined) drafts.push(toDraft(lastFile));
+  let draftIndex = 0;
+  for (const event of events.toSorted((a, b) => a.tick - b.tick)) {
     const line = `${JSON.stringify(event)}\n`;
-    if ((drafts[filling]?.text.length ?? 0) + line.length > MAX_SYNC_FILE_CHARACTERS) filling++;
-    const draft = (drafts[filling] ??= draftOf(next()));
+    if ((drafts[draftIndex]?.text.length ?? 0) + line.length > MAX_SYNC_FILE_CHARACTERS) draftIndex++;
+    const draft = (drafts[draftIndex] ??= toDraft(allocateFile()));
     draft.text += line;
     draft.ids.push(event.id);
     draft.added++;

@@ -1,4 +1,4 @@
-/** Connects sync to the browser: its worker, the lock between tabs, and the moments at which it runs by itself. */
+/** Connects sync to the browser: the sync worker, the cross-tab lock, and the events that trigger an automatic sync. */
 import { failed } from '#base/result.ts';
 import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
 import { clearRememberedDays } from '#device/services/device/remembered-days.ts';
@@ -12,8 +12,8 @@ import { createSync, type SyncTaskRunner, type SyncServiceDependencies } from '.
 import type { SyncService } from './sync-service.ts';
 import { syncNeedsAttention } from './sync-status.ts';
 
-/** A window gets the focus whenever the learner comes from another one, which need not cost a request each time. */
-const FOCUS_GAP_MS = 60_000;
+/** Throttles syncing on focus, so that switching between windows doesn't cost a request every time. */
+const FOCUS_THROTTLE_MS = 60_000;
 
 export function openSync(
   services: Pick<SyncServiceDependencies, 'progress' | 'clock' | 'device' | 'finishWriting'>,
@@ -30,28 +30,28 @@ export function openSync(
     knownFiles: openKnownFiles(storageName('syncDatabase')),
     setTimer: browserDependencies.setTimer,
   });
-  let wasNeeded = syncNeedsAttention(sync.state.value);
+  let neededAttention = syncNeedsAttention(sync.state.value);
   sync.state.subscribe((state) => {
-    // A long merge is announced only at its end, which a page that is closed before never hears of. And Today has a
-    // notice for as long as sync needs the learner.
-    if (state.progress?.step === 'merge' || syncNeedsAttention(state) !== wasNeeded) clearRememberedDays();
-    wasNeeded = syncNeedsAttention(state);
+    // Both cases make Today's cached HTML stale. A long merge only announces its changes when it ends, and a page
+    // that closes before then never receives them. And Today shows a notice for as long as sync needs attention.
+    if (state.progress?.step === 'merge' || syncNeedsAttention(state) !== neededAttention) clearRememberedDays();
+    neededAttention = syncNeedsAttention(state);
   });
-  let returnedAt = 0;
+  let lastReturnAt = 0;
   const onReturn = (): void => {
-    returnedAt = performance.now();
+    lastReturnAt = performance.now();
     void sync.syncAutomatically();
   };
-  // A code that was entered in the meantime has started its own sync.
+  // If sync is only set up later, `connect` starts the first sync instead.
   if (sync.state.value.pairing !== null) whenIdle(onReturn);
   addEventListener('storage', sync.reread);
-  // A page that the browser puts to sleep must not keep the lock from the other tabs.
+  // A suspended page mustn't keep holding the sync lock, because that would block other tabs.
   addEventListener('pagehide', sync.interrupt);
   document.addEventListener('freeze', sync.interrupt);
   addEventListener('online', onReturn);
-  addEventListener('focus', () => performance.now() - returnedAt > FOCUS_GAP_MS && onReturn());
-  // A page is also hidden when the learner navigates away. A transaction that began then could be suspended with the page
-  // and block the next one, so we wait for a timer, which only fires in a page that is still running.
+  addEventListener('focus', () => performance.now() - lastReturnAt > FOCUS_THROTTLE_MS && onReturn());
+  // A page is also hidden when the learner navigates away. A transaction started at that point could be suspended with
+  // the page and block the next one, so wait for a timer, which only fires if the page is still running.
   const onLeave = (): void => void setTimeout(() => void sync.syncChanges());
   document.addEventListener('visibilitychange', () => (document.hidden ? onLeave() : onReturn()));
   return sync;
@@ -60,21 +60,21 @@ export function openSync(
 const startWorker = (): TypedWorker<SyncRequest, SyncReply> =>
   new Worker(new URL('../../workers/sync-worker.ts', import.meta.url), { type: 'module' });
 
-const runTask: SyncTaskRunner = async (request, onProgress, stop) => {
-  const names = {
+const runTask: SyncTaskRunner = async (request, onProgress, abortSignal) => {
+  const storageNames = {
     database: storageName('database'),
     imageDatabase: storageName('imageDatabase'),
     syncDatabase: storageName('syncDatabase'),
     bundleDatabase: storageName('bundleDatabase'),
     channel: storageName('channel'),
   };
-  const start = navigator.onLine && !stop.aborted ? startWorker : null;
-  const result = await askWorker<SyncRequest, SyncReply, SyncResult | null>(start, (worker, resolve) => {
-    stop.addEventListener('abort', () => resolve(null));
+  const workerFactory = navigator.onLine && !abortSignal.aborted ? startWorker : null;
+  const result = await askWorker<SyncRequest, SyncReply, SyncResult | null>(workerFactory, (worker, resolve) => {
+    abortSignal.addEventListener('abort', () => resolve(null));
     worker.addEventListener('message', ({ data }) =>
       data.kind === 'done' ? resolve(data.result) : onProgress(data.progress),
     );
-    worker.postMessage({ ...request, names });
+    worker.postMessage({ ...request, names: storageNames });
   });
   return result ?? failed({ kind: navigator.onLine ? 'no-worker' : 'offline' });
 };

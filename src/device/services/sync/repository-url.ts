@@ -1,25 +1,29 @@
-/** Reads the address of a repository in the forms that people paste. */
+/** Parses a repository URL in any of the forms that people paste. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { type RemoteUrlError, parseWebUrl } from './web-url.ts';
 
-type Kind = 'github' | 'gitea';
+type HostKind = 'github' | 'gitea';
 
 export const GITHUB_API = 'https://api.github.com';
-const apiPaths = { github: '/api/v3', gitea: '/api/v1' } as const;
+/** The API's path on a server other than github.com. */
+const API_PATHS = { github: '/api/v3', gitea: '/api/v1' } as const;
 
-/** What can follow the name of a repository in Gitea and Forgejo, which may be installed below a path. */
-const PAGE =
+/**
+ * Matches a path segment that can follow a repository's name in Gitea and Forgejo. They can be installed under a
+ * subpath, so the name isn't always the second segment.
+ */
+const GITEA_PAGE_PATTERN =
   /^(src|raw|media|render|blame|commits?|compare|branches|tags|releases|issues|pulls|labels|milestones?|projects|wiki|activity|actions|packages|settings|graph|forks?|stars|watchers|find|search|archive|rss|_\w+)$/;
 
-/** Takes `owner/name` on GitHub, any page of a repository, its address in the API, or a command that clones it. */
+/** Accepts `owner/name` (GitHub only), the URL of any page in the repository, its API URL, or a clone command. */
 export function parseRepositoryUrl(
-  kind: Kind,
-  typed: string,
+  kind: HostKind,
+  input: string,
 ): Result<{ readonly api: string; readonly repository: string }, RemoteUrlError> {
-  const address = typed.replace(/^(git|gh repo) clone\s+/, '');
-  const isShort = /^[\w-]+\/[\w.-]+$/.test(address);
-  if (isShort && kind === 'gitea') return failed('no-server');
-  const url = parseWebUrl(isShort ? `github.com/${address}` : webFormOf(address));
+  const pastedUrl = input.replace(/^(git|gh repo) clone\s+/, '');
+  const isShorthand = /^[\w-]+\/[\w.-]+$/.test(pastedUrl);
+  if (isShorthand && kind === 'gitea') return failed('no-server');
+  const url = parseWebUrl(isShorthand ? `github.com/${pastedUrl}` : toWebUrl(pastedUrl));
   if (!url.ok) return url;
   const { hostname, origin, pathname } = url.value;
   const isGitHubCom = /^((www|api|ssh)\.)?github\.(com|dev)$/.test(hostname);
@@ -28,27 +32,30 @@ export function parseRepositoryUrl(
   const looksLikeGitea = /^(codeberg\.org|gitea\.com)$/.test(hostname) || /\/(src\/branch|api\/v1)\//.test(pathname);
   if (kind === 'github' && !isGitHubCom && looksLikeGitea) return failed('is-gitea');
 
-  const inApi = hostname === 'api.github.com' ? /^\/repos\// : /\/api\/v\d\/repos\//;
-  const parts = pathname.replace(inApi, '/').split('/').filter(Boolean);
-  const end = kind === 'github' ? 2 : endOfName(parts, pathname);
-  const [owner, name] = end < 2 ? [] : parts.slice(end - 2, end);
+  const apiPrefix = hostname === 'api.github.com' ? /^\/repos\// : /\/api\/v\d\/repos\//;
+  const segments = pathname.replace(apiPrefix, '/').split('/').filter(Boolean);
+  const nameEnd = kind === 'github' ? 2 : countSegmentsThroughName(segments, pathname);
+  const [owner, name] = nameEnd < 2 ? [] : segments.slice(nameEnd - 2, nameEnd);
   if (name === undefined) return failed('no-repository');
-  const api = isGitHubCom ? GITHUB_API : [origin, ...parts.slice(0, end - 2)].join('/') + apiPaths[kind];
+  const api = isGitHubCom ? GITHUB_API : [origin, ...segments.slice(0, nameEnd - 2)].join('/') + API_PATHS[kind];
   return ok({ api, repository: `${owner}/${name.replace(/\.git$/, '')}` });
 }
 
-/** How many parts of the path lead up to the name. An address for cloning says so even if the name is that of a page. */
-function endOfName(parts: readonly string[], pathname: string): number {
-  const inApi = pathname.search(/\/api\/v\d\/repos\//);
-  if (inApi >= 0) return pathname.slice(0, inApi).split('/').filter(Boolean).length + 2;
-  const last = parts.findIndex(
-    (part, index) => index > 0 && (part.endsWith('.git') || PAGE.test(parts[index + 1] ?? '')),
+/**
+ * Counts the path segments up to and including the repository's name. The `.git` in a clone URL identifies the name,
+ * even if the name matches `GITEA_PAGE_PATTERN`.
+ */
+function countSegmentsThroughName(segments: readonly string[], pathname: string): number {
+  const apiPrefixIndex = pathname.search(/\/api\/v\d\/repos\//);
+  if (apiPrefixIndex >= 0) return pathname.slice(0, apiPrefixIndex).split('/').filter(Boolean).length + 2;
+  const nameIndex = segments.findIndex(
+    (segment, index) => index > 0 && (segment.endsWith('.git') || GITEA_PAGE_PATTERN.test(segments[index + 1] ?? '')),
   );
-  return last < 0 ? parts.length : last + 1;
+  return nameIndex < 0 ? segments.length : nameIndex + 1;
 }
 
-/** The port of SSH is not that of the web, so it is dropped. */
-const webFormOf = (address: string): string =>
-  address
+/** Converts an SSH or Git URL to `host/path`. Any port is dropped, because the web server uses a different one. */
+const toWebUrl = (cloneUrl: string): string =>
+  cloneUrl
     .replace(/^(?:ssh|git|git\+ssh):\/\/(?:[^@/]+@)?([^:/]+)(?::\d+)?\//, '$1/')
     .replace(/^[\w.-]+@([\w.-]+):\/?/, '$1/');

@@ -1,38 +1,39 @@
-/** How long sync pauses after it has failed. No failure ends it for good. */
+/** Decides how long sync waits after a failure. No failure stops it permanently. */
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import type { SyncFailure, SyncProblem } from './sync-service.ts';
 import { isTransientProblem, isUnconfirmedFailure, needsNewToken } from './sync-status.ts';
 
 const FIRST_RETRY_MS = 30_000;
-const LONGEST_RETRY_MS = 30 * 60_000;
+const MAX_RETRY_MS = 30 * 60_000;
 
 /**
- * Whether a problem confirms the failure before it. Two syncs can start by themselves within a second, as when a page
- * opens and the learner goes to Today, and that is too soon to tell whether a refusal lasts.
+ * Returns true if `problem` confirms the previous failure. Two automatic syncs can start within a second, such as when
+ * a page opens and the learner goes to Today, and that's too soon to tell whether the failure will persist.
  */
 export function isRepeatedFailure(
-  last: SyncFailure | undefined,
+  lastFailure: SyncFailure | undefined,
   problem: SyncProblem,
   nowMs: number,
-  isAsked: boolean,
+  isManual: boolean,
 ): boolean {
-  if (last?.problem.kind !== problem.kind) return false;
-  return isAsked || last.isRepeated === true || nowMs - last.at >= FIRST_RETRY_MS;
+  if (lastFailure?.problem.kind !== problem.kind) return false;
+  return isManual || lastFailure.isRepeated === true || nowMs - lastFailure.at >= FIRST_RETRY_MS;
 }
 
-/** When a timer tries again, unless something else starts a sync before. `earlier` counts the failures before this one. */
-export function computeRetryDelayMs(failure: SyncFailure, earlier: number): number {
+/** Returns the delay before the retry timer fires. Another trigger may start a sync sooner. */
+export function computeRetryDelayMs(failure: SyncFailure, previousFailureCount: number): number {
   if (!isTransientProblem(failure.problem) && !isUnconfirmedFailure(failure)) return DAY_MS;
-  const backoffMs = Math.min(LONGEST_RETRY_MS, FIRST_RETRY_MS * 2 ** earlier);
+  const backoffMs = Math.min(MAX_RETRY_MS, FIRST_RETRY_MS * 2 ** previousFailureCount);
   return Math.max(backoffMs, getRemainingCooldownMs(failure, failure.at, false));
 }
 
 /**
- * How much longer no sync may begin. GitHub locks an account out after many requests with a bad token, so those are
- * repeated only daily, unless the learner asks. If the clock has been set back since, we cannot know, and try again.
+ * Returns how long to wait before any sync may start. GitHub locks an account after many requests with a bad token, so
+ * a bad token is only retried daily, unless the learner syncs manually. If the clock has been set back since the
+ * failure, the elapsed time is unknown, so there's no wait.
  */
-export function getRemainingCooldownMs(failure: SyncFailure | undefined, nowMs: number, isAsked: boolean): number {
+export function getRemainingCooldownMs(failure: SyncFailure | undefined, nowMs: number, isManual: boolean): number {
   if (failure === undefined || nowMs < failure.at) return 0;
   if (failure.problem.kind === 'rate-limit') return failure.at + failure.problem.waitMs - nowMs;
-  return needsNewToken(failure) && !isAsked ? failure.at + DAY_MS - nowMs : 0;
+  return needsNewToken(failure) && !isManual ? failure.at + DAY_MS - nowMs : 0;
 }

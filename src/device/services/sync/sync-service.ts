@@ -8,25 +8,26 @@ import type { SyncError, SyncProgress, SyncReport } from '#device/sync/sync-type
 export type { Pairing, RemoteAccess } from '#device/sync/pairing.ts';
 export type { TooLargeImage } from '#device/sync/sync-types.ts';
 
-/** `no-worker` means that the program that syncs could not be loaded, or has crashed. */
+/** `no-worker` means that the sync worker failed to load or crashed. */
 export type SyncProblem = SyncError | { readonly kind: 'no-worker' };
 
 export interface SyncFailure {
   readonly problem: SyncProblem;
+  /** When the sync failed, in UTC ms. */
   readonly at: number;
-  /** When the first of the syncs that have failed in a row did so. Being offline does not begin such a row. */
+  /** When the first of these consecutive failures happened. Being offline doesn't count as a first failure. */
   readonly since?: number | undefined;
-  /** Whether it confirms a problem of the same kind in the sync before it. Earlier releases did not note this. */
+  /** True if this failure confirms one of the same kind in the previous sync. Older releases didn't store this. */
   readonly isRepeated?: boolean;
 }
 
-/** How sync has gone on this device. It holds no secret, and all tabs share it. */
+/** The outcome of recent syncs on this device. It contains no secrets, and is shared by all tabs. */
 export interface SyncStatus {
-  /** When the last sync that worked has ended, in UTC ms, with its report and the version of the app that ran it. */
+  /** The last successful sync's report, with its end time in UTC ms and the build of the app that ran it. */
   readonly worked?: SyncReport & { readonly at: number; readonly build: string };
-  /** Why the last sync has failed, and when. It is missing if that sync has worked. */
+  /** Why and when the last sync failed. Absent if it succeeded. */
   readonly failed?: SyncFailure;
-  /** Whether the learner has said that the code is in a safe place. */
+  /** True once the learner has confirmed that they've saved the sync code somewhere safe. */
   readonly isCodeKept?: boolean;
 }
 
@@ -39,13 +40,13 @@ export interface SyncState extends SyncStatus {
 
 export interface SyncService extends SyncControls {
   readonly state: ReadonlySignal<SyncState>;
-  /** Tests the connection. If it works, switches sync on and starts the first one, and otherwise changes nothing. */
+  /** Tests the connection. If it works, turns sync on and starts the first sync. Otherwise, changes nothing. */
   readonly connect: (pairing: Pairing, isCodeKept: boolean) => Promise<Result<void, SyncProblem>>;
-  /** The learner asks for a sync. */
+  /** Runs a manual sync, at the learner's request. */
   readonly syncNow: () => Promise<void>;
-  /** Syncs if the log has events that the storage lacks. */
+  /** Syncs if the log has events that the remote doesn't. */
   readonly syncChanges: () => Promise<void>;
-  /** How many events and images the storage is not known to hold. */
+  /** Counts the events and images that aren't known to be on the remote. */
   readonly countUnsent: () => Promise<Result<number, StorageError>>;
   readonly confirmCodeKept: () => void;
 }

@@ -1,12 +1,15 @@
-/** Reads how sync has gone, without loading the code that syncs. */
+/** Parses and interprets the stored sync status, without having to load the rest of sync. */
 import type { SyncFailure, SyncProblem, SyncStatus } from './sync-service.ts';
 
-/** These pass by themselves, so sync is soon tried again for as long as they last. */
+/** Transient problems resolve themselves, so sync keeps retrying with a short delay for as long as they last. */
 export const isTransientProblem = ({ kind }: SyncProblem): boolean =>
   ['unreachable', 'no-cors', 'busy', 'rate-limit', 'daily-cap'].includes(kind);
 
-/** These are no refusals. The device has found them out itself, from its own state or from what the storage holds. */
-const findings: readonly SyncProblem['kind'][] = [
+/**
+ * These problems aren't rejections by the server. The device detects them itself, from its own state or the remote's
+ * contents.
+ */
+const LOCALLY_DETECTED_KINDS: readonly SyncProblem['kind'][] = [
   'offline',
   'insecure',
   'device',
@@ -18,25 +21,26 @@ const findings: readonly SyncProblem['kind'][] = [
 ];
 
 /**
- * Whether the storage has refused only one sync in this way. It has worked before, because sync is switched on only after
- * a test, and servers now and then refuse a good request. So the learner is not yet asked to repair anything.
+ * Returns true if the remote has only rejected one sync in this way. The remote has worked before, because sync is only
+ * turned on after a connection test, and servers occasionally reject a valid request. So the learner isn't asked to fix
+ * anything yet.
  */
 export const isUnconfirmedFailure = ({ problem, isRepeated }: SyncFailure): boolean =>
-  !isRepeated && !isTransientProblem(problem) && !findings.includes(problem.kind);
+  !isRepeated && !isTransientProblem(problem) && !LOCALLY_DETECTED_KINDS.includes(problem.kind);
 
 export const needsNewToken = (failure: SyncFailure | undefined): boolean =>
   failure?.problem.kind === 'bad-token' && !isUnconfirmedFailure(failure);
 
-/** What usually passes needs the learner too once it has lasted this long. */
-const PATIENCE_MS = 3 * 86_400_000;
+/** A problem that's usually transient needs the learner's attention once it has lasted for three days. */
+const TRANSIENT_GRACE_PERIOD_MS = 3 * 86_400_000;
 
-/** Whether progress stays behind until the learner does something. */
+/** Returns true if some progress can't be synced until the learner does something. */
 export function syncNeedsAttention({ failed, worked }: SyncStatus): boolean {
   if (!failed) return worked?.troubles.some(({ trouble }) => ['newer-format', 'other-key'].includes(trouble)) ?? false;
   const { problem, at, since = at } = failed;
   if (problem.kind === 'offline') return false;
-  const mayPass = isTransientProblem(problem) || isUnconfirmedFailure(failed) || problem.kind === 'no-worker';
-  return mayPass ? at - since >= PATIENCE_MS : true;
+  const mayBeTransient = isTransientProblem(problem) || isUnconfirmedFailure(failed) || problem.kind === 'no-worker';
+  return mayBeTransient ? at - since >= TRANSIENT_GRACE_PERIOD_MS : true;
 }
 
 export function parseSyncStatus(text: string | null): SyncStatus {

@@ -1,6 +1,6 @@
 import { failed, ok, type Result } from '#base/result.ts';
 
-/** Why a pasted address does not lead to a storage. */
+/** The reason why a pasted URL can't be used as a sync remote. */
 export type RemoteUrlError =
   | 'malformed'
   | 'has-password'
@@ -10,18 +10,18 @@ export type RemoteUrlError =
   | 'is-gitea'
   | 'unsupported-service';
 
-/** Reads an address of the web, which may lack its `https://`. */
-export function parseWebUrl(typed: string): Result<URL, RemoteUrlError> {
+/** Parses an HTTP or HTTPS URL. The `https://` is optional. */
+export function parseWebUrl(input: string): Result<URL, RemoteUrlError> {
   try {
-    const url = new URL(typed.includes('://') ? typed : `https://${typed}`);
-    // This throws if a percent sign in the path stands for no character.
+    const url = new URL(input.includes('://') ? input : `https://${input}`);
+    // Throws if the path contains invalid percent-encoding.
     decodeURIComponent(url.pathname);
-    if (/\s/.test(typed) || !/^https?:$/.test(url.protocol)) return failed('malformed');
+    if (/\s/.test(input) || !/^https?:$/.test(url.protocol)) return failed('malformed');
     return url.password === '' ? ok(url) : failed('has-password');
   } catch {
     return failed('malformed');
   }
 }
 
-/** The address without a user, a query or a slash at its end. */
+/** Returns the URL without its user name, query or trailing slash. */
 export const toBaseUrl = ({ origin, pathname }: URL): string => origin + pathname.replace(/\/+$/, '');

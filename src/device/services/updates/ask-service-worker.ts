@@ -1,4 +1,7 @@
-/** Sends a message to a worker (`src/device/service-worker/service-worker.ts`), and resolves with its answer if it gives one. */
+/**
+ * Sends a message to the service worker (`src/device/service-worker/service-worker.ts`), and resolves with its reply.
+ * If there's no reply, the promise never settles.
+ */
 export function askServiceWorker(worker: ServiceWorker | null, message: object): Promise<unknown> {
   const { port1, port2 } = new MessageChannel();
   worker?.postMessage(message, [port2]);

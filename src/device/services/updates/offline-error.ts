@@ -1,9 +1,9 @@
 import { signal } from '@preact/signals';
 
-/** Why the app could not be kept on this device. */
+/** The reason why the app couldn't be saved for offline use. `changed` means that the host modified `file`. */
 export type OfflineError =
   | { readonly kind: 'unsupported' | 'failed' }
   | { readonly kind: 'changed'; readonly file: string };
 
-/** Set if no version of the app is on this device, and the attempt of this page to keep one has failed. */
+/** Set if this device has no offline copy of the app, and this page's attempt to save one has failed. */
 export const offlineError = signal<OfflineError | null>(null);

@@ -1,11 +1,16 @@
-/** Finds out whether the app would work without a network, and has the service worker fetch the files that were lost. */
+/** Checks whether the app would work offline, and asks the service worker to download any missing files. */
 import { href } from '#device/services/device/navigation-service.ts';
 import { askServiceWorker } from './ask-service-worker.ts';
 
-/** `incomplete` means that the missing files could not be downloaded, and `no-worker` that the app is not installed yet. */
+/**
+ * `incomplete` means that the missing files couldn't be downloaded. `no-worker` means that the app isn't installed yet.
+ */
 export type OfflineReadiness = 'ready' | 'downloading' | 'incomplete' | 'no-worker' | 'unsupported';
 
-/** Reports until the returned function is called. A worker of 1.0.0d or earlier does not answer, so nothing is reported. */
+/**
+ * Calls `report` with the readiness until the returned function is called. Service workers from 1.0.0d or earlier don't
+ * reply, so nothing is reported for them.
+ */
 export function watchOfflineReadiness(report: (readiness: OfflineReadiness) => void): () => void {
   if (!('serviceWorker' in navigator)) {
     report('unsupported');
@@ -24,7 +29,7 @@ export function watchOfflineReadiness(report: (readiness: OfflineReadiness) => v
 
 async function checkFiles(report: (readiness: OfflineReadiness) => void): Promise<void> {
   const registration = await navigator.serviceWorker.getRegistration(href('/'));
-  // The registration may belong to another site in a folder above this one.
+  // The registration may belong to another site in a parent folder.
   if (!registration?.active || registration.scope !== location.origin + href('/')) return report('no-worker');
   const ask = (type: string): Promise<unknown> => askServiceWorker(registration.active, { type });
   if (await ask('HAS_ALL_FILES')) return report('ready');

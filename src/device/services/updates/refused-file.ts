@@ -1,21 +1,21 @@
 import { href } from '#device/services/device/navigation-service.ts';
 
 /** One or two failures are normal while a new version is being deployed. */
-const FAILURES_IN_A_ROW = 3;
+const MIN_CONSECUTIVE_FAILURES = 3;
 
 /**
- * Some hosts change files on the way, and then no new version can be installed. Returns the name of such a file, or
- * `null` if there is none.
+ * Some hosts modify files in transit, which stops any new version from installing. Returns the name of the file that
+ * failed the service worker's check, or `null` if there isn't one.
  */
-export async function findRefusedFile(leastFailures = FAILURES_IN_A_ROW): Promise<string | null> {
+export async function findRefusedFile(minFailures = MIN_CONSECUTIVE_FAILURES): Promise<string | null> {
   try {
-    // The service worker leaves a note at this address (`src/device/service-worker/refused-file.ts`).
-    const note = await caches.match(href('/refused-file'));
-    if (note === undefined) return null;
-    const { url, failures } = (await note.json()) as { readonly url: string; readonly failures: number };
-    return failures < leastFailures ? null : new URL(url).pathname.slice(href('/').length);
+    // The service worker caches the details under this URL (`src/device/service-worker/refused-file.ts`).
+    const response = await caches.match(href('/refused-file'));
+    if (response === undefined) return null;
+    const { url, failures } = (await response.json()) as { readonly url: string; readonly failures: number };
+    return failures < minFailures ? null : new URL(url).pathname.slice(href('/').length);
   } catch {
-    // Storage is denied, so no version is saved on this device anyway.
+    // Storage access is denied, so no version can be saved on this device anyway.
     return null;
   }
 }

@@ -1,4 +1,4 @@
-/** Registers the service worker, and learns from it when a newer version of the app is ready. */
+/** Registers the service worker, and detects when a newer version of the app is ready. */
 import type { Clock } from '#device/services/device/clock.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { whenIdle } from '#device/services/device/when-idle.ts';
@@ -10,112 +10,115 @@ import { findRefusedFile } from './refused-file.ts';
 const HOUR_MS = 60 * 60 * 1000;
 
 /**
- * Registers the service worker. Each time a newer version is ready, calls `onReady` with a function that puts its worker
- * in charge, so that a reload opens that version.
+ * Registers the service worker. Each time a newer version is ready, calls `onReady` with a function that activates that
+ * version's worker, so that a reload opens the new version.
  */
 export async function registerServiceWorker(
   clock: Clock,
   onReady: (activate: () => Promise<void>) => void,
 ): Promise<void> {
-  const registration = await ownRegistration();
-  const offer = (): void => {
-    // A page without a worker came from the network, so it is the newest version already.
-    if (navigator.serviceWorker.controller !== null) onReady(() => activateWaiting(registration));
+  const registration = await getOrCreateRegistration();
+  const offerUpdate = (): void => {
+    // A page without a controlling worker was loaded from the network, so it's already the newest version.
+    if (navigator.serviceWorker.controller !== null) onReady(() => activateWaitingWorker(registration));
   };
-  const followInstall = (): void => {
+  const watchInstall = (): void => {
     const { installing } = registration;
     installing?.addEventListener('statechange', () => {
-      if (installing.state === 'installed' && registration.active !== null) offer();
-      if (installing.state === 'redundant') void noteFailedInstall();
+      if (installing.state === 'installed' && registration.active !== null) offerUpdate();
+      if (installing.state === 'redundant') void recordInstallFailure();
     });
   };
-  registration.addEventListener('updatefound', followInstall);
-  followInstall();
-  if (registration.waiting !== null && registration.active !== null) offer();
-  noticeOtherTabs(offer);
-  checkOnReturn(clock, () => registration.update());
+  registration.addEventListener('updatefound', watchInstall);
+  watchInstall();
+  if (registration.waiting !== null && registration.active !== null) offerUpdate();
+  watchForReplacement(offerUpdate);
+  checkForUpdateOnReturn(clock, () => registration.update());
 
   if (registration.active === null) {
-    // The worker is ready once it has the whole core course. Only then may it fetch the optional content.
+    // The worker takes control once it has cached the whole core course. It mustn't fetch optional content before then.
     await new Promise((resolve) => navigator.serviceWorker.addEventListener('controllerchange', resolve));
     await new Promise<void>((resolve) => whenIdle(resolve));
   }
-  // A newer worker may have taken over before this code was loaded, and only its answer shows that.
+  // A newer worker may have taken over before this code loaded. The only sign of that is a reply of `false`, which
+  // means that the worker's version isn't this page's.
   if ((await askServiceWorker(registration.active, { type: 'PAGE_RUNS', startScript: startScript() })) === false) {
-    offer();
+    offerUpdate();
   }
 }
 
-/** Registers only if it has to, because `register` waits for a running install, whose downloads may stall. */
-async function ownRegistration(): Promise<ServiceWorkerRegistration> {
-  const found = await navigator.serviceWorker.getRegistration(href('/')).catch(noteRefusal);
-  if (found && isOursAndActive(found)) return found;
-  return navigator.serviceWorker.register(href('/sw.js')).catch(noteRefusal);
+/** Only calls `register` if necessary, because it waits for any install in progress, whose downloads may stall. */
+async function getOrCreateRegistration(): Promise<ServiceWorkerRegistration> {
+  const existingRegistration = await navigator.serviceWorker
+    .getRegistration(href('/'))
+    .catch(recordRegistrationFailure);
+  if (existingRegistration && isOursAndActive(existingRegistration)) return existingRegistration;
+  return navigator.serviceWorker.register(href('/sw.js')).catch(recordRegistrationFailure);
 }
 
-/** The registration that a browser finds may belong to another site in a folder above this one. */
-const isOursAndActive = (found: ServiceWorkerRegistration | undefined): boolean =>
-  Boolean(found?.active) && found?.scope === location.origin + href('/');
+/** The registration that the browser finds may belong to another site in a parent folder. */
+const isOursAndActive = (registration: ServiceWorkerRegistration | undefined): boolean =>
+  Boolean(registration?.active) && registration?.scope === location.origin + href('/');
 
-/** The old worker needs three seconds at most, but that of 1.0.0c never answers. */
-const HANDOVER_MS = 5_000;
+/** The old worker needs three seconds at most, but the worker from 1.0.0c never replies. */
+const HANDOVER_TIMEOUT_MS = 5_000;
 
-/** Resolves once the waiting worker has taken over. If another tab has switched already, none waits. */
-async function activateWaiting(registration: ServiceWorkerRegistration): Promise<void> {
+/** Resolves once the waiting worker has taken over. If another tab has already switched, no worker is waiting. */
+async function activateWaitingWorker(registration: ServiceWorkerRegistration): Promise<void> {
   if (registration.waiting === null) return;
   await Promise.race([
     askServiceWorker(registration.active, { type: 'PREPARE_HANDOVER' }),
-    new Promise((resolve) => setTimeout(resolve, HANDOVER_MS)),
+    new Promise((resolve) => setTimeout(resolve, HANDOVER_TIMEOUT_MS)),
   ]);
-  // From here on, send nothing to the old worker, because that would keep it running.
+  // Don't send the old worker anything after this point, because that would keep it running.
   const { waiting } = registration;
   if (waiting?.state !== 'installed') return;
   waiting.postMessage({ type: 'SKIP_WAITING', isPrepared: true });
   const state = await new Promise((resolve) => waiting.addEventListener('statechange', () => resolve(waiting.state)));
-  // An even newer version has taken its place.
-  if (state === 'redundant') await activateWaiting(registration);
+  // An even newer version has replaced the waiting worker.
+  if (state === 'redundant') await activateWaitingWorker(registration);
 }
 
-async function noteFailedInstall(): Promise<void> {
+async function recordInstallFailure(): Promise<void> {
   // A worker also becomes redundant when a newer one replaces it.
   if (isOursAndActive(await navigator.serviceWorker.getRegistration(href('/')))) return;
   const file = await findRefusedFile(1);
   offlineError.value = file === null ? { kind: 'failed' } : { kind: 'changed', file };
 }
 
-/** Notes why the browser has not even begun to install the worker, and throws the error again. */
-async function noteRefusal(error: unknown): Promise<never> {
-  const script = await fetch(href('/sw.js')).catch(() => undefined);
-  if (!script?.ok || !script.headers.get('content-type')?.includes('javascript')) {
+/** Sets `offlineError` to the reason why the browser didn't even start installing the worker, then rethrows. */
+async function recordRegistrationFailure(error: unknown): Promise<never> {
+  const scriptResponse = await fetch(href('/sw.js')).catch(() => undefined);
+  if (!scriptResponse?.ok || !scriptResponse.headers.get('content-type')?.includes('javascript')) {
     offlineError.value = { kind: 'failed' };
   } else if (error instanceof DOMException) offlineError.value = { kind: 'unsupported' };
   throw error;
 }
 
 /**
- * Notices when another tab has switched to a new version. This page still runs the old version, and the new worker
- * keeps the files that it needs.
+ * Calls `onReplaced` when another tab switches to a new version. This page keeps running the old version, and the new
+ * worker keeps the files that the page needs.
  */
-function noticeOtherTabs(onReplaced: () => void): void {
+function watchForReplacement(onReplaced: () => void): void {
   let hadServiceWorker = navigator.serviceWorker.controller !== null;
   navigator.serviceWorker.addEventListener('controllerchange', () => {
-    // The first worker of a page does not replace an older one.
+    // A page's first worker isn't replacing an older one.
     if (hadServiceWorker) onReplaced();
     hadServiceWorker = true;
   });
 }
 
 /**
- * Checks for a new version when the learner returns to the page. Browsers do so only when a page is loaded, and an app
- * can stay open for days.
+ * Checks for a new version when the learner returns to the page, at most once an hour. Browsers only check on page
+ * load, and the app can stay open for days.
  */
-function checkOnReturn(clock: Clock, check: () => Promise<unknown>): void {
-  let checkedAt = clock.now().at;
+function checkForUpdateOnReturn(clock: Clock, checkForUpdate: () => Promise<unknown>): void {
+  let lastCheckedAt = clock.now().at;
   document.addEventListener('visibilitychange', () => {
     const { at } = clock.now();
-    if (document.visibilityState !== 'visible' || at - checkedAt < HOUR_MS) return;
-    checkedAt = at;
-    // Without a network, the check fails. The next one is in an hour at the earliest.
-    check().catch(() => {});
+    if (document.visibilityState !== 'visible' || at - lastCheckedAt < HOUR_MS) return;
+    lastCheckedAt = at;
+    // The check fails when offline. The next one is at least an hour away.
+    checkForUpdate().catch(() => {});
   });
 }

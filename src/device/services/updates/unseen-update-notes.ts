@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
 import type { UpdateNote } from '#content/track.ts';
 
-/** Empty until the start is over, so that the first card doesn't wait for the notes or their code. */
+/** Empty until startup has finished, so that the first card doesn't wait for the notes or their code. */
 export const unseenUpdateNotes = signal<readonly UpdateNote[]>([]);

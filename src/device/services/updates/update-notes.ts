@@ -1,6 +1,6 @@
 /**
- * Remembers which of the course's update notes this device has seen. A note is identified by its own id instead of the
- * app's version, because an author can publish new content without a new app, and reword a note without repeating it.
+ * Remembers which of the course's update notes this device has seen. A note is identified by its own ID, not the app's
+ * version, so an author can publish new content without a new app, and reword a note without showing it again.
  */
 import type { UpdateNote } from '#content/track.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
@@ -9,10 +9,10 @@ import { writeWebStorage, readWebStorage } from '#device/services/device/web-sto
 import { ALL_UPDATE_NOTES } from '#device/services/device/skip-update-notes.ts';
 import { unseenUpdateNotes } from './unseen-update-notes.ts';
 
-/** If nothing is stored, the learner comes from 1.7.0 or earlier, so every note is new to them. */
+/** If no seen IDs are stored, the learner is coming from 1.7.0 or earlier, so every note is new to them. */
 export async function loadUpdateNotes(content: ContentService): Promise<void> {
   const file = await content.updateNotes().catch(nullIfUnavailable);
-  // The next start tries again.
+  // The notes are unavailable, so try again at the next startup.
   if (file === null) return;
   const notes = file?.notes ?? [];
   if (readWebStorage('localStorage', 'seenUpdateNotes') === ALL_UPDATE_NOTES) saveSeenIds(notes.map(({ id }) => id));
@@ -20,7 +20,7 @@ export async function loadUpdateNotes(content: ContentService): Promise<void> {
   unseenUpdateNotes.value = notes.filter(({ id }) => !seenIds.includes(id));
 }
 
-/** If storage is denied or full, the notes return at the next start. */
+/** If storage is denied or full, the notes reappear at the next startup. */
 export function dismissUpdateNotes(notes: readonly UpdateNote[]): void {
   saveSeenIds([...new Set([...readSeenIds(), ...notes.map(({ id }) => id)])]);
   unseenUpdateNotes.value = [];

@@ -1,5 +1,5 @@
 /**
- * Tells the page about new versions of the app, and switches to them. The code that talks to the service worker is
+ * Notifies the page of new versions of the app, and switches to them. The code that talks to the service worker is
  * loaded once the page is idle.
  */
 import { signal, type ReadonlySignal } from '@preact/signals';
@@ -9,11 +9,11 @@ import type { Clock } from '#device/services/device/clock.ts';
 import { whenIdle } from '#device/services/device/when-idle.ts';
 
 export interface UpdateService {
-  /** Whether a newer version is on this device, ready to be used. */
+  /** True when a newer version has been downloaded and is ready to use. */
   readonly updateReady: ReadonlySignal<boolean>;
   /** Registers the service worker, once the page has loaded and is idle. */
   readonly register: () => void;
-  /** Puts the newer version in charge, so that a reload opens it. The browser decides how long that takes. */
+  /** Activates the newer version, so that a reload opens it. How long that takes is up to the browser. */
   readonly activate: () => Promise<void>;
   readonly reload: () => void;
 }
@@ -22,11 +22,11 @@ export function createUpdateService(clock: Clock): UpdateService {
   const updateReady = signal(false);
   let activate = (): Promise<void> => Promise.resolve();
 
-  const start = async () => {
+  const loadAndRegister = async () => {
     clearReloadFlags();
     const { registerServiceWorker } = await import('./service-worker-bridge.ts');
-    await registerServiceWorker(clock, (next) => {
-      activate = next;
+    await registerServiceWorker(clock, (activateNewVersion) => {
+      activate = activateNewVersion;
       updateReady.value = true;
     });
   };
@@ -35,9 +35,9 @@ export function createUpdateService(clock: Clock): UpdateService {
     updateReady,
     register: () => {
       if (import.meta.env.DEV) return;
-      // If this fails, the app works as it is, and the next page tries again.
-      if ('serviceWorker' in navigator) whenIdle(() => void start().catch(() => {}));
-      // Over plain HTTP, the install offer explains everything that is missing.
+      // If this fails, the app still works, and the next page load tries again.
+      if ('serviceWorker' in navigator) whenIdle(() => void loadAndRegister().catch(() => {}));
+      // Over plain HTTP, the app's offer to install already explains everything that's unavailable.
       else if (isSecureContext) offlineError.value = { kind: 'unsupported' };
     },
     activate: () => activate(),
