@@ -1,16 +1,17 @@
 /**
- * A checksum of a text: 11 lower-case letters and digits that hold 53 bits (the `cyrb53` hash). It reveals accidental
- * damage, but not deliberate changes, because anybody can compute a new checksum.
+ * Returns the 53-bit `cyrb53` hash of `text` as 11 lower-case letters and digits. It detects accidental corruption but
+ * not tampering, because anyone can compute a new checksum.
  */
 export function computeChecksum(text: string): string {
-  let high = 0xdeadbeef;
-  let low = 0x41c6ce57;
+  let lowBits = 0xdeadbeef;
+  let highBits = 0x41c6ce57;
   for (let index = 0; index < text.length; index++) {
-    const code = text.charCodeAt(index);
-    high = Math.imul(high ^ code, 2654435761);
-    low = Math.imul(low ^ code, 1597334677);
+    const charCode = text.charCodeAt(index);
+    lowBits = Math.imul(lowBits ^ charCode, 2654435761);
+    highBits = Math.imul(highBits ^ charCode, 1597334677);
   }
-  high = Math.imul(high ^ (high >>> 16), 2246822507) ^ Math.imul(low ^ (low >>> 13), 3266489909);
-  low = Math.imul(low ^ (low >>> 16), 2246822507) ^ Math.imul(high ^ (high >>> 13), 3266489909);
-  return (2 ** 32 * (low & 0x1fffff) + (high >>> 0)).toString(36).padStart(11, '0');
+  lowBits = Math.imul(lowBits ^ (lowBits >>> 16), 2246822507) ^ Math.imul(highBits ^ (highBits >>> 13), 3266489909);
+  highBits = Math.imul(highBits ^ (highBits >>> 16), 2246822507) ^ Math.imul(lowBits ^ (lowBits >>> 13), 3266489909);
+  // 21 high bits and 32 low bits make 53, the most that a JavaScript number can hold exactly.
+  return (2 ** 32 * (highBits & 0x1fffff) + (lowBits >>> 0)).toString(36).padStart(11, '0');
 }

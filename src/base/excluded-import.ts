@@ -1,3 +1,3 @@
-/** Stands in for a dynamic import that the build of this course leaves out, because nothing in the course needs it. */
+/** Replaces a dynamic import that the build leaves out because nothing in this course needs it. */
 export const rejectExcludedImport = (): Promise<never> =>
   Promise.reject(new Error('This course was built without the lab.'));

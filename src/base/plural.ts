@@ -1,6 +1,7 @@
-/** A number with its noun: "1 card", "12 cards". */
-export const formatCount = (count: number, one: string, many?: string): string =>
-  `${count} ${pluralise(count, one, many)}`;
+/** Formats a count with its noun: "1 card", "12 cards". */
+export const formatCount = (count: number, singular: string, plural?: string): string =>
+  `${count} ${pluralise(count, singular, plural)}`;
 
-/** The noun alone, for a number that is shown elsewhere or not at all: "card", "cards". */
-export const pluralise = (count: number, one: string, many = `${one}s`): string => (count === 1 ? one : many);
+/** Returns the noun that agrees with `count`, without the number itself: "card" or "cards". */
+export const pluralise = (count: number, singular: string, plural = `${singular}s`): string =>
+  count === 1 ? singular : plural;

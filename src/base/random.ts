@@ -1,7 +1,7 @@
 /** A source of pseudo-random numbers in [0, 1), fully determined by its seed. */
 export type Random = () => number;
 
-/** A 32-bit FNV-1a hash of a text, which is the same on every machine. */
+/** Returns the 32-bit FNV-1a hash of `text`, which is the same on every machine. */
 export function hashText(text: string): number {
   let hash = 0x811c9dc5;
   for (let index = 0; index < text.length; index++) {
@@ -10,7 +10,7 @@ export function hashText(text: string): number {
   return hash >>> 0;
 }
 
-/** The mulberry32 generator. */
+/** Creates a seeded generator, using the mulberry32 algorithm. */
 export function createRandom(seed: number): Random {
   let state = seed >>> 0;
   return () => {
@@ -21,12 +21,12 @@ export function createRandom(seed: number): Random {
   };
 }
 
-/** The same values in an order drawn from `random` (Fisher–Yates). */
+/** Returns a shuffled copy of `values` (Fisher–Yates). */
 export function shuffle<Value>(values: readonly Value[], random: Random): Value[] {
   const result = [...values];
-  for (let last = result.length - 1; last > 0; last--) {
-    const other = Math.floor(random() * (last + 1));
-    [result[last], result[other]] = [result[other] as Value, result[last] as Value];
+  for (let index = result.length - 1; index > 0; index--) {
+    const swapIndex = Math.floor(random() * (index + 1));
+    [result[index], result[swapIndex]] = [result[swapIndex] as Value, result[index] as Value];
   }
   return result;
 }

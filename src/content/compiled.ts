@@ -1,6 +1,6 @@
 /**
- * What the build ships: the content, checked and cut into the files that screens load. This file only has types, so
- * that screens know the shape of the content without loading zod.
+ * The format of the content that the build ships: validated, and split into the files that screens load. This file
+ * contains only types, so that screens can use it without loading zod.
  */
 import type { AnswerFigure, Card } from './questions/card.ts';
 import type { DesignText } from './simulations/design.ts';
@@ -18,56 +18,56 @@ import type { Source } from './reference/source.ts';
 import type { Module, Question, Track, UpdateNote } from './track.ts';
 import type { WorkedExample } from './reference/worked-example.ts';
 
-/** A file whose text can link to concepts and cite sources. */
+/** A content file whose text can link to concepts and cite sources. */
 interface WithReferences {
-  /** A one-line meaning for each concept that its text links to. */
+  /** A one-line definition of each concept that the text links to. */
   readonly meanings: Readonly<Record<string, string>>;
-  /** Every source that its text cites. */
+  /** Every source that the text cites. */
   readonly sources: readonly Source[];
 }
 
 export interface SectionSummary {
   readonly id: string;
   readonly title: string;
-  /** Whole minutes with exercises, at least 1. */
+  /** The estimated time including exercises, in whole minutes. It's at least 1. */
   readonly minutes: number;
-  /** How many main steps it has. */
+  /** The number of main steps. */
   readonly steps: number;
-  /** Present if it was written as a text to read. */
+  /** Set if the section was written as an article instead of as steps. */
   readonly isText?: true;
-  /** The released section whose later steps have moved here. */
+  /** If this section was split off from a released section, that section's ID. */
   readonly splitFrom?: string | undefined;
-  /** The start of the day on which it joined a released course. */
+  /** The start of the day on which the section was added to a released course, as a UTC timestamp in ms. */
   readonly addedAt?: number;
-  /** Present if it has the topic of the first visit's question. */
+  /** Set if the section covers the same topic as the question for first-time visitors (`Track.hook`). */
   readonly isFamiliar?: true;
-  /** Present if it is the section that closes the course. */
+  /** Set on the course's closing section. */
   readonly isClosing?: true;
-  /** How many cards become available when its main steps are finished. */
+  /** The number of cards that become available once the main steps are finished. */
   readonly cards: number;
-  /** How many of those it asks at its end. */
+  /** How many of those cards are asked at the end of the section. */
   readonly endCards: number;
 }
 
 export interface ModuleSummary extends Pick<Module, 'id' | 'title' | 'hue' | 'status' | 'topics' | 'cover'> {
-  /** Whole minutes with exercises. For an outline, it is the middle of the planned range. */
+  /** The estimated time including exercises, in whole minutes. For an outline, it's the middle of the planned range. */
   readonly minutes: number;
   readonly sections: readonly SectionSummary[];
-  /** The optional sections. They count neither towards `minutes` nor towards the progress of the module. */
+  /** The optional sections. They don't count towards `minutes` or the module's progress. */
   readonly deeper: readonly SectionSummary[];
   readonly keyConcepts: readonly string[];
   readonly hasRevisionSheet?: true;
-  /** How many items the module's check can draw from, or 0 if there are none yet. */
+  /** The number of items that the module's check can draw from, or 0 if there are none yet. */
   readonly items: number;
 }
 
-/** A run on a real server, without what only tests need. */
+/** A run that was recorded on real servers, without the fields that only tests need. */
 export interface RecordPage extends Omit<RecordedRun, '$schema' | 'logsBefore'> {
-  /** The sections and concepts that the run supports. */
+  /** Links to the sections and concepts that show or cite the run. */
   readonly places: readonly { readonly path: string; readonly title: string }[];
 }
 
-/** What a link to a recorded run says. */
+/** The fields needed to show a link to a recorded run. */
 export type RecordSummary = Pick<RecordPage, 'id' | 'title' | 'system' | 'version' | 'recorded'>;
 
 /** `optional/records.json`: every run that was recorded on real servers, sorted by system. */
@@ -76,16 +76,16 @@ export interface RecordPages extends WithReferences {
   readonly removed: readonly RemovedRecord[];
 }
 
-/** A released record that is gone, and the design model that its address leads to. */
+/** A released record that has been removed, and the design model that its URL now leads to. */
 export interface RemovedRecord {
   readonly id: string;
   readonly model: string;
 }
 
-/** `reference.json`: the pages to look up a protocol, sorted by name. */
+/** `reference.json`: the protocols' reference pages, sorted by name. */
 export interface ReferencePages extends WithReferences {
   readonly pages: readonly (ReferencePage & {
-    /** The sections that teach the protocol. */
+    /** Links to the sections that teach the protocol. */
     readonly places: readonly { readonly path: string; readonly title: string }[];
   })[];
 }
@@ -95,22 +95,22 @@ export interface DesignPage extends Omit<DesignText, '$schema' | 'words' | 'less
   readonly hue?: Module['hue'] | undefined;
   /** The outages whose endings link to this model. */
   readonly outages?: readonly Pick<Outage, 'id' | 'title' | 'summary'>[];
-  /** For each question of the model, the section that explains its answer. */
+  /** For each of the model's questions, a link to the section that explains the answer. */
   readonly lessons: Readonly<Record<string, { readonly path: string; readonly title: string }>>;
-  /** The runs of the search that were repeated on real servers, each with its question and its set-up. */
+  /** The solver's runs that were reproduced on real servers, each with its question and configuration. */
   readonly records: readonly (Pick<RecordSummary, 'id' | 'system' | 'version'> &
     Pick<NonNullable<RecordedRun['design']>, 'question' | 'scope' | 'settings' | 'moves'>)[];
 }
 
-/** Where a section leads to a design model. Pages link to the model with this alone, and load nothing of it. */
+/** A link from a section to a design model. It has everything that a page needs, so the model doesn't have to load. */
 export interface DesignLink extends Pick<DesignText, 'id' | 'title' | 'summary'> {
   readonly module: string;
   readonly section: string;
 }
 
-/** What a list or an offer says about an outage. */
+/** The fields needed to show an outage in a list or an offer. */
 export interface OutageSummary extends Pick<Outage, 'id' | 'title' | 'summary'> {
-  /** The section that explains the harm, and its module. */
+  /** The ID of the section that explains the harm. `module` is that section's module. */
   readonly section: string;
   readonly module: string;
 }
@@ -120,6 +120,7 @@ export interface CompiledOutageOption extends DiagramOverrides {
   readonly text: string;
   readonly why: string;
   readonly isRight?: boolean | undefined;
+  /** In a diagnosis, the ID of the diagram part whose evidence proves this option or rules it out. */
   readonly seenAt?: string;
 }
 
@@ -127,7 +128,7 @@ export interface CompiledOutageOption extends DiagramOverrides {
 export interface CompiledOutageMoment extends Partial<Omit<OutageMoment, 'text'>> {
   readonly stage: 'alert' | 'diagnosis' | 'remedy' | 'story';
   readonly texts: readonly string[];
-  /** An outage that was written for an earlier release has pictures instead of a diagram. */
+  /** Outages written for an earlier release have a drawing for each moment instead of one shared diagram. */
   readonly drawing?: Drawing | undefined;
   readonly question?: {
     readonly id: string;
@@ -143,7 +144,7 @@ export interface OutagePage
   readonly section: { readonly path: string; readonly title: string };
   readonly hue: Module['hue'];
   readonly card?: CompiledCard | undefined;
-  /** The address of the set-up in a design model, and what that stands for. */
+  /** A link to the matching configuration of a design model, and a note on how the model maps to the outage. */
   readonly model?: { readonly path: string; readonly note: string } | undefined;
 }
 
@@ -152,37 +153,37 @@ export interface OutagePages extends WithReferences {
   readonly outages: readonly OutagePage[];
 }
 
-/** `optional/designs.json`: the prose of all design models, in the order of their catalog. */
+/** `optional/designs.json`: the prose of all design models, in catalogue order. */
 export interface DesignPages extends WithReferences {
   readonly designs: readonly DesignPage[];
 }
 
-/** `track.json`: what the Today screen needs, and what the search in every header starts with. */
+/** `track.json`: the data for the Today screen, and the initial data for the search box in every header. */
 export interface TrackIndex extends Pick<Track, 'id' | 'title' | 'subtitle' | 'hook' | 'appName' | 'reportTo'> {
   /** Completes "a course on …". */
   readonly subject: string;
   readonly minutes: number;
   readonly modules: readonly ModuleSummary[];
-  /** How many questions to ask the course has. */
+  /** The number of entries in the course's "Questions to ask". */
   readonly questions: number;
-  /** Only the names of the key concepts. All concepts are in `concepts.json`. */
+  /** The key concepts, with names but no definitions. The full list of concepts is in `concepts.json`. */
   readonly keyConcepts: readonly Pick<Concept, 'id' | 'name' | 'module'>[];
 }
 
 /** `front.json`: the content of the track page. */
 export interface TrackFrontPage {
   readonly track: Track;
-  /** How many recorded runs the course has. */
+  /** The number of recorded runs in the course. */
   readonly records: number;
   readonly sources: readonly Source[];
 }
 
-/** `update-notes.json`, which only a course with such notes has. */
+/** `update-notes.json`, which only exists if the course has update notes. */
 export interface UpdateNotes {
   readonly notes: readonly UpdateNote[];
 }
 
-/** A row of the table of questions to ask. */
+/** A row in the "Questions to ask" table. */
 export type QuestionSummary = Pick<Question, 'id' | 'text' | 'why' | 'section'>;
 
 /** `module-<id>.json`: everything that a learner reads in one module. */
@@ -190,16 +191,16 @@ export interface ModuleContent extends WithReferences {
   readonly module: Module;
   readonly summary: ModuleSummary;
   readonly sections: readonly Lesson[];
-  /** Its key concepts that have a card, each with the section that ends with it. */
+  /** The module's key concepts that have a concept card, each with the ID of the section that ends with that card. */
   readonly conceptCards: readonly (ConceptCard & { readonly section: string })[];
   readonly questions: readonly QuestionSummary[];
-  /** The cards that its sections ask at the end, and those that an answer in one's own words grades. */
+  /** The cards asked at the end of each section, plus the cards that own-words answers grade. */
   readonly recallCards: readonly CompiledCard[];
-  /** The recorded runs that its sections show or name. */
+  /** The recorded runs that the module's sections show or cite. */
   readonly records: readonly RecordSummary[];
-  /** The design models whose answers its sections explain, including the deeper sections. */
+  /** The design models whose answers are explained in the module's sections, including its deeper sections. */
   readonly designs: readonly DesignLink[];
-  /** The puzzles, and then the outages, that belong to its sections, including the deeper ones. */
+  /** The puzzles and then the outages that belong to the module's sections, including its deeper sections. */
   readonly practice: readonly PracticeLink[];
 }
 
@@ -210,11 +211,11 @@ export interface PracticeLink {
   readonly id: string;
   readonly title: string;
   readonly section: string;
-  /** Only a core puzzle has this, because the ending of its section shows it on a tile. */
+  /** Only set for a core puzzle, which is shown as a tile at the end of its section. */
   readonly tile?: { readonly goal: string | undefined; readonly drawing: Drawing | undefined };
 }
 
-/** `optional/deeper-<id>.json`: the deeper sections of one module, with all that their pages need beside the module. */
+/** `optional/deeper-<id>.json`: a module's deeper sections, plus the data their pages need beyond `ModuleContent`. */
 export interface DeeperContent extends Pick<
   ModuleContent,
   'sections' | 'recallCards' | 'meanings' | 'sources' | 'records'
@@ -223,23 +224,26 @@ export interface DeeperContent extends Pick<
   readonly bank: CheckBank;
 }
 
-/** `card-figures.json`: the figures below the answers, by the id of their card. No first card waits for them. */
+/**
+ * `card-figures.json`: the figures shown below answers, by card ID. They're in a separate file so that they don't delay
+ * the first card.
+ */
 export type CardFigures = Readonly<Record<string, AnswerFigure>>;
 
 export interface CompiledCard extends Omit<Card, 'figure'> {
-  /** Its key in `card-figures.json`, if it has a figure. */
+  /** The key of the card's figure in `card-figures.json`, if it has one. */
   readonly figureId?: string;
 }
 
 export interface DeckCard extends CompiledCard {
   readonly module: string;
-  /** The key concept that it belongs to. An optional card does not count towards its progress. */
+  /** The key concept that the card belongs to. Optional cards don't count towards that concept's progress. */
   readonly keyConcept: string;
-  /** The section that brings this card into the reviews once it is read. Absent if no section teaches its concept. */
+  /** The section that adds this card to the reviews once it's read. Absent if no section teaches the card's concept. */
   readonly section?: string;
-  /** Present if the card is optional, because a deeper section, an extra step or an outage teaches it. */
+  /** Set if the card is optional, because it's taught by a deeper section, an extra step or an outage. */
   readonly isDeeper?: true;
-  /** If an extra step teaches it, the name of that step in the log. The card comes once the step is played. */
+  /** The log key of the extra step that teaches the card, if any. The card becomes available once that step is done. */
   readonly extraStep?: string;
 }
 
@@ -248,36 +252,39 @@ export interface ExtraSteps {
   readonly section: string;
   readonly module: string;
   readonly title: string;
-  /** Their names in the log, as in `section#step`. */
+  /** The steps' log keys, in the form `section#step`. */
   readonly steps: readonly string[];
 }
 
-/** Where a family of drills belongs in the course. */
+/** A drill family's position in the course. */
 export interface DrillFamilySummary extends Pick<Item, 'id' | 'objective' | 'concept' | 'teaches' | 'idea'> {
-  /** What its drills ask, in general words. */
+  /** A general description of what the family's drills ask. */
   readonly title: string;
   readonly module: string;
-  /** The cards whose rule its drills apply. The first one returns the next day if a learner misses a drill. */
+  /**
+   * The cards whose rule the drills apply. If the learner gets a drill wrong, the first card comes back the next day.
+   */
   readonly cards: readonly [string, ...string[]];
-  /** New checks do not draw it. It stays in the bank, so that earlier attempts can still show its drills. */
+  /** Keeps the family out of new checks. It stays in the bank, so that earlier attempts can still show its drills. */
   readonly isPracticeOnly?: boolean | undefined;
-  /** If an extra step teaches it, the name of that step in the log. */
+  /** The log key of the extra step that teaches the family, if any. */
   readonly extraStep?: string;
 }
 
-/** `cards.json`: every card of the track, in the order in which they are taught. */
+/** `cards.json`: every card in the track, in teaching order. */
 export interface Deck {
   readonly cards: readonly DeckCard[];
   readonly concepts: readonly Pick<Concept, 'id' | 'name' | 'module' | 'below'>[];
   /** Pairs of concepts that are easily confused. Reviews mix their cards. */
   readonly lookAlikes: readonly (readonly [string, string])[];
   readonly sources: readonly Source[];
-  /** The cards that were removed. Their history is kept. */
+  /** The cards that were removed from the course. Their review history is kept. */
   readonly tombstones: readonly Tombstone[];
   /** The module and card of each written question, by its ID, so that the planner doesn't need the question banks. */
   readonly questionLinks: Readonly<Record<string, { readonly module: string; readonly card: string }>>;
   readonly drills: readonly DrillFamilySummary[];
   readonly designs: readonly DesignLink[];
+  /** The course's outages. */
   readonly incidents: readonly OutageSummary[];
   readonly extraSteps: readonly ExtraSteps[];
 }
@@ -286,23 +293,29 @@ export interface Deck {
 export interface CheckBank {
   readonly module: Pick<Module, 'id' | 'title' | 'hue'>;
   readonly objectives: Module['objectives'];
-  /** What the start of the check shows of the module's key concepts. */
+  /** The module's key concepts, as shown on the check's start screen. */
   readonly conceptTiles: readonly Pick<Concept, 'id' | 'name' | 'meaning' | 'drawing'>[];
-  /** Every attempt asks about each of these, or has a drill on one of the concepts that belong to it (`drilled`). */
+  /**
+   * Every attempt covers each of these key concepts, either directly or with a drill on one of the concepts that belong
+   * to it, which are listed in `drilled`.
+   */
   readonly keyConcepts: readonly { readonly id: string; readonly drilled: readonly string[] }[];
-  /** Those on extra steps are among them, for practice and for the attempts that have drawn them before. */
+  /** Includes the items taught by extra steps, which are needed for practice and for older attempts that drew them. */
   readonly items: readonly Item[];
-  /** For each reference of an item or a drill that leads to an extra step, the name of that step in the log. */
+  /** Maps an item's or drill's `teaches` reference to the step's log key, if it points to an extra step. */
   readonly extraSteps: Readonly<Record<string, string>>;
-  /** The families of drills that belong to the module. Deeper sections have none. */
+  /** The module's drill families. The bank for deeper sections has none. */
   readonly drills: readonly DrillFamilySummary[];
   /** The major revision of each card that an item or a drill refers to. */
   readonly cardMajors: Readonly<Record<string, number>>;
-  /** For each of those cards, the name of its key concept, or of its own term if another module teaches that concept. */
+  /**
+   * Maps each of those cards to the name of its key concept. If another module teaches that key concept, the name of
+   * the card's own concept is used instead.
+   */
   readonly keyConceptNames: Readonly<Record<string, string>>;
-  /** Where each block is, for "show me where". Maps the block's reference to the title of its section or concept. */
+  /** Maps each `teaches` reference to the title of the section or concept that contains it. */
   readonly places: Readonly<Record<string, string>>;
-  /** The names of the concepts that the items and drills ask about, by id. */
+  /** The names of the concepts that the items and drills ask about, by ID. */
   readonly concepts: Readonly<Record<string, string>>;
 }
 
@@ -312,27 +325,28 @@ export interface ConceptPages {
   readonly concepts: readonly Concept[];
   readonly questions: readonly QuestionSummary[];
   readonly sources: readonly Source[];
-  /** For each glossary term, the id of the section that introduces it. */
+  /** For each glossary term, the ID of the section that introduces it. */
   readonly introducedIn: Readonly<Record<string, string>>;
-  /** The recorded runs that the concepts name. */
+  /** The recorded runs that the concepts cite. */
   readonly records: readonly RecordSummary[];
 }
 
-/** `questions.json` */
+/** `questions.json`: the content of the "Questions to ask" page. */
 export interface QuestionPages extends WithReferences {
   readonly intro: string;
   readonly questions: readonly Question[];
   readonly workedExamples: readonly WorkedExample[];
-  /** Whether learners are invited to begin a design review. */
+  /** Whether learners are invited to start a design review. */
   readonly offersReviews: boolean;
-  /** The design models, in the order of their catalog, and how many outages the course retells. */
+  /** The design models, in catalogue order. */
   readonly models: readonly Pick<DesignLink, 'id' | 'title' | 'module'>[];
+  /** The number of outages in the course. */
   readonly incidents: number;
   /** The titles of the pages that the questions link to. */
   readonly titles: Readonly<Record<string, string>>;
 }
 
-/** A round with its proof. */
+/** A puzzle round with the solver's result (`truth`). */
 export type ProvenRound = Round & { readonly truth: Truth };
 
 export interface ProvenPuzzle extends Omit<Puzzle, 'rounds'> {
@@ -345,13 +359,13 @@ export interface PuzzleSummary extends Pick<
 > {
   /** Each `ask` is plain text, so that Today can show it without the markup parser. */
   readonly rounds: readonly Pick<Round, 'id' | 'ask' | 'isOptional' | 'replaces'>[];
-  /** Whether a repair round follows them. */
+  /** Whether a repair round follows the other rounds. */
   readonly hasRepair?: true;
   /** Whether the puzzle counts as solved without its repair. */
   readonly isRepairOptional?: true;
 }
 
-/** `puzzles.json`: the list of all puzzles, in the order of the course. */
+/** `puzzles.json`: the list of all puzzles, in course order. */
 export interface PuzzleIndex {
   readonly puzzles: readonly PuzzleSummary[];
 }
@@ -361,13 +375,15 @@ export interface PuzzlePages extends WithReferences {
   readonly puzzles: readonly ProvenPuzzle[];
 }
 
-/** `drawings.json`: the thumbnails of lists and offers, by kind and id, as in `section:<id>` and `incident:<id>`. */
+/**
+ * `drawings.json`: the thumbnails for lists and offers, keyed by kind and ID, as in `section:<id>` and `incident:<id>`.
+ */
 export type Drawings = Readonly<Record<string, Drawing>>;
 
-/** `search.json`: one entry for each thing that the search can find, except cards. */
+/** `search.json`: one entry for everything that search can find, except cards. */
 export interface SearchFile {
   readonly entries: readonly SearchEntry[];
-  /** Groups of expressions that mean the same. */
+  /** Groups of terms that mean the same thing. */
   readonly synonyms: readonly (readonly string[])[];
 }
 
@@ -388,13 +404,13 @@ export interface SearchEntry {
     | 'page';
   readonly title: string;
   readonly path: string;
-  /** Expressions that authors chose for this entry. Each counts as much as its title. */
+  /** Search terms that the authors chose for this entry. Each has the same weight as the title. */
   readonly keywords?: readonly string[];
-  /** Further words that lead to this entry. */
+  /** Other words that should match this entry. */
   readonly words: string;
-  /** Where it belongs, such as its module. */
+  /** Context for the result, such as its module. */
   readonly about: string;
-  /** What a result may quote. For a section or concept, the text of its page is used instead if that is on the device. */
+  /** Text that a result can quote. A section or concept uses its page's text instead, if the page is on the device. */
   readonly texts?: readonly string[];
 }
 

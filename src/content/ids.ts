@@ -1,17 +1,17 @@
 import * as z from 'zod';
 
 /**
- * A permanent name of lower-case words joined by dashes. It never describes a position, and is never used again for
+ * A permanent ID made of lower-case words joined by hyphens. It never describes a position, and is never reused for
  * something else.
  */
 export const slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'an id is lower-case words joined by dashes');
 
-/** A module's number in the series as it is printed, such as "5.1". */
+/** A module's printed number in the series, such as "5.1". */
 export const moduleId = z.string().regex(/^\d+\.\d+$/, 'a module id is two numbers, as in 5.1');
 
 /**
- * `<section>#<block>` for a block of the reading, `concept/<concept>#<paragraph>` for a paragraph on a concept's
- * page, or `outage/<outage>#lesson` for the lesson of an outage.
+ * `<section>#<block>` for a block in a section, `concept/<concept>#<paragraph>` for a paragraph on a concept's page, or
+ * `outage/<outage>#lesson` for an outage's lesson.
  */
 export const paragraphRef = z
   .string()

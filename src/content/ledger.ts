@@ -3,18 +3,18 @@ import { revision, schemaKey, slug } from './ids.ts';
 import { sharedKeys } from './shared-keys.ts';
 
 /**
- * The kinds of content whose ids appear in learners' saved progress. Once such an id is released, it must keep its
- * meaning forever.
+ * The kinds of content whose IDs appear in learners' saved progress. Once one of these IDs is released, it must keep
+ * its meaning forever.
  */
 const releasedKind = z.enum(['card', 'item', 'section', 'concept', 'question', 'puzzle']);
 
 /**
- * The last released revision and digest of each id. If somebody edits the content and forgets to raise its revision,
+ * The last released revision and digest for each ID. If an author edits the content and forgets to raise its revision,
  * the digest no longer matches.
  */
 export const ledger = z.record(slug, z.strictObject({ kind: releasedKind, rev: revision, digest: z.string() }));
 
-/** Ids that were released once and then removed. They must never be used again. */
+/** IDs that were released and later removed. They must never be reused. */
 export const tombstonesFile = z.strictObject({
   ...schemaKey,
   tombstones: z

@@ -1,16 +1,16 @@
-interface Revised {
+interface Revisioned {
   readonly rev?: string | undefined;
 }
 
-/** The revision as written, or 1.0 if there is none. */
-export const getRevision = ({ rev }: Revised): string => rev ?? '1.0';
+/** Returns the revision, which defaults to 1.0. */
+export const getRevision = ({ rev }: Revisioned): string => rev ?? '1.0';
 
-/** The major part of a revision. If it rises, learners start the card again. */
-export const getMajorRevision = (thing: Revised): number => Number.parseInt(getRevision(thing), 10);
+/** When a card's major revision goes up, learners start the card again. */
+export const getMajorRevision = (content: Revisioned): number => Number.parseInt(getRevision(content), 10);
 
-/** Returns a negative number if `one` is the earlier revision. */
-export function compareRevisions(one: string, other: string): number {
-  const [oneMajor = 0, oneMinor = 0] = one.split('.').map(Number);
-  const [otherMajor = 0, otherMinor = 0] = other.split('.').map(Number);
-  return oneMajor - otherMajor || oneMinor - otherMinor;
+/** Returns a negative number if `a` is the earlier revision. */
+export function compareRevisions(a: string, b: string): number {
+  const [majorA = 0, minorA = 0] = a.split('.').map(Number);
+  const [majorB = 0, minorB = 0] = b.split('.').map(Number);
+  return majorA - majorB || minorA - minorB;
 }

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { markup, moduleId, slug } from './ids.ts';
 
-/** The keys that mean the same in many kinds of content, with what editors say about them. */
+/** Keys that mean the same thing in many kinds of content, with the help text that authors see in their editor. */
 export const sharedKeys = {
   id: slug.describe(
     'A permanent id made of lower-case words joined by hyphens. It describes the thing it identifies, never its position.',
@@ -27,7 +27,9 @@ export const sharedKeys = {
   protocol: slug.describe('The id of a protocol in the catalog.'),
 };
 
-/** How a cluster differs from the example of its protocol, in a puzzle, a simulated run or a question of the lab. */
+/**
+ * The keys that say how a cluster differs from its protocol's example, in a puzzle, a simulated run or a lab question.
+ */
 export const clusterKeys = {
   broken: z.string().optional().describe('The rule to disable, by its name in the protocol’s catalog entry.'),
   size: z
@@ -47,7 +49,7 @@ export const clusterKeys = {
     ),
 };
 
-/** What decides a run in virtual time. */
+/** The keys that determine a run in virtual time. */
 export const timedRunKeys = {
   seed: z.int().min(0).describe('The run’s random seed. The same seed always gives the same run.'),
   faults: z.array(

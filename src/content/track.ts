@@ -5,22 +5,22 @@ import { markup, moduleId, paragraphRef, revisionKeys, schemaKey, slug } from '.
 import { frames } from './lessons/section.ts';
 import { sharedKeys } from './shared-keys.ts';
 
-const named = z.strictObject({ id: sharedKeys.id, name: sharedKeys.name, text: sharedKeys.text });
-const amount = z
+const namedText = z.strictObject({ id: sharedKeys.id, name: sharedKeys.name, text: sharedKeys.text });
+const countRange = z
   .strictObject({
     least: z.int().min(0).describe('The smallest number that is allowed.'),
     most: z.int().min(0).optional().describe('The largest number that is allowed.'),
   })
   .optional();
 const colour = z.string().regex(/^#[0-9a-fA-F]{6}$/, 'a colour is written as #rrggbb');
-const reading = z.strictObject({ source: sharedKeys.source, text: sharedKeys.text });
+const recommendedReading = z.strictObject({ source: sharedKeys.source, text: sharedKeys.text });
 const updateNote = z.strictObject({
   id: slug.describe('Devices remember a dismissed note by this id, so keep it when you only reword the note.'),
   text: markup.describe('What has changed for someone who is already taking the course, in two or three sentences.'),
 });
-const plainPath = { start: 'Start', modules: [], end: 'Finished' };
+const defaultPath = { start: 'Start', modules: [], end: 'Finished' };
 
-/** The front page of the track, with everything that does not belong to a module. */
+/** The schema for `track.json`: the course's front page, and everything else that doesn't belong to a module. */
 export const track = z.strictObject({
   ...schemaKey,
   id: sharedKeys.id.default('course'),
@@ -40,7 +40,7 @@ export const track = z.strictObject({
   reportTo: z
     .string()
     .regex(/^(https:\/\/[^\s/?#]+\S*|mailto:[^\s@]+@[^\s@]+)$/, 'an address begins with https:// or mailto:')
-    .refine((address) => z.url().safeParse(address).success, 'this is not a valid address')
+    .refine((url) => z.url().safeParse(url).success, 'this is not a valid address')
     .optional()
     .describe('Where learners send reports of mistakes: a URL that begins with https:// or mailto:.'),
   updateNotes: z
@@ -67,13 +67,13 @@ export const track = z.strictObject({
     .describe('Accent colours for the modules, in addition to the built-in amber, indigo, teal and plum.'),
   opening: z.array(markup).default([]).describe('The paragraphs under “About this course”.'),
   difficulties: z
-    .array(named)
+    .array(namedText)
     .default([])
     .describe('What makes the subject hard, with a name and a text for each difficulty.'),
   exactly: z.array(markup).default([]).describe('Paragraphs that describe the difficulties more precisely.'),
   path: z
     .strictObject({
-      start: z.string().default(plainPath.start).describe('The text above the first module.'),
+      start: z.string().default(defaultPath.start).describe('The text above the first module.'),
       modules: z
         .array(moduleId)
         .default([])
@@ -82,7 +82,7 @@ export const track = z.strictObject({
         ),
       end: z
         .string()
-        .default(plainPath.end)
+        .default(defaultPath.end)
         .describe('The text below the last module. It’s also shown to a learner who has passed every check.'),
       note: z
         .string()
@@ -91,7 +91,7 @@ export const track = z.strictObject({
           'A sentence below the module covers, for example about their numbers. It disappears once the learner has passed a check.',
         ),
     })
-    .default(plainPath)
+    .default(defaultPath)
     .describe('The order of the modules, and what appears before and after them.'),
   conceptOrder: z
     .array(slug)
@@ -102,16 +102,16 @@ export const track = z.strictObject({
   leadsTo: z
     .array(
       z.strictObject({
-        ...named.shape,
+        ...namedText.shape,
         builds: markup.optional().describe('A few sentences on how it builds on this course.'),
         isOnPath: z.boolean().describe('Whether it is also mentioned at the end of the path.'),
       }),
     )
     .default([])
     .describe('What learners can study after this course.'),
-  books: z.array(reading).default([]).describe('The books that the course recommends.'),
-  papers: z.array(reading).default([]).describe('The papers that the course recommends.'),
-  recap: z.array(named).default([]).describe('What the course builds on.'),
+  books: z.array(recommendedReading).default([]).describe('The books that the course recommends.'),
+  papers: z.array(recommendedReading).default([]).describe('The papers that the course recommends.'),
+  recap: z.array(namedText).default([]).describe('What the course builds on.'),
   recapTitle: z.string().optional().describe('The heading above the recap. The default is “Prerequisites”.'),
   recapIntro: markup.optional().describe('A line below the heading of the recap.'),
   closingSection: slug
@@ -190,16 +190,16 @@ export const moduleFile = z.strictObject({
     ),
   amounts: z
     .strictObject({
-      sections: amount.describe('The number of core sections.'),
-      words: amount.describe(
+      sections: countRange.describe('The number of core sections.'),
+      words: countRange.describe(
         'The word count of the core’s running text that isn’t collapsed, including the opening case.',
       ),
-      wordsOfParagraph: amount.describe('How many words each paragraph, list entry and caption of the core has.'),
-      deeper: amount.describe('The number of deeper sections.'),
-      cards: amount.describe('The number of cards, in the core and in the deeper sections.'),
-      items: amount.describe('The number of questions in the check’s question bank.'),
-      ownWords: amount.describe('The number of questions in the core that learners answer in their own words.'),
-      minutesWithExercises: amount.describe(
+      wordsOfParagraph: countRange.describe('How many words each paragraph, list entry and caption of the core has.'),
+      deeper: countRange.describe('The number of deeper sections.'),
+      cards: countRange.describe('The number of cards, in the core and in the deeper sections.'),
+      items: countRange.describe('The number of questions in the check’s question bank.'),
+      ownWords: countRange.describe('The number of questions in the core that learners answer in their own words.'),
+      minutesWithExercises: countRange.describe(
         'The computed time of the core with its questions, predictions, code and cards. With this key, the reading time should not be above the planned minutes either.',
       ),
     })
@@ -250,7 +250,10 @@ export const moduleFile = z.strictObject({
     .array(z.strictObject({ id: sharedKeys.id, text: sharedKeys.text }))
     .optional()
     .describe('What to remember from the module, unless the summaries of its sections make a revision sheet.'),
-  furtherReading: z.array(reading).optional().describe('Sources for further reading, each with a reason to read it.'),
+  furtherReading: z
+    .array(recommendedReading)
+    .optional()
+    .describe('Sources for further reading, each with a reason to read it.'),
   questions: z.array(slug).default([]).describe('The ids of the questions to ask that belong to this module.'),
 });
 
@@ -262,7 +265,9 @@ const trapWithId = z.strictObject({
   text: markup.describe('The answer in quotation marks, and what is wrong with it.'),
 });
 
-/** A trap that is only a text has the checksum of that text as its id. */
+/**
+ * A trap is an answer that sounds good but isn't. If it's written as a plain string, its ID is the string's checksum.
+ */
 export const trap = z.union([markup, trapWithId]);
 
 export const question = z.strictObject({

@@ -1,42 +1,54 @@
-/** What pages have to know about an action, which is the thing that a reader does in a step. */
+/** The interface that pages use to work with an action, which is what the learner does in a lesson step. */
 import type { Run } from '#content/figures/figure.ts';
 import type { PictureChange } from '#content/figures/picture.ts';
 import type { Block } from '#content/lessons/section.ts';
 import type { StepAction, PointTarget } from '#content/lessons/step.ts';
 
-/** `Answer` has whatever shape the action needs, because only its own files look into it. */
-export interface ActionRules<Asked extends StepAction, Answer> {
-  /** `null` if readers judge themselves. Such a step has no `text`, no `why` and no verdict. */
-  readonly marking: Marking<Asked, Answer> | null;
-  readonly describe: (ask: Asked) => ActionDescription;
-  /** Every way in which the action can change the picture, so that the picture can leave room for all of them. */
-  readonly changes?: (ask: Asked) => readonly PictureChange[];
-  /** What can be tapped in the picture. */
-  readonly targets?: (ask: Asked) => readonly PointTarget[];
-  /** Only for an action that a text can hold as a block too. The search and the content check then see that block. */
-  readonly asBlock?: (ask: Asked, id: string) => Block;
+/** `Answer` can have any shape, because only the action's own files inspect it. */
+export interface ActionRules<Action extends StepAction, Answer> {
+  /** `null` if learners assess their own answer. That kind of step has no `text`, `why` or verdict. */
+  readonly marking: Marking<Action, Answer> | null;
+  readonly describe: (ask: Action) => ActionDescription;
+  /** Lists every change that the action can make to the picture, so that the layout can reserve space for them all. */
+  readonly changes?: (ask: Action) => readonly PictureChange[];
+  /** Lists the parts of the picture that the learner can tap. */
+  readonly targets?: (ask: Action) => readonly PointTarget[];
+  /**
+   * Converts the action to a block, which is what search and the content check then see. Only defined for an action
+   * that can also appear as a block in an article.
+   */
+  readonly asBlock?: (ask: Action, id: string) => Block;
 }
 
-export interface Marking<Asked extends StepAction, Answer> {
-  /** A right answer. The step shows it to a reader who asks for it or has followed a link there. */
-  readonly solution: (ask: Asked) => Answer;
-  readonly isRight: (ask: Asked, answer: Answer) => boolean;
-  readonly mistake: (ask: Asked, answer: Answer) => MistakeFeedback;
-  /** Whether one miss leaves nothing else to try, so that the step goes straight on to the right answer. */
-  readonly hasOneTry?: (ask: Asked) => boolean;
-  /** The answer as a short text for the log. It must not be empty, and its form must not change after a release. */
+/** How an action's answers are marked and logged. */
+export interface Marking<Action extends StepAction, Answer> {
+  /** Returns a correct answer. The step shows it if the learner asks for it or has followed a link to the step. */
+  readonly solution: (ask: Action) => Answer;
+  readonly isRight: (ask: Action, answer: Answer) => boolean;
+  readonly mistake: (ask: Action, answer: Answer) => MistakeFeedback;
+  /**
+   * Whether a wrong answer leaves nothing else to try, in which case the step reveals the correct answer right away.
+   */
+  readonly hasOneTry?: (ask: Action) => boolean;
+  /**
+   * Serialises the answer as a short string for the log. The string can't be empty, and its format must not change once
+   * released.
+   */
   readonly toLog: (answer: Answer) => string;
-  /** The log may hold an answer from before the step was edited, so this and the widget have to bear any text. */
+  /**
+   * Parses a logged answer. The step may have been edited since the answer was logged, so this function and the widget
+   * have to cope with any string.
+   */
   readonly fromLog: (choice: string, isRight: boolean) => Answer;
-  /** What the reader picks from, if the answer is picked from a list. */
-  readonly options?: (ask: Asked) => readonly StepOption[];
+  /** Returns the options, if the learner picks the answer from a list. */
+  readonly options?: (ask: Action) => readonly StepOption[];
 }
 
-/** The reply to a wrong answer. It must not give the right one away, because the question stays open. */
+/** The feedback on a wrong answer. It must not reveal the correct answer, because the learner gets another try. */
 export interface MistakeFeedback {
-  /** What would happen, and why, as markup. */
+  /** Markup that explains what would happen, and why. */
   readonly why: string | undefined;
-  /** How it plays out in the picture. */
+  /** Shows the mistake's effect in the picture. */
   readonly change?: PictureChange | undefined;
 }
 
@@ -48,14 +60,17 @@ export interface StepOption {
   readonly picture?: PictureChange | undefined;
 }
 
-/** An action with its answer, as the one page, the printout and the search tell it. */
+/** An action's answer in static form, for "Read as one page", the printout and search. */
 export interface ActionDescription {
-  /** The right answer as markup, with a full stop. The verdict says it too. Empty if readers judge themselves. */
+  /**
+   * The correct answer as markup, ending in a full stop. The verdict shows it too. Empty if learners assess their own
+   * answer.
+   */
   readonly answer: string;
-  /** What a good answer contains, if readers judge themselves. */
+  /** The points that a good answer covers, if learners assess their own answer. */
   readonly points?: readonly { readonly id: string; readonly text: string }[];
-  /** How the right answer changes the picture, before the step's `after` does. */
+  /** The change that the correct answer makes to the picture. It's applied before the step's `after`. */
   readonly change?: PictureChange | undefined;
-  /** A run that is drawn below the words. */
+  /** A run to draw below the text. */
   readonly diagram?: { readonly title: string; readonly run: Run };
 }

@@ -1,4 +1,4 @@
-/** The actions that a step can ask for. docs/how-to/add-a-step-action.md says how to add one. */
+/** The registry of step actions. To add one, see docs/how-to/add-a-step-action.md. */
 import type { ActionRules } from './action-rules.ts';
 import { chooseRules } from './choose.ts';
 import { dialRules } from './dial.ts';
@@ -8,8 +8,8 @@ import { pointRules } from './point.ts';
 import { predictRules } from './predict.ts';
 import type { ActionKind, StepAction, StepActionOf } from '#content/lessons/step.ts';
 
-/** The rules of an action, whatever its answer is. */
-type RulesFor<Asked extends StepAction> = Omit<ActionRules<Asked, never>, 'marking'> & {
+/** An action's rules, with any answer type. */
+type RulesFor<Action extends StepAction> = Omit<ActionRules<Action, never>, 'marking'> & {
   readonly marking: object | null;
 };
 
@@ -22,7 +22,7 @@ const actionRules = {
   'own-words': ownWordsRules,
 } satisfies { readonly [Kind in ActionKind]: RulesFor<StepActionOf<Kind>> };
 
-/** What a reader answers in a step of this kind. */
+/** The type of a learner's answer to this kind of action. */
 export type ActionAnswer<Kind extends ActionKind> = ReturnType<
   NonNullable<(typeof actionRules)[Kind & keyof typeof actionRules]['marking']>['solution']
 >;

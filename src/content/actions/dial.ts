@@ -3,10 +3,10 @@ import type { PictureChange } from '#content/figures/picture.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
 import { listOptionPictureChanges, createOptionMarking, type PickedIds, describeCorrectOptions } from './options.ts';
 
-type Dial = StepActionOf<'dial'>;
+type DialAction = StepActionOf<'dial'>;
 
-/** A dial may be right in several places. */
-export const dialRules: ActionRules<Dial, PickedIds> = {
+/** A dial can have more than one correct position. */
+export const dialRules: ActionRules<DialAction, PickedIds> = {
   marking: createOptionMarking(dialPositionsToOptions),
   changes: (ask) => listOptionPictureChanges(dialPositionsToOptions(ask)),
   describe: (ask) => ({
@@ -15,20 +15,21 @@ export const dialRules: ActionRules<Dial, PickedIds> = {
   }),
 };
 
-/** A wrong position without a reason of its own has that of its side. */
-export function dialPositionsToOptions(ask: Dial): readonly StepOption[] {
-  const firstRight = ask.positions.findIndex(({ isRight }) => isRight);
+/** A position without its own `why` gets `tooLow` if it comes before the first correct one, and `tooHigh` otherwise. */
+export function dialPositionsToOptions(ask: DialAction): readonly StepOption[] {
+  const firstCorrectIndex = ask.positions.findIndex(({ isRight }) => isRight);
   return ask.positions.map((position, index) => ({
     ...position,
     text: position.label,
-    why: position.why ?? (index < firstRight ? ask.tooLow : ask.tooHigh),
-    picture: changeAt(ask, position),
+    why: position.why ?? (index < firstCorrectIndex ? ask.tooLow : ask.tooHigh),
+    picture: buildPositionChange(ask, position),
   }));
 }
 
-function changeAt(
-  { name, varies }: Dial,
-  { label, value, picture }: Dial['positions'][number],
+/** Returns the position's picture change. If the dial `varies` a key, the change also sets that key to `value`. */
+function buildPositionChange(
+  { name, varies }: DialAction,
+  { label, value, picture }: DialAction['positions'][number],
 ): PictureChange | undefined {
   if (varies === undefined) return picture;
   return { meaning: `${name}: ${label}.`, ...picture, set: { [varies]: value, ...picture?.set } };

@@ -2,11 +2,14 @@ import type { ActionRules } from './action-rules.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
 
 export interface MoveAnswer {
-  /** The number of each move among all that were possible. */
+  /** Each move's index in the list of moves that were possible at that point. */
   readonly moves: readonly number[];
-  /** The stage asks the simulator and says so here, because these rules are loaded with every lesson. */
+  /**
+   * The stage gets this from the simulator. These rules can't call the simulator themselves, because every lesson loads
+   * them.
+   */
   readonly hasReachedGoal: boolean;
-  /** The step's reply to the losing move, where the simulator is at hand to pick it. The log does not keep it. */
+  /** The step's feedback on the losing move, set only where the simulator is available to pick it. It isn't logged. */
   readonly reply?: string | undefined;
 }
 

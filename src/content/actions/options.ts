@@ -1,54 +1,61 @@
-/** What the actions share whose answer is picked from options, targets or positions. */
+/** Helpers for the actions whose answer is picked from a list of options, targets or dial positions. */
 import type { Marking, StepOption } from './action-rules.ts';
 import type { PictureChange } from '#content/figures/picture.ts';
 import type { StepAction } from '#content/lessons/step.ts';
 
-/** The ids of what the reader has picked. */
+/** The IDs of the options that the learner picked. */
 export type PickedIds = readonly string[];
 
-/** If `needsAll`, an answer has to hold every right option and no other. Otherwise any one right option will do. */
-export function createOptionMarking<Asked extends StepAction>(
-  optionsOf: (ask: Asked) => readonly StepOption[],
-  needsAll: (ask: Asked) => boolean = () => false,
-): Marking<Asked, PickedIds> {
-  const rightIds = (ask: Asked): PickedIds => optionsOf(ask).flatMap(({ id, isRight }) => (isRight ? id : []));
-  const solution = (ask: Asked): PickedIds => (needsAll(ask) ? rightIds(ask) : rightIds(ask).slice(0, 1));
+/**
+ * If `requiresAll` returns true, the learner has to pick exactly the correct options. Otherwise, any one correct option
+ * will do.
+ */
+export function createOptionMarking<Action extends StepAction>(
+  getOptions: (ask: Action) => readonly StepOption[],
+  requiresAll: (ask: Action) => boolean = () => false,
+): Marking<Action, PickedIds> {
+  const getCorrectIds = (ask: Action): PickedIds => getOptions(ask).flatMap(({ id, isRight }) => (isRight ? id : []));
+  const getSolution = (ask: Action): PickedIds =>
+    requiresAll(ask) ? getCorrectIds(ask) : getCorrectIds(ask).slice(0, 1);
   return {
-    options: optionsOf,
-    solution,
-    isRight: (ask, picked) =>
-      picked.length === solution(ask).length && picked.every((id) => rightIds(ask).includes(id)),
-    mistake: (ask, picked) => {
-      const blamed = findFeedbackOption(optionsOf(ask), picked, needsAll(ask));
-      return { why: blamed?.why, change: blamed?.picture };
+    options: getOptions,
+    solution: getSolution,
+    isRight: (ask, pickedIds) =>
+      pickedIds.length === getSolution(ask).length && pickedIds.every((id) => getCorrectIds(ask).includes(id)),
+    mistake: (ask, pickedIds) => {
+      const feedbackOption = findFeedbackOption(getOptions(ask), pickedIds, requiresAll(ask));
+      return { why: feedbackOption?.why, change: feedbackOption?.picture };
     },
-    hasOneTry: (ask) => !needsAll(ask) && optionsOf(ask).length === 2,
-    toLog: (picked) => picked.join(' '),
+    hasOneTry: (ask) => !requiresAll(ask) && getOptions(ask).length === 2,
+    toLog: (pickedIds) => pickedIds.join(' '),
     fromLog: (choice) => choice.split(' ').filter(Boolean),
   };
 }
 
-/** The option whose reason answers a miss: one that was wrongly picked, or else a right one that was left out. */
+/**
+ * Finds the option whose `why` explains a wrong answer: a wrong option that was picked, or else a correct one that was
+ * missed.
+ */
 export function findFeedbackOption(
   options: readonly StepOption[],
-  picked: PickedIds,
-  needsAll: boolean,
+  pickedIds: PickedIds,
+  requiresAll: boolean,
 ): StepOption | undefined {
-  const wrong = options.filter(({ id, isRight }) => !isRight && picked.includes(id));
-  const missed = options.filter(({ id, isRight }) => needsAll && isRight && !picked.includes(id));
-  return [...wrong, ...missed].find(({ why }) => why) ?? wrong[0] ?? missed[0];
+  const wrongPicks = options.filter(({ id, isRight }) => !isRight && pickedIds.includes(id));
+  const missedOptions = options.filter(({ id, isRight }) => requiresAll && isRight && !pickedIds.includes(id));
+  return [...wrongPicks, ...missedOptions].find(({ why }) => why) ?? wrongPicks[0] ?? missedOptions[0];
 }
 
 export const listOptionPictureChanges = (options: readonly StepOption[]): readonly PictureChange[] =>
   options.flatMap(({ picture }) => picture ?? []);
 
-/** The right options as a sentence with one full stop. */
-export function describeCorrectOptions(options: readonly StepOption[], joinedBy: 'and' | 'or'): string {
+/** Lists the correct options in a sentence, adding a full stop unless it already ends in one or in a question mark. */
+export function describeCorrectOptions(options: readonly StepOption[], conjunction: 'and' | 'or'): string {
   const texts = options.flatMap(({ text, isRight }) => (isRight ? text : []));
-  // Several phrases would run together into a broken sentence.
+  // Without quotation marks, several long phrases would run together into a garbled sentence.
   const needsQuotes = texts.length > 1 && texts.some((text) => text.split(' ').length > 2 && !text.includes('“'));
-  const right = needsQuotes ? texts.map((text) => `“${text}”`) : texts;
-  const last = right.pop() ?? '';
-  const words = right.length === 0 ? last : `${right.join(', ')} ${joinedBy} ${last}`;
-  return /[.?]”?$/.test(words) ? words : `${words}.`;
+  const phrases = needsQuotes ? texts.map((text) => `“${text}”`) : texts;
+  const lastPhrase = phrases.pop() ?? '';
+  const sentence = phrases.length === 0 ? lastPhrase : `${phrases.join(', ')} ${conjunction} ${lastPhrase}`;
+  return /[.?]”?$/.test(sentence) ? sentence : `${sentence}.`;
 }

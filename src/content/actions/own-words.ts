@@ -1,7 +1,7 @@
 import type { ActionRules } from './action-rules.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
 
-/** The question is the same block as in a text, which stores the typed answer and grades its card. */
+/** The step uses the same block as an article does. That block saves the typed answer and grades its card. */
 export const ownWordsRules: ActionRules<StepActionOf<'own-words'>, never> = {
   marking: null,
   describe: ({ points }) => ({ answer: '', points }),

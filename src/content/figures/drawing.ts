@@ -1,9 +1,9 @@
-/** The language in which a course describes its covers, thumbnails and frames. `ui/drawing` draws it. */
+/** The schema for a course's covers, thumbnails and story frames. `src/view/ui/drawing` renders them. */
 import * as z from 'zod';
 import { slug } from '../ids.ts';
 import { sharedKeys } from '../shared-keys.ts';
 
-/** Across and down, on a canvas that is 100 high and 160 wide, or 320 if the drawing is wide. */
+/** `[x, y]` from the top left of a canvas that's 100 high and 160 wide, or 320 wide if the drawing has `isWide`. */
 const point = z.tuple([z.number().min(0).max(320), z.number().min(0).max(100)]);
 
 export const drawingNode = z.strictObject({
@@ -28,12 +28,12 @@ export const drawingNode = z.strictObject({
   hasCrown: z.literal(true).optional().describe('Marks a leader.'),
 });
 
-/** The id of a node, or a point. */
-const end = z.union([slug, point]);
+/** A node's ID, or a point. */
+const wireEnd = z.union([slug, point]);
 
 export const drawingWire = z.strictObject({
-  from: end.describe('The id of a node, or a point.'),
-  to: end.describe('The id of a node, or a point.'),
+  from: wireEnd.describe('The id of a node, or a point.'),
+  to: wireEnd.describe('The id of a node, or a point.'),
   state: z
     .enum(['dashed', 'faint', 'cut'])
     .optional()

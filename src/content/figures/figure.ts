@@ -10,18 +10,20 @@ export const runCells = z.array(
     isCommitted: z.boolean().optional().describe('Whether the entry is drawn as committed.'),
   }),
 );
-/** When an event happens or begins, and its sentence for the list beside the diagram and for screen readers. */
-const told = { at: runTime, text: markup };
-const atNode = { ...told, node: slug };
+/**
+ * The time at which an event happens or starts, and its sentence for the list beside the diagram and screen readers.
+ */
+const eventKeys = { at: runTime, text: markup };
+const nodeEventKeys = { ...eventKeys, node: slug };
 
 /**
- * An event in a run. The diagram has a column for each node, and time runs downwards. Times are whole units of the
+ * An event in a run. The diagram has a column for each node, and time runs downwards. Times are integers on the
  * figure's own scale.
  */
 const runEvent = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('message'),
-    ...told,
+    ...eventKeys,
     /** When the message arrives, or is lost. */
     arrives: runTime,
     from: slug,
@@ -33,31 +35,32 @@ const runEvent = z.discriminatedUnion('kind', [
   }),
   z.strictObject({
     kind: z.literal('local'),
-    ...atNode,
+    ...nodeEventKeys,
     label: z.string(),
     tone: z.enum(['plain', 'good', 'bad']).optional(),
-    /** What the node holds now, such as its log. It is drawn in place of the label. */
+    /** The node's current data, such as its log. It's drawn instead of the label. */
     cells: runCells.optional(),
   }),
-  z.strictObject({ kind: z.literal('crash'), ...atNode }),
-  z.strictObject({ kind: z.literal('restart'), ...atNode }),
-  z.strictObject({ kind: z.literal('pause'), ...atNode }),
-  z.strictObject({ kind: z.literal('resume'), ...atNode }),
+  z.strictObject({ kind: z.literal('crash'), ...nodeEventKeys }),
+  z.strictObject({ kind: z.literal('restart'), ...nodeEventKeys }),
+  z.strictObject({ kind: z.literal('pause'), ...nodeEventKeys }),
+  z.strictObject({ kind: z.literal('resume'), ...nodeEventKeys }),
   z.strictObject({
     kind: z.literal('span'),
-    ...atNode,
+    ...nodeEventKeys,
     until: runTime,
     label: z.string(),
-    /** For the bar of a role, whether the node leads the others in it. */
+    /** If the span shows a role, whether it's a role that's in charge of the other nodes, such as leader or primary. */
     isInCharge: z.boolean().optional(),
   }),
-  z.strictObject({ kind: z.literal('cut'), ...told, until: runTime, between: z.tuple([slug, slug]) }),
-  z.strictObject({ kind: z.literal('clock'), ...atNode, shows: z.string() }),
+  z.strictObject({ kind: z.literal('cut'), ...eventKeys, until: runTime, between: z.tuple([slug, slug]) }),
+  z.strictObject({ kind: z.literal('clock'), ...nodeEventKeys, shows: z.string() }),
 ]);
 
 /**
- * A run as the timeline draws it. The build makes its nodes and events of a `simulation`, or of the lanes and
- * events that an author writes (`authoring/parse/authored-runs.ts`). Courses for earlier releases have them as they are here.
+ * A run in the form that the timeline draws. The build generates `nodes` and `events` from a `simulation`, or from the
+ * lanes and events that an author writes (`authoring/parse/authored-runs.ts`). Courses for earlier releases use this
+ * form directly.
  */
 export const run = z
   .strictObject({
@@ -93,9 +96,7 @@ export const prediction = z.strictObject({
   answer: slug.describe('The id of the right option.'),
 });
 
-/**
- * A run that readers only see after they have made a prediction. `shownBefore` is how many events they see before that.
- */
+/** A run that pauses after `shownBefore` events. Learners have to make a prediction before they see the rest. */
 export const figure = z.strictObject({
   kind: z.literal('figure'),
   id: sharedKeys.id,
@@ -118,5 +119,5 @@ export type RunCell = NonNullable<Extract<RunEvent, { kind: 'local' }>['cells']>
 export type Run = z.infer<typeof run>;
 export type Figure = z.infer<typeof figure>;
 
-/** The figure's run, followed by its second one if it has one. */
-export const getFigureRuns = (figure: Figure): readonly Run[] => (figure.again ? [figure, figure.again] : [figure]);
+/** Returns the figure's run, followed by its second run (`again`) if it has one. */
+export const getFigureRuns = (block: Figure): readonly Run[] => (block.again ? [block, block.again] : [block]);

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { sharedKeys } from '../shared-keys.ts';
 
-/** A ring of hashed keys, on which readers add and remove the servers A to E and see which keys move. */
+/** An interactive hash ring, where learners add and remove servers A to E and see which keys move. */
 export const hashRingBlock = z.strictObject({
   kind: z.literal('hash-ring'),
   id: sharedKeys.id,

@@ -1,34 +1,38 @@
-/** Applies a change to the picture of a step. The content check has made sure that the result is a sound picture. */
+/** Applies changes to a step's picture. The content check has already verified that each result is a valid picture. */
 import type { Picture, PictureChange, StepPicture } from './picture.ts';
 import type { Scene, SceneChange } from './scene.ts';
 
-/** A part of any list of any kind of picture. */
+/** An element of any list in any kind of picture, such as a node, a wire or a row. */
 export type PicturePart = Readonly<Record<string, unknown>>;
 
+/** Whether the picture is laid out automatically from its `kind`, as opposed to being positioned in pixels. */
 export const isStructuredPicture = (picture: StepPicture): picture is Picture =>
   picture.kind !== undefined && picture.kind !== 'pixels';
 
 export function applyPictureChange(picture: StepPicture, change: PictureChange | undefined): StepPicture {
   if (!change) return picture;
-  if (!isStructuredPicture(picture)) return changedScene(picture, change);
+  if (!isStructuredPicture(picture)) return applySceneChange(picture, change);
   const { meaning, without = [], add = {}, set = {}, caption = picture.caption } = change;
   const lists = getPartLists(picture);
-  for (const [list, parts] of lists) lists.set(list, withoutParts(list, parts, without));
-  for (const [list, parts] of Object.entries(add)) lists.set(list, [...(lists.get(list) ?? []), ...parts]);
-  const columns = (lists.get('columns') ?? []).map(({ id }) => id);
-  for (const [name, value] of Object.entries(set)) {
-    const [id, key] = name.split('.');
-    for (const [list, parts] of lists) {
+  for (const [listName, parts] of lists) lists.set(listName, removeParts(listName, parts, without));
+  for (const [listName, parts] of Object.entries(add)) lists.set(listName, [...(lists.get(listName) ?? []), ...parts]);
+  const columnIds = (lists.get('columns') ?? []).map(({ id }) => id);
+  for (const [path, value] of Object.entries(set)) {
+    // A path is either a part's ID or `id.key`, as in `b.state`.
+    const [id, key] = path.split('.');
+    for (const [listName, parts] of lists) {
       lists.set(
-        list,
-        parts.map((part) => (getPicturePartId(list, part) === id ? changedPart(part, key, value, columns) : part)),
+        listName,
+        parts.map((part) =>
+          getPicturePartId(listName, part) === id ? setPartValue(part, key, value, columnIds) : part,
+        ),
       );
     }
   }
   return { ...picture, ...Object.fromEntries(lists), meaning, caption };
 }
 
-/** The lists of parts that a picture has, by their keys. */
+/** Returns the picture's lists of parts, keyed by property name, such as `nodes` or `wires`. */
 export const getPartLists = (picture: Picture): Map<string, readonly PicturePart[]> =>
   new Map(Object.entries(picture).filter((entry): entry is [string, PicturePart[]] => isListOfParts(entry[1])));
 
@@ -36,61 +40,76 @@ const isListOfParts = (value: unknown): boolean => Array.isArray(value) && value
 const isPart = (value: unknown): value is PicturePart =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** A wire is named after its ends, unless it has an id. */
-export function getPicturePartId(list: string, { id, from, to }: PicturePart): string | undefined {
+/** Returns the part's ID. For a wire, it defaults to `<from>-<to>`. */
+export function getPicturePartId(listName: string, { id, from, to }: PicturePart): string | undefined {
   if (typeof id === 'string') return id;
-  return list === 'wires' ? `${String(from)}-${String(to)}` : undefined;
+  return listName === 'wires' ? `${String(from)}-${String(to)}` : undefined;
 }
 
-/** A node takes its wires with it. */
-function withoutParts(list: string, parts: readonly PicturePart[], gone: readonly unknown[]): readonly PicturePart[] {
-  const namesOf = (part: PicturePart) => [
-    getPicturePartId(list, part),
-    ...(list === 'wires' ? [part['from'], part['to']] : []),
+/** Removing a node also removes its wires. */
+function removeParts(
+  listName: string,
+  parts: readonly PicturePart[],
+  removedIds: readonly unknown[],
+): readonly PicturePart[] {
+  const getRelatedIds = (part: PicturePart) => [
+    getPicturePartId(listName, part),
+    ...(listName === 'wires' ? [part['from'], part['to']] : []),
   ];
-  return parts.filter((part) => !namesOf(part).some((name) => gone.includes(name)));
+  return parts.filter((part) => !getRelatedIds(part).some((id) => removedIds.includes(id)));
 }
 
-/** The index of the cell or value that a key names, or -1 if it is a key of the part itself. */
-export const findCellIndex = (key: string, columns: readonly unknown[]): number =>
-  /^\d+$/.test(key) && !columns.includes(key) ? Number(key) - 1 : columns.indexOf(key);
+/**
+ * Returns the index of the cell or value that `key` refers to, by column ID or by 1-based number. Returns -1 if `key`
+ * is a property of the part itself.
+ */
+export const findCellIndex = (key: string, columnIds: readonly unknown[]): number =>
+  /^\d+$/.test(key) && !columnIds.includes(key) ? Number(key) - 1 : columnIds.indexOf(key);
 
-function changedPart(
+/** Sets one of the part's cells or properties. Without a `key`, `value` is an object to merge in, or a new label. */
+function setPartValue(
   part: PicturePart,
   key: string | undefined,
   value: unknown,
-  columns: readonly unknown[],
+  columnIds: readonly unknown[],
 ): PicturePart {
-  if (key === undefined) return merged(part, isPart(value) ? value : { label: value });
-  const list = 'cells' in part ? 'cells' : 'values';
-  const before = part[list];
-  const index = findCellIndex(key, columns);
-  if (!Array.isArray(before) || index < 0) return merged(part, { [key]: value });
-  const blank = list === 'cells' ? '' : 0;
-  const cells = Array.from({ length: Math.max(before.length, index + 1) }, (_, at): unknown => before[at] ?? blank);
+  if (key === undefined) return mergePart(part, isPart(value) ? value : { label: value });
+  const cellsKey = 'cells' in part ? 'cells' : 'values';
+  const oldCells = part[cellsKey];
+  const index = findCellIndex(key, columnIds);
+  if (!Array.isArray(oldCells) || index < 0) return mergePart(part, { [key]: value });
+  const emptyCell = cellsKey === 'cells' ? '' : 0;
+  const cells = Array.from(
+    { length: Math.max(oldCells.length, index + 1) },
+    (_, cellIndex): unknown => oldCells[cellIndex] ?? emptyCell,
+  );
   const cell = cells[index];
-  cells[index] = isPart(value) ? merged(isPart(cell) ? cell : { label: cell }, value) : (value ?? blank);
-  return { ...part, [list]: cells };
+  cells[index] = isPart(value) ? mergePart(isPart(cell) ? cell : { label: cell }, value) : (value ?? emptyCell);
+  return { ...part, [cellsKey]: cells };
 }
 
-const merged = (part: PicturePart, keys: PicturePart): PicturePart =>
-  Object.fromEntries(Object.entries({ ...part, ...keys }).filter(([, value]) => value !== null));
+/** An override of `null` removes the property. */
+const mergePart = (part: PicturePart, overrides: PicturePart): PicturePart =>
+  Object.fromEntries(Object.entries({ ...part, ...overrides }).filter(([, value]) => value !== null));
 
-/** In pixels, a part replaces the earlier one with its id, and is added otherwise. */
-function changedScene(scene: Scene, change: SceneChange): Scene {
-  const joined = <Each extends { readonly id?: string | undefined }>(parts: Each[] = [], changed: Each[] = []) => {
-    const gone = new Set([...(change.without ?? []), ...changed.flatMap(({ id }) => id ?? [])]);
-    return [...parts.filter(({ id }) => id === undefined || !gone.has(id)), ...changed];
+/** In a pixel-based picture, each part of the change replaces the existing part with the same ID, or else is added. */
+function applySceneChange(scene: Scene, change: SceneChange): Scene {
+  const mergeParts = <Part extends { readonly id?: string | undefined }>(
+    parts: Part[] = [],
+    changedParts: Part[] = [],
+  ) => {
+    const removedIds = new Set([...(change.without ?? []), ...changedParts.flatMap(({ id }) => id ?? [])]);
+    return [...parts.filter(({ id }) => id === undefined || !removedIds.has(id)), ...changedParts];
   };
   return {
     meaning: change.meaning,
     height: scene.height,
-    nodes: joined(scene.nodes, change.nodes),
-    wires: joined(scene.wires, change.wires),
-    notes: joined(scene.notes, change.notes),
-    bars: joined(scene.bars, change.bars),
-    charts: joined(scene.charts, change.charts),
-    logs: joined(scene.logs, change.logs),
-    crosses: joined(scene.crosses, change.crosses),
+    nodes: mergeParts(scene.nodes, change.nodes),
+    wires: mergeParts(scene.wires, change.wires),
+    notes: mergeParts(scene.notes, change.notes),
+    bars: mergeParts(scene.bars, change.bars),
+    charts: mergeParts(scene.charts, change.charts),
+    logs: mergeParts(scene.logs, change.logs),
+    crosses: mergeParts(scene.crosses, change.crosses),
   };
 }

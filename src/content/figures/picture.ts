@@ -1,4 +1,4 @@
-/** The pictures of steps. An author says what a picture means, and `figures/pictures` places its parts. */
+/** The schemas for steps' pictures. Authors describe the content, and `src/view/figures/pictures` lays it out. */
 import * as z from 'zod';
 import { slug } from '../ids.ts';
 import { scene, sceneChange } from './scene.ts';
@@ -15,12 +15,12 @@ const caption = z
   .optional()
   .describe('A line below the picture, such as the result. A change can remove it by setting an empty string.');
 
-const common = {
+const commonKeys = {
   meaning: z.string().describe('What the picture shows, in a sentence or two for people who can’t see it.'),
   caption,
 };
 
-const server = {
+const serverKeys = {
   id,
   label: label.describe('Its name. A server is a circle, or a pill if this has more than two characters.'),
   state: z
@@ -45,30 +45,30 @@ const cell = z.union([
   }),
 ]);
 
-const row = {
-  ...server,
+const rowKeys = {
+  ...serverKeys,
   cells: z.array(cell).describe('From left to right. A cell is named row.column, or row.2 for the second one.'),
 };
 
 export const table = z.strictObject({
   kind: z.literal('table'),
-  ...common,
+  ...commonKeys,
   servers: z
     .enum(['columns', 'rows', 'none'])
     .optional()
     .describe('Which headings are drawn as servers. The default is the column headings.'),
-  columns: z.array(z.strictObject(server)).min(1).max(6).describe('The headings of the columns.'),
-  rows: z.array(z.strictObject(row)).max(7).describe('Each row has its heading and its cells.'),
+  columns: z.array(z.strictObject(serverKeys)).min(1).max(6).describe('The headings of the columns.'),
+  rows: z.array(z.strictObject(rowKeys)).max(7).describe('Each row has its heading and its cells.'),
 });
 
 export const logs = z.strictObject({
   kind: z.literal('logs'),
-  ...common,
+  ...commonKeys,
   servers: z.enum(['rows', 'none']).optional().describe('With none, the row headings are plain text.'),
   columns: z.array(z.strictObject({ id, label, tone })).optional().describe('Headings above the cells.'),
   hues: z.record(z.string(), slug).optional().describe('The colour of all cells with a label, as in {"2": "amber"}.'),
   rows: z
-    .array(z.strictObject({ ...row, committed: z.int().min(0).optional().describe('How many cells are filled.') }))
+    .array(z.strictObject({ ...rowKeys, committed: z.int().min(0).optional().describe('How many cells are filled.') }))
     .min(1)
     .max(7)
     .describe('Each row is a log, a cart or a vector.'),
@@ -76,8 +76,8 @@ export const logs = z.strictObject({
 
 export const sequence = z.strictObject({
   kind: z.literal('sequence'),
-  ...common,
-  lanes: z.array(z.strictObject(server)).min(2).max(5).describe('The participants, from left to right.'),
+  ...commonKeys,
+  lanes: z.array(z.strictObject(serverKeys)).min(2).max(5).describe('The participants, from left to right.'),
   events: z
     .array(
       z.strictObject({
@@ -93,18 +93,18 @@ export const sequence = z.strictObject({
         arrivesAfter: slug.optional().describe('The id of a later event that overtakes this message.'),
         until: slug.optional().describe('The id of the last event that a pause or a wait on a lane spans.'),
         isBeside: z.literal(true).optional().describe('Puts the event in the same row as the previous event.'),
-        hasCrown: server.hasCrown,
+        hasCrown: serverKeys.hasCrown,
         tone,
       }),
     )
     .describe('What happens, from top to bottom.'),
 });
 
-const onRow = { id: id.optional(), row: slug.describe('The id of its row.'), label: label.optional(), tone };
+const timelinePartKeys = { id: id.optional(), row: slug.describe('The id of its row.'), label: label.optional(), tone };
 
 const timeline = z.strictObject({
   kind: z.literal('timeline'),
-  ...common,
+  ...commonKeys,
   unit: z.string().optional().describe('The unit of all times, such as s. Without it, the axis has no numbers.'),
   from: z.number().optional().describe('Where the axis starts. The default is 0.'),
   to: z.number().optional().describe('Where the axis ends. The default is the latest time.'),
@@ -116,7 +116,7 @@ const timeline = z.strictObject({
   spans: z
     .array(
       z.strictObject({
-        ...onRow,
+        ...timelinePartKeys,
         from: z.number().describe('When it begins.'),
         to: z.number().describe('When it ends.'),
       }),
@@ -126,7 +126,7 @@ const timeline = z.strictObject({
   marks: z
     .array(
       z.strictObject({
-        ...onRow,
+        ...timelinePartKeys,
         at: z.union([z.number(), z.array(z.number()).min(1)]).describe('Its time, or all its times if it repeats.'),
         isCross: z.literal(true).optional().describe('Draws a cross in place of a dot, as for a crash.'),
       }),
@@ -139,7 +139,7 @@ const timeline = z.strictObject({
     .describe('Points in time that cross all rows, such as a deadline.'),
 });
 
-const amounts = {
+const scaleKeys = {
   unit: z.string().optional().describe('The unit of all values, such as ms.'),
   most: z.number().positive().optional().describe('Where the scale ends. The default is the largest value.'),
   limits: z
@@ -151,8 +151,8 @@ const amounts = {
 
 const bars = z.strictObject({
   kind: z.literal('bars'),
-  ...common,
-  ...amounts,
+  ...commonKeys,
+  ...scaleKeys,
   bars: z
     .array(
       z.strictObject({
@@ -173,8 +173,8 @@ const bars = z.strictObject({
 
 const chart = z.strictObject({
   kind: z.literal('chart'),
-  ...common,
-  ...amounts,
+  ...commonKeys,
+  ...scaleKeys,
   across: z.array(z.string()).max(5).optional().describe('Labels spread along the bottom of the chart.'),
   series: z
     .array(
@@ -204,12 +204,12 @@ const chart = z.strictObject({
 
 const network = z.strictObject({
   kind: z.literal('network'),
-  ...common,
+  ...commonKeys,
   places: z
     .union([z.enum(['row', 'ring']), z.array(z.string()).min(1).max(4)])
     .optional()
     .describe('The layout of the nodes: a row (the default), a ring, or rows of ids such as ["a . b", ". c ."].'),
-  nodes: z.array(z.strictObject(server)).min(1).describe('The servers and clients.'),
+  nodes: z.array(z.strictObject(serverKeys)).min(1).describe('The servers and clients.'),
   wires: z
     .array(
       z.strictObject({
@@ -235,10 +235,10 @@ const network = z.strictObject({
     .describe('Frames around nodes, such as a site or a rack.'),
 });
 
-const kinds = [table, logs, sequence, timeline, bars, chart, network] as const;
-export const picture = z.discriminatedUnion('kind', kinds);
+const pictureKinds = [table, logs, sequence, timeline, bars, chart, network] as const;
+export const picture = z.discriminatedUnion('kind', pictureKinds);
 
-const changing = {
+const changeKeys = {
   set: z
     .record(z.string(), z.unknown())
     .optional()
@@ -250,15 +250,18 @@ const changing = {
   caption,
 };
 
-/** A picture with a `kind` is changed by `set`, `add`, `without` and `caption`, and one in pixels by its lists of parts. */
-export const pictureChange = sceneChange.extend(changing);
+/**
+ * A change to a structured picture uses `set`, `add`, `without` and `caption`. A change to a pixel-based picture uses
+ * lists of parts.
+ */
+export const pictureChange = sceneChange.extend(changeKeys);
 
-/** What a step may have as its picture: one with a `kind`, one in pixels, or a change of an earlier one. */
+/** A step's picture can be structured, pixel-based, or a change to an earlier step's picture. */
 export const stepPicture = z.discriminatedUnion('kind', [
-  ...kinds,
+  ...pictureKinds,
   scene.extend({
     kind: z.literal('pixels').optional().describe('Optional.'),
-    ...changing,
+    ...changeKeys,
     places: network.shape.places.describe('For a picture that is based on a network, new positions for its nodes.'),
   }),
 ]);

@@ -1,23 +1,23 @@
 /**
- * A run that was recorded on real servers. `npm run field` records the facts, times, steps and messages. People write the
- * rest, and their words survive a new recording.
+ * The schema for a run that was recorded on real servers. `npm run field` records the facts, times, steps and messages.
+ * Authors write the rest, and their text is kept when the run is recorded again.
  */
 import * as z from 'zod';
 import { markup, schemaKey, slug } from '../ids.ts';
 import { sharedKeys } from '../shared-keys.ts';
 
 const milliseconds = z.int().min(0);
-const index = z.int().min(0);
+const logIndex = z.int().min(0);
 const term = z.int().min(0);
 
-const lastLogIndex = index.describe('The index of the last entry in the server’s log.');
+const lastLogIndex = logIndex.describe('The index of the last entry in the server’s log.');
 const lastLogTerm = term.describe('The term of that entry.');
 /** A client, a server by its role in the run, such as "old leader", or "network". */
 const participant = z.string().min(1).max(24);
 
 /**
- * A command with its output, or an event such as "kill -9" or "the link to C is cut". If a command keeps running, what
- * it prints later is a step that has only output.
+ * A command with its output, or an event such as "kill -9" or "the link to C is cut". If a command keeps running, its
+ * later output becomes a separate step with only `output`.
  */
 const step = z
   .strictObject({
@@ -48,59 +48,59 @@ const step = z
     'a marked line is one of the output',
   );
 
-const sent = {
+const messageKeys = {
   atMs: milliseconds.describe('The milliseconds since the run began.'),
   from: participant.describe('The server that sent it.'),
   to: participant.describe('The server that it was for.'),
   term: term.describe('The term that the message carries.'),
 };
 
-/** Set if the leader asks because of a read. The replies of a majority confirm that it still leads. */
-const forRead = {
+/** A read makes the leader send a heartbeat, because replies from a majority confirm that it's still the leader. */
+const readCheckKeys = {
   isReadCheck: z.literal(true).optional().describe('Set if the leader sends this request because of a read.'),
 };
 
 /** A message between two etcd servers, with the names that the Raft paper and our simulator use. */
 const message = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.literal('PreVote'), ...sent, lastLogIndex, lastLogTerm }),
+  z.strictObject({ kind: z.literal('PreVote'), ...messageKeys, lastLogIndex, lastLogTerm }),
   z.strictObject({
     kind: z.literal('PreVoteReply'),
-    ...sent,
+    ...messageKeys,
     voteGranted: z.boolean().describe('Whether the sender grants its vote.'),
   }),
-  z.strictObject({ kind: z.literal('RequestVote'), ...sent, lastLogIndex, lastLogTerm }),
+  z.strictObject({ kind: z.literal('RequestVote'), ...messageKeys, lastLogIndex, lastLogTerm }),
   z.strictObject({
     kind: z.literal('Vote'),
-    ...sent,
+    ...messageKeys,
     voteGranted: z.boolean().describe('Whether the sender grants its vote.'),
   }),
   z.strictObject({
     kind: z.literal('AppendEntries'),
-    ...sent,
-    prevLogIndex: index.describe('The index of the entry before the new ones.'),
+    ...messageKeys,
+    prevLogIndex: logIndex.describe('The index of the entry before the new ones.'),
     prevLogTerm: term.describe('The term of that entry.'),
     entryTerms: z.array(term).describe('The term of each new entry.'),
-    leaderCommit: index.describe('How far the leader’s log is committed.'),
+    leaderCommit: logIndex.describe('How far the leader’s log is committed.'),
   }),
   z.strictObject({
     kind: z.literal('AppendEntriesReply'),
-    ...sent,
+    ...messageKeys,
     success: z.boolean().describe('Whether the follower accepted the entries.'),
-    matchIndex: index.describe('How far the follower’s log matches the leader’s.'),
+    matchIndex: logIndex.describe('How far the follower’s log matches the leader’s.'),
   }),
-  /** etcd sends its heartbeats as messages of their own. */
+  /** etcd has a separate message type for heartbeats. */
   z.strictObject({
     kind: z.literal('Heartbeat'),
-    ...sent,
-    leaderCommit: index.describe('How far the leader’s log is committed.'),
-    ...forRead,
+    ...messageKeys,
+    leaderCommit: logIndex.describe('How far the leader’s log is committed.'),
+    ...readCheckKeys,
   }),
-  z.strictObject({ kind: z.literal('HeartbeatReply'), ...sent, ...forRead }),
+  z.strictObject({ kind: z.literal('HeartbeatReply'), ...messageKeys, ...readCheckKeys }),
 ]);
 
 const settings = z.record(z.string(), z.string());
 
-/** The answer of a design model that a run has played: its harm was seen with `settings`, and not with `change`. */
+/** A design model's answer that the run reproduced: the harm occurred with `settings`, but not with `change`. */
 const design = z.strictObject({
   model: slug.describe('The id of the design model.'),
   question: z.string().min(1).describe('The id of its question.'),

@@ -1,11 +1,14 @@
-/** A picture in pixels, which is a taller drawing with a few more parts. The other kinds of picture are laid out as one. */
+/**
+ * A scene is a pixel-based picture: a taller `Drawing` with a few more kinds of part. Structured pictures, except for
+ * tables and logs, are laid out as scenes too.
+ */
 import * as z from 'zod';
 import { drawingNode, drawingWire } from './drawing.ts';
 import { slug } from '../ids.ts';
 
 const point = z.tuple([z.number().min(0).max(320), z.number().min(0).max(240)]);
 const centre = point.describe('The position of its centre, as x and y from the top left corner.');
-const end = z.union([slug, point]).describe('The id of a node, or a point.');
+const wireEnd = z.union([slug, point]).describe('The id of a node, or a point.');
 const id = slug.optional().describe('Lets a change replace this part or remove it.');
 const hue = slug.optional().describe('A colour to use instead of the module’s.');
 
@@ -63,7 +66,7 @@ const log = z.strictObject({
     .describe('The entries, from left to right.'),
 });
 
-/** A part replaces the earlier one with its id, and is added otherwise. */
+/** Each part replaces the existing part with the same ID, or else is added. */
 export const sceneChange = z.strictObject({
   meaning: z.string().describe('What the picture shows now, in a sentence or two for people who can’t see it.'),
   without: z.array(slug).optional().describe('The ids of the parts to remove.'),
@@ -72,7 +75,7 @@ export const sceneChange = z.strictObject({
     .optional()
     .describe('The circles, such as servers and clients.'),
   wires: z
-    .array(drawingWire.extend({ id, from: end, to: end, tone }))
+    .array(drawingWire.extend({ id, from: wireEnd, to: wireEnd, tone }))
     .optional()
     .describe('The lines between nodes or points.'),
   notes: z.array(note).optional().describe('Short standalone labels.'),

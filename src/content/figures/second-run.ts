@@ -1,7 +1,10 @@
 import type { Run } from './figure.ts';
 
-/** How many steps of a figure's second run only repeat the first. They are drawn at once, and not played again. */
-export function countRepeatedSteps(first: Pick<Run, 'events'>, second: Pick<Run, 'events'>): number {
-  const firstDifference = second.events.findIndex(({ text }, index) => text !== first.events[index]?.text);
-  return Math.max(0, firstDifference);
+/**
+ * Counts the steps at the start of a figure's second run that repeat the first run. They're drawn immediately instead
+ * of being played again.
+ */
+export function countRepeatedSteps(firstRun: Pick<Run, 'events'>, secondRun: Pick<Run, 'events'>): number {
+  const firstDifferenceIndex = secondRun.events.findIndex(({ text }, index) => text !== firstRun.events[index]?.text);
+  return Math.max(0, firstDifferenceIndex);
 }

@@ -1,15 +1,20 @@
 const HUES = ['teal', 'amber', 'indigo', 'plum'] as const;
 
-/** The colours that the lessons give to terms 1 to 4, which then repeat. */
+/**
+ * Returns the colour that lessons use for a Raft term. Terms 1 to 4 each have their own, and then the colours repeat.
+ */
 export const getTermHue = (term: number): string => HUES[(term + HUES.length - 1) % HUES.length] ?? 'teal';
 
-/** For terms that are shown together. A term takes the next free colour if one of the three before it has its own. */
+/**
+ * Assigns colours to terms that are shown together. If one of the previous three terms already uses a term's default
+ * colour, that term gets the next free one.
+ */
 export function assignTermHues(terms: readonly number[]): Record<string, string> {
   const hues = new Map<number, string>();
-  for (const term of [...new Set(terms)].toSorted((one, other) => one - other)) {
-    const taken = [...hues.values()].slice(1 - HUES.length);
-    const skipped = HUES.findIndex((_, offset) => !taken.includes(getTermHue(term + offset)));
-    hues.set(term, getTermHue(term + skipped));
+  for (const term of [...new Set(terms)].toSorted((a, b) => a - b)) {
+    const recentHues = [...hues.values()].slice(1 - HUES.length);
+    const freeOffset = HUES.findIndex((_, offset) => !recentHues.includes(getTermHue(term + offset)));
+    hues.set(term, getTermHue(term + freeOffset));
   }
   return Object.fromEntries(hues);
 }

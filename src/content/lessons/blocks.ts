@@ -5,7 +5,7 @@ import type { Block, Section, SectionScreen } from './section.ts';
 import { getStepTexts } from './step-answers.ts';
 import type { Step } from './step.ts';
 
-/** The texts of a block that count as running text. */
+/** Returns the strings in a block that count as prose. */
 export function getBlockProse(block: Block): readonly string[] {
   switch (block.kind) {
     case 'paragraph':
@@ -30,19 +30,19 @@ export function getBlockProse(block: Block): readonly string[] {
   }
 }
 
-/** A block that the reader operates. */
+/** A block that the learner can interact with. */
 export type InteractiveBlock = Extract<Block, { kind: 'figure' | 'models' | 'hash-ring' }>;
 
 export const isInteractiveBlock = (block: Block): block is InteractiveBlock =>
   block.kind === 'figure' || block.kind === 'models' || block.kind === 'hash-ring';
 
-/** The question that a block asks before it shows how its run ends. */
+/** Returns the question that the block asks before it reveals how its run ends, if it has one. */
 export function getBlockPrediction(block: Block): Figure['prediction'] | undefined {
   if (block.kind === 'figure') return block.prediction;
   return block.kind === 'record' ? block.ask : undefined;
 }
 
-/** The blocks of a screen, followed by those that are folded. */
+/** Returns the screen's blocks, followed by its collapsed `atWork` blocks. */
 export const getScreenBlocks = ({
   blocks,
   atWork = [],
@@ -51,7 +51,7 @@ export const getScreenBlocks = ({
 export const stepToBlock = (step: Step): Block =>
   (step.ask && getActionRules(step.ask).asBlock?.(step.ask, step.id)) ?? { ...step, kind: 'step' };
 
-/** Every block of a section as it is written, folded or not. */
+/** Returns all the blocks of a section in its source form, including the collapsed ones. */
 export const getSectionBlocks = ({ screens, steps = [], atWork = [] }: Section): readonly Block[] => [
   ...screens.flatMap(getScreenBlocks),
   ...steps.map(stepToBlock),

@@ -1,4 +1,7 @@
-/** A section as the app gets it, which is always a row of steps. The build makes one of each screen of a text. */
+/**
+ * A lesson is a compiled section, which is always a sequence of steps. For an article, the build turns each screen into
+ * a step.
+ */
 import type { Drawing } from '#content/figures/drawing.ts';
 import { stepToBlock, getScreenBlocks } from './blocks.ts';
 import type { Block, Section, SectionScreen } from './section.ts';
@@ -6,21 +9,22 @@ import { findStepById } from './step-answers.ts';
 import type { Step } from './step.ts';
 
 export interface LessonStep extends Step {
-  /** The number under which older versions save this place. Several steps may share one. */
+  /** The screen number that older app versions save as the reading position. Several steps can share a number. */
   readonly screen: number;
   /** Set on the question that opens an article. */
   readonly isGuess?: true;
   readonly drawing?: Drawing | undefined;
-  /** What the step holds in place of a picture and a question, if it was written as a screen of a text. */
+  /** If the step was written as a screen of an article, the content to show instead of a picture and a question. */
   readonly page?: Pick<SectionScreen, 'title' | 'recallsCase' | 'blocks' | 'atWork'>;
 }
 
 export interface Lesson extends Omit<Section, 'steps' | 'extra' | 'guess' | 'screens' | 'savedScreens'> {
   /** The main steps, and then the extra ones. */
   readonly steps: readonly LessonStep[];
+  /** The number of main steps. */
   readonly mainSteps: number;
   readonly extraTitle?: string;
-  /** The number under which the cards at the end are saved. */
+  /** The screen number that's saved as the reading position for the cards at the end. */
   readonly cardsScreen: number;
 }
 
@@ -30,12 +34,14 @@ export const isArticle = ({ steps }: Lesson): boolean => steps.some(({ page }) =
 export const getStepBlocks = (step: LessonStep): readonly Block[] =>
   step.page ? getScreenBlocks(step.page) : [stepToBlock(step)];
 
-/** Every block of a section, folded or not. */
+/** Returns all the blocks of a lesson, including the collapsed ones. */
 export const getLessonBlocks = ({ steps, atWork = [] }: Lesson): readonly Block[] => [
   ...steps.flatMap(getStepBlocks),
   ...atWork,
 ];
 
-/** The step that holds a block, has this id, or stands for a released block with it. */
+/**
+ * Finds the step that contains the block with this ID, has this ID itself, or replaces a released block that had it.
+ */
 export const findStepByBlockId = ({ steps }: Lesson, id: string): LessonStep | undefined =>
   steps.find((step) => getStepBlocks(step).some((block) => block.id === id)) ?? findStepById(steps, id);

@@ -3,14 +3,19 @@ import type { Module } from '../track.ts';
 
 export type OpeningCase = NonNullable<Module['openingCase']>;
 
-/** The id of the screen that tells a case in frames, and of its frames. The build adds it to the first section. */
+/**
+ * The ID of the screen that shows a module's opening case as frames, and of its frames block. The build adds that
+ * screen to the first section.
+ */
 export const OPENING_CASE_ID = 'the-opening-case';
 
-/** An opening case as blocks of a lesson: its frames, if it has any, and then its paragraphs. */
+/** Converts an opening case to lesson blocks: its frames, if it has any, and then its paragraphs. */
 export const openingCaseToBlocks = ({
   frames,
   text,
 }: OpeningCase): Extract<Block, { kind: 'frames' | 'paragraph' }>[] => [
   ...(frames ? [{ kind: 'frames', id: OPENING_CASE_ID, frames } as const] : []),
-  ...text.map((each, index) => ({ kind: 'paragraph', id: `${OPENING_CASE_ID}-${index + 1}`, text: each }) as const),
+  ...text.map(
+    (paragraph, index) => ({ kind: 'paragraph', id: `${OPENING_CASE_ID}-${index + 1}`, text: paragraph }) as const,
+  ),
 ];

@@ -3,8 +3,8 @@ import { slug } from '../ids.ts';
 import { sharedKeys } from '../shared-keys.ts';
 
 /**
- * A question that readers answer in their own words. They compare their answer with the points of a good one, and how
- * many points they had grades the card.
+ * A question that learners answer in their own words. They compare their answer with the points that a good one covers,
+ * and the number they covered determines the card's grade.
  */
 export const ownWords = z.strictObject({
   kind: z.literal('own-words'),

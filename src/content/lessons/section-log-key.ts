@@ -1,5 +1,8 @@
 import type { Section } from './section.ts';
 
-/** The name under which the log keeps something of a section. A second half goes on using that of the first. */
+/**
+ * Returns the log key for something in a section, such as a step. A section that was split off from another keeps using
+ * the original section's ID.
+ */
 export const toSectionLogKey = ({ id, splitFrom }: Pick<Section, 'id' | 'splitFrom'>, name: string): string =>
   `${splitFrom ?? id}#${name}`;

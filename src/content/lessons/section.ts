@@ -11,8 +11,8 @@ import { step, type Step } from './step.ts';
 
 const codeLine = z.string().regex(/^[^\t\n]*$/, 'write each line on its own, and indent with spaces');
 
-/** How we know that a piece of code is right. */
-const checked = z.discriminatedUnion('how', [
+/** How a code snippet was verified. */
+const verification = z.discriminatedUnion('how', [
   /** `npm run field` writes `version`, and the `digest` of the lines that it ran. */
   z.strictObject({
     how: z
@@ -36,13 +36,13 @@ const checked = z.discriminatedUnion('how', [
 ]);
 
 /**
- * Something to type or to copy: a query, a command, a piece of a program. The lines wrap on a narrow screen, so write a
- * comment as one line, however long it is.
+ * A snippet to type or copy, such as a query, a command or part of a program. Lines wrap on a narrow screen, so write
+ * each comment on one line, however long it is.
  */
 export const code = z.strictObject({
   kind: z.literal('code'),
   id: sharedKeys.id,
-  checked: checked.optional().describe('How we know that the code is right. Learners see this below the code.'),
+  checked: verification.optional().describe('How we know that the code is right. Learners see this below the code.'),
   language: z
     .enum(['sql', 'go', 'python', 'shell', 'yaml', 'json', 'http', 'text'])
     .describe('The language of the code, or text for anything else.'),
@@ -69,7 +69,7 @@ const textBlocks = [
     isOrdered: z.boolean().optional().describe('Whether the list is numbered.'),
     items: z.array(markup).min(2).describe('The entries of the list.'),
   }),
-  /** Something that really happened, with its source. */
+  /** A real incident, with its source. */
   z.strictObject({ kind: z.literal('incident'), id: sharedKeys.id, title: sharedKeys.title, text: sharedKeys.text }),
   z.strictObject({
     kind: z.literal('table'),
@@ -85,8 +85,8 @@ const textBlocks = [
   code,
 ] as const;
 
-/** What can be folded away: anything that asks the reader nothing. */
-const foldedBlock = z.discriminatedUnion('kind', [
+/** A block that can be collapsed, which is any block that doesn't ask the learner anything. */
+const collapsibleBlock = z.discriminatedUnion('kind', [
   ...textBlocks,
   z.strictObject({ kind: z.literal('record'), id: slug.describe('The id of the recorded run to show.') }),
 ]);
@@ -97,7 +97,7 @@ export const block = z.discriminatedUnion('kind', [
   figure,
   modelsBlock,
   hashRingBlock,
-  /** A run that was recorded on real servers. The block has the id of the record. */
+  /** A run that was recorded on real servers. The block's ID is the record's ID. */
   z.strictObject({
     kind: z.literal('record'),
     id: slug.describe('The id of the recorded run to show.'),
@@ -117,7 +117,7 @@ export const block = z.discriminatedUnion('kind', [
   }),
 ]);
 
-/** A question before the text, which the text then answers. It is never scored. */
+/** The question that opens an article, which then answers it. It's never scored. */
 export const guess = z.strictObject({
   prompt: sharedKeys.prompt,
   options: z
@@ -154,7 +154,7 @@ const screen = z.strictObject({
     .describe('Offers the module’s opening case again, because this screen refers to it.'),
   blocks: z.array(block).min(1).describe('The paragraphs, figures and other parts of this screen, from top to bottom.'),
   atWork: z
-    .array(foldedBlock)
+    .array(collapsibleBlock)
     .min(1)
     .optional()
     .describe(
@@ -162,7 +162,7 @@ const screen = z.strictObject({
     ),
 });
 
-const sectionKeys = z.strictObject({
+const baseSection = z.strictObject({
   ...schemaKey,
   id: sharedKeys.id,
   ...revisionKeys,
@@ -215,7 +215,7 @@ const sectionKeys = z.strictObject({
       'The id of the released section whose later steps have moved here. A learner who has read all of that section counts as having read this one too.',
     ),
   atWork: z
-    .array(foldedBlock)
+    .array(collapsibleBlock)
     .min(1)
     .optional()
     .describe(
@@ -267,24 +267,24 @@ const sectionKeys = z.strictObject({
     .describe('Invites learners to apply one of the questions to ask to their own system.'),
 });
 
-/** A section is either a row of steps, or a text with a guess before it. */
-export const section = sectionKeys.superRefine(({ steps, extra, guess, screens, atWork }, context) => {
-  const refuse = (key: string, message: string): void => context.addIssue({ code: 'custom', path: [key], message });
+/** A section is either a sequence of steps, or an article that opens with a guess. */
+export const section = baseSection.superRefine(({ steps, extra, guess: openingGuess, screens, atWork }, context) => {
+  const addIssue = (key: string, message: string): void => context.addIssue({ code: 'custom', path: [key], message });
   if (steps) {
-    if (guess || screens.length > 0) refuse('steps', 'a section has either steps, or a guess and screens');
+    if (openingGuess || screens.length > 0) addIssue('steps', 'a section has either steps, or a guess and screens');
     return;
   }
-  if (!guess) refuse('guess', 'a section without steps opens with a guess');
-  if (screens.length < 2) refuse('screens', 'a section without steps has at least two screens');
-  if (extra) refuse('extra', 'only a section of steps has extra steps');
-  if (atWork) refuse('atWork', 'in a section without steps, atWork belongs to a screen');
+  if (!openingGuess) addIssue('guess', 'a section without steps opens with a guess');
+  if (screens.length < 2) addIssue('screens', 'a section without steps has at least two screens');
+  if (extra) addIssue('extra', 'only a section of steps has extra steps');
+  if (atWork) addIssue('atWork', 'in a section without steps, atWork belongs to a screen');
 });
 
 export type Guess = z.infer<typeof guess>;
 export type Frames = z.infer<typeof frames>;
 export type CodeSnippetBlock = z.infer<typeof code>;
 export type ScreenBlock = z.infer<typeof block>;
-/** Whatever a card, a note or a link can point at in a section. */
+/** Any part of a section that a card, a note or a link can point to. */
 export type Block = ScreenBlock | (Step & { readonly kind: 'step' });
 export type SectionScreen = z.infer<typeof screen>;
 export type Section = z.infer<typeof section>;

@@ -1,17 +1,19 @@
-/** What pages read from a step, whatever its action is. They load this without the schemas. */
+/** Helpers for reading a step with any kind of action. Pages can load them without loading the schemas. */
 import { getActionRules } from '#content/actions/actions.ts';
 import type { StepAction, Step } from './step.ts';
 
-/** The right answer with a full stop. */
+/** Returns the correct answer, ending in a full stop. */
 export const describeStepAnswer = (ask: StepAction): string => getActionRules(ask).describe(ask).answer;
 
-/** Whether the step gives a verdict on what the reader does. */
+/** Whether the step marks the learner's answer. */
 export const hasStepVerdict = ({ ask }: Step): boolean => ask !== undefined && getActionRules(ask).marking !== null;
 
-/** The step as running text: its facts, its question with the answer, and the reason. */
+/** Returns the step as prose: its facts, its question and answer, and its explanation. */
 export const getStepTexts = ({ text, ask, why }: Step): readonly string[] =>
-  [text, ask && `${ask.prompt} ${describeStepAnswer(ask)}`.trimEnd(), why].flatMap((each) => each ?? []);
+  [text, ask && `${ask.prompt} ${describeStepAnswer(ask)}`.trimEnd(), why].flatMap((passage) => passage ?? []);
 
-/** The step that has this id, or that stands for a released block with it. */
-export const findStepById = <Named extends Step>(steps: readonly Named[] | undefined, id: string): Named | undefined =>
-  steps?.find((step) => step.id === id || step.replaces?.includes(id));
+/** Finds the step that has this ID, or that replaces a released block that had it. */
+export const findStepById = <StepType extends Step>(
+  steps: readonly StepType[] | undefined,
+  id: string,
+): StepType | undefined => steps?.find((step) => step.id === id || step.replaces?.includes(id));

@@ -1,4 +1,4 @@
-/** A step of the core has one picture, a few sentences and at most one thing to do. */
+/** The schema for a lesson step, which has one picture, a few sentences and at most one action. */
 import * as z from 'zod';
 import { run } from '#content/figures/figure.ts';
 import { markup, recordIds, slug } from '../ids.ts';
@@ -9,7 +9,8 @@ import { sharedKeys } from '../shared-keys.ts';
 import { decidedBy, runDecidedKeys } from '#content/simulations/simulation.ts';
 import { runTimeline } from '#content/simulations/run-timeline.ts';
 
-const answer = {
+/** The keys shared by options, targets and dial positions. */
+const answerKeys = {
   id: sharedKeys.id,
   isRight: sharedKeys.isRight,
   ...runDecidedKeys,
@@ -29,7 +30,7 @@ const answer = {
 };
 
 const options = z
-  .array(z.strictObject({ ...answer, text: sharedKeys.text }))
+  .array(z.strictObject({ ...answerKeys, text: sharedKeys.text }))
   .min(2)
   .max(4)
   .describe('The answers to choose from.');
@@ -45,7 +46,7 @@ const isSeveral = z
 const point = z.tuple([z.number().min(0).max(320), z.number().min(0).max(240)]);
 
 const target = z.strictObject({
-  ...answer,
+  ...answerKeys,
   name: z.string().describe('What it is, for screen readers and for the answer in the text.'),
   part: z
     .string()
@@ -59,7 +60,7 @@ const target = z.strictObject({
 });
 
 const position = z.strictObject({
-  ...answer,
+  ...answerKeys,
   label: z.string().describe('The value that the dial shows here, with its unit.'),
   value: z
     .union([z.number(), z.string()])
@@ -69,7 +70,7 @@ const position = z.strictObject({
   values: z.array(z.string()).optional().describe('What each of the readings shows here.'),
 });
 
-/** docs/how-to/add-a-step-action.md says how to add an action. */
+/** A step's action. To add a kind, see docs/how-to/add-a-step-action.md. */
 const ask = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('choose'), prompt: sharedKeys.prompt, options, isOrdered, isSeveral, decidedBy }),
   z.strictObject({

@@ -1,4 +1,4 @@
-/** An outage as earlier releases told it. The build still accepts it, and converts it into the moments of `outage.ts`. */
+/** The outage format of earlier releases. The build still accepts it, and converts it to the format in `outage.ts`. */
 import * as z from 'zod';
 import { drawing } from '#content/figures/drawing.ts';
 import { markup, schemaKey, slug } from '../ids.ts';

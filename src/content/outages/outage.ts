@@ -1,4 +1,7 @@
-/** A real outage, in which the reader is on call. One diagram stays through all of its moments and changes in place. */
+/**
+ * The schema for a real outage, retold with the learner on call. All of its moments (steps) share one diagram, which
+ * changes in place.
+ */
 import * as z from 'zod';
 import { drawing } from '#content/figures/drawing.ts';
 import { DIAGRAM_SIZE } from './outage-diagram.ts';
@@ -33,7 +36,7 @@ const diagram = z.strictObject({
     .describe('Frames around the parts that are in the same location, such as a data centre.'),
 });
 
-const partLook = {
+const partAppearanceKeys = {
   state: z
     .enum(['filled', 'faint', 'down'])
     .optional()
@@ -48,10 +51,13 @@ const partLook = {
     ),
 };
 
-/** How the diagram differs from its plain state. */
-const look = z.strictObject({
+/** How the diagram differs from its default appearance. */
+const diagramOverrides = z.strictObject({
   parts: z
-    .record(slug, z.strictObject({ ...partLook, hasCrown: z.literal(true).optional().describe('Marks a primary.') }))
+    .record(
+      slug,
+      z.strictObject({ ...partAppearanceKeys, hasCrown: z.literal(true).optional().describe('Marks a primary.') }),
+    )
     .optional()
     .describe('The parts that look different now, by their ids.'),
   wires: z
@@ -66,24 +72,30 @@ const moment = z.strictObject({
   text: sharedKeys.text,
   meaning: z.string().describe('What the diagram shows now, in a sentence for people who can’t see it.'),
   graphUpTo: z.int().min(0).optional().describe('The index of the graph level that this moment corresponds to.'),
-  ...look.shape,
+  ...diagramOverrides.shape,
 });
 
-const option = { id: sharedKeys.id, text: sharedKeys.text, isRight: sharedKeys.isRight };
+const optionKeys = { id: sharedKeys.id, text: sharedKeys.text, isRight: sharedKeys.isRight };
 
 const questionId = slug.describe('Answers are stored under this id, so choose a new one if you change the question.');
 
 const diagnosis = z.strictObject({
   id: questionId,
   evidence: z
-    .array(z.strictObject({ part: slug.describe('The id of the part to tap.'), text: sharedKeys.text, ...partLook }))
+    .array(
+      z.strictObject({
+        part: slug.describe('The id of the part to tap.'),
+        text: sharedKeys.text,
+        ...partAppearanceKeys,
+      }),
+    )
     .min(2)
     .describe('What the learner finds at each part. The part keeps the state and the note afterwards.'),
   prompt: sharedKeys.prompt,
   options: z
     .array(
       z.strictObject({
-        ...option,
+        ...optionKeys,
         why: sharedKeys.why,
         seenAt: slug.describe('The id of the part whose evidence proves this option, or rules it out.'),
       }),
@@ -100,9 +112,9 @@ const remedy = z.strictObject({
   options: z
     .array(
       z.strictObject({
-        ...option,
+        ...optionKeys,
         why: markup.describe('What this choice would do, also to the data that the system holds.'),
-        ...look.shape,
+        ...diagramOverrides.shape,
       }),
     )
     .min(2)
@@ -155,6 +167,6 @@ export const outage = z.strictObject({
 
 export type Outage = z.infer<typeof outage>;
 export type OutageDiagram = z.infer<typeof diagram>;
-export type DiagramOverrides = z.infer<typeof look>;
+export type DiagramOverrides = z.infer<typeof diagramOverrides>;
 export type OutageMoment = z.infer<typeof moment>;
 export type Evidence = z.infer<typeof diagnosis>['evidence'][number];

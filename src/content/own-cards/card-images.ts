@@ -1,22 +1,23 @@
 /**
- * How the text of a card names a picture of the learner's. The code calls these images, and the name of one is a hash of
- * its bytes, so it is stored once however many cards, files and devices bring it.
+ * Card text refers to a learner's image as `image:<id>`. The ID is a hash of the image's bytes, so each image is stored
+ * once, however many cards, files and devices it comes from.
  */
 
-/** One image has to fit into a bundle of sync, which has at most 6 MB. */
+/** An image has to fit in one sync bundle, which is limited to 6 MB. */
 export const MAX_IMAGE_BYTES = 5_000_000;
-/** What one device keeps. A backup of that much still fits into a plain ZIP file. */
+/** These two limits are per device, and are low enough that a backup still fits in a plain ZIP file. */
 export const MAX_IMAGE_COUNT = 20_000;
 export const MAX_TOTAL_IMAGE_BYTES = 2_000_000_000;
 
 export const imageUrl = (id: string): string => `image:${id}`;
 
-export const parseImageUrl = (address: string): string | undefined => /^image:([0-9a-f]{32})$/.exec(address)?.[1];
+/** Returns the image's ID, or `undefined` for any other kind of URL. */
+export const parseImageUrl = (url: string): string | undefined => /^image:([0-9a-f]{32})$/.exec(url)?.[1];
 
-/** The images that a text names. It may be any text that holds cards, such as a whole backup. */
+/** Works on any text that contains cards, including a whole backup. */
 export const findImageIds = (text: string): readonly string[] =>
   Array.from(text.matchAll(/\(image:([0-9a-f]{32})/g), ([, id = '']) => id);
 
-/** `description` is for those who cannot see the image. It loses the signs that would end it or start a gap. */
-export const imageMarkdown = (id: string, description = ''): string =>
-  `![${description.replaceAll(/[\s[\]\\`${}<>|]+|:{2,}/g, ' ').trim()}](${imageUrl(id)})`;
+/** Characters that would end the alt text or start a cloze deletion are replaced with spaces. */
+export const imageMarkdown = (id: string, altText = ''): string =>
+  `![${altText.replaceAll(/[\s[\]\\`${}<>|]+|:{2,}/g, ' ').trim()}](${imageUrl(id)})`;

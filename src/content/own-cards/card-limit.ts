@@ -1,15 +1,20 @@
 import type { CardText } from './own-card.ts';
 
-/** The question and the answer of an own card together. Even if JSON escapes every character, they fit into one event. */
+/**
+ * The limit for an own card's prompt and answer combined. They fit in one event even if JSON escapes every character.
+ */
 export const MAX_CARD_CHARACTERS = 40_000;
 
-/** JSON writes a line break with two characters, but most other control characters with six, so those count thrice. */
+/**
+ * Returns the larger of the text's length and half its length as JSON. JSON escapes a line break as two characters but
+ * most other control characters as six, so those count three times as much.
+ */
 export const measureStoredLength = (text: string): number =>
   Math.max(text.length, Math.ceil(JSON.stringify(text).length / 2) - 1);
 
-/** The length that the limit applies to. */
+/** Returns the length to compare with `MAX_CARD_CHARACTERS`. */
 export const measureCardLength = ({ prompt, answer }: Pick<CardText, 'prompt' | 'answer'>): number =>
   measureStoredLength(prompt + answer);
 
-/** A longer formula is shown as it was typed. */
+/** A formula that's longer than this is shown as source instead of being rendered. */
 export const MAX_FORMULA_CHARACTERS = 5000;

@@ -1,44 +1,52 @@
 /**
- * The plain words of a side, for lists and for the search. Those go through 20,000 cards at once, for which the parser
- * is too slow and too large, so this only takes the usual signs out. It may drop a star that a card shows.
+ * Converts a card's side to plain text for lists and search. They process 20,000 cards at once, and the Markdown parser
+ * is too slow and too large for that, so this file only strips common syntax with a regex. It may drop an asterisk that
+ * the card does show.
  */
 import { hasMarkdownSyntax } from './markdown-escapes.ts';
 import type { CardText } from './own-card.ts';
 
-const LABEL = String.raw`(?:\\.|[^[\]\\])*`;
-const TARGET = String.raw`\((?:[^()\n]|\([^()\n]*\))*\)`;
+const LINK_LABEL = String.raw`(?:\\.|[^[\]\\])*`;
+const LINK_TARGET = String.raw`\((?:[^()\n]|\([^()\n]*\))*\)`;
 
-const SIGNS = new RegExp(
+const MARKDOWN_SYNTAX = new RegExp(
   [
-    // Words that stay as they are: blocks of code, code, formulas, an escaped sign and an address.
+    // Groups 1 to 7 capture text to keep: a code block, inline code, a formula, an escaped character, and a URL or an
+    // `_` or `*` that isn't emphasis.
     '^ *(?:```|~~~)[^\\n]*\\n([^]*?)(?:^ *(?:`{3,}|~{3,})$|(?![^]))',
     '``(.+?)``|`([^`]+)`',
     String.raw`\$\$([^$]+)\$\$|\$(?!\s)([^$]*[^\s$])\$(?!\d)`,
     String.raw`\\([!-/:-@[-\x60{-~])`,
     String.raw`(https?://[^\s<>|\\]*[^\s<>|\\*_~]|[\p{L}\p{N}]_+(?=[\p{L}\p{N}])|\d\*(?=\d)| \* )`,
-    String.raw`(!?)\[(${LABEL})\]${TARGET}`,
+    // Groups 8 and 9: an image's `!`, and the label of a link or image.
+    String.raw`(!?)\[(${LINK_LABEL})\]${LINK_TARGET}`,
+    // Group 10: an HTML entity.
     String.raw`&(#\d{1,5}|amp|lt|gt|quot|nbsp);`,
+    // Group 11 becomes a space: a rule or underline, table syntax or a `<br>`.
     String.raw`(^(?:[-|:][-|: ]{2,}|={3,})$|<br ?/?>|\|)`,
+    // Block markers, emphasis and formatting tags are removed.
     String.raw`^(?: *(?:[-+*]|#{1,6}) | *>)+|\*+|_+|~~|</?(?:b|i|u|s|sub|sup|mark|code)>`,
   ].join('|'),
   'gmu',
 );
 
-const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', nbsp: ' ' };
+const HTML_ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', nbsp: ' ' };
 
-/** A side that has nothing but the markers of lists, quotations or headings shows them as text. */
+/** If a side contains only list, quote or heading markers, the card shows them as text. */
 const ONLY_MARKERS = /^[-+*>#\s]*$/;
 
 export function cardSideToPlainText(side: string, markup: CardText['markup']): string {
   if (markup !== 'markdown' || !hasMarkdownSyntax(side)) return side;
-  const words = ONLY_MARKERS.test(side) ? side : withoutSigns(side);
-  return words.replaceAll(/\s+/g, ' ').trim();
+  const plainText = ONLY_MARKERS.test(side) ? side : stripMarkdown(side);
+  return plainText.replaceAll(/\s+/g, ' ').trim();
 }
 
-const withoutSigns = (markdown: string): string =>
-  markdown.replaceAll(SIGNS, (_, ...groups: (string | undefined)[]) => {
-    const [bang, label = '', entity, space] = groups.slice(7);
-    if (bang !== undefined) return bang === '' ? withoutSigns(label) : `[${withoutSigns(label) || 'picture'}]`;
-    if (entity !== undefined) return entities[entity] ?? String.fromCodePoint(Number(entity.slice(1)));
-    return space === undefined ? groups.slice(0, 7).join('') : ' ';
+const stripMarkdown = (markdown: string): string =>
+  markdown.replaceAll(MARKDOWN_SYNTAX, (_, ...groups: (string | undefined)[]) => {
+    const [imagePrefix, label = '', entity, separator] = groups.slice(7);
+    if (imagePrefix !== undefined) {
+      return imagePrefix === '' ? stripMarkdown(label) : `[${stripMarkdown(label) || 'picture'}]`;
+    }
+    if (entity !== undefined) return HTML_ENTITIES[entity] ?? String.fromCodePoint(Number(entity.slice(1)));
+    return separator === undefined ? groups.slice(0, 7).join('') : ' ';
   });

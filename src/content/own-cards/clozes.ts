@@ -1,6 +1,6 @@
 /**
- * Reads the gaps in the text of a learner's own card. They are written as in Anki, `{{c1::hidden words::hint}}`, so that
- * cards can move between the two apps. Gaps may be nested, and `{{c1,2::words}}` belongs to two cards.
+ * Parses the cloze deletions in a learner's own card. They use Anki's syntax, `{{c1::hidden words::hint}}`, so that
+ * cards can move between the two apps. Clozes can be nested, and `{{c1,2::words}}` belongs to two cards.
  */
 export interface Cloze {
   readonly numbers: readonly number[];
@@ -10,42 +10,49 @@ export interface Cloze {
 
 export type ClozeNode = string | Cloze;
 
-/** Gaps that are nested more deeply stay plain text. */
-const DEEPEST = 10;
+/** Clozes nested deeper than this are left as plain text. */
+const MAX_CLOZE_DEPTH = 10;
 
-/** Never throws. A gap that is not closed stays plain text, so no words are lost. */
+/** Never throws. An unclosed cloze is left as plain text, so nothing is lost. */
 export function parseClozes(text: string): readonly ClozeNode[] {
-  const open: { readonly marker: string; readonly outer: ClozeNode[] }[] = [];
+  // A stack with each open cloze's opening marker, and the nodes that came before it in the enclosing level.
+  const openClozes: { readonly marker: string; readonly outer: ClozeNode[] }[] = [];
   let nodes: ClozeNode[] = [];
+  // The regex captures the markers, so they end up at the odd indexes.
   for (const [index, token] of text.split(/(\{\{c\d{1,3}(?:,\d{1,3})*::|\}\})/).entries()) {
-    const closed = token === '}}' ? open.pop() : undefined;
-    if (closed) {
-      closed.outer.push(clozeOf(closed.marker, nodes));
-      nodes = closed.outer;
-    } else if (index % 2 === 1 && token !== '}}' && open.length < DEEPEST) {
-      open.push({ marker: token, outer: nodes });
+    const closedCloze = token === '}}' ? openClozes.pop() : undefined;
+    if (closedCloze) {
+      closedCloze.outer.push(buildCloze(closedCloze.marker, nodes));
+      nodes = closedCloze.outer;
+    } else if (index % 2 === 1 && token !== '}}' && openClozes.length < MAX_CLOZE_DEPTH) {
+      openClozes.push({ marker: token, outer: nodes });
       nodes = [];
     } else if (token !== '') nodes.push(token);
   }
-  return [...open.flatMap(({ marker, outer }) => [...outer, marker]), ...nodes];
+  return [...openClozes.flatMap(({ marker, outer }) => [...outer, marker]), ...nodes];
 }
 
-function clozeOf(marker: string, nodes: readonly ClozeNode[]): Cloze {
+/** `marker` is the opening marker, such as `{{c1,2::`. A `::` in the last node starts the hint. */
+function buildCloze(marker: string, nodes: readonly ClozeNode[]): Cloze {
   const numbers = marker.slice(3, -2).split(',').map(Number);
-  const last = nodes.at(-1);
-  if (typeof last !== 'string' || !last.includes('::')) return { numbers, hint: '', children: nodes };
-  const at = last.indexOf('::');
-  return { numbers, hint: last.slice(at + 2), children: [...nodes.slice(0, -1), last.slice(0, at)] };
+  const lastNode = nodes.at(-1);
+  if (typeof lastNode !== 'string' || !lastNode.includes('::')) return { numbers, hint: '', children: nodes };
+  const separatorIndex = lastNode.indexOf('::');
+  return {
+    numbers,
+    hint: lastNode.slice(separatorIndex + 2),
+    children: [...nodes.slice(0, -1), lastNode.slice(0, separatorIndex)],
+  };
 }
 
-/** The numbers of a text's gaps, in ascending order. Each gives one card, except that `c0` gives none. */
+/** Returns the cloze numbers in `text`, in ascending order. Each produces one card. `c0` doesn't, so it's left out. */
 export function findClozeNumbers(text: string): readonly number[] {
   if (!text.includes('{{c')) return [];
-  const within = (nodes: readonly ClozeNode[]): number[] =>
-    nodes.flatMap((node) => (typeof node === 'string' ? [] : [...node.numbers, ...within(node.children)]));
-  return [...new Set(within(parseClozes(text)))].filter((number) => number > 0).sort((one, other) => one - other);
+  const collectNumbers = (nodes: readonly ClozeNode[]): number[] =>
+    nodes.flatMap((node) => (typeof node === 'string' ? [] : [...node.numbers, ...collectNumbers(node.children)]));
+  return [...new Set(collectNumbers(parseClozes(text)))].filter((number) => number > 0).sort((a, b) => a - b);
 }
 
-/** The words of these nodes, with every gap filled in. */
+/** Returns the text of these nodes, with every cloze filled in. */
 export const fillClozes = (nodes: readonly ClozeNode[]): string =>
   nodes.map((node) => (typeof node === 'string' ? node : fillClozes(node.children))).join('');

@@ -1,15 +1,20 @@
-/** Recognises code that nobody has marked as code. In doubt, a text is prose. */
+/** Detects code that isn't marked up as code. Ambiguous text is treated as prose. */
 
-/** A call, a name with an underscore or a dot, a path, an assignment, a semicolon, a brace, an option or a key. */
-const CODE_SIGN =
+/**
+ * Matches a call, a name with an underscore or dot, a path, an assignment, a semicolon, a brace, a command-line option
+ * or a `key:` line.
+ */
+const CODE_PATTERN =
   /[a-z]{2}[(_][\w"')]|[a-z]{2}\.[a-z]{2}|\w\/\w+\/\w|\w [:+!=]?= |[)\]];$|\{$|^\s*\}| --\w|^\s*[a-z]\w*:( \S+)?$/g;
 
-/** Five plain words in a row, a question, or another script. */
-const PROSE = /( [a-z]+,?){5}|\?$|[^\0-\u024f]{4}/i;
+/** Matches five plain words in a row, a question, or a non-Latin script. */
+const PROSE_PATTERN = /( [a-z]+,?){5}|\?$|[^\0-\u024f]{4}/i;
 
-/** Whether at least half of the lines have signs of code, and more than one sign in all. */
+/** True if at least half of the lines match `CODE_PATTERN`, with more than one match in total. */
 export function looksLikeCode(text: string): boolean {
   const lines = text.match(/.+/g) ?? [];
-  const signs = lines.map((line) => (PROSE.test(line) ? null : line.match(CODE_SIGN))).filter(Boolean);
-  return signs.flat().length > 1 && 2 * signs.length >= lines.length;
+  const codeLineMatches = lines
+    .map((line) => (PROSE_PATTERN.test(line) ? null : line.match(CODE_PATTERN)))
+    .filter(Boolean);
+  return codeLineMatches.flat().length > 1 && 2 * codeLineMatches.length >= lines.length;
 }

@@ -1,59 +1,70 @@
 /**
- * Carries the gaps of a side through the Markdown parser, as two rare signs. They are punctuation, so that emphasis
- * works on either side of them. The words of a hidden gap never reach the parser, so nothing can give them away.
+ * Gets a card's clozes through the Markdown parser by wrapping them in two rarely used marker characters. The markers
+ * are punctuation, so emphasis still works on either side of them. A hidden cloze's text never reaches the parser, so
+ * it can't leak into the output.
  */
 import type { TextRun } from './own-card-sides.ts';
 
-const OPEN = '\u2e20';
-const CLOSE = '\u2e21';
+const OPEN_MARKER = '\u2e20';
+const CLOSE_MARKER = '\u2e21';
 
 export interface MarkedClozes {
+  /** The Markdown to parse, including the cloze markers. */
   readonly source: string;
-  /** Splits a text that the parser has found. A gap may go on in the next text, so pass them in their order. */
+  /**
+   * Splits a string from the parser's output at the markers. A cloze can span several strings, so pass them in order.
+   */
   readonly splitIntoRuns: (text: string) => readonly TextRun[];
-  /** Whether a gap begins or ends in this encoded address. */
-  readonly hasClozeMarker: (address: string) => boolean;
+  /** Whether a cloze starts or ends inside this percent-encoded URL. */
+  readonly hasClozeMarker: (url: string) => boolean;
 }
 
-export function markClozes(runs: readonly TextRun[], isShown: boolean): MarkedClozes {
+/** If the clozes are revealed, the markers wrap their text. Otherwise they wrap an index into a list of hints. */
+export function markClozes(runs: readonly TextRun[], isRevealed: boolean): MarkedClozes {
   const hints: string[] = [];
   let isAtLineStart = true;
-  const pieceOf = (run: TextRun): string => {
-    const text = run.text.replaceAll(OPEN, '⊢').replaceAll(CLOSE, '⊣');
+  const encodeRun = (run: TextRun): string => {
+    // Replace any markers that the learner typed with similar-looking characters.
+    const text = run.text.replaceAll(OPEN_MARKER, '⊢').replaceAll(CLOSE_MARKER, '⊣');
     if (!run.isCloze) return text;
-    return isShown ? marked(text, isAtLineStart) : `${OPEN}${hints.push(text) - 1}${CLOSE}`;
+    return isRevealed ? wrapInMarkers(text, isAtLineStart) : `${OPEN_MARKER}${hints.push(text) - 1}${CLOSE_MARKER}`;
   };
-  const pieces = runs.map((run) => {
-    const piece = pieceOf(run);
-    if (piece !== '') isAtLineStart = piece.endsWith('\n');
-    return piece;
+  const chunks = runs.map((run) => {
+    const chunk = encodeRun(run);
+    if (chunk !== '') isAtLineStart = chunk.endsWith('\n');
+    return chunk;
   });
   let isCloze = false;
   return {
-    source: pieces.join(''),
-    splitIntoRuns: (found) =>
-      found.split(/([\u2e20\u2e21])/).flatMap((text) => {
-        if (text === OPEN || text === CLOSE) isCloze = text === OPEN;
-        else if (text !== '') return { text: isCloze && !isShown ? (hints[Number(text)] ?? text) : text, isCloze };
+    source: chunks.join(''),
+    splitIntoRuns: (parsedText) =>
+      parsedText.split(/([\u2e20\u2e21])/).flatMap((text) => {
+        if (text === OPEN_MARKER || text === CLOSE_MARKER) isCloze = text === OPEN_MARKER;
+        else if (text !== '') return { text: isCloze && !isRevealed ? (hints[Number(text)] ?? text) : text, isCloze };
         return [];
       }),
-    hasClozeMarker: (address) => /%E2%B8%A[01]/i.test(address),
+    hasClozeMarker: (url) => /%E2%B8%A[01]/i.test(url),
   };
 }
 
-/** What begins a list, a quotation, a heading, a row or a block of code or formula only does so at the start of a line. */
-const LINE_START = /^(?:\s+|(?:[-+*]|\d{1,9}[.)]|#{1,6})[ \t]|[>|]|(?:```|~~~)[^`\n]*\n|\$\$\n)*/;
-const CLOSING_LINE = /^\s*(?:`{3,}|~{3,}|\$\$)$/;
+/**
+ * Matches the syntax that opens a list, quote, heading, table row, code block or formula block. It only works at the
+ * start of a line.
+ */
+const BLOCK_PREFIX = /^(?:\s+|(?:[-+*]|\d{1,9}[.)]|#{1,6})[ \t]|[>|]|(?:```|~~~)[^`\n]*\n|\$\$\n)*/;
+const CLOSING_FENCE = /^\s*(?:`{3,}|~{3,}|\$\$)$/;
 
-/** Puts the signs around the words of a gap, and inside the blocks that these begin or end. */
-function marked(text: string, isAtLineStart: boolean): string {
-  const markers = isAtLineStart || text.startsWith('\n') ? (LINE_START.exec(text)?.[0] ?? '') : '';
-  // If nothing follows the markers, as in "86400. " or ">", they're the words of the gap.
-  const from = markers === text ? 0 : markers.length;
-  let words = text.trimEnd();
-  const lastLineAt = words.lastIndexOf('\n');
-  if (lastLineAt >= 0 && CLOSING_LINE.test(words.slice(lastLineAt + 1))) words = words.slice(0, lastLineAt);
-  else if (lastLineAt >= 0 && /[^\\]\|$/.test(words)) words = words.slice(0, -1).trimEnd();
-  const to = Math.max(from, words.length);
-  return text.slice(0, from) + OPEN + text.slice(from, to) + CLOSE + text.slice(to);
+/** Wraps a cloze's text in markers. They go inside any block syntax at either end, so that it still parses. */
+function wrapInMarkers(text: string, isAtLineStart: boolean): string {
+  const blockPrefix = isAtLineStart || text.startsWith('\n') ? (BLOCK_PREFIX.exec(text)?.[0] ?? '') : '';
+  // If nothing follows the prefix, as in "86400. " or ">", the prefix itself is the cloze's text.
+  const start = blockPrefix === text ? 0 : blockPrefix.length;
+  let content = text.trimEnd();
+  const lastNewlineIndex = content.lastIndexOf('\n');
+  // Leave a closing fence, or the last pipe of a table, outside the markers.
+  if (lastNewlineIndex >= 0 && CLOSING_FENCE.test(content.slice(lastNewlineIndex + 1))) {
+    content = content.slice(0, lastNewlineIndex);
+  } else if (lastNewlineIndex >= 0 && /[^\\]\|$/.test(content)) content = content.slice(0, -1).trimEnd();
+  const end = Math.max(start, content.length);
+  return text.slice(0, start) + OPEN_MARKER + text.slice(start, end) + CLOSE_MARKER + text.slice(end);
 }

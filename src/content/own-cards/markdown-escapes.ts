@@ -1,70 +1,75 @@
-/** Writes words so that a card in Markdown shows exactly them. */
+/** Escapes text so that a Markdown card shows it literally, and detects whether text contains Markdown syntax. */
 import type { CardText } from './own-card.ts';
 
-const anyOf = (flags: string, ...patterns: readonly RegExp[]): RegExp =>
+const combinePatterns = (flags: string, ...patterns: readonly RegExp[]): RegExp =>
   new RegExp(patterns.map(({ source }) => source).join('|'), flags);
 
-const INLINE_SIGNS = anyOf(
+const INLINE_SYNTAX = combinePatterns(
   'gu',
   /[\\`*[\]|$]/, // An escape, code, emphasis, a link, a table or a formula.
-  /~{2,}/, // Struck-out text.
+  /~{2,}/, // Strikethrough.
   /[\p{L}\p{N}]_+(?=[\p{L}\p{N}])/u, // Underscores inside a word, which are matched only to be skipped.
   /_+/, // Emphasis.
   /<(?=[^\s=])/, // A tag.
   /&(?=#?\w{1,32};)/, // An entity.
 );
 
-const LINE_START_SIGNS = anyOf(
+const LINE_START_SYNTAX = combinePatterns(
   'gm',
-  /^[>#]/, // A quotation or a heading.
+  /^[>#]/, // A block quote or a heading.
   /^[-+](?=\s|$)/, // A bullet.
-  /^[-=](?=[-=: \t]*$)/, // A rule, or the line under a heading.
-  /^:(?=-[-: \t]*$)/, // The line under the head of a table.
+  /^[-=](?=[-=: \t]*$)/, // A horizontal rule or a heading's underline.
+  /^:(?=-[-: \t]*$)/, // A table's delimiter row.
 );
 
 /**
- * Escapes words that may stand anywhere, even at the start of a line. Line breaks stay line breaks. An underscore inside
- * a word means nothing and stays readable, and braces and pairs of colons are left alone, so the gaps stay what they were.
+ * Escapes text for use anywhere in Markdown, even at the start of a line. Line breaks are kept. Underscores inside a
+ * word aren't syntax, so they're left readable. Braces and `::` are left alone too, so clozes still work.
  */
-export const escapeMarkdown = (words: string): string =>
-  words
-    .replaceAll(INLINE_SIGNS, (signs) => (/^[\p{L}\p{N}]/u.test(signs) ? signs : signs.replaceAll(/./g, '\\$&')))
-    .replaceAll(LINE_START_SIGNS, '\\$&')
+export const escapeMarkdown = (text: string): string =>
+  text
+    .replaceAll(INLINE_SYNTAX, (match) => (/^[\p{L}\p{N}]/u.test(match) ? match : match.replaceAll(/./g, '\\$&')))
+    .replaceAll(LINE_START_SYNTAX, '\\$&')
     .replaceAll(/^(?<number>\d{1,9})(?<mark>[.)])(?=\s|$)/gm, '$<number>\\$<mark>')
     .replaceAll(/^[ \t]/gm, (space) => `&#${space.charCodeAt(0)};`);
 
-/** In plain text, a fenced block may name its language on the first line. The line breaks around a block belong to it. */
+/**
+ * Matches fenced and inline code in a plain-text card. A fenced block can name its language on the first line, and the
+ * match includes the line breaks around it.
+ */
 export const PLAIN_TEXT_CODE_PATTERN = /(?<fence>\n?```[\w+#-]*\n)(?<block>[^]*?)\n?```\n?|`(?<code>[^`\n]+)`/g;
 
-/** The Markdown that shows the same as the text of a plain card, with the same gaps. */
+/** Converts a plain-text card to Markdown that looks the same and has the same clozes. */
 export function plainTextToMarkdown(text: string): string {
   let markdown = '';
-  let done = 0;
-  for (const { 0: all, groups, index } of text.matchAll(PLAIN_TEXT_CODE_PATTERN)) {
+  let offset = 0;
+  for (const { 0: match, groups, index } of text.matchAll(PLAIN_TEXT_CODE_PATTERN)) {
     const { fence, block } = groups ?? {};
-    markdown += escapeMarkdown(text.slice(done, index));
-    done = index + all.length;
+    markdown += escapeMarkdown(text.slice(offset, index));
+    offset = index + match.length;
     markdown += fence
-      ? `${index > 0 ? '\n' : ''}${fence.trimStart()}${block}\n\`\`\`${done < text.length ? '\n' : ''}`
-      : all;
+      ? `${index > 0 ? '\n' : ''}${fence.trimStart()}${block}\n\`\`\`${offset < text.length ? '\n' : ''}`
+      : match;
   }
-  return markdown + escapeMarkdown(text.slice(done));
+  return markdown + escapeMarkdown(text.slice(offset));
 }
 
-const MARKDOWN_SIGNS = anyOf(
+const MARKDOWN_SYNTAX = combinePatterns(
   'imu',
-  /[\\`*[|$]|~~/, // An escape, code, emphasis, a link, a table, a formula or struck-out text.
-  /(?:^|[^\p{L}\p{N}_])_/u, // An underscore that begins a word.
+  /[\\`*[|$]|~~/, // An escape, code, emphasis, a link, a table, a formula or strikethrough.
+  /(?:^|[^\p{L}\p{N}_])_/u, // An underscore at the start of a word.
   /<[^\s=]|&#?\w{1,32};/, // A tag or an entity.
-  /https?:\/\//, // An address, which becomes a link.
-  // A block can begin with a line, or with a gap after its two colons.
-  /(?:^|::)[ \t>#]/, // An indent, a quotation or a heading.
+  /https?:\/\//, // A URL, which becomes a link.
+  // A block can start at the beginning of a line, or after a cloze's `::`.
+  /(?:^|::)[ \t>#]/, // An indent, a block quote or a heading.
   /(?:^|::)(?:[-+=:]{1,3}(?:\s|$)|[-+=:]{4})/, // A bullet, a rule or an underline.
   /(?:^|::)\d{1,9}[.)](?:\s|$)/, // A numbered item.
 );
 
-/** Whether a text could look different in Markdown than as plain text. If not, it can be shown without the parser. */
-export const hasMarkdownSyntax = (text: string): boolean => MARKDOWN_SIGNS.test(text);
+/**
+ * Whether `text` could render differently as Markdown than as plain text. If not, it can be shown without the parser.
+ */
+export const hasMarkdownSyntax = (text: string): boolean => MARKDOWN_SYNTAX.test(text);
 
 export const hasFormatting = ({ markup, prompt, answer }: Pick<CardText, 'markup' | 'prompt' | 'answer'>): boolean =>
   markup === 'markdown' && (hasMarkdownSyntax(prompt) || hasMarkdownSyntax(answer));

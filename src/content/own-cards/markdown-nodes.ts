@@ -1,6 +1,6 @@
 /**
- * Turns a side of a card from Markdown into a tree of data. Whoever shows it can meet only the elements that are listed
- * here, and only links to `http` and `https`.
+ * Parses a card's side from Markdown into a tree of plain data. Renderers can rely on the tree containing only the
+ * elements listed here, and only `http` and `https` links.
  */
 import type { Token } from 'markdown-it';
 import { parseImageUrl } from './card-images.ts';
@@ -8,7 +8,7 @@ import { type MarkedClozes, markClozes } from './markdown-clozes.ts';
 import { parseInline, tokeniseMarkdown } from './markdown-parser.ts';
 import type { TextRun } from './own-card-sides.ts';
 
-const tags = [
+const ALLOWED_TAGS = [
   ...(['p', 'heading', 'blockquote', 'ul', 'ol', 'li', 'pre', 'hr', 'br'] as const),
   ...(['table', 'thead', 'tbody', 'tr', 'th', 'td'] as const),
   ...(['a', 'strong', 'em', 'b', 'i', 'u', 's', 'sub', 'sup', 'mark', 'code', 'span'] as const),
@@ -16,12 +16,12 @@ const tags = [
 
 export interface CardElement {
   readonly kind: 'element';
-  readonly tag: (typeof tags)[number];
+  readonly tag: (typeof ALLOWED_TAGS)[number];
   readonly children: readonly CardNode[];
   readonly href?: string;
-  /** The first number of a list. */
+  /** The first number of an ordered list. */
   readonly start?: number;
-  /** What an item shows in the place of its bullet, such as "C.". */
+  /** The label that a list item shows instead of a bullet, such as "C.". */
   readonly marker?: string;
   readonly align?: string;
 }
@@ -32,23 +32,23 @@ export type CardNode =
   | { readonly kind: 'image'; readonly id: string; readonly description: string }
   | { readonly kind: 'formula'; readonly runs: readonly TextRun[]; readonly isBlock: boolean };
 
-/** Elements that lie deeper keep only their words, because a browser cannot lay out thousands of levels. */
-const DEEPEST = 40;
+/** Elements nested deeper than this keep only their content, because browsers can't lay out thousands of levels. */
+const MAX_ELEMENT_DEPTH = 40;
 
-export function parseCardMarkdown(runs: readonly TextRun[], isShown: boolean): readonly CardNode[] {
-  const gaps = markClozes(runs, isShown);
-  const tokens = tokeniseMarkdown(gaps.source);
-  const lines = gaps.source.split(/\r\n?|\n/);
-  // Each block at the top level starts with one such token, and becomes one node.
+export function parseCardMarkdown(runs: readonly TextRun[], isRevealed: boolean): readonly CardNode[] {
+  const clozes = markClozes(runs, isRevealed);
+  const tokens = tokeniseMarkdown(clozes.source);
+  const lines = clozes.source.split(/\r\n?|\n/);
+  // Each top-level block starts with exactly one of these tokens, and becomes one node.
   const lineRanges = tokens.filter(({ level, nesting }) => level === 0 && nesting >= 0).map(({ map }) => map ?? []);
-  return treeOf(tokens, gaps).map((block, i) => {
+  return buildTree(tokens, clozes).map((block, i) => {
     if (!hasOnlyMarkers(block)) return block;
-    const typed = lines.slice(...(lineRanges[i] ?? [])).join('\n');
-    return element('p', treeOf(parseInline(typed.trim()), gaps));
+    const blockSource = lines.slice(...(lineRanges[i] ?? [])).join('\n');
+    return createElement('p', buildTree(parseInline(blockSource.trim()), clozes));
   });
 }
 
-/** Markdown takes "1000000.", "-" or ">" for a list, quotation or heading with nothing in it, but the author meant text. */
+/** Markdown treats "1000000.", "-" or ">" as an empty list, quote or heading, but the author meant them as text. */
 const hasOnlyMarkers = (block: CardNode): boolean =>
   block.kind === 'element' && ['ul', 'ol', 'blockquote', 'heading'].includes(block.tag) && isBlank(block);
 
@@ -57,124 +57,143 @@ function isBlank(node: CardNode): boolean {
   return node.kind === 'element' && node.tag !== 'hr' && node.marker === undefined && node.children.every(isBlank);
 }
 
-function treeOf(tokens: readonly Token[], gaps: MarkedClozes): readonly CardNode[] {
-  pairMarks(tokens);
-  const open: { readonly token: Token; readonly outer: CardNode[] }[] = [];
+/**
+ * Nests a flat list of tokens. A token's `nesting` is 1 if it opens an element, -1 if it closes one, and 0 otherwise.
+ */
+function buildTree(tokens: readonly Token[], clozes: MarkedClozes): readonly CardNode[] {
+  pairFormattingTags(tokens);
+  // A stack with each open element's opening token, and the nodes that came before it in its parent.
+  const openElements: { readonly token: Token; readonly outer: CardNode[] }[] = [];
   let nodes: CardNode[] = [];
-  let tooDeep = 0;
+  let excessDepth = 0;
   for (const token of tokens) {
-    if (token.nesting === 0) for (const leaf of leavesOf(token, gaps)) nodes.push(leaf);
-    else if (tooDeep > 0 || (token.nesting === 1 && open.length === DEEPEST)) tooDeep += token.nesting;
-    else if (token.nesting === 1) {
-      open.push({ token, outer: nodes });
+    if (token.nesting === 0) for (const leaf of buildLeafNodes(token, clozes)) nodes.push(leaf);
+    else if (excessDepth > 0 || (token.nesting === 1 && openElements.length === MAX_ELEMENT_DEPTH)) {
+      excessDepth += token.nesting;
+    } else if (token.nesting === 1) {
+      openElements.push({ token, outer: nodes });
       nodes = [];
     } else {
-      const { token: opening = token, outer = [] } = open.pop() ?? {};
-      outer.push(elementOf(opening, nodes, gaps));
+      const { token: openingToken = token, outer = [] } = openElements.pop() ?? {};
+      outer.push(buildElement(openingToken, nodes, clozes));
       nodes = outer;
     }
   }
   return nodes;
 }
 
-/** Lets tags that are properly closed open and close an element. All others stay text, as in `List<u>`. */
-function pairMarks(tokens: readonly Token[]): void {
-  const open: Token[] = [];
+/**
+ * Sets `nesting` on properly paired formatting tags, so that they form an element. Unpaired tags stay text, as in
+ * `List<u>`.
+ */
+function pairFormattingTags(tokens: readonly Token[]): void {
+  const openTokens: Token[] = [];
   for (const token of tokens) {
-    const last = open.at(-1);
-    if (token.nesting === 1 || (token.type === 'mark' && !token.content.startsWith('</'))) open.push(token);
-    else if (token.nesting === -1) while (open.pop()?.type === 'mark');
-    else if (token.type === 'mark' && last?.type === 'mark' && last.tag === token.tag) {
-      [last.nesting, token.nesting] = [1, -1];
-      open.pop();
+    const innermostToken = openTokens.at(-1);
+    if (token.nesting === 1 || (token.type === 'mark' && !token.content.startsWith('</'))) openTokens.push(token);
+    else if (token.nesting === -1) while (openTokens.pop()?.type === 'mark');
+    else if (token.type === 'mark' && innermostToken?.type === 'mark' && innermostToken.tag === token.tag) {
+      [innermostToken.nesting, token.nesting] = [1, -1];
+      openTokens.pop();
     }
   }
 }
 
-const element = (tag: CardElement['tag'], children: readonly CardNode[] = []): CardElement => ({
+const createElement = (tag: CardElement['tag'], children: readonly CardNode[] = []): CardElement => ({
   kind: 'element',
   tag,
   children,
 });
 
-const wordsOf = (text: string, gaps: MarkedClozes): readonly CardNode[] =>
-  gaps.splitIntoRuns(text).map((run) => ({ kind: 'words', ...run }));
+const buildTextNodes = (text: string, clozes: MarkedClozes): readonly CardNode[] =>
+  clozes.splitIntoRuns(text).map((run) => ({ kind: 'words', ...run }));
 
-function leavesOf(token: Token, gaps: MarkedClozes): readonly CardNode[] {
+function buildLeafNodes(token: Token, clozes: MarkedClozes): readonly CardNode[] {
   const { type, content } = token;
-  if (type === 'inline') return treeOf(token.children ?? [], gaps);
-  if (type === 'softbreak' || type === 'hardbreak') return [element('br')];
-  if (type === 'hr') return [element('hr')];
-  if (type === 'image') return imageNodes(token, gaps);
-  if (type === 'formula')
-    return [{ kind: 'formula', runs: gaps.splitIntoRuns(content), isBlock: token.markup === '$$' }];
-  if (type === 'code_inline') return [element('code', wordsOf(content, gaps))];
-  if (type !== 'fence' && type !== 'code_block') return wordsOf(content, gaps);
-  // The name of the language is not shown, but a gap may begin in it.
-  gaps.splitIntoRuns(token.info);
-  return [element('pre', wordsOf(content.replace(/\n$/, ''), gaps))];
+  if (type === 'inline') return buildTree(token.children ?? [], clozes);
+  if (type === 'softbreak' || type === 'hardbreak') return [createElement('br')];
+  if (type === 'hr') return [createElement('hr')];
+  if (type === 'image') return buildImageNodes(token, clozes);
+  if (type === 'formula') {
+    return [{ kind: 'formula', runs: clozes.splitIntoRuns(content), isBlock: token.markup === '$$' }];
+  }
+  if (type === 'code_inline') return [createElement('code', buildTextNodes(content, clozes))];
+  if (type !== 'fence' && type !== 'code_block') return buildTextNodes(content, clozes);
+  // The language name isn't shown, but a cloze can start in it, so the splitter still has to see it.
+  clozes.splitIntoRuns(token.info);
+  return [createElement('pre', buildTextNodes(content.replace(/\n$/, ''), clozes))];
 }
 
-function elementOf(token: Token, children: readonly CardNode[], gaps: MarkedClozes): CardElement {
-  const tag = /^h\d$/.test(token.tag) ? 'heading' : (tags.find((known) => known === token.tag) ?? 'span');
-  if (tag === 'a') return linkOf(String(token.attrGet('href')), children, gaps);
-  if (tag === 'ol') return { ...element(tag, children), start: Number(token.attrGet('start') ?? 1) };
-  if (tag === 'ul') return element(tag, withMarkers(children));
-  // The items of a list without blank lines have no paragraphs.
-  if (token.hidden) return element('span', children);
+function buildElement(token: Token, children: readonly CardNode[], clozes: MarkedClozes): CardElement {
+  const tag = /^h\d$/.test(token.tag)
+    ? 'heading'
+    : (ALLOWED_TAGS.find((allowedTag) => allowedTag === token.tag) ?? 'span');
+  if (tag === 'a') return buildLink(String(token.attrGet('href')), children, clozes);
+  if (tag === 'ol') return { ...createElement(tag, children), start: Number(token.attrGet('start') ?? 1) };
+  if (tag === 'ul') return createElement(tag, extractListMarkers(children));
+  // In a tight list (one without blank lines), the parser marks the items' paragraphs as hidden.
+  if (token.hidden) return createElement('span', children);
   if (tag === 'table') {
-    return element(
+    return createElement(
       tag,
-      children.filter((part) => !isEmptyHead(part)),
+      children.filter((child) => !isEmptyTableHead(child)),
     );
   }
   const align = /center|right/.exec(String(token.attrGet('style')))?.[0];
-  return { ...element(tag, children), ...(align && { align }) };
+  return { ...createElement(tag, children), ...(align && { align }) };
 }
 
-/** Markdown has no lettered lists, so each item of one starts with its letter and a no-break space. */
-const MARKER = /^[\p{L}\d-]{1,15}[.)](?=\u00a0)/u;
+/** Markdown has no lettered lists, so they're written as bullets that start with the letter and a no-break space. */
+const LIST_MARKER = /^[\p{L}\d-]{1,15}[.)](?=\u00a0)/u;
 
-function withMarkers(items: readonly CardNode[]): readonly CardNode[] {
-  const marked = items.flatMap((item) => (item.kind === 'element' ? (withMarker(item) ?? []) : []));
-  return marked.length === items.length ? marked : items;
+/** Moves each item's letter from its text to its `marker`, but only if every item has one. */
+function extractListMarkers(items: readonly CardNode[]): readonly CardNode[] {
+  const markedItems = items.flatMap((item) => (item.kind === 'element' ? (extractItemMarker(item) ?? []) : []));
+  return markedItems.length === items.length ? markedItems : items;
 }
 
-function withMarker(item: CardElement): CardElement | null {
-  const [paragraph, ...below] = item.children;
+function extractItemMarker(item: CardElement): CardElement | null {
+  const [paragraph, ...laterBlocks] = item.children;
   if (paragraph?.kind !== 'element' || !['p', 'span'].includes(paragraph.tag)) return null;
-  const [first, ...others] = paragraph.children;
-  if (first?.kind !== 'words' || first.isCloze) return null;
-  const marker = MARKER.exec(first.text)?.[0];
+  const [firstChild, ...laterChildren] = paragraph.children;
+  if (firstChild?.kind !== 'words' || firstChild.isCloze) return null;
+  const marker = LIST_MARKER.exec(firstChild.text)?.[0];
   if (marker === undefined) return null;
-  const text = first.text.slice(marker.length + 1);
-  const children = text === '' ? others : [{ ...first, text }, ...others];
-  return { ...item, marker, children: children.length === 0 ? below : [{ ...paragraph, children }, ...below] };
+  const text = firstChild.text.slice(marker.length + 1);
+  const children = text === '' ? laterChildren : [{ ...firstChild, text }, ...laterChildren];
+  return {
+    ...item,
+    marker,
+    children: children.length === 0 ? laterBlocks : [{ ...paragraph, children }, ...laterBlocks],
+  };
 }
 
 const isEmpty = (node: CardNode): boolean => node.kind === 'element' && node.children.every(isEmpty);
-const isEmptyHead = (node: CardNode): boolean => node.kind === 'element' && node.tag === 'thead' && isEmpty(node);
+const isEmptyTableHead = (node: CardNode): boolean => node.kind === 'element' && node.tag === 'thead' && isEmpty(node);
 
-/** A picture opens large on a tap and a link opens its address, so neither can stand inside a link. */
-const takesTaps = (node: CardNode): boolean =>
-  node.kind === 'image' || (node.kind === 'element' && (node.tag === 'a' || node.children.some(takesTaps)));
+/** Tapping an image enlarges it and tapping a link opens it, so neither can be nested inside a link. */
+const isTappable = (node: CardNode): boolean =>
+  node.kind === 'image' || (node.kind === 'element' && (node.tag === 'a' || node.children.some(isTappable)));
 
-function linkOf(href: string, children: readonly CardNode[], gaps: MarkedClozes): CardElement {
-  if (!/^https?:\/\/[^/]/i.test(href) || gaps.hasClozeMarker(href) || children.some(takesTaps)) {
-    return element('span', children);
+function buildLink(href: string, children: readonly CardNode[], clozes: MarkedClozes): CardElement {
+  if (!/^https?:\/\/[^/]/i.test(href) || clozes.hasClozeMarker(href) || children.some(isTappable)) {
+    return createElement('span', children);
   }
-  return { ...element('a', children.length > 0 ? children : [{ kind: 'words', text: href, isCloze: false }]), href };
+  return {
+    ...createElement('a', children.length > 0 ? children : [{ kind: 'words', text: href, isCloze: false }]),
+    href,
+  };
 }
 
-/** An image that is only an address is never fetched, because that would tell its host when somebody studies. */
-function imageNodes(token: Token, gaps: MarkedClozes): readonly CardNode[] {
-  const address = String(token.attrGet('src'));
-  const runs = gaps.splitIntoRuns((token.children ?? []).map(({ content }) => content).join(''));
+/** Remote images are never fetched, because that would tell the host when the learner is studying. */
+function buildImageNodes(token: Token, clozes: MarkedClozes): readonly CardNode[] {
+  const url = String(token.attrGet('src'));
+  const runs = clozes.splitIntoRuns((token.children ?? []).map(({ content }) => content).join(''));
   const description = runs.map(({ text }) => text).join('');
-  const id = parseImageUrl(address);
+  const id = parseImageUrl(url);
   if (id !== undefined) return [{ kind: 'image', id, description }];
-  const host = /^https?:\/\/(?:[^/?#]*@)?([^/?#]+)/i.exec(address)?.[1];
-  const name = description || (/^[^:]*$/.test(address) ? address.replaceAll('%20', ' ') : '');
+  const host = /^https?:\/\/(?:[^/?#]*@)?([^/?#]+)/i.exec(url)?.[1];
+  const name = description || (/^[^:]*$/.test(url) ? url.replaceAll('%20', ' ') : '');
   const text = `${host ? `Picture at ${host}` : 'Picture not included'}${name && `: ${name}`}`;
-  return [linkOf(address, [element('em', [{ kind: 'words', text, isCloze: false }])], gaps)];
+  return [buildLink(url, [createElement('em', [{ kind: 'words', text, isCloze: false }])], clozes)];
 }

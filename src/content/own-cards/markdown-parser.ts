@@ -1,27 +1,33 @@
-/** markdown-it, set up for cards: no HTML, a line break for every line break, formulas, and a few tags as marks. */
+/**
+ * Configures markdown-it for cards: raw HTML is off, every newline is a line break, and formulas and a few formatting
+ * tags are supported.
+ */
 import MarkdownIt, { type StateBlock, type StateInline, type Token } from 'markdown-it';
 
-// A definition of a link shows nothing, so a line such as `[1]: Lamport` would vanish.
+// Link reference definitions aren't rendered, so with that rule on, a line such as `[1]: Lamport` would vanish.
 const parser = new MarkdownIt({ html: false, linkify: true }).disable('reference');
 parser.linkify.set({ fuzzyLink: false, fuzzyEmail: false });
-// Whoever renders a link decides what it may open. A refused one would otherwise show as its source.
+// The code that renders a link decides which URLs are allowed. A link rejected here would show as raw Markdown.
 parser.validateLink = () => true;
-// An address is shown as it was typed, so its escapes are not decoded.
-parser.normalizeLinkText = (address) => address;
-parser.inline.ruler.before('escape', 'formula', inlineFormula);
-parser.inline.ruler.before('autolink', 'mark', markTag);
-parser.block.ruler.before('table', 'formula', blockFormula, { alt: ['paragraph', 'blockquote', 'list'] });
+// Show a URL as it was typed, without decoding its escapes.
+parser.normalizeLinkText = (url) => url;
+parser.inline.ruler.before('escape', 'formula', parseInlineFormula);
+parser.inline.ruler.before('autolink', 'mark', parseFormattingTag);
+parser.block.ruler.before('table', 'formula', parseBlockFormula, { alt: ['paragraph', 'blockquote', 'list'] });
 
-const CHINESE_OR_JAPANESE = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=Hangul}\uff00-\uffef]/u;
+const CJK_CHARACTER = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=Hangul}\uff00-\uffef]/u;
 
-/** CommonMark wants a space outside stars that touch punctuation, but Chinese and Japanese are written without spaces. */
+/**
+ * CommonMark requires a space outside asterisks that touch punctuation. Chinese and Japanese are written without
+ * spaces, so the rule is relaxed next to CJK characters.
+ */
 parser.inline.State = class extends parser.inline.State {
   override scanDelims(start: number, canSplitWord: boolean): ReturnType<StateInline['scanDelims']> {
-    const signs = super.scanDelims(start, canSplitWord);
-    const before = this.src[start - 1] ?? ' ';
-    const after = this.src[start + signs.length] ?? ' ';
-    if (!canSplitWord || !CHINESE_OR_JAPANESE.test(before + after)) return signs;
-    return { ...signs, can_open: /\S/.test(after), can_close: /\S/.test(before) };
+    const delimiterRun = super.scanDelims(start, canSplitWord);
+    const charBefore = this.src[start - 1] ?? ' ';
+    const charAfter = this.src[start + delimiterRun.length] ?? ' ';
+    if (!canSplitWord || !CJK_CHARACTER.test(charBefore + charAfter)) return delimiterRun;
+    return { ...delimiterRun, can_open: /\S/.test(charAfter), can_close: /\S/.test(charBefore) };
   }
 };
 
@@ -31,69 +37,80 @@ export function tokeniseMarkdown(source: string): readonly Token[] {
   return parser.parse(source, {});
 }
 
-/** Parses a text as the content of one paragraph, so that none of its lines starts a block. */
+/** Parses `source` as the content of a single paragraph, so that none of its lines starts a block. */
 export const parseInline = (source: string): readonly Token[] => parser.parseInline(source, {});
 
-/** Short rows are filled up, so a wide head above many rows would give more cells than the text has characters. */
+/**
+ * Whether a table would have far more cells than its source has characters. The parser pads short rows, so this can
+ * happen with a wide header above many rows.
+ */
 export const hasSparseTable = (source: string): boolean =>
   source.includes('|') &&
   source.split(/\n[ \t]*\n/).some((block) => {
     const lines = block.split('\n');
-    const belowHeads = lines.filter((line) => line.includes('-') && !/[^-|:>\s]/.test(line));
-    const widest = belowHeads.reduce((most, line) => Math.max(most, line.split('|').length), 0);
-    return widest * lines.length > 2 * block.length;
+    const delimiterRows = lines.filter((line) => line.includes('-') && !/[^-|:>\s]/.test(line));
+    const maxColumns = delimiterRows.reduce((max, line) => Math.max(max, line.split('|').length), 0);
+    return maxColumns * lines.length > 2 * block.length;
   });
 
-/** As in Pandoc, no space stands inside a single dollar sign and no digit after it, so `$5 or $6` is no formula. */
-const FORMULA = /\$\$(?<display>(?:\\[^]|[^\\$])+)\$\$|\$(?!\s)(?<inline>(?:\\[^]|[^\\$])+)\$(?!\d)/y;
+/**
+ * As in Pandoc, a single `$` can't have a space on its inner side, and the closing one can't be followed by a digit. So
+ * `$5 or $6` isn't a formula.
+ */
+const FORMULA_PATTERN = /\$\$(?<display>(?:\\[^]|[^\\$])+)\$\$|\$(?!\s)(?<inline>(?:\\[^]|[^\\$])+)\$(?!\d)/y;
 
-function inlineFormula(state: StateInline, isSilent: boolean): boolean {
-  FORMULA.lastIndex = state.pos;
-  const found = FORMULA.exec(state.src);
-  const all = found?.[0];
-  const { display, inline = '' } = found?.groups ?? {};
-  if (all === undefined || state.pos + all.length > state.posMax || inline !== inline.trimEnd()) return false;
-  const content = withPercentSigns(display ?? inline);
+function parseInlineFormula(state: StateInline, isSilent: boolean): boolean {
+  FORMULA_PATTERN.lastIndex = state.pos;
+  const match = FORMULA_PATTERN.exec(state.src);
+  const matchedText = match?.[0];
+  const { display, inline = '' } = match?.groups ?? {};
+  if (matchedText === undefined || state.pos + matchedText.length > state.posMax || inline !== inline.trimEnd()) {
+    return false;
+  }
+  const content = escapePercentSigns(display ?? inline);
   if (!isSilent) Object.assign(state.push('formula', '', 0), { content, markup: display ? '$$' : '$' });
-  state.pos += all.length;
+  state.pos += matchedText.length;
   return true;
 }
 
-/** A formula over several lines, any of which could otherwise begin a list or underline a heading. */
-function blockFormula(state: StateBlock, first: number, end: number, isSilent: boolean): boolean {
-  const lineAt = (line: number): string => state.getLines(line, line + 1, 0, false).trim();
-  const opening = lineAt(first);
-  if (opening.lastIndexOf('$$') !== 0) return false;
-  let last = first + 1;
-  while (last < end && !state.isEmpty(last) && !lineAt(last).includes('$$')) last++;
-  if (last === end || !/^(?:[^$]|\\\$)*\$\$$/.test(lineAt(last))) return false;
+/** Parses a multi-line formula as one block. Otherwise, any of its lines could start a list or underline a heading. */
+function parseBlockFormula(state: StateBlock, startLine: number, endLine: number, isSilent: boolean): boolean {
+  const readLine = (line: number): string => state.getLines(line, line + 1, 0, false).trim();
+  const openingText = readLine(startLine);
+  if (openingText.lastIndexOf('$$') !== 0) return false;
+  let closingLine = startLine + 1;
+  while (closingLine < endLine && !state.isEmpty(closingLine) && !readLine(closingLine).includes('$$')) closingLine++;
+  if (closingLine === endLine || !/^(?:[^$]|\\\$)*\$\$$/.test(readLine(closingLine))) return false;
   if (isSilent) return true;
   const content = state
-    .getLines(first, last + 1, state.blkIndent, false)
+    .getLines(startLine, closingLine + 1, state.blkIndent, false)
     .trim()
     .slice(2, -2);
-  Object.assign(state.push('formula', '', 0), { content: withPercentSigns(content), markup: '$$' });
-  state.line = last + 1;
+  Object.assign(state.push('formula', '', 0), { content: escapePercentSigns(content), markup: '$$' });
+  state.line = closingLine + 1;
   return true;
 }
 
 /**
- * In TeX, `%` hides the rest of its line. It is taken as a percent sign instead in a formula of one line, and directly
- * after a number with more to follow.
+ * In TeX, `%` starts a comment. This escapes it as a literal percent sign anywhere in a one-line formula. In a
+ * multi-line formula, it's only escaped if it directly follows a digit and isn't at the end of its line.
  */
-function withPercentSigns(tex: string): string {
-  const signs = tex.trim().includes('\n') ? /\\[^]|(?<digit>\d)%(?=[^\n])/g : /\\[^]|(?<digit>\d?)%/g;
-  return tex.replaceAll(signs, (all, digit?: string) => (digit === undefined ? all : `${digit}\\%`));
+function escapePercentSigns(tex: string): string {
+  const pattern = tex.trim().includes('\n') ? /\\[^]|(?<digit>\d)%(?=[^\n])/g : /\\[^]|(?<digit>\d?)%/g;
+  return tex.replaceAll(pattern, (match, digit?: string) => (digit === undefined ? match : `${digit}\\%`));
 }
 
-/** Markdown has no way to write some of these, and its stars fail next to punctuation inside a word. */
-const MARK_TAG = /<br ?\/?>|<\/?(b|i|u|s|sub|sup|mark|code)>/y;
+/**
+ * These tags are allowed because Markdown has no syntax for some of them, and its asterisks don't work next to
+ * punctuation inside a word.
+ */
+const FORMATTING_TAG = /<br ?\/?>|<\/?(b|i|u|s|sub|sup|mark|code)>/y;
 
-function markTag(state: StateInline, isSilent: boolean): boolean {
-  MARK_TAG.lastIndex = state.pos;
-  const [all, name] = MARK_TAG.exec(state.src) ?? [];
-  if (all === undefined) return false;
-  if (!isSilent) state.push(name ? 'mark' : 'hardbreak', name ?? 'br', 0).content = all;
-  state.pos += all.length;
+function parseFormattingTag(state: StateInline, isSilent: boolean): boolean {
+  FORMATTING_TAG.lastIndex = state.pos;
+  const [matchedText, tagName] = FORMATTING_TAG.exec(state.src) ?? [];
+  if (matchedText === undefined) return false;
+  if (!isSilent) state.push(tagName ? 'mark' : 'hardbreak', tagName ?? 'br', 0).content = matchedText;
+  state.pos += matchedText.length;
   return true;
 }

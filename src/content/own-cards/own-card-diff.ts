@@ -1,4 +1,6 @@
-/** Finds the words in which a side of a card differs from another version, so that they can be marked where they stand. */
+/**
+ * Computes a word-level diff between two versions of a card's side, so that the changes can be highlighted in place.
+ */
 import { fillClozes, parseClozes } from './clozes.ts';
 import { plainTextToMarkdown } from './markdown-escapes.ts';
 import type { TextRun } from './own-card-sides.ts';
@@ -9,102 +11,120 @@ export interface SideVersion {
   readonly markup: CardText['markup'];
 }
 
-/** In both lists of runs, the gaps are what differs. */
+/** In both lists, `isCloze` marks the runs that differ rather than real clozes. */
 export interface CardSideDiffRuns {
-  /** The side in Markdown, with its own gaps filled in. */
+  /** The side as Markdown, with its real clozes filled in. */
   readonly shown: readonly TextRun[];
-  /** The side as it is typed. It is only given if no word differs, but formatting, a gap, a link or a picture does. */
+  /**
+   * The side's raw source. Only set if the words are the same but the formatting, a cloze, a link or an image differs.
+   */
   readonly typed?: readonly TextRun[];
 }
 
-export function diffCardSides(side: SideVersion, other: SideVersion): CardSideDiffRuns {
-  const ours = tokensOf(markdownOf(side));
-  const theirs = tokensOf(markdownOf(other));
-  const shown = runsOf(ours, theirs);
-  if ([...shown, ...runsOf(theirs, ours)].some(({ isCloze }) => isCloze) || side.text === other.text) return { shown };
-  return { shown, typed: runsOf(typedTokensOf(side), typedTokensOf(other)) };
+export function diffCardSides(side: SideVersion, otherSide: SideVersion): CardSideDiffRuns {
+  const tokens = tokeniseForDiff(toFilledMarkdown(side));
+  const otherTokens = tokeniseForDiff(toFilledMarkdown(otherSide));
+  const shown = buildDiffRuns(tokens, otherTokens);
+  if (
+    [...shown, ...buildDiffRuns(otherTokens, tokens)].some(({ isCloze }) => isCloze) ||
+    side.text === otherSide.text
+  ) {
+    return { shown };
+  }
+  return { shown, typed: buildDiffRuns(tokeniseSource(side), tokeniseSource(otherSide)) };
 }
 
 interface Token {
   readonly text: string;
-  /** Everything else gives the text its structure, and would lose its meaning inside a mark. */
+  /** Any other token is Markdown structure, which would stop working inside a highlight. */
   readonly isWord: boolean;
 }
 
-const TOKENS = new RegExp(
+const TOKEN_PATTERN = new RegExp(
   [
-    /(?<block>^ *(?:```|~~~).*|^(?:[ \t>#|:=+-]|\* |\d{1,9}[.)] )+)/, // A fence, or how a line of a block begins.
-    /\$\$[^$]+\$\$|\$[^\s$][^$\n]*\$(?!\d)|`[^`\n]+`|https?:\/\/[^\s|*<>]+|\\.|&#?\w{1,32};/, // These are marked whole.
+    /(?<block>^ *(?:```|~~~).*|^(?:[ \t>#|:=+-]|\* |\d{1,9}[.)] )+)/, // A fence, or a block's line prefix.
+    /\$\$[^$]+\$\$|\$[^\s$][^$\n]*\$(?!\d)|`[^`\n]+`|https?:\/\/[^\s|*<>]+|\\.|&#?\w{1,32};/, // Highlighted as a unit.
+    // Inline syntax and whitespace: images, link targets, tags and delimiters.
     /(?<sign>!\[[^\]\n]{0,500}\]\([^)\n]{0,500}\)|\]\([^)\n]{0,500}\)|<\/?[a-z]{1,4}>|[\s*_~`|[\]$])/,
-    /(?:[^\P{L}\u3040-\u9fff]|[\p{N}\p{M}]|_(?=[\p{L}\p{N}]))+|\S/u, // Chinese and Japanese go letter by letter.
+    /(?:[^\P{L}\u3040-\u9fff]|[\p{N}\p{M}]|_(?=[\p{L}\p{N}]))+|\S/u, // Chinese and Japanese split per character.
   ]
     .map(({ source }) => source)
     .join('|'),
   'gmu',
 );
 
-function markdownOf({ text, markup }: SideVersion): string {
-  const filled = fillClozes(parseClozes(text));
-  return markup === 'markdown' ? filled : plainTextToMarkdown(filled);
+function toFilledMarkdown({ text, markup }: SideVersion): string {
+  const filledText = fillClozes(parseClozes(text));
+  return markup === 'markdown' ? filledText : plainTextToMarkdown(filledText);
 }
 
-const tokensOf = (markdown: string): readonly Token[] =>
-  Array.from(markdown.matchAll(TOKENS), ({ 0: text, groups }) => ({
+const tokeniseForDiff = (markdown: string): readonly Token[] =>
+  Array.from(markdown.matchAll(TOKEN_PATTERN), ({ 0: text, groups }) => ({
     text,
     isWord: (groups?.['block'] ?? groups?.['sign']) === undefined,
   }));
 
-const typedTokensOf = ({ text }: SideVersion): readonly Token[] =>
+const tokeniseSource = ({ text }: SideVersion): readonly Token[] =>
   Array.from(text.matchAll(/[\p{L}\p{N}]+|[^]/gu), ([token]) => ({ text: token, isWord: true }));
 
-/** Changed words that follow each other make one mark, together with the spaces between them. */
-function runsOf(tokens: readonly Token[], others: readonly Token[]): readonly TextRun[] {
+/** Consecutive changed words are merged into one run, along with the spaces between them. */
+function buildDiffRuns(tokens: readonly Token[], otherTokens: readonly Token[]): readonly TextRun[] {
   const words = tokens.filter(({ isWord }) => isWord);
-  const changed = changedAmong(
+  const changedWords = findChangedWords(
     words,
-    others.filter(({ isWord }) => isWord),
+    otherTokens.filter(({ isWord }) => isWord),
   );
-  const isMarked = (at: number): boolean => changed.has(tokens[at] as Token);
+  const isChanged = (index: number): boolean => changedWords.has(tokens[index] as Token);
   const runs: TextRun[] = [];
-  for (const [at, { text }] of tokens.entries()) {
-    const isGap = isMarked(at) || (text === ' ' && isMarked(at - 1) && isMarked(at + 1));
-    const before = runs.at(-1)?.isCloze === isGap ? runs.pop() : undefined;
-    runs.push({ text: (before?.text ?? '') + text, isCloze: isGap });
+  for (const [index, { text }] of tokens.entries()) {
+    const isHighlighted = isChanged(index) || (text === ' ' && isChanged(index - 1) && isChanged(index + 1));
+    const runToExtend = runs.at(-1)?.isCloze === isHighlighted ? runs.pop() : undefined;
+    runs.push({ text: (runToExtend?.text ?? '') + text, isCloze: isHighlighted });
   }
   return runs;
 }
 
-/** Comparing takes the product of both lengths. Beyond this, all words from the first change to the last count as changed. */
-const MOST_COMPARISONS = 1_000_000;
+/**
+ * The cost of a diff is the product of the two lengths. Above this limit, every word from the first change to the last
+ * counts as changed.
+ */
+const MAX_COMPARISONS = 1_000_000;
 
-/** The words that are not in a longest common subsequence of both lists. */
-function changedAmong(words: readonly Token[], others: readonly Token[]): ReadonlySet<Token> {
-  const shorter = Math.min(words.length, others.length);
-  let start = 0;
-  let end = 0;
-  while (start < shorter && words[start]?.text === others[start]?.text) start++;
-  while (start + end < shorter && words.at(-1 - end)?.text === others.at(-1 - end)?.text) end++;
-  const ours = words.slice(start, words.length - end);
-  const theirs = others.slice(start, others.length - end);
-  const changed = new Set(ours);
-  if (ours.length * theirs.length > MOST_COMPARISONS) return changed;
+/** Returns the words that aren't in the longest common subsequence (LCS) of the two lists. */
+function findChangedWords(words: readonly Token[], otherWords: readonly Token[]): ReadonlySet<Token> {
+  const minLength = Math.min(words.length, otherWords.length);
+  let prefixLength = 0;
+  let suffixLength = 0;
+  // Skip the common prefix and suffix.
+  while (prefixLength < minLength && words[prefixLength]?.text === otherWords[prefixLength]?.text) prefixLength++;
+  while (
+    prefixLength + suffixLength < minLength &&
+    words.at(-1 - suffixLength)?.text === otherWords.at(-1 - suffixLength)?.text
+  ) {
+    suffixLength++;
+  }
+  const ours = words.slice(prefixLength, words.length - suffixLength);
+  const theirs = otherWords.slice(prefixLength, otherWords.length - suffixLength);
+  const changedWords = new Set(ours);
+  if (ours.length * theirs.length > MAX_COMPARISONS) return changedWords;
   const width = theirs.length + 1;
-  const lengths = new Uint16Array((ours.length + 1) * width);
-  const commonFrom = (our: number, their: number): number => lengths[our * width + their] ?? 0;
-  const isSame = (our: number, their: number): boolean => ours[our]?.text === theirs[their]?.text;
-  for (let our = ours.length - 1; our >= 0; our--) {
-    for (let their = theirs.length - 1; their >= 0; their--) {
-      lengths[our * width + their] = isSame(our, their)
-        ? commonFrom(our + 1, their + 1) + 1
-        : Math.max(commonFrom(our + 1, their), commonFrom(our, their + 1));
+  // A flattened table, in which cell (i, j) is the LCS length of `ours.slice(i)` and `theirs.slice(j)`.
+  const lcsLengths = new Uint16Array((ours.length + 1) * width);
+  const getLcsLength = (i: number, j: number): number => lcsLengths[i * width + j] ?? 0;
+  const isSameWord = (i: number, j: number): boolean => ours[i]?.text === theirs[j]?.text;
+  for (let i = ours.length - 1; i >= 0; i--) {
+    for (let j = theirs.length - 1; j >= 0; j--) {
+      lcsLengths[i * width + j] = isSameWord(i, j)
+        ? getLcsLength(i + 1, j + 1) + 1
+        : Math.max(getLcsLength(i + 1, j), getLcsLength(i, j + 1));
     }
   }
-  for (let our = 0, their = 0; our < ours.length && their < theirs.length;) {
-    if (isSame(our, their)) {
-      changed.delete(ours[our++] as Token);
-      their++;
-    } else if (commonFrom(our + 1, their) >= commonFrom(our, their + 1)) our++;
-    else their++;
+  for (let i = 0, j = 0; i < ours.length && j < theirs.length;) {
+    if (isSameWord(i, j)) {
+      changedWords.delete(ours[i++] as Token);
+      j++;
+    } else if (getLcsLength(i + 1, j) >= getLcsLength(i, j + 1)) i++;
+    else j++;
   }
-  return changed;
+  return changedWords;
 }

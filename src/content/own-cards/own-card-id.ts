@@ -1,17 +1,17 @@
-/** Which card of its text a card is: the number of a gap, or a direction. */
+/** One card text can produce several cards. The variant identifies one of them, by cloze number or by direction. */
 export type CardVariant = number | 'front' | 'back';
 
-/** The ids of the course have no dots, so they never collide with these. `key` names the text. */
-export const ownCardId = (key: string, part: CardVariant): string => `own.${key}.${part}`;
+/** `key` identifies the card text. The course's card IDs have no dots, so they never collide with these. */
+export const ownCardId = (key: string, variant: CardVariant): string => `own.${key}.${variant}`;
 
 export const isOwnCardId = (id: string): boolean => id.startsWith('own.');
 
 export const getOwnCardKey = (id: string): string => id.slice('own.'.length, id.lastIndexOf('.'));
 
 export function getOwnCardVariant(id: string): CardVariant {
-  const part = id.slice(id.lastIndexOf('.') + 1);
-  return part === 'front' || part === 'back' ? part : Number(part);
+  const variant = id.slice(id.lastIndexOf('.') + 1);
+  return variant === 'front' || variant === 'back' ? variant : Number(variant);
 }
 
-/** In an export, the guid of a text is this followed by its key, so that an import recognises the text. */
+/** An exported card text's GUID is this prefix followed by its key, so that an import can recognise it. */
 export const OWN_CARD_GUID_PREFIX = 'quorum-own.';

@@ -1,25 +1,26 @@
 /**
- * The cards that learners write or import. One text gives one card, or two if it is also asked in reverse, or one for
- * each number of its gaps. Each of these cards has its own schedule.
+ * The cards that learners write or import. A `CardText` produces one card, or two if it's also asked in reverse, or one
+ * for each cloze number. Each of these cards has its own schedule.
  */
 import { findClozeNumbers } from './clozes.ts';
 import type { CardVariant } from './own-card-id.ts';
 
 export interface CardText {
   /**
-   * How both sides are written. Empty means plain text with line breaks, in which only `code` and fenced blocks of code
-   * have a meaning. Gaps (`clozes.ts`) are found before either is read, so they are the same in both.
+   * The format of both sides. An empty string means plain text with line breaks, where the only syntax is `code` and
+   * fenced code blocks. Clozes (`clozes.ts`) are parsed first, so they work the same way in both formats.
    */
   readonly markup: '' | 'markdown';
   readonly prompt: string;
-  /** If the prompt has gaps, this is an optional remark that is shown with the answer. */
+  /** If the prompt has clozes, this is an optional note that's shown with the answer. */
   readonly answer: string;
+  /** Whether there's also a card that asks in reverse, from answer to prompt. */
   readonly isReversed: boolean;
-  /** Without spaces. */
+  /** Tags can't contain spaces. */
   readonly tags: readonly string[];
-  /** The id of a concept of the course, or empty. */
+  /** The ID of a course concept, or an empty string. */
   readonly concept: string;
-  /** The path of the page that the card was made from, or empty. */
+  /** The path of the page that the card was created from, or an empty string. */
   readonly place: string;
 }
 
@@ -27,7 +28,7 @@ export interface OwnCard {
   readonly id: string;
   readonly text: CardText;
   readonly concept: string;
-  /** The module of its concept, or empty. */
+  /** The ID of the concept's module, or an empty string. */
   readonly module: string;
 }
 
@@ -41,7 +42,7 @@ export const emptyCardText: CardText = {
   place: '',
 };
 
-/** The cards that a prompt gives by itself, without the one that asks in reverse. */
+/** Lists the card variants that a prompt produces, not including the reversed card. */
 export function listPromptVariants(prompt: string): readonly CardVariant[] {
   const numbers = findClozeNumbers(prompt);
   return numbers.length > 0 ? numbers : ['front'];

@@ -1,25 +1,25 @@
-/** What a round asks of a player who says that it is impossible. */
+/** The schemas for the question that a player has to answer after claiming that a round is impossible. */
 import * as z from 'zod';
 import { markup } from '../ids.ts';
 import { sharedKeys } from '../shared-keys.ts';
 
-/** How many reasons there are to choose from for somebody who says that a round is impossible. */
-const REASONS = 4;
+/** The number of reasons offered to a player who claims that a round is impossible. */
+const REASONS_PER_ROUND = 4;
 
-/** A statement that would explain why a round cannot be solved. */
+/** A possible explanation of why a round can't be solved. */
 const reason = z.strictObject({
   text: sharedKeys.text,
   why: markup.optional().describe('What is wrong with this reason. Only the true reason has none.'),
 });
 
-export const reasons = z.array(reason).length(REASONS);
+export const reasons = z.array(reason).length(REASONS_PER_ROUND);
 
-/** Every claim offers equally many rules, so that their number says nothing about the answer. */
-const RULES_OF_A_CLAIM = 3;
+/** Every claim offers the same number of rules, so that the number doesn't give the answer away. */
+const RULES_PER_CLAIM = 3;
 
 const whyNot = markup.optional().describe('Why this isn’t the obstacle. Omit it for a right answer.');
 
-/** The question for whoever says that a round is impossible: what stands in the way at the end of a good try? */
+/** Shows a good attempt that got stuck, and asks the player what's blocking it. */
 export const claim = z.strictObject({
   caption: markup.describe('Where the attempt gets stuck, in one sentence that does not say why.'),
   evidence: z
@@ -40,7 +40,7 @@ export const claim = z.strictObject({
         why: whyNot,
       }),
     )
-    .length(RULES_OF_A_CLAIM)
+    .length(RULES_PER_CLAIM)
     .describe(
       'The rules that the player chooses from. They’re about the same length, at most one is right, and the build shuffles them.',
     ),

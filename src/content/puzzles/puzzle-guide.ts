@@ -1,14 +1,18 @@
-/** A round's named actions and explained mistakes. They change no move, so proofs, links and attempts don't depend on them. */
+/**
+ * A guide gives a round named actions and explanations of mistakes. It doesn't change the moves themselves, so proofs,
+ * links and attempts don't depend on it.
+ */
 import * as z from 'zod';
 import { condition } from './puzzle-system.ts';
 
 const text = z.string().min(1);
 const phrases = z.array(text).min(1);
 
-/** A phone has room for three lines below the board. */
+/** A phone only has room for three lines below the board. */
 const caption = text.max(135);
 
-const positionKeys = {
+/** The keys for testing whether the game is in a particular position. */
+const positionTestKeys = {
   when: condition.optional().describe('A condition that must hold, as in a goal.'),
   shows: phrases
     .optional()
@@ -18,15 +22,15 @@ const positionKeys = {
   lacks: phrases.optional().describe('Facts that must not hold.'),
 };
 
-const chain = z.strictObject({
+const moveChain = z.strictObject({
   moves: phrases.describe('The sentences of the moves, in order. Any that isn’t possible is skipped.'),
-  ...positionKeys,
+  ...positionTestKeys,
   says: caption.optional().describe('The caption once all the moves are made. The default describes the last move.'),
 });
 
 const namedAction = z.strictObject({
   label: text.max(52).describe('The text on its button. It must not give the solution away.'),
-  ...chain.shape,
+  ...moveChain.shape,
   until: condition.optional().describe('The moves repeat until this holds.'),
   whyNot: caption.describe('The message shown when the player taps the action while it isn’t possible.'),
 });
@@ -34,12 +38,12 @@ const namedAction = z.strictObject({
 const mistake = z.strictObject({
   after: phrases.optional().describe('Sentences of moves, one of which has just been made. The default is any move.'),
   before: z
-    .strictObject(positionKeys)
+    .strictObject(positionTestKeys)
     .optional()
     .describe(
       'Tests the position before the move, in the same way that the following keys test the position after it.',
     ),
-  ...positionKeys,
+  ...positionTestKeys,
   playsOut: phrases
     .optional()
     .describe(
@@ -55,7 +59,7 @@ export const guide = z.strictObject({
     .optional()
     .describe('The buttons below the timeline. With this key, single requests, timers and ticks go under More.'),
   chains: z
-    .array(chain)
+    .array(moveChain)
     .optional()
     .describe(
       'Routine moves that follow a tap on a message or on a fault’s target. The first sentence identifies that tap.',
@@ -82,28 +86,29 @@ export const guide = z.strictObject({
     .describe('The mistakes to test for after every move. The first match explains why the attempt has failed.'),
 });
 
-const share = z.tuple([z.int().min(0), z.int().min(0)]);
+/** `[explained losing moves, all losing moves]`. */
+const mistakeCoverage = z.tuple([z.int().min(0), z.int().min(0)]);
 
-/** What `npm run prove` found out about a guide. */
+/** The result of checking a guide with `npm run prove`. */
 export const guideProof = z.strictObject({
   digest: text.describe('A digest of everything that the check depends on.'),
   path: z
     .array(z.int().min(0))
     .optional()
     .describe('The fewest taps to the goal, or else to the mistake of nearMiss, as single moves.'),
-  alongSolutions: share
+  alongSolutions: mistakeCoverage
     .optional()
     .describe(
       'The number of explained losing moves and the total number of losing moves, from positions on a shortest solution.',
     ),
-  anywhere: share
+  anywhere: mistakeCoverage
     .optional()
     .describe('The number of explained losing moves and the total number of losing moves, from any winnable position.'),
 });
 
 export type Guide = z.infer<typeof guide>;
 export type GuideProof = z.infer<typeof guideProof>;
-export type MoveChain = z.infer<typeof chain>;
+export type MoveChain = z.infer<typeof moveChain>;
 export type NamedAction = z.infer<typeof namedAction>;
 export type GuideMistake = z.infer<typeof mistake>;
-export type PositionTest = Pick<GuideMistake, keyof typeof positionKeys>;
+export type PositionTest = Pick<GuideMistake, keyof typeof positionTestKeys>;

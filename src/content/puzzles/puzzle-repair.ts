@@ -1,4 +1,4 @@
-/** The schema of a puzzle's last round, in which the player fixes the system. */
+/** The schema for a puzzle's last round, in which the player fixes the system. */
 import * as z from 'zod';
 import { runTimeline } from '#content/simulations/run-timeline.ts';
 import { markup, slug } from '../ids.ts';
@@ -30,7 +30,7 @@ const repairSwitch = z.strictObject({
     .describe('What the switch changes. Its options are added to the others, unless it names another protocol.'),
 });
 
-/** Why some combinations of switches fail or hold. */
+/** Explains why certain combinations of switches fail or work. */
 const repairExplanation = z.strictObject({
   on: z
     .array(slug)
@@ -43,7 +43,7 @@ const repairExplanation = z.strictObject({
   text: sharedKeys.text,
 });
 
-/** The switches from which a repair is built. */
+/** The switches that the player builds a repair from. */
 const repairKit = z.strictObject({
   budget: z.int().min(1).describe('The maximum total cost of the enabled switches.'),
   switches: z
@@ -66,7 +66,7 @@ const outcome = z.strictObject({
   when: condition.describe('The outcome as a condition.'),
 });
 
-/** The last round of a puzzle, in which the player builds or chooses a repair and the search attacks it. */
+/** A puzzle's last round, in which the player builds or chooses a repair and the solver tries to break it. */
 export const repair = z
   .strictObject({
     isOptional: z

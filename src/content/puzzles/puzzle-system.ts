@@ -1,4 +1,4 @@
-/** The cluster on which a puzzle is played, and the conditions on its states. */
+/** The schemas for the cluster that a puzzle is played on, and for conditions on its states. */
 import * as z from 'zod';
 import { slug } from '../ids.ts';
 import { clusterKeys } from '../shared-keys.ts';
@@ -11,7 +11,7 @@ const observation = z
   );
 const count = z.int().min(0);
 
-/** A condition on a state. It can describe a goal, a bound of the search, or the states that a strategy avoids. */
+/** A condition on a state. It can describe a goal, a bound on the search, or the states that a strategy avoids. */
 export type Condition =
   | { readonly all: readonly Condition[] }
   | { readonly any: readonly Condition[] }
@@ -19,12 +19,13 @@ export type Condition =
   | { readonly atLeast: number; readonly of: string }
   | { readonly atMost: number; readonly of: string }
   | { readonly is: number | boolean | string; readonly of: string }
-  /** The name of an invariant of the protocol that the state must violate. */
+  /** The name of a protocol invariant that the state must violate. */
   | { readonly breaks: string };
 
 export const condition: z.ZodType<Condition, Condition> = z.lazy(() => anyCondition);
 
-// It stands outside the function, or each described copy of `condition` would build further copies without end.
+// This is defined outside the `z.lazy` callback. Otherwise, each copy of `condition` made by `.describe()` would build
+// more copies, endlessly.
 const anyCondition = z.union([
   z.strictObject({ all: z.array(condition).min(1).describe('Holds if all of these conditions hold.') }),
   z.strictObject({ any: z.array(condition).min(1).describe('Holds if at least one of these conditions holds.') }),
@@ -39,12 +40,14 @@ const anyCondition = z.union([
 ]);
 
 /**
- * Names of moves. `deliver` means every move of this kind; `fire: retry timer`, `deliver: Paid` and `crash: A` are more
- * specific.
+ * A list of move names. `deliver` matches every move of that kind, while `fire: retry timer`, `deliver: Paid` and
+ * `crash: A` are more specific.
  */
 export const moveNames = z.array(z.string().min(1)).min(1);
 
-/** Why the board refuses a move: because it would break a limit, or because the player does not have it in this round. */
+/**
+ * Explains why the board rejects a move: it would exceed a limit, or it isn't available to the player in this round.
+ */
 export const moveRejection = z.strictObject({
   moves: moveNames
     .optional()
@@ -53,7 +56,7 @@ export const moveRejection = z.strictObject({
   rule: z.string().min(1).describe('The rule that forbids the move, as a whole sentence.'),
 });
 
-/** The cluster to play with, and how it differs from the example that its protocol shows by default. */
+/** The cluster to play with, and how it differs from its protocol's default example. */
 export const puzzleSystem = z.strictObject({
   protocol: slug.describe('The id of a protocol in the catalog, or of a hand-written game.'),
   ...clusterKeys,
@@ -108,5 +111,5 @@ export const puzzleSystem = z.strictObject({
 
 export type PuzzleSystem = z.infer<typeof puzzleSystem>;
 
-/** Parts of phrases, which pick out what to mark on the board. */
+/** Substrings that select which phrases to mark on the board. */
 export const textFragments = z.array(z.string().min(1)).min(1);

@@ -1,12 +1,12 @@
 import * as z from 'zod';
 import { slug } from '../ids.ts';
 
-const searched = {
+const searchStatsKeys = {
   states: z.int().min(1).describe('How many states the solver found.'),
   traps: z.record(slug, z.int().min(1)).optional().describe('How many states each trap can reach.'),
 };
 
-/** The result of the search. `npm run prove` writes it, so never edit it by hand. */
+/** The solver's result for a round. `npm run prove` writes it, so never edit it by hand. */
 export const truth = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('possible'),
@@ -14,14 +14,14 @@ export const truth = z.discriminatedUnion('kind', [
     path: z
       .array(z.int().min(0))
       .describe('A shortest solution, as the index of each move among those that were possible.'),
-    ...searched,
+    ...searchStatsKeys,
   }),
   z.strictObject({
     kind: z.literal('impossible'),
     depth: z.int().min(0).describe('How many moves deep the solver searched.'),
     digest: z.string().min(1).describe('A digest of the states, which later solver runs are compared against.'),
     bounds: z.array(z.string().min(1)).min(1).describe('The limits within which everything was tried.'),
-    ...searched,
+    ...searchStatsKeys,
   }),
 ]);
 

@@ -11,7 +11,7 @@ import { sharedKeys } from '../shared-keys.ts';
 import { runTimeline } from '#content/simulations/run-timeline.ts';
 
 /**
- * A strategy that looks promising but fails. It only makes certain moves, or avoids certain states. A search proves
+ * A strategy that looks promising but fails. It only makes certain moves, or avoids certain states. The solver proves
  * that it never reaches the goal.
  */
 const trap = z
@@ -23,7 +23,7 @@ const trap = z
   })
   .refine(({ moves, without }) => moves !== undefined || without !== undefined, 'a trap limits moves or states');
 
-/** A part of the goal, which gets a tick as soon as it is reached. */
+/** A part of the goal, which is ticked off as soon as it's reached. */
 const goalPart = z.strictObject({
   text: z
     .string()
@@ -225,13 +225,13 @@ export const puzzle = z.strictObject({
   rounds: z
     .array(
       round.refine(
-        (each) => (each.claim === undefined) !== (each.reasons === undefined),
+        (puzzleRound) => (puzzleRound.claim === undefined) !== (puzzleRound.reasons === undefined),
         'a round has either a claim or reasons',
       ),
     )
     .min(1)
     .refine(
-      (all) => all.filter(({ replaces }) => !replaces).length <= 4,
+      (rounds) => rounds.filter(({ replaces }) => !replaces).length <= 4,
       'a puzzle has up to four rounds, and their stand-ins',
     )
     .describe('First the question, and then cases in which one rule is broken or fixed.'),

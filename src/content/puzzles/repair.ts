@@ -1,11 +1,15 @@
-/** What follows from the stored searches of a repair round. */
+/** Derives a repair round's choices and verdicts from its stored solver results. */
 import type { PuzzleSystem } from './puzzle-system.ts';
 import type { Repair, RepairChoice, RepairKit, RepairSwitch } from './puzzle.ts';
 
-/** The id under which the log stores the repair round, beside the other rounds of its puzzle. */
+/** The ID under which the log stores the repair round, alongside the puzzle's other rounds. */
 export const REPAIR_ROUND_ID = 'repair';
 
-/** `breaks`: the harm can still happen. `stalls`: it cannot, but neither can the good outcome. */
+/**
+ * `breaks`: the harm can still happen.
+ * `stalls`: the harm can't happen, but neither can the good outcome.
+ * `holds`: the harm can't happen, and the good outcome still can.
+ */
 export type RepairVerdict = 'breaks' | 'stalls' | 'holds';
 
 export function getRepairVerdict({ truth, goodTruth }: RepairChoice): RepairVerdict {
@@ -19,49 +23,58 @@ export const applyRepairChoice = ({ system }: Repair, choice: RepairChoice): Puz
   protocol: choice.system.protocol ?? system.protocol,
 });
 
-/** Every repair that the player can try: those that are listed, or one for each combination of switches. */
+/** Lists every repair that the player can try: the listed choices, or one for each combination of switches. */
 export const listRepairChoices = (repair: Repair): readonly RepairChoice[] => {
   const { kit, choices = [] } = repair;
-  return kit ? listSwitchCombinations(kit).map((on) => buildRepairChoice(repair, kit, on)) : choices;
+  return kit
+    ? listSwitchCombinations(kit).map((enabledSwitches) => buildRepairChoice(repair, kit, enabledSwitches))
+    : choices;
 };
 
-export const sumSwitchCosts = (on: readonly RepairSwitch[]): number => on.reduce((sum, { cost }) => sum + cost, 0);
+export const sumSwitchCosts = (switches: readonly RepairSwitch[]): number =>
+  switches.reduce((sum, { cost }) => sum + cost, 0);
 
-/** The combinations of switches that are within the budget, starting with the one in which all are off. */
+/** Lists the combinations of enabled switches that are within the budget, starting with the empty one. */
 export const listSwitchCombinations = ({ switches, budget }: RepairKit): readonly (readonly RepairSwitch[])[] =>
-  Array.from({ length: 2 ** switches.length }, (_, bits) => switches.filter((_switch, at) => (bits >> at) & 1)).filter(
-    (on) => sumSwitchCosts(on) <= budget,
-  );
+  // In each bit mask, bit `index` says whether the switch at that index is on.
+  Array.from({ length: 2 ** switches.length }, (_, mask) =>
+    switches.filter((_switch, index) => (mask >> index) & 1),
+  ).filter((enabledSwitches) => sumSwitchCosts(enabledSwitches) <= budget);
 
-export const findRepairExplanation = ({ explanations }: RepairKit, switchedOn: readonly RepairSwitch[]) => {
-  const isOn = (id: string): boolean => switchedOn.some((each) => each.id === id);
+export const findRepairExplanation = ({ explanations }: RepairKit, enabledSwitches: readonly RepairSwitch[]) => {
+  const isOn = (id: string): boolean => enabledSwitches.some((repairSwitch) => repairSwitch.id === id);
   return explanations.find(({ on = [], off = [] }) => on.every(isOn) && !off.some(isOn));
 };
 
-/** `on` are the switches that are on, in the order of the kit. */
-export function buildRepairChoice({ system }: Repair, kit: RepairKit, on: readonly RepairSwitch[]): RepairChoice {
-  const id = on.map((each) => each.id).join('+') || 'nothing';
-  let built: RepairChoice['system'] = system;
-  for (const { system: change } of on) {
-    built = {
-      ...built,
+/** `enabledSwitches` must be in the same order as in the kit. */
+export function buildRepairChoice(
+  { system }: Repair,
+  kit: RepairKit,
+  enabledSwitches: readonly RepairSwitch[],
+): RepairChoice {
+  const id = enabledSwitches.map((repairSwitch) => repairSwitch.id).join('+') || 'nothing';
+  let repairedSystem: RepairChoice['system'] = system;
+  for (const { system: change } of enabledSwitches) {
+    repairedSystem = {
+      ...repairedSystem,
       ...change,
-      options: { ...(change.protocol === undefined && built.options), ...change.options },
+      // Options accumulate, unless the switch changes the protocol.
+      options: { ...(change.protocol === undefined && repairedSystem.options), ...change.options },
     };
   }
   return {
     id,
-    text: on.map(({ text }) => text).join(' '),
-    system: built,
-    explanation: findRepairExplanation(kit, on)?.text ?? '',
+    text: enabledSwitches.map(({ text }) => text).join(' '),
+    system: repairedSystem,
+    explanation: findRepairExplanation(kit, enabledSwitches)?.text ?? '',
     ...kit.proofs?.[id],
   };
 }
 
-/** What the cheapest combination that holds costs. */
+/** Returns the cost of the cheapest combination of switches whose verdict is `holds`. */
 export const findMinRepairCost = (repair: Repair, kit: RepairKit): number =>
   Math.min(
     ...listSwitchCombinations(kit)
-      .filter((on) => getRepairVerdict(buildRepairChoice(repair, kit, on)) === 'holds')
+      .filter((enabledSwitches) => getRepairVerdict(buildRepairChoice(repair, kit, enabledSwitches)) === 'holds')
       .map(sumSwitchCosts),
   );

@@ -1,4 +1,7 @@
-/** Questions as authors write them. The build turns each of them into one item, or into two if it has a twin. */
+/**
+ * The schemas for check questions as authors write them. The build turns each question into one item, or two if it has
+ * a twin.
+ */
 import * as z from 'zod';
 import { markup, revisionKeys, schemaKey, slug } from '../ids.ts';
 import { item, kindsWithTwins } from './item.ts';
@@ -25,7 +28,7 @@ const solution = single.shape.solution
   .optional()
   .describe('How to work out the answer, which is shown afterwards.');
 
-const changedFact = {
+const twinKeys = {
   id: sharedKeys.id,
   ...revisionKeys,
   fact: markup
@@ -46,9 +49,9 @@ const changedFact = {
   card: slug.optional().describe('The id of the card with the twin’s fact, if it differs from the question’s.'),
   solution,
 };
-const TWIN_MEANING = 'The same question with one changed fact and another answer. A check asks one of the two.';
+const TWIN_DESCRIPTION = 'The same question with one changed fact and another answer. A check asks one of the two.';
 
-const writtenSingle = single.extend({
+const sourceSingleItem = single.extend({
   options: z
     .array(single.shape.options.element.extend(runDecidedKeys))
     .min(2)
@@ -58,38 +61,38 @@ const writtenSingle = single.extend({
   solution,
   twin: z
     .strictObject({
-      ...changedFact,
+      ...twinKeys,
       right: slug.optional().describe('The id of the option that is right in the twin, unless a run decides that.'),
       decidedBy,
       whys: z.record(slug, markup).describe('For the id of each option, why it is right or wrong in the twin.'),
     })
     .optional()
-    .describe(TWIN_MEANING),
+    .describe(TWIN_DESCRIPTION),
 });
 
-const writtenNumeric = numeric.extend({
+const sourceNumericItem = numeric.extend({
   solution,
   twin: z
-    .strictObject({ ...changedFact, answer: numeric.shape.answer, why: sharedKeys.why, traps: numeric.shape.traps })
+    .strictObject({ ...twinKeys, answer: numeric.shape.answer, why: sharedKeys.why, traps: numeric.shape.traps })
     .optional()
-    .describe(TWIN_MEANING),
+    .describe(TWIN_DESCRIPTION),
 });
 
-type OtherKind = Exclude<(typeof item.options)[number], typeof single | typeof numeric>;
+type KindWithoutTwins = Exclude<(typeof item.options)[number], typeof single | typeof numeric>;
 
-/** These are written just as the app gets them. */
-const otherKinds = item.options.filter((kind): kind is OtherKind => kind !== single && kind !== numeric);
+/** For these kinds, the source format is the same as the compiled format. */
+const kindsWithoutTwins = item.options.filter((kind): kind is KindWithoutTwins => kind !== single && kind !== numeric);
 
-const writtenItem = z.discriminatedUnion('kind', [writtenSingle, writtenNumeric, ...otherKinds]);
+const sourceItem = z.discriminatedUnion('kind', [sourceSingleItem, sourceNumericItem, ...kindsWithoutTwins]);
 
 export const checkFile = z.strictObject({
   ...schemaKey,
   module: sharedKeys.module,
   items: z
-    .array(writtenItem)
+    .array(sourceItem)
     .describe('The questions in this file, for the module’s check or for the end of a deeper section.'),
 });
 
-export type SourceSingleItem = z.infer<typeof writtenSingle>;
-export type SourceNumericItem = z.infer<typeof writtenNumeric>;
-export type SourceItem = z.infer<typeof writtenItem>;
+export type SourceSingleItem = z.infer<typeof sourceSingleItem>;
+export type SourceNumericItem = z.infer<typeof sourceNumericItem>;
+export type SourceItem = z.infer<typeof sourceItem>;

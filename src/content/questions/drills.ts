@@ -2,8 +2,8 @@ import * as z from 'zod';
 import { paragraphRef, schemaKey, slug } from '../ids.ts';
 import { sharedKeys } from '../shared-keys.ts';
 
-/** Gives a family of drills, which is written in code, its place in a course. */
-const placedFamily = z.strictObject({
+/** Drill families are written in code. This entry says where one of them belongs in a course. */
+const familyPlacement = z.strictObject({
   id: slug.describe('The id of a family in src/study/drills/catalog.ts.'),
   module: sharedKeys.module,
   objective: slug.describe('The id of the objective in module.json that this tests.'),
@@ -28,6 +28,6 @@ const placedFamily = z.strictObject({
 export const drillsFile = z.strictObject({
   ...schemaKey,
   drills: z
-    .array(placedFamily)
+    .array(familyPlacement)
     .describe('The families of drills that this course uses, in the order in which it teaches their rules.'),
 });

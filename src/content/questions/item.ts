@@ -11,7 +11,7 @@ const option = z.strictObject({
   why: sharedKeys.why,
 });
 
-/** What some servers hold, with a row for each of them: their logs, their counters, or their distances. */
+/** A table with one row of data per server, such as its log, counters or distances. */
 export const grid = z.strictObject({
   caption: z.string().describe('Says what the cells are, such as “The term of each log entry”.'),
   columns: z.array(z.string()).optional().describe('A heading above each cell, such as the index of a log entry.'),
@@ -33,9 +33,10 @@ export const grid = z.strictObject({
     .describe('A row for each server.'),
 });
 
-/** The objective of a question that names none, because every stored answer has one. */
+/** The default objective for a question, because every stored answer has to have one. */
 export const WHOLE_MODULE_OBJECTIVE = 'whole-module';
 
+/** The keys that every kind of item has. */
 const base = {
   id: sharedKeys.id,
   ...revisionKeys,
@@ -75,14 +76,14 @@ const single = z.strictObject({
   options: z.array(option).min(2).max(4).describe('The answers to choose from.'),
 });
 
-/** More than one option is right, and the screen says how many. */
+/** More than one option is correct, and the screen says how many. */
 const multiple = z.strictObject({
   kind: z.literal('multiple'),
   ...base,
   options: z.array(option).min(4).max(6).describe('The answers to choose from.'),
 });
 
-/** The steps are written in the right order, and the screen shuffles them. */
+/** The steps are written in the correct order, and the screen shuffles them. */
 const ordering = z.strictObject({
   kind: z.literal('ordering'),
   ...base,
@@ -149,7 +150,7 @@ const cloze = z.strictObject({
     .describe('The blanks, each of which appears in the prompt as {{blank-id}}.'),
 });
 
-/** A run on which learners point at the right place. The same places are also listed as text. */
+/** Learners pick the correct spot in a run's diagram. The same spots are also listed as text. */
 const hotSpot = z.strictObject({
   kind: z.literal('hot-spot'),
   ...base,
@@ -192,28 +193,28 @@ export const item = z.discriminatedUnion('kind', [
 export type Grid = z.infer<typeof grid>;
 export type ItemOption = z.infer<typeof option>;
 export type Item = z.infer<typeof item> & { readonly twin?: Twin };
-/** Where an item belongs in the course. That is enough to choose a drill, before its question has been made. */
+/** An item's position in the course. This is enough to choose a drill before its question has been generated. */
 export type ItemMetadata = Pick<Item, 'id' | 'objective' | 'concept' | 'card' | 'teaches' | 'idea' | 'twin'>;
 export type ItemOf<Kind extends Item['kind']> = Extract<Item, { kind: Kind }>;
 
-/** What an item knows of its twin. The build adds it, and the texts are markup. */
+/** A summary of an item's twin, which the build adds to the item. Its text fields are markup. */
 export interface Twin {
   readonly id: string;
-  /** The words of this item that the twin changes, unless it changes only the picture. */
+  /** The phrase in this item that the twin replaces with `instead`. Absent if only the picture changes. */
   readonly fact?: string | undefined;
   readonly instead?: string | undefined;
   /** The twin's picture, if it differs. */
   readonly picture?: Picture | undefined;
   readonly difference?: PictureDifference | undefined;
-  /** The right answer of the twin. */
+  /** The twin's correct answer. */
   readonly answer: string;
 }
 
-/** How the picture of a twin differs from that of the question. */
+/** How the twin's picture differs from the question's. */
 export interface PictureDifference {
-  /** The parts of the twin's picture that are new or changed, named as in a target. */
+  /** The new or changed parts of the twin's picture, named in the same way as a point target's `part`. */
   readonly parts: readonly string[];
-  /** What the question's picture shows there, and what the twin's shows instead, without markup. */
+  /** The text of those parts in the question's picture (`fact`) and in the twin's (`instead`), without markup. */
   readonly fact: string;
   readonly instead: string;
 }

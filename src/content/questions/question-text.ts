@@ -1,27 +1,35 @@
-/** The words of a question are its facts, and then the question itself. */
+/** Joins and splits the two parts of a question's text: its facts (`text`) and the question itself (`prompt`). */
 import type { Item } from './item.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 
-type Words = Pick<Item, 'text' | 'prompt'>;
+type QuestionText = Pick<Item, 'text' | 'prompt'>;
 
-export const getFullQuestionText = ({ text, prompt }: Words): string =>
+export const getFullQuestionText = ({ text, prompt }: QuestionText): string =>
   text === undefined ? prompt : `${text} ${prompt}`;
 
-/** For words that are known to have no abbreviations, such as those of drills. */
+/** Matches the end of a sentence. Only use it on text that's known to have no abbreviations, such as a drill's. */
 export const SIMPLE_SENTENCE_BOUNDARY = /[.?!]”? (?=[\p{Lu}\d`*[“])/gu;
 
-/** Divides a paragraph before its first question or its task, but never inside markup or quotes. */
-export function splitFactsAndQuestion(paragraph: string, boundary: RegExp): Words {
-  const masked = paragraph.replaceAll(/`.*?`|(\*+).+?\1|\[.*?\]|“.*?(?=[.?!]?”)/g, (span) => 'X'.repeat(span.length));
-  const beforeQuestion = masked.split(/\?(?!”)/)[0] ?? '';
-  const end = [...paragraph.matchAll(boundary)].findLast(({ index }) => beforeQuestion[index] === paragraph[index]);
-  if (!end) return { prompt: paragraph };
-  const start = end.index + end[0].length;
-  return { text: paragraph.slice(0, start - 1), prompt: paragraph.slice(start) };
+/**
+ * Splits a paragraph at the last `boundary` before its first question mark. An instruction has no question mark, so
+ * it's split at the last boundary of all. Boundaries inside markup or quotes are ignored.
+ */
+export function splitFactsAndQuestion(paragraph: string, boundary: RegExp): QuestionText {
+  // Mask code, emphasis, brackets and quotes, keeping their length so that the indexes still line up.
+  const maskedText = paragraph.replaceAll(/`.*?`|(\*+).+?\1|\[.*?\]|“.*?(?=[.?!]?”)/g, (span) =>
+    'X'.repeat(span.length),
+  );
+  const beforeQuestionMark = maskedText.split(/\?(?!”)/)[0] ?? '';
+  const lastBoundary = [...paragraph.matchAll(boundary)].findLast(
+    ({ index }) => beforeQuestionMark[index] === paragraph[index],
+  );
+  if (!lastBoundary) return { prompt: paragraph };
+  const promptStart = lastBoundary.index + lastBoundary[0].length;
+  return { text: paragraph.slice(0, promptStart - 1), prompt: paragraph.slice(promptStart) };
 }
 
-/** Names a question in a list, without markup: by the idea that it tests, or else by its own words. */
-export const getQuestionLabel = (item: Words & Pick<Item, 'idea'>): string =>
+/** Returns a plain-text label for a question in a list: the idea that it tests, or else the question's own text. */
+export const getQuestionLabel = (item: QuestionText & Pick<Item, 'idea'>): string =>
   item.idea === undefined
     ? markupToPlainText(getFullQuestionText(item).replaceAll(/\{\{.*?\}\}/g, '[…]'))
     : `${item.idea}.`;

@@ -1,4 +1,7 @@
-/** The last sentence of a prompt, unless markup could reach into it from the sentences before. */
+/**
+ * Captures a prompt's facts and its final question. It doesn't match if markup from the earlier sentences could extend
+ * into the question.
+ */
 const FACTS_AND_QUESTION = /^(.*\.”?) (\p{Lu}(?:[^.*`[\]“”]|`[^`]+`|\*[^*.]+\*)*\?)$/su;
 
 /** Separates a prompt's question from the facts before it, so that only the question is bold. */

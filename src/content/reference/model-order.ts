@@ -1,45 +1,44 @@
-/**
- * The partial order of consistency models that their `implies` lists define. It knows nothing about how the order is
- * drawn.
- */
+/** Works with the partial order that consistency models' `implies` lists define, independently of how it's drawn. */
 
-interface Ordered {
+interface ModelNode {
   readonly id: string;
   readonly implies: readonly string[];
 }
 
 /**
- * All models that a model implies, directly or through others. The model itself is only included if the implications
- * form a cycle.
+ * Returns the IDs of all the models that a model implies, directly or transitively. The model itself is only included
+ * if the implications form a cycle.
  */
-export function findImpliedModels(models: readonly Ordered[], id: string): ReadonlySet<string> {
-  const found = new Set<string>();
-  const follow = (from: string) => {
-    for (const next of models.find((model) => model.id === from)?.implies ?? []) {
-      if (found.has(next)) continue;
-      found.add(next);
-      follow(next);
+export function findImpliedModels(models: readonly ModelNode[], id: string): ReadonlySet<string> {
+  const impliedIds = new Set<string>();
+  const visit = (modelId: string) => {
+    for (const impliedId of models.find((model) => model.id === modelId)?.implies ?? []) {
+      if (impliedIds.has(impliedId)) continue;
+      impliedIds.add(impliedId);
+      visit(impliedId);
     }
   };
-  follow(id);
-  return found;
+  visit(id);
+  return impliedIds;
 }
 
-/** The models that directly imply this one, in the order of the list. */
-export const findStrongerModels = <Model extends Ordered>(models: readonly Model[], id: string): readonly Model[] =>
+/** Returns the models that directly imply this one, in list order. */
+export const findStrongerModels = <Model extends ModelNode>(models: readonly Model[], id: string): readonly Model[] =>
   models.filter((model) => model.implies.includes(id));
 
 /**
- * Arranges the models in layers, the strongest first. Each model is as high as possible, but below all models that
+ * Arranges the models in layers, strongest first. Each model is as high as possible, but below all the models that
  * imply it.
  */
-export function groupModelsIntoLayers<Model extends Ordered>(models: readonly Model[]): readonly (readonly Model[])[] {
+export function groupModelsIntoLayers<Model extends ModelNode>(
+  models: readonly Model[],
+): readonly (readonly Model[])[] {
   const layers: (readonly Model[])[] = [];
-  for (let rest = models; rest.length > 0;) {
-    const layer = rest.filter(({ id }) => findStrongerModels(rest, id).length === 0);
+  for (let remainingModels = models; remainingModels.length > 0;) {
+    const layer = remainingModels.filter(({ id }) => findStrongerModels(remainingModels, id).length === 0);
     if (layer.length === 0) break;
     layers.push(layer);
-    rest = rest.filter((model) => !layer.includes(model));
+    remainingModels = remainingModels.filter((model) => !layer.includes(model));
   }
   return layers;
 }

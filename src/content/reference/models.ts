@@ -4,7 +4,7 @@ import { sharedKeys } from '../shared-keys.ts';
 
 const time = z.int().min(0).max(40);
 
-/** One call by a client, or a part of a transaction, from the request to its answer. Each register holds 0 at first. */
+/** A client's call or a part of a transaction, from request to response. Every register starts at 0. */
 const operation = z.strictObject({
   client: z.string().max(14).describe('The name of the client.'),
   transaction: z
@@ -22,8 +22,8 @@ const operation = z.strictObject({
 });
 
 /**
- * What clients requested and were told. Its own model allows this history, and each of the next stronger models forbids
- * it.
+ * The clients' requests and the responses they got. The model that this history belongs to allows it, and each of the
+ * next stronger models forbids it.
  */
 const history = z.strictObject({
   operations: z
@@ -47,8 +47,8 @@ const model = z.strictObject({
 });
 
 /**
- * A map of consistency models and the partial order between them, for readers to explore. Before the map says whether a
- * model allows a history, the reader has to decide.
+ * An interactive map of consistency models and the partial order between them. The learner has to decide whether a
+ * model allows a history before the map reveals the answer.
  */
 export const modelsBlock = z.strictObject({
   kind: z.literal('models'),

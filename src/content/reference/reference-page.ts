@@ -1,15 +1,17 @@
-/** A page to look up a protocol: what each node keeps, what the messages contain, and what a node does when. */
+/**
+ * The schema for a protocol's reference page: each node's state, the messages' fields, and the rules that nodes follow.
+ */
 import * as z from 'zod';
 import { markup, schemaKey, slug } from '../ids.ts';
 import { sharedKeys } from '../shared-keys.ts';
 
-/** What goes wrong without a rule, or if a node forgets something. */
+/** Describes the failure that follows if a rule is removed or a node loses some of its state. */
 const harm = z.strictObject({
   text: sharedKeys.text,
   broken: z.string().min(1).optional().describe('The rule to disable, by its name in the protocol’s catalog entry.'),
 });
 
-const kept = z.strictObject({
+const stateVariable = z.strictObject({
   name: z.string().describe('The name in the paper, such as currentTerm.'),
   isOnDisk: z
     .boolean()
@@ -50,7 +52,10 @@ export const referencePage = z.strictObject({
     .array(
       z.strictObject({
         role: z.string().describe('The role of the nodes, such as “Leaders”.'),
-        keeps: z.array(kept).min(1).describe('The state that these nodes keep, using the names from the paper.'),
+        keeps: z
+          .array(stateVariable)
+          .min(1)
+          .describe('The state that these nodes keep, using the names from the paper.'),
       }),
     )
     .min(1)

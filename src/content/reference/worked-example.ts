@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { markup, schemaKey, slug } from '../ids.ts';
 import { sharedKeys } from '../shared-keys.ts';
 
-/** A finished design review: the questions to ask, answered for a common kind of system. */
+/** A completed design review: the "Questions to ask", answered for a common kind of system. */
 export const workedExample = z.strictObject({
   id: sharedKeys.id,
   title: sharedKeys.title,

@@ -1,14 +1,20 @@
-/** The prose of a design model. Its settings, its questions and its behaviour are code, in `src/simulation/design/models`. */
+/**
+ * The schema for a design model's prose. Its settings, questions and behaviour are code, in
+ * `src/simulation/design/models`.
+ */
 import * as z from 'zod';
 import { drawing } from '#content/figures/drawing.ts';
 import { markup, schemaKey, slug } from '../ids.ts';
 import { sharedKeys } from '../shared-keys.ts';
 
-/** The values of a model's settings, by their ids. */
+/** The values of a model's settings, by setting ID. */
 const settings = z.record(z.string().min(1), z.string().min(1));
 
-/** An outage as a set-up of the model, as earlier releases told it. The build converts it into the form of `outage.ts`. */
-const incident = z.strictObject({
+/**
+ * The outage format of earlier releases, which describes an outage as a configuration of the model. The build converts
+ * it to the format in `outage.ts`.
+ */
+const legacyIncident = z.strictObject({
   id: slug.describe('The last segment of the incident page’s URL.'),
   title: sharedKeys.title,
   drawing: drawing.optional().describe('How the incident began. Like the story, it does not give away the ending.'),
@@ -45,19 +51,19 @@ const incident = z.strictObject({
   leavesOut: z.array(markup).min(1).describe('The aspects of this incident that the model leaves out.'),
 });
 
-export type LegacyIncident = z.infer<typeof incident>;
+export type LegacyIncident = z.infer<typeof legacyIncident>;
 
-/** Holds if each setting that it names has one of the listed values. An empty text stands for a setting that does not apply. */
+/** Holds if each named setting has one of the listed values. An empty string means that the setting doesn't apply. */
 const condition = z.record(z.string().min(1), z.array(z.string()).min(1));
 
-/** A page of a product's documentation, or the part of it that has this heading and this anchor. */
+/** A link to a page of a product's documentation, or to the section of it with this heading and anchor. */
 const procedureLink = z.strictObject({
   source: slug.describe('The id of the source, which is a page of the vendor’s documentation.'),
   heading: z.string().min(1).optional().describe('The heading of the part of that page that describes the change.'),
   anchor: z.string().min(1).optional().describe('The URL fragment (after the #) for that part of the page.'),
 });
 
-/** What could lower the count of a question. */
+/** An assumption behind a question's answer. If it doesn't hold, fewer faults might be enough to cause the harm. */
 const assumption = z.strictObject({
   when: condition
     .optional()
@@ -78,8 +84,8 @@ const assumption = z.strictObject({
 
 export type Assumption = z.infer<typeof assumption>;
 
-/** Another setting or placement. The search works out how the verdict of a set-up differs with it. */
-const change = z.strictObject({
+/** An alternative setting or placement. The solver works out how it changes a configuration's verdict. */
+const advice = z.strictObject({
   id: sharedKeys.id,
   title: z.string().min(1).describe('What the other configuration has, such as “The append-only file”.'),
   against: z
@@ -117,7 +123,7 @@ const change = z.strictObject({
   untriedWhen: condition.optional().describe('Accepted from courses for earlier releases, and ignored.'),
 });
 
-export type DesignAdvice = z.infer<typeof change>;
+export type DesignAdvice = z.infer<typeof advice>;
 
 export const designText = z.strictObject({
   ...schemaKey,
@@ -154,7 +160,7 @@ export const designText = z.strictObject({
     .optional()
     .describe('For each setting, how to read its value from a live system.'),
   advice: z
-    .array(change)
+    .array(advice)
     .optional()
     .describe(
       'The other settings and placements with which a configuration is compared, in the order in which they are shown.',
@@ -169,7 +175,7 @@ export const designText = z.strictObject({
       'For each question of the model, the id of the section that explains its answer. That section links back.',
     ),
   incidents: z
-    .array(incident)
+    .array(legacyIncident)
     .optional()
     .describe('Accepted from courses for earlier releases. Write a file in outages/ instead.'),
 });

@@ -1,4 +1,6 @@
-/** How the timeline of a game draws a run. It changes no move, and every key has a default. */
+/**
+ * Display options for the timeline that draws a game's run. They don't affect the moves, and every key has a default.
+ */
 import * as z from 'zod';
 
 const phrase = z.string().min(1);

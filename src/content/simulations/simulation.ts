@@ -1,12 +1,13 @@
 import * as z from 'zod';
 import { clusterKeys, sharedKeys, timedRunKeys } from '../shared-keys.ts';
 
+/** `[min, max]`. */
 const range = z.tuple([z.number().min(0), z.number().min(0)]);
-const share = z.number().min(0).max(1);
+const fraction = z.number().min(0).max(1);
 const link = z.strictObject({
   latency: range.describe('The minimum and maximum message latency.'),
-  loss: share.describe('The fraction of messages that are lost, from 0 to 1.'),
-  duplication: share.describe('The fraction of messages that arrive twice, from 0 to 1.'),
+  loss: fraction.describe('The fraction of messages that are lost, from 0 to 1.'),
+  duplication: fraction.describe('The fraction of messages that arrive twice, from 0 to 1.'),
 });
 
 /** How to produce a run: either from a list of moves, or from a seed in virtual time. */
@@ -95,7 +96,7 @@ export const decidedBy = simulation
   .optional()
   .describe('A run that is not shown, from which the build computes the answer.');
 
-/** What an option has if a run decides whether it is right. */
+/** The extra keys for an option whose correctness is decided by a simulated run. */
 export const runDecidedKeys = {
   said: z
     .array(z.string().min(1))

@@ -1,13 +1,13 @@
 import { parseMarkup, type MarkupNode } from './markup.ts';
 
-/** Parses a text into its paragraphs. A blank line starts a new one, unless it's inside emphasis, a link or code. */
+/** Parses `text` into paragraphs. A blank line starts a new one, unless it's inside emphasis, a link or code. */
 export function parseParagraphs(text: string): readonly (readonly MarkupNode[])[] {
   const paragraphs: MarkupNode[][] = [[]];
   for (const node of parseMarkup(text.trim())) {
-    const [first = node, ...later] =
+    const [firstPart = node, ...laterParts] =
       node.kind === 'text' ? node.text.split(/\n\s*\n/).map((part) => ({ ...node, text: part })) : [];
-    paragraphs.at(-1)?.push(first);
-    paragraphs.push(...later.map((start) => [start]));
+    paragraphs.at(-1)?.push(firstPart);
+    paragraphs.push(...laterParts.map((part) => [part]));
   }
   return paragraphs;
 }

@@ -5,17 +5,18 @@ import { getItemRules } from './item-kinds.ts';
 import { toItemChoice } from './kinds/options.ts';
 
 /**
- * The order in which the parts of an item are shown. They are shuffled, but the same seed and item always give the same
- * order, so a check looks the same when a learner resumes it. Options that are rows of its picture keep their order.
+ * Returns an item's choices in display order. They're shuffled, but the same seed and item always give the same order,
+ * so a check looks the same when a learner resumes it. Options that match rows of the item's picture follow the rows'
+ * order instead.
  */
 export function arrangeItemChoices(item: Item, seed: number): ArrangedChoices {
   const random = createRandom(hashText(`${seed} ${item.id}`));
-  const rows = orderOptionsByPictureRows(item);
-  if (rows) return { parts: rows, blanks: {} };
+  const choicesInRowOrder = orderOptionsByPictureRows(item);
+  if (choicesInRowOrder) return { parts: choicesInRowOrder, blanks: {} };
   return { parts: [], blanks: {}, ...getItemRules(item).arrange?.(item, random) };
 }
 
-/** The options in the order of the picture, if each of them is the name of exactly one row. */
+/** Returns the options in the order of the picture's rows, if each option matches the label of exactly one row. */
 export function orderOptionsByPictureRows(item: Item): readonly ItemChoice[] | undefined {
   if (item.kind !== 'single' && item.kind !== 'multiple') return undefined;
   const rows = item.picture?.kind === 'table' || item.picture?.kind === 'logs' ? item.picture.rows : [];

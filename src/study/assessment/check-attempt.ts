@@ -1,7 +1,4 @@
-/**
- * The rules for one attempt at a check: which questions it has, and which one comes next.
- * All functions are pure.
- */
+/** Pure functions for one attempt at a check: which questions it has, and which one comes next. */
 import { testsSameFact, drawCheckItems, findRelatedItem } from './check-draw.ts';
 import { computeCheckResult, type CheckResult } from './check-result.ts';
 import { selectMainStepItems } from './main-items.ts';
@@ -25,139 +22,158 @@ export interface CheckAnswer {
 }
 
 export interface CheckAttempt {
+  /** The attempt's ID. */
   readonly attempt: string;
   readonly module: string;
   readonly items: readonly string[];
   /** The answers that count, one for each item. */
   readonly answers: readonly CheckAnswer[];
   readonly startedAt: number;
-  /** It is `null` while the attempt is open, and stays so if it is left. */
+  /** `null` while the attempt is open, and also if it's abandoned. `at` is the time at which it was finished. */
   readonly result: (CheckResult & { readonly at: number }) | null;
 }
 
 /**
- * A new attempt avoids the items of this many earlier attempts. By the time an older item comes back, the learner will
- * have forgotten enough of it.
+ * A new attempt avoids the items from this many previous attempts. By the time an older item comes back, the learner
+ * will have forgotten enough of it.
  */
-const ATTEMPTS_REMEMBERED = 3;
-/** All attempts ask drills of the same level, so that their scores can be compared. */
+const RECENT_ATTEMPT_COUNT = 3;
+/** All attempts use drills of the same level, so that their scores are comparable. */
 const DRILL_LEVEL = 2;
 
 /**
- * `attempts` are those of one module, newest first. An unfinished attempt is left once a later one has started. Nothing is
- * stored for that, because an older release would show a failure. If such a release finishes it after all, its result counts.
+ * Takes one module's attempts, newest first. An unfinished attempt counts as abandoned once a later one has started. No
+ * event records that, because an older release would show it as a failure. If an older release does finish the attempt,
+ * its result counts.
  */
-export const findOpenAttempt = ([latest]: readonly CheckAttempt[]): CheckAttempt | undefined =>
-  latest?.result === null ? latest : undefined;
+export const findOpenAttempt = ([latestAttempt]: readonly CheckAttempt[]): CheckAttempt | undefined =>
+  latestAttempt?.result === null ? latestAttempt : undefined;
 
 /**
- * Starts an attempt with items that are drawn from the bank. Items of the last attempts are only used if there are not
- * enough others. With `drillOf`, withdrawn drills are skipped, and drills too are kept apart from questions that open
- * like them.
+ * Starts an attempt with items drawn from the bank. Items from recent attempts are only used if there aren't enough
+ * others. If `createDrill` is given, withdrawn drills are skipped, and drills are also kept apart from questions that
+ * start with the same words.
  */
 export function startAttempt(
   bank: CheckBank,
   attempts: readonly CheckAttempt[],
   seed: number,
   startedAt: number,
-  drillOf: DrillFactory | null = null,
+  createDrill: DrillFactory | null = null,
 ): CheckAttempt {
-  const seen = new Set(attempts.slice(0, ATTEMPTS_REMEMBERED).flatMap(({ items }) => items));
+  const seenIds = new Set(attempts.slice(0, RECENT_ATTEMPT_COUNT).flatMap(({ items }) => items));
   const drills = bank.drills
     .filter(({ isPracticeOnly }) => !isPracticeOnly)
     .map((family) => buildDrillMetadata(family, DRILL_LEVEL, seed >>> 0));
-  const questionOf = (head: ItemMetadata): Item | undefined =>
-    bank.items.find((item) => item === head) ?? drillOf?.(head, { isFresh: true });
-  const promptOf = (head: ItemMetadata): string => getFullQuestionText(questionOf(head) ?? { prompt: head.id });
-  const offered = { ...bank, items: excludeTwinsOf(stillMissed(attempts), bank.items) };
-  const items = separateSameOpenings(drawCheckItems(offered, seed, seen, drills), promptOf).map(
-    (head) => (questionOf(head) ?? head).id,
+  const resolveItem = (metadata: ItemMetadata): Item | undefined =>
+    bank.items.find((item) => item === metadata) ?? createDrill?.(metadata, { isFresh: true });
+  const getPrompt = (metadata: ItemMetadata): string =>
+    getFullQuestionText(resolveItem(metadata) ?? { prompt: metadata.id });
+  const eligibleBank = { ...bank, items: excludeTwinsOf(listStillMissedIds(attempts), bank.items) };
+  const items = separateSameOpenings(drawCheckItems(eligibleBank, seed, seenIds, drills), getPrompt).map(
+    (metadata) => (resolveItem(metadata) ?? metadata).id,
   );
-  const attempt = `${bank.module.id}-${startedAt.toString(36)}-${(seed >>> 0).toString(36)}`;
-  return { attempt, module: bank.module.id, items, answers: [], startedAt, result: null };
+  const attemptId = `${bank.module.id}-${startedAt.toString(36)}-${(seed >>> 0).toString(36)}`;
+  return { attempt: attemptId, module: bank.module.id, items, answers: [], startedAt, result: null };
 }
 
-/** The ids of the items whose latest answer was wrong. */
-function stillMissed(attempts: readonly CheckAttempt[]): readonly string[] {
-  const latest = new Map(
+/** Returns the IDs of the items whose latest answer was wrong. */
+function listStillMissedIds(attempts: readonly CheckAttempt[]): readonly string[] {
+  const latestResults = new Map(
     attempts.toReversed().flatMap(({ answers }) => answers.map(({ item, isRight }) => [item, isRight] as const)),
   );
-  return [...latest].flatMap(([item, isRight]) => (isRight ? [] : item));
+  return [...latestResults].flatMap(([item, isRight]) => (isRight ? [] : item));
 }
 
-/** Finds a written item or a drill by its id, unless the item or the family has been removed from the bank. */
+/** Finds a written item or a drill by ID. Returns `undefined` if the item or drill family is no longer in the bank. */
 export function findItemMetadata(id: string, { items, drills }: CheckBank): ItemMetadata | undefined {
   const drill = parseDrillId(id, drills);
   return drill ? buildDrillMetadata(drill.family, drill.level, drill.seed) : items.find((item) => item.id === id);
 }
 
 /**
- * Puts other items in the place of those that an update has removed from the bank, so that an open attempt still has
- * ten. A draw gives every objective the same number of places, so those with the fewest items are the ones that have lost
- * some, and a substitute keeps the objective of the item that it replaces. The log only learns of a substitute when it is answered, so the choice depends on nothing but the attempt.
+ * Replaces any items that an update has removed from the bank, so that an open attempt still has ten.
+ *
+ * A draw gives every objective the same number of slots, so the objectives with the fewest items are the ones that lost
+ * some. Filling those first gives each substitute the objective of the item it replaces.
+ *
+ * A substitute isn't logged until it's answered, so the choice has to be reproducible from the attempt alone.
  */
 export function replaceRemovedItems(attempt: CheckAttempt, bank: CheckBank): CheckAttempt {
   if (attempt.result !== null) return attempt;
-  const answered = attempt.answers.map(({ item }) => item);
-  const left = attempt.items
-    .filter((id) => !answered.includes(id))
+  const answeredIds = attempt.answers.map(({ item }) => item);
+  const remainingItems = attempt.items
+    .filter((id) => !answeredIds.includes(id))
     .flatMap((id) => findItemMetadata(id, bank) ?? [])
-    // A device with another release may have asked substitutes for items that this one has.
-    .slice(0, Math.max(0, attempt.items.length - answered.length));
-  const kept = [...answered, ...left.map(({ id }) => id)];
-  const asked = [...attempt.answers, ...left].map(({ objective }) => objective);
+    // A device on another release may already have asked substitutes for items that this release does have.
+    .slice(0, Math.max(0, attempt.items.length - answeredIds.length));
+  const keptIds = [...answeredIds, ...remainingItems.map(({ id }) => id)];
+  const askedObjectives = [...attempt.answers, ...remainingItems].map(({ objective }) => objective);
   const random = createRandom(hashText(attempt.attempt));
-  const taken = addTwinIds(kept, bank.items);
-  const spare = shuffle(pickOnePerTwinPair(selectMainStepItems(bank), random), random).filter(
-    ({ id }) => !taken.has(id),
+  const excludedIds = addTwinIds(keptIds, bank.items);
+  const candidates = shuffle(pickOnePerTwinPair(selectMainStepItems(bank), random), random).filter(
+    ({ id }) => !excludedIds.has(id),
   );
-  return { ...attempt, items: [...kept, ...evenlyAdded(asked, spare, attempt.items.length - kept.length)] };
+  return {
+    ...attempt,
+    items: [...keptIds, ...pickSubstitutes(askedObjectives, candidates, attempt.items.length - keptIds.length)],
+  };
 }
 
-/** Takes `count` of the spare items, each from the objective that is asked about least by then. */
-function evenlyAdded(asked: readonly string[], spare: readonly Item[], count: number): readonly string[] {
-  const timesAsked = ({ objective }: Item): number => asked.filter((each) => each === objective).length;
-  const [next] = spare.toSorted((one, other) => timesAsked(one) - timesAsked(other));
-  if (next === undefined || count <= 0) return [];
+/** Picks `count` candidates and returns their IDs. Each comes from the objective with the fewest questions so far. */
+function pickSubstitutes(
+  askedObjectives: readonly string[],
+  candidates: readonly Item[],
+  count: number,
+): readonly string[] {
+  const countAsked = ({ objective }: Item): number =>
+    askedObjectives.filter((objectiveId) => objectiveId === objective).length;
+  const [substitute] = candidates.toSorted((a, b) => countAsked(a) - countAsked(b));
+  if (substitute === undefined || count <= 0) return [];
   return [
-    next.id,
-    ...evenlyAdded(
-      [...asked, next.objective],
-      spare.filter((item) => item !== next),
+    substitute.id,
+    ...pickSubstitutes(
+      [...askedObjectives, substitute.objective],
+      candidates.filter((item) => item !== substitute),
       count - 1,
     ),
   ];
 }
 
-/** The first item that has no answer yet. Items that were removed from the bank since the attempt began are skipped. */
+/** Returns the first unanswered item, skipping any that were removed from the bank since the attempt started. */
 export function findNextItem({ items, answers }: CheckAttempt, bank: CheckBank): ItemMetadata | undefined {
-  const answered = new Set(answers.map(({ item }) => item));
-  const left = items.filter((id) => !answered.has(id));
-  return left.map((id) => findItemMetadata(id, bank)).find((item) => item !== undefined);
+  const answeredIds = new Set(answers.map(({ item }) => item));
+  const unansweredIds = items.filter((id) => !answeredIds.has(id));
+  return unansweredIds.map((id) => findItemMetadata(id, bank)).find((item) => item !== undefined);
 }
 
 /**
- * An extra question about a missed item. A drill is preferred, unless only a written item asks for the same fact. A
- * written item is never one of this attempt or of `seen`, nor the twin of one, so there may be none left.
+ * Finds an extra question on a missed item. It prefers a drill, unless only a written item tests the same fact. Written
+ * items from this attempt or `seenIds` are excluded, along with their twins, so there may be nothing left.
  */
 export function findFollowUpItem(
-  missed: Item,
+  missedItem: Item,
   attempt: CheckAttempt,
   bank: CheckBank,
-  seen: ReadonlySet<string>,
+  seenIds: ReadonlySet<string>,
 ): ItemMetadata | undefined {
-  const seed = hashText(`${attempt.attempt} ${missed.id}`);
-  const offers = [
-    findDrillAfterMiss(missed, bank.drills, seed),
-    findRelatedItem(missed, selectMainStepItems(bank), seed, addTwinIds([...attempt.items, ...seen], bank.items)),
-  ].filter((offer) => offer !== undefined);
-  return offers.find((offer) => testsSameFact(missed, offer)) ?? offers[0];
+  const seed = hashText(`${attempt.attempt} ${missedItem.id}`);
+  const candidates = [
+    findDrillAfterMiss(missedItem, bank.drills, seed),
+    findRelatedItem(
+      missedItem,
+      selectMainStepItems(bank),
+      seed,
+      addTwinIds([...attempt.items, ...seenIds], bank.items),
+    ),
+  ].filter((candidate) => candidate !== undefined);
+  return candidates.find((candidate) => testsSameFact(missedItem, candidate)) ?? candidates[0];
 }
 
 export function addCheckAnswer(attempt: CheckAttempt, answer: CheckAnswer): CheckAttempt {
   return { ...attempt, answers: [...attempt.answers, answer] };
 }
 
-/** A finished attempt keeps its score and its verdict, whatever has changed in the course since. */
+/** A finished attempt keeps its score and verdict, even if the course has changed since. */
 export const getAttemptResult = ({ answers, result }: CheckAttempt): CheckResult =>
   result ?? computeCheckResult(answers);

@@ -1,6 +1,6 @@
 /**
- * Chooses the questions of the check at the end of a module. Each attempt gets a new selection, which depends only on
- * its seed.
+ * Chooses the questions for the check at the end of a module. Each attempt gets a new selection, which is deterministic
+ * for a given seed.
  */
 import { createRandom, shuffle, type Random } from '#base/random.ts';
 import type { CheckBank } from '#content/compiled.ts';
@@ -10,125 +10,139 @@ import { selectMainStepItems } from './main-items.ts';
 import { getItemSectionId } from './mixed-draw.ts';
 import { pickOnePerTwinPair, addTwinIds } from './twins.ts';
 
-const MOST_DRILLS = 2;
-/** The drills can take all the places in which a key concept could be asked, and then we draw again. */
-const MOST_DRAWS = 40;
-/** By this factor, for each item of the same section or drill of the same objective that the check already has. */
-const LESS_LIKELY = 5;
+const MAX_DRILLS_PER_CHECK = 2;
+/** Drills can use up all the slots in which a key concept could be asked. If they do, the draw is retried. */
+const MAX_DRAW_TRIES = 40;
+/**
+ * A question becomes this many times less likely for each similar one that the check already has: an item from the same
+ * section, or a drill for the same objective.
+ */
+const SIMILARITY_PENALTY = 5;
 
-interface Bank<Drawn> {
-  readonly items: readonly Drawn[];
+interface Bank<Question> {
+  readonly items: readonly Question[];
   readonly extraSteps?: CheckBank['extraSteps'];
   readonly objectives: readonly { readonly id: string }[];
   readonly keyConcepts: CheckBank['keyConcepts'];
 }
 
 /**
- * Draws ten items, with at least two for each objective and one on each key concept. `drills` has one drill of each
- * family, and two of them are among the ten. Items in `seenItemIds` (those of the last attempts) are only used
- * if there are not enough others, and neither are their twins, whose answers a miss has shown. It never has both of two
- * twins. It asks nothing that an extra step teaches. If the bank is too small, the check is shorter.
+ * Draws ten items, with at least two for each objective and one for each key concept. The check is shorter if the bank
+ * is too small.
+ *
+ * `drills` has one drill from each family, and two of them are among the ten. Items in `seenItemIds` (from recent
+ * attempts) are only used if there aren't enough others. The same goes for their twins, because a miss reveals the
+ * twin's answer. A check never has both twins of a pair, or anything that an extra step teaches.
  */
-export function drawCheckItems<Drawn extends ItemMetadata>(
-  bank: Bank<Drawn>,
+export function drawCheckItems<Question extends ItemMetadata>(
+  bank: Bank<Question>,
   seed: number,
   seenItemIds: ReadonlySet<string> = new Set(),
-  drills: readonly Drawn[] = [],
-): readonly Drawn[] {
+  drills: readonly Question[] = [],
+): readonly Question[] {
   const random = createRandom(seed);
-  const offered = { ...bank, items: pickOnePerTwinPair(selectMainStepItems(bank), random, seenItemIds) };
-  const seen = addTwinIds(seenItemIds, bank.items);
-  const drawOnce = () => filled(drawDrills(drills, random), offered, seen, random);
+  const eligibleBank = { ...bank, items: pickOnePerTwinPair(selectMainStepItems(bank), random, seenItemIds) };
+  const seenIdsWithTwins = addTwinIds(seenItemIds, bank.items);
+  const drawOnce = () => fillWithWrittenItems(drawDrills(drills, random), eligibleBank, seenIdsWithTwins, random);
   let check = drawOnce();
-  for (let draw = 1; draw < MOST_DRAWS && !check.hasKeyConcepts; draw++) check = drawOnce();
+  for (let tries = 1; tries < MAX_DRAW_TRIES && !check.hasKeyConcepts; tries++) check = drawOnce();
   return shuffle(check.drawn, random);
 }
 
-/** Any families, though two for the same objective are less likely, because they leave no place for its written items. */
-function drawDrills<Drawn extends ItemMetadata>(drills: readonly Drawn[], random: Random): readonly Drawn[] {
-  const order = shuffle(drills, random);
-  return order
-    .map((drill) => ({ drill, before: order.filter(({ objective }) => objective === drill.objective).indexOf(drill) }))
-    .map(({ drill, before }) => ({ drill, lot: lotAfter(before, random) }))
-    .sort((one, other) => one.lot - other.lot)
-    .slice(0, MOST_DRILLS)
+/**
+ * Picks drills from any families. Two for the same objective are less likely, because they leave no slot for that
+ * objective's written items.
+ */
+function drawDrills<Question extends ItemMetadata>(drills: readonly Question[], random: Random): readonly Question[] {
+  const shuffledDrills = shuffle(drills, random);
+  // `before` counts the earlier drills with the same objective, and `lot` is a random sort key.
+  return shuffledDrills
+    .map((drill) => ({
+      drill,
+      before: shuffledDrills.filter(({ objective }) => objective === drill.objective).indexOf(drill),
+    }))
+    .map(({ drill, before }) => ({ drill, lot: drawSortKey(before, random) }))
+    .sort((a, b) => a.lot - b.lot)
+    .slice(0, MAX_DRILLS_PER_CHECK)
     .map(({ drill }) => drill);
 }
 
 /**
- * The lowest lot is drawn first. What resembles earlier questions only gets less likely, because some items would never
- * come if they had to wait for all others.
+ * Returns an exponentially distributed key for weighted random sampling, where the lowest key is picked first. A
+ * question that's similar to earlier ones is made less likely rather than sorted last, because some items would never
+ * be asked if they had to wait for all the others.
  */
-const lotAfter = (alike: number, random: Random): number => -Math.log(1 - random()) * LESS_LIKELY ** alike;
+const drawSortKey = (similarCount: number, random: Random): number =>
+  -Math.log(1 - random()) * SIMILARITY_PENALTY ** similarCount;
 
-/** Adds written items to the drills: first for the key concepts, then for the objectives, and then any others. */
-function filled<Drawn extends ItemMetadata>(
-  drills: readonly Drawn[],
-  { items, objectives, keyConcepts }: Bank<Drawn>,
+/** Adds written items to the drills: first for the key concepts, then for the objectives, and then to fill any gaps. */
+function fillWithWrittenItems<Question extends ItemMetadata>(
+  drills: readonly Question[],
+  { items, objectives, keyConcepts }: Bank<Question>,
   seenItemIds: ReadonlySet<string>,
   random: Random,
-): { readonly drawn: readonly Drawn[]; readonly hasKeyConcepts: boolean } {
-  const drawn = [...drills];
-  const countOf = (isAlike: (other: Drawn) => boolean) => drawn.filter(isAlike).length;
-  const hasRoom = (item: Drawn) => countOf(({ objective }) => objective === item.objective) < CHECK_ITEMS_PER_OBJECTIVE;
-  const isKey = (concept: string) => keyConcepts.some(({ id }) => id === concept);
-  const isAsked = ({ id, drilled }: Bank<Drawn>['keyConcepts'][number]) =>
-    drawn.some(({ concept }) => concept === id) || drills.some(({ concept }) => drilled.includes(concept));
-  const repeats = (item: Drawn, other: Drawn) =>
+): { readonly drawn: readonly Question[]; readonly hasKeyConcepts: boolean } {
+  const drawnItems = [...drills];
+  const countDrawn = (predicate: (other: Question) => boolean) => drawnItems.filter(predicate).length;
+  const hasFreeSlot = (item: Question) =>
+    countDrawn(({ objective }) => objective === item.objective) < CHECK_ITEMS_PER_OBJECTIVE;
+  const isKeyConcept = (concept: string) => keyConcepts.some(({ id }) => id === concept);
+  const isCovered = ({ id, drilled }: Bank<Question>['keyConcepts'][number]) =>
+    drawnItems.some(({ concept }) => concept === id) || drills.some(({ concept }) => drilled.includes(concept));
+  const isRepeat = (item: Question, other: Question) =>
     item.card === other.card ||
-    (item.objective === other.objective && item.concept === other.concept && isKey(item.concept));
-  const addOneOf = (isWanted: (item: Drawn) => boolean) => {
-    const offered = items.filter((item) => isWanted(item) && !drawn.includes(item));
-    // Otherwise, a section with few items would seldom be asked about at all.
-    const crowdOf = (item: Drawn) => Math.sqrt(items.filter((other) => inOneSection(item, other)).length);
-    const [best] = offered
+    (item.objective === other.objective && item.concept === other.concept && isKeyConcept(item.concept));
+  const addBestItem = (isEligible: (item: Question) => boolean) => {
+    const candidates = items.filter((item) => isEligible(item) && !drawnItems.includes(item));
+    // Items from large sections are penalised. Otherwise, a section with few items would rarely be asked about.
+    const getSectionPenalty = (item: Question) => Math.sqrt(items.filter((other) => isSameSection(item, other)).length);
+    // Prefer unseen items, then items that repeat the fewest drawn ones, and break ties by the random key (`lot`).
+    const [bestCandidate] = candidates
       .map((item) => ({
         item,
         seen: Number(seenItemIds.has(item.id)),
-        repeated: countOf((other) => !drills.includes(other) && repeats(item, other)),
+        repeated: countDrawn((other) => !drills.includes(other) && isRepeat(item, other)),
         lot:
-          crowdOf(item) *
-          lotAfter(
-            countOf((other) => inOneSection(item, other)),
+          getSectionPenalty(item) *
+          drawSortKey(
+            countDrawn((other) => isSameSection(item, other)),
             random,
           ),
       }))
-      .sort((one, other) => one.seen - other.seen || one.repeated - other.repeated || one.lot - other.lot);
-    if (best) drawn.push(best.item);
+      .sort((a, b) => a.seen - b.seen || a.repeated - b.repeated || a.lot - b.lot);
+    if (bestCandidate) drawnItems.push(bestCandidate.item);
   };
-  for (const key of shuffle(keyConcepts, random)) {
-    if (!isAsked(key)) addOneOf((item) => item.concept === key.id && hasRoom(item));
+  for (const keyConcept of shuffle(keyConcepts, random)) {
+    if (!isCovered(keyConcept)) addBestItem((item) => item.concept === keyConcept.id && hasFreeSlot(item));
   }
-  for (let place = 0; place < CHECK_ITEMS_PER_OBJECTIVE; place++) {
-    for (const { id } of shuffle(objectives, random)) addOneOf((item) => item.objective === id && hasRoom(item));
+  for (let slot = 0; slot < CHECK_ITEMS_PER_OBJECTIVE; slot++) {
+    for (const { id } of shuffle(objectives, random)) addBestItem((item) => item.objective === id && hasFreeSlot(item));
   }
-  for (let count = drawn.length; count < ITEMS_PER_CHECK; count++) addOneOf(() => true);
-  return { drawn: drawn.slice(0, ITEMS_PER_CHECK), hasKeyConcepts: keyConcepts.every(isAsked) };
+  for (let count = drawnItems.length; count < ITEMS_PER_CHECK; count++) addBestItem(() => true);
+  return { drawn: drawnItems.slice(0, ITEMS_PER_CHECK), hasKeyConcepts: keyConcepts.every(isCovered) };
 }
 
-const inOneSection = (one: ItemMetadata, other: ItemMetadata): boolean =>
-  getItemSectionId(one) === getItemSectionId(other);
+const isSameSection = (a: ItemMetadata, b: ItemMetadata): boolean => getItemSectionId(a) === getItemSectionId(b);
 
-/** Whether two items ask for the same fact, because they share a card or a paragraph. */
-export const testsSameFact = (one: ItemMetadata, other: ItemMetadata): boolean =>
-  one.card === other.card || one.teaches === other.teaches;
+/** Whether two items test the same fact, which they do if they share a card or a paragraph. */
+export const testsSameFact = (a: ItemMetadata, b: ItemMetadata): boolean =>
+  a.card === b.card || a.teaches === b.teaches;
 
 /**
- * Finds another item, which is not scored, to practise what the learner missed. It prefers one on the same card, then
- * on the same paragraph, then on the same concept. An objective would be too broad: one of them covers both vector
- * clocks and the caches of Kubernetes.
+ * Finds another item for unscored practice after a miss. It prefers one on the same card, then the same paragraph, then
+ * the same concept. Objectives are too broad to match on: one of them covers both vector clocks and Kubernetes caches.
  */
 export function findRelatedItem(
   item: Item,
   bank: readonly Item[],
   seed: number,
-  exclude: ReadonlySet<string>,
+  excludedIds: ReadonlySet<string>,
 ): Item | undefined {
-  const others = bank.filter(({ id }) => id !== item.id && !exclude.has(id));
-  const order = shuffle(others, createRandom(seed));
+  const candidates = bank.filter(({ id }) => id !== item.id && !excludedIds.has(id));
+  const shuffledItems = shuffle(candidates, createRandom(seed));
   return (
-    order.find(({ card }) => card === item.card) ??
-    order.find(({ teaches }) => teaches === item.teaches) ??
-    order.find(({ concept }) => concept === item.concept)
+    shuffledItems.find(({ card }) => card === item.card) ??
+    shuffledItems.find(({ teaches }) => teaches === item.teaches) ??
+    shuffledItems.find(({ concept }) => concept === item.concept)
   );
 }

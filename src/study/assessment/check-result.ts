@@ -1,24 +1,26 @@
 import type { Confidence } from './response.ts';
 import { ITEMS_PER_CHECK } from './check-size.ts';
 
-/** How many of the ten items must be right to pass a check. */
+/** How many of the ten items must be correct to pass a check. */
 export const MIN_CORRECT_TO_PASS = 8;
 
 export interface CheckResult {
+  /** The number of correct answers. */
   readonly right: number;
+  /** The total number of answers. */
   readonly of: number;
   readonly passed: boolean;
 }
 
 export function computeCheckResult(answers: readonly { readonly isRight: boolean }[]): CheckResult {
-  const right = answers.filter(({ isRight }) => isRight).length;
-  return { right, of: answers.length, passed: right >= MIN_CORRECT_TO_PASS };
+  const correctCount = answers.filter(({ isRight }) => isRight).length;
+  return { right: correctCount, of: answers.length, passed: correctCount >= MIN_CORRECT_TO_PASS };
 }
 
 /**
- * How an answer in a check affects its card, or `null` if it does not. A wrong answer counts as a lapse, and introduces
- * the card if it is new. A right answer counts as a review only if the card was due and the learner did not guess.
- * Otherwise we would lengthen the interval without evidence.
+ * Returns the grade that a check answer gives its card, or `null` if the card isn't affected. A wrong answer counts as
+ * a lapse, and introduces the card if it's new. A correct answer only counts as a review if the card was due and the
+ * learner didn't guess, because otherwise we'd lengthen the interval without evidence.
  */
 export function getGradeForCheckAnswer(answer: {
   readonly isRight: boolean;

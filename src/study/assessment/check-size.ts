@@ -1,5 +1,5 @@
-/** How many questions a check asks. It stands apart from the draw, so that Today can use it without loading that. */
+/** This is in its own file so that the Today screen can use it without loading `check-draw.ts`. */
 export const ITEMS_PER_CHECK = 10;
 
-/** How many of them are about each objective, at least. */
+/** The minimum number of questions on each objective. */
 export const CHECK_ITEMS_PER_OBJECTIVE = 2;

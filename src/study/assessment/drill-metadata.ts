@@ -1,23 +1,23 @@
-/** Names and chooses drills without the code of the families, which screens load late because it is large. */
+/** Identifies and chooses drills without importing the drill families, whose code is large and is loaded lazily. */
 import type { DrillFamilySummary } from '#content/compiled.ts';
 import type { Item, ItemMetadata } from '#content/questions/item.ts';
 
-/** The first level applies a rule once, and the last one has the case that experienced engineers get wrong. */
+/** A level 1 drill applies a rule once, and a level 3 drill has the case that experienced engineers get wrong. */
 export const drillLevels = [1, 2, 3] as const;
 export type DrillLevel = (typeof drillLevels)[number];
 
-/** Makes the whole drill from its id and its place in the course. */
-export type DrillFactory = (head: ItemMetadata, options?: DrillOptions) => Item;
+/** Generates the full drill from its metadata: its ID and its position in the course. */
+export type DrillFactory = (metadata: ItemMetadata, options?: DrillOptions) => Item;
 
 export interface DrillOptions {
   /**
-   * Set this if you've just picked the seed, and never for a stored id. Withdrawn questions are then skipped, so the
-   * drill may get a later seed, and its own id is the one to store.
+   * Set this if you've just picked the seed, and never for a stored ID. Withdrawn questions are then skipped, so the
+   * drill may get a later seed. Store the ID of the drill that's returned.
    */
   readonly isFresh?: boolean;
 }
 
-/** The id says everything that is needed to make the drill again. */
+/** The ID contains everything that's needed to regenerate the drill. */
 export const formatDrillId = ({ id }: Pick<DrillFamilySummary, 'id'>, level: DrillLevel, seed: number): string =>
   `${id}/${level}/${seed}`;
 
@@ -26,28 +26,31 @@ export function buildDrillMetadata(family: DrillFamilySummary, level: DrillLevel
   return { id: formatDrillId(family, level, seed), objective, concept, teaches, idea, card: cards[0] };
 }
 
-/** Returns `undefined` if the id does not name a drill of one of these families. */
-export function parseDrillId<Known extends { readonly id: string }>(id: string, families: readonly Known[]) {
-  const [, name, digit, seed] = /^(.+)\/(\d)\/(0|[1-9]\d{0,9})$/.exec(id) ?? [];
-  const family = families.find((each) => each.id === name);
-  const level = drillLevels.find((each) => each === Number(digit));
+/** Returns `undefined` unless `id` is the ID of a drill in one of these families. */
+export function parseDrillId<Family extends { readonly id: string }>(id: string, families: readonly Family[]) {
+  const [, familyId, levelDigit, seed] = /^(.+)\/(\d)\/(0|[1-9]\d{0,9})$/.exec(id) ?? [];
+  const family = families.find((candidate) => candidate.id === familyId);
+  const level = drillLevels.find((candidate) => candidate === Number(levelDigit));
   return family && level && { family, level, seed: Number(seed) };
 }
 
 /**
- * An easy drill about what a learner has missed: of the same family, or else on the same card, paragraph or concept.
- * It needs no extra step that the missed question did not need.
+ * Finds a level 1 drill on what the learner missed: from the same family, or else on the same card, paragraph or
+ * concept. The drill never relies on an extra step, unless the missed question relied on the same one.
  */
 export function findDrillAfterMiss(
-  missed: ItemMetadata,
-  all: readonly DrillFamilySummary[],
+  missedItem: ItemMetadata,
+  allFamilies: readonly DrillFamilySummary[],
   seed: number,
 ): ItemMetadata | undefined {
-  const families = all.filter(({ extraStep, teaches }) => extraStep === undefined || teaches === missed.teaches);
-  const onCard = parseDrillId(missed.id, families)?.family ?? families.find(({ cards }) => cards.includes(missed.card));
-  if (onCard) return { ...buildDrillMetadata(onCard, 1, seed), card: missed.card };
-  const related =
-    families.find(({ teaches }) => teaches === missed.teaches) ??
-    families.find(({ concept }) => concept === missed.concept);
-  return related && buildDrillMetadata(related, 1, seed);
+  const families = allFamilies.filter(
+    ({ extraStep, teaches }) => extraStep === undefined || teaches === missedItem.teaches,
+  );
+  const closestFamily =
+    parseDrillId(missedItem.id, families)?.family ?? families.find(({ cards }) => cards.includes(missedItem.card));
+  if (closestFamily) return { ...buildDrillMetadata(closestFamily, 1, seed), card: missedItem.card };
+  const relatedFamily =
+    families.find(({ teaches }) => teaches === missedItem.teaches) ??
+    families.find(({ concept }) => concept === missedItem.concept);
+  return relatedFamily && buildDrillMetadata(relatedFamily, 1, seed);
 }

@@ -1,4 +1,4 @@
-/** The kinds of item that a check can ask. docs/how-to/add-a-kind-of-question.md says how to add one. */
+/** The registry of item kinds that a check can ask. To add one, see docs/how-to/add-a-kind-of-question.md. */
 import type { Item, ItemOf } from '#content/questions/item.ts';
 import type { ItemAuthoring, ItemKind, ItemRules } from './item-rules.ts';
 import { clozeItemAuthoring, clozeRules } from './kinds/cloze.ts';
@@ -21,7 +21,7 @@ const itemRules = {
   predict: predictItemRules,
 } satisfies { readonly [Kind in ItemKind]: ItemRules<ItemOf<Kind>, never> };
 
-/** Only for authors and tests: no page may use this table, because it holds a sample of each kind. */
+/** For authoring tools and tests only. Pages must not use this table, because it includes a sample of every kind. */
 export const itemAuthoring: { readonly [Kind in ItemKind]: ItemAuthoring<ItemOf<Kind>, ItemAnswer<Kind>> } = {
   single: singleItemAuthoring,
   multiple: multipleItemAuthoring,
@@ -33,10 +33,10 @@ export const itemAuthoring: { readonly [Kind in ItemKind]: ItemAuthoring<ItemOf<
   predict: predictItemAuthoring,
 };
 
-/** What a learner answers to an item of this kind. */
+/** The type of a learner's answer to this kind of item. */
 export type ItemAnswer<Kind extends ItemKind> = Parameters<(typeof itemRules)[Kind]['score']>[1];
 
-/** An answer as the log keeps it. */
+/** An answer in the form that the log stores. */
 export type ItemResponse = { [Kind in ItemKind]: { readonly kind: Kind } & ItemAnswer<Kind> }[ItemKind];
 
 export const getItemRules = ({ kind }: Item) => itemRules[kind] as ItemRules<Item, ItemResponse>;

@@ -1,13 +1,13 @@
 import type { CheckBank } from '#content/compiled.ts';
 import type { ItemMetadata } from '#content/questions/item.ts';
 
-interface Bank<Asked> {
-  readonly items: readonly Asked[];
+interface Bank<Question> {
+  readonly items: readonly Question[];
   readonly extraSteps?: CheckBank['extraSteps'];
 }
 
-/** The items that somebody can answer who has played no extra step. */
-export const selectMainStepItems = <Asked extends ItemMetadata>({
+/** Returns the items that a learner can answer without having done any extra steps. */
+export const selectMainStepItems = <Question extends ItemMetadata>({
   items,
   extraSteps = {},
-}: Bank<Asked>): readonly Asked[] => items.filter(({ teaches }) => !(teaches in extraSteps));
+}: Bank<Question>): readonly Question[] => items.filter(({ teaches }) => !(teaches in extraSteps));

@@ -3,7 +3,7 @@ import type { Item } from '#content/questions/item.ts';
 import { type ItemResponse, getItemRules } from './item-kinds.ts';
 import type { MarkResult } from './response.ts';
 
-/** Marks a response to an item. It is only right if all of it is right, and the score says how much of it was. */
+/** Marks a response to an item. `isRight` is only true if all of it is correct, and `score` gives partial credit. */
 export function markResponse(item: Item, response: ItemResponse): MarkResult {
   assert(
     response.kind === item.kind,

@@ -1,23 +1,28 @@
-/** Two questions in a row that open with the same words look like one question that is asked twice. */
-const OPENING_WORDS = 5;
+/** Two consecutive questions that start with the same words look like one question asked twice. */
+const OPENING_WORD_COUNT = 5;
 
-export const getOpeningWords = (prompt: string): string => prompt.split(' ', OPENING_WORDS).join(' ');
+export const getOpeningWords = (prompt: string): string => prompt.split(' ', OPENING_WORD_COUNT).join(' ');
 
-/** Reorders questions as little as needed to keep those apart that open alike. That works unless most of them do. */
+/**
+ * Reorders questions as little as possible so that no two neighbours start with the same words. This can't succeed if
+ * most of the questions share an opening.
+ */
 export function separateSameOpenings<Question>(
   questions: readonly Question[],
-  promptOf: (question: Question) => string,
+  getPrompt: (question: Question) => string,
 ): readonly Question[] {
-  const left = questions.map((question) => ({ question, opening: getOpeningWords(promptOf(question)) }));
-  const ordered: typeof left = [];
-  while (left.length > 0) {
-    const fitting = left.filter(({ opening }) => opening !== ordered.at(-1)?.opening);
-    // An opening that more than half of the rest have must come now, or two of them would meet at the end.
-    const urgent = fitting.find(
-      ({ opening }) => 2 * left.filter((each) => each.opening === opening).length > left.length,
+  const remainingEntries = questions.map((question) => ({ question, opening: getOpeningWords(getPrompt(question)) }));
+  const orderedEntries: typeof remainingEntries = [];
+  while (remainingEntries.length > 0) {
+    const candidates = remainingEntries.filter(({ opening }) => opening !== orderedEntries.at(-1)?.opening);
+    // If more than half of the remaining questions share an opening, one of them has to go next, or two would end up
+    // adjacent.
+    const majorityEntry = candidates.find(
+      ({ opening }) =>
+        2 * remainingEntries.filter((entry) => entry.opening === opening).length > remainingEntries.length,
     );
-    const next = urgent ?? fitting[0];
-    ordered.push(...left.splice(next ? left.indexOf(next) : 0, 1));
+    const nextEntry = majorityEntry ?? candidates[0];
+    orderedEntries.push(...remainingEntries.splice(nextEntry ? remainingEntries.indexOf(nextEntry) : 0, 1));
   }
-  return ordered.map(({ question }) => question);
+  return orderedEntries.map(({ question }) => question);
 }

@@ -1,36 +1,38 @@
-/** What a check says about the sections that the learner has not read. */
+/** Uses a check's results to recommend which of the unread sections the learner should read. */
 import type { CheckBank } from '#content/compiled.ts';
 import { findItemMetadata, getAttemptResult, type CheckAttempt } from './check-attempt.ts';
 import { MIN_CORRECT_TO_PASS } from './check-result.ts';
 import { getItemSectionId } from './mixed-draw.ts';
 
 export interface ReadingList {
-  /** In the order of the course, each with the number of its questions that were missed. */
+  /** The sections to read, in course order, each with the number of its questions that the learner got wrong. */
   readonly toRead: readonly { readonly id: string; readonly title: string; readonly missed: number }[];
-  /** The ids of the sections that a near miss lets the learner skip. */
+  /** The IDs of the sections that the learner can skip after narrowly failing the check. */
   readonly toSkip: readonly string[];
 }
 
-const NEAR_MISS_RIGHT = MIN_CORRECT_TO_PASS - 2;
+/** A failed attempt with at least this many correct answers is a near miss. */
+const MIN_CORRECT_FOR_NEAR_MISS = MIN_CORRECT_TO_PASS - 2;
 
 /**
- * After a near miss, a section can be skipped if it was asked about and every answer was right, and all others are to be
- * read. After any other result, or once the module is passed, the list has the sections with a miss.
+ * After a near miss, the learner can skip a section if the check asked about it and every answer was correct, and
+ * should read all the others. After any other result, or once the module is passed, the list only has the sections with
+ * a wrong answer.
  */
 export function buildReadingList(
   attempt: CheckAttempt,
   bank: CheckBank,
-  unread: readonly { readonly id: string; readonly title: string }[],
+  unreadSections: readonly { readonly id: string; readonly title: string }[],
   isModulePassed = false,
 ): ReadingList {
   const answers = listAnswersBySection(attempt, bank);
-  const sections = unread.map(({ id, title }) => ({
+  const sections = unreadSections.map(({ id, title }) => ({
     id,
     title,
     missed: answers.filter(({ section, isRight }) => section === id && !isRight).length,
   }));
-  const { right, passed } = getAttemptResult(attempt);
-  if (passed || isModulePassed || right < NEAR_MISS_RIGHT) {
+  const { right: correctCount, passed } = getAttemptResult(attempt);
+  if (passed || isModulePassed || correctCount < MIN_CORRECT_FOR_NEAR_MISS) {
     return { toRead: sections.filter(({ missed }) => missed > 0), toSkip: [] };
   }
   const toSkip = sections
@@ -39,13 +41,16 @@ export function buildReadingList(
   return { toRead: sections.filter(({ id }) => !toSkip.includes(id)), toSkip };
 }
 
-/** Each answer with the section that teaches its question. Questions on what is now an extra step say nothing. */
+/**
+ * Pairs each answer with the section that teaches its question. Questions that are now taught by an extra step are left
+ * out.
+ */
 export function listAnswersBySection(
   attempt: CheckAttempt,
   bank: CheckBank,
 ): readonly { readonly section: string; readonly isRight: boolean }[] {
   return attempt.answers.flatMap(({ item, isRight }) => {
-    const head = findItemMetadata(item, bank);
-    return head && !(head.teaches in bank.extraSteps) ? { section: getItemSectionId(head), isRight } : [];
+    const metadata = findItemMetadata(item, bank);
+    return metadata && !(metadata.teaches in bank.extraSteps) ? { section: getItemSectionId(metadata), isRight } : [];
   });
 }

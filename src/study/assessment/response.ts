@@ -1,16 +1,16 @@
 /**
- * The forms that an answer can have in the log. An answer is in one of them, and several kinds of item can share a form.
- * If a new kind needs another form, add it here, and the compiler leads you to the other places.
+ * The forms that an answer can take in the log. Each answer uses one of them, and several kinds of item can share a
+ * form. If a new kind needs another form, add it here, and the compiler will point you to the other places to update.
  */
 export interface AnswerForms {
-  /** The id of the chosen option, or the ids of all chosen options. */
+  /** The ID of the chosen option, or the IDs of all the chosen options. */
   readonly chosen: string | readonly string[];
-  /** The ids of all steps in the order in which the learner put them. */
+  /** The IDs of all the steps, in the order that the learner put them in. */
   readonly order: readonly string[];
-  /** Maps the id of each left side to the id of the pair or the spare whose right side was chosen. */
+  /** Maps each pair's ID to the ID of the pair or spare whose right-hand side was chosen for it. */
   readonly matches: Readonly<Record<string, string>>;
   readonly value: number;
-  /** Maps the id of each blank to the id of the chosen option. */
+  /** Maps each blank's ID to the ID of the chosen option. */
   readonly filled: Readonly<Record<string, string>>;
 }
 
@@ -30,7 +30,7 @@ export type Confidence = 'guess' | 'think' | 'sure';
 
 export const confidences: readonly Confidence[] = ['guess', 'think', 'sure'];
 
-/** Only a completely right answer counts. `score`, from 0 to 1, is shown as partial credit. */
+/** Only a fully correct answer counts. `score`, from 0 to 1, is shown as partial credit. */
 export interface MarkResult {
   readonly isRight: boolean;
   readonly score: number;

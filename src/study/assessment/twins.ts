@@ -1,35 +1,43 @@
-/** Twins are two items with the same options, one changed fact and different answers. Together they are one situation. */
+/** Twins are two items that have the same options, but differ in one fact and so have different answers. */
 import type { Random } from '#base/random.ts';
 import type { ItemMetadata } from '#content/questions/item.ts';
 
-/** One item of each situation. Of two twins, it prefers the one that is not in `seenItemIds`, and otherwise draws lots. */
-export function pickOnePerTwinPair<Asked extends ItemMetadata>(
-  items: readonly Asked[],
+/**
+ * Drops one item from each pair of twins. It keeps the twin that isn't in `seenItemIds`, or picks at random if both or
+ * neither have been seen.
+ */
+export function pickOnePerTwinPair<Question extends ItemMetadata>(
+  items: readonly Question[],
   random: Random,
   seenItemIds: ReadonlySet<string> = new Set(),
-): readonly Asked[] {
+): readonly Question[] {
   const ids = new Set(items.map(({ id }) => id));
-  const dropped = new Set<string>();
+  const droppedIds = new Set<string>();
   for (const { id, twin } of items) {
+    // Comparing the IDs makes sure that each pair is handled only once.
     if (!twin || !ids.has(twin.id) || twin.id < id) continue;
-    const keepsThis = seenItemIds.has(id) === seenItemIds.has(twin.id) ? random() < 0.5 : seenItemIds.has(twin.id);
-    dropped.add(keepsThis ? twin.id : id);
+    const shouldDropTwin = seenItemIds.has(id) === seenItemIds.has(twin.id) ? random() < 0.5 : seenItemIds.has(twin.id);
+    droppedIds.add(shouldDropTwin ? twin.id : id);
   }
-  return items.filter(({ id }) => !dropped.has(id));
+  return items.filter(({ id }) => !droppedIds.has(id));
 }
 
-/** The same one item of each situation every time, for counting. */
-export const dedupeTwins = <Asked extends ItemMetadata>(items: readonly Asked[]): readonly Asked[] =>
+/** Drops one item from each pair of twins, always the same one. Use it for counting. */
+export const dedupeTwins = <Question extends ItemMetadata>(items: readonly Question[]): readonly Question[] =>
   pickOnePerTwinPair(items, () => 0);
 
-/** These ids, and those of their twins. */
+/** Returns these IDs plus their twins' IDs. */
 export function addTwinIds(ids: Iterable<string>, items: readonly ItemMetadata[]): ReadonlySet<string> {
-  const own = new Set(ids);
-  return new Set([...own, ...items.flatMap(({ id, twin }) => (twin && own.has(id) ? twin.id : []))]);
+  const idSet = new Set(ids);
+  return new Set([...idSet, ...items.flatMap(({ id, twin }) => (twin && idSet.has(id) ? twin.id : []))]);
 }
 
-/** A missed question returns as itself, because the key of its twin is often the very answer that was wrong. */
-export const excludeTwinsOf = <Asked extends ItemMetadata>(
+/**
+ * Removes the twins of missed questions, so that a missed question comes back unchanged. Its twin's correct answer is
+ * often exactly the wrong answer that the learner gave.
+ */
+export const excludeTwinsOf = <Question extends ItemMetadata>(
   missedIds: readonly string[],
-  items: readonly Asked[],
-): readonly Asked[] => items.filter(({ id, twin }) => !twin || !missedIds.includes(twin.id) || missedIds.includes(id));
+  items: readonly Question[],
+): readonly Question[] =>
+  items.filter(({ id, twin }) => !twin || !missedIds.includes(twin.id) || missedIds.includes(id));

@@ -8,23 +8,29 @@ export type CardPredicate = (card: DeckCard) => boolean;
 
 export const isMainCard: CardPredicate = ({ section, isDeeper }) => section !== undefined && !isDeeper;
 
-/** The four ways in which a course card joins the reviews, going by the rows that `isCounted` accepts. */
+/**
+ * Builds a predicate for each of the four ways a course card can join the reviews: the learner does its lesson, adds
+ * its concept to the reviews (`isKept`), solves its puzzle, or passes its module's check (`isTestedOut`). Only the rows
+ * that `isCounted` accepts are considered.
+ */
 export function buildCardSourcePredicates(
   deck: Deck,
   { sections, prompts, concepts, puzzles, checks }: StudyRows,
   isCounted: (source: CardSource) => boolean = () => true,
 ): Readonly<Record<'isFromLesson' | 'isKept' | 'isFromPuzzle' | 'isTestedOut', CardPredicate>> {
-  const read = new Set(sections.filter((row) => row.isRead && isCounted(row)).map(({ section }) => section));
-  const played = getPlayedSteps(prompts.filter(isCounted));
-  const kept = new Set(
+  const readSections = new Set(sections.filter((row) => row.isRead && isCounted(row)).map(({ section }) => section));
+  const playedSteps = getPlayedSteps(prompts.filter(isCounted));
+  const keptConceptCards = new Set(
     concepts.filter((row) => row.isKept && isCounted(row)).flatMap(({ concept }) => getConceptCards(deck, concept)),
   );
-  const fromPuzzles = new Set(puzzles.filter(isCounted).flatMap(({ cards }) => cards));
-  const passed = new Set(checks.filter((row) => row.result?.passed && isCounted(row)).map(({ module }) => module));
+  const puzzleCardIds = new Set(puzzles.filter(isCounted).flatMap(({ cards }) => cards));
+  const passedModules = new Set(
+    checks.filter((row) => row.result?.passed && isCounted(row)).map(({ module }) => module),
+  );
   return {
-    isFromLesson: (card) => isTaught(card, read, played),
-    isKept: (card) => kept.has(card),
-    isFromPuzzle: (card) => fromPuzzles.has(card.id),
-    isTestedOut: (card) => isMainCard(card) && passed.has(card.module),
+    isFromLesson: (card) => isTaught(card, readSections, playedSteps),
+    isKept: (card) => keptConceptCards.has(card),
+    isFromPuzzle: (card) => puzzleCardIds.has(card.id),
+    isTestedOut: (card) => isMainCard(card) && passedModules.has(card.module),
   };
 }

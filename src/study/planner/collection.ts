@@ -1,4 +1,7 @@
-/** The planner's only input: the course's cards, the learner's rows and a study day. It's data, and decides nothing. */
+/**
+ * A `Collection` is the planner's only input: the course's cards, the learner's rows and a study day. It's plain data,
+ * with no planning logic.
+ */
 import type { Deck, DeckCard } from '#content/compiled.ts';
 import { isOwnCardId, getOwnCardKey } from '#content/own-cards/own-card-id.ts';
 import { getMajorRevision } from '#content/revision.ts';
@@ -7,9 +10,9 @@ import type { CardRow, OwnDeckRow, RowsByKind } from '#study/progress/projection
 import { isBuried } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 
-/** Everything that decides what a learner studies today. */
+/** All the stored state that determines what a learner studies today. */
 export interface StudyRows extends Standing {
-  /** The offset of the learner's time zone, which says on which study day a timestamp in these rows falls. */
+  /** The learner's UTC offset in minutes, which is used to convert the timestamps in these rows to study days. */
   readonly offset: number;
   readonly settings: RowsByKind['settings'];
   readonly ownDeck: RowsByKind['ownDeck'] | undefined;
@@ -24,44 +27,47 @@ export interface Collection {
   readonly deck: Deck;
   /** The course's cards, by ID. */
   readonly cards: ReadonlyMap<string, DeckCard>;
-  /** The rows of the course's cards and of the learner's own, as far as they were read. */
+  /** The rows of course cards and own cards, by card ID. It only has the rows that were loaded from storage. */
   readonly rows: ReadonlyMap<string, CardRow>;
-  /** The IDs of the learner's own cards. Their texts aren't read. */
+  /** The IDs of the learner's own cards. Their text isn't loaded. */
   readonly ownCards: readonly string[];
   readonly settings: RowsByKind['settings'];
   readonly studyRows: StudyRows;
-  /** Nothing else here depends on it, so replace it to plan another day. */
+  /** No other field depends on this one, so you can replace it to plan a different day. */
   readonly today: StudyDay;
 }
 
 export function buildCollection(deck: Deck, studyRows: StudyRows, today: StudyDay): Collection {
   const cards = new Map(deck.cards.map((card) => [card.id, card]));
-  const ownCards = listOwnCardIds(studyRows.ownDeck);
-  const rows = rowsByCard(studyRows.cardRows, ownCards);
-  return { deck, cards, rows, ownCards, settings: studyRows.settings, studyRows, today };
+  const ownCardIds = listOwnCardIds(studyRows.ownDeck);
+  const rows = indexRowsByCard(studyRows.cardRows, ownCardIds);
+  return { deck, cards, rows, ownCards: ownCardIds, settings: studyRows.settings, studyRows, today };
 }
 
-/** A collection never changes, so a rule only has to run once for it, even if each row of a long list asks. */
+/**
+ * Caches a rule's result. A collection is immutable, so the rule only has to run once for it, even if every row of a
+ * long list calls it.
+ */
 export function memoisePerCollection<Value extends object>(rule: (collection: Collection) => Value): typeof rule {
-  const known = new WeakMap<Collection, Value>();
+  const cache = new WeakMap<Collection, Value>();
   return (collection) => {
-    const value = known.get(collection) ?? rule(collection);
-    known.set(collection, value);
+    const value = cache.get(collection) ?? rule(collection);
+    cache.set(collection, value);
     return value;
   };
 }
 
-/** In teaching order. */
+/** Returns the course cards' rows, in teaching order. */
 export const getCourseCardRows = memoisePerCollection(({ deck, rows }): readonly CardRow[] =>
   deck.cards.flatMap(({ id }) => rows.get(id) ?? []),
 );
 
-/** The own cards that the learner has done something with, rather than only imported. */
+/** Returns the rows of the own cards that the learner has done something with, rather than just imported. */
 export const getOwnCardRows = memoisePerCollection(({ rows }): readonly CardRow[] =>
   [...rows.values()].filter(({ card, isOnlyImported }) => isOwnCardId(card) && !isOnlyImported),
 );
 
-/** The cards that were put off until tomorrow without a grade. */
+/** Returns the rows of the cards that were postponed until tomorrow without being graded. */
 export const getPostponedCardRows = memoisePerCollection((collection): readonly CardRow[] => {
   const { today } = collection;
   return [...getCourseCardRows(collection), ...getOwnCardRows(collection)].filter(
@@ -70,30 +76,32 @@ export const getPostponedCardRows = memoisePerCollection((collection): readonly 
 });
 
 /**
- * Whether a row's schedule belongs to a card as this device has it. It doesn't if the card was retired, or revised here,
- * which makes it new, or revised on a newer device, which makes the log ignore this device's grades.
+ * Whether a row's schedule applies to this device's version of the card. It doesn't if the card was retired, if this
+ * device has a newer major revision (which makes the card new), or if another device has one (which makes the log
+ * ignore this device's grades).
  */
 export function isCardRowCurrent({ cards }: Collection, row: CardRow): boolean {
   const card = cards.get(row.card);
   return card ? row.major === getMajorRevision(card) : isOwnCardId(row.card);
 }
 
-/** The ids of the learner's own cards that are not deleted, in the order of their groups. */
+/** Returns the IDs of the learner's own cards in group order, excluding deleted cards. */
 export function listOwnCardIds(deck: OwnDeckRow | undefined): readonly string[] {
   const ids = ([] as string[]).concat(...(deck?.groups.map(({ cards }) => cards) ?? []));
-  const deleted = new Set(deck?.deleted);
-  return deleted.size === 0 ? ids : ids.filter((id) => !deleted.has(getOwnCardKey(id)));
+  const deletedKeys = new Set(deck?.deleted);
+  return deletedKeys.size === 0 ? ids : ids.filter((id) => !deletedKeys.has(getOwnCardKey(id)));
 }
 
-/** The rows by card. A deleted card keeps its row, so that it can be restored with its memory, but is left out here. */
-function rowsByCard(rows: readonly CardRow[], ownCards: readonly string[]): ReadonlyMap<string, CardRow> {
-  const byCard = new Map(rows.map((row) => [row.card, row]));
-  const deleted = new Set(rows.map(({ card }) => card).filter(isOwnCardId));
-  // The cards that have a row come first, so this seldom has to go through a large deck to its end.
-  for (const id of ownCards) {
-    if (deleted.size === 0) break;
-    deleted.delete(id);
+/** Leaves out deleted cards. They keep their rows in storage so that they can be restored with their schedules. */
+function indexRowsByCard(rows: readonly CardRow[], ownCardIds: readonly string[]): ReadonlyMap<string, CardRow> {
+  const rowsByCard = new Map(rows.map((row) => [row.card, row]));
+  // Start with every own card that has a row, then remove the ones that still exist.
+  const deletedIds = new Set(rows.map(({ card }) => card).filter(isOwnCardId));
+  // Cards that have a row come first in the deck, so this loop rarely has to reach the end of a large one.
+  for (const id of ownCardIds) {
+    if (deletedIds.size === 0) break;
+    deletedIds.delete(id);
   }
-  for (const id of deleted) byCard.delete(id);
-  return byCard;
+  for (const id of deletedIds) rowsByCard.delete(id);
+  return rowsByCard;
 }

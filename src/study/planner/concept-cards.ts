@@ -1,7 +1,10 @@
 import type { Deck, DeckCard } from '#content/compiled.ts';
 import { selectMeasuredCards } from '#study/scheduling/concept-memory.ts';
 
-/** A key concept has the cards that its memory is measured by, and a term has those that name it. */
+/**
+ * For a key concept, returns the cards that its memory is measured by. For a term (a concept below a key concept),
+ * returns the cards whose `concept` is that term.
+ */
 export function getConceptCards(
   { cards, concepts }: Pick<Deck, 'cards' | 'concepts'>,
   id: string,

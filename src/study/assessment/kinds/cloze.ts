@@ -4,11 +4,12 @@ import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
 import { findFirstOptionId, isCorrectOption, computeFractionMatching, shuffleItemOptions } from './options.ts';
 import { sampleCorrectOption, sampleWrongOption } from './samples.ts';
 
-interface FilledBlanks {
+interface ClozeAnswer {
+  /** Maps each blank's ID to the ID of the chosen option. */
   readonly filled: Readonly<Record<string, string>>;
 }
 
-export const clozeRules: ItemRules<ItemOf<'cloze'>, FilledBlanks> = {
+export const clozeRules: ItemRules<ItemOf<'cloze'>, ClozeAnswer> = {
   arrange: ({ blanks }, random) => ({
     blanks: Object.fromEntries(blanks.map(({ id, options }) => [id, shuffleItemOptions(options, random)])),
   }),
@@ -16,7 +17,7 @@ export const clozeRules: ItemRules<ItemOf<'cloze'>, FilledBlanks> = {
     computeFractionMatching(blanks, ({ id, options }) => isCorrectOption(options, filled[id])),
 };
 
-export const clozeItemAuthoring: ItemAuthoring<ItemOf<'cloze'>, FilledBlanks> = {
+export const clozeItemAuthoring: ItemAuthoring<ItemOf<'cloze'>, ClozeAnswer> = {
   sample: {
     blanks: [
       { id: 'first', options: [sampleCorrectOption('right-1'), sampleWrongOption('wrong-1')] },
@@ -27,9 +28,10 @@ export const clozeItemAuthoring: ItemAuthoring<ItemOf<'cloze'>, FilledBlanks> = 
     filled: Object.fromEntries(blanks.map(({ id, options }) => [id, findFirstOptionId(options, isRight)])),
   }),
   errors: ({ prompt, blanks }) => {
-    const inPrompt = listMarkupNodes(prompt).flatMap((node) => (node.kind === 'blank' ? [node.text] : []));
-    const isSame = inPrompt.length === blanks.length && blanks.every(({ id }) => inPrompt.includes(id));
-    return isSame
+    const promptBlankIds = listMarkupNodes(prompt).flatMap((node) => (node.kind === 'blank' ? [node.text] : []));
+    const hasMatchingBlanks =
+      promptBlankIds.length === blanks.length && blanks.every(({ id }) => promptBlankIds.includes(id));
+    return hasMatchingBlanks
       ? []
       : [{ path: 'prompt', reason: 'the prompt holds each blank once, as {{blank-id}}, and no other' }];
   },

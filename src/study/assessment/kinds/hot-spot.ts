@@ -6,7 +6,7 @@ import { sampleRun } from './samples.ts';
 
 export const hotSpotRules: ItemRules<ItemOf<'hot-spot'>, SingleChoiceAnswer> = {
   // Sorted by time, as on the diagram beside the list.
-  arrange: ({ spots }) => ({ parts: spots.toSorted((one, other) => one.at - other.at).map(toItemChoice) }),
+  arrange: ({ spots }) => ({ parts: spots.toSorted((a, b) => a.at - b.at).map(toItemChoice) }),
   score: ({ spots }, { chosen }) => (isCorrectOption(spots, chosen) ? 1 : 0),
 };
 
@@ -22,16 +22,16 @@ export const hotSpotItemAuthoring: ItemAuthoring<ItemOf<'hot-spot'>, SingleChoic
   answer: ({ spots }, isRight) => ({ chosen: findFirstOptionId(spots, isRight) }),
   errors: ({ run, spots }) =>
     spots.flatMap(({ node, at }, index) =>
-      run.events.some((event) => happensAt(event, node, at))
+      run.events.some((event) => isEventAt(event, node, at))
         ? []
         : [{ path: `spots[${index}]`, reason: `nothing happens on ${node} at ${at} in the run` }],
     ),
 };
 
-function happensAt(event: RunEvent, node: string, time: number): boolean {
+function isEventAt(event: RunEvent, node: string, time: number): boolean {
   if (event.kind === 'message') {
     return (event.from === node && event.at === time) || (event.to === node && event.arrives === time);
   }
-  const isHere = event.kind === 'cut' ? event.between.includes(node) : event.node === node;
-  return isHere && ('until' in event ? event.at <= time && time <= event.until : event.at === time);
+  const involvesNode = event.kind === 'cut' ? event.between.includes(node) : event.node === node;
+  return involvesNode && ('until' in event ? event.at <= time && time <= event.until : event.at === time);
 }

@@ -4,23 +4,26 @@ import { markupToPlainText } from '#content/text/markup.ts';
 import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
 import { computeFractionMatching } from './options.ts';
 
-interface Matches {
+interface MatchingAnswer {
+  /** Maps each pair's ID to the ID of the pair or spare whose right-hand side was chosen for it. */
   readonly matches: Readonly<Record<string, string>>;
 }
 
-export const matchingRules: ItemRules<ItemOf<'matching'>, Matches> = {
+export const matchingRules: ItemRules<ItemOf<'matching'>, MatchingAnswer> = {
   arrange: ({ pairs, spares = [] }, random) => ({
     parts: shuffle(
       [...pairs, ...spares].map(({ id, right }) => ({ id, text: right })),
       random,
     ),
   }),
-  /** The share of left sides that were matched correctly. If two right sides have the same text, either is accepted. */
+  /**
+   * The fraction of pairs that were matched correctly. If two pairs have the same right-hand text, either is accepted.
+   */
   score: ({ pairs }, { matches }) =>
     computeFractionMatching(pairs, ({ id, right }) => pairs.find((pair) => pair.id === matches[id])?.right === right),
 };
 
-export const matchingItemAuthoring: ItemAuthoring<ItemOf<'matching'>, Matches> = {
+export const matchingItemAuthoring: ItemAuthoring<ItemOf<'matching'>, MatchingAnswer> = {
   sample: {
     pairs: [
       { id: 'crash', left: 'Crash', right: 'A machine stops', why: 'So named.' },
@@ -30,7 +33,7 @@ export const matchingItemAuthoring: ItemAuthoring<ItemOf<'matching'>, Matches> =
     ],
     spares: [{ id: 'lie', right: 'A machine lies', why: 'None of the four does that.' }],
   },
-  /** A wrong answer gives each left side the partner of the one before it. */
+  /** The wrong answer gives each pair the previous pair's right-hand side. */
   answer: ({ pairs }, isRight) => ({
     matches: Object.fromEntries(pairs.map(({ id }, index) => [id, pairs.at(isRight ? index : index - 1)?.id ?? id])),
   }),
@@ -42,5 +45,5 @@ export const matchingItemAuthoring: ItemAuthoring<ItemOf<'matching'>, Matches> =
     ),
 };
 
-const isSameText = (one: string, other: string): boolean =>
-  markupToPlainText(one).toLowerCase() === markupToPlainText(other).toLowerCase();
+const isSameText = (a: string, b: string): boolean =>
+  markupToPlainText(a).toLowerCase() === markupToPlainText(b).toLowerCase();

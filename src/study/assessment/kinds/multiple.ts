@@ -3,21 +3,21 @@ import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
 import { isCorrectOption, getCorrectOptionIds, shuffleItemOptions } from './options.ts';
 import { sampleCorrectOption, sampleWrongOption } from './samples.ts';
 
-interface SeveralChosen {
+interface MultipleChoiceAnswer {
   readonly chosen: readonly string[];
 }
 
-export const multipleRules: ItemRules<ItemOf<'multiple'>, SeveralChosen> = {
+export const multipleRules: ItemRules<ItemOf<'multiple'>, MultipleChoiceAnswer> = {
   arrange: ({ options }, random) => ({ parts: shuffleItemOptions(options, random) }),
-  /** Each wrong option cancels a right one, so selecting everything gains nothing. */
+  /** Each wrong option cancels out a correct one, so selecting everything gains nothing. */
   score: ({ options }, { chosen }) => {
-    const picks = [...new Set(chosen)];
-    const hits = picks.filter((id) => isCorrectOption(options, id)).length;
-    return Math.max(0, (hits - (picks.length - hits)) / getCorrectOptionIds(options).length);
+    const chosenIds = [...new Set(chosen)];
+    const correctCount = chosenIds.filter((id) => isCorrectOption(options, id)).length;
+    return Math.max(0, (correctCount - (chosenIds.length - correctCount)) / getCorrectOptionIds(options).length);
   },
 };
 
-export const multipleItemAuthoring: ItemAuthoring<ItemOf<'multiple'>, SeveralChosen> = {
+export const multipleItemAuthoring: ItemAuthoring<ItemOf<'multiple'>, MultipleChoiceAnswer> = {
   sample: {
     options: [
       sampleCorrectOption('right-1'),
@@ -27,16 +27,16 @@ export const multipleItemAuthoring: ItemAuthoring<ItemOf<'multiple'>, SeveralCho
       sampleCorrectOption('right-3'),
     ],
   },
-  /** The screen asks for as many options as are right, so a wrong answer has as many too. */
+  /** The screen asks for as many options as there are correct ones, so the wrong answer has that many too. */
   answer: ({ options }, isRight) => {
-    const right = getCorrectOptionIds(options);
-    const wrong = options.map(({ id }) => id).filter((id) => !right.includes(id));
-    return { chosen: isRight ? right : [...right.slice(1), ...wrong.slice(0, 1)] };
+    const correctIds = getCorrectOptionIds(options);
+    const wrongIds = options.map(({ id }) => id).filter((id) => !correctIds.includes(id));
+    return { chosen: isRight ? correctIds : [...correctIds.slice(1), ...wrongIds.slice(0, 1)] };
   },
   hasMultipleCorrect: true,
   errors: ({ options }) => {
-    const right = getCorrectOptionIds(options).length;
-    const isSound = right >= 2 && right < options.length;
-    return isSound ? [] : [{ path: 'options', reason: 'at least two options are right and at least one is wrong' }];
+    const correctCount = getCorrectOptionIds(options).length;
+    const isValid = correctCount >= 2 && correctCount < options.length;
+    return isValid ? [] : [{ path: 'options', reason: 'at least two options are right and at least one is wrong' }];
   },
 };

@@ -1,22 +1,22 @@
 import type { ItemOf } from '#content/questions/item.ts';
 import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
 
-interface TypedNumber {
+interface NumericAnswer {
   readonly value: number;
 }
 
-export const numericRules: ItemRules<ItemOf<'numeric'>, TypedNumber> = {
+export const numericRules: ItemRules<ItemOf<'numeric'>, NumericAnswer> = {
   /**
-   * An answer exactly at the tolerance is accepted, even if floating-point rounding puts it slightly outside, as in 0.3 −
-   * 0.1 ≤ 0.2.
+   * An answer exactly at the tolerance is accepted, even if floating-point rounding puts it slightly outside, as in
+   * 0.3 − 0.1 ≤ 0.2.
    */
   score: ({ answer, tolerance }, { value }) => {
-    const slack = 1e-9 * Math.max(1, Math.abs(answer), tolerance);
-    return Math.abs(value - answer) <= tolerance + slack ? 1 : 0;
+    const epsilon = 1e-9 * Math.max(1, Math.abs(answer), tolerance);
+    return Math.abs(value - answer) <= tolerance + epsilon ? 1 : 0;
   },
 };
 
-type Numeric = ItemOf<'numeric'>;
+type NumericItem = ItemOf<'numeric'>;
 
 /**
  * Finds the known mistake that explains a wrong number, or returns `undefined`. A trap has the same relative tolerance
@@ -24,17 +24,17 @@ type Numeric = ItemOf<'numeric'>;
  * wins.
  */
 export function findTrap(
-  { answer, tolerance, traps }: Pick<Numeric, 'answer' | 'tolerance' | 'traps'>,
+  { answer, tolerance, traps }: Pick<NumericItem, 'answer' | 'tolerance' | 'traps'>,
   value: number,
-): Numeric['traps'][number] | undefined {
-  const share = answer === 0 ? 0 : tolerance / Math.abs(answer);
+): NumericItem['traps'][number] | undefined {
+  const relativeTolerance = answer === 0 ? 0 : tolerance / Math.abs(answer);
   return traps
     .map((trap) => ({ trap, distance: Math.abs(value - trap.value) }))
-    .filter(({ trap, distance }) => distance <= share * Math.abs(trap.value))
-    .toSorted((one, other) => one.distance - other.distance)[0]?.trap;
+    .filter(({ trap, distance }) => distance <= relativeTolerance * Math.abs(trap.value))
+    .toSorted((a, b) => a.distance - b.distance)[0]?.trap;
 }
 
-export const numericItemAuthoring: ItemAuthoring<ItemOf<'numeric'>, TypedNumber> = {
+export const numericItemAuthoring: ItemAuthoring<ItemOf<'numeric'>, NumericAnswer> = {
   sample: {
     answer: 0.3,
     tolerance: 0.2,

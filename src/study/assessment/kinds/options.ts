@@ -1,4 +1,4 @@
-/** What the kinds with options have in common. */
+/** Helpers shared by the kinds of item that have options. */
 import { type Random, shuffle } from '#base/random.ts';
 import type { ItemOption } from '#content/questions/item.ts';
 import type { ItemChoice } from '../item-rules.ts';
@@ -9,7 +9,7 @@ export interface SingleChoiceAnswer {
   readonly chosen: string;
 }
 
-/** Leaves out whether the part is right, and why. */
+/** Copies only `id` and `text`, dropping the fields that would reveal the answer. */
 export const toItemChoice = ({ id, text }: ItemChoice): ItemChoice => ({ id, text });
 
 export const shuffleItemOptions = (options: readonly ItemChoice[], random: Random): readonly ItemChoice[] =>
@@ -20,15 +20,15 @@ type MarkedOption = Pick<ItemOption, 'id' | 'isRight'>;
 export const getCorrectOptionIds = (options: readonly MarkedOption[]): readonly string[] =>
   options.filter(({ isRight }) => isRight === true).map(({ id }) => id);
 
-export const isCorrectOption = (options: readonly MarkedOption[], chosen: string | undefined): boolean =>
-  options.some(({ id, isRight }) => id === chosen && isRight === true);
+export const isCorrectOption = (options: readonly MarkedOption[], chosenId: string | undefined): boolean =>
+  options.some(({ id, isRight }) => id === chosenId && isRight === true);
 
-/** The id of the first option that is right, or of the first one that is wrong. */
+/** Returns the ID of the first correct option, or of the first wrong one if `isRight` is false. */
 export const findFirstOptionId = (options: readonly MarkedOption[], isRight: boolean): string =>
   options.find((option) => (option.isRight === true) === isRight)?.id ?? '';
 
-/** The share of values, from 0 to 1, for which the condition is true. */
+/** Returns the fraction of `values` that satisfy `predicate`, from 0 to 1. */
 export const computeFractionMatching = <Value>(
   values: readonly Value[],
-  isTrue: (value: Value, index: number) => boolean,
-): number => values.filter(isTrue).length / values.length;
+  predicate: (value: Value, index: number) => boolean,
+): number => values.filter(predicate).length / values.length;

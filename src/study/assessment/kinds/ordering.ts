@@ -3,17 +3,20 @@ import type { ItemOf } from '#content/questions/item.ts';
 import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
 import { computeFractionMatching, toItemChoice } from './options.ts';
 
-interface StepsInOrder {
+interface OrderingAnswer {
   readonly order: readonly string[];
 }
 
-export const orderingRules: ItemRules<ItemOf<'ordering'>, StepsInOrder> = {
-  arrange: ({ steps }, random) => ({ parts: disordered(steps.map(toItemChoice), random) }),
-  /** The share of neighbouring steps that the learner put in the right order relative to each other. */
+export const orderingRules: ItemRules<ItemOf<'ordering'>, OrderingAnswer> = {
+  arrange: ({ steps }, random) => ({ parts: shuffleOutOfOrder(steps.map(toItemChoice), random) }),
+  /** The fraction of adjacent pairs in the solution whose two steps the learner put in the correct relative order. */
   score: ({ steps }, { order }) => {
-    const indexOf = new Map(order.map((id, index) => [id, index]));
-    const indexes = steps.map(({ id }) => indexOf.get(id) ?? Number.NaN);
-    return computeFractionMatching(indexes.slice(1), (position, index) => position > (indexes[index] ?? Number.NaN));
+    const positionById = new Map(order.map((id, index) => [id, index]));
+    const positions = steps.map(({ id }) => positionById.get(id) ?? Number.NaN);
+    return computeFractionMatching(
+      positions.slice(1),
+      (position, index) => position > (positions[index] ?? Number.NaN),
+    );
   },
 };
 
@@ -21,13 +24,13 @@ export const orderingRules: ItemRules<ItemOf<'ordering'>, StepsInOrder> = {
  * Shuffles the values, but never returns them in their original order, because an ordering task must not start out
  * solved.
  */
-function disordered<Value>(values: readonly Value[], random: Random): readonly Value[] {
-  const order = shuffle(values, random);
-  const isSolved = order.every((value, index) => value === values[index]);
-  return isSolved ? [...order.slice(1), ...order.slice(0, 1)] : order;
+function shuffleOutOfOrder<Value>(values: readonly Value[], random: Random): readonly Value[] {
+  const shuffledValues = shuffle(values, random);
+  const isSolved = shuffledValues.every((value, index) => value === values[index]);
+  return isSolved ? [...shuffledValues.slice(1), ...shuffledValues.slice(0, 1)] : shuffledValues;
 }
 
-export const orderingItemAuthoring: ItemAuthoring<ItemOf<'ordering'>, StepsInOrder> = {
+export const orderingItemAuthoring: ItemAuthoring<ItemOf<'ordering'>, OrderingAnswer> = {
   sample: {
     steps: [
       { id: 'a', text: 'Step a', why: 'It follows.' },

@@ -1,6 +1,6 @@
 /**
- * Parts for the samples of several kinds. The annotations let the bundler leave out the samples, because without them it
- * would have to assume that these calls have an effect.
+ * Building blocks for the sample items. The `__NO_SIDE_EFFECTS__` annotations let the bundler tree-shake the samples.
+ * Without them, it would have to assume that these calls have side effects.
  */
 import type { Run } from '#content/figures/figure.ts';
 

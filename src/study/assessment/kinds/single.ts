@@ -3,7 +3,7 @@ import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
 import { findFirstOptionId, isCorrectOption, type SingleChoiceAnswer, shuffleItemOptions } from './options.ts';
 import { sampleCorrectOption, sampleWrongOption } from './samples.ts';
 
-/** A prediction has the same rules, because its run only adds something to look at. */
+/** `predict` items use these rules too, because their run doesn't affect shuffling or marking. */
 export const singleRules: ItemRules<ItemOf<'single' | 'predict'>, SingleChoiceAnswer> = {
   arrange: ({ options }, random) => ({ parts: shuffleItemOptions(options, random) }),
   score: ({ options }, { chosen }) => (isCorrectOption(options, chosen) ? 1 : 0),
