@@ -1,21 +1,23 @@
-/** A worker has built-ins of its own, so it has to begin with the fallbacks too, and load its program after them. */
+/** Each worker has its own built-ins, so it has to load the polyfills before it loads its real script. */
 
-/** Makes every new worker of this page start with the script at `url`. The worker's name says which program follows. */
+/**
+ * Makes every new worker on this page start with the script at `url`. The worker's name holds its real script's URL.
+ */
 export function routeWorkersThroughScript(url: string): void {
   self.Worker = class extends Worker {
-    constructor(program: string | URL) {
-      super(url, { type: 'module', name: new URL(program, location.href).href });
+    constructor(scriptUrl: string | URL) {
+      super(url, { type: 'module', name: new URL(scriptUrl, location.href).href });
     }
   };
 }
 
-/** Runs the program of this worker, and then gives it the messages that have arrived meanwhile. */
+/** Loads the worker's real script, then redispatches the messages that arrived while it was loading. */
 export async function runWorkerScript(url: string): Promise<void> {
-  const early: unknown[] = [];
-  const keep = ({ data }: MessageEvent) => early.push(data);
-  addEventListener('message', keep);
-  // Unlike a rejected promise, a reported error reaches the page, which would otherwise wait for ever.
+  const bufferedMessages: unknown[] = [];
+  const bufferMessage = ({ data }: MessageEvent) => bufferedMessages.push(data);
+  addEventListener('message', bufferMessage);
+  // Unlike a rejected promise, a reported error reaches the page, which would otherwise wait forever.
   await import(/* @vite-ignore */ url).catch(reportError);
-  removeEventListener('message', keep);
-  for (const data of early) dispatchEvent(new MessageEvent('message', { data }));
+  removeEventListener('message', bufferMessage);
+  for (const data of bufferedMessages) dispatchEvent(new MessageEvent('message', { data }));
 }

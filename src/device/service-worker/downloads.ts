@@ -1,32 +1,32 @@
 /**
- * Ends downloads, so that none can hold up an update. Even after `skipWaiting()`, a browser lets the new worker take
- * over only when the old one has finished all its events, and a request that gets no answer can last for minutes.
+ * Makes downloads abortable, so that they can't delay an update. Even after `skipWaiting()`, the browser only activates
+ * the new worker once the old one has finished all its events, and a request with no response can hang for minutes.
  */
 
-/** How long the worker waits for one file that it stores. If that is not enough, the next page tries again. */
-const FILE_MS = 60_000;
-/** How long a download may take if it begins while this worker is about to be replaced. */
-const LAST_FILE_MS = 2_000;
+/** The default timeout for a file that's being cached. If a download times out, the next page load retries it. */
+const DOWNLOAD_TIMEOUT_MS = 60_000;
+/** The timeout for a download that starts when this worker is about to be replaced. */
+const HANDOVER_DOWNLOAD_TIMEOUT_MS = 2_000;
 
-const running = new Set<AbortController>();
+const activeDownloads = new Set<AbortController>();
 let isStopping = false;
 
-/** The same request, but it is aborted when the learner accepts a new version, or else after `limitMs`. */
-export function makeAbortable(request: Request, limitMs = FILE_MS): Request {
+/** Returns a copy of the request that's aborted when the learner accepts an update, or after `timeoutMs`. */
+export function makeAbortable(request: Request, timeoutMs = DOWNLOAD_TIMEOUT_MS): Request {
   const controller = new AbortController();
-  running.add(controller);
-  const end = (): void => {
-    running.delete(controller);
+  activeDownloads.add(controller);
+  const abort = (): void => {
+    activeDownloads.delete(controller);
     controller.abort();
   };
-  setTimeout(end, isStopping ? LAST_FILE_MS : limitMs);
+  setTimeout(abort, isStopping ? HANDOVER_DOWNLOAD_TIMEOUT_MS : timeoutMs);
   return new Request(request, { signal: controller.signal });
 }
 
-/** Aborts all downloads. The next worker fetches whatever is still missing then. */
+/** Aborts all downloads. The next service worker fetches any files that are still missing. */
 export function stopDownloads(): void {
   isStopping = true;
-  for (const controller of running) controller.abort();
+  for (const controller of activeDownloads) controller.abort();
 }
 
 export const areDownloadsStopped = (): boolean => isStopping;

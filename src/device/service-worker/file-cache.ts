@@ -1,10 +1,10 @@
 /**
- * Keeps the files of this version in the device's cache. The build lists the files with their hashes, and the browser
- * rejects a file with a different hash, while `page-version.ts` checks the pages. So while a new version is being
- * deployed, a mixture of old and new files is never installed.
+ * Caches this version's files on the device. The build lists the files with their hashes, and the browser rejects any
+ * file whose hash differs (`page-version.ts` checks HTML pages instead). So a mix of old and new files is never
+ * installed, even in the middle of a deployment.
  *
- * Optional content has a cache of its own. It is downloaded once a page is idle, so neither a first visit nor an update
- * has to wait for it. A third cache holds the files that are downloaded on demand (`file-groups.ts`).
+ * Optional content has its own cache. It's downloaded once a page is idle, so it doesn't delay a first visit or an
+ * update. A third cache holds the files that are downloaded on demand (see `file-groups.ts`).
  */
 import { PrecacheController } from 'workbox-precaching/PrecacheController.js';
 import type { PrecacheEntry } from 'workbox-precaching/_types.js';
@@ -16,167 +16,187 @@ import { clearRefusedFile, recordRefusedFile } from './refused-file.ts';
 
 declare const self: ServiceWorkerGlobalScope & {
   readonly __WB_MANIFEST: PrecacheEntry[];
-  /** The build puts a test of the browser's built-ins in place of this name. */
+  /** The build replaces this with an expression that's true if the browser needs the polyfills. */
   readonly __NEEDS_FALLBACKS: boolean;
 };
 
 const needsFallbacks = self.__NEEDS_FALLBACKS;
 
-let lastFailure: Request | undefined;
+let lastFailedRequest: Request | undefined;
 
 const precache = new PrecacheController({
   plugins: [
     {
-      // Bypass the browser's own cache, because an old file in it would fail the check at every attempt. The server
-      // must not answer "not modified" either, because Safari then compares the hash with an empty body.
+      // Bypass the HTTP cache, because a stale file in it would fail the integrity check on every attempt. The server
+      // mustn't respond with 304 Not Modified either, because Safari would then compare the hash with an empty body.
       requestWillFetch: ({ request }) => Promise.resolve(makeAbortable(new Request(request, { cache: 'reload' }))),
       fetchDidSucceed: async ({ request, response }) =>
         makeBootScriptBlocking(request, await requireThisVersion(request, response)),
       fetchDidFail: ({ request }) => {
-        lastFailure = request;
+        lastFailedRequest = request;
         return Promise.resolve();
       },
     },
   ],
 });
-const optional = new PrecacheController({
+const optionalCache = new PrecacheController({
   cacheName: `quorum-optional ${self.registration.scope}`,
   plugins: [{ requestWillFetch: ({ request }) => Promise.resolve(makeAbortable(request)) }],
 });
-const onDemand = new PrecacheController({
+const onDemandCache = new PrecacheController({
   cacheName: `quorum-on-demand ${self.registration.scope}`,
-  plugins: [{ requestWillFetch: ({ request }) => Promise.resolve(makeAbortable(request, PAGE_REQUEST_MS)) }],
+  plugins: [{ requestWillFetch: ({ request }) => Promise.resolve(makeAbortable(request, PAGE_REQUEST_TIMEOUT_MS)) }],
 });
 
-function cacheOf(url: string): PrecacheController {
-  if (getOnDemandFileName(url)) return onDemand;
-  return isOptionalFile(url) ? optional : precache;
+function getCacheForUrl(url: string): PrecacheController {
+  if (getOnDemandFileName(url)) return onDemandCache;
+  return isOptionalFile(url) ? optionalCache : precache;
 }
 
-for (const entry of self.__WB_MANIFEST) cacheOf(entry.url).addToCacheList([entry]);
+for (const entry of self.__WB_MANIFEST) getCacheForUrl(entry.url).addToCacheList([entry]);
 
 /**
- * Downloads the files that are not on this device yet. If this fails, the browser discards the new worker, and the
- * running version stays.
+ * Downloads the files that aren't cached yet. If this fails, the browser discards the new worker and keeps the current
+ * version.
  */
 export async function installFiles(event: ExtendableEvent): Promise<void> {
-  // From now on no worker begins to delete files, but one may be at it, and delete a file that this version relies on.
-  await Promise.all([withTidyLock(() => {}), isLegacyWorkerIdle()]);
+  // No worker starts a cleanup during an install, but one that's already running could delete a file that this version
+  // needs, so wait for it.
+  await Promise.all([withCleanupLock(() => {}), isLegacyWorkerIdle()]);
   try {
     await precache.install(event);
-    // An old browser cannot start the app without the fallbacks, so they cannot wait until a page is idle.
-    if (needsFallbacks) await downloadMissing(optional, event, isFallbackScript);
+    // An old browser can't start the app without the polyfills, so download them now instead of when a page is idle.
+    if (needsFallbacks) await downloadMissingFiles(optionalCache, event, isFallbackScript);
   } catch (error) {
-    if (lastFailure !== undefined) await recordRefusedFile(lastFailure);
+    if (lastFailedRequest !== undefined) await recordRefusedFile(lastFailedRequest);
     throw error;
   }
   await clearRefusedFile();
 }
 
 /**
- * Deletes the files of other versions if `isAlone` resolves with true. While a newer version is being installed or
- * waits, nothing is deleted, because its files are in the same cache.
+ * Deletes other versions' files if `isOnlyOpenPage` resolves with true. Nothing is deleted while a newer version is
+ * installing or waiting, because its files are in the same cache.
  */
-export function deleteOutdatedFiles(event: ExtendableEvent, isAlone: () => Promise<boolean>): Promise<void> {
-  return withTidyLock(async () => {
+export function deleteOutdatedFiles(event: ExtendableEvent, isOnlyOpenPage: () => Promise<boolean>): Promise<void> {
+  return withCleanupLock(async () => {
     const { registration } = self;
-    if ((await isAlone()) && registration.installing === null && registration.waiting === null) {
-      await Promise.all([precache.activate(event), optional.activate(event), tidyOnDemand()]);
+    if ((await isOnlyOpenPage()) && registration.installing === null && registration.waiting === null) {
+      await Promise.all([precache.activate(event), optionalCache.activate(event), deleteOutdatedOnDemandFiles()]);
     }
   });
 }
 
-const keptOnDemand = async (): Promise<readonly string[]> =>
-  (await (await caches.open(onDemand.strategy.cacheName)).keys()).map(({ url }) => url);
-
-/** The file of another version stays until its successor is here, because it shows that this learner needs it. */
-async function tidyOnDemand(): Promise<void> {
-  const [cache, kept] = await Promise.all([caches.open(onDemand.strategy.cacheName), keptOnDemand()]);
-  const listed = onDemand.getCachedURLs();
-  const missing = new Set(listed.filter((url) => !kept.includes(url)).map(getOnDemandFileName));
-  const replaced = kept.filter((url) => !listed.includes(url) && !missing.has(getOnDemandFileName(url)));
-  await Promise.all(replaced.map((url) => cache.delete(url)));
-}
-
-let completing: Promise<unknown> | undefined;
+const listCachedOnDemandUrls = async (): Promise<readonly string[]> =>
+  (await (await caches.open(onDemandCache.strategy.cacheName)).keys()).map(({ url }) => url);
 
 /**
- * Downloads the optional content, this version of whatever was once needed on demand, and any other file of this version
- * that was lost. If that fails, the next page tries again.
+ * Keeps another version's file until its replacement is cached, because the old file is what tells us that this learner
+ * needs it.
+ */
+async function deleteOutdatedOnDemandFiles(): Promise<void> {
+  const [cache, cachedUrls] = await Promise.all([
+    caches.open(onDemandCache.strategy.cacheName),
+    listCachedOnDemandUrls(),
+  ]);
+  const manifestUrls = onDemandCache.getCachedURLs();
+  const missingFileNames = new Set(manifestUrls.filter((url) => !cachedUrls.includes(url)).map(getOnDemandFileName));
+  const outdatedUrls = cachedUrls.filter(
+    (url) => !manifestUrls.includes(url) && !missingFileNames.has(getOnDemandFileName(url)),
+  );
+  await Promise.all(outdatedUrls.map((url) => cache.delete(url)));
+}
+
+/** Set while `downloadRemainingFiles` is running, so that concurrent calls share the same downloads. */
+let pendingDownloads: Promise<unknown> | undefined;
+
+/**
+ * Downloads the optional content, the current version of each on-demand file that the learner has used, and any other
+ * file of this version that's missing from the cache. If that fails, the next page load retries.
  */
 export async function downloadRemainingFiles(event: ExtendableEvent): Promise<void> {
-  completing ??= Promise.allSettled([
-    downloadMissing(precache, event),
-    downloadMissing(optional, event, isNeededHere),
-    keptOnDemand().then((kept) =>
-      downloadMissing(onDemand, event, (url) =>
-        kept.some((old) => getOnDemandFileName(old) === getOnDemandFileName(url)),
+  pendingDownloads ??= Promise.allSettled([
+    downloadMissingFiles(precache, event),
+    downloadMissingFiles(optionalCache, event, isNeededByBrowser),
+    listCachedOnDemandUrls().then((cachedUrls) =>
+      downloadMissingFiles(onDemandCache, event, (url) =>
+        cachedUrls.some((cachedUrl) => getOnDemandFileName(cachedUrl) === getOnDemandFileName(url)),
       ),
     ),
   ]);
-  await completing;
-  completing = undefined;
+  await pendingDownloads;
+  pendingDownloads = undefined;
 }
 
-/** Whether this device has every file that offline use needs. The files that come on demand do not count. */
+/** Whether every file that's needed for offline use is cached. On-demand files don't count. */
 export async function hasAllFiles(): Promise<boolean> {
-  const missing = await Promise.all([missingFiles(precache), missingFiles(optional, isNeededHere)]);
-  return missing.flat().length === 0;
+  const missingByCache = await Promise.all([
+    findMissingFiles(precache),
+    findMissingFiles(optionalCache, isNeededByBrowser),
+  ]);
+  return missingByCache.flat().length === 0;
 }
 
-const isNeededHere = (url: string): boolean => !isFallbackScript(url) || needsFallbacks;
+const isNeededByBrowser = (url: string): boolean => !isFallbackScript(url) || needsFallbacks;
 
-async function missingFiles(
+async function findMissingFiles(
   controller: PrecacheController,
-  isWanted = (_url: string) => true,
+  shouldInclude = (_url: string) => true,
 ): Promise<readonly (readonly [url: string, cacheKey: string])[]> {
   const cache = await caches.open(controller.strategy.cacheName);
   const storedKeys = new Set((await cache.keys()).map(({ url }) => url));
-  return [...controller.getURLsToCacheKeys()].filter(([url, cacheKey]) => !storedKeys.has(cacheKey) && isWanted(url));
+  return [...controller.getURLsToCacheKeys()].filter(
+    ([url, cacheKey]) => !storedKeys.has(cacheKey) && shouldInclude(url),
+  );
 }
 
-async function downloadMissing(
+async function downloadMissingFiles(
   controller: PrecacheController,
   event: ExtendableEvent,
-  isWanted?: (url: string) => boolean,
+  shouldInclude?: (url: string) => boolean,
 ): Promise<void> {
-  for (const [url, cacheKey] of await missingFiles(controller, isWanted)) {
+  for (const [url, cacheKey] of await findMissingFiles(controller, shouldInclude)) {
     if (areDownloadsStopped()) return;
     const integrity = controller.getIntegrityForCacheKey(cacheKey);
     const [response] = await Promise.all(
       controller.strategy.handleAll({ event, request: new Request(url), params: { cacheKey, integrity } }),
     );
-    // After the install, Workbox stores only files that have a hash. A page has none, but `ofThisVersion` has checked it.
+    // After the install, Workbox only caches files that have an integrity hash. HTML pages don't have one, but
+    // `requireThisVersion` has checked them.
     if (!integrity && response.ok) await (await caches.open(controller.strategy.cacheName)).put(cacheKey, response);
   }
 }
 
-/** A page may wait for a large file on a slow network. Chromium ends any event after this time. */
-const PAGE_REQUEST_MS = 5 * 60_000;
+/**
+ * Generous, because a page may be waiting for a large file on a slow network. Chromium ends any event after this long.
+ */
+const PAGE_REQUEST_TIMEOUT_MS = 5 * 60_000;
 
-/** Answers from the device, or from the network if the file is not there or the cache cannot be read. */
+/** Responds from the cache, and falls back to the network if the file isn't cached or the cache can't be read. */
 export async function serveCachedFile(url: string, event: FetchEvent): Promise<Response> {
-  const response = await keptOrFetched(url, event);
-  // The host has lost a file of this version, so it probably has a newer one, which the learner should be offered now.
-  if (!response.ok && cacheOf(url).getCacheKeyForURL(url) !== undefined) self.registration.update().catch(() => {});
+  const response = await getFromCacheOrNetwork(url, event);
+  // If the host no longer has one of this version's files, it probably has a newer version, so check for an update now.
+  if (!response.ok && getCacheForUrl(url).getCacheKeyForURL(url) !== undefined) {
+    self.registration.update().catch(() => {});
+  }
   return response;
 }
 
-async function keptOrFetched(url: string, event: FetchEvent): Promise<Response> {
+async function getFromCacheOrNetwork(url: string, event: FetchEvent): Promise<Response> {
   const { request } = event;
-  const { cacheName } = cacheOf(url).strategy;
-  // An older version may still run in another tab. It asks for files that are no longer listed, but still in the cache.
-  const key = cacheOf(url).getCacheKeyForURL(url) ?? url;
-  const kept = await caches.match(key, { cacheName }).catch(() => undefined);
-  if (kept) return kept;
-  const fromNetwork = (): Promise<Response> => fetch(makeAbortable(request, PAGE_REQUEST_MS));
-  if (onDemand.getCacheKeyForURL(url) === undefined) return fromNetwork();
-  const params = { cacheKey: key, integrity: onDemand.getIntegrityForCacheKey(key) };
-  return onDemand.strategy.handle({ event, request: new Request(url), params }).catch(fromNetwork);
+  const { cacheName } = getCacheForUrl(url).strategy;
+  // Another tab may still be running an older version, whose files are in the cache but no longer in the manifest.
+  const key = getCacheForUrl(url).getCacheKeyForURL(url) ?? url;
+  const cachedResponse = await caches.match(key, { cacheName }).catch(() => undefined);
+  if (cachedResponse) return cachedResponse;
+  const fetchFromNetwork = (): Promise<Response> => fetch(makeAbortable(request, PAGE_REQUEST_TIMEOUT_MS));
+  if (onDemandCache.getCacheKeyForURL(url) === undefined) return fetchFromNetwork();
+  const params = { cacheKey: key, integrity: onDemandCache.getIntegrityForCacheKey(key) };
+  return onDemandCache.strategy.handle({ event, request: new Request(url), params }).catch(fetchFromNetwork);
 }
 
 export const isPrecached = (url: string): boolean => precache.getCacheKeyForURL(url) !== undefined;
 
-/** Nothing may be downloaded under this lock, because the install of a newer version waits for it. */
-const withTidyLock = (work: () => Promise<void> | void): Promise<void> =>
+/** Never download anything while holding this lock, because a newer version's install waits for it. */
+const withCleanupLock = (work: () => Promise<void> | void): Promise<void> =>
   navigator.locks.request(`quorum-tidy ${self.registration.scope}`, work);

@@ -1,10 +1,10 @@
-/** What the old worker and the new one do when the learner accepts an update. */
+/** The handover from the old service worker to the new one when the learner accepts an update. */
 import { stopDownloads } from './downloads.ts';
 
 declare const self: ServiceWorkerGlobalScope;
 
-const QUIET_MS = 200;
-const MOST_QUIET_TRIES = 15;
+const QUIET_PERIOD_MS = 200;
+const MAX_QUIET_ATTEMPTS = 15;
 let requestCount = 0;
 
 export function countRequest(): void {
@@ -12,38 +12,40 @@ export function countRequest(): void {
 }
 
 /**
- * Makes the old worker ready to be replaced, and resolves once its pages have stopped sending requests. Chromium asks
- * the old worker only once to stop. If a request restarts it just then, the update has to wait for 30 idle seconds.
+ * Prepares the old worker to be replaced, and resolves once its pages have stopped sending requests. Chromium only asks
+ * the old worker to stop once. If a request restarts it at that moment, the update is delayed until the worker has been
+ * idle for 30 seconds.
  */
 export async function prepareHandover(): Promise<void> {
   if (self.registration.waiting === null) return;
   stopDownloads();
-  for (let tries = 0; tries < MOST_QUIET_TRIES; tries++) {
-    const before = requestCount;
-    await new Promise((resolve) => setTimeout(resolve, QUIET_MS));
-    if (requestCount === before) return;
+  for (let attempt = 0; attempt < MAX_QUIET_ATTEMPTS; attempt++) {
+    const previousCount = requestCount;
+    await new Promise((resolve) => setTimeout(resolve, QUIET_PERIOD_MS));
+    if (requestCount === previousCount) return;
   }
 }
 
 /**
- * Lets the new worker take over. A page of 1.0.0c or earlier prepares no handover, and it reloads whenever the switch
- * comes, even minutes later in the middle of a check. So its tap counts only if the switch can come at once. Otherwise
- * its button stays, and the learner can tap again.
+ * Activates the new worker. Pages from version 1.0.0c or earlier don't prepare a handover, and they reload whenever the
+ * new worker takes over, even if that's minutes later in the middle of a check. So a request from such a page is
+ * ignored unless the switch can happen immediately. The page keeps showing its update button, and the learner can tap
+ * it again.
  */
 export async function takeOver(isPrepared: boolean): Promise<void> {
   if (isPrepared || (await isLegacyWorkerIdle())) await self.skipWaiting();
 }
 
-const EARLIER_WORKER_MS = 3_000;
+const LEGACY_WORKER_TIMEOUT_MS = 3_000;
 
 /**
- * Waits briefly for a worker of 1.0.0c or earlier, which holds this lock while it deletes or downloads files, and
- * cannot be told to stop. Resolves with true at once if there is no such worker.
+ * Waits briefly for a worker from version 1.0.0c or earlier, which holds this lock while it deletes or downloads files
+ * and can't be told to stop. Resolves with true immediately if there's no such worker, and with false on a timeout.
  */
 export function isLegacyWorkerIdle(): Promise<boolean> {
-  const patience = new AbortController();
-  setTimeout(() => patience.abort(), EARLIER_WORKER_MS);
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(), LEGACY_WORKER_TIMEOUT_MS);
   return navigator.locks
-    .request(`quorum-files ${self.registration.scope}`, { signal: patience.signal }, () => true)
+    .request(`quorum-files ${self.registration.scope}`, { signal: controller.signal }, () => true)
     .catch(() => false);
 }

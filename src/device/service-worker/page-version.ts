@@ -1,13 +1,14 @@
 /**
- * Many hosts rewrite HTML on its way, by minifying it or adding a script, so a page cannot be checked by its hash. It
- * belongs to this version if it names this version's start script, whose name is a hash of the whole app.
+ * Many hosts rewrite HTML in transit, by minifying it or injecting a script, so a page can't be verified by its hash.
+ * Instead, a page belongs to this version if it references this version's start script, whose name is a hash of the
+ * whole app.
  */
 declare const self: ServiceWorkerGlobalScope & { readonly __START_SCRIPT: string };
 
-/** Whether a page, or the address of the script that started it, belongs to this version. */
+/** Whether a page's HTML, or the URL of its start script, belongs to this version. */
 export const referencesThisVersion = (text: string): boolean => text.includes(self.__START_SCRIPT);
 
-/** Returns the response, or rejects if it is a page of another version. */
+/** Returns the response, or rejects if it's an HTML page from another version. */
 export async function requireThisVersion(request: Request, response: Response): Promise<Response> {
   if (!request.url.endsWith('.html') || !response.ok) return response;
   if (referencesThisVersion(await response.clone().text())) return response;
@@ -15,8 +16,9 @@ export async function requireThisVersion(request: Request, response: Response): 
 }
 
 /**
- * Makes a page wait for `boot.js`, which applies the learner's settings. On the network that would delay the first
- * paint by a round trip, but from the device it costs next to nothing, and the page never flashes in the wrong theme.
+ * Removes `async` from the script tag for `boot.js`, which applies the learner's settings. Over the network, a blocking
+ * script would delay the first paint by a round trip. From the cache it costs almost nothing, and the page never
+ * flashes in the wrong theme.
  */
 export async function makeBootScriptBlocking(request: Request, response: Response): Promise<Response> {
   if (!request.url.endsWith('.html') || !response.ok) return response;

@@ -1,31 +1,34 @@
-/** A file that was shared with the installed app waits here until the page takes it (`src/device/services/backup/received-file.ts`). */
+/**
+ * Holds a file that was shared with the installed app until the page fetches it (see
+ * `src/device/services/backup/received-file.ts`).
+ */
 import { getNoteUrl, openNotesCache } from './notes.ts';
 
 declare const self: ServiceWorkerGlobalScope;
 
-/** The system posts the file to this address, as the web manifest says. The page takes it with DELETE. */
-const address = getNoteUrl('received-file');
+/** The web manifest's share target. The operating system POSTs the file here, and the page takes it with a DELETE. */
+const receivedFileUrl = getNoteUrl('received-file');
 
-/** The answer to a request about a received file, or `undefined` if it is about something else. */
+/** Returns the response to a request that stores or takes the shared file, or `undefined` for any other request. */
 export function handleReceivedFileRequest(request: Request): Promise<Response> | undefined {
-  if (request.url !== address) return undefined;
-  if (request.method === 'POST') return receive(request);
-  if (request.method === 'DELETE') return handOver();
+  if (request.url !== receivedFileUrl) return undefined;
+  if (request.method === 'POST') return storeReceivedFile(request);
+  if (request.method === 'DELETE') return takeReceivedFile();
   return undefined;
 }
 
-async function receive(request: Request): Promise<Response> {
+async function storeReceivedFile(request: Request): Promise<Response> {
   const file = (await request.formData()).get('file');
   if (file instanceof File) {
     const headers = { 'file-name': encodeURIComponent(file.name) };
-    await (await openNotesCache()).put(address, new Response(file, { headers }));
+    await (await openNotesCache()).put(receivedFileUrl, new Response(file, { headers }));
   }
   return Response.redirect(`${self.registration.scope}you/settings/?received=1#backup`, 303);
 }
 
-async function handOver(): Promise<Response> {
+async function takeReceivedFile(): Promise<Response> {
   const notes = await openNotesCache();
-  const received = await notes.match(address);
-  await notes.delete(address);
-  return received ?? new Response(null, { status: 404 });
+  const response = await notes.match(receivedFileUrl);
+  await notes.delete(receivedFileUrl);
+  return response ?? new Response(null, { status: 404 });
 }

@@ -1,12 +1,12 @@
 /**
- * Remembers which file has made an install fail. Some hosts change files on the way, so that every install fails, and
- * the page can then say which file it was (`src/device/services/updates/refused-file.ts`).
+ * Records which file made an install fail, so that the page can name it (see
+ * `src/device/services/updates/refused-file.ts`). Some hosts modify files in transit, which makes every install fail.
  */
 import { makeAbortable } from './downloads.ts';
 import { getNoteUrl, openNotesCache } from './notes.ts';
 import { requireThisVersion } from './page-version.ts';
 
-const address = getNoteUrl('refused-file');
+const noteUrl = getNoteUrl('refused-file');
 
 interface RefusedFile {
   readonly url: string;
@@ -15,17 +15,17 @@ interface RefusedFile {
 }
 
 /**
- * Remembers the file of a failed request if it can be downloaded but fails its check. Otherwise, only the network has
- * failed.
+ * Records the file if it can be downloaded but fails its integrity or version check. Anything else was just a network
+ * failure.
  */
 export async function recordRefusedFile(request: Request): Promise<void> {
   const { url } = request;
   if (!(await isOk(fetch(makeAbortable(new Request(url, { cache: 'reload' })))))) return;
   if (await isOk(fetch(makeAbortable(request)).then((response) => requireThisVersion(request, response)))) return;
   const notes = await openNotesCache();
-  const earlier = (await (await notes.match(address))?.json()) as RefusedFile | undefined;
-  const note: RefusedFile = { url, failures: (earlier?.failures ?? 0) + 1 };
-  await notes.put(address, new Response(JSON.stringify(note)));
+  const previousNote = (await (await notes.match(noteUrl))?.json()) as RefusedFile | undefined;
+  const note: RefusedFile = { url, failures: (previousNote?.failures ?? 0) + 1 };
+  await notes.put(noteUrl, new Response(JSON.stringify(note)));
 }
 
 const isOk = (response: Promise<Response>): Promise<boolean> =>
@@ -35,5 +35,5 @@ const isOk = (response: Promise<Response>): Promise<boolean> =>
   );
 
 export async function clearRefusedFile(): Promise<void> {
-  await (await openNotesCache()).delete(address);
+  await (await openNotesCache()).delete(noteUrl);
 }

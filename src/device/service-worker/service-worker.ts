@@ -1,6 +1,6 @@
 /**
- * Keeps the whole app on the device. It is only responsible for caching, and knows nothing about screens or about what
- * a learner has done.
+ * The service worker's entry point. It caches the whole app on the device, and knows nothing about screens or the
+ * learner's progress.
  */
 import { countRequest, prepareHandover, takeOver } from './handover.ts';
 import {
@@ -19,23 +19,23 @@ declare const self: ServiceWorkerGlobalScope & {
   readonly __SITE_NAMES: readonly string[];
 };
 
-const ownNames = new Set(['', ...self.__SITE_NAMES]);
+const topLevelNames = new Set(['', ...self.__SITE_NAMES]);
 
 self.addEventListener('install', (event) => {
   event.waitUntil(installFiles(event));
 });
 
-// Take control of a first visit at once, so that it can continue offline without a reload. After an update this changes
-// nothing, because the pages that are open already had a worker, which the new one has replaced.
+// Take control immediately on a first visit, so that the page works offline without a reload. This makes no difference
+// after an update, because the new worker inherits the open pages from the old one.
 self.addEventListener('activate', (event) => {
   event.waitUntil(self.clients.claim());
 });
 
-// The sender may run an older or a newer version, so a message must never change its meaning. The pages of 1.0.0c also
-// send PAGE_STARTED and PAGE_IDLE, which are ignored because they do not say which version the page runs.
+// The sender may be running an older or newer version, so a message's meaning must never change. Pages from 1.0.0c also
+// send PAGE_STARTED and PAGE_IDLE, which we ignore because they don't say which version the page is running.
 self.addEventListener('message', (event: ExtendableMessageEvent) => {
   const { type, isPrepared, startScript } = event.data ?? {};
-  const reply = (answer: boolean): void => event.ports[0]?.postMessage(answer);
+  const reply = (result: boolean): void => event.ports[0]?.postMessage(result);
   if (type === 'PREPARE_HANDOVER') event.waitUntil(prepareHandover().then(() => reply(true)));
   if (type === 'SKIP_WAITING') void takeOver(isPrepared === true);
   if (type === 'HAS_ALL_FILES') event.waitUntil(hasAllFiles().then(reply, () => reply(false)));
@@ -43,8 +43,8 @@ self.addEventListener('message', (event: ExtendableMessageEvent) => {
   if (type === 'PAGE_RUNS') {
     const isThisVersion = referencesThisVersion(String(startScript));
     reply(isThisVersion);
-    // Service workers usually delete the files of older versions when they are activated. This one waits until a page
-    // of its own version is the only one, because a page of an older version still needs its chunks.
+    // Service workers usually delete old versions' files on activation. We wait until the only open page is running
+    // this version, because a page from an older version still needs its chunks.
     if (isThisVersion) {
       event.waitUntil(deleteOutdatedFiles(event, () => isOnlyPage(event.source)));
       event.waitUntil(downloadRemainingFiles(event));
@@ -60,39 +60,40 @@ async function isOnlyPage(page: ExtendableMessageEvent['source']): Promise<boole
 self.addEventListener('fetch', (event) => {
   countRequest();
   const { request } = event;
-  const answer = request.method === 'GET' ? answerFromDevice(event) : handleReceivedFileRequest(request);
-  if (answer !== undefined) event.respondWith(answer);
+  const response = request.method === 'GET' ? handleGetRequest(event) : handleReceivedFileRequest(request);
+  if (response !== undefined) event.respondWith(response);
 });
 
-function answerFromDevice(event: FetchEvent): Promise<Response> | undefined {
+/** Returns `undefined` if the browser should handle the request itself. */
+function handleGetRequest(event: FetchEvent): Promise<Response> | undefined {
   const { request } = event;
   const url = new URL(request.url);
-  const isPage = request.mode === 'navigate';
-  const file = isPage ? pageFor(url) : url.href;
-  if (file === undefined) return undefined;
-  if (isOurs(url)) return serveCachedFile(file, event);
-  // Only the host knows whether this is another project or a mistyped address, so the request goes there unchanged.
-  return isPage ? fetch(request).catch(() => serveCachedFile(file, event)) : undefined;
+  const isNavigation = request.mode === 'navigate';
+  const fileUrl = isNavigation ? resolvePageUrl(url) : url.href;
+  if (fileUrl === undefined) return undefined;
+  if (isQuorumUrl(url)) return serveCachedFile(fileUrl, event);
+  // Only the host knows whether this is another project or a mistyped URL, so pass the request on unchanged.
+  return isNavigation ? fetch(request).catch(() => serveCachedFile(fileUrl, event)) : undefined;
 }
 
 /**
- * Whether an address belongs to Quorum. If Quorum is at the root of a host, the other folders there belong to other
- * projects.
+ * Whether a URL belongs to Quorum. If Quorum is deployed at the root of a host, any other top-level folders belong to
+ * other projects.
  */
-function isOurs({ href, pathname }: URL): boolean {
+function isQuorumUrl({ href, pathname }: URL): boolean {
   const { scope } = self.registration;
   const isAtRoot = new URL(scope).pathname === '/';
-  return href.startsWith(scope) && (!isAtRoot || ownNames.has(pathname.split('/')[1] ?? ''));
+  return href.startsWith(scope) && (!isAtRoot || topLevelNames.has(pathname.split('/')[1] ?? ''));
 }
 
 /**
- * The cached page for an address, with or without its trailing slash. Every other address gets the shell, which can
- * render any page.
+ * Returns the URL of the cached page for a navigation, with or without a trailing slash. Any other path gets the app
+ * shell, which can render every page.
  */
-function pageFor({ origin, pathname }: URL): string | undefined {
-  // The learner has opened a file, such as an icon or the licence, and not a page. The name of a module can have a dot
-  // too, but only before a digit.
+function resolvePageUrl({ origin, pathname }: URL): string | undefined {
+  // The learner has opened a file, such as an icon or the licence, rather than a page. A module's name can contain a
+  // dot too, but only before a digit.
   if (/\.(?!html$)[a-z]\w*$/i.test(pathname)) return undefined;
-  const page = `${origin}${pathname.replace(/\/?(index\.html)?$/, '/')}index.html`;
-  return isPrecached(page) ? page : `${self.registration.scope}shell.html`;
+  const pageUrl = `${origin}${pathname.replace(/\/?(index\.html)?$/, '/')}index.html`;
+  return isPrecached(pageUrl) ? pageUrl : `${self.registration.scope}shell.html`;
 }

@@ -5,20 +5,21 @@ import { askWorker, type TypedWorker } from './ask-worker.ts';
 const FROZEN = Symbol('frozen');
 
 /**
- * Like `askWorker`, for a worker that opens a database. It would be frozen with its page and keep its locks, so it is
- * terminated instead, and `ask` gets a new worker if the page comes back. An interrupted action gets `null` instead.
+ * Like `askWorker`, but for a worker that opens a database. If the page is frozen, the worker would freeze too while
+ * holding its locks, so we terminate it and call `ask` again with a new worker when the page resumes. Inside
+ * `runInterruptibleAction`, this resolves with `null` instead of retrying.
  */
-export async function askStorageWorker<Request, Reply, Answer>(
-  start: (() => TypedWorker<Request, Reply>) | null,
-  ask: (worker: TypedWorker<Request, Reply>, resolve: (answer: Answer) => void) => void,
-): Promise<Answer | null> {
+export async function askStorageWorker<Request, Reply, Output>(
+  startWorker: (() => TypedWorker<Request, Reply>) | null,
+  ask: (worker: TypedWorker<Request, Reply>, resolve: (output: Output) => void) => void,
+): Promise<Output | null> {
   while (!isInterrupted()) {
-    let stop = (): void => {};
-    const answer = await askWorker<Request, Reply, Answer | typeof FROZEN>(start, (worker, resolve) => {
-      stop = onFreeze(() => resolve(FROZEN));
+    let unsubscribe = (): void => {};
+    const output = await askWorker<Request, Reply, Output | typeof FROZEN>(startWorker, (worker, resolve) => {
+      unsubscribe = onFreeze(() => resolve(FROZEN));
       ask(worker, resolve);
-    }).finally(() => stop());
-    if (answer !== FROZEN) return answer;
+    }).finally(() => unsubscribe());
+    if (output !== FROZEN) return output;
     await waitForPageResume();
   }
   return null;

@@ -1,4 +1,6 @@
-/** The part of a `Worker` that we use, so that tests can run the worker's program on their own thread. */
+/**
+ * The subset of `Worker` that we use, so that tests can pass in a fake that runs the worker's code on the same thread.
+ */
 export interface TypedWorker<Request, Reply> {
   postMessage(request: Request): void;
   addEventListener(type: 'message', listener: (event: { readonly data: Reply }) => void): void;
@@ -7,14 +9,14 @@ export interface TypedWorker<Request, Reply> {
 }
 
 /**
- * Starts a worker, and terminates it once `ask` has called `resolve`. Resolves with `null` if there is no worker or if
- * it fails, so that the caller can do the work itself.
+ * Starts a worker and passes it to `ask`, which sends the request and calls `resolve` with the result. The worker is
+ * then terminated. Resolves with `null` if the worker can't start or fails, so that the caller can do the work itself.
  */
-export async function askWorker<Request, Reply, Answer>(
-  start: (() => TypedWorker<Request, Reply>) | null,
-  ask: (worker: TypedWorker<Request, Reply>, resolve: (answer: Answer) => void) => void,
-): Promise<Answer | null> {
-  const worker = tryToStart(start);
+export async function askWorker<Request, Reply, Output>(
+  startWorker: (() => TypedWorker<Request, Reply>) | null,
+  ask: (worker: TypedWorker<Request, Reply>, resolve: (output: Output) => void) => void,
+): Promise<Output | null> {
+  const worker = tryToStart(startWorker);
   if (worker === null) return null;
   try {
     return await new Promise((resolve) => {
@@ -27,11 +29,11 @@ export async function askWorker<Request, Reply, Answer>(
   }
 }
 
-function tryToStart<Started>(start: (() => Started) | null): Started | null {
+function tryToStart<StartedWorker>(startWorker: (() => StartedWorker) | null): StartedWorker | null {
   try {
-    return start && start();
+    return startWorker && startWorker();
   } catch {
-    // A security policy or an old browser does not allow the worker.
+    // The worker is blocked by a security policy, or the browser is too old for it.
     return null;
   }
 }

@@ -1,15 +1,15 @@
-type Method = (...parameters: never[]) => Promise<unknown>;
+type AsyncMethod = (...parameters: never[]) => Promise<unknown>;
 
 /**
- * A service that is seldom needed, so its code is loaded at the first call. Every member has to be a function that
+ * Wraps a rarely used service so that its code is only loaded on the first call. Every member has to be a function that
  * returns a promise.
  */
-export function createLazyService<Service extends { readonly [Name in keyof Service]: Method }>(
+export function createLazyService<Service extends { readonly [Name in keyof Service]: AsyncMethod }>(
   load: () => Promise<Service>,
 ): Service {
   return new Proxy({} as Service, {
     get:
-      (_nothing, name) =>
+      (_target, name) =>
       async (...parameters: never[]) =>
         (await load())[name as keyof Service](...parameters),
   });

@@ -2,19 +2,23 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { Result } from '#base/result.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 
-/** What the rest of the app asks of sync. Its own screens know more, as a `SyncService`. */
+/** The part of sync that the rest of the app uses. The sync screens use the full `SyncService`. */
 export interface SyncControls {
-  /** `worked` is replaced after each sync that has worked. */
+  /** `worked` is replaced with a new object after each successful sync. */
   readonly state: ReadonlySignal<{ readonly worked?: object }>;
-  /** Forgets the token and the key, and resolves when no tab is syncing any more. The log and the storage stay. */
+  /**
+   * Forgets the token and the key, and resolves once no tab is syncing. The log and the remote storage are left intact.
+   */
   readonly disconnect: () => Promise<void>;
-  /** Like `takeBack` of the store, but refuses once any of the events may have reached the storage. */
+  /**
+   * Like `ProgressStore.takeBack`, which undoes a merge, but fails if any of the events may already have been uploaded.
+   */
   readonly takeBack: (
     addedIds: readonly string[],
   ) => Promise<Result<void, StorageError | { readonly kind: 'uploaded' }>>;
 }
 
-/** All that a page knows of sync until it is used, so that nobody else loads its code. */
+/** A lightweight handle on sync, so that learners who don't use sync never load its code. */
 export interface LazySync {
   readonly isOn: () => boolean;
   readonly open: () => Promise<SyncControls>;

@@ -13,18 +13,17 @@ import type { SearchService } from './simulation/search-service.ts';
 import type { SnapshotService } from './snapshots/snapshot-service.ts';
 import type { LazySync } from './lazy-sync.ts';
 
-/** Everything that a screen may use from the world outside it. Tests pass in fakes. */
+/** Everything that a screen can use from the outside world. Tests pass in fakes. */
 export interface Services {
   readonly content: ContentService;
   readonly progress: ProgressStore;
-  /** The pictures of own cards. */
+  /** The images on the learner's own cards. */
   readonly images: ImageStore;
-  /** What the learner has done that is not in the log yet. */
+  /** The learner's actions that aren't in the log yet. */
   readonly journal: Journal;
   readonly clock: Clock;
   /**
-   * Milliseconds since the page was opened. Use this to measure short times, because the clock can be changed in the
-   * meantime.
+   * Milliseconds since the page was opened. Use this to measure short durations, because the wall clock can be changed.
    */
   readonly pageAgeMs: () => number;
   readonly backup: BackupService;

@@ -1,4 +1,4 @@
-/** A backup whose cards have pictures is a ZIP file, which holds these and the same text as any other backup. */
+/** If any cards have images, the backup is a ZIP file that contains the images and the usual backup text. */
 import { ok, type Result } from '#base/result.ts';
 import { findImageIds } from '#content/own-cards/card-images.ts';
 import {
@@ -17,44 +17,46 @@ import { withInterruptionTracking } from './interruptions.ts';
 import type { BackupError, BackupSummary, RestoreReport } from './backup-service.ts';
 
 type Dependencies = Pick<Services, 'backup' | 'images'>;
-type Outcome<Value> = Promise<Result<Value, BackupError | ImageError | ArchiveError>>;
+type BackupResult<Value> = Promise<Result<Value, BackupError | ImageError | ArchiveError>>;
 
-/** The pictures that the cards of a backup show, but that neither the backup nor this device has. */
+/** Images that a backup's cards refer to, but that are neither in the backup nor on this device. */
 export interface MissingBackupImages {
   readonly count: number;
-  /** Only an `archive` can hold pictures. A `copy` is one that the app has made by itself. */
+  /**
+   * The kind of backup: a ZIP `archive` (the only kind with images), a `text` file, or an automatic snapshot (`copy`).
+   */
   readonly source: 'archive' | 'text' | 'copy';
 }
 
-const BACKUP_NAME = /\.jsonl$/i;
+const BACKUP_NAME_PATTERN = /\.jsonl$/i;
 
 export async function createBackupFile({
   backup,
   images,
 }: Dependencies): Promise<Result<FileWithImages & { readonly text: string }, BackupError>> {
-  const saved = await backup.exportBackup();
-  if (!saved.ok) return saved;
-  const { name, text } = saved.value;
+  const exportResult = await backup.exportBackup();
+  if (!exportResult.ok) return exportResult;
+  const { name, text } = exportResult.value;
   const file = await buildFileWithImages(images, findImageIds(text), name, () => text);
   return file.ok ? ok({ ...file.value, text }) : file;
 }
 
-const archiveOf = async (file: Blob | string): ReturnType<typeof openArchiveIfZip> =>
-  typeof file === 'string' ? ok(undefined) : openArchiveIfZip(file, BACKUP_NAME);
+const openBackupArchive = async (file: Blob | string): ReturnType<typeof openArchiveIfZip> =>
+  typeof file === 'string' ? ok(undefined) : openArchiveIfZip(file, BACKUP_NAME_PATTERN);
 
 export async function inspectBackupFile(
   { backup, images }: Dependencies,
   file: Blob | string,
-): Outcome<BackupSummary & { readonly images: number; readonly absent: MissingBackupImages }> {
-  const opened = await archiveOf(file);
-  if (!opened.ok) return opened;
-  const archive = opened.value;
-  const described = await backup.describe(archive?.text ?? file);
-  if (!described.ok) return described;
+): BackupResult<BackupSummary & { readonly images: number; readonly absent: MissingBackupImages }> {
+  const archiveResult = await openBackupArchive(file);
+  if (!archiveResult.ok) return archiveResult;
+  const archive = archiveResult.value;
+  const summary = await backup.describe(archive?.text ?? file);
+  if (!summary.ok) return summary;
   return ok({
-    ...described.value,
+    ...summary.value,
     images: archive?.sizes.size ?? 0,
-    absent: await absentImages(images, file, archive),
+    absent: await findMissingImages(images, file, archive),
   });
 }
 
@@ -62,49 +64,56 @@ export async function restoreBackupFile(
   services: Dependencies,
   file: Blob | string,
   onProgress: (fraction: number) => void,
-): Outcome<RestoreReport & { readonly images: StoreImagesResult; readonly absent: MissingBackupImages }> {
-  const opened = await archiveOf(file);
-  if (!opened.ok) return opened;
-  const archive = opened.value;
+): BackupResult<RestoreReport & { readonly images: StoreImagesResult; readonly absent: MissingBackupImages }> {
+  const archiveResult = await openBackupArchive(file);
+  if (!archiveResult.ok) return archiveResult;
+  const archive = archiveResult.value;
   const fileName = file instanceof File ? file.name : '';
   const work = { kind: 'restore', fileName, imageIds: [...(archive?.sizes.keys() ?? [])] } as const;
-  const restored = await withInterruptionTracking(work, () => restoreBoth(services, file, archive, onProgress));
-  return restored.ok ? ok({ ...restored.value, absent: await absentImages(services.images, file, archive) }) : restored;
+  const restoreResult = await withInterruptionTracking(work, () =>
+    restoreImagesAndEvents(services, file, archive, onProgress),
+  );
+  return restoreResult.ok
+    ? ok({ ...restoreResult.value, absent: await findMissingImages(services.images, file, archive) })
+    : restoreResult;
 }
 
-/** The pictures come first, so that a device without room for them stays as it was. */
-async function restoreBoth(
+/** Stores the images first, so that nothing changes if the device doesn't have enough space for them. */
+async function restoreImagesAndEvents(
   { backup, images }: Dependencies,
   file: Blob | string,
   archive: ImageArchive | undefined,
   onProgress: (fraction: number) => void,
-): Outcome<RestoreReport & { readonly images: StoreImagesResult }> {
-  const share = archive ? 0.7 : 0;
-  const stored = archive
-    ? await storeArchiveImages(archive, images, (done) => onProgress(share * done))
+): BackupResult<RestoreReport & { readonly images: StoreImagesResult }> {
+  // The share of the progress bar that storing the images takes up.
+  const imageShare = archive ? 0.7 : 0;
+  const storeResult = archive
+    ? await storeArchiveImages(archive, images, (fraction) => onProgress(imageShare * fraction))
     : ok({ added: [], damaged: 0 });
-  if (!stored.ok) return stored;
-  const restored = await backup.restore(archive?.text ?? file, (done) => onProgress(share + (1 - share) * done));
-  if (restored.ok) return ok({ ...restored.value, images: stored.value });
-  if (archive) await images.remove(stored.value.added);
-  return restored;
+  if (!storeResult.ok) return storeResult;
+  const restoreResult = await backup.restore(archive?.text ?? file, (fraction) =>
+    onProgress(imageShare + (1 - imageShare) * fraction),
+  );
+  if (restoreResult.ok) return ok({ ...restoreResult.value, images: storeResult.value });
+  if (archive) await images.remove(storeResult.value.added);
+  return restoreResult;
 }
 
-async function absentImages(
+async function findMissingImages(
   images: Dependencies['images'],
   file: Blob | string,
   archive: ImageArchive | undefined,
 ): Promise<MissingBackupImages> {
   const plainSource = typeof file === 'string' ? 'copy' : 'text';
   const source = archive ? 'archive' : plainSource;
-  const read = await readBackupText(archive?.text ?? file);
-  const text = read.ok ? read.value : '';
-  const notInFile = new Set(findImageIds(text).filter((id) => !archive?.sizes.has(id)));
-  if (notInFile.size === 0) return { count: 0, source };
+  const textResult = await readBackupText(archive?.text ?? file);
+  const text = textResult.ok ? textResult.value : '';
+  const idsNotInFile = new Set(findImageIds(text).filter((id) => !archive?.sizes.has(id)));
+  if (idsNotInFile.size === 0) return { count: 0, source };
   const sizes = await images.sizes();
-  const absent = [...notInFile].filter((id) => !(sizes.ok && sizes.value.has(id)));
-  if (absent.length === 0) return { count: 0, source };
-  // Only now is it worth reading every line, to leave out the pictures that no card shows any more.
-  const shown = await (await import('#device/storage/backup-images.ts')).findBackupImageIds(text);
-  return { count: absent.filter((id) => shown.has(id)).length, source };
+  const missingIds = [...idsNotInFile].filter((id) => !(sizes.ok && sizes.value.has(id)));
+  if (missingIds.length === 0) return { count: 0, source };
+  // Only now is it worth parsing every line, to exclude images that no card uses any more.
+  const usedIds = await (await import('#device/storage/backup-images.ts')).findBackupImageIds(text);
+  return { count: missingIds.filter((id) => usedIds.has(id)).length, source };
 }

@@ -1,9 +1,9 @@
-/** How a backup names its course, which it does in one string: `moon: The Moon`. */
+/** A backup identifies its course with a single string that combines a key and the title, as in `moon: The Moon`. */
 import type { TrackIndex } from '#content/compiled.ts';
 
 type Course = Pick<TrackIndex, 'id' | 'title'>;
 
-/** Every course that has chosen no id has `course`, so its title has to tell it from the others. */
+/** Returns the course's ID. Courses that don't set one all get `course`, so they use a slug of their title instead. */
 export function getCourseKey({ id, title }: Course): string {
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu);
   return id === 'course' && words ? words.join('-').slice(0, 40) : id;
@@ -13,6 +13,6 @@ export const formatCourseName = (course: Course): string => `${getCourseKey(cour
 
 export const parseCourseTitle = (name: string): string => name.replace(/^\S+: /, '');
 
-/** An author may change either the id or the title, and it stays the same course. */
+/** Matches on either the key or the title, because an author may change one of them and it's still the same course. */
 export const matchesCourseName = (course: Course, name: string): boolean =>
   name.startsWith(`${getCourseKey(course)}: `) || parseCourseTitle(name) === course.title;

@@ -1,4 +1,6 @@
-/** Lets the next start tell the learner that an import or a restore was cut off. */
+/**
+ * Tracks imports and restores, so that the next time the app starts, it can tell the learner if one was interrupted.
+ */
 import { signal } from '@preact/signals';
 import type { Result } from '#base/result.ts';
 import { storageName } from '#device/services/device/storage-names.ts';
@@ -13,24 +15,28 @@ import {
 } from '#device/storage/unfinished-work.ts';
 
 export interface Interruption extends UnfinishedWork {
-  /** How many of its pictures this device does not have. */
+  /** How many of the images in `imageIds` aren't on this device. */
   readonly missingImages: number;
 }
 
-/** What `findInterruption` has found, until the learner dismisses it or tries again. */
+/** Set by `detectInterruption`, and cleared when the learner dismisses the notice or tries again. */
 export const interruption = signal<Interruption | null>(null);
 
-/** The work goes on without its note if the storage refuses that, because the work then reports the same error itself. */
-const withoutNote = (): undefined => undefined;
+/**
+ * Failing to save or read the tracking record doesn't stop the work, which will report the same storage error itself.
+ */
+const ignoreError = (): undefined => undefined;
 
-/** Runs the work, and leaves a note if the page is closed or frozen before the work ends. */
+/**
+ * Runs an import or restore, and leaves a record of `work` behind if the page is closed or frozen before it finishes.
+ */
 export function withInterruptionTracking<Value, ExpectedError>(
   work: UnfinishedWork,
   run: () => Promise<Result<Value, ExpectedError>>,
 ): Promise<Result<Value, ExpectedError | StorageError>> {
   return runInterruptibleAction(() =>
     withLock('shared', async () => {
-      await saveUnfinishedWork(storageName('workDatabase'), work).catch(withoutNote);
+      await saveUnfinishedWork(storageName('workDatabase'), work).catch(ignoreError);
       interruption.value = null;
       const result = await run();
       if (result.ok || !isInterrupted()) await clearInterruption();
@@ -39,10 +45,10 @@ export function withInterruptionTracking<Value, ExpectedError>(
   );
 }
 
-/** Waits for work that is still running in another tab, so that it is not taken for an interrupted one. */
+/** Waits for any work that's still running in another tab first, so that it isn't mistaken for interrupted work. */
 export function detectInterruption(images: ImageStore): Promise<void> {
   return withLock('exclusive', async () => {
-    const work = await readUnfinishedWork(storageName('workDatabase')).catch(withoutNote);
+    const work = await readUnfinishedWork(storageName('workDatabase')).catch(ignoreError);
     if (work === undefined) return clearInterruption();
     const sizes = await images.sizes();
     const missingImages = sizes.ok ? work.imageIds.filter((id) => !sizes.value.has(id)).length : 0;
@@ -52,20 +58,20 @@ export function detectInterruption(images: ImageStore): Promise<void> {
 
 export async function clearInterruption(): Promise<void> {
   interruption.value = null;
-  await clearUnfinishedWork(storageName('workDatabase')).catch(withoutNote);
+  await clearUnfinishedWork(storageName('workDatabase')).catch(ignoreError);
 }
 
-/** A page that came over plain HTTP has no locks, and a browser that denies storage refuses them. */
+/** Runs without the lock if locks are unavailable, as they are over plain HTTP or when the browser blocks storage. */
 async function withLock<Value>(mode: LockMode, run: () => Promise<Value>): Promise<Value> {
   const locks = globalThis.navigator?.locks;
-  const isAllowed = await locks?.query().catch(withoutNote);
-  if (!isAllowed) return run();
-  let running: Promise<Value> | undefined;
+  const canUseLocks = await locks?.query().catch(ignoreError);
+  if (!canUseLocks) return run();
+  let runPromise: Promise<Value> | undefined;
   try {
-    return await locks.request(storageName('workDatabase'), { mode }, () => (running = run()));
+    return await locks.request(storageName('workDatabase'), { mode }, () => (runPromise = run()));
   } catch (error) {
-    // WebKit takes the lock from a page that it freezes, but the work still reports its result if the page comes back.
-    if (running) return running;
+    // WebKit takes the lock away from a frozen page, but the work still reports its result if the page resumes.
+    if (runPromise) return runPromise;
     throw error;
   }
 }

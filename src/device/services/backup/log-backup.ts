@@ -14,16 +14,16 @@ import type { Clock } from '#device/services/device/clock.ts';
 export interface BackupDependencies {
   readonly progress: ProgressStore;
   readonly clock: Clock;
-  /** Without the course's title, the backup is still saved, but names no course. */
+  /** Supplies the course's name. Without it, the backup is still saved, but doesn't name a course. */
   readonly content?: Pick<ContentService, 'track'>;
-  /** Restores a backup in a worker. Resolves with `null` if that is not possible. */
+  /** Restores a backup in a worker. Resolves with `null` if the worker is unavailable or fails. */
   readonly restoreInWorker?: (
     file: Blob | string,
     onProgress: (fraction: number) => void,
   ) => Promise<Result<RestoreReport, RestoreError> | null>;
 }
 
-/** The backup service for the log of a store. */
+/** Creates the service that backs up and restores a progress store's event log. */
 export function createBackupService({ progress, clock, content, restoreInWorker }: BackupDependencies): BackupService {
   return {
     exportBackup: async () => {
@@ -31,20 +31,20 @@ export function createBackupService({ progress, clock, content, restoreInWorker 
       if (!log.ok) return log;
       if (!summary.ok) return summary;
       const { at, offset } = clock.now();
-      const localDay = new Date(at + offset * 60_000).toISOString().slice(0, 10);
+      const localDate = new Date(at + offset * 60_000).toISOString().slice(0, 10);
       const course = await content?.track().catch(nullIfUnavailable);
       const text = serialiseBackup(log.value, summary.value.device, at, course ? formatCourseName(course) : undefined);
-      const name = course ? `quorum-${getCourseKey(course)}` : 'quorum';
-      return ok({ name: `${name}-${localDay}.jsonl`, text, events: log.value.length });
+      const baseName = course ? `quorum-${getCourseKey(course)}` : 'quorum';
+      return ok({ name: `${baseName}-${localDate}.jsonl`, text, events: log.value.length });
     },
     describe: async (file) => {
       const text = await readBackupText(file);
       return text.ok ? summariseBackup(text.value) : text;
     },
     restore: async (file, onProgress = () => {}) => {
-      const restored = await restoreInWorker?.(file, onProgress);
-      if (restored) return restored;
-      // Parsing a large backup takes seconds, only for its merge to be rejected.
+      const workerResult = await restoreInWorker?.(file, onProgress);
+      if (workerResult) return workerResult;
+      // Skip the parsing, which takes seconds for a large backup, because the merge would be rejected anyway.
       if (isInterrupted()) return failed({ kind: 'interrupted' });
       const { restoreBackup } = await import('#device/storage/restore-backup.ts');
       return restoreBackup(progress, file, onProgress);

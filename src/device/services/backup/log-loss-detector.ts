@@ -5,35 +5,35 @@ import type { StoreSummary } from '#device/services/study/progress-service.ts';
 import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
 
 /**
- * Remembers the device id outside the database. If the database is emptied, its new log comes with another device id,
- * so the app notices the loss even after new answers have been written. `hadStudied` says whether somebody had studied
- * here before this page was opened.
+ * Stores the log's device ID outside the database. If the database is wiped, the new log gets a different device ID, so
+ * the app notices the loss even after new answers have been written. `hadStudied` is whether anyone had studied on this
+ * device before the page was opened.
  */
 export function createLogLossDetector(wasEmptied: Signal<boolean>, hadStudied: boolean): LogLossDetector {
-  let lastCompared: StoreSummary | undefined;
+  let lastComparedLog: StoreSummary | undefined;
 
   return {
     compareLog: (log) => {
-      const known = readWebStorage('localStorage', 'knownLog');
-      // At the first call, ask what was true before this page was opened, because the learner may have begun to study
+      const savedDeviceId = readWebStorage('localStorage', 'knownLog');
+      // On the first call, use the value from before the page was opened, because the learner may have started studying
       // while the database was opening.
-      const hasStudied = lastCompared === undefined ? hadStudied : readFirstPaint().isReturning === true;
-      // We do not remember the device id of an empty log. So if no id is known, an empty log counts as a loss only if
-      // somebody has studied here before.
-      wasEmptied.value = known === null ? log.events === 0 && hasStudied : known !== log.device;
-      if (!wasEmptied.value && log.events > 0) write(log.device);
-      lastCompared = log;
+      const hasStudied = lastComparedLog === undefined ? hadStudied : readFirstPaint().isReturning === true;
+      // We don't save the device ID of an empty log. So without a saved ID, an empty log only counts as a loss if
+      // someone has studied on this device before.
+      wasEmptied.value = savedDeviceId === null ? log.events === 0 && hasStudied : savedDeviceId !== log.device;
+      if (!wasEmptied.value && log.events > 0) saveDeviceId(log.device);
+      lastComparedLog = log;
     },
-    acceptLog: (log = lastCompared) => {
-      if (log) write(log.device);
+    acceptLog: (log = lastComparedLog) => {
+      if (log) saveDeviceId(log.device);
       wasEmptied.value = false;
     },
     forgetLog: () => {
-      write(null);
+      saveDeviceId(null);
       wasEmptied.value = false;
     },
   };
 }
 
-/** If `localStorage` is denied or full, nothing is remembered, and an emptied database looks like a new one. */
-const write = (device: string | null): boolean => writeWebStorage('localStorage', 'knownLog', device);
+/** If `localStorage` is blocked or full, the ID isn't saved, and a wiped database looks like a new one. */
+const saveDeviceId = (deviceId: string | null): boolean => writeWebStorage('localStorage', 'knownLog', deviceId);

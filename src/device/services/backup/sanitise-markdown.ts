@@ -1,78 +1,93 @@
 /**
- * Keeps the learner's Markdown, but disables HTML tags, images and unsafe links. A preview might run scripts in the tags
- * and links, and by loading an image it would tell another site about the reader. Headings go below those of the export.
- * Code stays as it is, because a preview shows it literally. Backticks that open no code are escaped, so that a preview
- * finds code exactly where we did.
+ * Keeps the learner's Markdown formatting, but disables HTML tags, images and unsafe links. A Markdown preview might
+ * run scripts from tags and links, and loading an image would reveal the reader to another site. Headings are demoted
+ * below the export's own. Code is left unchanged, because previews show it literally. Backticks that don't start code
+ * are escaped, so that a preview finds code in exactly the same places as we do.
  */
 export function sanitiseMarkdown(text: string): string {
-  const lines = withLeadingCodeFenced(
+  const lines = fenceLeadingCode(
     text
       .replaceAll(/\r\n?/g, '\n')
       .replace(/^\s*\n/, '')
       .trimEnd(),
   ).split('\n');
-  // In a list, four spaces do not begin code, and in a table, a bar ends it.
+  // Inside a list, a four-space indent doesn't start a code block. Inside a table, a pipe ends a code span.
   const hasList = lines.some((line) => /^[\s>]*(?:[-+*]|\d+[.)]|\[\^.*\]:)(?:\s|$)/.test(line));
   const hasTable = lines.some((line) => /^[\s>|:-]+$/.test(line) && line.includes('-') && /[|:]/.test(line));
-  const done: string[] = [];
-  let mayBeginCode = false;
-  for (let index = 0; index < lines.length; index = done.length) {
+  const outputLines: string[] = [];
+  let canStartIndentedCode = false;
+  for (let index = 0; index < lines.length; index = outputLines.length) {
     const line = lines[index] ?? '';
-    const isIndentedCode: boolean = mayBeginCode && !hasList && /^(?: {4}|\t)/.test(line);
-    const fenced = fencedBlockAt(lines, index);
+    const isIndentedCode: boolean = canStartIndentedCode && !hasList && /^(?: {4}|\t)/.test(line);
+    const fencedBlock = findFencedBlock(lines, index);
     const isBelowText = (lines[index - 1] ?? '').trim() !== '';
-    done.push(...(fenced ?? [isIndentedCode ? line : demoted(harmlessLine(line, hasTable), isBelowText)]));
-    mayBeginCode = isIndentedCode || /^[ \t]*$/.test(line);
+    outputLines.push(
+      ...(fencedBlock ?? [isIndentedCode ? line : demoteHeading(sanitiseLine(line, hasTable), isBelowText)]),
+    );
+    canStartIndentedCode = isIndentedCode || /^[ \t]*$/.test(line);
   }
-  return done.join('\n');
+  return outputLines.join('\n');
 }
 
-/** The same for words that stand within a line of the export, such as a name in a heading. */
+/**
+ * Like `sanitiseMarkdown`, but for text that's inserted into one of the export's lines, such as a name in a heading.
+ */
 export const sanitiseInlineMarkdown = (text: string): string =>
-  harmlessLine(text.replaceAll(/\s+/g, ' ').trim(), false);
+  sanitiseLine(text.replaceAll(/\s+/g, ' ').trim(), false);
 
-/** Whether indented lines are code depends on what the export has put above them, whereas a fence always holds. */
-function withLeadingCodeFenced(text: string): string {
+/**
+ * Converts an indented code block at the start of the text to a fenced one. Whether indented lines count as code
+ * depends on what the export puts above them, but a fence always works.
+ */
+function fenceLeadingCode(text: string): string {
   const code = /^(?:(?: {4}|\t).*(?:\n+|$))+/.exec(text)?.[0];
   if (code === undefined) return text.trimStart();
+  // The fence needs at least three backticks, and has to be longer than any run of backticks in the code.
   const fence = '`'.repeat(Math.max(2, ...(code.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
   return `${fence}\n${code.replaceAll(/^(?: {4}|\t)/gm, '').trimEnd()}\n${fence}\n${text.slice(code.length)}`.trimEnd();
 }
 
-/** The export uses the first two levels of headings. A line of dashes would make the text above it one of those. */
-function demoted(line: string, isBelowText: boolean): string {
+/**
+ * Demotes a heading by two levels, because the export uses levels 1 and 2. A line of `-` or `=` is escaped, because it
+ * would turn the text above it into a heading at one of those levels.
+ */
+function demoteHeading(line: string, isBelowText: boolean): string {
   if (isBelowText && /^[\s>]*(?:=+|-+)\s*$/.test(line)) return line.replace(/[=-]/, '\\$&');
-  const heading = /^((?:[\s>]|[-+*]\s|\d+[.)]\s)*)(#{1,6})(?=\s|$)/;
-  return line.replace(heading, (_, start: string, marks: string) => start + `##${marks}`.slice(0, 6));
+  const headingPattern = /^((?:[\s>]|[-+*]\s|\d+[.)]\s)*)(#{1,6})(?=\s|$)/;
+  return line.replace(headingPattern, (_, prefix: string, hashes: string) => prefix + `##${hashes}`.slice(0, 6));
 }
 
-/** The lines of the fenced block that begins here, or `null` if none does or if its indentation is uneven. */
-function fencedBlockAt(lines: readonly string[], start: number): readonly string[] | null {
+/** Returns the lines of the fenced code block at `start`, or `null` if there isn't one or its indentation is uneven. */
+function findFencedBlock(lines: readonly string[], start: number): readonly string[] | null {
   const [, indent = '', fence] = /^( {0,3})(`{3,}(?=[^`]*$)|~{3,})/.exec(lines[start] ?? '') ?? [];
   if (fence === undefined) return null;
-  const closing = new RegExp(`^[ \\t]*${fence}+[ \\t]*$`);
-  const end = lines.findIndex((line, index) => index > start && closing.test(line));
+  const closingFence = new RegExp(`^[ \\t]*${fence}+[ \\t]*$`);
+  const end = lines.findIndex((line, index) => index > start && closingFence.test(line));
   const block = lines.slice(start, end + 1);
-  const isEven = block.every((line) => line === '' || line.startsWith(indent));
-  return lines[end]?.startsWith(indent + fence) && isEven ? block : null;
+  const isEvenlyIndented = block.every((line) => line === '' || line.startsWith(indent));
+  return lines[end]?.startsWith(indent + fence) && isEvenlyIndented ? block : null;
 }
 
 /**
- * Where the address of a link or of a link's definition begins, unless it leads to the web, to a mail address or to a file
- * nearby. Entities and backslashes could spell any scheme, so a relative address must have neither.
+ * Matches the `](` or `]:` before the URL of a link or link definition, unless it's an HTTP(S), `mailto:` or relative
+ * URL. Entities and backslashes could spell out any scheme, so a relative URL mustn't contain either.
  */
-const unsafeLink = /\][(:](?![ \t]*(?:https?:\/\/|mailto:|(?!\/\/)[^ \t:&\\<)]+(?:[ \t)]|$)))/gi;
+const UNSAFE_LINK_START = /\][(:](?![ \t]*(?:https?:\/\/|mailto:|(?!\/\/)[^ \t:&\\<)]+(?:[ \t)]|$)))/gi;
 
-/** An escaped character, the address of a link, a span of code, or marks that could open code. */
-const parts = /\\[\\`~]|\]\([^)]*|(?:https?:|www\.)[^\s]*|(`+)(?!`)(.*?[^`])\1(?!`)|`+|~{3,}|<(?=[a-z/!?])|!\[/gi;
-const partsAndLinks = new RegExp(`${parts.source}|${unsafeLink.source}`, 'gi');
+/**
+ * Matches an escaped character, a URL, a code span (its content is group 2), backticks or tildes that could start code,
+ * or the start of an HTML tag or image.
+ */
+const INLINE_TOKEN =
+  /\\[\\`~]|\]\([^)]*|(?:https?:|www\.)[^\s]*|(`+)(?!`)(.*?[^`])\1(?!`)|`+|~{3,}|<(?=[a-z/!?])|!\[/gi;
+const INLINE_TOKEN_OR_UNSAFE_LINK = new RegExp(`${INLINE_TOKEN.source}|${UNSAFE_LINK_START.source}`, 'gi');
 
-function harmlessLine(line: string, hasTable: boolean): string {
-  return line.replaceAll(partsAndLinks, (part, _ticks, code: string | undefined) => {
+function sanitiseLine(line: string, hasTable: boolean): string {
+  return line.replaceAll(INLINE_TOKEN_OR_UNSAFE_LINK, (token, _backticks, code: string | undefined) => {
     const isCode = code !== undefined && !(hasTable && code.includes('|'));
-    if (isCode || part.startsWith('\\')) return part;
-    return part
-      .replaceAll(unsafeLink, (start) => start.replace(']', ']\\'))
+    if (isCode || token.startsWith('\\')) return token;
+    return token
+      .replaceAll(UNSAFE_LINK_START, (linkStart) => linkStart.replace(']', ']\\'))
       .replaceAll(/<(?=[a-z/!?]|$)/gi, '&lt;')
       .replaceAll('![', '&#33;[')
       .replaceAll('`', '&#96;')

@@ -10,16 +10,16 @@ const startRestoreWorker = (): RestoreWorker =>
   new Worker(new URL('../../workers/log-worker.ts', import.meta.url), { type: 'module' });
 
 /**
- * Restores a backup in a worker. Resolves with `null` if that is not possible, and the caller can then restore the
- * backup itself. That does no harm even if the worker had already finished, because merging a backup twice is the same
- * as merging it once.
+ * Restores a backup in a worker. Resolves with `null` if the worker is unavailable or fails, so that the caller can
+ * restore the backup itself. That's safe even if the worker had already finished, because merging a backup is
+ * idempotent.
  */
 export function restoreInWorker(
   request: RestoreRequest,
   onProgress: (fraction: number) => void,
-  start: (() => RestoreWorker) | null = startRestoreWorker,
+  startWorker: (() => RestoreWorker) | null = startRestoreWorker,
 ): Promise<Result<RestoreReport, RestoreError> | null> {
-  return askStorageWorker(start, (worker, resolve) => {
+  return askStorageWorker(startWorker, (worker, resolve) => {
     worker.addEventListener('message', ({ data }) => {
       if (data.kind === 'progress') onProgress(data.fraction);
       else resolve(data.restored);

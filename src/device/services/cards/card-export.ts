@@ -1,4 +1,4 @@
-/** The one file of cards that Quorum writes, for Anki or for a colleague's Quorum. It holds no schedules. */
+/** Builds Quorum's only card export format, which both Anki and Quorum can import. It doesn't include schedules. */
 import { MAX_IMPORT_FILE_BYTES, MAX_IMPORT_CARDS } from '#study/card-files/limits.ts';
 import { ownCardToAnkiNote } from '#study/card-files/own-note.ts';
 import { serialiseAnkiNotes, SUSPENDED_TAG } from '#study/card-files/anki-text-export.ts';
@@ -12,31 +12,34 @@ import { courseCardToAnkiNote } from './course-note.ts';
 
 interface ExportedCards {
   readonly buildText: (fileNames: ImageFileNames) => string;
+  /** The IDs of the images that the cards use. */
   readonly images: readonly string[];
-  /** An own text is written once and whole, so this includes its other cards. */
+  /** The number of cards. An own card's text is exported once and in full, so this counts every card it generates. */
   readonly count: number;
 }
 
-export const isWithinImportLimits = (cards: number, text: string): boolean =>
-  cards <= MAX_IMPORT_CARDS && new Blob([text]).size <= MAX_IMPORT_FILE_BYTES;
+export const isWithinImportLimits = (cardCount: number, text: string): boolean =>
+  cardCount <= MAX_IMPORT_CARDS && new Blob([text]).size <= MAX_IMPORT_FILE_BYTES;
 
-/** Every note has an id of Quorum's, so Anki updates the notes of an earlier export and touches no others. */
+/**
+ * Every note gets a Quorum-specific GUID, so Anki updates the notes from an earlier export and leaves all others alone.
+ */
 export function exportCards(cards: readonly (DeckCard | OwnCard)[], rows: ReadonlyMap<string, CardRow>): ExportedCards {
-  const texts = new Map(
+  const ownTextsByKey = new Map(
     cards.flatMap((card) => ('text' in card ? [[getOwnCardKey(card.id), card.text] as const] : [])),
   );
-  const ofCourse = cards.flatMap((card) => ('text' in card ? [] : courseCardToAnkiNote(card, rows.get(card.id))));
-  const tagged = (key: string, text: CardText): CardText => {
-    const isPutAway = listCardVariants(text).every((part) => rows.get(ownCardId(key, part))?.isSuspended);
-    return isPutAway ? { ...text, tags: [...text.tags, SUSPENDED_TAG] } : text;
+  const courseNotes = cards.flatMap((card) => ('text' in card ? [] : courseCardToAnkiNote(card, rows.get(card.id))));
+  const tagIfSuspended = (key: string, text: CardText): CardText => {
+    const areAllSuspended = listCardVariants(text).every((variant) => rows.get(ownCardId(key, variant))?.isSuspended);
+    return areAllSuspended ? { ...text, tags: [...text.tags, SUSPENDED_TAG] } : text;
   };
   return {
     buildText: (fileNames) =>
       serialiseAnkiNotes([
-        ...Array.from(texts, ([key, text]) => ownCardToAnkiNote(key, tagged(key, text), fileNames)),
-        ...ofCourse,
+        ...Array.from(ownTextsByKey, ([key, text]) => ownCardToAnkiNote(key, tagIfSuspended(key, text), fileNames)),
+        ...courseNotes,
       ]),
-    images: [...texts.values()].flatMap(({ prompt, answer }) => findImageIds(prompt + answer)),
-    count: [...texts.values()].flatMap(listCardVariants).length + ofCourse.length,
+    images: [...ownTextsByKey.values()].flatMap(({ prompt, answer }) => findImageIds(prompt + answer)),
+    count: [...ownTextsByKey.values()].flatMap(listCardVariants).length + courseNotes.length,
   };
 }

@@ -1,8 +1,11 @@
-/** Reads the text of a file of cards, in whichever encoding it was saved, and recognises files that are not text. */
+/** Reads a card file's text in whichever encoding it was saved, and detects files that can't be imported as text. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { MAX_IMPORT_FILE_BYTES } from '#study/card-files/limits.ts';
 
-/** An `archive` is a ZIP file that may well be one of Anki's packages. */
+/**
+ * `archive` is a ZIP file, which may well be an Anki package. `textAsPackage` is a text file that's named like a
+ * package or ZIP file, and `notTable` is any other binary file or a document such as a PDF.
+ */
 export type CardFileError =
   | 'archive'
   | 'workbook'
@@ -15,7 +18,7 @@ export type CardFileError =
 
 export interface FileText {
   readonly text: string;
-  /** The older encoding that was assumed, because the file is not Unicode. Otherwise empty. */
+  /** The legacy encoding that we assumed because the file isn't Unicode, or an empty string if it is. */
   readonly legacyEncoding: string;
 }
 
@@ -24,66 +27,85 @@ export async function readFileText(
   legacyEncoding = 'windows-1252',
 ): Promise<Result<FileText, CardFileError>> {
   try {
-    const start = new Uint8Array(await file.slice(0, 4096).arrayBuffer());
-    const wide = utf16Of(start);
-    const error = errorOf(file.name, new TextDecoder(wide ?? 'utf-8').decode(start));
+    const firstBytes = new Uint8Array(await file.slice(0, 4096).arrayBuffer());
+    const utf16Encoding = detectUtf16(firstBytes);
+    const error = detectFileError(file.name, new TextDecoder(utf16Encoding ?? 'utf-8').decode(firstBytes));
     if (error !== null) return failed(error);
     if (file.size > MAX_IMPORT_FILE_BYTES) return failed('tooLarge');
     const bytes = await file.arrayBuffer();
-    const text = new TextDecoder(wide ?? 'utf-8').decode(bytes);
-    if (wide !== null || isUtf8(text)) return ok({ text, legacyEncoding: '' });
+    const text = new TextDecoder(utf16Encoding ?? 'utf-8').decode(bytes);
+    if (utf16Encoding !== null || isUtf8(text)) return ok({ text, legacyEncoding: '' });
     return ok({ text: new TextDecoder(legacyEncoding).decode(bytes), legacyEncoding });
   } catch {
-    // The file was moved after it was chosen, or it is in a cloud drive that cannot be reached.
+    // The file was moved after it was selected, or it's on a cloud drive that's unreachable.
     return failed('unreadable');
   }
 }
 
-/** Rarer zero bytes are taken for damage. */
-const MOST_BYTES_PER_ZERO = 50;
-/** One side must have over this many times the zeros of the other, because a few characters have theirs on the other side. */
-const CLEAR_LEAD = 4;
+/** If zero bytes are rarer than this, we treat them as corruption rather than a sign of UTF-16. */
+const MAX_BYTES_PER_ZERO = 50;
+/**
+ * Zeros at odd offsets must outnumber those at even offsets by more than this factor, or vice versa. We can't require
+ * all of them to agree, because a few characters have their zero in the other byte.
+ */
+const MIN_ZERO_RATIO = 4;
 
-/** Without a byte order mark, UTF-16 shows by the zero bytes on one side of its separators and Latin letters. */
-function utf16Of(bytes: Uint8Array): string | null {
+/**
+ * Returns the UTF-16 encoding's name, or `null` if the file isn't UTF-16. Without a byte order mark, we rely on the
+ * zero byte that each separator and Latin letter has in UTF-16.
+ */
+function detectUtf16(bytes: Uint8Array): string | null {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be';
-  const zeros = (side: number) => bytes.filter((byte, index) => byte === 0 && index % 2 === side).length;
-  const even = zeros(0);
-  const odd = zeros(1);
-  if (Math.max(even, odd) < bytes.length / MOST_BYTES_PER_ZERO) return null;
-  if (odd > CLEAR_LEAD * even) return 'utf-16le';
-  return even > CLEAR_LEAD * odd ? 'utf-16be' : null;
+  const countZeros = (parity: number) => bytes.filter((byte, index) => byte === 0 && index % 2 === parity).length;
+  const evenZeros = countZeros(0);
+  const oddZeros = countZeros(1);
+  if (Math.max(evenZeros, oddZeros) < bytes.length / MAX_BYTES_PER_ZERO) return null;
+  if (oddZeros > MIN_ZERO_RATIO * evenZeros) return 'utf-16le';
+  return evenZeros > MIN_ZERO_RATIO * oddZeros ? 'utf-16be' : null;
 }
 
-/** A few damaged bytes among many good characters do not make a file one of another encoding. */
+/**
+ * Takes text that was decoded as UTF-8. A few corrupt bytes among many valid non-ASCII characters don't mean that the
+ * file uses another encoding.
+ */
 function isUtf8(text: string): boolean {
-  const at = text.indexOf('\uFFFD');
-  if (at < 0) return true;
-  const near = text.slice(Math.max(0, at - 100_000), at + 100_000);
-  const foreign = near.replaceAll(/[ -~\s]+/g, '').length;
-  const damaged = near.split('\uFFFD').length - 1;
-  return foreign > 4 * damaged;
+  const firstErrorIndex = text.indexOf('\uFFFD');
+  if (firstErrorIndex < 0) return true;
+  const sample = text.slice(Math.max(0, firstErrorIndex - 100_000), firstErrorIndex + 100_000);
+  const nonAsciiCount = sample.replaceAll(/[ -~\s]+/g, '').length;
+  const errorCount = sample.split('\uFFFD').length - 1;
+  return nonAsciiCount > 4 * errorCount;
 }
 
-function errorOf(name: string, start: string): CardFileError | null {
+/**
+ * Works out from a file's name and the start of its text why it can't be imported as text, or returns `null` if it can.
+ */
+function detectFileError(fileName: string, textStart: string): CardFileError | null {
   // oxlint-disable-next-line no-control-regex -- these characters tell a binary file from text
-  const isBinary = start.split(/[\0-\x06]/).length > 3;
-  const hasPackageName = /\.(?:apkg|colpkg)$/i.test(name);
-  if (isBinary && (hasPackageName || /^PK.*collection\.anki2/s.test(start))) return 'archive';
-  if (isBinary && (/\.(?:xls\w?|ods|numbers)$/i.test(name) || /xl\/|\.spreadsheet/.test(start))) return 'workbook';
-  if (isBinary && start.startsWith('PK')) return 'archive';
-  if (/^\s*\{\s*"format"\s*:\s*"quorum/.test(start)) return 'backup';
-  if (['QSYN\x01', 'QIMG\x01'].some((mark) => start.startsWith(mark))) return 'syncFile';
-  // A download that fails often leaves the server's message under the name of the deck.
-  if (!isBinary && start !== '' && (hasPackageName || /\.zip$/i.test(name))) return 'textAsPackage';
-  return isBinary || isOtherFormat(start.trimStart()) ? 'notTable' : null;
+  const isBinary = textStart.split(/[\0-\x06]/).length > 3;
+  const hasPackageName = /\.(?:apkg|colpkg)$/i.test(fileName);
+  if (isBinary && (hasPackageName || /^PK.*collection\.anki2/s.test(textStart))) return 'archive';
+  if (isBinary && (/\.(?:xls\w?|ods|numbers)$/i.test(fileName) || /xl\/|\.spreadsheet/.test(textStart))) {
+    return 'workbook';
+  }
+  // Every ZIP file starts with "PK".
+  if (isBinary && textStart.startsWith('PK')) return 'archive';
+  if (/^\s*\{\s*"format"\s*:\s*"quorum/.test(textStart)) return 'backup';
+  if (['QSYN\x01', 'QIMG\x01'].some((signature) => textStart.startsWith(signature))) return 'syncFile';
+  // A failed download often saves the server's error message under the deck's file name.
+  if (!isBinary && textStart !== '' && (hasPackageName || /\.zip$/i.test(fileName))) return 'textAsPackage';
+  return isBinary || isOtherFormat(textStart.trimStart()) ? 'notTable' : null;
 }
 
-const FORMAT_MARK = /^(?:%PDF|\{\\rtf|<\?xml|<!doctype html>\s*<|<html)/i;
+/** The start of a PDF, RTF, XML or HTML document. */
+const FORMAT_SIGNATURE = /^(?:%PDF|\{\\rtf|<\?xml|<!doctype html>\s*<|<html)/i;
 const CELL_BEFORE_TAB = /^[^\t\r\n]{1,80}\t *[^\s<]/;
 const TAG_BEFORE_SEPARATOR = /^<[^<>]*>[^<\r\n]*(?:[,;|]|::| - )(?!.*<\/html>)/i;
 
-/** A card may ask about the mark of a format, such as `<html>`, and then its answer follows on the same line. */
-const isOtherFormat = (start: string): boolean =>
-  FORMAT_MARK.test(start) && !CELL_BEFORE_TAB.test(start) && !TAG_BEFORE_SEPARATOR.test(start);
+/**
+ * Whether the text is a document rather than a table. A card's question might be a signature such as `<html>`, but in
+ * that case a separator and the answer follow on the same line.
+ */
+const isOtherFormat = (textStart: string): boolean =>
+  FORMAT_SIGNATURE.test(textStart) && !CELL_BEFORE_TAB.test(textStart) && !TAG_BEFORE_SEPARATOR.test(textStart);

@@ -1,4 +1,4 @@
-/** Writes a planned import to the log, whole or not at all, and takes it out again. */
+/** Applies a planned import to the log, or undoes one. Both operations are atomic. */
 import { ok, type Result } from '#base/result.ts';
 import { plainTextToMarkdown } from '#content/own-cards/markdown-escapes.ts';
 import { buildDeckNamedEvent } from '#study/progress/decks/deck-naming.ts';
@@ -30,99 +30,131 @@ import {
 import { mapInSlices } from './time-slicing.ts';
 
 type ImportServices = Pick<Services, 'progress' | 'clock'>;
-type Written = Promise<Result<unknown, StorageError>>;
-type OnProgress = (fraction: number) => void;
+type AppendResult = Promise<Result<unknown, StorageError>>;
+type ProgressCallback = (fraction: number) => void;
 
-/** Writes straight to the log, in one transaction, because the journal has no room for an import. */
+/** Bypasses the journal, which is too small for an import, and writes to the log in a single transaction. */
 export async function applyImport(
   { progress, clock }: ImportServices,
   plan: ImportPlan,
-  onProgress?: OnProgress,
-): Written {
+  onProgress?: ProgressCallback,
+): AppendResult {
   const { texts, version, cardsToSuspend = [], releases = [] } = plan;
   const pairs = texts.flatMap(({ key, pair }) => (pair ? { row: pair.row, key } : []));
-  // A deleted card takes nothing from its row. If the learner restores it one day, the row's changes are still news.
+  // A deleted card ignores its row in the file, so we don't record the row. If the learner restores the card later, the
+  // row's changes still count as new.
   const rows = texts.flatMap(({ row, outcome }) => (row && outcome.kind !== 'deleted' ? row : []));
   const events: readonly EventBody[] = [
-    ...(await packed(texts, (some) =>
+    ...(await buildEventsInSlices(texts, (slice) =>
       buildTextsWrittenEvents(
         'ownCard',
-        some.map(({ outcome }) => outcome.edit),
+        slice.map(({ outcome }) => outcome.edit),
         version,
       ),
     )),
-    ...(await packed(rows, (some) =>
-      splitIntoEventBatches(some).map((batch) => ({ kind: 'rowsImported', version, rows: batch })),
+    ...(await buildEventsInSlices(rows, (slice) =>
+      splitIntoEventBatches(slice).map((batch) => ({ kind: 'rowsImported', version, rows: batch })),
     )),
-    ...(await packed(listSchedulesToWrite(plan), (some) => schedulesImported(some.map(({ after }) => after)))),
+    ...(await buildEventsInSlices(listSchedulesToWrite(plan), (slice) =>
+      buildSchedulesImportedEvents(slice.map(({ after }) => after)),
+    )),
     ...splitIntoEventBatches(pairs).map((batch) => ({ kind: 'cardsPaired' as const, version, pairs: batch })),
     ...cardsToSuspend.map((card) => ({ kind: 'cardSuspended' as const, card })),
   ];
   if (events.length === 0 && !changesImportMembership(plan) && !renamesDeck(plan)) return ok(null);
-  const held = buildImportChangedEvents(plan.import, version, 'holds', plan.holds);
-  const released = releases.length > 0 ? buildImportChangedEvents(plan.import, version, 'releases', releases) : [];
-  // Storing a name that the deck has anyway could hide one that the learner has typed on another device.
-  const named = plan.deckName === plan.impliedName ? [] : [buildDeckNamedEvent(plan.import, plan.deckName, version)];
-  return progress.append([...events, ...held, ...released, ...named], clock.now(), undefined, onProgress);
+  const holdEvents = buildImportChangedEvents(plan.import, version, 'holds', plan.holds);
+  const releaseEvents = releases.length > 0 ? buildImportChangedEvents(plan.import, version, 'releases', releases) : [];
+  // Don't store a name that the deck would have anyway, because it could hide one that the learner typed on another
+  // device.
+  const nameEvents =
+    plan.deckName === plan.impliedName ? [] : [buildDeckNamedEvent(plan.import, plan.deckName, version)];
+  return progress.append(
+    [...events, ...holdEvents, ...releaseEvents, ...nameEvents],
+    clock.now(),
+    undefined,
+    onProgress,
+  );
 }
 
 /**
- * Deletes the cards that an import has added or restored, and gives the others their earlier texts back. Whatever the
- * learner has typed since then stays.
+ * Deletes the cards that an import added or restored, and reverts the other cards to their previous text. Anything the
+ * learner has typed since the import is kept.
  */
 export async function undoImport(
   { progress, clock }: ImportServices,
   plan: ImportPlan,
-  onProgress?: OnProgress,
-): Written {
+  onProgress?: ProgressCallback,
+): AppendResult {
   const { texts, version, cardsToSuspend = [] } = plan;
   const rows = await progress.rows('ownCard');
   if (!rows.ok) return rows;
-  const stored = new Map(rows.value.map((row) => [row.key, row]));
-  const undo = (text: PlannedText): WritingEdit | null => undoOf(text, stored.get(text.key), version);
+  const rowsByKey = new Map(rows.value.map((row) => [row.key, row]));
+  const toUndoEdit = (text: PlannedText): WritingEdit | null => buildUndoEdit(text, rowsByKey.get(text.key), version);
   const events = [
-    ...(await packed(texts, (some) => buildTextsWrittenEvents('ownCard', some.map(undo), toUndoVersion(version)))),
-    ...(await packed(listSchedulesToWrite(plan), (some) => schedulesImported(some.map(({ before }) => before)))),
+    ...(await buildEventsInSlices(texts, (slice) =>
+      buildTextsWrittenEvents('ownCard', slice.map(toUndoEdit), toUndoVersion(version)),
+    )),
+    ...(await buildEventsInSlices(listSchedulesToWrite(plan), (slice) =>
+      buildSchedulesImportedEvents(slice.map(({ before }) => before)),
+    )),
     ...cardsToSuspend.map((card) => ({ kind: 'cardResumed' as const, card })),
     { kind: 'importUndone' as const, version },
   ];
   return progress.append(events, clock.now(), undefined, onProgress);
 }
 
-/** Packing measures every item, so the page gets to respond in between. */
-const packed = <Item>(
+/** Batching items into events measures each item's size, so this yields between slices to keep the page responsive. */
+const buildEventsInSlices = <Item>(
   items: readonly Item[],
-  pack: (some: readonly Item[]) => readonly EventBody[],
-): Promise<readonly EventBody[]> => mapInSlices(items, MAX_EDITS_PER_EVENT, pack);
+  buildEvents: (slice: readonly Item[]) => readonly EventBody[],
+): Promise<readonly EventBody[]> => mapInSlices(items, MAX_EDITS_PER_EVENT, buildEvents);
 
-const schedulesImported = (schedules: readonly ImportedSchedule[]): readonly EventBody[] =>
+const buildSchedulesImportedEvents = (schedules: readonly ImportedSchedule[]): readonly EventBody[] =>
   splitIntoEventBatches(schedules).map((cards) => ({ kind: 'schedulesImported', cards }));
 
-function undoOf({ outcome, mine = {} }: PlannedText, row: WritingRow | undefined, version: string): WritingEdit | null {
+/** Returns the edit that reverts one imported text, if any. Fields that the learner has changed since are kept. */
+function buildUndoEdit(
+  { outcome, mine: fieldsBeforeImport = {} }: PlannedText,
+  row: WritingRow | undefined,
+  version: string,
+): WritingEdit | null {
   if (outcome.edit === null || !hasWritingContent(row)) return null;
   if (outcome.kind === 'added') return row.versions.at(-1)?.version === version ? buildDeleteEdit(row) : null;
-  const written = outcome.edit.texts ?? {};
-  const isAsImported = (field: string): boolean => getFieldText(row, field) === (written[field] ?? mine[field]);
-  const earlier = Object.entries(mine).filter(([field]) => field in written && isAsImported(field));
-  const edit = buildWritingEdit(row.key, row, withFittingMarkup(Object.fromEntries(earlier), row, mine));
-  if (outcome.kind !== 'restored' || !Object.keys(mine).every(isAsImported)) return edit;
+  const importedFields = outcome.edit.texts ?? {};
+  const isUnchangedSinceImport = (field: string): boolean =>
+    getFieldText(row, field) === (importedFields[field] ?? fieldsBeforeImport[field]);
+  const revertedEntries = Object.entries(fieldsBeforeImport).filter(
+    ([field]) => field in importedFields && isUnchangedSinceImport(field),
+  );
+  const edit = buildWritingEdit(
+    row.key,
+    row,
+    reconcileMarkup(Object.fromEntries(revertedEntries), row, fieldsBeforeImport),
+  );
+  if (outcome.kind !== 'restored' || !Object.keys(fieldsBeforeImport).every(isUnchangedSinceImport)) return edit;
   return { ...edit, key: row.key, deletes: [...(buildDeleteEdit(row).deletes ?? []), toUndoVersion(version)] };
 }
 
-/** If the learner has typed a side since the import changed the markup, the card is Markdown, and a plain side is rewritten. */
-function withFittingMarkup(earlier: FieldTexts, row: WritingRow, mine: FieldTexts): FieldTexts {
+/**
+ * If the import changed the card's markup and the learner has edited a side since, the two sides could end up in
+ * different formats. In that case, the card becomes Markdown and any plain-text side is converted.
+ */
+function reconcileMarkup(revertedFields: FieldTexts, row: WritingRow, fieldsBeforeImport: FieldTexts): FieldTexts {
   const sides = ['prompt', 'answer'];
-  const isTyped = (side: string): boolean => !(side in earlier) && getFieldText(row, side) !== mine[side];
-  if (getFieldText(row, MARKUP_FIELD) === mine[MARKUP_FIELD] || !sides.some(isTyped)) return earlier;
-  const inMarkdown = (side: string): string => {
-    const [text = '', markup] = isTyped(side)
+  const isEditedByLearner = (side: string): boolean =>
+    !(side in revertedFields) && getFieldText(row, side) !== fieldsBeforeImport[side];
+  if (getFieldText(row, MARKUP_FIELD) === fieldsBeforeImport[MARKUP_FIELD] || !sides.some(isEditedByLearner)) {
+    return revertedFields;
+  }
+  const getSideAsMarkdown = (side: string): string => {
+    const [text = '', markup] = isEditedByLearner(side)
       ? [getFieldText(row, side), getFieldText(row, MARKUP_FIELD)]
-      : [mine[side], mine[MARKUP_FIELD]];
+      : [fieldsBeforeImport[side], fieldsBeforeImport[MARKUP_FIELD]];
     return markup ? text : plainTextToMarkdown(text);
   };
   return {
-    ...earlier,
-    ...Object.fromEntries(sides.map((side) => [side, inMarkdown(side)])),
+    ...revertedFields,
+    ...Object.fromEntries(sides.map((side) => [side, getSideAsMarkdown(side)])),
     [MARKUP_FIELD]: 'markdown',
   };
 }

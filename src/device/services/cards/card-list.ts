@@ -1,4 +1,7 @@
-/** Every card of the course and of the learner, with where it stands. This reads all texts, so the daily path avoids it. */
+/**
+ * Lists all course cards and own cards, with their state. This reads every card's text, so the path from Today to the
+ * daily review avoids it.
+ */
 import { ok, type Result } from '#base/result.ts';
 import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
 import { fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
@@ -21,22 +24,23 @@ import { writingToOwnCards, type StudyCard, getCardWording } from './study-card.
 
 export interface ListedCard {
   readonly card: StudyCard;
-  /** Everything that a search looks through, in the form of `searchable`. */
+  /** The card's searchable text, normalised by `normaliseCardSearchText`. */
   readonly words: string;
-  /** Names the import that brought the card. Empty for all other cards. */
+  /** The label of the import that added the card, or an empty string if it wasn't imported. */
   readonly fromImport: string;
   /** A deleted card is only listed so that it can be restored. */
   readonly isDeleted: boolean;
 }
 
 export interface ImportedDeck extends DeckImport {
-  /** As shown, so no other imported deck has it. */
+  /** The display name, which is unique among the imported decks. */
   readonly name: string;
 }
 
 export interface CardList {
-  /** The learner's own cards, the newest first, and then those of the course in the order in which they are taught. */
+  /** The learner's own cards, newest first, followed by the course's cards in teaching order. */
   readonly cards: readonly ListedCard[];
+  /** Just the learner's own cards. */
   readonly own: readonly ListedCard[];
   readonly imports: readonly DeckImport[];
   /** The imports that still have cards. */
@@ -44,77 +48,87 @@ export interface CardList {
   readonly collection: Collection;
 }
 
-/** If the own cards have not changed since an earlier list, pass its `own`, so that their texts are not read again. */
+/**
+ * If the own cards haven't changed since an earlier list was read, pass that list's `own` to avoid reading them again.
+ */
 export async function readCardList(
   services: Pick<Services, 'content' | 'progress' | 'clock'>,
-  knownOwn?: CardList['own'],
+  cachedOwnCards?: CardList['own'],
 ): Promise<Result<CardList, StorageError>> {
-  const [read, importsRow, writings] = await Promise.all([
+  const [collectionResult, importsRow, writings] = await Promise.all([
     readCollection(services, 'all'),
     services.progress.row('imports', 'all'),
-    knownOwn ? ok([]) : services.progress.rows('ownCard'),
+    cachedOwnCards ? ok([]) : services.progress.rows('ownCard'),
   ]);
-  if (!read.ok) return read;
+  if (!collectionResult.ok) return collectionResult;
   if (!importsRow.ok) return importsRow;
   if (!writings.ok) return writings;
-  const collection = read.value;
-  const names = new Map(collection.deck.concepts.map(({ id, name }) => [id, name]));
-  const own = knownOwn ?? (await listOwnCards(writings.value, collection, names));
-  const ofCourse = collection.deck.cards.map((card) => {
-    const shown = getCardWording(card, collection.rows.get(card.id));
-    const texts = 'text' in shown ? [] : [shown.prompt, shown.answer ?? '', shown.note ?? ''].map(markupToPlainText);
-    const words = normaliseCardSearchText([...texts, names.get(card.concept) ?? ''].join('\n'));
-    return { card, words, fromImport: '', isDeleted: false };
+  const collection = collectionResult.value;
+  const conceptNames = new Map(collection.deck.concepts.map(({ id, name }) => [id, name]));
+  const ownCards = cachedOwnCards ?? (await listOwnCards(writings.value, collection, conceptNames));
+  const courseCards = collection.deck.cards.map((card) => {
+    const wording = getCardWording(card, collection.rows.get(card.id));
+    const texts =
+      'text' in wording ? [] : [wording.prompt, wording.answer ?? '', wording.note ?? ''].map(markupToPlainText);
+    const searchText = normaliseCardSearchText([...texts, conceptNames.get(card.concept) ?? ''].join('\n'));
+    return { card, words: searchText, fromImport: '', isDeleted: false };
   });
-  const ownWritings = getOwnCardWritings(own);
+  const ownWritings = getOwnCardWritings(ownCards);
   const imports = buildDeckImports(ownWritings, importsRow.value ?? emptyImportsRow);
-  const withCards = selectImportsWithCards(imports, ownWritings);
-  const deckNames = resolveDeckNames(withCards);
-  const importedDecks = withCards.map((each) => ({ ...each, name: deckNames.get(each.id) ?? '' }));
-  return ok({ cards: [...own, ...ofCourse], own, imports, importedDecks, collection });
+  const importsWithCards = selectImportsWithCards(imports, ownWritings);
+  const deckNames = resolveDeckNames(importsWithCards);
+  const importedDecks = importsWithCards.map((deckImport) => ({
+    ...deckImport,
+    name: deckNames.get(deckImport.id) ?? '',
+  }));
+  return ok({ cards: [...ownCards, ...courseCards], own: ownCards, imports, importedDecks, collection });
 }
 
-/** The texts of the own cards among these, each once. */
-export const getOwnCardWritings = (listed: readonly ListedCard[]): readonly WritingRow[] => [
-  ...new Set(listed.flatMap(({ card }) => ('writing' in card ? card.writing : []))),
+/** Returns the distinct writings that the own cards in the list were generated from. */
+export const getOwnCardWritings = (listedCards: readonly ListedCard[]): readonly WritingRow[] => [
+  ...new Set(listedCards.flatMap(({ card }) => ('writing' in card ? card.writing : []))),
 ];
 
-/** Cards that were made together keep the order of their file, which is the order in which they are introduced. */
+/**
+ * Sorts newest first. Cards that were created together keep their order from the file, which is also the order they're
+ * introduced in.
+ */
 export async function listOwnCards(
   writings: readonly WritingRow[],
   { deck, ownCards }: Collection,
   conceptNames: ReadonlyMap<string, string>,
 ): Promise<readonly ListedCard[]> {
-  const indexes = new Map(ownCards.map((id, index) => [id, index]));
-  const entriesOf = (writing: WritingRow) => {
+  const indexById = new Map(ownCards.map((id, index) => [id, index]));
+  const toSortableEntries = (writing: WritingRow) => {
     const cards = writingToOwnCards(writing, deck);
-    const first = cards[0];
-    if (!first || first.text.prompt === '') return [];
-    const { markup, prompt, answer, tags } = first.text;
-    const asked = prompt.includes('{{c') ? fillClozes(parseClozes(prompt)) : prompt;
-    const words = normaliseCardSearchText(
+    const firstCard = cards[0];
+    if (!firstCard || firstCard.text.prompt === '') return [];
+    const { markup, prompt, answer, tags } = firstCard.text;
+    const filledPrompt = prompt.includes('{{c') ? fillClozes(parseClozes(prompt)) : prompt;
+    const searchText = normaliseCardSearchText(
       [
-        cardSideToPlainText(asked, markup),
+        cardSideToPlainText(filledPrompt, markup),
         cardSideToPlainText(answer, markup),
         ...tags,
-        conceptNames.get(first.concept) ?? '',
+        conceptNames.get(firstCard.concept) ?? '',
       ].join('\n'),
     );
-    const common = { words, fromImport: getFieldText(writing, IMPORT_FIELD), isDeleted: !hasWritingContent(writing) };
+    const sharedFields = {
+      words: searchText,
+      fromImport: getFieldText(writing, IMPORT_FIELD),
+      isDeleted: !hasWritingContent(writing),
+    };
     return cards.map((card) => ({
-      entry: { card, ...common },
+      entry: { card, ...sharedFields },
       at: writing.createdAt,
-      index: indexes.get(card.id) ?? 0,
+      index: indexById.get(card.id) ?? 0,
     }));
   };
-  return (await mapInSlices(writings, 500, (slice) => slice.flatMap(entriesOf)))
-    .toSorted(
-      (one, other) =>
-        other.at - one.at || one.index - other.index || compareText(one.entry.card.id, other.entry.card.id),
-    )
+  return (await mapInSlices(writings, 500, (slice) => slice.flatMap(toSortableEntries)))
+    .toSorted((a, b) => b.at - a.at || a.index - b.index || compareText(a.entry.card.id, b.entry.card.id))
     .map(({ entry }) => entry);
 }
 
-/** In lower case and without accents or vowel signs, as in the main search, so that "cafe" finds "Café". */
+/** Lowercases the text and strips accents and vowel marks, as the main search does, so that "cafe" finds "Café". */
 export const normaliseCardSearchText = (text: string): string =>
   text.toLowerCase().normalize('NFD').replaceAll(/\p{M}/gu, '');

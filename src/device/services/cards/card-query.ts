@@ -1,78 +1,97 @@
-/** Reads a search in the list of cards as Anki does: words, "whole phrases", `tag:` or `deck:`, and `-` before a filter. */
+/**
+ * Parses the card list's search query, which follows Anki's syntax: words, "whole phrases", `tag:` and `deck:`. A
+ * leading `-` negates a filter or a phrase.
+ */
 import { type ImportedDeck, type ListedCard, normaliseCardSearchText } from './card-list.ts';
 import { isCardInImport } from './decks.ts';
 
-type Test = (listed: ListedCard) => boolean;
+type CardPredicate = (listedCard: ListedCard) => boolean;
 
-/** Phones type curly quotation marks. A phrase that is not closed yet runs to the end. */
-const TERM = /(?:["“”„][^"“”„]*["“”„]?|[^\s"“”„])+/g;
+/** Matches one search term. Curly quotes count too, because phones type them. An unclosed phrase runs to the end. */
+const TERM_PATTERN = /(?:["“”„][^"“”„]*["“”„]?|[^\s"“”„])+/g;
 
-export function createQueryMatcher(query: string, decks: readonly ImportedDeck[]): Test {
-  const tests = (normaliseCardSearchText(query).match(TERM) ?? []).map((term) => testOfTerm(term, decks));
-  return (listed) => tests.every((test) => test(listed));
+export function createQueryMatcher(query: string, decks: readonly ImportedDeck[]): CardPredicate {
+  const predicates = (normaliseCardSearchText(query).match(TERM_PATTERN) ?? []).map((term) =>
+    createTermPredicate(term, decks),
+  );
+  return (listedCard) => predicates.every((predicate) => predicate(listedCard));
 }
 
 /** Searches a text that isn't a listed card, and so has no tags and no deck. */
 export function hasAllTerms(text: string, query: string): boolean {
-  return (normaliseCardSearchText(query).match(TERM) ?? []).every((term) =>
-    testOfWords(unquote(term))(normaliseCardSearchText(text)),
+  return (normaliseCardSearchText(query).match(TERM_PATTERN) ?? []).every((term) =>
+    createTextMatcher(unquote(term))(normaliseCardSearchText(text)),
   );
 }
 
-/** `k8s::net` is under `k8s`, and under itself. */
-export const isUnderTag = (tag: string, outer: string): boolean => tag === outer || tag.startsWith(`${outer}::`);
+/** For example, `k8s::net` is under both `k8s` and itself. */
+export const isUnderTag = (tag: string, parentTag: string): boolean =>
+  tag === parentTag || tag.startsWith(`${parentTag}::`);
 
-function testOfTerm(term: string, decks: readonly ImportedDeck[]): Test {
-  // Before a bare word a dash stays a dash, because engineers search for options such as -rf.
+function createTermPredicate(term: string, decks: readonly ImportedDeck[]): CardPredicate {
+  // A dash before a plain word is matched literally, because engineers search for options such as -rf.
   if (/^-(?:tag:|deck:|["“”„])/.test(term)) {
-    const test = testOfTerm(term.slice(1), decks);
-    return (listed) => !test(listed);
+    const predicate = createTermPredicate(term.slice(1), decks);
+    return (listedCard) => !predicate(listedCard);
   }
-  const unquoted = unquote(term);
-  const [, filter, value = ''] = /^(tag|deck):(?!:)(.*)/.exec(unquoted) ?? [];
-  const tag = asTag(value);
-  if (filter === 'tag') return testOfTag(tag);
-  // Anki's decks are imported as tags, so `deck:` finds those too.
-  if (filter === 'deck') return orInDeck(testOfTag(tag), decks, (name) => fitsTag(asTag(name), tag));
-  const isIn = testOfWords(unquoted);
-  return orInDeck(({ words }) => isIn(words), decks, isIn);
+  const unquotedTerm = unquote(term);
+  const [, field, value = ''] = /^(tag|deck):(?!:)(.*)/.exec(unquotedTerm) ?? [];
+  const tag = toTagName(value);
+  if (field === 'tag') return createTagPredicate(tag);
+  // Anki decks are imported as tags, so `deck:` matches tags too.
+  if (field === 'deck') {
+    return withDeckNameMatches(createTagPredicate(tag), decks, (name) => matchesTagPattern(toTagName(name), tag));
+  }
+  const matchesText = createTextMatcher(unquotedTerm);
+  return withDeckNameMatches(({ words }) => matchesText(words), decks, matchesText);
 }
 
-function orInDeck(test: Test, decks: readonly ImportedDeck[], fitsName: (name: string) => boolean): Test {
-  const fitting = decks.filter(({ name }) => fitsName(normaliseCardSearchText(name)));
-  return (listed) => test(listed) || fitting.some((deck) => isCardInImport(deck, listed.card));
+/** Extends `predicate` to also match every card in an imported deck whose name matches. */
+function withDeckNameMatches(
+  predicate: CardPredicate,
+  decks: readonly ImportedDeck[],
+  matchesName: (name: string) => boolean,
+): CardPredicate {
+  const matchingDecks = decks.filter(({ name }) => matchesName(normaliseCardSearchText(name)));
+  return (listedCard) => predicate(listedCard) || matchingDecks.some((deck) => isCardInImport(deck, listedCard.card));
 }
 
-function testOfWords(unquoted: string): (words: string) => boolean {
-  if (!/\s/.test(unquoted)) return (words) => words.includes(unquoted);
-  // The words of a phrase may stand on two lines, or have the signs of bold text or code between them.
-  const escaped = unquoted.split(/\s+/).map((word) => word.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
-  const phrase = new RegExp(escaped.join('[*`~]{0,5}\\s[\\s*`~]*'));
-  return (words) => phrase.test(words);
+function createTextMatcher(unquotedTerm: string): (text: string) => boolean {
+  if (!/\s/.test(unquotedTerm)) return (text) => text.includes(unquotedTerm);
+  // A phrase's words may be separated by a line break, or by Markdown markers such as those for bold text and code.
+  const escapedWords = unquotedTerm.split(/\s+/).map((word) => word.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+  const phrasePattern = new RegExp(escapedWords.join('[*`~]{0,5}\\s[\\s*`~]*'));
+  return (text) => phrasePattern.test(text);
 }
 
-function testOfTag(wanted: string): Test {
-  const known = new Map<string, boolean>();
-  const fits = (tag: string): boolean => {
-    const isFit = known.get(tag) ?? fitsTag(normaliseCardSearchText(tag), wanted);
-    known.set(tag, isFit);
-    return isFit;
+/** As in Anki, `tag:none` matches own cards that have no tags. */
+function createTagPredicate(tagPattern: string): CardPredicate {
+  const matchCache = new Map<string, boolean>();
+  const matchesTag = (tag: string): boolean => {
+    const isMatch = matchCache.get(tag) ?? matchesTagPattern(normaliseCardSearchText(tag), tagPattern);
+    matchCache.set(tag, isMatch);
+    return isMatch;
   };
-  return ({ card }) => 'text' in card && (wanted === 'none' ? card.text.tags.length === 0 : card.text.tags.some(fits));
+  return ({ card }) =>
+    'text' in card && (tagPattern === 'none' ? card.text.tags.length === 0 : card.text.tags.some(matchesTag));
 }
 
 const unquote = (term: string): string => term.replaceAll(/["“”„]/g, '').trim();
 
-const asTag = (name: string): string => name.replaceAll(/\s+/g, '-');
+const toTagName = (name: string): string => name.replaceAll(/\s+/g, '-');
 
-const fitsTag = (tag: string, wanted: string): boolean => fitsPattern(`${tag}::`, `${wanted || '*'}::`.split('*'));
+/**
+ * Whether the tag, or one of its parents, matches the pattern. `*` is a wildcard, and an empty pattern matches any tag.
+ */
+const matchesTagPattern = (tag: string, tagPattern: string): boolean =>
+  matchesSegments(`${tag}::`, `${tagPattern || '*'}::`.split('*'));
 
-/** Whether a text begins with the first of these parts, and has the others after it in their order. */
-function fitsPattern(text: string, parts: readonly string[]): boolean {
-  let from = 0;
-  return parts.every((part, index) => {
-    const at = text.indexOf(part, from);
-    from = at + part.length;
-    return index === 0 ? at === 0 : at >= 0;
+/** Whether `text` starts with the first segment and contains the remaining segments in order. */
+function matchesSegments(text: string, segments: readonly string[]): boolean {
+  let searchStart = 0;
+  return segments.every((segment, index) => {
+    const matchIndex = text.indexOf(segment, searchStart);
+    searchStart = matchIndex + segment.length;
+    return index === 0 ? matchIndex === 0 : matchIndex >= 0;
   });
 }

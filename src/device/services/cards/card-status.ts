@@ -1,4 +1,4 @@
-/** Where a card stands: whether it is in the reviews, when it is due, and how likely the learner is to recall it now. */
+/** A card's status: whether it's being reviewed, when it's due, and how likely the learner is to recall it now. */
 import { getMajorRevision } from '#content/revision.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import { isWeakCard } from '#study/progress/memory/weak-card.ts';
@@ -13,11 +13,13 @@ export type CardStatus =
   /** `recall` is the probability, from 0 to 1, that the learner would recall the card today. */
   | { readonly kind: 'learning'; readonly dueDay: StudyDay; readonly recall: number };
 
-/** After so many missed days the review suggests editing a weak card, because asking it again has not helped. */
-const LEECH_DAYS = 5;
+/**
+ * Once a weak card has been missed on this many days, the review suggests editing it, because repetition hasn't helped.
+ */
+const MIN_LEECH_MISSED_DAYS = 5;
 
 export const isLeech = (row: CardRow | undefined): row is CardRow =>
-  row !== undefined && row.missedDays >= LEECH_DAYS && isWeakCard(row);
+  row !== undefined && row.missedDays >= MIN_LEECH_MISSED_DAYS && isWeakCard(row);
 
 /** A card becomes new again when its content gets a new major revision. */
 export function getCardStatus(card: Pick<StudyCard, 'rev'>, row: CardRow | undefined, today: StudyDay): CardStatus {

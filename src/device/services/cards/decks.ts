@@ -1,6 +1,6 @@
 /**
- * Every card counts in exactly one deck, so the decks add up: a key concept, the course's optional cards, an import, or
- * the cards that the learner wrote.
+ * Every card counts towards exactly one deck, so that the deck totals add up. A deck is a key concept, the course's
+ * optional cards, an import, or the cards that the learner wrote.
  */
 import { getOwnCardKey } from '#content/own-cards/own-card-id.ts';
 import type { DeckImport } from '#study/progress/decks/imports.ts';
@@ -14,24 +14,26 @@ export const WRITTEN_DECK_ID = 'written';
 export const conceptDeckId = (concept: string): string => `concept:${concept}`;
 export const importDeckId = ({ id }: Pick<DeckImport, 'id'>): string => `import:${id}`;
 
-/** The id of the deck that a card counts in. A card that several imports share counts in the oldest. */
+/** Returns the ID of the deck that a card counts towards. If several imports share the card, that's the oldest one. */
 export function getCardDeckId(card: StudyCard, imports: readonly DeckImport[]): string {
   if ('keyConcept' in card) return card.isDeeper ? DEEPER_DECK_ID : conceptDeckId(card.keyConcept);
   const key = getOwnCardKey(card.id);
-  let oldest: DeckImport | undefined;
-  for (const each of imports) if (each.keys.has(key) && each.order < (oldest?.order ?? Infinity)) oldest = each;
-  return oldest ? importDeckId(oldest) : WRITTEN_DECK_ID;
+  let oldestImport: DeckImport | undefined;
+  for (const deckImport of imports) {
+    if (deckImport.keys.has(key) && deckImport.order < (oldestImport?.order ?? Infinity)) oldestImport = deckImport;
+  }
+  return oldestImport ? importDeckId(oldestImport) : WRITTEN_DECK_ID;
 }
 
 export const isCardInImport = ({ keys }: DeckImport, card: StudyCard): boolean =>
   'writing' in card && keys.has(card.writing.key);
 
-/** The names of all imported decks that list this card. */
+/** Returns the names of all the imported decks that contain this card. */
 export const listCardDeckNames = (card: StudyCard, { importedDecks }: CardList): readonly string[] =>
   importedDecks.filter((deck) => isCardInImport(deck, card)).map(({ name }) => name);
 
 export interface DeckCounts {
-  /** The deck's share of today's review. */
+  /** How many of the deck's cards are in today's review. */
   readonly today: number;
   readonly started: number;
   readonly cards: number;
@@ -39,19 +41,19 @@ export interface DeckCounts {
 
 export const emptyDeckCounts: DeckCounts = { today: 0, started: 0, cards: 0 };
 
-/** By deck id. A deck in which no card counts is left out. */
+/** Returns the counts by deck ID, omitting decks that no card counts towards. */
 export function countCardsByDeck({ cards, imports, collection }: CardList): ReadonlyMap<string, DeckCounts> {
-  const asked = new Set(getPlannedReviewCards(collection).map(({ card }) => card));
-  const decks = new Map<string, DeckCounts>();
+  const todaysCardIds = new Set(getPlannedReviewCards(collection).map(({ card }) => card));
+  const countsByDeck = new Map<string, DeckCounts>();
   for (const { card, isDeleted } of cards) {
     if (isDeleted) continue;
-    const id = getCardDeckId(card, imports);
-    const before = decks.get(id) ?? emptyDeckCounts;
-    decks.set(id, {
-      today: before.today + Number(asked.has(card.id)),
-      started: before.started + Number(isStarted(card, collection.rows.get(card.id))),
-      cards: before.cards + 1,
+    const deckId = getCardDeckId(card, imports);
+    const counts = countsByDeck.get(deckId) ?? emptyDeckCounts;
+    countsByDeck.set(deckId, {
+      today: counts.today + Number(todaysCardIds.has(card.id)),
+      started: counts.started + Number(isStarted(card, collection.rows.get(card.id))),
+      cards: counts.cards + 1,
     });
   }
-  return decks;
+  return countsByDeck;
 }

@@ -4,21 +4,21 @@ import { isKnownEvent } from '#study/progress/projections/subjects.ts';
 import { IMPORT_FIELD } from '#study/progress/writing/writing.ts';
 import type { ProgressStore, StorageError } from '#device/services/study/progress-service.ts';
 
-/** The keys of the imported texts that the learner has changed by hand. It reads the whole log. */
+/** Returns the keys of the imported texts that the learner has edited by hand. This reads the whole log. */
 export async function readEditedKeys(progress: ProgressStore): Promise<Result<ReadonlySet<string>, StorageError>> {
-  const read = await progress.events();
-  if (!read.ok) return read;
-  const events = read.value.filter(isKnownEvent);
-  const ofImports = new Set(
+  const eventsResult = await progress.events();
+  if (!eventsResult.ok) return eventsResult;
+  const events = eventsResult.value.filter(isKnownEvent);
+  const importVersions = new Set(
     events.flatMap((event) => (event.kind === 'rowsImported' ? [event.version, toUndoVersion(event.version)] : [])),
   );
-  const edited = new Set<string>();
+  const editedKeys = new Set<string>();
   for (const event of events) {
-    // The editor changes one text at a time.
+    // The editor only changes one text at a time, so an event with several edits didn't come from it.
     if (event.kind !== 'textsWritten' || event.of !== 'ownCard' || event.edits.length > 1) continue;
     for (const { key, texts } of event.edits) {
-      if (texts && !texts[IMPORT_FIELD] && !ofImports.has(event.version)) edited.add(key);
+      if (texts && !texts[IMPORT_FIELD] && !importVersions.has(event.version)) editedKeys.add(key);
     }
   }
-  return ok(edited);
+  return ok(editedKeys);
 }

@@ -1,4 +1,6 @@
-/** Reads only the newest cards of a very long list, so that it can be shown before all texts and schedules are read. */
+/**
+ * Reads just the newest cards of a very long list, so that they can be shown before all the texts and schedules load.
+ */
 import { getOwnCardKey } from '#content/own-cards/own-card-id.ts';
 import { buildCollection, listOwnCardIds } from '#study/planner/collection.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
@@ -7,17 +9,17 @@ import { readSettings } from '#device/services/study/read-settings.ts';
 import { emptyStanding } from '#study/progress/course/standing.ts';
 import { type CardList, listOwnCards } from './card-list.ts';
 
-/** Its `collection` knows only the rows of these cards. */
+/** `collection` only contains the rows for the newest cards. */
 export interface FirstCardPage extends Pick<CardList, 'own' | 'collection'> {
-  /** How many own cards there are in all. */
+  /** The total number of own cards. */
   readonly count: number;
 }
 
-/** A shorter list is read whole before anybody could notice. */
-const LONG_LIST = 1000;
-const FIRST_CARDS = 20;
+/** A shorter list loads in full too quickly for anyone to notice. */
+const MIN_LONG_LIST_CARDS = 1000;
+const FIRST_PAGE_SIZE = 20;
 
-/** Resolves with `null` if the list is short or cannot be read. Reading the whole list will then say why. */
+/** Resolves with `null` if the list is short or can't be read. Reading the full list will then report any error. */
 export async function readFirstCardPage(
   services: Pick<Services, 'content' | 'progress' | 'clock'>,
 ): Promise<FirstCardPage | null> {
@@ -25,27 +27,27 @@ export async function readFirstCardPage(
   const [deck, ownDeck] = await Promise.all([content.deck(), progress.row('ownDeck', 'all')]);
   const { groups = [], deleted = [] } = (ownDeck.ok && ownDeck.value) || {};
   const count = listOwnCardIds({ groups, deleted }).length;
-  if (count < LONG_LIST) return null;
-  // The newest cards are the last ones that were written by hand, or the first ones of the latest imports.
-  const written = listOwnCardIds({ groups: groups.slice(0, 1), deleted }).slice(-FIRST_CARDS);
-  const ids = [...written, ...listOwnCardIds({ groups: groups.slice(1), deleted }).slice(0, FIRST_CARDS)];
-  const [settings, writings, rows] = await Promise.all([
+  if (count < MIN_LONG_LIST_CARDS) return null;
+  // The newest cards are either the last handwritten ones (the first group), or the first ones in the latest imports.
+  const handwrittenIds = listOwnCardIds({ groups: groups.slice(0, 1), deleted }).slice(-FIRST_PAGE_SIZE);
+  const ids = [...handwrittenIds, ...listOwnCardIds({ groups: groups.slice(1), deleted }).slice(0, FIRST_PAGE_SIZE)];
+  const [settings, writingResults, rowResults] = await Promise.all([
     readSettings(progress),
     Promise.all(Array.from(new Set(ids.map(getOwnCardKey)), (key) => progress.row('ownCard', key))),
     Promise.all(ids.map((id) => progress.row('card', id))),
   ]);
-  const none = { ...emptyStanding, concepts: [], puzzles: [], days: [], practice: undefined, offset: 0 };
+  const emptyRows = { ...emptyStanding, concepts: [], puzzles: [], days: [], practice: undefined, offset: 0 };
   const collection = buildCollection(
     deck,
     {
-      ...none,
+      ...emptyRows,
       settings,
       ownDeck: { groups: [{ version: '', cards: ids }], deleted: [] },
-      cardRows: rows.flatMap((row) => (row.ok && row.value) || []),
+      cardRows: rowResults.flatMap((row) => (row.ok && row.value) || []),
     },
     toStudyDay(clock.now()),
   );
-  const texts = writings.flatMap((row) => (row.ok && row.value) || []);
-  const own = (await listOwnCards(texts, collection, new Map())).filter(({ card }) => ids.includes(card.id));
-  return { own: own.slice(0, FIRST_CARDS), collection, count };
+  const writings = writingResults.flatMap((row) => (row.ok && row.value) || []);
+  const ownCards = (await listOwnCards(writings, collection, new Map())).filter(({ card }) => ids.includes(card.id));
+  return { own: ownCards.slice(0, FIRST_PAGE_SIZE), collection, count };
 }

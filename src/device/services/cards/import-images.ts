@@ -1,4 +1,4 @@
-/** Stores the pictures of an import before its cards, and takes them out again. */
+/** Selects, stores and previews an import's images. They're stored before the cards are. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { findImageIds } from '#content/own-cards/card-images.ts';
 import { storageName } from '#device/services/device/storage-names.ts';
@@ -11,35 +11,47 @@ import { askPackageWorker, type PackageReaderError } from './package-service.ts'
 
 export type { NamedImage };
 
-/** The pictures that the cards of a plan name, each once. An unchanged card counts too, because its picture may be lost. */
-export function selectPlanImages({ texts }: ImportPlan, found: readonly NamedImage[]): readonly NamedImage[] {
-  if (found.length === 0) return [];
-  const sides = texts.flatMap(({ outcome, mine }) => {
-    const { prompt = '', answer = '' } = outcome.kind === 'deleted' ? {} : { ...mine, ...outcome.edit?.texts };
+/**
+ * Returns the images that the plan's cards refer to, without duplicates. Unchanged cards count too, because their
+ * images may be missing from the device.
+ */
+export function selectPlanImages({ texts }: ImportPlan, sourceImages: readonly NamedImage[]): readonly NamedImage[] {
+  if (sourceImages.length === 0) return [];
+  const sides = texts.flatMap(({ outcome, mine: fieldsBeforeImport }) => {
+    const { prompt = '', answer = '' } =
+      outcome.kind === 'deleted' ? {} : { ...fieldsBeforeImport, ...outcome.edit?.texts };
     return [prompt, answer];
   });
-  const wanted = new Set(sides.flatMap(findImageIds));
-  return found.filter(({ id }) => wanted.delete(id));
+  const referencedIds = new Set(sides.flatMap(findImageIds));
+  // `delete` only returns true the first time it sees an ID, which removes duplicates.
+  return sourceImages.filter(({ id }) => referencedIds.delete(id));
 }
 
-/** Resolves with the ids of the pictures that were new. After an error, none of them is stored. */
+/** Resolves with the IDs of the images that weren't already on the device. On an error, none of them is stored. */
 export async function storeImportImages(
   { images }: Pick<Services, 'images'>,
   source: ImportSource,
-  wanted: readonly NamedImage[],
+  imagesToStore: readonly NamedImage[],
   onProgress: (fraction: number) => void,
 ): Promise<Result<readonly string[], ImageError | PackageReaderError>> {
-  if (wanted.length === 0) return ok([]);
-  const room = await images.checkCapacity(new Map(wanted.map(({ id, size }) => [id, size])));
-  if (!room.ok) return room;
+  if (imagesToStore.length === 0) return ok([]);
+  const capacityCheck = await images.checkCapacity(new Map(imagesToStore.map(({ id, size }) => [id, size])));
+  if (!capacityCheck.ok) return capacityCheck;
   if (source.kind !== 'package') {
-    return images.add(readNamedImages(wanted, source.medium, onProgress)).catch(() => failed('unreadable' as const));
+    return images
+      .add(readNamedImages(imagesToStore, source.medium, onProgress))
+      .catch(() => failed('unreadable' as const));
   }
-  const request = { kind: 'store', file: source.file, images: wanted, database: storageName('imageDatabase') } as const;
+  const request = {
+    kind: 'store',
+    file: source.file,
+    images: imagesToStore,
+    database: storageName('imageDatabase'),
+  } as const;
   return (await askPackageWorker(request, { onProgress })) ?? failed('noReader');
 }
 
-/** A picture that is not stored yet, for the preview. */
+/** Loads an image for the preview straight from the import source, because it hasn't been stored yet. */
 export async function loadPreviewImage(source: ImportSource, name: string): Promise<CardImage | undefined> {
   if (source.kind !== 'package') return readNamedImage(name, source.medium).catch(() => undefined);
   return (await askPackageWorker({ kind: 'show', file: source.file, name })) ?? undefined;

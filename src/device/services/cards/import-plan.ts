@@ -1,4 +1,4 @@
-/** What the plan of an import comes to, with the learner's choices. */
+/** Queries an import plan, and applies the learner's choices to it. */
 import type { PlannedSchedule } from '#device/workers/import/import-schedules.ts';
 import type { ImportPlan } from '#device/workers/import/plan-import.ts';
 import type { TextOutcome, PlannedText } from '#device/workers/import/plan-text.ts';
@@ -6,23 +6,23 @@ import { changesSides } from '#device/workers/import/planned-changes.ts';
 
 export type { ImportPlan, PlannedSchedule, PlannedText };
 
-/** The plan of a learner who wants to start every card as new. */
+/** Drops the imported schedules, so that every card starts as new. */
 export const withoutSchedules = (plan: ImportPlan): ImportPlan => ({
   ...plan,
   texts: plan.texts.map((text) => (text.schedules.length > 0 ? { ...text, schedules: [] } : text)),
 });
 
-/** A card that stays deleted takes no schedule. */
+/** Skips cards that stay deleted, because they don't get a schedule. */
 export const listPlannedSchedules = ({ texts }: ImportPlan): readonly PlannedSchedule[] =>
   texts.flatMap(({ outcome, schedules }) => (outcome.kind === 'deleted' ? [] : schedules));
 
-/** Everything that the import writes about schedules. */
+/** Like `listPlannedSchedules`, but also includes the changes that suspend or resume a card. */
 export const listSchedulesToWrite = ({ texts }: ImportPlan): readonly PlannedSchedule[] =>
   texts.flatMap(({ outcome, schedules, suspensionChanges }) =>
     outcome.kind === 'deleted' ? [] : [...suspensionChanges, ...schedules],
   );
 
-/** The plan after the learner has chosen the other outcome for the texts with these keys. */
+/** Switches the texts with these keys to their alternative outcome, which the learner has chosen. */
 export const applyAlternativeOutcomes = (plan: ImportPlan, keys: ReadonlySet<string>): ImportPlan => ({
   ...plan,
   texts:
@@ -33,56 +33,66 @@ export const applyAlternativeOutcomes = (plan: ImportPlan, keys: ReadonlySet<str
         ),
 });
 
-/** The texts that the file has reworded, as opposed to only moved or formatted. */
+/** Returns the texts that the file has reworded, rather than just moved or reformatted. */
 export const listRewordedTexts = ({ texts }: ImportPlan): readonly PlannedText[] =>
   texts.filter(({ pair }) => pair?.rewording);
 
-/** The texts whose sides the file changes without a question. */
+/** Returns the texts whose prompt or answer the import changes without asking the learner. */
 export const listChangedTexts = ({ texts }: ImportPlan): readonly PlannedText[] =>
   texts.filter((text) => changesSides(text) && !text.conflict && !text.pair?.rewording);
 
-/** The keys of the paired texts that are other cards than their rows. `ticks` has what the learner has said, by key. */
-export const findUnpairedKeys = (plan: ImportPlan, ticks: ReadonlyMap<string, boolean>): ReadonlySet<string> =>
+/**
+ * Returns the keys of the reworded texts that should be treated as different cards from the file rows they were paired
+ * with. `isSameCardByKey` holds the learner's choices. By default, only doubtful pairs are separated.
+ */
+export const findUnpairedKeys = (
+  plan: ImportPlan,
+  isSameCardByKey: ReadonlyMap<string, boolean>,
+): ReadonlySet<string> =>
   new Set(
-    listRewordedTexts(plan).flatMap(({ key, pair }) => ((ticks.get(key) ?? !pair?.rewording?.isDoubtful) ? [] : key)),
+    listRewordedTexts(plan).flatMap(({ key, pair }) =>
+      (isSameCardByKey.get(key) ?? !pair?.rewording?.isDoubtful) ? [] : key,
+    ),
   );
 
-/** The plan in which the rows that were paired with these keys are other cards. */
+/** Returns a plan that treats these texts and the file rows they were paired with as separate cards. */
 export function unpairTexts(plan: ImportPlan, keys: ReadonlySet<string>): ImportPlan {
   if (keys.size === 0) return plan;
-  const parted = plan.texts.flatMap(({ key, pair }) =>
+  const separatedPairs = plan.texts.flatMap(({ key, pair }) =>
     keys.has(key) && pair?.rewording ? { key, ...pair.rewording } : [],
   );
   return {
     ...plan,
     texts: plan.texts.map((text) => (keys.has(text.key) ? (text.pair?.rewording?.apart ?? text) : text)),
-    holds: [...plan.holds, ...parted.map(({ apart }) => apart.key)],
-    releases: parted.filter(({ isShared }) => isShared).map(({ key }) => key),
-    unmatched: [...plan.unmatched, ...parted.flatMap(({ unmatched }) => unmatched)],
+    holds: [...plan.holds, ...separatedPairs.map(({ apart }) => apart.key)],
+    releases: separatedPairs.filter(({ isShared }) => isShared).map(({ key }) => key),
+    unmatched: [...plan.unmatched, ...separatedPairs.flatMap(({ unmatched }) => unmatched)],
   };
 }
 
-/** The plan of a learner who wants to put away the cards that the file no longer has. */
+/** Adds the cards that are no longer in the file to `cardsToSuspend`. */
 export const suspendUnmatchedCards = (plan: ImportPlan): ImportPlan => ({
   ...plan,
   cardsToSuspend: plan.unmatched.flatMap(({ cards }) => cards),
 });
 
-/** Whether an import comes to hold texts that the learner has already, which then stay if their other import is removed. */
+/**
+ * Whether the import gains or releases any texts. If it gains a text that the learner already has, that text survives
+ * when its other import is removed.
+ */
 export const changesImportMembership = ({ holds, releases = [], doubt }: ImportPlan): boolean =>
   holds.length + releases.length > 0 && doubt === undefined;
 
 export const renamesDeck = ({ continuedName, deckName }: ImportPlan): boolean =>
   continuedName !== undefined && continuedName !== deckName;
 
-/** How many cards have each outcome. */
 export function countCardsByOutcome(texts: readonly PlannedText[]): Readonly<Record<TextOutcome['kind'], number>> {
   const counts = { added: 0, restored: 0, updated: 0, unchanged: 0, kept: 0, deleted: 0 };
   for (const { outcome, cards } of texts) counts[outcome.kind] += cards;
   return counts;
 }
 
-/** The texts that the file makes much shorter, and that the learner may keep as they are. */
+/** Returns the texts that the file makes much shorter. The learner can choose to keep the longer versions. */
 export const listShortenedTexts = ({ texts }: ImportPlan): readonly PlannedText[] =>
   texts.filter(
     ({ conflict, outcome, alternativeOutcome }) => !conflict && outcome.kind === 'updated' && alternativeOutcome,

@@ -1,4 +1,4 @@
-/** Tells what kind of source the learner has chosen for an import, and reads its text. */
+/** Detects which kind of source the learner has chosen to import, and reads its text. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { isJson } from '#study/card-files/json/is-json.ts';
 import { MAX_IMPORT_FILE_BYTES } from '#study/card-files/limits.ts';
@@ -8,7 +8,7 @@ import { type ArchiveError, openArchiveIfZip } from '#device/services/images/ima
 import type { ReadMediaFile } from '#device/storage/named-images.ts';
 import { type CardFileError, readFileText } from './card-file-text.ts';
 
-/** Pasted text, or files. Pictures may be among them. */
+/** Pasted text, or a list of files that may include images. */
 export type ImportInput = string | readonly File[];
 
 export type ImportSource =
@@ -16,10 +16,11 @@ export type ImportSource =
   | {
       readonly kind: 'table' | 'json' | 'markdown';
       readonly name: string;
-      /** Only Markdown comes in several files. */
+      /** Only a Markdown import can have more than one file. */
       readonly files: readonly TextFile[];
-      /** The older encoding that was assumed, because a file is not Unicode. Otherwise empty. */
+      /** The legacy encoding that we assumed because a file isn't Unicode, or an empty string if they all are. */
       readonly legacyEncoding: string;
+      /** Reads an image file that came with the cards. */
       readonly medium: ReadMediaFile;
     };
 
@@ -31,60 +32,60 @@ export type ImportSourceError =
   | 'encrypted'
   | 'severalDecks';
 
-const isPicture = ({ name }: File): boolean => /\.(?:png|jpe?g|gif|webp|avif|bmp|svg)$/i.test(name);
+const isImageFile = ({ name }: File): boolean => /\.(?:png|jpe?g|gif|webp|avif|bmp|svg)$/i.test(name);
 
 export async function openImportSource(
-  chosen: ImportInput,
+  input: ImportInput,
   encoding?: string,
 ): Promise<Result<ImportSource, ImportSourceError>> {
-  if (typeof chosen === 'string') {
-    return new Blob([chosen]).size > MAX_IMPORT_FILE_BYTES
+  if (typeof input === 'string') {
+    return new Blob([input]).size > MAX_IMPORT_FILE_BYTES
       ? failed('tooLarge')
-      : textSource(PASTED_IMPORT_NAME, [{ name: '', text: chosen }], '', []);
+      : createTextSource(PASTED_IMPORT_NAME, [{ name: '', text: input }], '', []);
   }
-  const others = chosen
-    .filter((file) => !isPicture(file))
-    .sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
-  const [first] = others;
-  if (first === undefined) return failed('onlyPictures');
-  if (others.length > 1 && !others.every(({ name }) => hasMarkdownExtension(name))) return failed('severalFiles');
-  if (others.length > 1 && others.reduce((sum, { size }) => sum + size, 0) > MAX_IMPORT_FILE_BYTES) {
+  const cardFiles = input
+    .filter((file) => !isImageFile(file))
+    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
+  const [firstFile] = cardFiles;
+  if (firstFile === undefined) return failed('onlyPictures');
+  if (cardFiles.length > 1 && !cardFiles.every(({ name }) => hasMarkdownExtension(name))) return failed('severalFiles');
+  if (cardFiles.length > 1 && cardFiles.reduce((sum, { size }) => sum + size, 0) > MAX_IMPORT_FILE_BYTES) {
     return failed('tooLarge');
   }
   const files: TextFile[] = [];
   let legacyEncoding = '';
-  for (const file of others) {
-    const read = await readFileText(file, encoding);
-    if (read.ok) files.push({ name: file.name, text: read.value.text });
-    else if (read.error !== 'archive') return failed(read.error);
-    else return others.length > 1 ? failed('severalFiles') : archiveSource(file);
-    legacyEncoding ||= read.value.legacyEncoding;
+  for (const file of cardFiles) {
+    const textResult = await readFileText(file, encoding);
+    if (textResult.ok) files.push({ name: file.name, text: textResult.value.text });
+    else if (textResult.error !== 'archive') return failed(textResult.error);
+    else return cardFiles.length > 1 ? failed('severalFiles') : openArchiveSource(file);
+    legacyEncoding ||= textResult.value.legacyEncoding;
   }
-  const name = others.length > 1 ? `${first.name} and ${others.length - 1} more` : first.name;
-  return textSource(name, files, legacyEncoding, chosen.filter(isPicture));
+  const name = cardFiles.length > 1 ? `${firstFile.name} and ${cardFiles.length - 1} more` : firstFile.name;
+  return createTextSource(name, files, legacyEncoding, input.filter(isImageFile));
 }
 
-/** An archive is either a file of cards that Quorum has packed with their pictures, or taken for an Anki package. */
-async function archiveSource(file: File): Promise<Result<ImportSource, ImportSourceError>> {
-  const opened = await openArchiveIfZip(file, /(?:^|\/)quorum-(?:selected-)?cards\.txt$/);
-  const refusal = opened.ok ? null : refusalOf(opened.error);
-  if (refusal !== null) return failed(refusal);
-  const archive = opened.ok && opened.value;
+/** A ZIP file is either a Quorum card export with its images, or is assumed to be an Anki package. */
+async function openArchiveSource(file: File): Promise<Result<ImportSource, ImportSourceError>> {
+  const archiveResult = await openArchiveIfZip(file, /(?:^|\/)quorum-(?:selected-)?cards\.txt$/);
+  const error = archiveResult.ok ? null : toImportSourceError(archiveResult.error);
+  if (error !== null) return failed(error);
+  const archive = archiveResult.ok && archiveResult.value;
   if (!archive) return ok({ kind: 'package', name: file.name, file });
-  const read = await readFileText(archive.text);
-  if (!read.ok) return failed(read.error === 'archive' ? 'severalFiles' : read.error);
-  const medium: ReadMediaFile = async (name) => (await archive.image(name.replace(/\.\w+$/, '')))?.bytes;
+  const textResult = await readFileText(archive.text);
+  if (!textResult.ok) return failed(textResult.error === 'archive' ? 'severalFiles' : textResult.error);
+  const readMediaFile: ReadMediaFile = async (name) => (await archive.image(name.replace(/\.\w+$/, '')))?.bytes;
   return ok({
     kind: 'table',
     name: file.name,
-    files: [{ name: archive.text.name, text: read.value.text }],
+    files: [{ name: archive.text.name, text: textResult.value.text }],
     legacyEncoding: '',
-    medium,
+    medium: readMediaFile,
   });
 }
 
-/** Returns `null` if the reader of Anki's packages should have a look, which names its own causes. */
-function refusalOf(error: ArchiveError): ImportSourceError | null {
+/** Returns `null` to leave the file to the Anki package parser, which reports its own errors. */
+function toImportSourceError(error: ArchiveError): ImportSourceError | null {
   if (error.kind === 'archive-encrypted') return 'encrypted';
   if (error.kind === 'archive-with-several') return 'severalDecks';
   if (error.kind === 'too-large') return 'tooLarge';
@@ -93,32 +94,32 @@ function refusalOf(error: ArchiveError): ImportSourceError | null {
   return isBackup ? 'backup' : null;
 }
 
-function kindOf(files: readonly TextFile[]): 'table' | 'json' | 'markdown' {
+function detectTextFormat(files: readonly TextFile[]): 'table' | 'json' | 'markdown' {
   if (files.length > 1) return 'markdown';
   if (files.some(isJson)) return 'json';
   return files.some(isMarkdown) ? 'markdown' : 'table';
 }
 
-function textSource(
+function createTextSource(
   name: string,
   files: readonly TextFile[],
   legacyEncoding: string,
-  pictures: readonly File[],
+  imageFiles: readonly File[],
 ): Result<ImportSource, 'empty'> {
   if (files.every(({ text }) => text.trim() === '')) return failed('empty');
-  const byName = new Map(pictures.map((file) => [file.name.normalize(), file]));
-  // Quorum's own files name a picture by its id, without the extension of its file.
-  for (const file of pictures) if (/^[0-9a-f]{32}\./.test(file.name)) byName.set(file.name.slice(0, 32), file);
-  // A browser does not tell the folder of a chosen file.
-  const medium: ReadMediaFile = async (path, mostBytes) => {
-    const file = byName.get(path.slice(path.lastIndexOf('/') + 1).normalize());
-    return file && (file.size <= mostBytes ? new Uint8Array(await file.arrayBuffer()) : null);
+  const imagesByName = new Map(imageFiles.map((file) => [file.name.normalize(), file]));
+  // Quorum's own exports refer to an image by its ID, without the file extension.
+  for (const file of imageFiles) if (/^[0-9a-f]{32}\./.test(file.name)) imagesByName.set(file.name.slice(0, 32), file);
+  // Browsers don't reveal which folder a selected file is in, so we match on the file name alone.
+  const readMediaFile: ReadMediaFile = async (path, maxBytes) => {
+    const file = imagesByName.get(path.slice(path.lastIndexOf('/') + 1).normalize());
+    return file && (file.size <= maxBytes ? new Uint8Array(await file.arrayBuffer()) : null);
   };
   return ok({
-    kind: kindOf(files),
+    kind: detectTextFormat(files),
     name,
     files,
     legacyEncoding,
-    medium,
+    medium: readMediaFile,
   });
 }

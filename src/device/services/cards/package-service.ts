@@ -1,4 +1,7 @@
-/** Asks the worker that reads Anki's packages. Each request has a worker of its own, whose memory ends with it. */
+/**
+ * Sends requests to the worker that parses Anki packages. Each request gets a new worker, so its memory is freed
+ * afterwards.
+ */
 import type { PreviewChunk } from '#device/workers/import/preview-chunks.ts';
 import type { PackageResults, PackageReply, PackageRequest } from '#device/workers/package-worker.ts';
 import type { PackageError } from '#device/workers/package/archive.ts';
@@ -8,13 +11,13 @@ import type { TypedWorker } from '../ask-worker.ts';
 
 export type { PackageDeck };
 
-/** `noReader` means that the worker could not be downloaded, or has run out of memory. */
+/** `noReader` means that the worker's script couldn't be downloaded, or the worker ran out of memory. */
 export type PackageReaderError = PackageError | 'noReader';
 
-interface Listeners {
+interface PackageWorkerOptions {
   readonly onProgress?: (fraction: number) => void;
-  /** Gets all parts just before the answer, so that none comes from a worker that was replaced. */
-  readonly onParts?: (parts: readonly PreviewChunk[]) => void;
+  /** Receives all the preview chunks just before the result, so that none comes from a worker that was replaced. */
+  readonly onParts?: (chunks: readonly PreviewChunk[]) => void;
   readonly signal?: AbortSignal;
 }
 
@@ -24,18 +27,18 @@ const startPackageWorker = (): TypedWorker<PackageRequest, PackageReply> =>
 /** Resolves with `null` if the worker fails or the signal aborts. */
 export function askPackageWorker<Kind extends PackageRequest['kind']>(
   request: PackageRequest & { readonly kind: Kind },
-  { onProgress, onParts, signal }: Listeners = {},
+  { onProgress, onParts, signal }: PackageWorkerOptions = {},
 ): Promise<PackageResults[Kind] | null> {
   return askStorageWorker<PackageRequest, PackageReply, PackageResults[Kind] | null>(
     startPackageWorker,
     (worker, resolve) => {
-      const parts: PreviewChunk[] = [];
+      const chunks: PreviewChunk[] = [];
       signal?.addEventListener('abort', () => resolve(null));
       worker.addEventListener('message', ({ data }) => {
         if (data.kind === 'progress') onProgress?.(data.fraction);
-        else if (data.kind === 'part') parts.push(data);
+        else if (data.kind === 'part') chunks.push(data);
         else {
-          onParts?.(parts);
+          onParts?.(chunks);
           resolve(data.answer as PackageResults[Kind]);
         }
       });

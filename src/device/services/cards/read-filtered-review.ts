@@ -1,4 +1,4 @@
-/** Finds the cards that a filter of the list of cards names, and asks the planner for their review. */
+/** Finds the cards that match a card list filter, and asks the planner to build a review of them. */
 import { ok, type Result } from '#base/result.ts';
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import type { Collection } from '#study/planner/collection.ts';
@@ -20,8 +20,9 @@ import { formatDeckTag } from './study-card.ts';
 
 interface ReviewFilter extends Pick<FilteredReview, 'isAtLimit' | 'isShareOfToday'> {
   readonly query: string;
-  /** The page that the review leads back to. */
+  /** The page to go back to after the review. */
   readonly origin: { readonly path: string; readonly name: string };
+  /** The IDs of the cards that the review can draw from. */
   readonly ids: ReadonlySet<string>;
 }
 
@@ -30,15 +31,17 @@ export interface LoadedReview extends Review {
   readonly filter?: ReviewFilter;
 }
 
-/** `query` is that of the list of cards. If it names no filter, this is the day's usual review. */
+/** `query` is the card list's query string. If it has no filter, this returns the normal daily review. */
 export async function readFilteredReview(
   services: Pick<Services, 'content' | 'progress' | 'clock'>,
   query: string,
 ): Promise<Result<LoadedReview, StorageError>> {
   const filter = parseCardFilter(query);
   if (serialiseCardFilter(filter) === '') {
-    const read = await readCollection(services);
-    return read.ok ? ok({ ...buildReview(read.value), collection: read.value }) : read;
+    const collectionResult = await readCollection(services);
+    return collectionResult.ok
+      ? ok({ ...buildReview(collectionResult.value), collection: collectionResult.value })
+      : collectionResult;
   }
   const list = await readCardList(services);
   return list.ok ? ok(planReviewForFilter(list.value, filter)) : list;
@@ -47,11 +50,11 @@ export async function readFilteredReview(
 export function planReviewForFilter(
   list: CardList,
   filter: CardFilter,
-  found = filterCards(list, filter),
+  matchingCards = filterCards(list, filter),
 ): Required<LoadedReview> {
   const { collection, imports } = list;
   const ids = new Set<string>();
-  for (const { card, isDeleted } of found) {
+  for (const { card, isDeleted } of matchingCards) {
     if (!isDeleted && (filter.deck === '' || getCardDeckId(card, imports) === filter.deck)) ids.add(card.id);
   }
   const { isAtLimit, isShareOfToday, ...review } = buildFilteredReview(
@@ -59,31 +62,34 @@ export function planReviewForFilter(
     ids,
     countIntroduced(list, filter, ids),
   );
-  const place = { query: serialiseCardFilter(filter), origin: getFilterReturnPage(filter) };
-  return { ...review, collection, filter: { ...place, ids, isAtLimit, isShareOfToday } };
+  const links = { query: serialiseCardFilter(filter), origin: getFilterReturnPage(filter) };
+  return { ...review, collection, filter: { ...links, ids, isAtLimit, isShareOfToday } };
 }
 
-const introducedByList = new WeakMap<CardList, readonly ListedCard[]>();
+const introducedTodayCache = new WeakMap<CardList, readonly ListedCard[]>();
 
-function introducedIn(list: CardList): readonly ListedCard[] {
-  const introduced =
-    introducedByList.get(list) ?? list.cards.filter(({ card }) => isNewToday(list.collection, card.id));
-  introducedByList.set(list, introduced);
-  return introduced;
+function listIntroducedToday(list: CardList): readonly ListedCard[] {
+  const introducedCards =
+    introducedTodayCache.get(list) ?? list.cards.filter(({ card }) => isNewToday(list.collection, card.id));
+  introducedTodayCache.set(list, introducedCards);
+  return introducedCards;
 }
 
 /**
- * How many of today's new cards count against this review. The limit belongs to a tag, an import or a part of the course,
- * so a search or a state that narrows it starts no count of its own, and the whole deck of every card that is found counts.
+ * Counts how many of today's new cards count against this review's limit. The limit applies per tag, import or part of
+ * the course, so narrowing the filter by a search or a state doesn't reset the count. Every matching card's whole deck
+ * counts too.
  */
-function countIntroduced(list: CardList, filter: CardFilter, found: ReadonlySet<string>): number {
-  const introduced = introducedIn(list);
-  const inScope = new Set(filterCards({ ...list, cards: introduced }, { ...filter, q: '', show: '' }));
-  const outside = introduced.filter((listed) => !inScope.has(listed));
-  // This runs for each key that is typed into the search, and naming the decks of thousands of cards is slow.
-  if (outside.length === 0) return inScope.size;
-  const deckKeyOf = ({ card }: ListedCard): string =>
+function countIntroduced(list: CardList, filter: CardFilter, matchingIds: ReadonlySet<string>): number {
+  const introducedCards = listIntroducedToday(list);
+  const cardsInScope = new Set(filterCards({ ...list, cards: introducedCards }, { ...filter, q: '', show: '' }));
+  const cardsOutOfScope = introducedCards.filter((listedCard) => !cardsInScope.has(listedCard));
+  // This runs on every keystroke in the search box, and looking up the decks of thousands of cards is slow.
+  if (cardsOutOfScope.length === 0) return cardsInScope.size;
+  const getDeckKey = ({ card }: ListedCard): string =>
     isOwnCardId(card.id) ? `${getCardDeckId(card, list.imports)} ${formatDeckTag(card)}` : '';
-  const decks = new Set(list.cards.filter(({ card }) => found.has(card.id)).map(deckKeyOf));
-  return inScope.size + outside.filter((listed) => decks.has(deckKeyOf(listed))).length;
+  const matchingDeckKeys = new Set(list.cards.filter(({ card }) => matchingIds.has(card.id)).map(getDeckKey));
+  return (
+    cardsInScope.size + cardsOutOfScope.filter((listedCard) => matchingDeckKeys.has(getDeckKey(listedCard))).length
+  );
 }

@@ -5,7 +5,7 @@ import { hasWritingContent } from '#study/progress/writing/writing.ts';
 import type { ProgressStore, StorageError } from '#device/services/study/progress-service.ts';
 import { writingToOwnCards, type StudyCard } from './study-card.ts';
 
-/** Reads the texts of the own cards among `ids`, and no others. A card that was deleted is left out. */
+/** Reads only the texts that are needed for the own cards in `ids`. Deleted cards are omitted. */
 export async function readOwnCards(
   progress: ProgressStore,
   deck: Deck,
@@ -15,8 +15,9 @@ export async function readOwnCards(
   const cards = new Map<string, StudyCard>();
   for (const row of await Promise.all(Array.from(keys, (key) => progress.row('ownCard', key)))) {
     if (!row.ok) return row;
-    if (row.value && hasWritingContent(row.value))
+    if (row.value && hasWritingContent(row.value)) {
       for (const card of writingToOwnCards(row.value, deck)) cards.set(card.id, card);
+    }
   }
   return ok(cards);
 }

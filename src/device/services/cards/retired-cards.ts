@@ -1,4 +1,4 @@
-/** The cards that an update has removed from the course, and where Progress lists them. */
+/** Retired cards are cards that an update has removed from the course. The Progress screen lists them. */
 import type { Tombstone } from '#content/ledger.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { Collection } from '#study/planner/collection.ts';

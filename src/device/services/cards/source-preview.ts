@@ -1,4 +1,4 @@
-/** Has a worker make the preview of a source of any kind. It writes nothing. */
+/** Builds the import preview for any kind of source, in a worker if possible. It doesn't write anything. */
 import { failed } from '#base/result.ts';
 import { storageName } from '#device/services/device/storage-names.ts';
 import type { Services } from '#device/services/services.ts';
@@ -19,48 +19,48 @@ import { createYielder } from './time-slicing.ts';
 export type { CardsPreview, TableGuesses };
 
 export interface SourceChoices extends TextChoices, PlanChoices {
-  /** The names of a package's decks that the learner does not want. */
+  /** The names of the decks in an Anki package that the learner has excluded. */
   readonly leftOutDecks?: readonly string[];
 }
 
-/** `noTextReader` means that the code which reads tables and Markdown could not be downloaded. */
+/** `noTextReader` means that the parser for tables and Markdown couldn't be downloaded. */
 export type SourcePreviewError = PackageReaderError | TextImportError | 'noTextReader';
 
 export interface SourcePreviewOptions {
-  /** The pictures that an earlier reading of this source has found. */
+  /** The images that were found the last time this source was read. */
   readonly knownImages: readonly NamedImage[];
   readonly onProgress: (fraction: number) => void;
-  /** Ends the worker. What comes back then means nothing. */
+  /** Terminates the worker. After an abort, ignore the result. */
   readonly signal: AbortSignal;
 }
 
-type Preview = PreviewResult<SourcePreviewError>;
+type SourcePreviewResult = PreviewResult<SourcePreviewError>;
 
 export async function previewSource(
   services: Services,
   source: ImportSource,
   choices: SourceChoices,
-  listeners: SourcePreviewOptions,
-): Promise<Preview> {
-  // A worker cannot upgrade the database or rebuild its rows, so the page reads from it first.
-  const opened = await services.progress.row('settings', 'all');
-  if (!opened.ok) return opened;
+  options: SourcePreviewOptions,
+): Promise<SourcePreviewResult> {
+  // A worker can't upgrade the database or rebuild its rows, so read from it on the main thread first.
+  const settingsResult = await services.progress.row('settings', 'all');
+  if (!settingsResult.ok) return settingsResult;
   const courseCards = (await services.content.deck()).cards.map(({ id }) => id);
   const now = services.clock.now();
   const planning = { name: source.name, now, version: createVersionId(services), choices, courseCards };
-  const { knownImages } = listeners;
+  const { knownImages } = options;
   if (source.kind !== 'package') {
     const request = { reading: { kind: source.kind, files: source.files, choices, knownImages, now }, planning };
-    const previewed = await previewInWorker(request, source.medium, listeners);
-    return previewed ?? previewOnThisThread(request, source.medium, services.progress, listeners);
+    const workerPreview = await previewInWorker(request, source.medium, options);
+    return workerPreview ?? previewOnMainThread(request, source.medium, services.progress, options);
   }
-  let parts: readonly PreviewChunk[] = [];
+  let chunks: readonly PreviewChunk[] = [];
   const reading = { file: source.file, leftOutDecks: choices.leftOutDecks ?? [], knownImages, now };
-  const rest = await askPackageWorker(
+  const previewResult = await askPackageWorker(
     { kind: 'preview', reading, planning, database: storageName('database') },
-    { ...listeners, onParts: (all) => (parts = all) },
+    { ...options, onParts: (allChunks) => (chunks = allChunks) },
   );
-  return rest ? mergePreviewChunks(rest, parts) : failed('noReader');
+  return previewResult ? mergePreviewChunks(previewResult, chunks) : failed('noReader');
 }
 
 const startImportWorker = (): TypedWorker<ImportRequest, ImportReply> =>
@@ -69,40 +69,41 @@ const startImportWorker = (): TypedWorker<ImportRequest, ImportReply> =>
 /** Resolves with `null` if the worker fails. */
 const previewInWorker = (
   request: TextPreviewRequest,
-  medium: ReadMediaFile,
+  readMediaFile: ReadMediaFile,
   { onProgress, signal }: SourcePreviewOptions,
 ) =>
-  askStorageWorker<ImportRequest, ImportReply, Preview>(startImportWorker, (worker, resolve) => {
-    const parts: PreviewChunk[] = [];
-    let sending: Promise<void> = Promise.resolve();
+  askStorageWorker<ImportRequest, ImportReply, SourcePreviewResult>(startImportWorker, (worker, resolve) => {
+    const chunks: PreviewChunk[] = [];
+    // Media files are sent one at a time, in the order that the worker asked for them.
+    let sendQueue: Promise<void> = Promise.resolve();
     const giveUp = (): void => resolve(failed('unreadable'));
     if (signal.aborted) return giveUp();
     signal.addEventListener('abort', giveUp);
     worker.addEventListener('message', ({ data }) => {
       if (data.kind === 'progress') onProgress(data.fraction);
-      else if (data.kind === 'part') parts.push(data);
-      else if (data.kind === 'done') resolve(mergePreviewChunks(data.answer, parts));
+      else if (data.kind === 'part') chunks.push(data);
+      else if (data.kind === 'done') resolve(mergePreviewChunks(data.answer, chunks));
       else {
-        sending = sending
-          .then(() => medium(data.name, data.mostBytes))
+        sendQueue = sendQueue
+          .then(() => readMediaFile(data.name, data.mostBytes))
           .then((bytes) => worker.postMessage({ kind: 'medium', bytes }), giveUp);
       }
     });
     worker.postMessage({ kind: 'preview', database: storageName('database'), ...request });
   });
 
-async function previewOnThisThread(
+async function previewOnMainThread(
   request: TextPreviewRequest,
-  medium: ReadMediaFile,
+  readMediaFile: ReadMediaFile,
   log: LogReader,
   { onProgress }: SourcePreviewOptions,
-): Promise<Preview> {
-  const reader = await import('#device/workers/import/text-preview.ts').catch(() => undefined);
-  if (!reader) return failed('noTextReader');
+): Promise<SourcePreviewResult> {
+  const previewModule = await import('#device/workers/import/text-preview.ts').catch(() => undefined);
+  if (!previewModule) return failed('noTextReader');
   try {
-    return await reader.previewText(request, medium, log, createYielder(onProgress));
+    return await previewModule.previewText(request, readMediaFile, log, createYielder(onProgress));
   } catch (error) {
-    // A picture was moved after it was chosen.
+    // An image file was moved after it was selected.
     if (error instanceof DOMException) return failed('unreadable');
     throw error;
   }

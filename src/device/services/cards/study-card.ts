@@ -9,18 +9,18 @@ import type { WritingRow } from '#study/progress/writing/writing.ts';
 
 interface StoredOwnCard extends OwnCard {
   readonly writing: WritingRow;
-  /** An own card has no revisions, so an edit keeps its schedule. */
+  /** Own cards have no revisions, so editing one keeps its schedule. */
   readonly rev?: undefined;
 }
 
-/** A card of the course, or one of the learner's own. */
+/** A course card, or one of the learner's own. */
 export type StudyCard = DeckCard | StoredOwnCard;
 
 export type CardWording = Pick<DeckCard, 'prompt' | 'answer' | 'note' | 'figureId'> | OwnCard;
 
 /**
- * The text to show. For a card of the course, this is the learner's own wording, unless the course has changed the
- * question since it was written.
+ * Returns the text to display. For a course card, that's the learner's own wording if there is one, unless the course
+ * has changed the question since they wrote it.
  */
 export function getCardWording(card: StudyCard, row: CardRow | undefined): CardWording {
   return row?.reworded && !isWordingOutdated(row, getMajorRevision(card))
@@ -28,12 +28,12 @@ export function getCardWording(card: StudyCard, row: CardRow | undefined): CardW
     : card;
 }
 
-/** The cards that one stored text gives, even if it is deleted. */
+/** Returns the cards that a stored text generates, even if the text has been deleted. */
 export function writingToOwnCards(writing: WritingRow, { concepts }: Pick<Deck, 'concepts'>): readonly StoredOwnCard[] {
   const text = writingToCardText(writing.deletions.length > 0 ? { ...writing, deletions: [] } : writing);
   const concept = text.concept === '' ? undefined : concepts.find(({ id }) => id === text.concept);
-  return listCardVariants(text).map((part) => ({
-    id: ownCardId(writing.key, part),
+  return listCardVariants(text).map((variant) => ({
+    id: ownCardId(writing.key, variant),
     text,
     writing,
     concept: concept?.id ?? '',
@@ -41,6 +41,6 @@ export function writingToOwnCards(writing: WritingRow, { concepts }: Pick<Deck, 
   }));
 }
 
-/** The last tag of an own card, as in "Ops › Caching". An import puts the deck there. */
+/** Formats an own card's last tag, as in "Ops › Caching". Imports store the card's deck in that tag. */
 export const formatDeckTag = (card: CardWording): string | undefined =>
   'text' in card ? card.text.tags.at(-1)?.slice(-80).replaceAll('::', ' › ').replaceAll(/[-_]+/g, ' ') : undefined;

@@ -1,27 +1,30 @@
 const SLICE_MS = 20;
 
-/** Lets the page respond, and reports the progress, whenever work has gone on for longer than a moment. */
+/**
+ * Returns a function for a long task to await regularly. Once the task has run for `SLICE_MS`, that function reports
+ * progress and yields to the event loop, so that the page stays responsive.
+ */
 export function createYielder(onProgress: (fraction: number) => void = () => {}): (fraction: number) => Promise<void> {
-  let since = performance.now();
+  let sliceStartMs = performance.now();
   return async (fraction) => {
-    if (performance.now() - since < SLICE_MS) return;
+    if (performance.now() - sliceStartMs < SLICE_MS) return;
     onProgress(fraction);
     await new Promise((resolve) => setTimeout(resolve));
-    since = performance.now();
+    sliceStartMs = performance.now();
   };
 }
 
-/** Like `flatMap` over slices of this size, with pauses between them. */
-export async function mapInSlices<Item, Made>(
+/** Like `flatMap` over slices of `sliceSize` items, but yields between slices to keep the page responsive. */
+export async function mapInSlices<Item, Output>(
   items: readonly Item[],
-  size: number,
-  make: (slice: readonly Item[]) => readonly Made[],
-): Promise<readonly Made[]> {
-  const pause = createYielder();
-  const parts: (readonly Made[])[] = [];
-  for (let from = 0; from < items.length; from += size) {
-    if (from > 0) await pause(from / items.length);
-    parts.push(make(items.slice(from, from + size)));
+  sliceSize: number,
+  mapSlice: (slice: readonly Item[]) => readonly Output[],
+): Promise<readonly Output[]> {
+  const yieldIfNeeded = createYielder();
+  const results: (readonly Output[])[] = [];
+  for (let start = 0; start < items.length; start += sliceSize) {
+    if (start > 0) await yieldIfNeeded(start / items.length);
+    results.push(mapSlice(items.slice(start, start + sliceSize)));
   }
-  return parts.flat();
+  return results.flat();
 }

@@ -28,48 +28,49 @@ export class ContentUnavailable extends Error {
 }
 
 /**
- * The content of the course, in the parts that the build has made. Every function rejects with `ContentUnavailable` if
- * its file is neither in the cache nor available from the network.
+ * Loads the course content from the files that the build compiled. Every function rejects with `ContentUnavailable` if
+ * its file is neither cached nor available from the network.
  */
 export type ContentService = ReturnType<typeof createContentService>;
 
 /**
- * Finds the file for each part of the course. `read` loads a file by its name. The build has checked the files, so we
- * trust their types.
+ * Maps each part of the course to its file, which `read` loads by name. The build has validated the files, so we trust
+ * their types.
  */
-export function createContentService(names: ReadonlySet<string>, read: (name: string) => Promise<unknown>) {
+export function createContentService(fileNames: ReadonlySet<string>, read: (name: string) => Promise<unknown>) {
   const readRequired = async <Value>(name: string) => (await read(name)) as Value;
-  const readOptional = async <Value>(name: string) => (names.has(name) ? readRequired<Value>(name) : undefined);
+  const readOptional = async <Value>(name: string) => (fileNames.has(name) ? readRequired<Value>(name) : undefined);
   return {
     track: () => readRequired<TrackIndex>('track'),
     /** The content of the track page. */
     front: () => readRequired<TrackFrontPage>('front'),
-    /** `undefined` for a course that has none. */
+    /** `undefined` if the course has no update notes. */
     updateNotes: () => readOptional<UpdateNotes>('update-notes'),
-    /** `undefined` for a module that is not in the track. */
+    /** `undefined` if the module isn't in the track. */
     module: (id: string) => readOptional<ModuleContent>(`module-${id}`),
-    /** `undefined` for a module without deeper sections. */
+    /** `undefined` if the module has no deeper sections. */
     deeper: (module: string) => readOptional<DeeperContent>(`optional/deeper-${module}`),
     deck: () => readRequired<Deck>('cards'),
     cardFigures: () => readRequired<CardFigures>('card-figures'),
-    /** `undefined` for a module that has no check. */
+    /** `undefined` if the module has no check. */
     check: (module: string) => readOptional<CheckBank>(`check-${module}`),
     concepts: () => readRequired<ConceptPages>('concepts'),
     questions: () => readRequired<QuestionPages>('questions'),
     puzzles: async () => (await readOptional<PuzzleIndex>('puzzles')) ?? { puzzles: [] },
-    /** `undefined` for a module that has no puzzles. */
+    /** A module's puzzles, or `undefined` if it has none. */
     puzzlesOf: (module: string) => readOptional<PuzzlePages>(`puzzles-${module}`),
     /** The questions that the lab asks. */
     whatIfs: () => readRequired<WhatIfs>('what-ifs'),
-    /** The runs that were recorded on real servers. They are among the last parts that a device keeps. */
+    /** The runs that were recorded on real servers. They're among the last files that a device caches. */
     records: () => readRequired<RecordPages>('optional/records'),
     reference: () => readRequired<ReferencePages>('reference'),
     designs: async () =>
       (await readOptional<DesignPages>('optional/designs')) ?? { designs: [], meanings: {}, sources: [] },
-    /** `undefined` for a course that tells no outage. */
+    /** `undefined` if the course doesn't cover any outages. */
     outages: () => readOptional<OutagePages>('optional/outages'),
+    /** The thumbnails for lists and offers. */
     drawings: () => readRequired<Drawings>('drawings'),
-    /** Every section, question and family of drills that a log of this course can name, also the removed ones. */
+    /** Every section, question and drill family ID that this course's logs can refer to, including removed ones. */
     storedIds: () => readRequired<{ readonly ids: readonly string[] }>('stored-ids'),
     search: () => readRequired<SearchFile>('search'),
   };

@@ -1,26 +1,26 @@
 import { ContentUnavailable, createContentService, type ContentService } from './content-service.ts';
 
 export interface ContentOrigin {
-  /** For each file name, the hash in its path. The build provides this as `virtual:content`. */
+  /** Maps each file's name to the hash in its path. The build provides this as `virtual:content`. */
   readonly files: Readonly<Record<string, string>>;
   /** The path the app is served from, ending in a slash. */
   readonly base: string;
   readonly fetch: (url: string) => Promise<Response>;
 }
 
-/** Where a compiled file is served, relative to the base path. */
+/** Returns a compiled file's path, relative to the base path. */
 export const contentPath = (name: string, hash: string | undefined): string => `content/${name}-${hash}.json`;
 
-/** Requests each file only once. If a file could not be loaded, the next call requests it again. */
+/** Fetches each file only once. If a file fails to load, the next call retries it. */
 export function createHttpContentService({ files, base, fetch }: ContentOrigin): ContentService {
-  const requested = new Map<string, Promise<unknown>>();
+  const requestsByName = new Map<string, Promise<unknown>>();
   const read = (name: string): Promise<unknown> => {
-    const known = requested.get(name);
-    if (known !== undefined) return known;
-    const file = fetchJson(base + contentPath(name, files[name]), fetch);
-    requested.set(name, file);
-    file.catch(() => requested.delete(name));
-    return file;
+    const cachedRequest = requestsByName.get(name);
+    if (cachedRequest !== undefined) return cachedRequest;
+    const request = fetchJson(base + contentPath(name, files[name]), fetch);
+    requestsByName.set(name, request);
+    request.catch(() => requestsByName.delete(name));
+    return request;
   };
   return createContentService(new Set(Object.keys(files)), read);
 }
@@ -30,7 +30,7 @@ async function fetchJson(url: string, fetch: ContentOrigin['fetch']): Promise<un
     const response = await fetch(url);
     if (response.ok) return await response.json();
   } catch {
-    // There is no network, or the response is not JSON. In both cases the file is unavailable, as the error below says.
+    // The network is down or the response isn't JSON. Either way, we throw `ContentUnavailable` below.
   }
   throw new ContentUnavailable(url);
 }

@@ -1,6 +1,6 @@
 import type { DrillFactory } from '#study/assessment/drill-metadata.ts';
 
-/** Loads the families of drills. Resolves to `null` if their code is neither on the device nor available from the network. */
+/** Loads the drill generators. Resolves with `null` if their code is neither cached nor available from the network. */
 export const loadDrills = (): Promise<DrillFactory | null> =>
   import.meta.env.WITHOUT_LAB
     ? Promise.resolve(null)

@@ -1,4 +1,4 @@
-/** The fields of a design review: the system's name, an answer under the id of each question, and those named here. */
+/** A design review's fields are the system's name, one answer per question ID, and the prefixed fields defined here. */
 import { computeChecksum } from '#base/checksum.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { Question, QuestionTrap } from '#content/track.ts';
@@ -6,32 +6,38 @@ import { listFieldNames, getFieldText, type WritingRow } from '#study/progress/w
 
 export const CONFIG_FIELD_PREFIX = 'set-up:';
 
-/** What the learner has said about a trap. These are words, because two devices may disagree and then show them. */
+/**
+ * The learner's choices for traps and risks. They're stored as readable text, because both versions are displayed if
+ * two devices disagree.
+ */
 export const TRAP_APPLIES = 'It applies to us';
 export const TRAP_RULED_OUT = 'Ruled out';
 export const RISK_ACCEPTED = 'Accepted';
 
 export const trapField = ({ id }: QuestionTrap): string => `trap:${id}`;
 
-/** `path` is the address of a finding's run. */
+/** `path` is the URL path of a finding's run. */
 export const acceptedField = (path: string): string => `accepted:${computeChecksum(path)}`;
 
-/** Adding the same set-up again replaces it. */
+/** The name depends only on the path, so adding the same configuration again replaces it. */
 export const configField = (path: string): string => CONFIG_FIELD_PREFIX + computeChecksum(path);
 
-/** Says what a version of a field holds, because a configuration's JSON and an empty tick mean nothing to a learner. */
+/**
+ * Describes one version of a field, because a configuration's JSON or an unticked box's empty string would mean nothing
+ * to a learner.
+ */
 export function describeFieldVersion(field: string, text: string): string {
   if (field.startsWith('accepted:')) return text || 'Not accepted';
   if (!field.startsWith(CONFIG_FIELD_PREFIX)) return text;
   if (text === '') return 'Removed from the review';
-  // Every release writes the title first.
+  // Every release writes the title as the first key in the JSON.
   return `${/^\{"title":"([^"]+)"/.exec(text)?.[1] ?? 'The configuration'}, with the findings saved at that time`;
 }
 
-/** Whether the learner has typed the field, as opposed to having tapped a choice or added a set-up. */
+/** Whether the field holds a typed answer, rather than the system's name, a choice or a configuration. */
 export const isAnswerField = (field: string): boolean => field !== 'system' && !field.includes(':');
 
-/** The ids of the questions that a review has answered, but that an update has removed from the course. */
+/** Returns the IDs of the questions that the review answers, but that an update has removed from the course. */
 export const findRetiredQuestionIds = (
   review: WritingRow,
   questions: readonly { readonly id: string }[],
@@ -42,11 +48,11 @@ export const findRetiredQuestionIds = (
 
 export const formatSystemName = (system: string): string => system.trim() || 'Unnamed system';
 
-/** The address names the open review, so that going back from a set-up leads to it again. */
+/** The URL identifies the open review, so that going back from a configuration returns to it. */
 export const designReviewQuery = (key: string): string => `?review=${encodeURIComponent(key)}`;
 export const designReviewPath = (key: string): string => `/questions/review/${designReviewQuery(key)}`;
 
-/** What the learner calls the fields of answers and traps. */
+/** Returns the labels that the learner sees for the answer and trap fields, by field name. */
 export const buildReviewFieldLabels = (
   questions: readonly Pick<Question, 'id' | 'text' | 'traps'>[],
 ): Readonly<Record<string, string>> =>

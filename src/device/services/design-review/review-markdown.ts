@@ -1,4 +1,4 @@
-/** A design review as Markdown, for a design document. Everything that comes from the log is treated as the learner's text. */
+/** Exports a design review as Markdown for a design document. Everything from the log is sanitised as user input. */
 import { formatCount } from '#base/plural.ts';
 import { formatList } from '#base/format-list.ts';
 import { listConflictingVersions, type WritingRow } from '#study/progress/writing/writing.ts';
@@ -29,53 +29,58 @@ import {
   listConfigWarnings,
 } from './review-text.ts';
 
-/** Turns a path of the app into an address that works anywhere. */
-type UrlOf = (path: string) => string;
+/** Converts an app path to an absolute URL. */
+type UrlResolver = (path: string) => string;
+/** Markdown blocks, such as headings, paragraphs and lists. */
 type Blocks = readonly string[];
 
 /** The risks and options come first, because they're what a reader has to decide on. The evidence is in the appendices. */
 export function designReviewMarkdown(
   review: WritingRow,
   questions: readonly DesignReviewQuestion[],
-  urlOf: UrlOf,
+  toUrl: UrlResolver,
 ): string {
   const summary = summariseDesignReview(review, questions);
-  const { risks, setUps } = summary;
-  const options = setUps.flatMap((setUp) => setUp.options.flatMap((option) => optionBlocks(option, setUp, summary)));
+  const { risks, setUps: configs } = summary;
+  const options = configs.flatMap((config) =>
+    config.options.flatMap((option) => renderOption(option, config, summary)),
+  );
   const blocks = [
-    `# Design review: ${formatSystemName(versionsOf(review, 'system', sanitiseInlineMarkdown).join(' / '))}`,
-    `Last saved ${localDate(review.changedAt)} · **${formatRiskCount(summary)}.** ${describeRiskCountCaveat(summary)}${unfinishedWords(summary)}`,
-    ...setUps.flatMap((setUp) =>
-      listConfigWarnings(setUp).map((words) => `**${sanitiseInlineMarkdown(`${setUp.name}: ${words}`)}**`),
+    `# Design review: ${formatSystemName(listSanitisedVersions(review, 'system', sanitiseInlineMarkdown).join(' / '))}`,
+    `Last saved ${formatLocalDate(review.changedAt)} · **${formatRiskCount(summary)}.** ${describeRiskCountCaveat(summary)}${describeUnfinishedWork(summary)}`,
+    ...configs.flatMap((config) =>
+      listConfigWarnings(config).map((warning) => `**${sanitiseInlineMarkdown(`${config.name}: ${warning}`)}**`),
     ),
-    ...riskTable(risks, urlOf),
-    line(listSearchNotes(summary).join(' ')),
-    ...listUncountedRisks(summary).flatMap(({ heading, lines }) => under(`## ${heading}`, bullets(lines))),
-    ...under(`## Options\n\n${OPTIONS_NOTE}`, options),
-    ...under('## Our answers', answerBlocks(review, summary)),
-    ...setUps.flatMap((setUp) => appendix(setUp, risks, urlOf)),
+    ...renderRiskTable(risks, toUrl),
+    renderLine(listSearchNotes(summary).join(' ')),
+    ...listUncountedRisks(summary).flatMap(({ heading, lines }) =>
+      renderSection(`## ${heading}`, renderBullets(lines)),
+    ),
+    ...renderSection(`## Options\n\n${OPTIONS_NOTE}`, options),
+    ...renderSection('## Our answers', renderAnswers(review, summary)),
+    ...configs.flatMap((config) => renderAppendix(config, risks, toUrl)),
   ];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }
 
-/** A reader must not take a review that has only begun for a complete one. */
-function unfinishedWords({ questions }: DesignReviewSummary): string {
-  const unanswered = questions.filter(({ isAnswered }) => !isAnswered).length;
-  const unchecked = questions.flatMap(({ traps }) => traps.unchecked).length;
-  const parts: string[] = [];
-  if (unanswered > 0) parts.push(formatCount(unanswered, 'unanswered question'));
-  if (unchecked > 0) parts.push(formatCount(unchecked, 'unchecked trap'));
-  return parts.length > 0 ? ` This review is unfinished, with ${formatList(parts)}.` : '';
+/** Returns a warning if the review is unfinished, so that a reader doesn't mistake it for a complete one. */
+function describeUnfinishedWork({ questions }: DesignReviewSummary): string {
+  const unansweredCount = questions.filter(({ isAnswered }) => !isAnswered).length;
+  const uncheckedCount = questions.flatMap(({ traps }) => traps.unchecked).length;
+  const phrases: string[] = [];
+  if (unansweredCount > 0) phrases.push(formatCount(unansweredCount, 'unanswered question'));
+  if (uncheckedCount > 0) phrases.push(formatCount(uncheckedCount, 'unchecked trap'));
+  return phrases.length > 0 ? ` This review is unfinished, with ${formatList(phrases)}.` : '';
 }
 
-function riskTable(risks: readonly ReviewRisk[], urlOf: UrlOf): Blocks {
+function renderRiskTable(risks: readonly ReviewRisk[], toUrl: UrlResolver): Blocks {
   if (risks.length === 0) return [];
   const header = ['#', 'Type', 'Risk', 'Caveat', 'Options', 'Status'];
   const rows = risks.map((risk) => [
     risk.number,
-    cell(formatRiskLabel(risk)),
-    risk.finding ? `[${cell(risk.text, /[|[\]\\]/g)}](<${urlOf(risk.finding.path)}>)` : cell(risk.text),
-    cell(risk.caveat),
+    escapeCell(formatRiskLabel(risk)),
+    risk.finding ? `[${escapeCell(risk.text, /[|[\]\\]/g)}](<${toUrl(risk.finding.path)}>)` : escapeCell(risk.text),
+    escapeCell(risk.caveat),
     risk.options.map(({ letter }) => letter).join(', '),
     risk.isAccepted ? 'Accepted' : '**Open**',
   ]);
@@ -83,80 +88,87 @@ function riskTable(risks: readonly ReviewRisk[], urlOf: UrlOf): Blocks {
 }
 
 /** `delimiters` are the characters that could end the cell, or a link inside it. */
-const cell = (text: string, delimiters = /\|/g): string =>
+const escapeCell = (text: string, delimiters = /\|/g): string =>
   sanitiseInlineMarkdown(text.replaceAll(delimiters, (character) => `&#${character.codePointAt(0)};`));
 
-/** A comparison begins with what differs and what that achieves, which it says even if another reads the same. */
-const OWN_DETAILS = 2;
+/**
+ * An option's first two details say what differs and what that achieves. They're always printed, even if they repeat.
+ */
+const ALWAYS_PRINTED_DETAIL_COUNT = 2;
 
-/** Combinations share their changes, so a paragraph is printed once, and later options refer to it. */
-function optionBlocks(option: ReviewOption, setUp: ReviewConfig, summary: DesignReviewSummary): Blocks {
-  const earlier = setUp.options.slice(0, setUp.options.indexOf(option));
-  const printedIn = option.details.map((detail, index) =>
-    index < OWN_DETAILS ? undefined : earlier.find(({ details }) => details.includes(detail)),
+/** Combined options share changes, so each paragraph is printed once, and later options refer back to it. */
+function renderOption(option: ReviewOption, config: ReviewConfig, summary: DesignReviewSummary): Blocks {
+  const earlierOptions = config.options.slice(0, config.options.indexOf(option));
+  // For each detail, the earlier option that has already printed it, if any.
+  const firstPrintedBy = option.details.map((detail, index) =>
+    index < ALWAYS_PRINTED_DETAIL_COUNT ? undefined : earlierOptions.find(({ details }) => details.includes(detail)),
   );
-  const parts = groupOptionDetails(option.details.filter((_, index) => !printedIn[index]));
-  const others = earlier.filter((other) => printedIn.includes(other)).map(({ letter }) => letter);
-  const pointer = `**It also has costs and pitfalls that are listed under ${others.length > 1 ? 'options' : 'option'} ${formatList(others)}.**`;
+  const sections = groupOptionDetails(option.details.filter((_, index) => !firstPrintedBy[index]));
+  const referencedLetters = earlierOptions
+    .filter((earlierOption) => firstPrintedBy.includes(earlierOption))
+    .map(({ letter }) => letter);
+  const crossReference = `**It also has costs and pitfalls that are listed under ${referencedLetters.length > 1 ? 'options' : 'option'} ${formatList(referencedLetters)}.**`;
   return [
     `### Option ${option.letter}: ${sanitiseInlineMarkdown(option.title)}`,
-    line(describeOptionScope(option, setUp, summary)),
-    others.length > 0 ? pointer : '',
-    parts.flatMap(partBullets).join('\n'),
+    renderLine(describeOptionScope(option, config, summary)),
+    referencedLetters.length > 0 ? crossReference : '',
+    sections.flatMap(renderOptionSection).join('\n'),
   ];
 }
 
-function partBullets({ label, paragraphs }: OptionSection): Blocks {
+function renderOptionSection({ label, paragraphs }: OptionSection): Blocks {
   const texts = paragraphs.map((text) => text.replaceAll(SOURCE_URL_PATTERN, (url) => `[${getUrlHost(url)}](${url})`));
-  if (label === '') return bullets(texts);
-  if (texts.length === 1) return bullets([`**${label}:** ${texts[0]}`]);
-  return [`- **${label}:**`, ...texts.map((text) => `  - ${line(text)}`)];
+  if (label === '') return renderBullets(texts);
+  if (texts.length === 1) return renderBullets([`**${label}:** ${texts[0]}`]);
+  return [`- **${label}:**`, ...texts.map((text) => `  - ${renderLine(text)}`)];
 }
 
-/** An answer with several versions has them all. Traps that apply are in the table instead. */
-function answerBlocks(review: WritingRow, { questions }: DesignReviewSummary): Blocks {
-  const answerTo = (field: string): Blocks =>
-    versionsOf(review, field).flatMap((text, index) =>
+/** Includes every conflicting version of an answer. Traps that apply are listed in the risk table instead. */
+function renderAnswers(review: WritingRow, { questions }: DesignReviewSummary): Blocks {
+  const renderAnswer = (field: string): Blocks =>
+    listSanitisedVersions(review, field).flatMap((text, index) =>
       index === 0 ? text : ['*Another version, from a different device:*', text],
     );
-  const retired = findRetiredQuestionIds(
+  const retiredQuestionIds = findRetiredQuestionIds(
     review,
     questions.map(({ question }) => question),
   );
   return [
     ...questions.flatMap(({ question, traps }) =>
-      under(`### ${question.text}`, [
-        ...answerTo(question.id),
-        ...under('Traps we ruled out:', bullets(traps.ruledOut)),
+      renderSection(`### ${question.text}`, [
+        ...renderAnswer(question.id),
+        ...renderSection('Traps we ruled out:', renderBullets(traps.ruledOut)),
       ]),
     ),
-    ...retired.flatMap((field) => under('### A question that the course no longer asks', answerTo(field))),
+    ...retiredQuestionIds.flatMap((field) =>
+      renderSection('### A question that the course no longer asks', renderAnswer(field)),
+    ),
   ];
 }
 
-function appendix(setUp: ReviewConfig, risks: readonly ReviewRisk[], urlOf: UrlOf): Blocks {
-  const stories = risks.flatMap(({ number, finding }) =>
-    finding?.setUp === setUp && finding.details.length > 0 ? `**Risk ${number}:** ${finding.details.join(' ')}` : [],
+function renderAppendix(config: ReviewConfig, risks: readonly ReviewRisk[], toUrl: UrlResolver): Blocks {
+  const riskExplanations = risks.flatMap(({ number, finding }) =>
+    finding?.setUp === config && finding.details.length > 0 ? `**Risk ${number}:** ${finding.details.join(' ')}` : [],
   );
   return [
-    `## Appendix: ${sanitiseInlineMarkdown(setUp.name)}`,
-    `A model of [this configuration](<${urlOf(setUp.path)}>) was searched on ${localDate(setUp.at)}.`,
-    ...bullets(setUp.settings),
-    ...under('### How each risk happens', bullets(stories)),
-    ...under('### Limits of the model', bullets(setUp.limits.slice(1))),
+    `## Appendix: ${sanitiseInlineMarkdown(config.name)}`,
+    `A model of [this configuration](<${toUrl(config.path)}>) was searched on ${formatLocalDate(config.at)}.`,
+    ...renderBullets(config.settings),
+    ...renderSection('### How each risk happens', renderBullets(riskExplanations)),
+    ...renderSection('### Limits of the model', renderBullets(config.limits.slice(1))),
   ];
 }
 
-const versionsOf = (review: WritingRow, field: string, harmless = sanitiseMarkdown): Blocks =>
+const listSanitisedVersions = (review: WritingRow, field: string, sanitise = sanitiseMarkdown): Blocks =>
   listConflictingVersions(review, field)
-    .map(({ text }) => harmless(text))
+    .map(({ text }) => sanitise(text))
     .filter(Boolean);
 
-const line = (text: string): string => sanitiseMarkdown(text.replaceAll(/\s+/g, ' '));
-const bullets = (texts: readonly string[]): Blocks =>
-  texts.length > 0 ? [texts.map((text) => `- ${line(text)}`).join('\n')] : [];
-const under = (heading: string, blocks: Blocks): Blocks => (blocks.length > 0 ? [heading, ...blocks] : []);
+const renderLine = (text: string): string => sanitiseMarkdown(text.replaceAll(/\s+/g, ' '));
+const renderBullets = (texts: readonly string[]): Blocks =>
+  texts.length > 0 ? [texts.map((text) => `- ${renderLine(text)}`).join('\n')] : [];
+const renderSection = (heading: string, blocks: Blocks): Blocks => (blocks.length > 0 ? [heading, ...blocks] : []);
 
-/** The date on the learner's own calendar. */
-const localDate = (at: number): string =>
-  new Date(at - new Date(at).getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+/** Formats a timestamp as YYYY-MM-DD in the learner's time zone. */
+const formatLocalDate = (timeMs: number): string =>
+  new Date(timeMs - new Date(timeMs).getTimezoneOffset() * 60_000).toISOString().slice(0, 10);

@@ -1,15 +1,15 @@
-/** The alternatives that were saved with a review's configurations, as lettered options. */
+/** Turns the alternatives that were saved with a review's configurations into lettered options. */
 import type { SavedAlternative, SavedFinding, LoadedDesignConfig } from './saved-config.ts';
 
 export interface ReviewConfig extends LoadedDesignConfig {
-  /** Its title, with a number if the review has several configurations of the same product. */
+  /** The title, plus a number if the review has several configurations of the same product. */
   readonly name: string;
   readonly options: readonly ReviewOption[];
 }
 
 export interface ReviewOption extends SavedAlternative {
   readonly letter: string;
-  /** What the search found to get worse, as in "but it gets easier to stop writes". Can be empty. */
+  /** The downside that the search found, as in "but it gets easier to stop writes". Can be empty. */
   readonly setback: string;
 }
 
@@ -26,15 +26,15 @@ export const PITFALL_LABEL = 'Before you change this';
 export const SOURCE_URL_PATTERN = /(https:\/\/[\w.-]+\/[^\s()]*)(?=\)[;.])/g;
 export const getUrlHost = (url: string): string => url.split('/')[2] ?? '';
 
-export function addReviewOptions(setUps: readonly LoadedDesignConfig[]): readonly ReviewConfig[] {
-  const alternatives = setUps.flatMap(({ advice = [] }) => advice);
-  return setUps.map((setUp) => ({
-    ...setUp,
-    name: nameOf(setUp, setUps),
-    options: (setUp.advice ?? []).map((alternative) => ({
+export function addReviewOptions(configs: readonly LoadedDesignConfig[]): readonly ReviewConfig[] {
+  const alternatives = configs.flatMap(({ advice = [] }) => advice);
+  return configs.map((config) => ({
+    ...config,
+    name: getConfigName(config, configs),
+    options: (config.advice ?? []).map((alternative) => ({
       ...alternative,
-      letter: letterAt(alternatives.indexOf(alternative)),
-      setback: setbackOf(alternative, setUp),
+      letter: toOptionLetter(alternatives.indexOf(alternative)),
+      setback: findSetback(alternative, config),
     })),
   }));
 }
@@ -62,16 +62,18 @@ export function groupOptionDetails(details: readonly string[]): readonly OptionS
   return [...byLabel].flatMap(([label, paragraphs]) => (paragraphs.length > 0 ? { label, paragraphs } : []));
 }
 
-function nameOf(setUp: LoadedDesignConfig, all: readonly LoadedDesignConfig[]): string {
-  const alike = all.filter(({ title }) => title === setUp.title);
-  return alike.length > 1 ? `${setUp.title} (${alike.indexOf(setUp) + 1})` : setUp.title;
+function getConfigName(config: LoadedDesignConfig, configs: readonly LoadedDesignConfig[]): string {
+  const configsWithSameTitle = configs.filter(({ title }) => title === config.title);
+  return configsWithSameTitle.length > 1
+    ? `${config.title} (${configsWithSameTitle.indexOf(config) + 1})`
+    : config.title;
 }
 
 /** A to Z, then AA, AB and so on. */
-const letterAt = (index: number): string =>
-  (index < 26 ? '' : letterAt(Math.floor(index / 26) - 1)) + String.fromCodePoint(65 + (index % 26));
+const toOptionLetter = (index: number): string =>
+  (index < 26 ? '' : toOptionLetter(Math.floor(index / 26) - 1)) + String.fromCodePoint(65 + (index % 26));
 
-function setbackOf(alternative: SavedAlternative, { findings }: LoadedDesignConfig): string {
+function findSetback(alternative: SavedAlternative, { findings }: LoadedDesignConfig): string {
   const mention = findings.flatMap(({ details }) => details).find((detail) => mentionsOption(detail, alternative));
   return mention?.split(`“${alternative.title}”`)[1]?.match(/^ \((but [^)]*)\)/)?.[1] ?? '';
 }

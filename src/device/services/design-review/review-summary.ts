@@ -1,4 +1,4 @@
-/** Turns what a design review stores into one numbered list of risks, which the screen and the export share. */
+/** Turns a stored design review into one numbered list of risks, which both the screen and the export use. */
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { Question } from '#content/track.ts';
 import { getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
@@ -15,6 +15,7 @@ import {
 export type DesignReviewQuestion = Pick<Question, 'id' | 'text' | 'traps' | 'findings'>;
 
 export interface DesignReviewSummary {
+  /** The configurations that have been added to the review. */
   readonly setUps: readonly ReviewConfig[];
   readonly questions: readonly QuestionSummary[];
   /** Harms that the search found and traps that apply, worst first. Accepting a risk doesn't move it. */
@@ -24,7 +25,7 @@ export interface DesignReviewSummary {
 export interface QuestionSummary {
   readonly question: DesignReviewQuestion;
   readonly isAnswered: boolean;
-  /** The texts of its traps, by what the learner has said about them. */
+  /** The text of each trap, grouped by how the learner has marked it. */
   readonly traps: Readonly<Record<'applying' | 'ruledOut' | 'unchecked', readonly string[]>>;
 }
 
@@ -35,70 +36,80 @@ export interface ReviewRisk {
   readonly caveat: string;
   readonly isAccepted: boolean;
   readonly options: readonly ReviewOption[];
-  /** The ID of the question that it's relevant to. */
+  /** The ID of the question that the risk relates to. */
   readonly question: string | undefined;
   /** Absent for a trap. */
   readonly finding?: SavedFinding & { readonly setUp: ReviewConfig };
 }
 
-/** In list order. Nobody knows how bad an outdated finding is, so it comes first. */
+/**
+ * In display order. An outdated finding comes first, because we don't know how bad it is. `passing` is a temporary
+ * effect.
+ */
 const riskKinds = ['outOfDate', 'loss', 'outage', 'trap', 'passing'] as const;
 export type RiskKind = (typeof riskKinds)[number];
 
 type FieldReader = (field: string) => string;
 type UnnumberedRisk = Omit<ReviewRisk, 'number'>;
 
-/** `text` reads a field, so that a form can pass what is being typed. */
+/** `readField` defaults to the stored text. A form can override it to include what the learner is typing. */
 export function summariseDesignReview(
   review: WritingRow,
-  asked: readonly DesignReviewQuestion[],
-  text: FieldReader = (field) => getFieldText(review, field),
+  courseQuestions: readonly DesignReviewQuestion[],
+  readField: FieldReader = (field) => getFieldText(review, field),
 ): DesignReviewSummary {
-  const setUps = addReviewOptions(parseSavedConfigs(review).filter(({ field }) => text(field) !== ''));
-  const questions = asked.map((question) => summaryOfQuestion(question, text));
-  const risks = [...setUps.flatMap((setUp) => foundRisks(setUp, asked, text)), ...questions.flatMap(trapRisks)]
-    .toSorted(worstFirst)
+  const configs = addReviewOptions(parseSavedConfigs(review).filter(({ field }) => readField(field) !== ''));
+  const questions = courseQuestions.map((question) => summariseQuestion(question, readField));
+  const risks = [
+    ...configs.flatMap((config) => listFindingRisks(config, courseQuestions, readField)),
+    ...questions.flatMap(listTrapRisks),
+  ]
+    .toSorted(compareWorstFirst)
     .map((risk, index) => ({ ...risk, number: index + 1 }));
-  return { setUps, questions, risks };
+  return { setUps: configs, questions, risks };
 }
 
-function summaryOfQuestion(question: DesignReviewQuestion, text: FieldReader): QuestionSummary {
-  const marked = (fits: (mark: string) => boolean): readonly string[] =>
-    question.traps.filter((trap) => fits(text(trapField(trap)))).map((trap) => markupToPlainText(trap.text));
+function summariseQuestion(question: DesignReviewQuestion, readField: FieldReader): QuestionSummary {
+  const listTrapsByMark = (matchesMark: (mark: string) => boolean): readonly string[] =>
+    question.traps
+      .filter((trap) => matchesMark(readField(trapField(trap))))
+      .map((trap) => markupToPlainText(trap.text));
   return {
     question,
-    isAnswered: text(question.id).trim() !== '',
+    isAnswered: readField(question.id).trim() !== '',
     traps: {
-      applying: marked((mark) => mark === TRAP_APPLIES),
-      ruledOut: marked((mark) => mark === TRAP_RULED_OUT),
-      unchecked: marked((mark) => mark !== TRAP_APPLIES && mark !== TRAP_RULED_OUT),
+      applying: listTrapsByMark((mark) => mark === TRAP_APPLIES),
+      ruledOut: listTrapsByMark((mark) => mark === TRAP_RULED_OUT),
+      unchecked: listTrapsByMark((mark) => mark !== TRAP_APPLIES && mark !== TRAP_RULED_OUT),
     },
   };
 }
 
-function foundRisks(
-  setUp: ReviewConfig,
-  asked: readonly DesignReviewQuestion[],
-  text: FieldReader,
+function listFindingRisks(
+  config: ReviewConfig,
+  courseQuestions: readonly DesignReviewQuestion[],
+  readField: FieldReader,
 ): readonly UnnumberedRisk[] {
-  return setUp.findings
+  return config.findings
     .filter(({ path }) => path !== '')
     .map((finding) => {
-      const options = findOptionsForFinding(finding, setUp);
+      const options = findOptionsForFinding(finding, config);
       const details = finding.details.filter((detail) => !options.some((option) => mentionsOption(detail, option)));
       return {
         ...splitCaveat(finding.headline, /^(.*?\.) (.*)/s),
-        kind: setUp.isOutOfDate ? 'outOfDate' : (riskKinds.find((kind) => kind === finding.rank) ?? 'loss'),
-        isAccepted: text(acceptedField(finding.path)) !== '',
+        kind: config.isOutOfDate ? 'outOfDate' : (riskKinds.find((kind) => kind === finding.rank) ?? 'loss'),
+        isAccepted: readField(acceptedField(finding.path)) !== '',
         options,
-        question: finding.topics.flatMap((topic) => asked.filter(({ findings }) => findings?.includes(topic)))[0]?.id,
-        finding: { ...finding, details, setUp },
+        question: finding.topics.flatMap((topic) =>
+          courseQuestions.filter(({ findings }) => findings?.includes(topic)),
+        )[0]?.id,
+        finding: { ...finding, details, setUp: config },
       };
     });
 }
 
 /** A trap usually quotes a belief, and then says what's wrong with it. */
-const trapRisks = ({ question, traps }: QuestionSummary): readonly UnnumberedRisk[] =>
+const listTrapRisks = ({ question, traps }: QuestionSummary): readonly UnnumberedRisk[] =>
   traps.applying.map((trap) => ({
     ...splitCaveat(trap, /^(“.*?[.?!]”) (.*)/s),
     kind: 'trap',
@@ -107,11 +118,10 @@ const trapRisks = ({ question, traps }: QuestionSummary): readonly UnnumberedRis
     question: question.id,
   }));
 
-function splitCaveat(whole: string, pattern: RegExp): Pick<ReviewRisk, 'text' | 'caveat'> {
-  const [, text = whole, caveat = ''] = pattern.exec(whole) ?? [];
+function splitCaveat(fullText: string, pattern: RegExp): Pick<ReviewRisk, 'text' | 'caveat'> {
+  const [, text = fullText, caveat = ''] = pattern.exec(fullText) ?? [];
   return { text, caveat };
 }
 
-const worstFirst = (one: UnnumberedRisk, other: UnnumberedRisk): number =>
-  riskKinds.indexOf(one.kind) - riskKinds.indexOf(other.kind) ||
-  (one.finding?.faults ?? 0) - (other.finding?.faults ?? 0);
+const compareWorstFirst = (a: UnnumberedRisk, b: UnnumberedRisk): number =>
+  riskKinds.indexOf(a.kind) - riskKinds.indexOf(b.kind) || (a.finding?.faults ?? 0) - (b.finding?.faults ?? 0);

@@ -12,10 +12,10 @@ export const OPTIONS_NOTE =
 const SEARCH_NOTE =
   'Fault counts only hold in a small model, and the search doesn’t try every kind of fault for every risk.';
 
-const OUT_OF_DATE =
+const OUT_OF_DATE_WARNING =
   'These findings are out of date, because the model has since been corrected. Fewer faults may be enough, so open the configuration and add it to the review again.';
 
-const kindNames: Readonly<Record<RiskKind, string>> = {
+const riskKindLabels: Readonly<Record<RiskKind, string>> = {
   outOfDate: 'Out of date',
   loss: 'Loss or damage',
   outage: 'Outage',
@@ -23,23 +23,25 @@ const kindNames: Readonly<Record<RiskKind, string>> = {
   passing: 'Temporary effect',
 };
 
-/** "PostgreSQL · Outage" */
+/** For example, "PostgreSQL · Outage". */
 export const formatRiskLabel = ({ kind, finding }: ReviewRisk): string =>
-  finding ? `${finding.setUp.name} · ${kindNames[kind]}` : kindNames[kind];
+  finding ? `${finding.setUp.name} · ${riskKindLabels[kind]}` : riskKindLabels[kind];
 
-/** "4 open risks, 1 accepted" */
+/** For example, "4 open risks, 1 accepted". */
 export function formatRiskCount({ risks }: DesignReviewSummary): string {
   if (risks.length === 0) return 'No risks recorded';
-  const accepted = risks.filter(({ isAccepted }) => isAccepted).length;
-  return formatCount(risks.length - accepted, 'open risk') + (accepted > 0 ? `, ${accepted} accepted` : '');
+  const acceptedCount = risks.filter(({ isAccepted }) => isAccepted).length;
+  return (
+    formatCount(risks.length - acceptedCount, 'open risk') + (acceptedCount > 0 ? `, ${acceptedCount} accepted` : '')
+  );
 }
 
-/** Follows the count, so that a low count is never taken for the whole story. */
-export function describeRiskCountCaveat({ setUps, risks }: DesignReviewSummary): string {
-  if (setUps.some((setUp) => notFoundIn(setUp, true).length > 0)) {
+/** Shown after the risk count, so that a low count is never mistaken for the whole story. */
+export function describeRiskCountCaveat({ setUps: configs, risks }: DesignReviewSummary): string {
+  if (configs.some((config) => listHarmsNotFound(config, true).length > 0)) {
     return 'That doesn’t count the known risks outside the model, which are listed below.';
   }
-  if (setUps.some(({ unseenLosses }) => unseenLosses.length > 0)) {
+  if (configs.some(({ unseenLosses }) => unseenLosses.length > 0)) {
     return 'That doesn’t count data loss outside the model.';
   }
   return risks.length === 0
@@ -47,46 +49,59 @@ export function describeRiskCountCaveat({ setUps, risks }: DesignReviewSummary):
     : 'There may be others that aren’t counted here.';
 }
 
-/** How far the counts can be trusted, including whether each model was compared with real servers. */
+/**
+ * Returns notes on how far the fault counts can be trusted, including whether each model was compared with real
+ * servers.
+ */
 export const listSearchNotes = (summary: DesignReviewSummary): readonly string[] =>
-  summary.setUps.length > 0 ? [SEARCH_NOTE, ...linesOf(summary, ({ limits }) => limits.slice(0, 1))] : [];
+  summary.setUps.length > 0 ? [SEARCH_NOTE, ...collectLines(summary, ({ limits }) => limits.slice(0, 1))] : [];
 
-/** What has no run, and so no place among the numbered risks. */
+/** Returns the risks that have no simulated run, and so aren't in the numbered list, grouped under headings. */
 export const listUncountedRisks = (
   summary: DesignReviewSummary,
 ): readonly { readonly heading: string; readonly lines: readonly string[] }[] =>
   [
-    { heading: UNSEEN_LOSSES_HEADING, lines: linesOf(summary, ({ unseenLosses }) => unseenLosses) },
-    { heading: 'Other risks outside the model', lines: linesOf(summary, (setUp) => notFoundIn(setUp, true)) },
-    { heading: 'Not found, but not ruled out', lines: linesOf(summary, (setUp) => notFoundIn(setUp, false)) },
+    { heading: UNSEEN_LOSSES_HEADING, lines: collectLines(summary, ({ unseenLosses }) => unseenLosses) },
+    {
+      heading: 'Other risks outside the model',
+      lines: collectLines(summary, (config) => listHarmsNotFound(config, true)),
+    },
+    {
+      heading: 'Not found, but not ruled out',
+      lines: collectLines(summary, (config) => listHarmsNotFound(config, false)),
+    },
   ].filter(({ lines }) => lines.length > 0);
 
-/** "PostgreSQL: does better on risks 1 and 2 in the model, but it gets easier to stop writes." */
+/** For example, "PostgreSQL: does better on risks 1 and 2 in the model, but it gets easier to stop writes." */
 export function describeOptionScope(
   option: ReviewOption,
   { name }: ReviewConfig,
   { risks }: DesignReviewSummary,
 ): string {
-  const numbers = risks.filter(({ options }) => options.includes(option)).map(({ number }) => number);
-  if (numbers.length === 0) return name;
-  const against = `${numbers.length > 1 ? 'risks' : 'risk'} ${formatList(numbers)}`;
-  return `${name}: does better on ${against} in the model${option.setback && `, ${option.setback}`}.`;
+  const riskNumbers = risks.filter(({ options }) => options.includes(option)).map(({ number }) => number);
+  if (riskNumbers.length === 0) return name;
+  const riskList = `${riskNumbers.length > 1 ? 'risks' : 'risk'} ${formatList(riskNumbers)}`;
+  return `${name}: does better on ${riskList} in the model${option.setback && `, ${option.setback}`}.`;
 }
 
-/** What a reader has to know about a configuration before trusting its findings, or after following its advice. */
+/** Returns warnings that a reader needs before trusting a configuration's findings, or after following its advice. */
 export const listConfigWarnings = ({ isOutOfDate, hasWithdrawnAdvice }: ReviewConfig): readonly string[] => [
-  ...(isOutOfDate ? [OUT_OF_DATE] : []),
+  ...(isOutOfDate ? [OUT_OF_DATE_WARNING] : []),
   ...(hasWithdrawnAdvice ? [WITHDRAWN_ADVICE_WARNING] : []),
 ];
 
-const notFoundIn = ({ findings, isOutOfDate }: ReviewConfig, isKnownOutside: boolean): readonly string[] =>
+/**
+ * Returns the headlines of the harms that the search didn't find. `isKnownOutsideModel` selects either those that are
+ * known to happen in practice, or the rest.
+ */
+const listHarmsNotFound = ({ findings, isOutOfDate }: ReviewConfig, isKnownOutsideModel: boolean): readonly string[] =>
   findings
-    .filter(({ path, faults }) => path === '' && (faults !== undefined) === isKnownOutside)
+    .filter(({ path, faults }) => path === '' && (faults !== undefined) === isKnownOutsideModel)
     .map(({ headline }) => (isOutOfDate ? `(Out of date) ${headline}` : headline));
 
-/** Each line names its configuration if there are several. */
-const linesOf = (
-  { setUps }: DesignReviewSummary,
-  textsOf: (setUp: ReviewConfig) => readonly string[],
+/** Collects lines from every configuration. If there are several, each line starts with its configuration's name. */
+const collectLines = (
+  { setUps: configs }: DesignReviewSummary,
+  getTexts: (config: ReviewConfig) => readonly string[],
 ): readonly string[] =>
-  setUps.flatMap((setUp) => textsOf(setUp).map((text) => (setUps.length > 1 ? `${setUp.name}: ${text}` : text)));
+  configs.flatMap((config) => getTexts(config).map((text) => (configs.length > 1 ? `${config.name}: ${text}` : text)));

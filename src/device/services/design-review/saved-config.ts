@@ -1,6 +1,7 @@
 /**
- * A set-up as a design review holds it: in the words that the search found on that day. So a review can be read and
- * exported without any model, and what somebody has signed off does not change with an update.
+ * A design review stores each configuration with its findings as text, worded as they were on the day of the search.
+ * That way, the review can be read and exported without loading a model, and an update can't change what someone has
+ * signed off.
  */
 import { modelRevisions } from '#simulation/design/revisions.ts';
 import { listUnseenLosses } from '#simulation/design/unseen-losses.ts';
@@ -14,17 +15,22 @@ import {
 import { acceptedField, CONFIG_FIELD_PREFIX, configField } from './review-fields.ts';
 import { removeWithdrawnAdvice } from './withdrawn-advice.ts';
 
-/** In all its texts, backticks mark code. */
+/** In all of these strings, backticks mark code. */
 export interface SavedDesignConfig {
   readonly title: string;
+  /** The URL path of the configuration in the design tool. */
   readonly path: string;
   readonly settings: readonly string[];
-  /** First what the model is based on, then which faults were excluded and what it leaves out. */
+  /**
+   * The first entry says what the model is based on. The rest list the excluded faults and what the model leaves out.
+   */
   readonly limits: readonly string[];
   readonly findings: readonly SavedFinding[];
-  /** The revision of the model that found them. A set-up without one has the first. */
+  /** The revision of the model that produced the findings. Defaults to 1. */
   readonly revision?: number;
-  /** The set-ups that it was compared with, under the name that every release reads. */
+  /**
+   * The alternative configurations that this one was compared with. Every release reads them under the key `advice`.
+   */
   readonly advice?: readonly SavedAlternative[];
 }
 
@@ -32,7 +38,7 @@ export interface SavedAlternative {
   readonly title: string;
   /** Each can start with a label such as "Cost:". Line breaks separate paragraphs, and earlier releases ignore them. */
   readonly details: readonly string[];
-  /** Always empty, and only stored because earlier releases refuse an entry without it. */
+  /** Always empty, and only stored because earlier releases reject an entry without it. */
   readonly steps: readonly unknown[];
 }
 
@@ -40,82 +46,94 @@ export interface SavedFinding {
   /** In every release, the first sentence gives the fault count and the rest is its caveat. */
   readonly headline: string;
   /**
-   * What the finding is about, in order of preference. A review links to the finding from the question that lists its first
-   * topic. If no question lists that one, the review tries the second topic, and so on.
+   * What the finding is about, in order of preference. A review links to the finding from the question that lists its
+   * first topic. If no question lists that topic, the review tries the second, and so on.
    */
   readonly topics: readonly string[];
-  /** The address of its run. Empty if the search found no harm, and then so is `details`. */
+  /** The URL path of the finding's run. If the search found no harm, both this and `details` are empty. */
   readonly path: string;
   /** What happens, and which alternatives do better. */
   readonly details: readonly string[];
   /** The harm in a few words. */
   readonly title?: string;
-  /** The severity of its harm. The first revision of the models stored neither this nor `faults`. */
+  /** The harm's severity. The first revision of the models stored neither this nor `faults`. */
   readonly rank?: string;
-  /** If the search found no harm, how few faults are known to cause it outside the model. */
+  /**
+   * The number of faults in the finding's run. If the search found no harm, this is the fewest faults that are known to
+   * cause the harm outside the model, if any.
+   */
   readonly faults?: number;
 }
 
 export interface LoadedDesignConfig extends SavedDesignConfig {
+  /** The name of the review field that stores this configuration. */
   readonly field: string;
-  /** When it was added, in UTC ms. */
+  /** When the configuration was added to the review, in UTC ms. */
   readonly at: number;
-  /** Whether its model has been corrected since. */
+  /** Whether its model has been corrected since it was saved. */
   readonly isOutOfDate: boolean;
-  /** Whether it was filed with advice that is no longer shown. */
+  /** Whether it was saved with advice that's no longer shown. */
   readonly hasWithdrawnAdvice: boolean;
-  /** Those of today, also for a set-up that was filed before they were known. */
+  /**
+   * Ways to lose data that the model can't detect. This is the current list, even if the configuration was saved
+   * earlier.
+   */
   readonly unseenLosses: readonly string[];
 }
 
-/** In the order in which they were added. A field that does not hold a set-up is left out, since a backup can hold anything. */
+/**
+ * Returns the configurations in the order they were added. Invalid ones are skipped, because a backup can contain
+ * anything.
+ */
 export const parseSavedConfigs = (review: WritingRow): readonly LoadedDesignConfig[] =>
   listFieldNames(review)
     .filter((field) => field.startsWith(CONFIG_FIELD_PREFIX))
     .flatMap((field) => {
-      const latest = listConflictingVersions(review, field).find(({ text }) => text !== '');
-      const setUp = parsed(latest?.text ?? '');
-      if (!latest || !isFiledSetUp(setUp)) return [];
+      const latestVersion = listConflictingVersions(review, field).find(({ text }) => text !== '');
+      const config = parseJsonOrNull(latestVersion?.text ?? '');
+      if (!latestVersion || !isSavedConfig(config)) return [];
       return {
-        ...setUp,
-        ...removeWithdrawnAdvice(setUp),
+        ...config,
+        ...removeWithdrawnAdvice(config),
         field,
-        at: latest.at,
-        isOutOfDate: isOutOfDate(setUp),
-        unseenLosses: unseenLossesIn(setUp),
+        at: latestVersion.at,
+        isOutOfDate: isOutOfDate(config),
+        unseenLosses: getUnseenLosses(config),
       };
     });
 
-const modelOf = (path: string): string => path.split('/')[2] ?? '';
+const getModelId = (path: string): string => path.split('/')[2] ?? '';
 
 const isOutOfDate = ({ path, revision = 1 }: SavedDesignConfig): boolean =>
-  !import.meta.env.WITHOUT_LAB && revision < (modelRevisions[modelOf(path)] ?? 1);
+  !import.meta.env.WITHOUT_LAB && revision < (modelRevisions[getModelId(path)] ?? 1);
 
-const unseenLossesIn = ({ path }: SavedDesignConfig): readonly string[] =>
+const getUnseenLosses = ({ path }: SavedDesignConfig): readonly string[] =>
   import.meta.env.WITHOUT_LAB
     ? []
-    : listUnseenLosses(modelOf(path), Object.fromEntries(new URLSearchParams(path.split('#')[1])));
+    : listUnseenLosses(getModelId(path), Object.fromEntries(new URLSearchParams(path.split('#')[1])));
 
 /**
- * The fields that add a set-up to a review, or replace it there. A risk was accepted as it was worded then, so it is open
- * again if it now reads differently.
+ * Returns the fields that add a configuration to a review, or replace it. A risk was accepted with the wording it had
+ * at the time, so it's reopened if its headline has changed.
  */
-export function buildAddConfigFields(setUp: SavedDesignConfig, review: WritingRow | undefined): FieldTexts {
-  const earlier = (review ? parseSavedConfigs(review) : []).find(({ path }) => path === setUp.path)?.findings ?? [];
-  const changed = setUp.findings.filter(
-    ({ path, headline }) => path !== '' && !earlier.some((one) => one.path === path && one.headline === headline),
+export function buildAddConfigFields(config: SavedDesignConfig, review: WritingRow | undefined): FieldTexts {
+  const previousFindings =
+    (review ? parseSavedConfigs(review) : []).find(({ path }) => path === config.path)?.findings ?? [];
+  const changedFindings = config.findings.filter(
+    ({ path, headline }) =>
+      path !== '' && !previousFindings.some((previous) => previous.path === path && previous.headline === headline),
   );
-  const reopened = changed.map(({ path }) => [acceptedField(path), ''] as const);
-  return { ...Object.fromEntries(reopened), [configField(setUp.path)]: JSON.stringify(setUp) };
+  const clearedAcceptances = changedFindings.map(({ path }) => [acceptedField(path), ''] as const);
+  return { ...Object.fromEntries(clearedAcceptances), [configField(config.path)]: JSON.stringify(config) };
 }
 
-/** How many of the review's accepted risks would be open again after adding the set-up. */
-export const countReopenedRisks = (setUp: SavedDesignConfig, review: WritingRow): number =>
-  Object.entries(buildAddConfigFields(setUp, review)).filter(
+/** Counts the accepted risks that adding this configuration to the review would reopen. */
+export const countReopenedRisks = (config: SavedDesignConfig, review: WritingRow): number =>
+  Object.entries(buildAddConfigFields(config, review)).filter(
     ([field, text]) => text === '' && getFieldText(review, field) !== '',
   ).length;
 
-function parsed(text: string): unknown {
+function parseJsonOrNull(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
@@ -123,24 +141,30 @@ function parsed(text: string): unknown {
   }
 }
 
-const isText = (value: unknown): value is string => typeof value === 'string';
-const areAll = (value: unknown, fits: (each: unknown) => boolean): boolean => Array.isArray(value) && value.every(fits);
-const areTexts = (value: unknown): boolean => areAll(value, isText);
-/** It can neither leave the app nor end a link in Markdown. */
-const isDesignPath = (value: unknown): boolean => isText(value) && /^\/design\/[\w/?#&=%,.*~!'()-]*$/.test(value);
+const isString = (value: unknown): value is string => typeof value === 'string';
+const isArrayOf = (value: unknown, isValidItem: (item: unknown) => boolean): boolean =>
+  Array.isArray(value) && value.every(isValidItem);
+const isStringArray = (value: unknown): boolean => isArrayOf(value, isString);
+/** The allowed characters ensure that the path can neither lead out of the app nor terminate a Markdown link. */
+const isDesignPath = (value: unknown): boolean => isString(value) && /^\/design\/[\w/?#&=%,.*~!'()-]*$/.test(value);
 
-function isFiledSetUp(value: unknown): value is SavedDesignConfig {
+function isSavedConfig(value: unknown): value is SavedDesignConfig {
   const { title, path, settings, limits, findings, advice = [] } = Object(value) as Record<string, unknown>;
-  const isWhole = isText(title) && isDesignPath(path) && areTexts(settings) && areTexts(limits);
-  return isWhole && areAll(findings, isFiledFinding) && areAll(advice, isFiledAlternative);
+  const hasValidFields = isString(title) && isDesignPath(path) && isStringArray(settings) && isStringArray(limits);
+  return hasValidFields && isArrayOf(findings, isSavedFinding) && isArrayOf(advice, isSavedAlternative);
 }
 
-function isFiledAlternative(value: unknown): boolean {
+function isSavedAlternative(value: unknown): boolean {
   const { title, details } = Object(value) as Record<string, unknown>;
-  return isText(title) && areTexts(details);
+  return isString(title) && isStringArray(details);
 }
 
-function isFiledFinding(value: unknown): boolean {
+function isSavedFinding(value: unknown): boolean {
   const { headline, title = '', topics, path, details } = Object(value) as Record<string, unknown>;
-  return areTexts([headline, title]) && areTexts(topics) && (path === '' || isDesignPath(path)) && areTexts(details);
+  return (
+    isStringArray([headline, title]) &&
+    isStringArray(topics) &&
+    (path === '' || isDesignPath(path)) &&
+    isStringArray(details)
+  );
 }

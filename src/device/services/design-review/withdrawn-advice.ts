@@ -1,28 +1,31 @@
 /**
- * Earlier releases filed advice on operating servers, some of which lost data, and judged risks without knowing the
- * reader's target. Those words stay in the log, but are no longer shown or exported. None of them was typed by the learner.
+ * Earlier releases saved advice on operating servers, some of which could lose data, and judged risks without knowing
+ * the reader's target. That text stays in the log, but is no longer shown or exported. The learner didn't type any of
+ * it.
  */
 
 export const WITHDRAWN_ADVICE_WARNING =
   'Advice that was saved with this configuration is no longer shown, because following it could lose data.';
 
-/** The texts of a filed set-up that can hold such words. */
-interface FiledWords<Finding, Advice> {
+/** The parts of a saved configuration that can contain withdrawn text. */
+interface SavedConfigText<Finding, Advice> {
   readonly revision?: number;
   readonly limits: readonly string[];
   readonly findings: readonly Finding[];
   readonly advice?: readonly Advice[];
 }
 
-interface FindingWords {
+interface FindingText {
   readonly headline: string;
   readonly details: readonly string[];
 }
 
-/** Before this revision, advice either came with steps or was whichever change of the form the search had found. */
+/** Before this revision, advice either came with steps, or was just whichever settings change the search had found. */
 const FIRST_REVISION_WITHOUT_STEPS = 4;
 
-/** These said how to restart, promote or fence a server, or counted on that for what they promised. */
+/**
+ * These options explained how to restart, promote or fence a server, or promised something that depended on doing so.
+ */
 const WITHDRAWN_TITLES = [
   'Restart a crashed master only after the failover',
   'Never start a master without its data',
@@ -35,29 +38,31 @@ const WITHDRAWN_TITLES = [
   'Switch off the old primary before every promotion',
 ];
 
-const ADVICE = /^(What helps: |The smallest change that helps)/;
-const JUDGEMENT = /too remote to be worth the price of a change\.$|^We do not recommend |another choice for “/;
+const ADVICE_PATTERN = /^(What helps: |The smallest change that helps)/;
+const JUDGEMENT_PATTERN = /too remote to be worth the price of a change\.$|^We do not recommend |another choice for “/;
 
-export function removeWithdrawnAdvice<Finding extends FindingWords, Advice extends { readonly title: string }>(
-  setUp: FiledWords<Finding, Advice>,
-): FiledWords<Finding, Advice> & { readonly hasWithdrawnAdvice: boolean } {
-  const { revision = 1, limits, findings, advice = [] } = setUp;
+export function removeWithdrawnAdvice<Finding extends FindingText, Advice extends { readonly title: string }>(
+  config: SavedConfigText<Finding, Advice>,
+): SavedConfigText<Finding, Advice> & { readonly hasWithdrawnAdvice: boolean } {
+  const { revision = 1, limits, findings, advice = [] } = config;
   const isAllWithdrawn = revision < FIRST_REVISION_WITHOUT_STEPS;
-  const titles = import.meta.env.WITHOUT_LAB ? [] : WITHDRAWN_TITLES;
-  const kept = advice.filter(({ title }) => !isAllWithdrawn && !titles.includes(title));
+  const withdrawnTitles = import.meta.env.WITHOUT_LAB ? [] : WITHDRAWN_TITLES;
+  const remainingAdvice = advice.filter(({ title }) => !isAllWithdrawn && !withdrawnTitles.includes(title));
   const isWithdrawn = (detail: string): boolean =>
-    ADVICE.test(detail) && (isAllWithdrawn || titles.some((title) => detail.includes(`“${title}”`)));
+    ADVICE_PATTERN.test(detail) && (isAllWithdrawn || withdrawnTitles.some((title) => detail.includes(`“${title}”`)));
   return {
-    limits: limits.map(withExclusion),
+    limits: limits.map(rewordExclusion),
     findings: findings.map((finding) => ({
       ...finding,
-      headline: withExclusion(finding.headline),
-      details: finding.details.filter((detail) => !isWithdrawn(detail) && !JUDGEMENT.test(detail)),
+      headline: rewordExclusion(finding.headline),
+      details: finding.details.filter((detail) => !isWithdrawn(detail) && !JUDGEMENT_PATTERN.test(detail)),
     })),
-    advice: kept,
-    hasWithdrawnAdvice: kept.length < advice.length || findings.some(({ details }) => details.some(isWithdrawn)),
+    advice: remainingAdvice,
+    hasWithdrawnAdvice:
+      remainingAdvice.length < advice.length || findings.some(({ details }) => details.some(isWithdrawn)),
   };
 }
 
-const withExclusion = (text: string): string =>
+/** Corrects an old sentence that said the search had ruled out some faults, when the learner had excluded them. */
+const rewordExclusion = (text: string): string =>
   text.replace(/The search has ruled out ([^.]+)\./, 'You excluded $1 from the search.');

@@ -4,7 +4,7 @@ import { askWorker, type TypedWorker } from '../ask-worker.ts';
 type DesignWorker = TypedWorker<DesignRequest, DesignReply>;
 
 interface DesignSearchOptions {
-  /** It is never called once the signal has aborted. */
+  /** Never called after the signal has aborted. */
   readonly onReply: (reply: DesignReply) => void;
   readonly signal: AbortSignal;
 }
@@ -13,8 +13,8 @@ const startDesignWorker = (): DesignWorker =>
   new Worker(new URL('../../workers/design-search.ts', import.meta.url), { type: 'module' });
 
 /**
- * Searches a set-up in a worker, which ends with the search or when the signal aborts. If there is no worker or if it
- * fails, searches on this thread, and rejects if that fails too.
+ * Searches a configuration in a worker, which is terminated when the search ends or the signal aborts. If the worker is
+ * unavailable or fails, this falls back to the main thread, and rejects if that fails too.
  */
 export async function searchDesign(request: DesignRequest, { onReply, signal }: DesignSearchOptions): Promise<void> {
   if (signal.aborted) return;
@@ -30,7 +30,7 @@ export async function searchDesign(request: DesignRequest, { onReply, signal }: 
   for await (const reply of generateDesignReplies(request)) {
     if (signal.aborted) return;
     onReply(reply);
-    // Lets the page paint the reply and respond to taps before the search goes on.
+    // Yield, so that the page can paint the reply and handle taps before the search continues.
     await new Promise((resolve) => setTimeout(resolve));
     if (signal.aborted) return;
   }

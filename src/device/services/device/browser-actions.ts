@@ -1,4 +1,4 @@
-/** The parts of the device service that are seldom needed. */
+/** The rarely used parts of the device service, which `browser-device.ts` loads lazily. */
 import type { StorageState } from './device-service.ts';
 import { fetchReceivedFile } from '#device/services/backup/received-file.ts';
 
@@ -22,7 +22,7 @@ export function downloadFile(name: string, type: string, content: string | Blob)
   link.href = url;
   link.download = name;
   link.click();
-  // After a minute, the download has its own reference to the data.
+  // After a minute, the download has its own reference to the data, so the URL can be revoked.
   setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }
 

@@ -5,48 +5,49 @@ import { hasSeparateStorage } from './separate-storage.ts';
 
 export type BrowserDevice = DeviceService & LogLossDetector;
 
-/** This code is seldom needed, so it is loaded when it is first called. */
-const actions = () => import('./browser-actions.ts');
+/** These actions are rarely needed, so their code is loaded on first use. */
+const loadActions = () => import('./browser-actions.ts');
 
-type Install = DeviceService['install']['value'];
+type InstallState = DeviceService['install']['value'];
 
-/** An event that only Chromium has, so TypeScript does not know it. `prompt` can be called only once. */
+/** Only Chromium has this event, so TypeScript has no type for it. `prompt` can only be called once. */
 interface InstallPromptEvent extends Event {
   readonly prompt: () => Promise<{ readonly outcome: 'accepted' | 'dismissed' }>;
 }
 
 export function createBrowserDevice(): BrowserDevice {
-  const install = signal<Install>(installAtStart());
-  const promptInstall = followInstall(install);
+  const install = signal<InstallState>(getInitialInstallState());
+  const promptInstall = trackInstallState(install);
   const wasEmptied = signal(false);
-  // Read this first, because the app soon stores that somebody has studied here.
+  // Read this first, because the app soon sets `isReturning` itself.
   const hadStudied = readFirstPaint().isReturning === true;
-  let loading: Promise<LogLossDetector> | undefined;
-  const knownLog = () =>
-    (loading ??= import('#device/services/backup/log-loss-detector.ts').then(({ createLogLossDetector }) =>
+  let detectorPromise: Promise<LogLossDetector> | undefined;
+  const loadLossDetector = () =>
+    (detectorPromise ??= import('#device/services/backup/log-loss-detector.ts').then(({ createLogLossDetector }) =>
       createLogLossDetector(wasEmptied, hadStudied),
     ));
 
   return {
     install,
     promptInstall,
-    storage: async () => (await actions()).readStorageState(),
-    persist: async () => (await actions()).requestPersistentStorage(),
-    downloadFile: (name, type, text) => void actions().then(({ downloadFile }) => downloadFile(name, type, text)),
-    takeReceivedFile: async () => (await actions()).takeReceivedFile(),
+    storage: async () => (await loadActions()).readStorageState(),
+    persist: async () => (await loadActions()).requestPersistentStorage(),
+    downloadFile: (name, type, content) =>
+      void loadActions().then(({ downloadFile }) => downloadFile(name, type, content)),
+    takeReceivedFile: async () => (await loadActions()).takeReceivedFile(),
     isVersionReplaced,
     saveFirstPaint,
     wasEmptied,
-    compareLog: async (log) => (await knownLog()).compareLog(log),
-    acceptLog: async (log) => (await knownLog()).acceptLog(log),
-    forgetLog: async () => (await knownLog()).forgetLog(),
+    compareLog: async (log) => (await loadLossDetector()).compareLog(log),
+    acceptLog: async (log) => (await loadLossDetector()).acceptLog(log),
+    forgetLog: async () => (await loadLossDetector()).forgetLog(),
   };
 }
 
-function installAtStart(): Install {
+function getInitialInstallState(): InstallState {
   if ('isSecureContext' in globalThis && !isSecureContext) return 'needsHttps';
   if (matchMedia('(display-mode: standalone)').matches || hasSeparateStorage()) return 'installed';
-  // An iPad says that it is a Mac, but no Mac has a touch screen.
+  // An iPad's user agent claims to be a Mac, but no Mac has a touch screen.
   const isIos =
     /iPhone|iPad|iPod/.test(navigator.userAgent) ||
     (/Macintosh/.test(navigator.userAgent) && navigator.maxTouchPoints > 1);
@@ -55,31 +56,31 @@ function installAtStart(): Install {
 }
 
 /** Keeps `install` up to date, and returns a function that shows the browser's install prompt. */
-function followInstall(install: Signal<Install>): () => Promise<void> {
-  // `public/boot.js` keeps an offer that came before this code.
-  let offer = (self as { earlyInstallOffer?: InstallPromptEvent }).earlyInstallOffer;
-  if (offer) install.value = 'prompt';
+function trackInstallState(install: Signal<InstallState>): () => Promise<void> {
+  // `public/boot.js` saves the event if it fires before this code has loaded.
+  let promptEvent = (self as { earlyInstallOffer?: InstallPromptEvent }).earlyInstallOffer;
+  if (promptEvent) install.value = 'prompt';
   addEventListener('beforeinstallprompt', (event) => {
-    // Keep the browser from asking in the middle of something, because Today has the offer.
+    // Stop the browser from interrupting the learner with its own prompt, because Today offers to install the app.
     event.preventDefault();
-    offer = event as InstallPromptEvent;
+    promptEvent = event as InstallPromptEvent;
     install.value = 'prompt';
   });
   addEventListener('appinstalled', () => {
     install.value = 'installed';
   });
   return async () => {
-    const event = offer;
-    offer = undefined;
+    const event = promptEvent;
+    promptEvent = undefined;
     if (event === undefined) return;
-    // If the learner declines, the browser may offer it again with a new event.
+    // If the learner declines, the browser may fire a new event later.
     install.value = 'unavailable';
     const { outcome } = await event.prompt();
     if (outcome === 'accepted') install.value = 'installed';
   };
 }
 
-/** The service worker never keeps `version.json`, so the answer comes from the host. */
+/** The service worker never caches `version.json`, so the response always comes from the host. */
 async function isVersionReplaced(): Promise<boolean> {
   try {
     const response = await fetch(`${import.meta.env.BASE_URL}version.json`, { cache: 'no-store' });

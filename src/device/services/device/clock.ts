@@ -7,7 +7,7 @@ export interface Clock {
 export const systemClock: Clock = {
   now: () => {
     const date = new Date();
-    // A plain minus would turn 0 into −0.
+    // Subtract from 0, because a unary minus would turn 0 into −0.
     return { at: date.getTime(), offset: 0 - date.getTimezoneOffset() };
   },
 };

@@ -1,9 +1,10 @@
-/** What the learner has closed or finished on this device, and does not need to see again. */
+/** Tracks the notices that the learner has dismissed or completed on this device, so that they aren't shown again. */
 import { writeWebStorage, readWebStorage } from './web-storage.ts';
 
-type Dismissable = 'installDismissed' | 'reminderDismissed' | 'sevenDaysDismissed' | 'offlineDismissed';
+/** `sevenDaysDismissed` is for the warning that the browser deletes progress after seven days without a visit. */
+type DismissalKey = 'installDismissed' | 'reminderDismissed' | 'sevenDaysDismissed' | 'offlineDismissed';
 
-export const isDismissed = (what: Dismissable): boolean => readWebStorage('localStorage', what) !== null;
+export const isDismissed = (key: DismissalKey): boolean => readWebStorage('localStorage', key) !== null;
 
-/** If storage is denied or full, it returns on the next page. */
-export const dismiss = (what: Dismissable): boolean => writeWebStorage('localStorage', what, 'yes');
+/** If storage is blocked or full, this returns false, and the notice reappears on the next page load. */
+export const dismiss = (key: DismissalKey): boolean => writeWebStorage('localStorage', key, 'yes');

@@ -1,16 +1,16 @@
 /**
- * Keeps typed text that cannot go into the log yet, such as a half-written card or a note that is too long, until the
- * learner saves or discards it. Drafts are in `localStorage`, because a write there is finished before the page can be
- * closed. Every change gets a key of its own and removes the one before, so two tabs never overwrite each other's text.
+ * Stores typed text that can't go into the log yet, such as a half-written card or a note that's too long, until the
+ * learner saves or discards it. Drafts are in `localStorage`, because its writes finish before the page can be closed.
+ * Each save uses a new key and removes the previous one, so two tabs never overwrite each other's text.
  */
 import { newToken } from '#device/storage/new-token.ts';
 import { writeWebStorage, readWebStorage } from './web-storage.ts';
 import { storageName } from './storage-names.ts';
 
 interface StoredDraft {
-  /** What is being written, for example `card <id>`. */
+  /** Identifies what's being written, for example `card <id>`. */
   readonly subject: string;
-  /** The latest draft has the largest number. */
+  /** A sequence number, which is highest for the latest draft. */
   readonly number: number;
   readonly value: unknown;
 }
@@ -18,46 +18,46 @@ interface StoredDraft {
 export interface Draft<Value> {
   /** What the learner had typed when the draft was opened. */
   readonly restored: Value | undefined;
-  /** Returns false if the browser has no room or allows no storage, so that the draft only lasts as long as the page. */
+  /** Returns false if storage is full or blocked, in which case the draft only lasts until the page is closed. */
   readonly save: (value: Value) => boolean;
   readonly remove: () => void;
 }
 
-/** The drafts that could not be stored, by key. */
-const inMemory = new Map<string, StoredDraft>();
+/** The drafts that couldn't be written to `localStorage`, by key. */
+const inMemoryDrafts = new Map<string, StoredDraft>();
 
-/** Goes on with the latest draft of this subject. */
+/** Resumes the latest draft for this subject, or starts a new one. */
 export function openDraft<Value>(subject: string): Draft<Value> {
-  return draftFrom(
+  return createDraftHandle(
     subject,
-    allDrafts().findLast(([, draft]) => draft.subject === subject),
+    listAllDrafts().findLast(([, draft]) => draft.subject === subject),
   );
 }
 
-/** Begins another draft of this subject, and leaves the earlier ones as they are. */
-export const createDraft = <Value>(subject: string): Draft<Value> => draftFrom(subject, undefined);
+/** Starts a new draft for this subject, and leaves any existing drafts alone. */
+export const createDraft = <Value>(subject: string): Draft<Value> => createDraftHandle(subject, undefined);
 
-/** Every draft whose subject begins with `prefix`, the latest first. */
+/** Returns every draft whose subject starts with `prefix`, latest first. */
 export function findDraftsByPrefix<Value>(prefix: string): readonly Draft<Value>[] {
-  const found = allDrafts().filter(([, { subject }]) => subject.startsWith(prefix));
-  return found.toReversed().map((stored) => draftFrom(stored[1].subject, stored));
+  const matches = listAllDrafts().filter(([, { subject }]) => subject.startsWith(prefix));
+  return matches.toReversed().map((entry) => createDraftHandle(entry[1].subject, entry));
 }
 
-function draftFrom<Value>(
+function createDraftHandle<Value>(
   subject: string,
-  latest: readonly [key: string, draft: StoredDraft] | undefined,
+  existingEntry: readonly [key: string, draft: StoredDraft] | undefined,
 ): Draft<Value> {
-  let key = latest?.[0];
+  let key = existingEntry?.[0];
   const remove = (): void => {
     if (key !== undefined) removeDraft(key);
     key = undefined;
   };
   return {
-    restored: latest?.[1].value as Value | undefined,
+    restored: existingEntry?.[1].value as Value | undefined,
     save: (value) => {
-      const number = 1 + (allDrafts().at(-1)?.[1].number ?? 0);
-      const newKey = keyPrefix() + newToken();
-      const isStored = store(newKey, { subject, number, value });
+      const sequenceNumber = 1 + (listAllDrafts().at(-1)?.[1].number ?? 0);
+      const newKey = getKeyPrefix() + newToken();
+      const isStored = storeDraft(newKey, { subject, number: sequenceNumber, value });
       remove();
       key = newKey;
       return isStored;
@@ -66,16 +66,18 @@ function draftFrom<Value>(
   };
 }
 
-/** All drafts as one text, in which the pictures that they name can be found. */
-export const serialiseAllDrafts = (): string => JSON.stringify(allDrafts());
+/** Returns all drafts as one string, so that it can be searched for image IDs. */
+export const serialiseAllDrafts = (): string => JSON.stringify(listAllDrafts());
 
 export function removeAllDrafts(): void {
-  for (const [key] of allDrafts()) removeDraft(key);
+  for (const [key] of listAllDrafts()) removeDraft(key);
 }
 
-/** The card that an earlier release kept for this tab, if it has this name. It is handed out only once. */
+/**
+ * Returns the card draft that an earlier release saved for this tab, if its name matches, and removes it from storage.
+ */
 export function takeLegacyDraft(name: string): object | undefined {
-  const { card, ...fields } = (parsed(readWebStorage('sessionStorage', 'typedWords')) ?? {}) as {
+  const { card, ...fields } = (parseJsonOrNull(readWebStorage('sessionStorage', 'typedWords')) ?? {}) as {
     readonly card?: string;
   };
   if (card !== name) return undefined;
@@ -83,18 +85,18 @@ export function takeLegacyDraft(name: string): object | undefined {
   return fields;
 }
 
-const keyPrefix = (): string => `${storageName('drafts')}.`;
+const getKeyPrefix = (): string => `${storageName('drafts')}.`;
 
-/** Each draft with its key, the latest last. */
-function allDrafts(): readonly (readonly [key: string, draft: StoredDraft])[] {
-  return [...storedDrafts(), ...inMemory].sort(([, one], [, other]) => one.number - other.number);
+/** Returns each draft with its key, oldest first. */
+function listAllDrafts(): readonly (readonly [key: string, draft: StoredDraft])[] {
+  return [...readStoredDrafts(), ...inMemoryDrafts].sort(([, a], [, b]) => a.number - b.number);
 }
 
-function storedDrafts(): readonly (readonly [key: string, draft: StoredDraft])[] {
+function readStoredDrafts(): readonly (readonly [key: string, draft: StoredDraft])[] {
   try {
-    const keys = Object.keys(localStorage).filter((key) => key.startsWith(keyPrefix()));
+    const keys = Object.keys(localStorage).filter((key) => key.startsWith(getKeyPrefix()));
     return keys.flatMap((key) => {
-      const draft = parsed(localStorage.getItem(key)) as Partial<StoredDraft> | null;
+      const draft = parseJsonOrNull(localStorage.getItem(key)) as Partial<StoredDraft> | null;
       return typeof draft?.subject === 'string' ? [[key, draft as StoredDraft] as const] : [];
     });
   } catch {
@@ -102,21 +104,21 @@ function storedDrafts(): readonly (readonly [key: string, draft: StoredDraft])[]
   }
 }
 
-function store(key: string, draft: StoredDraft): boolean {
+function storeDraft(key: string, draft: StoredDraft): boolean {
   try {
     localStorage.setItem(key, JSON.stringify(draft));
     return true;
   } catch {
-    inMemory.set(key, draft);
+    inMemoryDrafts.set(key, draft);
     return false;
   }
 }
 
 function removeDraft(key: string): void {
-  if (!inMemory.delete(key)) localStorage.removeItem(key);
+  if (!inMemoryDrafts.delete(key)) localStorage.removeItem(key);
 }
 
-function parsed(json: string | null): unknown {
+function parseJsonOrNull(json: string | null): unknown {
   try {
     return JSON.parse(json ?? 'null');
   } catch {

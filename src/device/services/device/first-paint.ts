@@ -1,40 +1,41 @@
-/** Keeps what the first paint needs in `localStorage`, where `public/boot.js` reads it before anything else runs. */
+/** Stores what the first paint needs in `localStorage`, where `public/boot.js` reads it before anything else runs. */
 import type { Settings } from '#study/progress/log/settings.ts';
 import { writeWebStorage, readWebStorage } from './web-storage.ts';
 
 /**
- * A copy of the settings, which is there before the log has been read. Each one is an attribute of the page's root
- * element too, so that styles can depend on it.
+ * A copy of the settings that's available before the log has been read. Each setting is also a `data-` attribute on the
+ * root element, so that styles can depend on it. `isReturning` is whether anyone has studied on this device before.
  */
 export type FirstPaint = Partial<Settings> & { readonly isReturning?: boolean };
 
-const paper = { light: '#faf8f3', dark: '#15161a' } as const;
+/** The page's background colour in each theme, for the `theme-color` meta tags. */
+const themeColours = { light: '#faf8f3', dark: '#15161a' } as const;
 
 export function readFirstPaint(): FirstPaint {
   try {
-    const kept: unknown = JSON.parse(readWebStorage('localStorage', 'firstPaint') ?? '{}');
-    return typeof kept === 'object' && kept !== null ? kept : {};
+    const savedValue: unknown = JSON.parse(readWebStorage('localStorage', 'firstPaint') ?? '{}');
+    return typeof savedValue === 'object' && savedValue !== null ? savedValue : {};
   } catch {
-    // The text is not valid, so the first paint follows the system's settings.
+    // The stored JSON is invalid, so the first paint follows the system settings.
     return {};
   }
 }
 
-/** Saves a change, and applies it to the page at once. */
+/** Saves a change, and applies it to the page immediately. */
 export function saveFirstPaint(change: FirstPaint): void {
-  const first = { ...readFirstPaint(), ...change };
-  showFirstPaint(first);
-  // If storage is denied or full, this page looks right, but the next one starts with the default look.
-  writeWebStorage('localStorage', 'firstPaint', JSON.stringify(first));
+  const firstPaint = { ...readFirstPaint(), ...change };
+  applyFirstPaint(firstPaint);
+  // If storage is blocked or full, this page still looks right, but the next one starts with the default appearance.
+  writeWebStorage('localStorage', 'firstPaint', JSON.stringify(firstPaint));
 }
 
-function showFirstPaint({ isReturning = false, textSize: text = 'normal', ...look }: FirstPaint): void {
-  const page = document.documentElement;
-  Object.assign(page.dataset, look, { text });
-  page.toggleAttribute('data-returning', isReturning);
-  const { theme = 'system' } = look;
+function applyFirstPaint({ isReturning = false, textSize = 'normal', ...otherSettings }: FirstPaint): void {
+  const root = document.documentElement;
+  Object.assign(root.dataset, otherSettings, { text: textSize });
+  root.toggleAttribute('data-returning', isReturning);
+  const { theme = 'system' } = otherSettings;
   for (const meta of document.querySelectorAll<HTMLMetaElement>('meta[name="theme-color"]')) {
-    const ofSystem = meta.matches('[media*=dark]') ? 'dark' : 'light';
-    meta.content = paper[theme === 'system' ? ofSystem : theme];
+    const systemTheme = meta.matches('[media*=dark]') ? 'dark' : 'light';
+    meta.content = themeColours[theme === 'system' ? systemTheme : theme];
   }
 }

@@ -1,26 +1,33 @@
 /**
- * The address, and the entries of the browser's history. Paths here never include the base path. Once the learner has
- * left a screen, it can no longer change or replace the current entry, even while it stays in view until the next is ready.
+ * Gives screens access to the URL and the browser's history. Paths here never include the base path. Once the learner
+ * has left a screen, that screen can't change or replace the current history entry, even though it stays visible until
+ * the next one is ready.
  */
 export interface NavigationService {
   /** Goes to `/path/`, as if a link had been followed. */
   readonly go: (path: string) => void;
   /** Goes to a path and replaces the current entry in the browser's history. */
   readonly replace: (path: string) => void;
-  /** Goes back to the page before this one, past any footnotes that were visited, or to Today in a new tab. */
+  /** Goes back to the previous page, skipping history entries for footnotes. In a new tab, it goes to Today. */
   readonly back: () => void;
   readonly reload: () => void;
-  /** A prerendered page is the same for every address, so read this in an effect and not in the first render. */
+  /**
+   * Prerendered HTML doesn't depend on the query or fragment, so call this in an effect rather than in the first
+   * render.
+   */
   readonly currentUrl: () => UrlParts;
-  /** Changes parts of the address, without a new entry and without telling any listener. */
+  /** Changes parts of the URL without adding a history entry or notifying listeners. */
   readonly rewriteUrl: (change: UrlChange) => void;
-  /** Listens for another fragment or query of the open page, and for links to it. Returns a function that stops this. */
-  readonly onUrlChange: (listener: (address: UrlParts) => void) => () => void;
-  /** What the current entry holds under this key. */
+  /**
+   * Listens for changes to the current page's query or fragment, and for links to the same page. Returns an unsubscribe
+   * function.
+   */
+  readonly onUrlChange: (listener: (url: UrlParts) => void) => () => void;
+  /** Returns the value stored under this key in the current history entry. */
   readonly entryState: <Value>(key: HistoryStateKey<Value>) => Value | undefined;
-  /** Puts a value into the current entry, where the screen finds it again when the learner comes back. */
+  /** Stores a value in the current history entry, so that the screen can read it when the learner comes back. */
   readonly setEntryState: <Value>(key: HistoryStateKey<Value>, value: Value | undefined) => void;
-  /** Puts a value into the entry that is about to be opened. Call it before `go`, or in the `onClick` of a link. */
+  /** Stores a value in the history entry that's about to be opened. Call it before `go`, or in a link's `onClick`. */
   readonly setNextEntryState: <Value>(key: HistoryStateKey<Value>, value: Value) => void;
   /**
    * Hides the update prompt while the learner is in the middle of a card, a check or a puzzle. Returns a function that
@@ -30,28 +37,30 @@ export interface NavigationService {
 }
 
 export interface UrlParts {
-  /** Empty, or with its `?`. */
+  /** Includes the leading `?`, unless it's empty. */
   readonly query: string;
-  /** Without its `#`. */
+  /** Excludes the leading `#`. */
   readonly fragment: string;
 }
 
-/** A part that is `undefined` stays as it is. */
+/** Parts that are `undefined` are left unchanged. */
 export type UrlChange = { readonly [Part in keyof UrlParts]?: string | undefined };
 
-/** Names a value in a history entry and gives it a type. Values outlast a reload, so they must be plain data. */
+/** A typed key for a value in a history entry. Values survive a reload, so they must be plain data. */
 export interface HistoryStateKey<Value> {
   readonly name: string;
-  /** For a value that is not plain data. It ends with the page, and only the entry that set it last has it. */
+  /**
+   * Set this if the value isn't plain data. It's then lost on reload, and only the entry that last set it can read it.
+   */
   readonly isInMemory?: boolean;
   /** Never set, because it only carries the type. */
   readonly type?: Value;
 }
 
-/** The screen that the learner has left to look something up, and that the page offers a way back to. */
+/** The screen that the learner left to look something up, so that the current page can offer a link back to it. */
 export const CAME_FROM: HistoryStateKey<string> = { name: 'left' };
 
-/** The address of one of the app's paths, including the base path that the app is served from. Every link uses this. */
+/** Prefixes an app path with the base path that the app is served from. Every link uses this. */
 export function href(path: string): string {
   return import.meta.env.BASE_URL.replace(/\/$/, '') + path;
 }

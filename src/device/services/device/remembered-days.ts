@@ -1,22 +1,25 @@
 /**
- * Keeps what Today will show on the coming days in `localStorage`, from where `public/boot.js` puts it into the first
- * paint. It is true only for the log that it was made from, so every change of the log has to forget it.
+ * Caches Today's HTML for the next few days in `localStorage`, so that `public/boot.js` can include it in the first
+ * paint. It's only valid for the log it was rendered from, so every change to the log has to clear it.
  */
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { writeWebStorage, readWebStorage } from './web-storage.ts';
 
-/** The HTML for each element of Today that has the attribute `data-remembered`. */
+/** The HTML for each element on Today that has a `data-remembered` attribute. */
 export type RememberedDay = Readonly<Record<'week' | 'steps', string>>;
 
 interface RememberedDays {
-  /** The address of the start script, because another version may have other styles, rules or cards. */
+  /**
+   * The start script's URL. It identifies the app version, as another version may have different styles, rules or
+   * cards.
+   */
   readonly app: string | undefined;
-  /** The time zone, as in an `Instant`. */
+  /** The time zone's offset from UTC in minutes, as in `Instant`. */
   readonly offset: number;
   readonly days: Readonly<Record<StudyDay, RememberedDay>>;
 }
 
-/** If storage is denied or full, the next start shows Today only when it has read the log. */
+/** If storage is blocked or full, the next start only shows Today once the log has been read. */
 export function saveRememberedDays(days: RememberedDays): void {
   if (!writeWebStorage('localStorage', 'rememberedDays', JSON.stringify(days))) clearRememberedDays();
 }

@@ -1,35 +1,35 @@
 import { dayStartMs, toStudyDay } from '#study/scheduling/study-day.ts';
 import { systemClock } from './clock.ts';
 
-/** Timers stand still while a device sleeps, and the clock or the time zone can be changed, so one timer is not enough. */
-const LONGEST_WAIT_MS = 30_000;
+/** One long timer isn't enough, because timers pause while the device sleeps, and the clock or time zone can change. */
+const MAX_POLL_INTERVAL_MS = 30_000;
 
 /**
- * Calls `listener` when what a screen shows may have become outdated without any change of the log: when the learner
- * returns to the app, and when the study day changes. Returns a function that stops this.
+ * Calls `listener` when a screen may have become stale even though the log hasn't changed: when the learner returns to
+ * the app, and when the study day changes. Returns an unsubscribe function.
  */
 export function onReturnOrDayChange(listener: () => void): () => void {
   if (typeof document === 'undefined') return () => {};
   let day = toStudyDay(systemClock.now());
   let timer: ReturnType<typeof setTimeout> | undefined;
 
-  const look = (hasReturned: boolean) => {
+  const check = (hasReturned: boolean) => {
     const now = systemClock.now();
-    const dayBefore = day;
+    const previousDay = day;
     day = toStudyDay(now);
     clearTimeout(timer);
-    timer = setTimeout(lookAtDay, Math.min(dayStartMs(day + 1, now.offset) - now.at, LONGEST_WAIT_MS));
-    if (hasReturned || day !== dayBefore) listener();
+    timer = setTimeout(checkForDayChange, Math.min(dayStartMs(day + 1, now.offset) - now.at, MAX_POLL_INTERVAL_MS));
+    if (hasReturned || day !== previousDay) listener();
   };
-  const lookAtDay = () => look(false);
-  const lookOnReturn = () => look(document.visibilityState === 'visible');
+  const checkForDayChange = () => check(false);
+  const handleVisibilityChange = () => check(document.visibilityState === 'visible');
 
-  lookAtDay();
-  document.addEventListener('visibilitychange', lookOnReturn);
-  window.addEventListener('focus', lookAtDay);
+  checkForDayChange();
+  document.addEventListener('visibilitychange', handleVisibilityChange);
+  window.addEventListener('focus', checkForDayChange);
   return () => {
     clearTimeout(timer);
-    document.removeEventListener('visibilitychange', lookOnReturn);
-    window.removeEventListener('focus', lookAtDay);
+    document.removeEventListener('visibilitychange', handleVisibilityChange);
+    window.removeEventListener('focus', checkForDayChange);
   };
 }

@@ -1,2 +1,4 @@
-/** Whether this is the installed app on an Apple device, which shares no storage with Safari, where links open. */
+/**
+ * Whether this is the installed app on an Apple device. Links open in Safari, which doesn't share storage with the app.
+ */
 export const hasSeparateStorage = (): boolean => 'standalone' in navigator && navigator.standalone === true;

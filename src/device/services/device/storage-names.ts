@@ -1,7 +1,7 @@
 /**
- * The names of everything that this deployment stores on the device. All projects on a host share their storage, so a
- * second deployment of Quorum there (a staging copy, a fork) adds its base path to every name. The first deployment
- * uses the plain names. `public/boot.js` follows the same rule.
+ * The names of everything that this deployment stores on the device. All projects on a host share the same storage, so
+ * a second deployment of Quorum there (a staging copy or a fork) appends its base path to every name. The first
+ * deployment uses the plain names. `public/boot.js` follows the same rule.
  */
 const plainNames = {
   database: 'quorum',
@@ -16,14 +16,19 @@ const plainNames = {
   firstPaint: 'quorum.first',
   rememberedDays: 'quorum.days',
   chunkReload: 'quorum.reloaded',
+  /** The log's device ID, which is used to detect a wiped database. */
   knownLog: 'quorum.log',
+  /** When the browser last prompted the learner to allow persistent storage. */
   protectionPrompted: 'quorum.protection-prompted',
   snapshots: 'quorum-snapshots',
   journal: 'quorum.journal',
   drafts: 'quorum.draft',
   visits: 'quorum.visit',
+  /** The learner's attempts at the course's first question. */
   firstTries: 'quorum.first-tries',
+  /** A card draft saved by an earlier release. */
   typedWords: 'quorum.typed',
+  /** Written answers that earlier releases saved outside the log. */
   ownWords: 'quorum.own-words',
   cramRounds: 'quorum.cram-rounds',
   labRun: 'quorum.lab-run',
@@ -36,51 +41,51 @@ const plainNames = {
 } as const;
 
 /**
- * The item `quorum.names/quorum/` in `localStorage` holds the suffix of the deployment at `/quorum/`, which is empty or
- * its base path.
+ * Each deployment saves its suffix in `localStorage`, under this prefix plus its base path, as in
+ * `quorum.names/quorum/`. The suffix is either empty or the base path.
  */
-const suffixKey = 'quorum.names';
+const SUFFIX_KEY_PREFIX = 'quorum.names';
 
 let suffix = '';
 
-/** The name is correct only once `chooseStorageNames` has run, so the app calls that first. */
-export const storageName = (what: keyof typeof plainNames): string => plainNames[what] + suffix;
+/** Only returns the correct name once `chooseStorageNames` has run, so the app calls that first. */
+export const storageName = (key: keyof typeof plainNames): string => plainNames[key] + suffix;
 
-/**
- * At the first visit to a deployment, decides whether it can use the plain names. Later visits look that decision up.
- */
+/** Decides on the first visit whether this deployment can use the plain names. Later visits reuse that decision. */
 export async function chooseStorageNames(base: string): Promise<void> {
   suffix = '';
   try {
-    suffix = localStorage.getItem(suffixKey + base) ?? ((await arePlainNamesTaken(base)) ? base : '');
-    localStorage.setItem(suffixKey + base, suffix);
+    suffix = localStorage.getItem(SUFFIX_KEY_PREFIX + base) ?? ((await arePlainNamesTaken(base)) ? base : '');
+    localStorage.setItem(SUFFIX_KEY_PREFIX + base, suffix);
   } catch {
-    // If storage is denied, there are no names to confuse. If it is full, the next visit will decide in the same way.
+    // If storage is blocked, there are no names to clash. If it's full, the next visit will make the same decision.
   }
 }
 
 /**
- * Whether another deployment uses the plain names. That deployment may have no `quorum.names` item, because the browser
- * has lost it or because an older version never wrote one. In that case, we look for its data and its service worker.
+ * Whether another deployment uses the plain names. It may not have a `quorum.names` item, because the browser lost it
+ * or an older version never wrote one. In that case, we look for its data and its service worker.
  */
 async function arePlainNamesTaken(base: string): Promise<boolean> {
-  if (Object.keys(localStorage).some((key) => key.startsWith(suffixKey) && localStorage.getItem(key) === '')) {
+  if (Object.keys(localStorage).some((key) => key.startsWith(SUFFIX_KEY_PREFIX) && localStorage.getItem(key) === '')) {
     return true;
   }
-  const databases = ((await globalThis.indexedDB?.databases?.()) ?? []).map(({ name }) => name);
-  // This deployment already has a database with a suffix, so the plain names were taken before.
-  if (databases.includes(plainNames.database + base)) return true;
-  // Without any data under the plain names, nobody uses them.
-  if (!databases.includes(plainNames.database) && localStorage.getItem(plainNames.firstPaint) === null) return false;
+  const databaseNames = ((await globalThis.indexedDB?.databases?.()) ?? []).map(({ name }) => name);
+  // This deployment already has a database with a suffix, so the plain names were already taken.
+  if (databaseNames.includes(plainNames.database + base)) return true;
+  // If nothing is stored under the plain names, they're free.
+  if (!databaseNames.includes(plainNames.database) && localStorage.getItem(plainNames.firstPaint) === null) {
+    return false;
+  }
   const registrations = (await navigator.serviceWorker?.getRegistrations()) ?? [];
-  // Our own service worker shows that this deployment was here before, so the data under the plain names is its own.
+  // If our own service worker is registered, this deployment has run here before, so that data is ours.
   if (registrations.some(({ scope }) => new URL(scope).pathname === base)) return false;
-  const neighbours = await Promise.all(registrations.map(({ scope }) => belongsToQuorum(scope)));
-  return neighbours.includes(true);
+  const isQuorumPerScope = await Promise.all(registrations.map(({ scope }) => belongsToQuorum(scope)));
+  return isQuorumPerScope.includes(true);
 }
 
 /**
- * Whether the service worker of this scope belongs to a deployment of Quorum. Other projects on the host can have
+ * Whether the service worker with this scope belongs to a Quorum deployment. Other projects on the host can have
  * service workers too.
  */
 async function belongsToQuorum(scope: string): Promise<boolean> {

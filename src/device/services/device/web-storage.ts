@@ -1,14 +1,14 @@
 /**
- * Keeps short texts outside the database. Storage can be denied or full, and the app has to work without these texts.
- * `localStorage` keeps them on the device, and `sessionStorage` in this tab.
+ * Stores short strings outside the database: per device in `localStorage`, or per tab in `sessionStorage`. Storage can
+ * be blocked or full, so the app has to work without them.
  */
 import { storageName } from './storage-names.ts';
 
-type Area = 'localStorage' | 'sessionStorage';
-type Name = Parameters<typeof storageName>[0];
+type StorageArea = 'localStorage' | 'sessionStorage';
+type StorageKey = Parameters<typeof storageName>[0];
 
-/** `null` if nothing is kept under this name. */
-export function readWebStorage(area: Area, name: Name): string | null {
+/** Returns `null` if nothing is stored under this name, or if storage is blocked. */
+export function readWebStorage(area: StorageArea, name: StorageKey): string | null {
   try {
     return globalThis[area].getItem(storageName(name));
   } catch {
@@ -16,8 +16,8 @@ export function readWebStorage(area: Area, name: Name): string | null {
   }
 }
 
-/** Returns whether the text is kept now. `null` removes it. */
-export function writeWebStorage(area: Area, name: Name, text: string | null): boolean {
+/** Returns whether the write succeeded. Pass `null` to remove the item. */
+export function writeWebStorage(area: StorageArea, name: StorageKey, text: string | null): boolean {
   try {
     if (text === null) globalThis[area].removeItem(storageName(name));
     else globalThis[area].setItem(storageName(name), text);

@@ -1,7 +1,7 @@
-/** Runs something that can wait until the page has loaded and the browser has nothing else to do. */
+/** Defers `run` until the page has loaded and the browser is idle. */
 export function whenIdle(run: () => void): void {
-  const wait = () =>
+  const schedule = () =>
     'requestIdleCallback' in window ? requestIdleCallback(run, { timeout: 5000 }) : setTimeout(run, 1000);
-  if (document.readyState === 'complete') wait();
-  else addEventListener('load', wait, { once: true });
+  if (document.readyState === 'complete') schedule();
+  else addEventListener('load', schedule, { once: true });
 }

@@ -1,4 +1,4 @@
-/** Lets the images of cards travel with a file. A file that needs none stays the plain text that it always was. */
+/** Bundles card images with an exported file as a ZIP, and unpacks them. A file without images stays plain text. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { toStorageError } from '#device/storage/errors.ts';
 import type { ArchiveError, ImageArchive } from '#device/storage/image-archive.ts';
@@ -10,84 +10,86 @@ export type { ArchiveError, ImageArchive };
 export interface FileWithImages {
   readonly name: string;
   readonly content: string | Blob;
-  /** How many images it holds, and how many of the named ones this device does not have. */
+  /** The number of images in the file. */
   readonly images: number;
+  /** The number of images that the cards refer to, but that aren't on this device. */
   readonly missing: number;
 }
 
-/** `text` gets the name of each image's file by its id. */
+/** `buildText` receives a map from each image's ID to its file name. */
 export async function buildFileWithImages(
   store: ImageStore,
-  named: Iterable<string>,
+  imageIds: Iterable<string>,
   name: string,
-  text: (fileNames: ReadonlyMap<string, string>) => string,
+  buildText: (fileNames: ReadonlyMap<string, string>) => string,
 ): Promise<Result<FileWithImages, StorageError>> {
-  const ids = new Set(named);
+  const ids = new Set(imageIds);
   const sizes = ids.size > 0 ? await store.sizes() : ok(new Map());
   if (!sizes.ok) return sizes;
-  const stored = [...ids].filter((id) => sizes.value.has(id));
-  if (stored.length === 0) return ok({ name, content: text(new Map()), images: 0, missing: ids.size });
-  let images = 0;
+  const storedIds = [...ids].filter((id) => sizes.value.has(id));
+  if (storedIds.length === 0) return ok({ name, content: buildText(new Map()), images: 0, missing: ids.size });
+  let imageCount = 0;
   let error: StorageError | undefined;
-  async function* read(): AsyncGenerator<CardImage> {
-    for (const id of stored) {
+  async function* readImages(): AsyncGenerator<CardImage> {
+    for (const id of storedIds) {
       const image = await store.get(id);
       if (!image.ok) return void (error = image.error);
       if (image.value === undefined) continue;
-      images++;
+      imageCount++;
       yield image.value;
     }
   }
   const { writeImageArchive } = await import('#device/storage/image-archive.ts');
   try {
-    const content = await writeImageArchive(read(), name, text);
+    const content = await writeImageArchive(readImages(), name, buildText);
     return error
       ? failed(error)
-      : ok({ name: name.replace(/\.\w+$/, '.zip'), content, images, missing: ids.size - images });
-  } catch (thrown) {
-    // A browser that has no room for the file reports that like a failed download.
-    return failed(thrown instanceof TypeError ? { kind: 'quota' } : toStorageError(thrown));
+      : ok({ name: name.replace(/\.\w+$/, '.zip'), content, images: imageCount, missing: ids.size - imageCount });
+  } catch (exception) {
+    // If there isn't enough space for the file, the browser throws a `TypeError`, as it does for a failed download.
+    return failed(exception instanceof TypeError ? { kind: 'quota' } : toStorageError(exception));
   }
 }
 
-/** Resolves with `undefined` for a file that is no ZIP file. */
+/** Returns `undefined` if the file isn't a ZIP file. `textNamePattern` identifies the text file inside the archive. */
 export async function openArchiveIfZip(
   file: Blob,
-  textName: RegExp,
+  textNamePattern: RegExp,
 ): Promise<Result<ImageArchive | undefined, ArchiveError>> {
-  const start = await file
+  const signature = await file
     .slice(0, 4)
     .text()
     .catch(() => '');
-  if (start !== 'PK\u0003\u0004') return ok(undefined);
-  return (await import('#device/storage/image-archive.ts')).openImageArchive(file, textName);
+  if (signature !== 'PK\u0003\u0004') return ok(undefined);
+  return (await import('#device/storage/image-archive.ts')).openImageArchive(file, textNamePattern);
 }
 
 export interface StoreImagesResult {
-  /** The ids of those that were new. */
+  /** The IDs of the images that weren't already on the device. */
   readonly added: readonly string[];
+  /** The number of images that were skipped because they're damaged. */
   readonly damaged: number;
 }
 
-/** Stores the images of an archive, or none of them if there is no room. A damaged image is left out. */
+/** Stores an archive's images, or none of them if there isn't enough space. Damaged images are skipped. */
 export async function storeArchiveImages(
   archive: ImageArchive,
   store: ImageStore,
   onProgress: (fraction: number) => void,
 ): Promise<Result<StoreImagesResult, ImageError>> {
-  const [room, sizes] = await Promise.all([store.checkCapacity(archive.sizes), store.sizes()]);
-  if (!room.ok) return room;
+  const [capacityCheck, sizes] = await Promise.all([store.checkCapacity(archive.sizes), store.sizes()]);
+  if (!capacityCheck.ok) return capacityCheck;
   if (!sizes.ok) return sizes;
-  const wanted = [...archive.sizes.keys()].filter((id) => !sizes.value.has(id));
-  let damaged = 0;
-  async function* read(): AsyncGenerator<CardImage> {
-    for (const [index, id] of wanted.entries()) {
-      onProgress(index / wanted.length);
+  const newIds = [...archive.sizes.keys()].filter((id) => !sizes.value.has(id));
+  let damagedCount = 0;
+  async function* readImages(): AsyncGenerator<CardImage> {
+    for (const [index, id] of newIds.entries()) {
+      onProgress(index / newIds.length);
       const image = await archive.image(id);
       if (image) yield image;
-      else damaged++;
+      else damagedCount++;
     }
   }
-  const added = await store.add(read());
-  return added.ok ? ok({ added: added.value, damaged }) : added;
+  const addResult = await store.add(readImages());
+  return addResult.ok ? ok({ added: addResult.value, damaged: damagedCount }) : addResult;
 }

@@ -2,8 +2,9 @@ import { toBase64 } from '#device/sync/base64.ts';
 import type { CardImage } from './image-service.ts';
 
 /**
- * An address for an `img` element, to be given back with `URL.revokeObjectURL`. An SVG file may hold scripts, which would
- * run as this site if somebody opened its `blob:` address in a tab, so it gets a `data:` address, which belongs to no site.
+ * Returns a URL for an `img` element. Release it with `URL.revokeObjectURL`. An SVG can contain scripts, which would
+ * run with this site's origin if someone opened its `blob:` URL in a tab, so it gets a `data:` URL, which has an opaque
+ * origin.
  */
 export const createImageSrc = ({ type, bytes }: Pick<CardImage, 'type' | 'bytes'>): string =>
   type === 'image/svg+xml'

@@ -1,20 +1,20 @@
-/** Makes an image for a card out of what the learner has chosen, pasted or photographed. */
+/** Converts an image that the learner has selected, pasted or photographed into a card image. */
 import { failed, type Result } from '#base/result.ts';
 import { MAX_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
 import { type CardImage, type ImageFileError, parseImageFile } from '#device/storage/image-file.ts';
 import { createImageSrc } from './image-url.ts';
 
-/** Larger than any photo of a phone, and small enough to be read into its memory. */
+/** Larger than any phone photo, but small enough to fit in a phone's memory. */
 export const MAX_PICKED_IMAGE_BYTES = 50_000_000;
-/** Enough to read a photographed whiteboard. */
-const LONGEST_SIDE_PIXELS = 2400;
-/** A long screenshot keeps this width, so that its text stays legible, as far as a phone's canvas can hold it. */
-const SHORTEST_SIDE_PIXELS = 1080;
-const LONGEST_CANVAS_PIXELS = 15_000;
+/** A re-encoded image is scaled down to this size, which is enough to read a photo of a whiteboard. */
+const TARGET_LONG_SIDE_PX = 2400;
+/** A long screenshot keeps this width so that its text stays legible, as long as it still fits in a phone's canvas. */
+const MIN_SHORT_SIDE_PX = 1080;
+const MAX_CANVAS_SIDE_PX = 15_000;
 
 /**
- * A photo is drawn anew, which makes it smaller and drops the place where it was taken. So is anything that is too large,
- * or of a kind that only this browser reads. Every other image keeps its bytes.
+ * Re-encodes a photo, which shrinks it and strips its location metadata. Images that are too large, or in a format that
+ * only this browser can decode, are re-encoded too. All other images are kept byte for byte.
  */
 export async function preparePickedImage(file: Blob): Promise<Result<CardImage, ImageFileError>> {
   if (file.size > MAX_PICKED_IMAGE_BYTES) return failed({ kind: 'image-too-large' });
@@ -26,7 +26,7 @@ export async function preparePickedImage(file: Blob): Promise<Result<CardImage, 
     await element.decode();
     const isPhoto =
       image.ok && image.value.type === 'image/jpeg' && (bytes.length > MAX_IMAGE_BYTES / 5 || hasExif(bytes));
-    return image.ok && !isPhoto ? image : await parseImageFile(await redrawn(element));
+    return image.ok && !isPhoto ? image : await parseImageFile(await reencodeAsJpeg(element));
   } catch {
     return failed({ kind: 'not-an-image' });
   } finally {
@@ -36,16 +36,16 @@ export async function preparePickedImage(file: Blob): Promise<Result<CardImage, 
 
 const hasExif = (bytes: Uint8Array): boolean => String.fromCharCode(...bytes.subarray(0, 4096)).includes('Exif\0');
 
-async function redrawn(image: HTMLImageElement): Promise<Uint8Array> {
-  const long = Math.max(image.naturalWidth, image.naturalHeight);
-  const short = Math.min(image.naturalWidth, image.naturalHeight);
-  const wanted = Math.max(LONGEST_SIDE_PIXELS / long, SHORTEST_SIDE_PIXELS / short);
-  const scale = Math.min(1, wanted, LONGEST_CANVAS_PIXELS / long);
+async function reencodeAsJpeg(image: HTMLImageElement): Promise<Uint8Array> {
+  const longSide = Math.max(image.naturalWidth, image.naturalHeight);
+  const shortSide = Math.min(image.naturalWidth, image.naturalHeight);
+  const targetScale = Math.max(TARGET_LONG_SIDE_PX / longSide, MIN_SHORT_SIDE_PX / shortSide);
+  const scale = Math.min(1, targetScale, MAX_CANVAS_SIDE_PX / longSide);
   const [width = 1, height = 1] = [image.naturalWidth, image.naturalHeight].map((side) => Math.ceil(side * scale));
   const canvas = Object.assign(document.createElement('canvas'), { width, height });
   const context = canvas.getContext('2d');
   if (!context) return new Uint8Array();
-  // JPEG has no transparency, and would make it black.
+  // JPEG has no transparency, so transparent pixels would turn black without a white background.
   context.fillStyle = '#fff';
   context.fillRect(0, 0, width, height);
   context.drawImage(image, 0, 0, width, height);

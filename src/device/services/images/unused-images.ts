@@ -8,20 +8,20 @@ import { runInterruptibleAction } from '#device/storage/interruptible.ts';
 import type { Services } from '../services.ts';
 import type { ImageError } from './image-service.ts';
 
-/** Removes those of these pictures that neither a card nor a draft names, and returns how many they were. */
+/** Removes any of these images that no card or draft refers to, and returns how many were removed. */
 export async function removeUnusedImages(
   { images, progress }: Pick<Services, 'images' | 'progress'>,
   ids: readonly string[],
 ): Promise<Result<number, StorageError | ImageError>> {
   if (ids.length === 0) return ok(0);
   return runInterruptibleAction(async () => {
-    // A draft that is saved in the meantime becomes a card, so the drafts are read first.
-    const inDrafts = new Set(findImageIds(serialiseAllDrafts()));
+    // Read the drafts first, because a draft that's saved in the meantime becomes a card.
+    const draftImageIds = new Set(findImageIds(serialiseAllDrafts()));
     const rows = await progress.rows('ownCard');
     if (!rows.ok) return rows;
-    const onCards = collectCardImageIds(rows.value.filter(hasWritingContent));
-    const unused = ids.filter((id) => !onCards.has(id) && !inDrafts.has(id));
-    const removed = await images.remove(unused);
-    return removed.ok ? ok(unused.length) : removed;
+    const cardImageIds = collectCardImageIds(rows.value.filter(hasWritingContent));
+    const unusedIds = ids.filter((id) => !cardImageIds.has(id) && !draftImageIds.has(id));
+    const removeResult = await images.remove(unusedIds);
+    return removeResult.ok ? ok(unusedIds.length) : removeResult;
   });
 }

@@ -1,6 +1,6 @@
 /**
- * Turns an answer into the event that also grades its card. The due day depends on the card's memory, so this happens
- * only when the answer is written to the log.
+ * Turns an answer into an event that also grades its card. The due day depends on the card's memory state, so this only
+ * happens when the answer is written to the log.
  */
 import { getGradeForCheckAnswer } from '#study/assessment/check-result.ts';
 import type { Confidence } from '#study/assessment/response.ts';
@@ -25,8 +25,8 @@ import { isUnscheduled, type UnscheduledAnswer } from './pending-event.ts';
 type Dependencies = Pick<Services, 'progress' | 'content'>;
 
 /**
- * The events to write for an entry of the journal. There are none if it answers an item of a check that another tab or
- * device has answered or finished in the meantime.
+ * Returns the events to write for a journal entry. Returns none if the entry answers a check item, and another tab or
+ * device has answered that item or finished the check in the meantime.
  */
 export async function completePendingEvents(
   entry: JournalEntry,
@@ -35,9 +35,9 @@ export async function completePendingEvents(
   const bodies: EventBody[] = [];
   for (const event of entry.events) {
     if (event.kind === 'itemAnswered') {
-      const stored = await services.progress.row('check', event.attempt);
-      if (!stored.ok) return stored;
-      if (stored.value?.result || stored.value?.answers.some(({ item }) => item === event.item)) return ok([]);
+      const checkRow = await services.progress.row('check', event.attempt);
+      if (!checkRow.ok) return checkRow;
+      if (checkRow.value?.result || checkRow.value?.answers.some(({ item }) => item === event.item)) return ok([]);
     }
     const body = isUnscheduled(event) ? await completeEvent(event, entry, services) : ok(event);
     if (!body.ok) return body;
@@ -46,53 +46,59 @@ export async function completePendingEvents(
   return ok(bodies);
 }
 
-/** `time` is when the answer was given, which may be days before it is written. */
+/** `time` is when the learner answered, which may be days before the answer is written. */
 async function completeEvent(
   answer: UnscheduledAnswer,
   time: Instant,
   { progress, content }: Dependencies,
 ): Promise<Result<EventBody, StorageError>> {
-  const previewAt = (card: string, major: number) =>
+  const previewAtAnswerTime = (card: string, major: number) =>
     previewGrades({ progress, clock: { now: () => time } }, card, major);
   switch (answer.kind) {
     case 'recallAnswered': {
-      const preview = await previewAt(answer.card, answer.major);
+      const preview = await previewAtAnswerTime(answer.card, answer.major);
       return preview.ok ? ok(createCardGradedEvent(preview.value, answer.grade, 'recall', answer.elapsedMs)) : preview;
     }
     case 'itemAnswered': {
-      const preview = await previewAt(answer.card, answer.major);
+      const preview = await previewAtAnswerTime(answer.card, answer.major);
       return preview.ok
-        ? ok({ ...answer, kind: 'checkAnswered', outcome: outcomeOfAnswer(answer, preview.value) })
+        ? ok({ ...answer, kind: 'checkAnswered', outcome: computeGradeOutcome(answer, preview.value) })
         : preview;
     }
     case 'roundPredicted': {
       const deck = answer.card === '' ? null : await content.deck().catch(nullIfUnavailable);
       const card = deck?.cards.find(({ id }) => id === answer.card);
-      // If the prediction has no card, or if the deck is not on this device, it is written without changing a card.
+      // If the prediction has no card, or the deck isn't on this device, write it without grading a card.
       if (!card) return ok({ ...answer, kind: 'puzzlePredicted', major: 1, outcome: null });
       const major = getMajorRevision(card);
-      const preview = await previewAt(card.id, major);
+      const preview = await previewAtAnswerTime(card.id, major);
       if (!preview.ok) return preview;
-      return ok({ ...answer, kind: 'puzzlePredicted', major, outcome: outcomeOfAnswer(answer, preview.value) });
+      return ok({ ...answer, kind: 'puzzlePredicted', major, outcome: computeGradeOutcome(answer, preview.value) });
     }
   }
 }
 
 /**
- * How an answer in a check, or a prediction before a puzzle, grades its card. Returns `null` if the card stays as it is.
+ * Works out how a check answer or a puzzle prediction grades its card. Returns `null` if it leaves the card unchanged.
  */
-function outcomeOfAnswer(
+function computeGradeOutcome(
   { isRight, confidence }: { readonly isRight: boolean; readonly confidence: Confidence },
   preview: GradePreview,
 ): GradeOutcome | null {
   const { row, today, retention, dueDays } = preview;
-  const before = getMemoryBeforeGrade(preview.card, preview.major, row);
-  const isIntroduced = before.memory !== null;
+  const memoryBefore = getMemoryBeforeGrade(preview.card, preview.major, row);
+  const isIntroduced = memoryBefore.memory !== null;
   // A suspended card is never due.
   const dueDay = row === undefined || row.isSuspended ? null : getEffectiveDueDay(row, today);
   const isDue = isIntroduced && dueDay !== null && dueDay <= today;
   const grade = getGradeForCheckAnswer({ isRight, confidence, isIntroduced, isDue });
   return (
-    grade && { grade, dueDay: dueDays[grade], memoryBefore: computeMemoryDigest(before), retention, isCardOnly: true }
+    grade && {
+      grade,
+      dueDay: dueDays[grade],
+      memoryBefore: computeMemoryDigest(memoryBefore),
+      retention,
+      isCardOnly: true,
+    }
   );
 }

@@ -7,7 +7,10 @@ import { isUnscheduled } from './pending-event.ts';
 
 type Dependencies = Pick<Services, 'journal' | 'progress' | 'content'>;
 
-/** Writes one entry to the log, and then removes it from the journal. Returns no events if the entry came too late. */
+/**
+ * Writes one entry to the log, then removes it from the journal. Returns no events if it answers a check item that has
+ * already been answered, or a check that has been finished.
+ */
 export async function moveEntryToLog(
   services: Dependencies,
   entry: JournalEntry,
@@ -16,30 +19,31 @@ export async function moveEntryToLog(
     ? await (await import('./complete-event.ts')).completePendingEvents(entry, services)
     : ok(entry.events as readonly EventBody[]);
   if (!bodies.ok) return bodies;
-  const written = bodies.value.length > 0 ? await services.progress.append(bodies.value, entry, entry.token) : ok([]);
-  if (written.ok) services.journal.remove(entry);
-  return written;
+  const writeResult =
+    bodies.value.length > 0 ? await services.progress.append(bodies.value, entry, entry.token) : ok([]);
+  if (writeResult.ok) services.journal.remove(entry);
+  return writeResult;
 }
 
 /**
- * Writes the entries that earlier pages and other tabs have left in the journal, in order. Returns the error that
- * stopped it, or `null`. If the error concerns only one entry, that entry stays in the journal and the others are still
+ * Moves entries left by earlier pages and other tabs from the journal to the log, in order. Returns the error that
+ * stopped it, or `null`. If an error only affects one entry, that entry stays in the journal and the others are still
  * written.
  */
 export async function moveJournalToLog(services: Dependencies): Promise<StorageError | null> {
   const { journal, progress } = services;
   if (journal.entries().length === 0) return null;
-  // Opening the log can take a while. In the meantime, another tab may write an entry, or replace it with a newer one
-  // because the learner goes on typing a design review. So we check below that each entry is still there.
-  const opened = await progress.summary();
-  if (!opened.ok) return opened.error;
+  // Opening the log can take a while. Meanwhile, another tab may write an entry, or replace it with a newer one as the
+  // learner keeps typing a design review. That's why the loop checks that each entry is still there.
+  const summary = await progress.summary();
+  if (!summary.ok) return summary.error;
   for (const entry of journal.entries()) {
     if (!journal.entries().some(({ token }) => token === entry.token)) continue;
-    const written = await moveEntryToLog(services, entry).catch((error: unknown) =>
+    const writeResult = await moveEntryToLog(services, entry).catch((error: unknown) =>
       failed({ kind: 'unknown', message: String(error) } as const),
     );
-    // Every other kind of error would stop the next entries too.
-    if (!written.ok && written.error.kind !== 'unknown') return written.error;
+    // Any other kind of error would make the remaining entries fail too.
+    if (!writeResult.ok && writeResult.error.kind !== 'unknown') return writeResult.error;
   }
   return null;
 }

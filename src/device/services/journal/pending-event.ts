@@ -1,11 +1,11 @@
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
 
-type Body<Kind extends EventBody['kind']> = Extract<EventBody, { readonly kind: Kind }>;
+type EventBodyOfKind<Kind extends EventBody['kind']> = Extract<EventBody, { readonly kind: Kind }>;
 
 /**
- * An answer that also grades a card. Its event has to say when the card is due again, and that depends on the card's
- * memory. So the due day is computed when the answer is written to the log (`complete-event.ts`).
+ * An answer that also grades a card. Its event has to include the card's next due day, which depends on the card's
+ * memory state, so that's computed when the answer is written to the log (see `complete-event.ts`).
  */
 export type UnscheduledAnswer =
   /** A recall prompt at the end of a section. */
@@ -16,12 +16,12 @@ export type UnscheduledAnswer =
       readonly grade: Grade;
       readonly elapsedMs: number;
     }
-  /** An item of a check. */
-  | ({ readonly kind: 'itemAnswered' } & Omit<Body<'checkAnswered'>, 'kind' | 'outcome'>)
+  /** An answer to an item in a check. */
+  | ({ readonly kind: 'itemAnswered' } & Omit<EventBodyOfKind<'checkAnswered'>, 'kind' | 'outcome'>)
   /** A prediction before a round of a puzzle. */
-  | ({ readonly kind: 'roundPredicted' } & Omit<Body<'puzzlePredicted'>, 'kind' | 'outcome' | 'major'>);
+  | ({ readonly kind: 'roundPredicted' } & Omit<EventBodyOfKind<'puzzlePredicted'>, 'kind' | 'outcome' | 'major'>);
 
-/** Something that a learner has done and that is not in the log yet. */
+/** A learner's action that isn't in the log yet. */
 export type PendingEvent = EventBody | UnscheduledAnswer;
 
 const unscheduledKinds: Readonly<Record<UnscheduledAnswer['kind'], true>> = {

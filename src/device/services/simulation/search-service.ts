@@ -6,24 +6,24 @@ export type { ProofRequest, PathRequest } from '#device/workers/puzzle-proof.ts'
 export type { ProtocolSearchRequest } from '#device/workers/protocol-search.ts';
 
 /** The caller has aborted the search. */
-interface Stopped {
+interface StoppedOutcome {
   readonly kind: 'stopped';
 }
-export type SearchOutcome = ProtocolSearchResult | Stopped;
-export type ProofOutcome = RoundProofResult | Stopped;
-export type PathOutcome = PathSearchResult | Stopped;
+export type SearchOutcome = ProtocolSearchResult | StoppedOutcome;
+export type ProofOutcome = RoundProofResult | StoppedOutcome;
+export type PathOutcome = PathSearchResult | StoppedOutcome;
 
 export interface SearchOptions {
   readonly onProgress: (progress: SearchProgress) => void;
   readonly signal: AbortSignal;
 }
 
-/** Runs long searches without blocking the page. All functions reject if the code for searches cannot be loaded. */
+/** Runs long searches without blocking the page. Every function rejects if the search code can't be loaded. */
 export interface SearchService {
-  /** Whether a cluster can break one of its invariants. */
-  readonly run: (question: ProtocolSearchRequest, options: SearchOptions) => Promise<SearchOutcome>;
-  /** Whether the goal of a puzzle's round can be reached. */
-  readonly prove: (question: ProofRequest, options: SearchOptions) => Promise<ProofOutcome>;
-  /** Whether the player can still reach the goal from the present position, and how. */
-  readonly findPath: (question: PathRequest, options: SearchOptions) => Promise<PathOutcome>;
+  /** Checks whether a cluster can violate one of its invariants. */
+  readonly run: (request: ProtocolSearchRequest, options: SearchOptions) => Promise<SearchOutcome>;
+  /** Checks whether the goal of a puzzle round is reachable. */
+  readonly prove: (request: ProofRequest, options: SearchOptions) => Promise<ProofOutcome>;
+  /** Finds a path from the player's current position to the goal, if there still is one. */
+  readonly findPath: (request: PathRequest, options: SearchOptions) => Promise<PathOutcome>;
 }

@@ -18,18 +18,20 @@ interface Dependencies {
 }
 
 /**
- * Makes and reads copies of a store's log. A copy is a safety net, and never the only place where something is stored.
- * So if a copy cannot be made or read, that is a normal result here, and not an error.
+ * Takes and reads snapshots of a store's log. A snapshot is only a safety net, never the sole copy of anything, so
+ * failing to take or read one is a normal result here rather than an error.
  */
 export function createSnapshotService({ progress, backup, clock, openCache }: Dependencies): SnapshotService {
   const take = async (reason: SnapshotReason): Promise<boolean> => {
     const summary = await progress.summary();
     if (!summary.ok) return false;
     if (summary.value.events === 0) return true;
-    const copy = await backup.exportBackup();
-    if (!copy.ok) return false;
+    const exportResult = await backup.exportBackup();
+    if (!exportResult.ok) return false;
     const { device } = summary.value;
-    return succeeds(async () => saveSnapshot(await openCache(), { ...copy.value, device }, reason, clock.now().at));
+    return tryToRun(async () =>
+      saveSnapshot(await openCache(), { ...exportResult.value, device }, reason, clock.now().at),
+    );
   };
   const list = () => withFallback([], async () => listSnapshots(await openCache()));
 
@@ -37,23 +39,23 @@ export function createSnapshotService({ progress, backup, clock, openCache }: De
     list,
     take,
     takeWeekly: async () => {
-      // Ask for the summary before the list. If the database is being upgraded, the summary arrives only after the
-      // upgrade has copied the log, so the list then contains that copy.
+      // Read the summary before the list. If the database is being upgraded, the summary only arrives after the upgrade
+      // has taken its snapshot, so the list will include that snapshot.
       const summary = await progress.summary();
       if (!summary.ok) return;
-      const [latest] = await list();
-      if (latest !== undefined && clock.now().at - latest.at < WEEK_MS) return;
+      const [latestSnapshot] = await list();
+      if (latestSnapshot !== undefined && clock.now().at - latestSnapshot.at < WEEK_MS) return;
       const { device, events } = summary.value;
-      if (latest?.device !== device || latest.events !== events) await take('week');
+      if (latestSnapshot?.device !== device || latestSnapshot.events !== events) await take('week');
     },
     read: (snapshot) => withFallback(null, async () => (await readSnapshot(await openCache(), snapshot)) ?? null),
     removeAll: async () => {
-      await succeeds(async () => deleteSnapshots(await openCache(), await list()));
+      await tryToRun(async () => deleteSnapshots(await openCache(), await list()));
     },
   };
 }
 
-const succeeds = (run: () => Promise<void>): Promise<boolean> => withFallback(false, () => run().then(() => true));
+const tryToRun = (run: () => Promise<void>): Promise<boolean> => withFallback(false, () => run().then(() => true));
 
 async function withFallback<Value>(fallback: Value, run: () => Promise<Value>): Promise<Value> {
   try {

@@ -1,48 +1,51 @@
 /**
- * Keeps copies of the log in a cache, so that they survive whatever happens to the database. Everything that a list of
- * copies shows is in the address of each copy, so that none has to be decompressed for the list.
+ * Stores snapshots of the log in Cache Storage, so that they survive whatever happens to the database. Each snapshot's
+ * metadata is encoded in its URL, so snapshots can be listed without decompressing them.
  */
 import { storageName } from '#device/services/device/storage-names.ts';
 import { gunzip, gzip } from '#device/storage/gzip.ts';
 import type { Snapshot } from './snapshot.ts';
 
-/** The part of a `Cache` that copies need. */
+/** The subset of `Cache` that snapshots use. */
 export type SnapshotCache = Pick<Cache, 'keys' | 'match' | 'put' | 'delete'>;
 
-const GZIP = 'application/gzip';
+const GZIP_CONTENT_TYPE = 'application/gzip';
 
 /** Rejects if the browser has no Cache Storage, as in some private windows. */
 export const openSnapshotCache = async (): Promise<SnapshotCache> => caches.open(storageName('snapshots'));
 
 export async function listSnapshots(cache: SnapshotCache): Promise<readonly Snapshot[]> {
   const requests = await cache.keys();
-  return requests.map(({ url }) => snapshotAt(new URL(url).searchParams)).sort((one, other) => other.at - one.at);
+  return requests.map(({ url }) => parseSnapshotParams(new URL(url).searchParams)).sort((a, b) => b.at - a.at);
 }
 
-/** Rejects if the device has no room. */
+/** Rejects if the device is full. */
 export async function writeSnapshot(cache: SnapshotCache, snapshot: Snapshot, text: string): Promise<void> {
-  const packed = await gzip(new Blob([text]));
-  await cache.put(addressOf(snapshot), new Response(packed, { headers: { 'content-type': GZIP } }));
+  const compressedText = await gzip(new Blob([text]));
+  await cache.put(
+    toSnapshotUrl(snapshot),
+    new Response(compressedText, { headers: { 'content-type': GZIP_CONTENT_TYPE } }),
+  );
 }
 
-/** Resolves with `undefined` if the copy is gone. */
+/** Resolves with `undefined` if the snapshot no longer exists. */
 export async function readSnapshot(cache: SnapshotCache, snapshot: Snapshot): Promise<string | undefined> {
-  const response = await cache.match(addressOf(snapshot));
-  // Earlier versions kept plain text in browsers that could not compress.
-  if (!response?.body || response.headers.get('content-type') !== GZIP) return response?.text();
+  const response = await cache.match(toSnapshotUrl(snapshot));
+  // Earlier versions stored plain text in browsers that couldn't compress it.
+  if (!response?.body || response.headers.get('content-type') !== GZIP_CONTENT_TYPE) return response?.text();
   return (await gunzip(await response.blob())).text();
 }
 
 export async function deleteSnapshots(cache: SnapshotCache, snapshots: readonly Snapshot[]): Promise<void> {
-  await Promise.all(snapshots.map((snapshot) => cache.delete(addressOf(snapshot))));
+  await Promise.all(snapshots.map((snapshot) => cache.delete(toSnapshotUrl(snapshot))));
 }
 
-/** Nothing is ever served from this address; it is only the key of the copy. */
-function addressOf({ at, reason, device, events, digest }: Snapshot): string {
+/** This URL is only a cache key. Nothing is ever served from it. */
+function toSnapshotUrl({ at, reason, device, events, digest }: Snapshot): string {
   return `/snapshot?${new URLSearchParams({ at: String(at), reason, device, events: String(events), digest }).toString()}`;
 }
 
-function snapshotAt(parameters: URLSearchParams): Snapshot {
-  const { at, events, ...texts } = Object.fromEntries(parameters);
-  return { ...texts, at: Number(at), events: Number(events) } as Snapshot;
+function parseSnapshotParams(params: URLSearchParams): Snapshot {
+  const { at, events, ...stringFields } = Object.fromEntries(params);
+  return { ...stringFields, at: Number(at), events: Number(events) } as Snapshot;
 }

@@ -1,14 +1,14 @@
 import type { Snapshot, SnapshotReason } from './snapshot.ts';
 
-/** Copies of the log that the app makes without being asked, so that a learner can go back if something goes wrong. */
+/** Snapshots are automatic copies of the log, which let a learner go back if something goes wrong. */
 export interface SnapshotService {
-  /** The copies, latest first. Empty if the browser cannot keep any. */
+  /** Returns the snapshots, latest first. Empty if the browser can't store any. */
   readonly list: () => Promise<readonly Snapshot[]>;
-  /** Copies the log as it is now. Resolves with false if that did not work, for example because the device is full. */
+  /** Takes a snapshot of the current log. Resolves with false if that fails, for example because the device is full. */
   readonly take: (reason: SnapshotReason) => Promise<boolean>;
-  /** Copies the log if the latest copy is a week old and the log has changed since. */
+  /** Takes a snapshot, unless the latest one is less than a week old or the log hasn't changed since. */
   readonly takeWeekly: () => Promise<void>;
-  /** The text of a backup; `null` when the copy is gone or damaged. */
+  /** Returns the snapshot as backup text, or `null` if it's missing or damaged. */
   readonly read: (snapshot: Snapshot) => Promise<string | null>;
   readonly removeAll: () => Promise<void>;
 }

@@ -1,37 +1,38 @@
-/** Why the app made a copy of the log without being asked. */
+/** Why the app took an automatic snapshot of the log. */
 export type SnapshotReason = 'restore' | 'upgrade' | 'deletion' | 'week';
 
-/** What is known about a copy without opening it. The copy itself is the text of a backup. */
+/** A snapshot's metadata, which is available without opening it. The snapshot's content is the text of a backup. */
 export interface Snapshot {
-  /** UTC ms. */
+  /** When the snapshot was taken, in UTC ms. */
   readonly at: number;
   readonly reason: SnapshotReason;
-  /** The device id that belonged to the log. After everything is deleted, the device gets a new one. */
+  /** The log's device ID. The device gets a new one after the learner deletes everything. */
   readonly device: string;
+  /** The number of events. */
   readonly events: number;
-  /** Two copies with the same digest hold the same events. */
+  /** Two snapshots with the same digest contain the same events. */
   readonly digest: string;
 }
 
-const MOST_SNAPSHOTS = 5;
+const MAX_SNAPSHOTS = 5;
 
 /**
- * The copies to delete, so that at most five stay. The latest copy of each log and the latest one from before a restore
- * are the last to go, because nothing else can take a learner back to that point.
+ * Returns the snapshots to delete so that at most five remain. Each log's latest snapshot and the latest one from
+ * before a restore are deleted last, because nothing else can take a learner back to those points.
  */
 export function selectSnapshotsToDelete(snapshots: readonly Snapshot[]): readonly Snapshot[] {
-  const latestFirst = snapshots.toSorted((one, other) => other.at - one.at);
-  const distinct = latestFirst.filter(
-    ({ digest }, index) => latestFirst.findIndex((other) => other.digest === digest) === index,
+  const latestFirst = snapshots.toSorted((a, b) => b.at - a.at);
+  const uniqueSnapshots = latestFirst.filter(
+    ({ digest }, index) => latestFirst.findIndex((candidate) => candidate.digest === digest) === index,
   );
   const isIrreplaceable = (snapshot: Snapshot): boolean =>
-    snapshot === distinct.find(({ device }) => device === snapshot.device) ||
-    snapshot === distinct.find(({ reason }) => reason === 'restore');
-  const staying = new Set(
-    [...distinct.filter(isIrreplaceable), ...distinct.filter((snapshot) => !isIrreplaceable(snapshot))].slice(
-      0,
-      MOST_SNAPSHOTS,
-    ),
+    snapshot === uniqueSnapshots.find(({ device }) => device === snapshot.device) ||
+    snapshot === uniqueSnapshots.find(({ reason }) => reason === 'restore');
+  const snapshotsToKeep = new Set(
+    [
+      ...uniqueSnapshots.filter(isIrreplaceable),
+      ...uniqueSnapshots.filter((snapshot) => !isIrreplaceable(snapshot)),
+    ].slice(0, MAX_SNAPSHOTS),
   );
-  return snapshots.filter((snapshot) => !staying.has(snapshot));
+  return snapshots.filter((snapshot) => !snapshotsToKeep.has(snapshot));
 }

@@ -6,7 +6,7 @@ import { storageName } from '#device/services/device/storage-names.ts';
 import { saveSnapshot } from './save-snapshot.ts';
 import { openSnapshotCache } from './snapshot-cache.ts';
 
-/** Copies the log as an older version of the app has left it. Rejects if the device has no room. */
+/** Takes a snapshot of the log exactly as an older version of the app left it. Rejects if the device is full. */
 export async function snapshotBeforeUpgrade(): Promise<void> {
   const log = await readAnyVersion(storageName('database'), async (connection) => ({
     head: await connection.get('meta', 'head'),
@@ -15,6 +15,6 @@ export async function snapshotBeforeUpgrade(): Promise<void> {
   if (!log?.head || log.events.length === 0) return;
   const { at } = systemClock.now();
   const { device } = log.head;
-  const copy = { text: serialiseBackup(log.events, device, at), device, events: log.events.length };
-  await saveSnapshot(await openSnapshotCache(), copy, 'upgrade', at);
+  const content = { text: serialiseBackup(log.events, device, at), device, events: log.events.length };
+  await saveSnapshot(await openSnapshotCache(), content, 'upgrade', at);
 }

@@ -1,45 +1,43 @@
 /**
- * Hands the collection that Today has counted on to the review, so that the first card does not wait for the same work
- * again. The collection is dropped at the first change of the log, in this tab or another, and when its day is over.
+ * Caches the collection that Today builds, so that the review can show its first card without building it again. The
+ * cache is invalidated as soon as the log changes, in any tab, and when the study day ends.
  */
 import type { Collection } from '#study/planner/collection.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import type { Services } from '#device/services/services.ts';
 
-interface Counting {
+interface CacheEntry {
   readonly stop: () => void;
   isOutdated: boolean;
   collection?: Collection;
 }
 
-const countings = new WeakMap<Services['progress'], Counting>();
+const entriesByStore = new WeakMap<Services['progress'], CacheEntry>();
 
-/** Call this before reading the log, so that no change is missed. It returns a function that keeps the collection. */
+/** Call this before reading the log, so that no change is missed. Returns a function that caches the collection. */
 export function startCollectionCache(progress: Services['progress']): (collection: Collection) => void {
-  countings.get(progress)?.stop();
-  const counting: Counting = { isOutdated: false, stop: progress.subscribe(() => (counting.isOutdated = true)) };
-  countings.set(progress, counting);
-  return (collection) => void (counting.collection = collection);
+  entriesByStore.get(progress)?.stop();
+  const entry: CacheEntry = { isOutdated: false, stop: progress.subscribe(() => (entry.isOutdated = true)) };
+  entriesByStore.set(progress, entry);
+  return (collection) => void (entry.collection = collection);
 }
 
-/** Call this when Today closes. A review that opens in its place takes the collection before the timer drops it. */
+/** Call this when Today closes. If a review opens next, it takes the collection before the timer discards it. */
 export function stopCollectionCache(progress: Services['progress']): void {
-  const counting = countings.get(progress);
+  const entry = entriesByStore.get(progress);
   setTimeout(() => {
-    counting?.stop();
-    if (countings.get(progress) === counting) countings.delete(progress);
+    entry?.stop();
+    if (entriesByStore.get(progress) === entry) entriesByStore.delete(progress);
   });
 }
 
-/** The collection that was counted last, if it is still true. It is handed out only once. */
+/** Returns the cached collection if it's still valid, and clears the cache. */
 export function takeCachedCollection({
   progress,
   clock,
 }: Pick<Services, 'progress' | 'clock'>): Collection | undefined {
-  const counting = countings.get(progress);
-  counting?.stop();
-  countings.delete(progress);
-  return !counting?.isOutdated && counting?.collection?.today === toStudyDay(clock.now())
-    ? counting.collection
-    : undefined;
+  const entry = entriesByStore.get(progress);
+  entry?.stop();
+  entriesByStore.delete(progress);
+  return !entry?.isOutdated && entry?.collection?.today === toStudyDay(clock.now()) ? entry.collection : undefined;
 }

@@ -1,4 +1,4 @@
-/** Computes the due days that the grade buttons show, and makes the event that stores the chosen one. */
+/** Computes the due days that the grade buttons show, and creates the event that records the chosen grade. */
 import type { Result } from '#base/result.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
@@ -18,7 +18,7 @@ import type { StorageError } from './progress-service.ts';
 import type { Services } from '../services.ts';
 import { readSettings } from './read-settings.ts';
 
-/** When a card would return after each grade, and everything that this was computed from. */
+/** The day that a card would be due after each grade, along with the inputs that those days were computed from. */
 export interface GradePreview {
   readonly card: string;
   /** The card's major revision in the content. */
@@ -30,10 +30,13 @@ export interface GradePreview {
   readonly dueDays: Readonly<Record<Grade, StudyDay>>;
 }
 
-/** How many days ahead we count the due cards, so that no day gets many more than the others. */
-const BALANCED_DAYS = 90;
+/** How many days ahead we count due cards for load balancing, so that no day gets many more than the others. */
+const LOAD_BALANCING_DAYS = 90;
 
-/** A card's memory before its next grade. If the content has a newer major revision, the card counts as new. */
+/**
+ * Returns a card's memory state before its next grade. If the content has a newer major revision, the card counts as
+ * new.
+ */
 export function getMemoryBeforeGrade(card: string, major: number, row: CardRow | undefined): CardMemory {
   if (row === undefined || row.memory === null || row.major < major) {
     return { card, memory: null, lastDay: null, latestDay: null, reps: 0 };
@@ -42,52 +45,56 @@ export function getMemoryBeforeGrade(card: string, major: number, row: CardRow |
 }
 
 /**
- * Computes on which day a card would return after each grade. The event of the grade stores that day. A review passes
- * the learner's `forgettingRatio`; a single answer elsewhere does without, because it would have to read every card.
+ * Computes the day that a card would be due after each grade, which the grade's event then stores. A review passes the
+ * learner's `forgettingRatio`. A single answer elsewhere uses the default, because computing the ratio means reading
+ * every card.
  */
 export async function previewGrades(
   { progress, clock }: Pick<Services, 'progress' | 'clock'>,
   card: string,
   major: number,
-  forgetting = 1,
+  forgettingRatio = 1,
 ): Promise<Result<GradePreview, StorageError>> {
   const today = toStudyDay(clock.now());
   const [row, dueCounts, settings] = await Promise.all([
     progress.row('card', card),
-    progress.dueCounts(today + 1, today + BALANCED_DAYS),
+    progress.dueCounts(today + 1, today + LOAD_BALANCING_DAYS),
     readSettings(progress),
   ]);
   if (!row.ok) return row;
   if (!dueCounts.ok) return dueCounts;
-  const retention = adjustRetention(settings.retention, forgetting);
+  const retention = adjustRetention(settings.retention, forgettingRatio);
   return {
     ok: true,
     value: withDueDays({ card, major, row: row.value, today, retention, rhythm: settings }, dueCounts.value),
   };
 }
 
-/** The preview for a grade that is given at `time`, because a card can stay open for days. */
+/** Recomputes the preview if the study day has changed by `time`, because a card can stay open for days. */
 export function refreshGradePreview(preview: GradePreview, time: Instant): GradePreview {
   const today = toStudyDay(time);
   return today === preview.today ? preview : withDueDays({ ...preview, today });
 }
 
 /** `dueCounts` says how many cards are due on each of the coming days. */
-function withDueDays(facts: Omit<GradePreview, 'dueDays'>, dueCounts?: ReadonlyMap<StudyDay, number>): GradePreview {
-  const before = getMemoryBeforeGrade(facts.card, facts.major, facts.row);
-  const least = getMinDaysAfterGood(countDaysSinceGrade(before, facts.today));
-  const days = grades.map((grade) => [
+function withDueDays(inputs: Omit<GradePreview, 'dueDays'>, dueCounts?: ReadonlyMap<StudyDay, number>): GradePreview {
+  const memoryBefore = getMemoryBeforeGrade(inputs.card, inputs.major, inputs.row);
+  const minDaysAfterGood = getMinDaysAfterGood(countDaysSinceGrade(memoryBefore, inputs.today));
+  const dueDayEntries = grades.map((grade) => [
     grade,
-    computeDueDay(fsrs, before, facts.today, grade, facts.retention, dueCounts, least),
+    computeDueDay(fsrs, memoryBefore, inputs.today, grade, inputs.retention, dueCounts, minDaysAfterGood),
   ]);
-  return { ...facts, dueDays: Object.fromEntries(days) as Record<Grade, StudyDay> };
+  return { ...inputs, dueDays: Object.fromEntries(dueDayEntries) as Record<Grade, StudyDay> };
 }
 
-/** When the card would be asked again: "in 9 days". With a weekly review, that is the first one after it becomes due. */
+/**
+ * Describes when the card would be asked again, as in "in 9 days". With weekly reviews, that's the first review after
+ * it becomes due.
+ */
 export const describeNextReview = ({ rhythm, dueDays, today }: GradePreview, grade: Grade): string =>
   describeDue(getReviewDayForDueDay(rhythm, dueDays[grade], today), today);
 
-/** The event for a grade, with the due day that its button showed. */
+/** Creates the event for a grade, with the due day that its button showed. */
 export function createCardGradedEvent(
   preview: GradePreview,
   grade: Grade,

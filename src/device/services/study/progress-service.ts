@@ -1,2 +1,2 @@
-/** Passes on the types of the progress store, because screens may not import from storage. */
+/** Re-exports the progress store's types, because screens can't import from storage. */
 export type { ProgressStore, StorageError, StoreSummary } from '#device/storage/progress-store.ts';

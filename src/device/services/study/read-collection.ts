@@ -6,24 +6,27 @@ import type { StorageError } from './progress-service.ts';
 import { readStanding } from './read-standing.ts';
 import { readSettings } from './read-settings.ts';
 
-/** Which rows of cards are read. The day's review is the same with both, and only `all` gives an imported card's memory. */
-type CardsRead = 'touched' | 'all';
+/**
+ * Which card rows to read. `touched` skips cards that only imports have changed, so only `all` includes those cards'
+ * memory state. The daily review is the same either way.
+ */
+type CardRowScope = 'touched' | 'all';
 
 export async function readCollection(
   services: Pick<Services, 'progress' | 'content' | 'clock'>,
-  cards?: CardsRead,
+  cardScope?: CardRowScope,
 ): Promise<Result<Collection, StorageError>> {
-  const [deck, rows] = await Promise.all([services.content.deck(), readStudyRows(services, cards)]);
+  const [deck, rows] = await Promise.all([services.content.deck(), readStudyRows(services, cardScope)]);
   return rows.ok ? ok(buildCollection(deck, rows.value, toStudyDay(services.clock.now()))) : rows;
 }
 
 export async function readStudyRows(
   services: Pick<Services, 'progress' | 'content' | 'clock'>,
-  cards: CardsRead = 'touched',
+  cardScope: CardRowScope = 'touched',
 ): Promise<Result<StudyRows, StorageError>> {
   const { progress } = services;
   const [cardRows, settings, ownDeck, standing, concepts, puzzles, days, practice] = await Promise.all([
-    cards === 'all' ? progress.rows('card') : progress.touchedCards(),
+    cardScope === 'all' ? progress.rows('card') : progress.touchedCards(),
     readSettings(progress),
     progress.row('ownDeck', 'all'),
     readStanding(services),

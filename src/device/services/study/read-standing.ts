@@ -4,7 +4,7 @@ import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.
 import type { Services } from '../services.ts';
 import type { StorageError } from './progress-service.ts';
 
-/** The only way in which a screen learns about sections and checks, so that no two screens can disagree. */
+/** Every screen gets the state of sections and checks from here, so that no two screens can disagree. */
 export async function readStanding({
   progress,
   content,

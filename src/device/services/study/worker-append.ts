@@ -7,22 +7,23 @@ import type { TypedWorker } from '../ask-worker.ts';
 
 type Append = ProgressStore['append'];
 
-/** An event of an import has up to 100 KB. Sending so few does not delay a frame. */
+/** An import's events are up to 100 KB each. Sending only a few at a time doesn't delay a frame. */
 const EVENTS_PER_MESSAGE = 4;
 
 const startLogWorker = (): TypedWorker<AppendRequest, AppendReply> =>
   new Worker(new URL('../../workers/log-worker.ts', import.meta.url), { type: 'module' });
 
-/** Resolves with `null` if the worker fails. The caller can then repeat the call with the same token. */
+/** Resolves with `null` if the worker fails. The caller can then retry with the same token. */
 export function appendInWorker(
   names: LogNames,
   ...[bodies, time, token, onProgress]: Required<Parameters<Append>>
 ): Promise<Awaited<ReturnType<Append>> | null> {
   return askStorageWorker(startLogWorker, (worker, resolve) => {
-    let sent = 0;
+    let sentCount = 0;
     const sendNext = (): void => {
-      const part: readonly EventBody[] = bodies.slice(sent, (sent += EVENTS_PER_MESSAGE));
-      worker.postMessage(part.length > 0 ? { bodies: part } : { ...names, time, token });
+      const batch: readonly EventBody[] = bodies.slice(sentCount, (sentCount += EVENTS_PER_MESSAGE));
+      // Once all the events have been sent, a final message tells the worker to append them.
+      worker.postMessage(batch.length > 0 ? { bodies: batch } : { ...names, time, token });
     };
     worker.addEventListener('message', ({ data }) => {
       if (data.kind === 'received') sendNext();

@@ -5,24 +5,24 @@ import { askWorker, type TypedWorker } from '../ask-worker.ts';
 
 export type ReplayWorker = TypedWorker<RebuildRequest, RebuildReply>;
 
-/** How many events one message to the worker contains. Sending so few does not delay a frame. */
+/** Small enough that sending one message to the worker doesn't delay a frame. */
 const EVENTS_PER_MESSAGE = 2000;
 
 export const startReplayWorker = (): ReplayWorker =>
   new Worker(new URL('../../workers/rebuild-worker.ts', import.meta.url), { type: 'module' });
 
-/** Replays a log in a worker. Resolves with `null` if that is not possible. */
+/** Replays a log in a worker. Resolves with `null` if the worker is unavailable or fails. */
 export function replayInWorker(
   events: readonly LogEvent[],
   onProgress: (fraction: number) => void,
-  start: (() => ReplayWorker) | null = startReplayWorker,
+  startWorker: (() => ReplayWorker) | null = startReplayWorker,
 ): Promise<ReplayedRows | null> {
-  return askWorker(start, (worker, resolve) => {
-    let sent = 0;
+  return askWorker(startWorker, (worker, resolve) => {
+    let sentCount = 0;
     const sendNext = (): void => {
-      if (sent >= events.length) return worker.postMessage({ kind: 'replay' });
-      worker.postMessage({ kind: 'addEvents', events: events.slice(sent, sent + EVENTS_PER_MESSAGE) });
-      sent += EVENTS_PER_MESSAGE;
+      if (sentCount >= events.length) return worker.postMessage({ kind: 'replay' });
+      worker.postMessage({ kind: 'addEvents', events: events.slice(sentCount, sentCount + EVENTS_PER_MESSAGE) });
+      sentCount += EVENTS_PER_MESSAGE;
     };
     worker.addEventListener('message', ({ data }) => {
       if (data.kind === 'eventsAdded') sendNext();

@@ -1,4 +1,4 @@
-/** Decides when a sync runs, and keeps its outcome. The sync itself happens in a worker. */
+/** Decides when to sync, and saves each sync's outcome. The sync itself runs in a worker. */
 import { signal } from '@preact/signals';
 import { failed, ok, type Result } from '#base/result.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
@@ -15,175 +15,185 @@ import { isUnconfirmedFailure, parseSyncStatus } from './sync-status.ts';
 export type SyncTaskRunner = (
   request: Omit<SyncRequest, 'names'>,
   onProgress: (progress: SyncProgress) => void,
-  stop: AbortSignal,
+  abortSignal: AbortSignal,
 ) => Promise<Result<SyncReport | ConnectionTestResult, SyncProblem>>;
 
 export interface SyncServiceDependencies extends Pick<Services, 'progress' | 'clock' | 'device'> {
+  /** The ID of the running app's build. */
   readonly build: string;
-  /** Texts that all tabs share. `write` returns whether the text is kept. */
+  /** Storage that all tabs share. `write` returns whether it succeeded. */
   readonly sharedStorage: {
     readonly read: (name: 'syncCode' | 'syncStatus') => string | null;
     readonly write: (name: 'syncCode' | 'syncStatus', text: string | null) => boolean;
   };
   readonly runTask: SyncTaskRunner;
-  /** Runs `work` while no other tab syncs. */
+  /** Runs `work` while holding a lock, so that no other tab syncs at the same time. */
   readonly withSyncLock: <Value>(work: () => Promise<Value>) => Promise<Value>;
   readonly knownFiles: Pick<StoredKnownFiles, 'hasAnyEvent' | 'countStored' | 'clear'>;
-  /** Writes what the learner has done so far to the log. */
+  /** Flushes the learner's pending actions to the log. */
   readonly finishWriting: () => Promise<unknown>;
+  /** Like `setTimeout`, but returns a function that cancels the timer. */
   readonly setTimer: (run: () => void, ms: number) => () => void;
 }
 
 export interface SyncScheduler extends SyncService {
-  /** Something suggests that the storage may have changed, or can be reached again. */
+  /** Call this when the remote storage may have changed, or may be reachable again. */
   readonly syncAutomatically: () => Promise<void>;
-  /** Another tab has changed the kept texts. */
+  /** Reloads the state from `sharedStorage`. Call this when another tab has changed it. */
   readonly reread: () => void;
-  /** Ends the running sync, which the next one makes up for. */
+  /** Aborts the running sync. The next sync catches up on whatever it missed. */
   readonly interrupt: () => void;
 }
 
-/** Each upload is a commit in a repository, so we wait for a pause in studying instead of sending every answer. */
-const PAUSE_MS = 45_000;
-/** How long a transfer of pictures may go on while the log waits for another sync. */
-const GIVE_WAY_MS = 10_000;
+/** Each upload to a repository is a commit, so we wait for a pause in studying instead of uploading every answer. */
+const DEBOUNCE_MS = 45_000;
+/** How long an image transfer may continue once another sync is queued to send the log. */
+const IMAGE_GRACE_PERIOD_MS = 10_000;
 
 export function createSync(dependencies: SyncServiceDependencies): SyncScheduler {
   const { progress, clock, device, build, sharedStorage, runTask, withSyncLock, knownFiles, finishWriting, setTimer } =
     dependencies;
-  const state = signal<SyncState>({ ...readKept(sharedStorage), isRunning: false, progress: null });
-  const show = (change: Partial<SyncState>): void => void (state.value = { ...state.value, ...change });
-  let stop = new AbortController();
-  let running: Promise<void> | null = null;
-  /** The sync that has been asked for and has not begun. */
-  let wanted: { readonly isThorough: boolean } | null = null;
-  /** Resolves when the running sync is done with the log, even if its pictures take much longer. */
+  const state = signal<SyncState>({ ...readSavedState(sharedStorage), isRunning: false, progress: null });
+  const updateState = (change: Partial<SyncState>): void => void (state.value = { ...state.value, ...change });
+  let syncController = new AbortController();
+  let runningLoop: Promise<void> | null = null;
+  /** The sync that has been requested but hasn't started. `isThorough` is true if the learner asked for it. */
+  let queuedSync: { readonly isThorough: boolean } | null = null;
+  /** Resolves once the running sync has finished with the log, even if its images take much longer. */
   let logSynced = Promise.resolve();
   let onLogSynced = (): void => {};
-  /** Tells the running sync that another one is wanted. */
-  let onWanted = (): void => {};
-  let failures = 0;
+  /** Notifies the running sync that another one is queued. */
+  let onSyncQueued = (): void => {};
+  let consecutiveFailures = 0;
   let cancelRetry = (): void => {};
-  let cancelPause = (): void => {};
+  let cancelDebounce = (): void => {};
 
   const reread = (): void => {
-    const { isRunning, progress: done, pairing } = state.value;
-    state.value = { ...readKept(sharedStorage), isRunning, progress: done };
-    if (JSON.stringify(pairing) !== JSON.stringify(state.value.pairing)) stop.abort();
+    const { isRunning, progress: syncProgress, pairing } = state.value;
+    state.value = { ...readSavedState(sharedStorage), isRunning, progress: syncProgress };
+    if (JSON.stringify(pairing) !== JSON.stringify(state.value.pairing)) syncController.abort();
   };
-  const keepStatus = (status: SyncStatus): void => {
-    const isKept = sharedStorage.write('syncStatus', JSON.stringify(status));
-    if (isKept) reread();
-    else show(status);
+  const saveStatus = (status: SyncStatus): void => {
+    const isSaved = sharedStorage.write('syncStatus', JSON.stringify(status));
+    if (isSaved) reread();
+    else updateState(status);
   };
 
-  async function syncOnce(isAsked: boolean): Promise<void> {
+  async function syncOnce(isManual: boolean): Promise<void> {
     reread();
-    const { pairing, worked, failed: last } = state.value;
+    const { pairing, worked: lastSuccess, failed: lastFailure } = state.value;
     if (pairing === null) return;
-    const waitMs = getRemainingCooldownMs(last, clock.now().at, isAsked);
-    if (waitMs > 0) return retryIn(waitMs);
-    const { signal: stopped } = (stop = new AbortController());
-    // The page opens the database first, because only it keeps a copy before an upgrade.
+    const waitMs = getRemainingCooldownMs(lastFailure, clock.now().at, isManual);
+    if (waitMs > 0) return scheduleRetry(waitMs);
+    const { signal: abortSignal } = (syncController = new AbortController());
+    // Open the database on the main thread first, because the worker doesn't take a snapshot before an upgrade.
     await Promise.all([progress.summary(), finishWriting()]);
-    const task = { isThorough: isAsked || worked?.build !== build, nowMs: clock.now().at };
-    const result = await runGivingWay({ pairing, task }, stopped);
+    const task = { isThorough: isManual || lastSuccess?.build !== build, nowMs: clock.now().at };
+    const result = await runPreemptibleSync({ pairing, task }, abortSignal);
     reread();
-    if (stopped.aborted) return;
+    if (abortSignal.aborted) return;
     const { at } = clock.now();
     const isCodeKept = state.value.isCodeKept === true;
     if (!result.ok) {
-      const since = last?.since ?? (result.error.kind === 'offline' ? undefined : at);
+      const failingSince = lastFailure?.since ?? (result.error.kind === 'offline' ? undefined : at);
       const failure = {
         problem: result.error,
         at,
-        since,
-        isRepeated: isRepeatedFailure(last, result.error, at, isAsked),
+        since: failingSince,
+        isRepeated: isRepeatedFailure(lastFailure, result.error, at, isManual),
       };
-      keepStatus({ ...(worked && { worked }), failed: failure, isCodeKept });
-      retryAfter(failure);
+      saveStatus({ ...(lastSuccess && { worked: lastSuccess }), failed: failure, isCodeKept });
+      retryAfterFailure(failure);
+      // Only a sync report has `stored`. A connection test's result doesn't.
     } else if ('stored' in result.value) {
-      failures = 0;
-      keepStatus({ worked: { ...withEarlierParts(result.value, worked), at, build }, isCodeKept });
-      if (result.value.images?.hasMore) wanted ??= { isThorough: false };
-      if (result.value.images?.tooLarge) retryIn(DAY_MS);
-      if (result.value.received > 0) await acceptReceived();
+      consecutiveFailures = 0;
+      saveStatus({ worked: { ...addPreviousTotals(result.value, lastSuccess), at, build }, isCodeKept });
+      if (result.value.images?.hasMore) queuedSync ??= { isThorough: false };
+      if (result.value.images?.tooLarge) scheduleRetry(DAY_MS);
+      if (result.value.received > 0) await acceptMergedLog();
     }
   }
 
-  /** Runs a sync, but gives up its pictures if they keep the next sync waiting. That one sends the log and tries them again. */
-  async function runGivingWay(asked: Parameters<SyncTaskRunner>[0], stopped: AbortSignal): ReturnType<SyncTaskRunner> {
-    const end = new AbortController();
-    if (stopped.aborted) end.abort();
-    stopped.addEventListener('abort', () => end.abort());
-    let soFar: SyncReport | undefined;
-    let cancelGivingWay: (() => void) | undefined;
-    // A sync that starts again after an error is back at the log, which must not be cut short.
-    const giveWay = (): void => {
-      cancelGivingWay = undefined;
-      if (soFar) end.abort();
+  /**
+   * Runs a sync, but abandons its image transfer if that delays a queued sync. The queued sync then sends the log and
+   * retries the images.
+   */
+  async function runPreemptibleSync(
+    syncRequest: Parameters<SyncTaskRunner>[0],
+    abortSignal: AbortSignal,
+  ): ReturnType<SyncTaskRunner> {
+    const taskController = new AbortController();
+    if (abortSignal.aborted) taskController.abort();
+    abortSignal.addEventListener('abort', () => taskController.abort());
+    // Only set once the log is synced and the images are being transferred.
+    let partialReport: SyncReport | undefined;
+    let cancelPreemption: (() => void) | undefined;
+    // If the sync has restarted after an error, it's transferring the log again, and that mustn't be interrupted.
+    const preempt = (): void => {
+      cancelPreemption = undefined;
+      if (partialReport) taskController.abort();
     };
-    onWanted = () => {
-      if (soFar && isWanted()) cancelGivingWay ??= setTimer(giveWay, GIVE_WAY_MS);
+    onSyncQueued = () => {
+      if (partialReport && hasQueuedSync()) cancelPreemption ??= setTimer(preempt, IMAGE_GRACE_PERIOD_MS);
     };
-    const onProgress = (done: SyncProgress): void => {
-      show({ progress: done });
-      soFar = done.soFar;
-      if (soFar) onLogSynced();
-      onWanted();
+    const onProgress = (syncProgress: SyncProgress): void => {
+      updateState({ progress: syncProgress });
+      partialReport = syncProgress.soFar;
+      if (partialReport) onLogSynced();
+      onSyncQueued();
     };
-    const result = await runTask(asked, onProgress, end.signal);
-    cancelGivingWay?.();
-    onWanted = () => {};
-    return end.signal.aborted && soFar ? ok(soFar) : result;
+    const result = await runTask(syncRequest, onProgress, taskController.signal);
+    cancelPreemption?.();
+    onSyncQueued = () => {};
+    return taskController.signal.aborted && partialReport ? ok(partialReport) : result;
   }
 
-  function retryAfter(failure: SyncFailure): void {
-    // A sync that was already waiting would come too soon to tell whether the refusal lasts.
-    if (isUnconfirmedFailure(failure) && wanted?.isThorough === false) wanted = null;
-    retryIn(computeRetryDelayMs(failure, failures++));
+  function retryAfterFailure(failure: SyncFailure): void {
+    // A sync that's already queued would run too soon to tell whether the failure is permanent.
+    if (isUnconfirmedFailure(failure) && queuedSync?.isThorough === false) queuedSync = null;
+    scheduleRetry(computeRetryDelayMs(failure, consecutiveFailures++));
   }
 
-  function retryIn(ms: number): void {
+  function scheduleRetry(delayMs: number): void {
     cancelRetry();
-    cancelRetry = setTimer(() => void request(false), ms);
+    cancelRetry = setTimer(() => void requestSync(false), delayMs);
   }
 
-  async function acceptReceived(): Promise<void> {
+  async function acceptMergedLog(): Promise<void> {
     const log = await progress.summary();
     device.acceptLog(log.ok ? log.value : undefined);
   }
 
-  /** Requests that come during a sync are all answered by one more. */
-  function request(isThorough: boolean): Promise<void> {
+  /** Queues a sync. All requests that arrive while a sync is running are coalesced into a single extra sync. */
+  function requestSync(isThorough: boolean): Promise<void> {
     if (state.value.pairing === null) return Promise.resolve();
-    wanted = { isThorough: isThorough || wanted?.isThorough === true };
-    onWanted();
-    return (running ??= runWanted());
+    queuedSync = { isThorough: isThorough || queuedSync?.isThorough === true };
+    onSyncQueued();
+    return (runningLoop ??= runQueuedSyncs());
   }
 
-  const isWanted = (): boolean => wanted !== null;
+  const hasQueuedSync = (): boolean => queuedSync !== null;
 
-  async function runWanted(): Promise<void> {
-    show({ isRunning: true });
+  async function runQueuedSyncs(): Promise<void> {
+    updateState({ isRunning: true });
     logSynced = new Promise((resolve) => (onLogSynced = resolve));
     try {
       do {
         await withSyncLock(() => {
-          const isAsked = wanted?.isThorough === true;
-          wanted = null;
+          const isManual = queuedSync?.isThorough === true;
+          queuedSync = null;
           cancelRetry();
-          return syncOnce(isAsked);
+          return syncOnce(isManual);
         });
-      } while (isWanted());
+      } while (hasQueuedSync());
     } finally {
-      running = null;
-      show({ isRunning: false, progress: null });
+      runningLoop = null;
+      updateState({ isRunning: false, progress: null });
       onLogSynced();
     }
   }
 
-  const syncAutomatically = (): Promise<void> => request(false);
+  const syncAutomatically = (): Promise<void> => requestSync(false);
 
   async function syncChanges(): Promise<void> {
     if (state.value.pairing === null) return;
@@ -194,44 +204,44 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
   }
 
   progress.subscribe(() => {
-    cancelPause();
-    cancelPause = setTimer(() => void syncChanges(), PAUSE_MS);
+    cancelDebounce();
+    cancelDebounce = setTimer(() => void syncChanges(), DEBOUNCE_MS);
   });
 
   return {
     state,
     reread,
-    interrupt: () => stop.abort(),
+    interrupt: () => syncController.abort(),
     syncAutomatically,
     syncChanges,
-    syncNow: () => request(true),
+    syncNow: () => requestSync(true),
     connect: async (pairing, isCodeKept) => {
-      const tested = await withSyncLock(() =>
+      const testResult = await withSyncLock(() =>
         runTask({ pairing, task: 'test' }, () => {}, new AbortController().signal),
       );
-      if (!tested.ok) return tested;
-      const { located: access = pairing.access } = 'located' in tested.value ? tested.value : {};
+      if (!testResult.ok) return testResult;
+      const { located: access = pairing.access } = 'located' in testResult.value ? testResult.value : {};
       if (!sharedStorage.write('syncCode', encodeSyncCode({ ...pairing, access }))) {
         return failed({ kind: 'device', fault: { kind: 'denied' } });
       }
-      keepStatus({ isCodeKept });
-      void request(false);
+      saveStatus({ isCodeKept });
+      void requestSync(false);
       return ok(undefined);
     },
     countUnsent: async () => {
       await finishWriting();
-      const stored = await knownFiles.countStored();
+      const remoteEventCount = await knownFiles.countStored();
       const log = await progress.summary();
-      if (!stored.ok) return stored;
-      const images = state.value.worked?.images?.unsent ?? 0;
-      return log.ok ? ok(Math.max(0, log.value.events - stored.value) + images) : log;
+      if (!remoteEventCount.ok) return remoteEventCount;
+      const unsentImageCount = state.value.worked?.images?.unsent ?? 0;
+      return log.ok ? ok(Math.max(0, log.value.events - remoteEventCount.value) + unsentImageCount) : log;
     },
-    confirmCodeKept: () => keepStatus({ ...parseSyncStatus(sharedStorage.read('syncStatus')), isCodeKept: true }),
+    confirmCodeKept: () => saveStatus({ ...parseSyncStatus(sharedStorage.read('syncStatus')), isCodeKept: true }),
     disconnect: async () => {
       sharedStorage.write('syncCode', null);
       sharedStorage.write('syncStatus', null);
       reread();
-      // If the cache cannot be cleared, it only names events by their ids, and is replaced when sync is set up again.
+      // It's fine if clearing this cache fails. It only holds event IDs, and it's replaced when sync is set up again.
       await withSyncLock(knownFiles.clear);
     },
     takeBack: (addedIds) =>
@@ -243,17 +253,28 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
   };
 }
 
-/** The syncs that transfer one collection of images count as one, so that the last of them tells what all have done. */
-function withEarlierParts(report: SyncReport, earlier: SyncReport | undefined): SyncReport {
-  if (!report.images || !earlier?.images?.hasMore) return report;
-  const sums = (one: Pick<SyncReport, 'received' | 'sent'>, other: typeof one) => ({
-    received: one.received + other.received,
-    sent: one.sent + other.sent,
+/**
+ * Transferring many images can take several syncs. They count as one, so each report includes the previous one's
+ * totals.
+ */
+function addPreviousTotals(report: SyncReport, previousReport: SyncReport | undefined): SyncReport {
+  if (!report.images || !previousReport?.images?.hasMore) return report;
+  const sumCounts = (a: Pick<SyncReport, 'received' | 'sent'>, b: typeof a) => ({
+    received: a.received + b.received,
+    sent: a.sent + b.sent,
   });
-  return { ...report, ...sums(report, earlier), images: { ...report.images, ...sums(report.images, earlier.images) } };
+  return {
+    ...report,
+    ...sumCounts(report, previousReport),
+    images: { ...report.images, ...sumCounts(report.images, previousReport.images) },
+  };
 }
 
-function readKept(kept: SyncServiceDependencies['sharedStorage']): SyncStatus & Pick<SyncState, 'pairing'> {
-  const pairing = decodeSyncCode(kept.read('syncCode') ?? '');
-  return pairing.ok ? { ...parseSyncStatus(kept.read('syncStatus')), pairing: pairing.value } : { pairing: null };
+function readSavedState(
+  sharedStorage: SyncServiceDependencies['sharedStorage'],
+): SyncStatus & Pick<SyncState, 'pairing'> {
+  const pairing = decodeSyncCode(sharedStorage.read('syncCode') ?? '');
+  return pairing.ok
+    ? { ...parseSyncStatus(sharedStorage.read('syncStatus')), pairing: pairing.value }
+    : { pairing: null };
 }
