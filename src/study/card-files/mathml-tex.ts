@@ -1,19 +1,21 @@
-/** Writes MathML as TeX, because its words alone say something else: the fraction a over b would become "ab". */
+/**
+ * Converts MathML to TeX, because its text content alone changes the meaning: the fraction a over b would become "ab".
+ */
 import { findElementsByTag, type HtmlElement, type HtmlNode, getTextContent } from './html-tree.ts';
 
 export function mathMlToTex(math: HtmlElement): string {
-  const source = findElementsByTag([math], /^annotation$/).find(({ attributes }) =>
+  const texAnnotation = findElementsByTag([math], /^annotation$/).find(({ attributes }) =>
     attributes['encoding']?.includes('tex'),
   );
-  // Two closing braces in a row would end a gap.
-  return (source ? getTextContent(source) : (math.attributes['alttext'] ?? texOf(math))).replaceAll(
+  // Two closing braces in a row would end a cloze.
+  return (texAnnotation ? getTextContent(texAnnotation) : (math.attributes['alttext'] ?? nodeToTex(math))).replaceAll(
     /\}(?=\}|$)/g,
     '} ',
   );
 }
 
-/** Each number stands for a child. */
-const forms: ReadonlyMap<string, string> = new Map(
+/** Each digit is a placeholder for the child at that index. */
+const templatesByElement: ReadonlyMap<string, string> = new Map(
   Object.entries({
     mfrac: '\\frac{0}{1}',
     mroot: '\\sqrt[1]{0}',
@@ -26,7 +28,8 @@ const forms: ReadonlyMap<string, string> = new Map(
   }),
 );
 
-const enclosures: ReadonlyMap<string, string> = new Map(
+/** The TeX command for each `notation` of `<menclose>`. */
+const commandsByNotation: ReadonlyMap<string, string> = new Map(
   Object.entries({
     top: 'overline',
     bottom: 'underline',
@@ -37,23 +40,25 @@ const enclosures: ReadonlyMap<string, string> = new Map(
   }),
 );
 
-const escaped = (text: string): string =>
-  text.replaceAll(/[\\{}%$#&_]/g, (sign) => (sign === '\\' ? '\\backslash ' : `\\${sign}`));
+const escapeTex = (text: string): string =>
+  text.replaceAll(/[\\{}%$#&_]/g, (symbol) => (symbol === '\\' ? '\\backslash ' : `\\${symbol}`));
 
-function texOf(node: HtmlNode): string {
-  if (typeof node === 'string') return escaped(node);
+function nodeToTex(node: HtmlNode): string {
+  if (typeof node === 'string') return escapeTex(node);
   const { name, attributes, children } = node;
   if (name.startsWith('annotation')) return '';
-  if (name === 'mtext' || name === 'ms') return `\\text{${escaped(getTextContent(node))}}`;
-  if (name === 'mi' && /^\p{L}{2}/u.test(getTextContent(node))) return `\\mathrm{${escaped(getTextContent(node))}}`;
-  const parts = children.filter((child) => typeof child !== 'string' || child.trim() !== '').map(texOf);
-  const form = forms.get(name);
-  if (form) return form.replaceAll(/\d/g, (at) => parts[Number(at)] ?? '');
-  if (name === 'msqrt') return `\\sqrt{${parts.join(' ')}}`;
-  if (name === 'menclose') return `\\${enclosures.get(attributes['notation'] ?? '') ?? 'boxed'}{${parts.join(' ')}}`;
-  if (name === 'mtable') return `\\begin{matrix}${parts.join(' \\\\ ')}\\end{matrix}`;
-  if (name === 'mfenced') {
-    return escaped(attributes['open'] ?? '(') + parts.join(',') + escaped(attributes['close'] ?? ')');
+  if (name === 'mtext' || name === 'ms') return `\\text{${escapeTex(getTextContent(node))}}`;
+  if (name === 'mi' && /^\p{L}{2}/u.test(getTextContent(node))) return `\\mathrm{${escapeTex(getTextContent(node))}}`;
+  const childrenTex = children.filter((child) => typeof child !== 'string' || child.trim() !== '').map(nodeToTex);
+  const template = templatesByElement.get(name);
+  if (template) return template.replaceAll(/\d/g, (childIndex) => childrenTex[Number(childIndex)] ?? '');
+  if (name === 'msqrt') return `\\sqrt{${childrenTex.join(' ')}}`;
+  if (name === 'menclose') {
+    return `\\${commandsByNotation.get(attributes['notation'] ?? '') ?? 'boxed'}{${childrenTex.join(' ')}}`;
   }
-  return parts.join(name === 'mtr' ? ' & ' : ' ');
+  if (name === 'mtable') return `\\begin{matrix}${childrenTex.join(' \\\\ ')}\\end{matrix}`;
+  if (name === 'mfenced') {
+    return escapeTex(attributes['open'] ?? '(') + childrenTex.join(',') + escapeTex(attributes['close'] ?? ')');
+  }
+  return childrenTex.join(name === 'mtr' ? ' & ' : ' ');
 }

@@ -1,4 +1,4 @@
-/** Writes an own text as a note, from which an import reads exactly the same text again. */
+/** Converts one of the learner's own cards to an Anki note that imports back as exactly the same text. */
 import { OWN_CARD_GUID_PREFIX } from '#content/own-cards/own-card-id.ts';
 import { hasFormatting } from '#content/own-cards/markdown-escapes.ts';
 import { type CardText, listPromptVariants } from '#content/own-cards/own-card.ts';
@@ -16,35 +16,38 @@ import { type ImageFileNames, renderSideHtml } from './side-html.ts';
 export function ownCardToAnkiNote(key: string, text: CardText, fileNames: ImageFileNames = new Map()): AnkiNote {
   const { prompt, answer, isReversed, tags, concept } = text;
   const isFormatted = hasFormatting(text);
-  const cellOf = (side: string): string => {
-    if (!isFormatted || side === '') return htmlOf(side);
+  const renderField = (side: string): string => {
+    if (!isFormatted || side === '') return plainTextToHtml(side);
     return embedMarkdown(
       renderSideHtml([{ kind: 'markdown', runs: [{ text: side, isCloze: false }] }], true, fileNames),
       side,
     );
   };
-  const plainType = isReversed ? 'Basic (and reversed card)' : BASIC_NOTE_TYPE;
+  const basicType = isReversed ? 'Basic (and reversed card)' : BASIC_NOTE_TYPE;
   return {
     guid: OWN_CARD_GUID_PREFIX + key,
-    type: listPromptVariants(prompt)[0] === 'front' ? plainType : 'Cloze',
-    front: cellOf(prompt),
-    back: cellOf(answer),
+    type: listPromptVariants(prompt)[0] === 'front' ? basicType : 'Cloze',
+    front: renderField(prompt),
+    back: renderField(answer),
     tags: concept === '' ? tags : [...tags, CONCEPT_TAG_PREFIX + concept],
   };
 }
 
-/** Marks up code for Anki if that reads back as the same text. Otherwise every character stays as it was typed. */
-function htmlOf(text: string): string {
+/**
+ * Wraps code in HTML tags for Anki, provided that it imports back as the same text. Otherwise, keeps every character as
+ * typed.
+ */
+function plainTextToHtml(text: string): string {
   const escaped = text
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;')
-    // Control characters would make the file look binary, and U+FFFD would make it look like another encoding.
+    // Control characters would make the file look binary, and U+FFFD would make it look like a different encoding.
     .replaceAll(/["\uFFFD]|(?![\n\u0080-\u009f])\p{Cc}|\[(?=sound:|anki:|\[type:)/gu, toHtmlEntity);
-  const marked = escaped
+  const withCodeTags = escaped
     .replaceAll(/\n?```\n([^]*?)\n```\n?/g, '<pre>$1</pre>')
     .replaceAll(/`([^`\n]+)`/g, '<code>$1</code>')
     .replaceAll('\n', '<br>');
-  if (parseField(escapeForSpreadsheet(marked), true).text === text) return marked;
+  if (parseField(escapeForSpreadsheet(withCodeTags), true).text === text) return withCodeTags;
   return `${VERBATIM_PREFIX}${escaped.replaceAll('\n', '<br>')}</span>`;
 }

@@ -1,130 +1,174 @@
-/** Reads a row that has quotation marks, as spreadsheets write it and as people type it. */
+/** Parses a row that contains quotation marks, whether it was written by a spreadsheet or typed by hand. */
 import { MAX_IMPORT_COLUMNS } from './limits.ts';
 
 export interface QuotedRow {
   readonly cells: readonly string[];
-  /** The index of its last line, because a quoted cell may have line breaks. */
+  /** The index of the row's last line, since a quoted cell can contain line breaks. */
   readonly last: number;
-  /** The cells if one that only begins with a quotation is unquoted too. Stored imports can have been parsed that way. */
+  /**
+   * The cells as they'd be if a cell that merely starts with a quotation were unquoted too. Stored imports may have
+   * been parsed that way.
+   */
   readonly formerCells?: readonly string[];
 }
 
-interface Scan extends QuotedRow {
-  /** With `open`, a quoted cell never ends. With `stray`, a quotation mark is where none can be. */
+interface ScanResult extends QuotedRow {
+  /**
+   * `open` means that a quoted cell never ends, and `stray` that a misplaced quotation mark makes the row unreadable.
+   */
   readonly problem?: 'open' | 'stray';
+  /** Whether the row was readable despite a misplaced quotation mark. */
   readonly hasStray?: boolean;
 }
 
-/** A quoted cell that is still open after this many lines is taken for a stray quotation mark. */
-const MOST_LINES = 4096;
+/** If a quoted cell is still open after this many lines, its opening quotation mark is treated as a stray one. */
+const MAX_ROW_LINES = 4096;
 
-/** A row that cannot be unquoted ends with its first line, so that a stray quotation mark spoils no other row. */
-export function parseQuotedRow(lines: readonly string[], first: number, separator: string): QuotedRow {
-  const former = readRow(lines, first, separator, false);
-  return former.hasStray ? { ...readRow(lines, first, separator, true), formerCells: former.cells } : former;
+/** A row that can't be unquoted ends at its first line, so that a stray quotation mark doesn't corrupt other rows. */
+export function parseQuotedRow(lines: readonly string[], firstLineIndex: number, separator: string): QuotedRow {
+  const legacyRow = readRow(lines, firstLineIndex, separator, false);
+  return legacyRow.hasStray
+    ? { ...readRow(lines, firstLineIndex, separator, true), formerCells: legacyRow.cells }
+    : legacyRow;
 }
 
-function readRow(lines: readonly string[], first: number, separator: string, keepsQuotations: boolean): Scan {
-  const plain = scan(lines, first, separator, keepsQuotations);
+function readRow(
+  lines: readonly string[],
+  firstLineIndex: number,
+  separator: string,
+  shouldKeepQuotations: boolean,
+): ScanResult {
+  const unpaddedRow = scanRow(lines, firstLineIndex, separator, shouldKeepQuotations);
   const isPadded =
-    ',;'.includes(separator) && lines.slice(first, plain.last + 1).some((line) => /(?:^|[,;]) +"/.test(line));
-  const row = isPadded ? scanPadded(lines, first, separator, keepsQuotations) : plain;
-  return row.problem ? { cells: cellsAsTyped(lines[first] ?? '', separator), last: first } : row;
+    ',;'.includes(separator) &&
+    lines.slice(firstLineIndex, unpaddedRow.last + 1).some((line) => /(?:^|[,;]) +"/.test(line));
+  const row = isPadded ? scanPaddedRow(lines, firstLineIndex, separator, shouldKeepQuotations) : unpaddedRow;
+  return row.problem
+    ? { cells: splitLineLeniently(lines[firstLineIndex] ?? '', separator), last: firstLineIndex }
+    : row;
 }
 
-function scan(lines: readonly string[], first: number, separator: string, keepsQuotations: boolean): Scan {
+/**
+ * With `shouldKeepQuotations`, a cell keeps any outer quotation marks that are part of its text and not CSV quoting.
+ */
+function scanRow(
+  lines: readonly string[],
+  firstLineIndex: number,
+  separator: string,
+  shouldKeepQuotations: boolean,
+): ScanResult {
   const cells: string[] = [];
-  let last = first;
-  let line = lines[first] ?? '';
+  let lastLineIndex = firstLineIndex;
+  let line = lines[firstLineIndex] ?? '';
   let hasStray = false;
-  // Files that were joined have a byte order mark in the middle.
-  for (let at = line.startsWith('\uFEFF') ? 1 : 0, end = 0; at <= line.length; at = end + separator.length) {
-    if (line[at] !== '"') {
-      const next = line.indexOf(separator, at);
-      end = next < 0 ? line.length : next;
-      cells.push(line.slice(at, end));
+  // Concatenated files can have a byte order mark in the middle.
+  for (
+    let offset = line.startsWith('\uFEFF') ? 1 : 0, end = 0;
+    offset <= line.length;
+    offset = end + separator.length
+  ) {
+    if (line[offset] !== '"') {
+      const separatorOffset = line.indexOf(separator, offset);
+      end = separatorOffset < 0 ? line.length : separatorOffset;
+      cells.push(line.slice(offset, end));
       continue;
     }
     let earlierLines = '';
-    let start = at + 1;
-    let quote = at;
+    let contentStart = offset + 1;
+    let quoteOffset = offset;
     for (end = -1; end < 0;) {
-      quote = line.indexOf('"', quote + 1);
-      if (quote < 0) {
-        if (hasStray) return { cells, last, problem: 'stray' };
-        if (last + 1 >= Math.min(lines.length, first + MOST_LINES)) return { cells, last, problem: 'open' };
-        earlierLines += `${line.slice(start)}\n`;
-        [line, start] = [lines[++last] ?? '', 0];
-      } else if (line[quote + 1] === '"') quote++;
+      quoteOffset = line.indexOf('"', quoteOffset + 1);
+      if (quoteOffset < 0) {
+        if (hasStray) return { cells, last: lastLineIndex, problem: 'stray' };
+        if (lastLineIndex + 1 >= Math.min(lines.length, firstLineIndex + MAX_ROW_LINES)) {
+          return { cells, last: lastLineIndex, problem: 'open' };
+        }
+        earlierLines += `${line.slice(contentStart)}\n`;
+        [line, contentStart] = [lines[++lastLineIndex] ?? '', 0];
+      } else if (line[quoteOffset + 1] === '"') quoteOffset++;
       else {
-        end = endAfterQuote(line, quote, separator);
+        end = findCellEnd(line, quoteOffset, separator);
         hasStray ||= end < 0;
       }
     }
-    // The rest of the line is scanned again after such a cell, which would take too long in an endless row.
-    const typed =
-      keepsQuotations && cells.length < MAX_IMPORT_COLUMNS
-        ? cellWithQuotation(line.slice(at, end), separator)
+    // Keeping the quotation means rescanning the rest of the line, which would be too slow in a row with very many
+    // cells.
+    const literalCell =
+      shouldKeepQuotations && cells.length < MAX_IMPORT_COLUMNS
+        ? findCellWithQuotation(line.slice(offset, end), separator)
         : undefined;
-    if (typed !== undefined) end = at + typed.length;
-    cells.push(typed ?? (earlierLines + line.slice(start, quote)).replaceAll('""', '"'));
+    if (literalCell !== undefined) end = offset + literalCell.length;
+    cells.push(literalCell ?? (earlierLines + line.slice(contentStart, quoteOffset)).replaceAll('""', '"'));
   }
   // People often forget to double the quotation marks inside a quoted cell.
-  const isReadable = !hasStray || (last === first && cells.length > 1);
-  return isReadable ? { cells, last, hasStray } : { cells, last, problem: 'stray' };
+  const isReadable = !hasStray || (lastLineIndex === firstLineIndex && cells.length > 1);
+  return isReadable ? { cells, last: lastLineIndex, hasStray } : { cells, last: lastLineIndex, problem: 'stray' };
 }
 
-/** The second mark closes a quotation, as in `"1" + "2"`, and does not open one, as in `"the "real" time"`. */
-const OPENING_QUOTATION = /^"(?:[^"]*[^\s"(=[{]|[^"])?"(?![\p{L}\p{N}"])/u;
+/**
+ * Matches if the second quotation mark closes a quotation, as in `"1" + "2"`.
+ * It doesn't match if that mark opens one, as in `"the "real" time"`.
+ */
+const LEADING_QUOTATION_PATTERN = /^"(?:[^"]*[^\s"(=[{]|[^"])?"(?![\p{L}\p{N}"])/u;
 
-/** `text` begins and ends with a mark. If these belong to its words, this is its first cell, with the marks. */
-function cellWithQuotation(text: string, separator: string): string | undefined {
+/**
+ * `text` starts and ends with a quotation mark. If those are part of the content and not CSV quoting, returns the first
+ * cell of `text` with its quotation marks intact.
+ */
+function findCellWithQuotation(text: string, separator: string): string | undefined {
   if (!text.trimEnd().slice(1, -1).replaceAll('""', '').includes('"')) return undefined;
-  // Nobody types a tab into a cell.
+  // People don't type tabs into a cell, so this tab must be a separator.
   if (separator === '\t' && text.includes('\t')) return text.slice(0, text.indexOf('\t'));
   const areMarksPaired = text.split('"').length % 2 === 1;
-  if (!areMarksPaired || !OPENING_QUOTATION.test(text)) return undefined;
-  let isInside = false;
-  for (let at = 0; at < text.length; at++) {
-    if (text[at] === '"') isInside = !isInside;
-    else if (!isInside && text.startsWith(separator, at)) return text.slice(0, at);
+  if (!areMarksPaired || !LEADING_QUOTATION_PATTERN.test(text)) return undefined;
+  let isInsideQuotes = false;
+  for (let offset = 0; offset < text.length; offset++) {
+    if (text[offset] === '"') isInsideQuotes = !isInsideQuotes;
+    else if (!isInsideQuotes && text.startsWith(separator, offset)) return text.slice(0, offset);
   }
   return text;
 }
 
-/** Where the cell ends if this quotation mark closes it, and otherwise -1. Only white space may follow the mark. */
-function endAfterQuote(line: string, quote: number, separator: string): number {
-  let end = quote + 1;
+/** Returns the cell's end offset if this quotation mark closes it, or -1. Only whitespace may follow a closing mark. */
+function findCellEnd(line: string, quoteOffset: number, separator: string): number {
+  let end = quoteOffset + 1;
   for (; end < line.length && !line.startsWith(separator, end); end++) if (line[end]?.trim() !== '') return -1;
   return end;
 }
 
-/** Hand-written files have spaces between a comma and the quotation mark that follows it. */
-function scanPadded(lines: readonly string[], first: number, separator: string, keepsQuotations: boolean): Scan {
-  const padded = new RegExp(`(^|${separator}) *("[^"]*(?:""[^"]*)*(?:" *(?=${separator}|\\n|$)|$))`, 'g');
-  for (let count = 1; ; count *= 2) {
-    const text = lines.slice(first, first + count).join('\n');
-    const row = scan(
-      (/[,;] +"/.test(text) ? text.replaceAll(padded, '$1$2') : text).split('\n'),
+/** Handles hand-written files, which can have spaces between a comma and the following quotation mark. */
+function scanPaddedRow(
+  lines: readonly string[],
+  firstLineIndex: number,
+  separator: string,
+  shouldKeepQuotations: boolean,
+): ScanResult {
+  const paddedCellPattern = new RegExp(`(^|${separator}) *("[^"]*(?:""[^"]*)*(?:" *(?=${separator}|\\n|$)|$))`, 'g');
+  for (let lineCount = 1; ; lineCount *= 2) {
+    const text = lines.slice(firstLineIndex, firstLineIndex + lineCount).join('\n');
+    const row = scanRow(
+      (/[,;] +"/.test(text) ? text.replaceAll(paddedCellPattern, '$1$2') : text).split('\n'),
       0,
       separator,
-      keepsQuotations,
+      shouldKeepQuotations,
     );
-    if (row.problem !== 'open' || count >= Math.min(MOST_LINES, lines.length - first)) {
-      return { ...row, last: first + row.last };
+    if (row.problem !== 'open' || lineCount >= Math.min(MAX_ROW_LINES, lines.length - firstLineIndex)) {
+      return { ...row, last: firstLineIndex + row.last };
     }
   }
 }
 
-/** Unquotes only the cells that are quoted from end to end, so that `"Exactly once" means?` keeps its marks. */
-function cellsAsTyped(line: string, separator: string): readonly string[] {
-  const end = `(?=${separator.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')}|$)`;
-  const cell = new RegExp(`"([^"]*(?:""[^"]*)*)"${end}|[^]*?${end}`, 'y');
+/**
+ * Unquotes only the cells that are quoted from start to end, so that `"Exactly once" means?` keeps its quotation marks.
+ */
+function splitLineLeniently(line: string, separator: string): readonly string[] {
+  const cellEndLookahead = `(?=${separator.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')}|$)`;
+  const cellPattern = new RegExp(`"([^"]*(?:""[^"]*)*)"${cellEndLookahead}|[^]*?${cellEndLookahead}`, 'y');
   const cells: string[] = [];
-  for (let at = 0; at <= line.length; at = cell.lastIndex + separator.length) {
-    cell.lastIndex = at;
-    const [whole = '', quoted] = cell.exec(line) ?? [];
-    cells.push(quoted?.replaceAll('""', '"') ?? whole);
+  for (let offset = 0; offset <= line.length; offset = cellPattern.lastIndex + separator.length) {
+    cellPattern.lastIndex = offset;
+    const [rawCell = '', quotedContent] = cellPattern.exec(line) ?? [];
+    cells.push(quotedContent?.replaceAll('""', '"') ?? rawCell);
   }
   return cells;
 }

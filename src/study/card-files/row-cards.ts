@@ -1,4 +1,4 @@
-/** Makes cards from the rows of a table, and a remark for everything that it leaves out. */
+/** Builds cards from a table's rows, with a warning for everything that's left out. */
 import { plainTextToMarkdown } from '#content/own-cards/markdown-escapes.ts';
 import { OWN_CARD_GUID_PREFIX } from '#content/own-cards/own-card-id.ts';
 import { type CardText, emptyCardText, listPromptVariants, listCardVariants } from '#content/own-cards/own-card.ts';
@@ -36,17 +36,19 @@ import {
 } from './sides.ts';
 import { type CardTable, hasSheetHeader } from './card-table.ts';
 
-/** Only its name tells whether a note type asks in both directions, and Anki translates the names. */
-const REVERSED =
+/** A note type's name is the only way to tell whether it has a reverse card, and Anki translates those names. */
+const REVERSED_TYPE_PATTERN =
   /revers|invers|inverti|umgekehrt|gegenrichtung|beide richtungen|omgekeerd|omvän|odwr|obrácen|fordított|käänt|ters kart|обратн|зворот|反転|裏表|反向|翻转|翻轉|正反|역방향|반대/i;
-const OPTIONAL =
+const OPTIONAL_TYPE_PATTERN =
   /optio|opci|opcj|opzion|facultat|facoltat|wahlweise|valfri|volitel|выбор|необ|任意|可选|可選|選用|선택/i;
 const hasFormula = (text: string): boolean =>
   /\\\((?:[^\\]|\\[^()]){0,40000}\\\)|\\\[(?:[^\\]|\\[^[\]]){0,40000}\\\]|\[latex\]|\[\$\$?\]/.test(
     text.replaceAll('\\\\', ''),
   );
 
-/** `columnsByType` has the columns of each note type. Resolves to `null` as soon as there are too many cards. */
+/**
+ * `columnsByType` has the column mapping for each note type. Resolves to `null` as soon as there are too many cards.
+ */
 export async function buildCardsFromRows(
   table: CardTable,
   columnsByType: ReadonlyMap<string, ColumnMapping>,
@@ -54,252 +56,302 @@ export async function buildCardsFromRows(
   pause: YieldWithProgress,
 ): Promise<FileCards | null> {
   const cards: FileCard[] = [];
-  const remarks: ImportWarning[] = [...table.remarks];
+  const warnings: ImportWarning[] = [...table.remarks];
   const quizRows = resolveQuizRows(table, columnsByType);
-  const reading = { table, findImage, quizRows, fields: listFieldColumns(table), guidColumn: findGuidColumn(table) };
-  let count = 0;
+  const context = { table, findImage, quizRows, fields: listFieldColumns(table), guidColumn: findGuidColumn(table) };
+  let cardCount = 0;
   for (const [index, row] of table.rows.entries()) {
     if (index % 50 === 0) await pause(index / table.rows.length);
-    const type = getNoteTypeName(table, row);
-    const columns = columnsByType.get(type);
-    const last = cards.at(-1);
-    if (last && continuesAnswer(table, row)) {
-      cards[cards.length - 1] = { ...last, text: withLine(last.text, row.cells[0]) };
-      remarks.push({ row, kind: 'continued' });
+    const noteType = getNoteTypeName(table, row);
+    const columns = columnsByType.get(noteType);
+    const previousCard = cards.at(-1);
+    if (previousCard && continuesAnswer(table, row)) {
+      cards[cards.length - 1] = { ...previousCard, text: appendAnswerLine(previousCard.text, row.cells[0]) };
+      warnings.push({ row, kind: 'continued' });
       continue;
     }
     if (!columns) continue;
-    // Releases up to 1.5.0 added such a line to the answer above it.
-    if (last && row.originalLine)
-      cards[cards.length - 1] = { ...last, formerText: withLine(last.text, row.originalLine) };
-    const { card, remarks: own } = await readRow(row, type, columns, reading);
-    remarks.push(...own);
+    // Releases up to 1.5.0 appended a line with a different separator to the answer above it.
+    if (previousCard && row.originalLine) {
+      cards[cards.length - 1] = { ...previousCard, formerText: appendAnswerLine(previousCard.text, row.originalLine) };
+    }
+    const { card, remarks: rowWarnings } = await convertRow(row, noteType, columns, context);
+    warnings.push(...rowWarnings);
     if (!card) continue;
-    if (row.originalLine) remarks.push({ row, kind: 'otherSeparator' });
-    cards.push(row.originalLine ? { ...card, formerIdentities: [`${type}\n${row.originalLine.trim()}`] } : card);
-    count += listCardVariants(card.text).length;
-    if (count > MAX_IMPORT_CARDS) return null;
+    if (row.originalLine) warnings.push({ row, kind: 'otherSeparator' });
+    cards.push(row.originalLine ? { ...card, formerIdentities: [`${noteType}\n${row.originalLine.trim()}`] } : card);
+    cardCount += listCardVariants(card.text).length;
+    if (cardCount > MAX_IMPORT_CARDS) return null;
   }
-  return { cards: disambiguateQuizIdentities(cards), remarks: condenseWarnings(remarks) };
+  return { cards: disambiguateQuizIdentities(cards), remarks: condenseWarnings(warnings) };
 }
 
-function withLine(text: CardText, line = ''): CardText {
-  const added = text.markup === '' ? line.trimEnd() : plainTextToMarkdown(line.trimEnd());
-  return { ...text, answer: text.answer ? `${text.answer}\n${added}` : added.trim() };
+function appendAnswerLine(text: CardText, line = ''): CardText {
+  const addedLine = text.markup === '' ? line.trimEnd() : plainTextToMarkdown(line.trimEnd());
+  return { ...text, answer: text.answer ? `${text.answer}\n${addedLine}` : addedLine.trim() };
 }
 
-/** Quizlet does not quote an answer of several lines. Spreadsheets and Anki put a tab into every row. */
+/**
+ * Quizlet doesn't quote multi-line answers, so a row with one cell may continue the previous answer. Spreadsheets and
+ * Anki put a tab in every row.
+ */
 const continuesAnswer = (table: CardTable, { cells }: SourceRow): boolean =>
   (table.separator === '\t' ? !hasSheetHeader(table) : isCustomSeparator(table.separator)) &&
   !table.headers.isAnki &&
   cells.length === 1 &&
   !/^#|[?？]\s*$|\{\{c\d/.test(cells[0] ?? '');
 
-/** What is the same for all rows of a table. */
-interface Reading {
+/** The values that all of a table's rows share. */
+interface TableContext {
   readonly table: CardTable;
   readonly findImage: FindImage;
+  /** The indexes of the columns that hold note fields. */
   readonly fields: readonly number[];
   readonly guidColumn: number;
   readonly quizRows: ReadonlyMap<SourceRow, QuizRow>;
 }
 
-/** The card of a row, if it gives one, and what the learner should know about the row. */
-interface ReadRow {
+/** The row's card, if it produces one, and any warnings about the row. */
+interface RowResult {
   readonly card?: FileCard;
   readonly remarks: readonly ImportWarning[];
 }
 
-async function readRow(row: SourceRow, type: string, columns: ColumnMapping, reading: Reading): Promise<ReadRow> {
-  const { table, fields, guidColumn } = reading;
+async function convertRow(
+  row: SourceRow,
+  noteType: string,
+  columns: ColumnMapping,
+  context: TableContext,
+): Promise<RowResult> {
+  const { table, fields, guidColumn } = context;
   const guid = row.cells[guidColumn]?.trim() ?? '';
-  // Quorum writes its own cards exactly, so nothing about them has to be guessed.
-  const isOwn = guid.startsWith(OWN_CARD_GUID_PREFIX);
-  const unread = reasonNotToRead(row, table, isOwn);
-  if (unread) return { remarks: [{ row, kind: unread }] };
-  const { cells, surplus } = withSurplus(table, row, columns);
-  const quiz = reading.quizRows.get(row);
-  const shown = quiz ? withSurplus(table, { ...row, cells: quiz.cells }, columns).cells : cells;
-  const sides = await sidesOfRow(shown, columns, isOwn, reading);
-  const whole = wordsOfSides(sides, isOwn, table.isHtml);
-  const cellOf = (side: keyof ColumnMapping): string => shown[columns[side]] ?? '';
-  const folds = isOwn ? null : await foldsOf(cellOf('question'), reading);
-  const words = moveCollapsedToAnswer(whole, folds);
-  const { prompt, answer } = words;
+  // Quorum's exports of the learner's own cards are exact, so nothing about them has to be guessed.
+  const isOwnCard = guid.startsWith(OWN_CARD_GUID_PREFIX);
+  const skipReason = findSkipReason(row, table, isOwnCard);
+  if (skipReason) return { remarks: [{ row, kind: skipReason }] };
+  const { cells, surplus: extraCellsWarning } = handleExtraCells(table, row, columns);
+  const quiz = context.quizRows.get(row);
+  const resolvedCells = quiz ? handleExtraCells(table, { ...row, cells: quiz.cells }, columns).cells : cells;
+  const sides = await parseRowSides(resolvedCells, columns, isOwnCard, context);
+  // The card as it would be with any collapsed `<details>` content still in the question.
+  const expandedText = combineSides(sides, isOwnCard, table.isHtml);
+  const getCell = (side: keyof ColumnMapping): string => resolvedCells[columns[side]] ?? '';
+  const collapsible = isOwnCard ? null : await findCollapsibleQuestion(getCell('question'), context);
+  const cardContent = moveCollapsedToAnswer(expandedText, collapsible);
+  const { prompt, answer } = cardContent;
   const isCloze = listPromptVariants(prompt)[0] !== 'front';
   const isUnanswered = answer === '' && !isCloze;
   const emptySide = prompt === '' ? sides[0] : isUnanswered && sides[1];
   const lost = sides.flatMap((side) => side.lost);
   if (emptySide && emptySide.lost.length > 0) return { remarks: [createMediaWarning(row, 'onlyMedia', lost)] };
   if (prompt === '') return { remarks: [{ row, kind: 'noQuestion' }] };
-  const isReversed = !isUnanswered && !isCloze && asksBothWays(type, cells[fields[2] ?? -1]);
-  const tags = parseExportedTags(tagsOfRow(cells, columns, guid, table), guid);
-  const text = { ...emptyCardText, ...words, isReversed, ...tags };
+  const isReversed = !isUnanswered && !isCloze && hasReverseCard(noteType, cells[fields[2] ?? -1]);
+  const tags = parseExportedTags(collectRowTags(cells, columns, guid, table), guid);
+  const text = { ...emptyCardText, ...cardContent, isReversed, ...tags };
   const formerCells = row.formerCells ?? cells;
-  const questions = [table.isMarkdown ? cells : formerCells, formerCells].map((each) => each[columns.question] ?? '');
-  const card = { ...identitiesOf(guid, type, questions, whole.prompt, table), text };
+  const questionCells = [table.isMarkdown ? cells : formerCells, formerCells].map(
+    (rowCells) => rowCells[columns.question] ?? '',
+  );
+  const card = { ...getIdentities(guid, noteType, questionCells, expandedText.prompt, table), text };
   if (isUnanswered) return { remarks: [{ row, kind: 'noAnswer', card }] };
-  const formerText = (await formerTextOf(row, columns, reading)) ?? (folds && whole);
+  const formerText = (await buildLegacyText(row, columns, context)) ?? (collapsible && expandedText);
   return {
     card: { row, ...card, ...(formerText && { formerText }) },
     remarks: [
-      ...(surplus ? [surplus] : []),
+      ...(extraCellsWarning ? [extraCellsWarning] : []),
       ...(quiz?.remarks ?? []),
-      ...buildCollapsibleWarnings(row, folds, cellOf('answer'), whole, text),
-      ...remarksOnCard(row, sides, { ...text, ...whole }, isOwn),
+      ...buildCollapsibleWarnings(row, collapsible, getCell('answer'), expandedText, text),
+      ...buildCardWarnings(row, sides, { ...text, ...expandedText }, isOwnCard),
     ],
   };
 }
 
-/** Where nothing else is HTML, a fold that ends the question still is, but one within a sentence is its subject. */
-async function foldsOf(cell: string, { table, findImage }: Reading): Promise<CollapsibleQuestion | null> {
+/**
+ * In a table that isn't HTML or Markdown, a `<details>` element at the end of the question is still treated as HTML. In
+ * the middle of a sentence, it's what the question is about.
+ */
+async function findCollapsibleQuestion(
+  cell: string,
+  { table, findImage }: TableContext,
+): Promise<CollapsibleQuestion | null> {
   if (table.isHtml || table.isMarkdown) {
-    return readCollapsibleQuestion(cell, (part) => sideOf(part, table, false, findImage));
+    return readCollapsibleQuestion(cell, (source) => parseCell(source, table, false, findImage));
   }
   if (table.isPlainText) return null;
-  const folds = await readCollapsibleQuestion(cell, (part) => parseGuessedHtmlSide(part, findImage));
-  return !folds || /<\/details>(?:\s|<\/\w+>)*$/i.test(cell.slice(-200))
-    ? folds
-    : { ...folds, folded: [], hasUnmovedCollapsible: true };
+  const collapsible = await readCollapsibleQuestion(cell, (source) => parseGuessedHtmlSide(source, findImage));
+  return !collapsible || /<\/details>(?:\s|<\/\w+>)*$/i.test(cell.slice(-200))
+    ? collapsible
+    : { ...collapsible, folded: [], hasUnmovedCollapsible: true };
 }
 
+/** Whether earlier releases parsed this row differently. */
 function wasMisread({ cells, formerCells }: SourceRow, { isMarkdown, isHtmlGuessed }: CardTable): boolean {
   if (formerCells) return !isMarkdown;
   return isHtmlGuessed && cells.some((cell) => escapeUnclosedTags(cell) !== cell);
 }
 
-async function formerTextOf(row: SourceRow, columns: ColumnMapping, reading: Reading): Promise<FileCard['formerText']> {
-  const quiz = reading.quizRows.get(row);
-  if (!quiz && !wasMisread(row, reading.table)) return undefined;
-  const table = quiz ? reading.table : { ...reading.table, isHtmlGuessed: false };
-  const { cells } = withSurplus(table, quiz ? row : { ...row, cells: row.formerCells ?? row.cells }, columns);
-  const sides = await sidesOfRow(cells, quiz?.formerColumns ?? columns, false, { ...reading, table });
-  return wordsOfSides(sides, false, table.isHtml);
+/** Returns the text that earlier releases built for this row, if it could differ from the current text. */
+async function buildLegacyText(
+  row: SourceRow,
+  columns: ColumnMapping,
+  context: TableContext,
+): Promise<FileCard['formerText']> {
+  const quiz = context.quizRows.get(row);
+  if (!quiz && !wasMisread(row, context.table)) return undefined;
+  const table = quiz ? context.table : { ...context.table, isHtmlGuessed: false };
+  const { cells } = handleExtraCells(table, quiz ? row : { ...row, cells: row.formerCells ?? row.cells }, columns);
+  const sides = await parseRowSides(cells, quiz?.formerColumns ?? columns, false, { ...context, table });
+  return combineSides(sides, false, table.isHtml);
 }
 
-function reasonNotToRead(
+function findSkipReason(
   { cells }: SourceRow,
   { hasNames, names }: CardTable,
-  isOwn: boolean,
+  isOwnCard: boolean,
 ): ImportWarning['kind'] | null {
-  if (hasNames && cells.every((cell, at) => cell.trim() === names[at])) return 'names';
-  return !isOwn && cells.some((cell) => cell.includes('::image-occlusion:')) ? 'occlusion' : null;
+  if (hasNames && cells.every((cell, index) => cell.trim() === names[index])) return 'names';
+  return !isOwnCard && cells.some((cell) => cell.includes('::image-occlusion:')) ? 'occlusion' : null;
 }
 
-/** The question, the answer, and whatever goes below the answer. */
-async function sidesOfRow(
+/** Returns the question, the answer, and any extra cells that go below the answer. */
+async function parseRowSides(
   cells: readonly string[],
   columns: ColumnMapping,
-  isOwn: boolean,
-  { table, findImage, fields }: Reading,
+  isOwnCard: boolean,
+  { table, findImage, fields }: TableContext,
 ): Promise<readonly ParsedSide[]> {
-  const others = fields.filter((column) => cells[column]?.trim() && !Object.values(columns).includes(column));
-  const below = columns.remark === ALL_OTHER_COLUMNS ? others : [columns.remark];
+  const otherColumns = fields.filter((column) => cells[column]?.trim() && !Object.values(columns).includes(column));
+  const extraColumns = columns.remark === ALL_OTHER_COLUMNS ? otherColumns : [columns.remark];
   const sides: ParsedSide[] = [];
-  for (const column of [columns.question, columns.answer, ...below]) {
-    sides.push(await sideOf(cells[column] ?? '', table, isOwn, findImage));
+  for (const column of [columns.question, columns.answer, ...extraColumns]) {
+    sides.push(await parseCell(cells[column] ?? '', table, isOwnCard, findImage));
   }
   return sides;
 }
 
-function wordsOfSides(
+function combineSides(
   sides: readonly ParsedSide[],
-  isOwn: boolean,
+  isOwnCard: boolean,
   isHtml: boolean,
 ): Pick<CardText, 'markup' | 'prompt' | 'answer'> {
-  const { markup, texts } = unifyMarkup(sides, isOwn);
-  const [prompt = '', told = '', ...extras] = texts.map(({ text }) => text);
-  const shown = isOwn ? told : plainAnswer(told, prompt, isHtml);
-  return { markup, prompt, answer: dropBlankCells([shown, ...extras]).join('\n\n') };
+  const { markup, texts } = unifyMarkup(sides, isOwnCard);
+  const [prompt = '', back = '', ...extras] = texts.map(({ text }) => text);
+  const answer = isOwnCard ? back : cleanAnswer(back, prompt, isHtml);
+  return { markup, prompt, answer: dropBlankCells([answer, ...extras]).join('\n\n') };
 }
 
-/** An optional reverse card is asked only if the third field of its note is filled. */
-const asksBothWays = (type: string, thirdField = ''): boolean =>
-  REVERSED.test(type) && (!OPTIONAL.test(type) || thirdField.trim() !== '');
+/** A note with an optional reverse card only has one if its third field is filled in. */
+const hasReverseCard = (noteType: string, thirdField = ''): boolean =>
+  REVERSED_TYPE_PATTERN.test(noteType) && (!OPTIONAL_TYPE_PATTERN.test(noteType) || thirdField.trim() !== '');
 
-function tagsOfRow(cells: readonly string[], columns: ColumnMapping, guid: string, table: CardTable): string[] {
+function collectRowTags(cells: readonly string[], columns: ColumnMapping, guid: string, table: CardTable): string[] {
   const { headers } = table;
   // Quorum's own exports put all cards into one deck.
   const deck = guid.startsWith('quorum-')
     ? ''
     : cells[getDeclaredColumn(headers, 'deck')]?.trim() || getHeaderValue(headers, 'deck');
-  const common = getHeaderValue(headers, 'tags').match(/[^\s,]+/g) ?? [];
-  const own = tagsOf(cells[columns.tags] ?? '', table, columns.tags);
-  return [...new Set([...common, ...own, ...dropBlankCells([deckNameToTag(deck)])])];
+  const fileTags = getHeaderValue(headers, 'tags').match(/[^\s,]+/g) ?? [];
+  const rowTags = parseTagCell(cells[columns.tags] ?? '', table, columns.tags);
+  return [...new Set([...fileTags, ...rowTags, ...dropBlankCells([deckNameToTag(deck)])])];
 }
 
-function remarksOnCard(
+function buildCardWarnings(
   row: SourceRow,
   sides: readonly ParsedSide[],
   text: CardText,
-  isOwn: boolean,
+  isOwnCard: boolean,
 ): readonly ImportWarning[] {
-  const remarks = buildSideWarnings(row, isOwn ? sides.map(({ plain, lost }) => ({ plain, lost })) : sides, text);
+  const warnings = buildSideWarnings(row, isOwnCard ? sides.map(({ plain, lost }) => ({ plain, lost })) : sides, text);
   const hasTypedFormula = text.markup === '' && [text.prompt, text.answer].some(hasFormula);
-  return hasTypedFormula ? [...remarks, { row, kind: 'formula' }] : remarks;
+  return hasTypedFormula ? [...warnings, { row, kind: 'formula' }] : warnings;
 }
 
-async function sideOf(
+async function parseCell(
   cell: string,
   { isHtml, isHtmlGuessed, isMarkdown }: CardTable,
-  isOwn: boolean,
+  isOwnCard: boolean,
   findImage: FindImage,
 ): Promise<ParsedSide> {
   if (isMarkdown) return parseMarkdownSide(cell.trim(), findImage);
   if (!isHtml) return parsePlainSide(cell, false);
-  if (isOwn) return parseExportedSide(cell, findImage);
+  if (isOwnCard) return parseExportedSide(cell, findImage);
   return isHtmlGuessed ? parseGuessedHtmlSide(cell, findImage) : parseHtmlSide(cell, findImage);
 }
 
-/** A row is known by its question as the releases have read it, without escapes, and not as its card shows it now. */
-function identitiesOf(
+/**
+ * Without a GUID, a row's identity is its question as every release has parsed it, unescaped, and not as the card now
+ * displays it.
+ */
+function getIdentities(
   guid: string,
-  type: string,
+  noteType: string,
   [cell = '', formerCell = '']: readonly string[],
   prompt: string,
   table: CardTable,
 ): Pick<FileCard, 'identity' | 'hasId' | 'formerIdentities'> {
   if (guid.startsWith('quorum-')) return { identity: guid, hasId: true };
   const question = parseField(cell, table.isHtml).unescaped || prompt;
-  // An earlier version of the file may have had no guids.
+  // An earlier version of the file may have had no GUIDs.
   if (guid !== '') {
-    return { identity: guid, hasId: true, formerIdentities: [...new Set([`${type}\n${question}`, `\n${question}`])] };
+    return {
+      identity: guid,
+      hasId: true,
+      formerIdentities: [...new Set([`${noteType}\n${question}`, `\n${question}`])],
+    };
   }
-  const formerQuestions = [
+  const legacyQuestions = [
     ...(formerCell.trim() === cell.trim() ? [] : [parseField(formerCell, table.isHtml).unescaped]),
-    // Release 1.0.0d ended a cell of Markdown at an escaped bar.
+    // Release 1.0.0d ended a Markdown cell at an escaped pipe.
     ...(table.isMarkdown && question.includes('|') ? [`${question.split('|')[0]}\\`] : []),
   ];
-  const formerIdentities = formerQuestions.map((former) => `${type}\n${former}`);
-  return { identity: `${type}\n${question}`, ...(formerIdentities.length > 0 && { formerIdentities }) };
+  const formerIdentities = legacyQuestions.map((legacyQuestion) => `${noteType}\n${legacyQuestion}`);
+  return { identity: `${noteType}\n${question}`, ...(formerIdentities.length > 0 && { formerIdentities }) };
 }
 
-/** A row with more cells than the others has an unquoted comma, most likely in its answer. */
-function withSurplus({ separator, typicalColumnCount, headers }: CardTable, row: SourceRow, columns: ColumnMapping) {
+/**
+ * A row with more cells than the others has an unquoted separator, most likely in its answer. The extra cells are
+ * joined onto the last column if that's the answer or tags, and are otherwise dropped. Both produce a warning.
+ */
+function handleExtraCells(
+  { separator, typicalColumnCount, headers }: CardTable,
+  row: SourceRow,
+  columns: ColumnMapping,
+) {
   const { cells } = row;
   if (row.isJoined) return { cells, surplus: { row, kind: 'joined' } satisfies ImportWarning };
-  const rest = dropBlankCells(cells.slice(typicalColumnCount));
-  const isChosen = Object.values(columns).some((column) => column >= typicalColumnCount);
-  if (rest.length === 0 || isChosen || separator === '\t' || getDeclaredColumn(headers, 'notetype') >= 0)
+  const extraCells = dropBlankCells(cells.slice(typicalColumnCount));
+  const isExtraColumnMapped = Object.values(columns).some((column) => column >= typicalColumnCount);
+  if (
+    extraCells.length === 0 ||
+    isExtraColumnMapped ||
+    separator === '\t' ||
+    getDeclaredColumn(headers, 'notetype') >= 0
+  ) {
     return { cells };
-  const last = typicalColumnCount - 1;
-  if (last !== columns.answer && last !== columns.tags) {
-    return { cells, surplus: { row, kind: 'cut', detail: rest.join(separator) } satisfies ImportWarning };
   }
-  const joined = [...cells.slice(0, last), [cells[last], ...rest].join(separator)];
-  return { cells: joined, surplus: { row, kind: 'joined' } satisfies ImportWarning };
+  const lastColumn = typicalColumnCount - 1;
+  if (lastColumn !== columns.answer && lastColumn !== columns.tags) {
+    return { cells, surplus: { row, kind: 'cut', detail: extraCells.join(separator) } satisfies ImportWarning };
+  }
+  const joinedCells = [...cells.slice(0, lastColumn), [cells[lastColumn], ...extraCells].join(separator)];
+  return { cells: joinedCells, surplus: { row, kind: 'joined' } satisfies ImportWarning };
 }
 
-/** An answer has no gaps. The back of an exported card may repeat its front, which our cards show by themselves. */
-function plainAnswer(back: string, front: string, isHtml: boolean): string {
+/**
+ * Strips clozes from an answer. The back of an exported card may also repeat its front, which our cards already show.
+ */
+function cleanAnswer(back: string, front: string, isHtml: boolean): string {
   const answer = stripClozes(back);
   const question = stripClozes(front);
   if (answer === question && containsCloze(front)) return '';
   return isHtml && answer.startsWith(`${question}\n`) ? answer.slice(question.length).trim() : answer;
 }
 
-/** Spaces separate tags. In a sheet, commas or semicolons may do that instead, and then "load balancing" is one tag. */
-function tagsOf(cell: string, { headers, names }: CardTable, column: number): readonly string[] {
+/**
+ * Tags are separated by spaces. A spreadsheet may use commas or semicolons instead, and then "load balancing" is one
+ * tag.
+ */
+function parseTagCell(cell: string, { headers, names }: CardTable, column: number): readonly string[] {
   const isTopic = findColumnRole(names[column] ?? '') === 'topic';
   const isList = column !== getDeclaredColumn(headers, 'tags') && (isTopic || /[,;]/.test(cell));
   return dropBlankCells(cell.split(isList ? /[,;]/ : /[\s,]/)).map((tag) => tag.trim().replaceAll(/\s+/g, '-'));

@@ -1,20 +1,28 @@
-/** Tells whether the plain text of a side already shows everything that its Markdown would. */
+/** Checks whether a side's plain text already shows everything that its Markdown would. */
 import { escapeMarkdown, plainTextToMarkdown } from '#content/own-cards/markdown-escapes.ts';
 
-/** The two forms spell an indent differently. It may stand in a gap that begins the line. */
-const INDENT = /^((?:\{\{c[\d,]+::)*)((?:&nbsp;|&#\d+;|[^\S\n])*)/gm;
+/** Markdown and plain text write indents differently. An indent can also be inside a cloze that starts the line. */
+const INDENT_PATTERN = /^((?:\{\{c[\d,]+::)*)((?:&nbsp;|&#\d+;|[^\S\n])*)/gm;
 
-const withoutIndents = (text: string): string => text.replaceAll(INDENT, '$1');
-const indentsOf = (text: string): readonly number[] =>
-  Array.from(text.matchAll(INDENT), ([, , indent = '']) => indent.replaceAll(/&#?\w+;/g, ' ').length);
+const stripIndents = (text: string): string => text.replaceAll(INDENT_PATTERN, '$1');
+const measureIndents = (text: string): readonly number[] =>
+  Array.from(text.matchAll(INDENT_PATTERN), ([, , indent = '']) => indent.replaceAll(/&#?\w+;/g, ' ').length);
 
-/** Backticks that somebody has typed into Anki are meant as code, so the plain text may be read in either way. */
+/**
+ * Backticks typed into Anki are meant as code, so the plain text can match with its backticks either kept or escaped.
+ */
 export function isSameAsPlain(markdown: string, plain: string): boolean {
-  const words = withoutIndents(markdown);
-  if (![plainTextToMarkdown, escapeMarkdown].some((write) => write(withoutIndents(plain)) === words)) return false;
-  const [first = 0, ...others] = indentsOf(markdown);
-  const [firstOfPlain, ...othersOfPlain] = indentsOf(plain);
-  // Plain text cannot indent its first line, which matters only if that line is level with, or deeper than, another one.
-  const isFirstKept = first === firstOfPlain || first < 2 || others.every((indent) => indent === 0);
-  return isFirstKept && others.every((indent, line) => indent === othersOfPlain[line]);
+  const unindentedMarkdown = stripIndents(markdown);
+  if (
+    ![plainTextToMarkdown, escapeMarkdown].some((toMarkdown) => toMarkdown(stripIndents(plain)) === unindentedMarkdown)
+  ) {
+    return false;
+  }
+  const [firstIndent = 0, ...otherIndents] = measureIndents(markdown);
+  const [firstPlainIndent, ...otherPlainIndents] = measureIndents(plain);
+  // Plain text can't indent its first line. That only matters if the first line is level with, or deeper than, another
+  // indented line.
+  const isFirstIndentCompatible =
+    firstIndent === firstPlainIndent || firstIndent < 2 || otherIndents.every((indent) => indent === 0);
+  return isFirstIndentCompatible && otherIndents.every((indent, lineIndex) => indent === otherPlainIndents[lineIndex]);
 }

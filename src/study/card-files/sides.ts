@@ -1,6 +1,7 @@
 /**
- * Reads the sides of a card from their cells or fields. A card becomes Markdown only if it has formatting, so a card
- * without any stays exactly what an earlier release has imported, and looks right on a device that still runs one.
+ * Parses a card's sides from their cells or fields. A card only becomes Markdown if it has formatting, so an
+ * unformatted card stays exactly as earlier releases imported it, and still displays correctly on a device that runs
+ * one of them.
  */
 import { findImageIds } from '#content/own-cards/card-images.ts';
 import { fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
@@ -30,21 +31,22 @@ import { SPOKEN_TEXT } from './import-warning.ts';
 import { isSameAsPlain } from './same-as-plain.ts';
 import { expandTexMacros } from './tex-macros.ts';
 
-/** Resolves with the id of the picture that a card names, if it came with the file and can be kept. */
+/** Resolves to the ID of the named image, if it came with the file and can be stored. */
 export type FindImage = (name: string) => Promise<string | undefined>;
 
 export interface ParsedSide {
   readonly plain: FieldText;
-  /** Only if the plain text would lose something. */
+  /** Only present if the plain text would lose something. */
   readonly markdown?: Omit<FieldText, 'media'>;
-  /** The names of the pictures and sounds that are left out. */
+  /** The names of the images and sounds that were left out. */
   readonly lost: readonly string[];
-  /** The words that the file has for this side, and those among them that its styles hide. */
+  /** All the text that the file has for this side, used to check that no words were lost. */
   readonly words?: string;
+  /** The part of that text that the file's styles hide. */
   readonly hidden?: string;
-  /** What a browser draws and the side cannot show. */
+  /** Visual effects in the HTML that a card can't reproduce. */
   readonly undrawn?: readonly string[];
-  /** The words in each colour that the side cannot show. */
+  /** The words in each text colour that a card can't reproduce, keyed by colour. */
   readonly colours?: ReadonlyMap<string, string>;
 }
 
@@ -53,14 +55,14 @@ export function parsePlainSide(cell: string, isHtml: boolean): ParsedSide {
   return { plain, lost: plain.media, words: isHtml ? stripHtmlMarkup(cell) : extractSounds(cell, []) };
 }
 
-/** A side whose text is final. */
+/** Wraps text that needs no further parsing as a `ParsedSide`. */
 export function createFinalSide(text: string, markup: CardText['markup']): ParsedSide {
-  const written = { text, unescaped: text };
-  return { plain: { ...written, media: [] }, lost: [], ...(markup === 'markdown' && { markdown: written }) };
+  const fieldText = { text, unescaped: text };
+  return { plain: { ...fieldText, media: [] }, lost: [], ...(markup === 'markdown' && { markdown: fieldText }) };
 }
 
-/** Anki reads such text aloud, and does not show it. */
-const SPOKEN = /\[anki:tts\b[^[\]]*\]((?:(?!\[\/?anki:tts)[^]){0,40000})\[\/anki:tts\]/g;
+/** Anki reads this text aloud instead of displaying it. */
+const TEXT_TO_SPEECH_PATTERN = /\[anki:tts\b[^[\]]*\]((?:(?!\[\/?anki:tts)[^]){0,40000})\[\/anki:tts\]/g;
 
 export async function parseHtmlSide(
   field: string,
@@ -69,32 +71,41 @@ export async function parseHtmlSide(
 ): Promise<ParsedSide> {
   if (!mayHaveFormatting(field)) return parsePlainSide(field, true);
   const lost: string[] = [];
-  const silent = extractSounds(field, lost).replaceAll(SPOKEN, (_, words: string) => {
-    lost.push(`${SPOKEN_TEXT}: ${parseField(words, true).unescaped.slice(0, 100)}`);
+  const withoutAudio = extractSounds(field, lost).replaceAll(TEXT_TO_SPEECH_PATTERN, (_, spokenText: string) => {
+    lost.push(`${SPOKEN_TEXT}: ${parseField(spokenText, true).unescaped.slice(0, 100)}`);
     return '';
   });
-  const html = convertFormulasToTags(silent);
+  const html = convertFormulasToTags(withoutAudio);
   const { nodes, hidden, undrawn, colours, hadLineNumbers } = extractVisibleHtml(parseHtml(html), styling);
-  const plain = htmlToPlainText(silent, html === silent ? nodes : extractVisibleHtml(parseHtml(silent), styling).nodes);
-  const images = new Map<string, string>();
+  const plain = htmlToPlainText(
+    withoutAudio,
+    html === withoutAudio ? nodes : extractVisibleHtml(parseHtml(withoutAudio), styling).nodes,
+  );
+  const imageIdsBySrc = new Map<string, string>();
   for (const { name, attributes } of findElementsByTag(nodes, /^(?:img|audio|video|svg|iframe|object|embed)$/)) {
     const { src = '' } = attributes;
-    // Text that was copied from GitHub has an icon in each heading.
+    // Text copied from GitHub has a decorative icon in each heading.
     if ((name === 'img' && isHttpUrl(src)) || attributes['aria-hidden'] === 'true') continue;
     const id =
       name === 'img' ? ((await findImage(src.replaceAll('\u00a0', ' '))) ?? (await findImage(src))) : undefined;
     if (id === undefined) lost.push(getMediaName(src));
-    else images.set(src, id);
+    else imageIdsBySrc.set(src, id);
   }
-  const seamed = htmlToMarkdown(html, nodes, images).replace(/^(?:---(?:\n+|$))+|(?:\n\n---){1,5}$/g, '');
-  const markdown = { text: escapeClozeBreaks(seamed), unescaped: stripClozeBreaks(seamed) };
+  const withClozeBreaks = htmlToMarkdown(html, nodes, imageIdsBySrc).replace(
+    /^(?:---(?:\n+|$))+|(?:\n\n---){1,5}$/g,
+    '',
+  );
+  const markdown = { text: escapeClozeBreaks(withClozeBreaks), unescaped: stripClozeBreaks(withClozeBreaks) };
   const isPlain = isSameAsPlain(markdown.text, plain.text) && !/https?:\/\//.test(plain.text);
   const words = hadLineNumbers ? stripHtmlMarkup(html).replaceAll(/\b\d+\b/g, '') : stripHtmlMarkup(html);
   const side = { plain, lost, words, hidden, undrawn, ...(!isPlain && { markdown }) };
   return isSyntaxHighlighting(colours, stripClozes(plain.unescaped)) ? side : { ...side, colours };
 }
 
-/** A cell that shows no sign of HTML itself may be about markup, so the words of its tags count as its words. */
+/**
+ * For a file that we only guessed to be HTML. A cell that doesn't look like HTML itself may be about markup, so its tag
+ * names count as words that mustn't be lost.
+ */
 export async function parseGuessedHtmlSide(cell: string, findImage: FindImage): Promise<ParsedSide> {
   const side = await parseHtmlSide(escapeUnclosedTags(cell), findImage);
   if (side.markdown || side.lost.length > 0 || looksLikeHtml(cell)) return side;
@@ -103,12 +114,12 @@ export async function parseGuessedHtmlSide(cell: string, findImage: FindImage): 
 
 function mayHaveFormatting(field: string): boolean {
   if (field.startsWith(VERBATIM_PREFIX)) return false;
-  // A style may keep the indents of such lines, which the plain text collapses.
+  // A style may preserve these lines' indents, which plain text would collapse.
   const hasIndents = field.includes('&') && /\n[ \t]/.test(field);
   return hasIndents || /<|\\[([]|\[(?:\$|latex|anki:tts)|https?:/i.test(field);
 }
 
-/** A side that Quorum has exported. Only a formatted one has blocks, and its pictures are found by their ids. */
+/** Parses a side that Quorum exported. Only formatted sides contain block elements, and images are looked up by ID. */
 export async function parseExportedSide(cell: string, findImage: FindImage): Promise<ParsedSide> {
   const text = extractEmbeddedMarkdown(cell);
   if (text === null) {
@@ -124,8 +135,8 @@ export async function parseExportedSide(cell: string, findImage: FindImage): Pro
 export const isEmptySide = ({ plain, markdown }: ParsedSide): boolean => (markdown ?? plain).text === '';
 
 /**
- * The texts of these sides in one markup. Only a question can have gaps, so only `text` keeps their escapes. With
- * `isExact`, the sides are Quorum's own, whose formulas stay as they were typed.
+ * Converts all the sides to the same markup. Only a question can have clozes, so only `text` keeps the cloze escapes.
+ * `isExact` means that the sides come from Quorum's own export, so their formulas stay as they were typed.
  */
 export function unifyMarkup(
   sides: readonly ParsedSide[],
@@ -140,9 +151,9 @@ export function unifyMarkup(
       markdown ?? { text: plainTextToMarkdown(plain.text), unescaped: plainTextToMarkdown(plain.unescaped) },
   );
   if (isExact) return { markup: 'markdown', texts };
-  const written = expandTexMacros(texts.map(({ text }) => text));
+  const expanded = expandTexMacros(texts.map(({ text }) => text));
   const unescaped = expandTexMacros(texts.map((side) => side.unescaped));
-  return { markup: 'markdown', texts: written.map((text, at) => ({ text, unescaped: unescaped[at] ?? '' })) };
+  return { markup: 'markdown', texts: expanded.map((text, index) => ({ text, unescaped: unescaped[index] ?? '' })) };
 }
 
 export const stripClozes = (text: string): string => (text.includes('{{c') ? fillClozes(parseClozes(text)) : text);

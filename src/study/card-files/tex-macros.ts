@@ -1,89 +1,104 @@
 /**
- * In Anki, a formula can define macros for the rest of its card, and one that only defines them shows nothing. We set each
- * formula by itself, so the macros are written out when a card is imported.
+ * In Anki, a formula can define macros for the rest of its card, and a formula that only defines macros displays
+ * nothing. We render each formula separately, so macros are expanded when a card is imported.
  */
 import { MAX_FORMULA_CHARACTERS } from '#content/own-cards/card-limit.ts';
 
 interface Macro {
+  /** The number of parameters. */
   readonly parameters: number;
   readonly body: string;
 }
 
-/** Code and an escaped sign come first, because a dollar sign in them starts no formula. */
-const FORMULA = /```[^]*?(?:```|$)|`[^`\n]*`|\\[^]|(\$\$?)((?:\\[^]|[^\\$])+)\1/g;
-const DEFINITION =
+/** Code and escaped characters come first, because a dollar sign in them doesn't start a formula. */
+const FORMULA_PATTERN = /```[^]*?(?:```|$)|`[^`\n]*`|\\[^]|(\$\$?)((?:\\[^]|[^\\$])+)\1/g;
+/**
+ * Matches a macro definition up to its body. The groups capture `Operator` (from `\DeclareMathOperator`), the macro's
+ * name, and its parameters as either `[2]` or `#1#2`.
+ */
+const DEFINITION_PATTERN =
   /\\(?:(?:re)?newcommand\*?|providecommand|g?def|DeclareMath(Operator\*?))\s?\{?\s?(\\[a-zA-Z]+)\s?\}?(?:\[(\d)\]|((?:#\d){1,9}))?\s?(?=\{)/g;
 
-/** A macro may use itself, so a formula that needs more than this stays as it was typed. */
-const MOST_EXPANSIONS = 200;
+/** A macro can be recursive, so a formula that needs more expansions than this is left as it was typed. */
+const MAX_EXPANSIONS = 200;
 
-/** `sides` are the Markdown of one card, in the order in which it is read. */
+/** `sides` holds the Markdown of one card's sides, in reading order. */
 export function expandTexMacros(sides: readonly string[]): readonly string[] {
-  if (!sides.some((side) => side.search(DEFINITION) >= 0)) return sides;
+  if (!sides.some((side) => side.search(DEFINITION_PATTERN) >= 0)) return sides;
   const macros = new Map<string, Macro>();
-  const rewritten = (whole: string, sign?: string, tex = ''): string => {
-    if (sign === undefined || tex.length > MAX_FORMULA_CHARACTERS) return whole;
-    const rest = expanded(withoutDefinitions(tex, macros), macros);
-    if (rest === null || rest === tex) return whole;
-    return rest.trim() && sign + rest.trim() + sign;
+  const rewriteFormula = (matchedText: string, delimiter?: string, tex = ''): string => {
+    if (delimiter === undefined || tex.length > MAX_FORMULA_CHARACTERS) return matchedText;
+    const expandedTex = expandMacros(extractDefinitions(tex, macros), macros);
+    if (expandedTex === null || expandedTex === tex) return matchedText;
+    return expandedTex.trim() && delimiter + expandedTex.trim() + delimiter;
   };
-  return sides.map((side) => side.replaceAll(FORMULA, rewritten).replace(/^ ?\n*/, ''));
+  return sides.map((side) => side.replaceAll(FORMULA_PATTERN, rewriteFormula).replace(/^ ?\n*/, ''));
 }
 
-/** Adds what it takes out to `macros`. */
-function withoutDefinitions(tex: string, macros: Map<string, Macro>): string {
-  let rest = '';
-  let done = 0;
-  for (const { 0: head, 1: operator, 2: name = '', 3: count, 4: marks = '', index } of tex.matchAll(DEFINITION)) {
-    if (index < done) continue;
-    const group = argumentAt(tex, index + head.length);
+/** Moves the formula's macro definitions into `macros`, and returns the rest of the formula. */
+function extractDefinitions(tex: string, macros: Map<string, Macro>): string {
+  let remainingTex = '';
+  let copiedUpTo = 0;
+  for (const {
+    0: header,
+    1: operator,
+    2: name = '',
+    3: parameterCount,
+    4: parameterMarkers = '',
+    index,
+  } of tex.matchAll(DEFINITION_PATTERN)) {
+    if (index < copiedUpTo) continue;
+    const group = readArgument(tex, index + header.length);
     if (group === null) break;
-    const typed = group.text.replaceAll('{{c0::}}', '');
-    const body = operator ? `\\${operator.replace('Operator', 'operatorname')}{${typed}}` : typed;
-    macros.set(name, { parameters: Number(count ?? marks.length / 2), body });
-    rest += tex.slice(done, index);
-    done = group.end;
+    const rawBody = group.text.replaceAll('{{c0::}}', '');
+    const body = operator ? `\\${operator.replace('Operator', 'operatorname')}{${rawBody}}` : rawBody;
+    macros.set(name, { parameters: Number(parameterCount ?? parameterMarkers.length / 2), body });
+    remainingTex += tex.slice(copiedUpTo, index);
+    copiedUpTo = group.end;
   }
-  return rest + tex.slice(done);
+  return remainingTex + tex.slice(copiedUpTo);
 }
 
-function expanded(formula: string, macros: ReadonlyMap<string, Macro>): string | null {
-  const command = /\\(?:[a-zA-Z]+|[^])/g;
+/** Returns `null` if an argument is missing or the expansion exceeds a limit. */
+function expandMacros(formula: string, macros: ReadonlyMap<string, Macro>): string | null {
+  const commandPattern = /\\(?:[a-zA-Z]+|[^])/g;
   let tex = formula;
   let expansions = 0;
-  for (let found = command.exec(tex); found; found = command.exec(tex)) {
-    const macro = macros.get(found[0]);
+  for (let match = commandPattern.exec(tex); match; match = commandPattern.exec(tex)) {
+    const macro = macros.get(match[0]);
     if (macro === undefined) continue;
-    if (++expansions > MOST_EXPANSIONS || tex.length > MAX_FORMULA_CHARACTERS) return null;
-    const values: string[] = [];
-    let end = command.lastIndex;
-    while (values.length < macro.parameters) {
-      const value = argumentAt(tex, end);
-      if (value === null) return null;
-      values.push(value.text);
-      end = value.end;
+    if (++expansions > MAX_EXPANSIONS || tex.length > MAX_FORMULA_CHARACTERS) return null;
+    const args: string[] = [];
+    let end = commandPattern.lastIndex;
+    while (args.length < macro.parameters) {
+      const argument = readArgument(tex, end);
+      if (argument === null) return null;
+      args.push(argument.text);
+      end = argument.end;
     }
-    // Two closing braces in a row would end a gap.
+    // Two closing braces in a row would end a cloze.
     const body = `${macro.body} `
       .replaceAll(/\}(?=\})/g, '} ')
-      .replaceAll(/#(\d)/g, (_, number: string) => (values[Number(number) - 1] ?? '').replace(/\}$/, '} '));
-    const isScript = /[_^]/.test(tex[found.index - 1] ?? '');
-    tex = tex.slice(0, found.index) + (isScript ? `{${body}} ` : body) + tex.slice(end);
-    command.lastIndex = found.index;
+      .replaceAll(/#(\d)/g, (_, position: string) => (args[Number(position) - 1] ?? '').replace(/\}$/, '} '));
+    const isSubOrSuperscript = /[_^]/.test(tex[match.index - 1] ?? '');
+    tex = tex.slice(0, match.index) + (isSubOrSuperscript ? `{${body}} ` : body) + tex.slice(end);
+    commandPattern.lastIndex = match.index;
   }
   return tex;
 }
 
-/** A group in braces, or else one command or character. */
-function argumentAt(tex: string, from: number): { readonly text: string; readonly end: number } | null {
-  const token = /\\(?:[a-zA-Z]+|[^])|\S/g;
-  token.lastIndex = from;
+/** Reads one TeX argument, which is either a group in braces or a single command or character. */
+function readArgument(tex: string, from: number): { readonly text: string; readonly end: number } | null {
+  const tokenPattern = /\\(?:[a-zA-Z]+|[^])|\S/g;
+  tokenPattern.lastIndex = from;
   let depth = 0;
   let start = from;
-  for (let found = token.exec(tex); found; found = token.exec(tex)) {
-    if (found[0] === '{' && depth++ === 0) start = token.lastIndex;
-    else if (depth === 0) return found[0] === '}' ? null : { text: found[0], end: token.lastIndex };
-    else if (found[0] === '}' && --depth === 0) return { text: tex.slice(start, found.index), end: token.lastIndex };
+  for (let match = tokenPattern.exec(tex); match; match = tokenPattern.exec(tex)) {
+    if (match[0] === '{' && depth++ === 0) start = tokenPattern.lastIndex;
+    else if (depth === 0) return match[0] === '}' ? null : { text: match[0], end: tokenPattern.lastIndex };
+    else if (match[0] === '}' && --depth === 0) {
+      return { text: tex.slice(start, match.index), end: tokenPattern.lastIndex };
+    }
   }
   return null;
 }

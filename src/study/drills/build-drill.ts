@@ -8,28 +8,34 @@ import { normaliseItemLayout } from '#content/questions/question-layout.ts';
 import { SIMPLE_SENTENCE_BOUNDARY } from '#content/questions/question-text.ts';
 import type { DrillFamily } from './family.ts';
 
-/** Makes the drill that was chosen by its head. This needs all families, so screens get it through `loadDrills`. */
-export function buildDrillFromHead(head: ItemMetadata, { isFresh }: DrillOptions = {}): Item {
-  const drill = parseDrillId(head.id, drillFamilies);
-  assert(drill !== undefined, `${head.id} is not a drill`);
+/**
+ * Builds the drill that an item's metadata identifies. This imports every family, so screens get it through
+ * `loadDrills`.
+ */
+export function buildDrillFromHead(metadata: ItemMetadata, { isFresh }: DrillOptions = {}): Item {
+  const drill = parseDrillId(metadata.id, drillFamilies);
+  assert(drill !== undefined, `${metadata.id} is not a drill`);
   const { family, level } = drill;
-  const seed = isFresh ? firstSeedInUse(family, level, drill.seed) : drill.seed;
-  return buildDrill(family, level, seed, { ...head, id: formatDrillId(family, level, seed) });
+  const seed = isFresh ? findUsableSeed(family, level, drill.seed) : drill.seed;
+  return buildDrill(family, level, seed, { ...metadata, id: formatDrillId(family, level, seed) });
 }
 
-/** The first seed from `from` on whose question hasn't been withdrawn. Seeds wrap around at 32 bits. */
-function firstSeedInUse(family: DrillFamily, level: DrillLevel, from: number): number {
-  let skipped = 0;
+/**
+ * Returns the first seed, counting up from `startSeed`, whose question hasn't been withdrawn. Seeds wrap around at 32
+ * bits.
+ */
+function findUsableSeed(family: DrillFamily, level: DrillLevel, startSeed: number): number {
+  let offset = 0;
   return sampleUntil(
-    () => (from + skipped++) >>> 0,
+    () => (startSeed + offset++) >>> 0,
     (seed) => !family.isWithdrawn?.(generateSituation(family, level, seed)),
   );
 }
 
-/** The same family, level and seed always give the same question, and `head` says where it belongs in the course. */
-export function buildDrill(family: DrillFamily, level: DrillLevel, seed: number, head: ItemMetadata): Item {
+/** The same family, level and seed always produce the same question. `metadata` says where it belongs in the course. */
+export function buildDrill(family: DrillFamily, level: DrillLevel, seed: number, metadata: ItemMetadata): Item {
   return normaliseItemLayout(
-    { ...family.ask(generateSituation(family, level, seed)), ...head, style: 'scenario' },
+    { ...family.ask(generateSituation(family, level, seed)), ...metadata, style: 'scenario' },
     SIMPLE_SENTENCE_BOUNDARY,
   );
 }

@@ -1,47 +1,56 @@
-/** For families that compute an answer for each misconception, and offer only two of these beside the right one. */
+/**
+ * Helpers for families that compute a wrong answer for each misconception, and offer two of them alongside the correct
+ * one.
+ */
 import type { Random } from '#base/random.ts';
 import type { ItemOption } from '#content/questions/item.ts';
 import { randomIntBetween, sampleUntil } from './sampling.ts';
 
 type Answer = readonly [id: string, value: string | number, why: string];
 
-/** The right answer comes first, followed by the mistakes, starting with the most tempting one. */
+/** The correct answer comes first, followed by the wrong ones, most tempting first. An empty value is never offered. */
 export type CandidateAnswers = readonly [Answer, ...Answer[]];
 
+/** `mistakes` holds the IDs of the wrong answers to offer. */
 export type WithMistakes<Situation> = Situation & { readonly mistakes: readonly string[] };
 
-const MISTAKES = 2;
+const MISTAKE_COUNT = 2;
 
 /**
- * Draws a situation and picks the mistakes to offer, so that the right answer is the smallest, the middle and the
- * largest one equally often. Texts are compared by their length.
+ * Draws a situation and picks the wrong answers to offer, so that the correct answer is equally often the smallest, the
+ * middle and the largest option. Strings are compared by length, with ties broken at random.
+ *
+ * `draw` is told how many wrong answers need to be smaller than the correct one.
  */
 export function sampleWithMistakes<Situation>(
   random: Random,
   draw: (smallerCount: number) => Situation,
-  answersOf: (situation: Situation) => CandidateAnswers,
-  fits: (situation: WithMistakes<Situation>) => boolean = () => true,
+  listAnswers: (situation: Situation) => CandidateAnswers,
+  isAcceptable: (situation: WithMistakes<Situation>) => boolean = () => true,
 ): WithMistakes<Situation> {
-  const smallerCount = randomIntBetween(random, 0, MISTAKES);
-  const sizeOf = (value: Answer[1]) => (typeof value === 'number' ? value : value.length + random());
+  const smallerCount = randomIntBetween(random, 0, MISTAKE_COUNT);
+  const measure = (value: Answer[1]) => (typeof value === 'number' ? value : value.length + random());
   return sampleUntil(
     () => {
       const situation = draw(smallerCount);
-      const answers = answersOf(situation);
-      const rightSize = sizeOf(answers[0][1]);
-      const wrong = answers.filter(
-        ([, value], at) => at > 0 && value !== '' && answers.findIndex((other) => other[1] === value) === at,
+      const answers = listAnswers(situation);
+      const correctSize = measure(answers[0][1]);
+      const wrongAnswers = answers.filter(
+        ([, value], index) => index > 0 && value !== '' && answers.findIndex((other) => other[1] === value) === index,
       );
-      const smaller = wrong.filter(([, value]) => sizeOf(value) < rightSize);
-      const larger = wrong.filter((answer) => !smaller.includes(answer));
-      const picked = [...smaller.slice(0, smallerCount), ...larger.slice(0, MISTAKES - smallerCount)];
-      return { ...situation, mistakes: picked.map(([id]) => id) };
+      const smallerAnswers = wrongAnswers.filter(([, value]) => measure(value) < correctSize);
+      const largerAnswers = wrongAnswers.filter((answer) => !smallerAnswers.includes(answer));
+      const pickedAnswers = [
+        ...smallerAnswers.slice(0, smallerCount),
+        ...largerAnswers.slice(0, MISTAKE_COUNT - smallerCount),
+      ];
+      return { ...situation, mistakes: pickedAnswers.map(([id]) => id) };
     },
-    (drawn) => drawn.mistakes.length === MISTAKES && fits(drawn),
+    (candidate) => candidate.mistakes.length === MISTAKE_COUNT && isAcceptable(candidate),
   );
 }
 
 export const buildAnswerOptions = (answers: CandidateAnswers, mistakes: readonly string[], unit = ''): ItemOption[] =>
   answers
-    .map(([id, value, why], at) => ({ id, text: `${value}${unit}`, isRight: at === 0, why }))
+    .map(([id, value, why], index) => ({ id, text: `${value}${unit}`, isRight: index === 0, why }))
     .filter(({ id, isRight }) => isRight || mistakes.includes(id));

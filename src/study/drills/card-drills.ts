@@ -1,4 +1,4 @@
-/** Decides for which card of a review a drill is asked, so that knowing its wording by heart is not enough. */
+/** Decides which card in a review to replace with a drill, so that memorising a card's wording isn't enough. */
 import { hashText } from '#base/random.ts';
 import type { DrillFamilySummary } from '#content/compiled.ts';
 import type { ItemMetadata } from '#content/questions/item.ts';
@@ -6,22 +6,22 @@ import { buildDrillMetadata, drillLevels } from '#study/assessment/drill-metadat
 
 interface DueCard {
   readonly card: string;
-  /** On how many of its last days in a row the learner knew the card at once. */
+  /** The number of consecutive recent review days on which the learner got the card right first time. */
   readonly daysKnown: number;
 }
 
 /**
- * Once a card is known, every second review of it can be a drill, which is one level harder each time. A drill takes much
- * longer than a card, so a review has only the first of them. Its `card` is the one that it stands in for.
+ * Once a card is known, every second review of it can be a drill, one level harder each time. A drill takes much longer
+ * than a card, so only the first eligible card in a review gets one. The result's `card` is the card being replaced.
  */
 export function chooseCardDrill(
-  due: readonly DueCard[],
+  dueCards: readonly DueCard[],
   families: readonly DrillFamilySummary[],
   seed: number,
 ): ItemMetadata | undefined {
-  for (const { card, daysKnown } of due) {
+  for (const { card, daysKnown } of dueCards) {
     const family = families.find(({ cards }) => cards.includes(card));
-    if (!family || !isDrillsTurn(card, daysKnown)) continue;
+    if (!family || !isDrillDue(card, daysKnown)) continue;
     const level = drillLevels[Math.floor((daysKnown - 1) / 2)] ?? 3;
     return { ...buildDrillMetadata(family, level, seed), card };
   }
@@ -29,8 +29,8 @@ export function chooseCardDrill(
 }
 
 /**
- * About half the cards start one review later. Without misses, all cards reach the same count together, so they would
- * otherwise all skip their drills for the same months.
+ * The hash makes about half the cards start one review later. Without misses, all cards reach the same count together,
+ * so they would otherwise all skip their drills in the same months.
  */
-const isDrillsTurn = (card: string, daysKnown: number): boolean =>
+const isDrillDue = (card: string, daysKnown: number): boolean =>
   daysKnown > 0 && (daysKnown + hashText(card)) % 2 === 1;

@@ -1,4 +1,4 @@
-/** Every family of drills. A course picks from them in its `drills.json`. */
+/** Every drill family. A course selects from these in its `drills.json`. */
 import { appendEntries } from './families/append-entries.ts';
 import { breakTheFailover } from './families/break-the-failover.ts';
 import { breakTheRetry } from './families/break-the-retry.ts';

@@ -1,23 +1,27 @@
 /**
- * A drill is a question that is made from a seed, so that nobody can learn it by its wording. A family makes all drills
- * about one rule. Drills are ordinary items, so they are drawn and marked like the questions that authors write.
+ * A drill is a question generated from a seed, so learners can't memorise it by its wording. A family generates all the
+ * drills about one rule. Drills are ordinary items, so they're displayed and marked just like hand-written questions.
  */
 import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
 import type { Random } from '#base/random.ts';
 import type { DrillFamilySummary } from '#content/compiled.ts';
 import type { Item, ItemOf } from '#content/questions/item.ts';
 
-/** The situation is plain data, so that a test can work out the answer from it in another way. */
+/** A situation is plain data, so that a test can work out the answer from it independently. */
 export interface DrillFamily<Situation = unknown> extends Pick<DrillFamilySummary, 'id' | 'title'> {
+  /** Generates a random situation for the level. */
   draw(random: Random, level: DrillLevel): Situation;
+  /** Turns a situation into a question. */
   ask(situation: Situation): DrillQuestion;
-  /** Whether fresh drills skip this situation. `draw` still makes it, because stored ids must keep their questions. */
+  /**
+   * Whether fresh drills skip this situation. `draw` still generates it, because stored IDs must keep their questions.
+   */
   isWithdrawn?(situation: Situation): boolean;
 }
 
 type DrillKind = 'single' | 'multiple' | 'ordering' | 'hot-spot' | 'predict';
 
-/** The part of an item that differs from drill to drill. The id of a wrong option names its misconception, if it can. */
+/** The part of an item that varies between drills. Where possible, a wrong option's ID names its misconception. */
 export type DrillQuestion = {
   [Kind in DrillKind]: Omit<ItemOf<Kind>, keyof DrillFamilySummary | 'card' | 'style'> & {
     readonly solution: NonNullable<Item['solution']>;

@@ -5,12 +5,15 @@ export interface DrillAnswer {
   readonly isRight: boolean;
 }
 
-/** The level falls after a miss. It rises after two right answers in a row, because one may have been a lucky guess. */
+/**
+ * The level drops after a miss. It only rises after two correct answers in a row, because one could be a lucky guess.
+ */
 export function chooseNextLevel(answers: readonly DrillAnswer[]): DrillLevel {
-  const last = answers.at(-1);
-  if (last === undefined) return 1;
-  const movedBy = (step: number) => drillLevels.find((level) => level === last.level + step) ?? last.level;
-  if (!last.isRight) return movedBy(-1);
-  const before = answers.at(-2);
-  return before?.isRight && before.level === last.level ? movedBy(1) : last.level;
+  const lastAnswer = answers.at(-1);
+  if (lastAnswer === undefined) return 1;
+  const shiftLevel = (step: number) =>
+    drillLevels.find((level) => level === lastAnswer.level + step) ?? lastAnswer.level;
+  if (!lastAnswer.isRight) return shiftLevel(-1);
+  const previousAnswer = answers.at(-2);
+  return previousAnswer?.isRight && previousAnswer.level === lastAnswer.level ? shiftLevel(1) : lastAnswer.level;
 }

@@ -1,20 +1,20 @@
-/** The ways in which families draw their situations. */
+/** Random sampling helpers that families use to generate their situations. */
 import type { Random } from '#base/random.ts';
 
-/** A whole number, with both ends included. */
-export const randomIntBetween = (random: Random, least: number, most: number): number =>
-  least + Math.floor(random() * (most - least + 1));
+/** Returns a random integer from `min` to `max`, inclusive. */
+export const randomIntBetween = (random: Random, min: number, max: number): number =>
+  min + Math.floor(random() * (max - min + 1));
 
 export const pickRandom = <Value>(random: Random, values: readonly Value[]): Value =>
   values[randomIntBetween(random, 0, values.length - 1)] as Value;
 
-const MOST_DRAWS = 10_000;
+const MAX_ATTEMPTS = 10_000;
 
-/** Draws again until the result fits, for example until it has the answer that was chosen beforehand. */
-export function sampleUntil<Value>(draw: () => Value, fits: (value: Value) => boolean): Value {
-  for (let draws = 0; draws < MOST_DRAWS; draws++) {
+/** Rejection sampling: draws until the result is acceptable, for example until it has an answer chosen in advance. */
+export function sampleUntil<Value>(draw: () => Value, isAcceptable: (value: Value) => boolean): Value {
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const value = draw();
-    if (fits(value)) return value;
+    if (isAcceptable(value)) return value;
   }
-  throw new Error(`None of ${MOST_DRAWS} situations fits the drill.`);
+  throw new Error(`None of ${MAX_ATTEMPTS} situations fits the drill.`);
 }

@@ -1,4 +1,4 @@
-/** Makes a card from what a Markdown file has for it, and a remark for everything of that which it does not show. */
+/** Converts a raw card from a Markdown file into a `FileCard`, with a warning for anything that the card won't show. */
 import { type CardText, emptyCardText, listPromptVariants, listCardVariants } from '#content/own-cards/own-card.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { FileCard, PartSchedule } from '../file-card.ts';
@@ -16,11 +16,11 @@ import { BLOCK_REFERENCE_PATTERN, resolveBlockReferences } from './tagged-cards.
 
 export interface RawCardContext {
   readonly file: MarkdownFile;
-  /** The words of the items that Logseq can refer to, by their ids. */
+  /** The text of each outline item that a Logseq block reference can point to, by ID. */
   readonly items: ReadonlyMap<string, string>;
   readonly findImage: FindImage;
   readonly now: Instant;
-  /** Whether the marks of Obsidian and Logseq apply. */
+  /** Whether Obsidian and Logseq syntax, such as `==highlights==` and `[[links]]`, applies. */
   readonly isVault: boolean;
 }
 
@@ -29,110 +29,127 @@ export interface RawCardResult {
   readonly remarks: readonly ImportWarning[];
 }
 
-export async function convertRawCard(given: RawCard, row: SourceRow, reading: RawCardContext): Promise<RawCardResult> {
-  const { findImage, isVault, items } = reading;
-  const draft = withClosingTags(given, isVault);
+export async function convertRawCard(input: RawCard, row: SourceRow, context: RawCardContext): Promise<RawCardResult> {
+  const { findImage, isVault, items } = context;
+  const rawCard = extractTrailingTags(input, isVault);
+  // `rewriteSide` fills these with the names of missing images and with the effects that a card can't reproduce.
   const lost: string[] = [];
   const undrawn: string[] = [];
-  const sideOf = (side: string, below = ''): Promise<string> => {
-    const typed = beginsWithinLine(side, draft) ? escapeLeadingBlockMarker(side) : side;
-    return rewriteSideMarkdown(resolveBlockReferences(typed, items), { findImage, isVault, lost, undrawn }, below);
+  const rewriteSide = (side: string, followingText = ''): Promise<string> => {
+    const escapedSide = startsMidLine(side, rawCard) ? escapeLeadingBlockMarker(side) : side;
+    return rewriteSideMarkdown(
+      resolveBlockReferences(escapedSide, items),
+      { findImage, isVault, lost, undrawn },
+      followingText,
+    );
   };
   const markup = 'markdown';
-  const whole = {
+  // The card as it would be with any collapsed `<details>` content still in the question.
+  const expandedText = {
     markup,
-    prompt: await sideOf(draft.question, draft.answer),
-    answer: await sideOf(draft.answer),
+    prompt: await rewriteSide(rawCard.question, rawCard.answer),
+    answer: await rewriteSide(rawCard.answer),
   } as const;
-  const folds = await readCollapsibleQuestion(draft.question, async (part) =>
-    createFinalSide(await sideOf(part), markup),
+  const collapsible = await readCollapsibleQuestion(rawCard.question, async (source) =>
+    createFinalSide(await rewriteSide(source), markup),
   );
-  const { prompt, answer } = moveCollapsedToAnswer(whole, folds);
+  const { prompt, answer } = moveCollapsedToAnswer(expandedText, collapsible);
   const isCloze = listPromptVariants(prompt)[0] !== 'front';
   const isUnanswered = answer === '' && !isCloze;
-  if ((prompt === '' || isUnanswered) && lost.length > 0)
+  if ((prompt === '' || isUnanswered) && lost.length > 0) {
     return { remarks: [createMediaWarning(row, 'onlyMedia', lost)] };
+  }
   if (prompt === '') return { remarks: [{ row, kind: 'noQuestion' }] };
-  const tags = [...new Set([...tagsIn(getFrontMatterTags(reading.file.frontMatter)), ...(draft.tags ?? [])])];
-  const isReversed = draft.isReversed === true && !isCloze && !isUnanswered;
+  const tags = [...new Set([...parseTags(getFrontMatterTags(context.file.frontMatter)), ...(rawCard.tags ?? [])])];
+  const isReversed = rawCard.isReversed === true && !isCloze && !isUnanswered;
   const text: CardText = { ...emptyCardText, markup, prompt, answer, isReversed, tags };
-  const identities = identitiesOf(draft);
+  const identities = getIdentities(rawCard);
   if (isUnanswered) return { remarks: [{ row, kind: 'noAnswer', card: { ...identities, text } }] };
-  const { schedules, unread } = schedulesOf(draft, text, reading);
-  const missing = missingWords(draft, { ...text, ...whole });
-  const formerText = folds ? whole : await formerTextOf(draft, reading);
+  const { schedules, unread } = parseSchedules(rawCard, text, context);
+  const missingWords = findMissingWords(rawCard, { ...text, ...expandedText });
+  const formerText = collapsible ? expandedText : await buildLegacyText(rawCard, context);
   return {
     card: { row, ...identities, text, ...(formerText && { formerText }), ...(schedules.length > 0 && { schedules }) },
     remarks: [
       ...(lost.length > 0 ? [createMediaWarning(row, 'media', lost)] : []),
       ...buildEffectWarnings(row, undrawn),
-      ...buildCollapsibleWarnings(row, folds, draft.answer, whole, text),
-      ...(draft.isJoined ? [{ row, kind: 'joined' } as const] : []),
-      ...(missing.length > 0 ? [{ row, kind: 'missing', detail: missing.join(' ') } as const] : []),
+      ...buildCollapsibleWarnings(row, collapsible, rawCard.answer, expandedText, text),
+      ...(rawCard.isJoined ? [{ row, kind: 'joined' } as const] : []),
+      ...(missingWords.length > 0 ? [{ row, kind: 'missing', detail: missingWords.join(' ') } as const] : []),
       ...(`${prompt} ${answer}`.search(BLOCK_REFERENCE_PATTERN) >= 0 ? [{ row, kind: 'reference' } as const] : []),
       ...(unread.length > 0 ? [{ row, kind: 'aside', detail: unread.join(' ').slice(0, 300) } as const] : []),
     ],
   };
 }
 
-async function formerTextOf(
+/** Returns the text that earlier releases built for this card, if they parsed its answer differently. */
+async function buildLegacyText(
   { question, keyQuestion = question, formerQuestion = keyQuestion, formerAnswer }: RawCard,
   { findImage, isVault }: RawCardContext,
 ): Promise<FileCard['formerText']> {
   if (formerAnswer === undefined) return undefined;
-  const sideOf = (side: string): Promise<string> =>
+  const rewriteSide = (side: string): Promise<string> =>
     rewriteSideMarkdown(side, { findImage, isVault, lost: [], undrawn: [] }, '');
-  return { markup: 'markdown', prompt: await sideOf(formerQuestion), answer: await sideOf(formerAnswer) };
+  return { markup: 'markdown', prompt: await rewriteSide(formerQuestion), answer: await rewriteSide(formerAnswer) };
 }
 
-/** The words of a block lack the marks of its list, quotation or heading, so a sign that is among them is none of those. */
-function beginsWithinLine(side: string, { blocks }: RawCard): boolean {
+/**
+ * A block's `words` exclude its list, quote and heading markers. So if the start of the side is found in them, a
+ * leading symbol such as `>` or `#` is literal text and not one of those markers.
+ */
+function startsMidLine(side: string, { blocks }: RawCard): boolean {
   const [start = ''] = side.slice(0, 40).split(/[|\n]/, 1);
   return blocks.some(({ words }) => words.includes(start));
 }
 
-function identitiesOf({
+function getIdentities({
   topic = '',
-  question: shown,
-  keyQuestion: question = shown,
+  question: displayedQuestion,
+  keyQuestion: question = displayedQuestion,
   formerQuestion,
 }: RawCard): Pick<FileCard, 'identity' | 'formerIdentities'> {
-  // Release 1.0.0d cut a question off at a comment that is not closed.
-  const former = formerQuestion ?? question.split('<!--')[0]?.trimEnd() ?? '';
+  // Release 1.0.0d truncated a question at an unclosed comment.
+  const legacyQuestion = formerQuestion ?? question.split('<!--')[0]?.trimEnd() ?? '';
   return {
     identity: `${topic}\n${question}`,
-    ...(former !== question && { formerIdentities: [`${topic}\n${former}`] }),
+    ...(legacyQuestion !== question && { formerIdentities: [`${topic}\n${legacyQuestion}`] }),
   };
 }
 
-/** Whether a comment has words, unlike the numbers by which plug-ins find their cards again. */
+/** Whether an HTML comment contains real text, and not just the ID that a plug-in uses to track its card. */
 export const isMeaningfulComment = (comment: string): boolean =>
   /[\p{L}\p{N}]/u.test(comment) && !/^\s*ID: ?\d+\s*$/.test(comment);
 
-/** `unread` are the comments and properties that gave no schedule. */
-function schedulesOf(
+/**
+ * Reads the card's Logseq or Obsidian review schedules. `unread` lists the comments and properties that couldn't be
+ * parsed as a schedule.
+ */
+function parseSchedules(
   { blocks }: RawCard,
   text: CardText,
   { file, now }: RawCardContext,
 ): { readonly schedules: readonly PartSchedule[]; readonly unread: readonly string[] } {
-  const parts = listCardVariants(text);
-  const ofAll = parseLogseqSchedule(blocks, now);
-  let memories = parts.map(() => ofAll ?? null);
-  const unread = ofAll === undefined ? ['card-next-schedule'] : [];
+  const variants = listCardVariants(text);
+  const logseqMemory = parseLogseqSchedule(blocks, now);
+  let memories = variants.map(() => logseqMemory ?? null);
+  const unread = logseqMemory === undefined ? ['card-next-schedule'] : [];
   for (const comment of new Set(blocks.flatMap(({ number }) => file.comments.get(number) ?? []))) {
-    const read = parseObsidianSchedules(comment, now);
-    if (read) memories = [...read];
+    const obsidianMemories = parseObsidianSchedules(comment, now);
+    if (obsidianMemories) memories = [...obsidianMemories];
     else if (isMeaningfulComment(comment)) unread.push(comment.trim());
   }
-  const schedules = parts.flatMap((part, at) => {
-    const memory = memories[at];
+  const schedules = variants.flatMap((part, index) => {
+    const memory = memories[index];
     return memory ? { part, memory, isSuspended: false } : [];
   });
   return { schedules, unread };
 }
 
-/** What only points somewhere, numbers a card or keeps an app's records. */
-const SIGNS = new RegExp(
+/**
+ * Matches source text that isn't expected on the card. In order: images, link targets and footnote references; "Answer"
+ * summaries and Obsidian to Anki headers; Logseq properties; side labels; and card numbers.
+ */
+const NON_CONTENT_PATTERN = new RegExp(
   [
     /!\[[^[\]]*\]\((?:[^()]|\([^()]*\)){0,2000}\)(?:\{(?::|width=|height=)[^{}]*\})?|!\[\[[^[\]]*\]\]|\[\[[^[\]|]*\||\[\^\d+\]/,
     /<summary>[^\w<>]{0,9}(?:\w+ ){0,3}(?:answer|solution)[^\w<>]{0,9}<\/summary>|^START\n.*/,
@@ -145,30 +162,34 @@ const SIGNS = new RegExp(
   'gim',
 );
 
-/** The words by which the styles mark a card. */
-const MARKER = /^(?:A|Extra|Text|tags|END|card|reverse|cloze|flashcards?)$/i;
+/** The keywords that the various Markdown styles use to mark up a card. */
+const CARD_KEYWORD_PATTERN = /^(?:A|Extra|Text|tags|END|card|reverse|cloze|flashcards?)$/i;
 
-function missingWords({ blocks, labels = [] }: RawCard, { prompt, answer, tags }: CardText): readonly string[] {
+/** Returns the words in the card's source that didn't end up on the card. */
+function findMissingWords({ blocks, labels = [] }: RawCard, { prompt, answer, tags }: CardText): readonly string[] {
   const source = blocks
     .map((block) => block.source)
     .join('\n')
     .replaceAll(BLOCK_REFERENCE_PATTERN, ' ');
   return findLostWords(
-    stripHtmlMarkup(source.replaceAll(SIGNS, ' ')),
+    stripHtmlMarkup(source.replaceAll(NON_CONTENT_PATTERN, ' ')),
     [prompt, answer, ...tags, ...labels].join(' '),
-  ).filter((word) => !MARKER.test(word));
+  ).filter((word) => !CARD_KEYWORD_PATTERN.test(word));
 }
 
-/** Tags at the end of an answer. Beside its words, only `#flashcard` tells them from a colour or a `#define`. */
-function withClosingTags(draft: RawCard, isVault: boolean): RawCard {
-  const [closing = ''] = /(?:\s+#\p{L}[\p{L}\p{N}_/-]*)+$/u.exec(draft.answer.slice(-200)) ?? [];
-  const isOwnLine = (isVault ? /^\s*\n/ : /^\s*\n\s*\n/).test(closing) && draft.blocks.some(isTagLine);
-  if (!isOwnLine && !/#flashcards?\b/i.test(closing)) return draft;
-  const tags = [...(draft.tags ?? []), ...tagsIn(closing)];
-  return { ...draft, answer: draft.answer.slice(0, -closing.length), tags };
+/**
+ * Moves hashtags from the end of the answer into the card's tags. If they aren't on a line of their own, they only
+ * count when `#flashcard` is among them, because they could be a colour or a `#define`.
+ */
+function extractTrailingTags(rawCard: RawCard, isVault: boolean): RawCard {
+  const [trailingTags = ''] = /(?:\s+#\p{L}[\p{L}\p{N}_/-]*)+$/u.exec(rawCard.answer.slice(-200)) ?? [];
+  const isOnOwnLine = (isVault ? /^\s*\n/ : /^\s*\n\s*\n/).test(trailingTags) && rawCard.blocks.some(isTagLine);
+  if (!isOnOwnLine && !/#flashcards?\b/i.test(trailingTags)) return rawCard;
+  const tags = [...(rawCard.tags ?? []), ...parseTags(trailingTags)];
+  return { ...rawCard, answer: rawCard.answer.slice(0, -trailingTags.length), tags };
 }
 
-const tagsIn = (text: string): readonly string[] =>
+const parseTags = (text: string): readonly string[] =>
   (text.match(/[^\s,"'#[\]]+/g) ?? [])
     .map((tag) => tag.replace(/^(?:-$|flashcards?(?:\/|$))/i, '').replaceAll('/', '::'))
     .filter(Boolean);

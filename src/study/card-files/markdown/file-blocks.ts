@@ -1,10 +1,11 @@
-/** Makes the blocks of a Markdown file from its tree, and notes its comments and the marks that are not closed. */
+/** Turns the leaves of a Markdown file's syntax tree into blocks, and collects its comments and unclosed delimiters. */
 import { MAX_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { looksLikeQuestion } from '../column-names.ts';
 import type { MarkdownBlock } from './block.ts';
 import type { MarkdownLeaf } from './leaves.ts';
 
 export interface UnclosedMark {
+  /** The line number, counted from 1. */
   readonly number: number;
   readonly text: string;
   readonly mark: '```' | '<!--' | '$$';
@@ -12,20 +13,24 @@ export interface UnclosedMark {
 
 export class BlockCollector {
   readonly blocks: MarkdownBlock[] = [];
-  /** By the number of the block in or below which they stand. */
+  /** HTML comments, keyed by the line number of the block that they're in or directly below. */
   readonly comments = new Map<number, string[]>();
   readonly openMarks: UnclosedMark[] = [];
   private readonly lines: readonly string[];
-  /** The index of the first line that is in no block yet. */
+  /** The index of the first line that hasn't been processed yet. */
   private next: number;
+  /** The number of blank lines since the last block. */
   private emptyLines = 0;
 
-  constructor(lines: readonly string[], first: number) {
+  constructor(lines: readonly string[], firstLine: number) {
     this.lines = lines;
-    this.next = first;
+    this.next = firstLine;
   }
 
-  /** `leaves` are those of the lines from the index `offset` up to `end`. */
+  /**
+   * `leaves` were parsed from the lines between the indexes `offset` and `end`, so their positions are relative to
+   * `offset`.
+   */
   addLeaves(leaves: readonly MarkdownLeaf[], offset: number, end: number): void {
     for (const leaf of leaves) {
       const items = leaf.items.map((item) => item + offset);
@@ -36,7 +41,7 @@ export class BlockCollector {
     this.addLinesUpTo(end);
   }
 
-  /** The tree has no leaf for empty lines and items, or for the dashes below the head of a table. */
+  /** Adds the lines that the tree has no leaf for: blank lines, empty list items and a table's delimiter row. */
   private addLinesUpTo(end: number): void {
     for (; this.next < end; this.next++) {
       const source = this.lineAt(this.next);
@@ -52,14 +57,14 @@ export class BlockCollector {
     else if (kind === 'code') this.addCode(leaf);
     else if (kind === 'paragraph') this.addText(leaf, content);
     else if (kind === 'underlined') this.addUnderlined(leaf);
-    else if (kind === 'heading') this.addText(leaf, content, headingOf(leaf));
+    else if (kind === 'heading') this.addText(leaf, content, getHeadingFields(leaf));
     else if (kind === 'formula') {
       this.add(from, leaf, { words: content.trim() });
       this.add(from + 1, leaf, { kind: 'code', source: this.lines.slice(from + 1, to).join('\n') });
     } else {
-      // To the parser, a table goes on until an empty line. A deck may put its next label right below the last row.
+      // The parser continues a table until a blank line, but a deck may put its next label directly below the last row.
       const words = this.lineAt(from).replace(/^[\s>]+/, '');
-      const cells = leaf.cells.map((cell) => withoutComments(cell).text.trim());
+      const cells = leaf.cells.map((cell) => extractComments(cell).text.trim());
       this.addText(leaf, words, words.includes('|') ? { kind, cells } : {});
     }
   }
@@ -72,11 +77,12 @@ export class BlockCollector {
     this.add(leaf.from, leaf, { kind: 'code', source: source.slice(label.length) });
   }
 
+  /** Text with `===` or `---` below it is either a setext heading or ordinary text followed by a divider. */
   private addUnderlined(leaf: MarkdownLeaf): void {
     const { content, level, to } = leaf;
-    const isAtStart = this.emptyLines > 0 || this.blocks.at(-1)?.kind !== 'text';
-    if (isAtStart && isUnderlinedHeading(leaf, this.blocks.at(-1))) {
-      this.addText(leaf, content, { ...headingOf(leaf), source: `${'#'.repeat(level)} ${content}` });
+    const startsParagraph = this.emptyLines > 0 || this.blocks.at(-1)?.kind !== 'text';
+    if (startsParagraph && isUnderlinedHeading(leaf, this.blocks.at(-1))) {
+      this.addText(leaf, content, { ...getHeadingFields(leaf), source: `${'#'.repeat(level)} ${content}` });
       return;
     }
     this.addText(leaf, content);
@@ -84,54 +90,55 @@ export class BlockCollector {
   }
 
   /** Adds a block for each line of `content`. */
-  private addText(leaf: MarkdownLeaf, content: string, own: Partial<MarkdownBlock> = {}): void {
-    const { text, comments } = withoutComments(content);
-    const typedLines = content.split('\n');
-    for (const [at, line] of text.split('\n').entries()) {
-      const index = leaf.from + at;
-      const typed = typedLines[at]?.trim() ?? '';
+  private addText(leaf: MarkdownLeaf, content: string, overrides: Partial<MarkdownBlock> = {}): void {
+    const { text, comments } = extractComments(content);
+    const originalLines = content.split('\n');
+    for (const [lineOffset, line] of text.split('\n').entries()) {
+      const index = leaf.from + lineOffset;
+      const originalLine = originalLines[lineOffset]?.trim() ?? '';
       const words = line.trim();
-      const source = (own.source ?? this.lineAt(index)).replace(typed, () => words).trimEnd();
-      // Obsidian may keep a schedule in a quotation of its own.
-      const isEmpty = (words === '' && typed !== '') || words.startsWith('[!sr');
-      if (!isEmpty) this.add(index, leaf, { ...own, words, source });
-      for (const comment of comments.get(at) ?? []) this.addComment(comment);
-      if (blanked(words).includes('<!--')) this.addOpenMark(index, '<!--');
+      const source = (overrides.source ?? this.lineAt(index)).replace(originalLine, () => words).trimEnd();
+      // Obsidian may store a schedule in a callout of its own.
+      const isEmpty = (words === '' && originalLine !== '') || words.startsWith('[!sr');
+      if (!isEmpty) this.add(index, leaf, { ...overrides, words, source });
+      for (const comment of comments.get(lineOffset) ?? []) this.addComment(comment);
+      if (maskCodeAndFormulas(words).includes('<!--')) this.addOpenMark(index, '<!--');
       if (/^(?:[QA]: *)?\$\$$/.test(words)) this.addOpenMark(index, '$$');
     }
   }
 
-  private add(index: number, leaf: MarkdownLeaf | undefined, own: Partial<MarkdownBlock>): void {
+  private add(index: number, leaf: MarkdownLeaf | undefined, overrides: Partial<MarkdownBlock>): void {
     const { items = [], isQuoted = false, from = index } = leaf ?? {};
     const line = this.lineAt(index);
-    // The parser keeps a line in an item even without an indent, but its author means it to stand outside.
-    const around = index === from ? items : items.filter((item) => indentOf(this.lineAt(item)) < indentOf(line));
-    // It also begins no list within a paragraph unless the first number is 1.
-    const number = index === from ? undefined : /^\d{1,3}[.)] +/.exec(own.words ?? '')?.[0];
-    const marker = items.at(-1) === index || number ? (/[-*+]|\d+[.)]/.exec(line)?.[0] ?? '') : '';
-    const words = (own.words ?? '').slice(number?.length ?? 0);
+    // The parser keeps an unindented line in the list item above it, but the author means it to be outside the item.
+    const enclosingItems =
+      index === from ? items : items.filter((item) => measureIndent(this.lineAt(item)) < measureIndent(line));
+    // The parser also won't start a list in the middle of a paragraph unless the first number is 1.
+    const listNumber = index === from ? undefined : /^\d{1,3}[.)] +/.exec(overrides.words ?? '')?.[0];
+    const marker = items.at(-1) === index || listNumber ? (/[-*+]|\d+[.)]/.exec(line)?.[0] ?? '') : '';
+    const words = (overrides.words ?? '').slice(listNumber?.length ?? 0);
     this.blocks.push({
       kind: 'text',
       number: index + 1,
       source: line,
       level: 0,
-      depth: around.length + Number(number !== undefined),
+      depth: enclosingItems.length + Number(listNumber !== undefined),
       marker,
       isQuoted: isQuoted && line.includes('>'),
       emptyLinesAbove: this.emptyLines,
       cells: NO_CELLS,
-      ...own,
+      ...overrides,
       words,
-      maskedText: blanked(words),
+      maskedText: maskCodeAndFormulas(words),
     });
     this.emptyLines = 0;
   }
 
   private addComment(comment: string): void {
-    const number = this.blocks.at(-1)?.number ?? 0;
-    const known = this.comments.get(number);
-    if (known) known.push(comment);
-    else this.comments.set(number, [comment]);
+    const lineNumber = this.blocks.at(-1)?.number ?? 0;
+    const existing = this.comments.get(lineNumber);
+    if (existing) existing.push(comment);
+    else this.comments.set(lineNumber, [comment]);
   }
 
   private addOpenMark(index: number, mark: UnclosedMark['mark']): void {
@@ -145,47 +152,57 @@ export class BlockCollector {
 
 const NO_CELLS: readonly string[] = [];
 
-/** A block of code may begin right after the label of a side, which the parser must then not see. */
+/** Matches a side's label directly before a code fence. The parser only sees the fence once the label is removed. */
 export const LABEL_BEFORE_FENCE = /^[QA]: *(?=```|~~~)/;
 
-const indentOf = (line: string): number => (/^[\s>]*/.exec(line)?.[0] ?? '').replaceAll('\t', '    ').length;
+const measureIndent = (line: string): number => (/^[\s>]*/.exec(line)?.[0] ?? '').replaceAll('\t', '    ').length;
 
-/** A heading in a quotation or deep in a list belongs to an answer. */
-const headingOf = ({ level, items, isQuoted, content }: MarkdownLeaf): Partial<MarkdownBlock> =>
+/** A heading in a blockquote or a nested list is part of an answer, so it's treated as ordinary text. */
+const getHeadingFields = ({ level, items, isQuoted, content }: MarkdownLeaf): Partial<MarkdownBlock> =>
   isQuoted || items.length > 1 || content === '' ? {} : { kind: 'heading', level };
 
-const LONGEST_UNDERLINED = 100;
+const MAX_UNDERLINED_HEADING_CHARACTERS = 100;
 
-/** Decks also end a side with a rule, and often leave out the empty line above it. */
+/** Decks also end a side with `---` and often omit the blank line above it, which makes the text parse as a heading. */
 function isUnderlinedHeading({ content, level }: MarkdownLeaf, above: MarkdownBlock | undefined): boolean {
   if (content.includes('\n')) return false;
   if (level === 1 || looksLikeQuestion(content)) return true;
-  const isSide = content.length > LONGEST_UNDERLINED || /[.!:;,]$|::|==|^\W*(?:[QA]|Question|Answer)\W*:/.test(content);
-  if (isSide || above === undefined) return !isSide;
-  const awaitsAnswer =
+  const looksLikeSide =
+    content.length > MAX_UNDERLINED_HEADING_CHARACTERS ||
+    /[.!:;,]$|::|==|^\W*(?:[QA]|Question|Answer)\W*:/.test(content);
+  if (looksLikeSide || above === undefined) return !looksLikeSide;
+  const isAnswerExpected =
     above.level > 1 || looksLikeQuestion(above.words) || /^(?:\?\??|\. \. \.|\S+:\W*)$/.test(above.maskedText);
-  return !awaitsAnswer;
+  return !isAnswerExpected;
 }
 
-/** The text keeps its number of lines, and each comment is listed under the index of the line where it begins. */
-function withoutComments(content: string): { text: string; comments: ReadonlyMap<number, readonly string[]> } {
+/**
+ * Removes HTML comments without changing the line count. Each comment is keyed by the index of the line it starts on.
+ */
+function extractComments(content: string): { text: string; comments: ReadonlyMap<number, readonly string[]> } {
   const comments = new Map<number, string[]>();
   if (!content.includes('-->')) return { text: content, comments };
-  let line = 0;
-  let counted = 0;
-  const replace = (whole: string, words: string | undefined, end: string | undefined, index: number): string => {
-    if (words === undefined || end === '') return whole;
-    line += content.slice(counted, index).split('\n').length - 1;
-    counted = index;
-    const known = comments.get(line);
-    if (known) known.push(words);
-    else comments.set(line, [words]);
-    return whole.replaceAll(/[^\n]/g, '');
+  let lineIndex = 0;
+  let countedUpTo = 0;
+  const extractComment = (
+    match: string,
+    commentText: string | undefined,
+    terminator: string | undefined,
+    offset: number,
+  ): string => {
+    if (commentText === undefined || terminator === '') return match;
+    lineIndex += content.slice(countedUpTo, offset).split('\n').length - 1;
+    countedUpTo = offset;
+    const existing = comments.get(lineIndex);
+    if (existing) existing.push(commentText);
+    else comments.set(lineIndex, [commentText]);
+    return match.replaceAll(/[^\n]/g, '');
   };
-  return { text: content.replaceAll(/`[^`\n]+`|<!--([^]*?)(-->|$)/g, replace), comments };
+  return { text: content.replaceAll(/`[^`\n]+`|<!--([^]*?)(-->|$)/g, extractComment), comments };
 }
 
-const blanked = (words: string): string =>
+/** Replaces inline code and formulas with the same number of NUL characters, so that offsets stay valid. */
+const maskCodeAndFormulas = (words: string): string =>
   words
     .slice(0, MAX_CARD_CHARACTERS)
     .replaceAll(/``[^`]*(?:`[^`]+)*?``|`[^`]+`|\$[^\s$](?:[^$]*[^\s$])?\$(?!\d)/g, ({ length }) => '\0'.repeat(length));

@@ -1,11 +1,14 @@
-/** markdown-it, set up to find the blocks of a file of cards. HTML is left as text, because decks put cards inside it. */
+/**
+ * Configures markdown-it to find the blocks in a card file. HTML is left as text, because decks put cards inside it.
+ */
 import MarkdownIt, { type StateBlock, type Token } from 'markdown-it';
 import { hasSparseTable } from '#content/own-cards/markdown-parser.ts';
 
 const parser = new MarkdownIt({ html: false, maxNesting: 60 }).disable('reference');
-const alt = ['paragraph', 'blockquote', 'list'];
-parser.block.ruler.before('table', 'comment', comment, { alt });
-parser.block.ruler.before('lheading', 'formula', formula, { alt });
+/** The blocks that our two rules can interrupt without a blank line. */
+const interruptibleRules = ['paragraph', 'blockquote', 'list'];
+parser.block.ruler.before('table', 'comment', parseCommentBlock, { alt: interruptibleRules });
+parser.block.ruler.before('lheading', 'formula', parseFormulaBlock, { alt: interruptibleRules });
 
 export function parseBlockTokens(text: string): readonly Token[] {
   if (hasSparseTable(text)) parser.disable('table');
@@ -15,44 +18,54 @@ export function parseBlockTokens(text: string): readonly Token[] {
   return tokens;
 }
 
-const startOf = (state: StateBlock, line: number): number => (state.bMarks[line] ?? 0) + (state.tShift[line] ?? 0);
-const lineAt = (state: StateBlock, line: number): string => state.src.slice(startOf(state, line), state.eMarks[line]);
+/** Returns the offset of the line's first character after its indent. */
+const getLineStart = (state: StateBlock, line: number): number => (state.bMarks[line] ?? 0) + (state.tShift[line] ?? 0);
+const getLineText = (state: StateBlock, line: number): string =>
+  state.src.slice(getLineStart(state, line), state.eMarks[line]);
 
-/** Remembers where the next comment ends, so that many open ones do not each search the whole text. */
-const closings = new WeakMap<StateBlock, { readonly from: number; readonly at: number }>();
+/**
+ * Caches the last search for `-->`, so that many unclosed comments don't each scan the whole text. `from` is where the
+ * search started, and `at` is its result, or -1.
+ */
+const commentEndCache = new WeakMap<StateBlock, { readonly from: number; readonly at: number }>();
 
-function closingAfter(state: StateBlock, from: number): number {
-  const known = closings.get(state);
-  if (known && from >= known.from && (known.at < 0 || from <= known.at)) return known.at;
-  const at = state.src.indexOf('-->', from);
-  closings.set(state, { from, at });
-  return at;
+function findCommentEnd(state: StateBlock, from: number): number {
+  const cached = commentEndCache.get(state);
+  if (cached && from >= cached.from && (cached.at < 0 || from <= cached.at)) return cached.at;
+  const offset = state.src.indexOf('-->', from);
+  commentEndCache.set(state, { from, at: offset });
+  return offset;
 }
 
-/** A comment that has its lines to itself. It may hold anything, such as cards that are switched off. */
-function comment(state: StateBlock, first: number, end: number, isSilent: boolean): boolean {
-  const start = startOf(state, first);
+/**
+ * A block rule for an HTML comment that's on lines of its own. It can contain anything, including commented-out cards.
+ */
+function parseCommentBlock(state: StateBlock, startLine: number, endLine: number, isSilent: boolean): boolean {
+  const start = getLineStart(state, startLine);
   if (!state.src.startsWith('<!--', start)) return false;
-  const closing = closingAfter(state, start + '<!--'.length);
-  const isLineEnd = /^--> *\n/.test(state.src.slice(closing, closing + 20));
-  if (closing < 0 || !isLineEnd || closing > (state.eMarks[end - 1] ?? 0)) return false;
+  const commentEnd = findCommentEnd(state, start + '<!--'.length);
+  const isLineEnd = /^--> *\n/.test(state.src.slice(commentEnd, commentEnd + 20));
+  if (commentEnd < 0 || !isLineEnd || commentEnd > (state.eMarks[endLine - 1] ?? 0)) return false;
   if (isSilent) return true;
-  state.line = first + 1;
-  while ((state.eMarks[state.line - 1] ?? closing) < closing) state.line++;
-  const content = state.src.slice(start + '<!--'.length, closing);
-  Object.assign(state.push('comment', '', 0), { content, map: [first, state.line] });
+  state.line = startLine + 1;
+  while ((state.eMarks[state.line - 1] ?? commentEnd) < commentEnd) state.line++;
+  const content = state.src.slice(start + '<!--'.length, commentEnd);
+  Object.assign(state.push('comment', '', 0), { content, map: [startLine, state.line] });
   return true;
 }
 
-/** A formula over several lines, any of which could otherwise begin a list or a card. `content` is its first line. */
-function formula(state: StateBlock, first: number, end: number, isSilent: boolean): boolean {
-  const content = lineAt(state, first);
+/**
+ * A block rule for a multi-line `$$` formula, whose lines could otherwise start a list or a card. The token's `content`
+ * is the first line.
+ */
+function parseFormulaBlock(state: StateBlock, startLine: number, endLine: number, isSilent: boolean): boolean {
+  const content = getLineText(state, startLine);
   if (!content.includes('$$') || content.replaceAll(/`[^`]*`/g, '').split('$$').length % 2 === 1) return false;
-  let last = first + 1;
-  while (last < end && !/^$|^#{1,6} |\$\$/.test(lineAt(state, last))) last++;
-  if (last === end || !lineAt(state, last).includes('$$')) return false;
+  let lastLine = startLine + 1;
+  while (lastLine < endLine && !/^$|^#{1,6} |\$\$/.test(getLineText(state, lastLine))) lastLine++;
+  if (lastLine === endLine || !getLineText(state, lastLine).includes('$$')) return false;
   if (isSilent) return true;
-  state.line = last + 1;
-  Object.assign(state.push('formula', '', 0), { content, map: [first, state.line] });
+  state.line = lastLine + 1;
+  Object.assign(state.push('formula', '', 0), { content, map: [startLine, state.line] });
   return true;
 }

@@ -1,22 +1,29 @@
 import type { RawCard } from './block.ts';
 import type { MarkdownFile } from './markdown-file.ts';
 
-/** The deck or title in a file's front matter, or else its opening heading, if all cards are below that. May be empty. */
-export function findFileTitle({ frontMatter, blocks }: MarkdownFile, drafts: readonly RawCard[]): string {
-  const declared = ['cards-deck', 'deck', 'title', 'name'].map((key) => valueIn(frontMatter, key)).find(Boolean);
-  if (declared) return declared;
-  const [first] = blocks;
-  if (first?.level !== 1 || blocks.some((block) => block !== first && block.level === 1)) return '';
-  return drafts.some((draft) => draft.blocks.includes(first)) ? '' : withoutMarkup(first.words.slice(0, 300));
+/**
+ * Returns the deck name or title from the file's front matter. Falls back on its opening heading, if all the cards are
+ * under that heading, and then on an empty string.
+ */
+export function findFileTitle({ frontMatter, blocks }: MarkdownFile, rawCards: readonly RawCard[]): string {
+  const declaredTitle = ['cards-deck', 'deck', 'title', 'name']
+    .map((key) => getFrontMatterValue(frontMatter, key))
+    .find(Boolean);
+  if (declaredTitle) return declaredTitle;
+  const [firstBlock] = blocks;
+  if (firstBlock?.level !== 1 || blocks.some((block) => block !== firstBlock && block.level === 1)) return '';
+  return rawCards.some((rawCard) => rawCard.blocks.includes(firstBlock))
+    ? ''
+    : stripMarkup(firstBlock.words.slice(0, 300));
 }
 
 /** Only finds a string that's on the same line as its key. */
-function valueIn(frontMatter: string, key: string): string {
+function getFrontMatterValue(frontMatter: string, key: string): string {
   const value = new RegExp(`^${key} ?[:=](.{0,300})`, 'im').exec(frontMatter)?.[1]?.trim() ?? '';
   return /^(["'])(.*)\1/.exec(value)?.[2] ?? value.replace(/^[[{|>#].*| #.*/, '');
 }
 
-const withoutMarkup = (heading: string): string =>
+const stripMarkup = (heading: string): string =>
   heading
     .replaceAll(/!\[[^\]]*\]\([^)]*\)|\s#\p{L}\S*/gu, '')
     .replaceAll(/\[([^\]]*)\]\([^)]*\)/g, '$1')

@@ -1,4 +1,4 @@
-/** Names what a Markdown file has outside its cards. */
+/** Builds the warnings about a Markdown file as a whole, such as text that didn't end up on any card. */
 import type { ImportWarning } from '../import-warning.ts';
 import type { SourceRow } from '../source-rows.ts';
 import {
@@ -14,59 +14,77 @@ import type { MarkdownFile } from './markdown-file.ts';
 import { isMarkdownQuestion } from './question-lines.ts';
 import { isPropertyLine } from './tagged-cards.ts';
 
-export function blocksToSourceRow(blocks: readonly MarkdownBlock[], file: string): SourceRow {
-  const shown = blocks.filter((block) => !isHorizontalRule(block)).slice(0, 3);
-  const number = shown[0]?.number ?? 1;
-  return { number, line: number - 1, cells: shown.map(({ source }) => source.slice(0, 500)), file };
+export function blocksToSourceRow(blocks: readonly MarkdownBlock[], fileName: string): SourceRow {
+  const previewBlocks = blocks.filter((block) => !isHorizontalRule(block)).slice(0, 3);
+  const number = previewBlocks[0]?.number ?? 1;
+  return { number, line: number - 1, cells: previewBlocks.map(({ source }) => source.slice(0, 500)), file: fileName };
 }
 
-/** Names the marks that are not closed, the doubtful lines, the comments, and every passage that is on no card. */
+/** Warns about unclosed delimiters, ambiguous lines, comments, and every passage that isn't on a card. */
 export function* buildFileWarnings(
-  name: string,
+  fileName: string,
   file: MarkdownFile,
-  drafts: readonly RawCard[],
+  rawCards: readonly RawCard[],
 ): Generator<ImportWarning> {
   const { blocks, comments, openMarks } = file;
-  const rowAt = (number: number, text: string): SourceRow => ({ number, line: number - 1, cells: [text], file: name });
+  const createRow = (number: number, text: string): SourceRow => ({
+    number,
+    line: number - 1,
+    cells: [text],
+    file: fileName,
+  });
   for (const { number, text, mark } of openMarks) {
-    yield { row: rowAt(number, text), ...(mark === '```' ? { kind: 'openCode' } : { kind: 'openMark', detail: mark }) };
+    yield {
+      row: createRow(number, text),
+      ...(mark === '```' ? { kind: 'openCode' } : { kind: 'openMark', detail: mark }),
+    };
   }
-  if (drafts.length === 0) return yield { row: rowAt(0, ''), kind: 'unknownFile' };
-  for (const { blocks: own, doubtfulLines = [] } of drafts) {
+  if (rawCards.length === 0) return yield { row: createRow(0, ''), kind: 'unknownFile' };
+  for (const { blocks: cardBlocks, doubtfulLines = [] } of rawCards) {
     for (const line of doubtfulLines) {
-      yield { row: blocksToSourceRow([line], name), kind: line === own[0] ? 'readAsQuestion' : 'readAsAnswer' };
+      yield {
+        row: blocksToSourceRow([line], fileName),
+        kind: line === cardBlocks[0] ? 'readAsQuestion' : 'readAsAnswer',
+      };
     }
   }
-  const used = new Set(drafts.flatMap((draft) => draft.blocks).map(({ number }) => number));
-  const isLoose = (block: MarkdownBlock | undefined): boolean =>
-    block !== undefined && !used.has(block.number) && isProse(block);
-  const begins = (block: MarkdownBlock, at: number): boolean =>
-    !isLoose(block) || !isLoose(blocks[at - 1]) || (hasBlankLineAbove(block) && blocks[at - 1]?.level === 0);
-  for (const passage of splitBlocksAt(blocks, begins)) {
-    if (isLoose(passage[0])) yield { row: blocksToSourceRow(passage, name), kind: 'noCard' };
+  const usedLineNumbers = new Set(rawCards.flatMap((rawCard) => rawCard.blocks).map(({ number }) => number));
+  const isUnusedProse = (block: MarkdownBlock | undefined): boolean =>
+    block !== undefined && !usedLineNumbers.has(block.number) && isProse(block);
+  const startsPassage = (block: MarkdownBlock, index: number): boolean =>
+    !isUnusedProse(block) ||
+    !isUnusedProse(blocks[index - 1]) ||
+    (hasBlankLineAbove(block) && blocks[index - 1]?.level === 0);
+  for (const passage of splitBlocksAt(blocks, startsPassage)) {
+    if (isUnusedProse(passage[0])) yield { row: blocksToSourceRow(passage, fileName), kind: 'noCard' };
   }
   for (const [number, texts] of comments) {
-    const detail = used.has(number) ? '' : texts.filter(isMeaningfulComment).join(' ').trim().slice(0, 300);
-    if (detail !== '') yield { row: rowAt(Math.max(1, number), ''), kind: 'aside', detail };
+    const detail = usedLineNumbers.has(number) ? '' : texts.filter(isMeaningfulComment).join(' ').trim().slice(0, 300);
+    if (detail !== '') yield { row: createRow(Math.max(1, number), ''), kind: 'aside', detail };
   }
 }
 
-/** The headings of sections, the heads of tables, tags and properties only give a file its order. */
+/** Section headings, table headers, tags and properties only structure the file, so they don't count as prose. */
 function isProse(block: MarkdownBlock): boolean {
   if (block.kind === 'heading') return isMarkdownQuestion(block.words);
   if (block.kind === 'head' || isTagLine(block) || isPropertyLine(block)) return false;
   return /[\p{L}\p{N}]/u.test(block.source.replaceAll(/<\/?(?:details|summary|div|p|br|hr)\b[^<>]*>/g, ''));
 }
 
-/** A browser does not tell the folder of a chosen file, so two pictures with one name cannot be told apart. */
-export function buildImageNameWarnings(pictures: readonly (readonly [SourceRow, string])[]): readonly ImportWarning[] {
-  const folders = new Map<string, Set<string>>();
-  const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
-  for (const [, path] of pictures) {
+/**
+ * Browsers don't reveal a selected file's folder, so two images with the same name can't be told apart. `images` pairs
+ * each image's path with the row that uses it.
+ */
+export function buildImageNameWarnings(images: readonly (readonly [SourceRow, string])[]): readonly ImportWarning[] {
+  const foldersByName = new Map<string, Set<string>>();
+  const getBaseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+  for (const [, path] of images) {
     const folder = path.slice(0, path.lastIndexOf('/') + 1).replace(/^(?:\.{0,2}\/)+/, '');
-    if (folder !== '') folders.set(nameOf(path), (folders.get(nameOf(path)) ?? new Set<string>()).add(folder));
+    if (folder !== '') {
+      foldersByName.set(getBaseName(path), (foldersByName.get(getBaseName(path)) ?? new Set<string>()).add(folder));
+    }
   }
-  return pictures.flatMap(([row, path]) =>
-    (folders.get(nameOf(path))?.size ?? 0) > 1 ? { row, kind: 'sameName', detail: path } : [],
+  return images.flatMap(([row, path]) =>
+    (foldersByName.get(getBaseName(path))?.size ?? 0) > 1 ? { row, kind: 'sameName', detail: path } : [],
   );
 }

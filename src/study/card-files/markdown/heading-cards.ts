@@ -1,4 +1,4 @@
-/** Takes the headings of one level for questions, and what stands below each for its answer. */
+/** Treats the headings of one level as questions, and the text below each heading as its answer. */
 import { type MarkdownBlock, type RawCard, splitBlocksAt } from './block.ts';
 import { stripAnswerLabel } from './labels.ts';
 import { isMarkdownQuestion, findQuestionLines, splitQuestionLine } from './question-lines.ts';
@@ -6,60 +6,61 @@ import { outlineToMarkdown, unnestBlocks, blocksToMarkdown } from './side-text.t
 import { mapAncestorHeadings, headingPathToTag } from './topics.ts';
 
 export const findHeadingCards = (blocks: readonly MarkdownBlock[]): readonly RawCard[] =>
-  cardsBelow(blocks, levelOfQuestions(blocks), new Set());
+  buildSectionCards(blocks, guessQuestionLevel(blocks), new Set());
 
-/** A line that asks is a heading of one more level, below all the others. */
-const LEVEL_OF_LINES = 7;
+/** A question line is treated as a heading one level deeper than any real heading. */
+const QUESTION_LINE_LEVEL = 7;
 
 export const findLineCards = (blocks: readonly MarkdownBlock[]): readonly RawCard[] =>
   findCardsBelowLines(blocks, findQuestionLines(blocks));
 
 export const findCardsBelowLines = (
   blocks: readonly MarkdownBlock[],
-  lines: ReadonlySet<MarkdownBlock>,
-): readonly RawCard[] => (lines.size === 0 ? [] : cardsBelow(blocks, LEVEL_OF_LINES, lines));
+  questionLines: ReadonlySet<MarkdownBlock>,
+): readonly RawCard[] =>
+  questionLines.size === 0 ? [] : buildSectionCards(blocks, QUESTION_LINE_LEVEL, questionLines);
 
-function cardsBelow(
+function buildSectionCards(
   blocks: readonly MarkdownBlock[],
   level: number,
-  lines: ReadonlySet<MarkdownBlock>,
+  questionLines: ReadonlySet<MarkdownBlock>,
 ): readonly RawCard[] {
-  const levelOf = (block: MarkdownBlock): number => (lines.has(block) ? LEVEL_OF_LINES : block.level);
-  const parts = splitBlocksAt(blocks, (block) => levelOf(block) > 0 && levelOf(block) <= level);
-  const above = mapAncestorHeadings(parts.map(([heading]) => heading));
-  return parts.flatMap(([heading, ...body], index) => {
-    if (lines.size > 0 && !lines.has(heading)) return [];
-    const [question, rest] = lines.has(heading) ? splitQuestionLine(heading) : [heading.words, ''];
-    const answer = answerBelow(heading, rest, body);
-    const hasParts = (parts[index + 1]?.[0].level ?? 0) > levelOf(heading);
-    if (hasParts && (answer === '' || !isMarkdownQuestion(question))) return [];
-    return { blocks: [heading, ...body], question, answer, topic: headingPathToTag(above.get(heading)) };
+  const getLevel = (block: MarkdownBlock): number => (questionLines.has(block) ? QUESTION_LINE_LEVEL : block.level);
+  const sections = splitBlocksAt(blocks, (block) => getLevel(block) > 0 && getLevel(block) <= level);
+  const ancestors = mapAncestorHeadings(sections.map(([heading]) => heading));
+  return sections.flatMap(([heading, ...body], index) => {
+    if (questionLines.size > 0 && !questionLines.has(heading)) return [];
+    const [question, restOfLine] = questionLines.has(heading) ? splitQuestionLine(heading) : [heading.words, ''];
+    const answer = buildAnswer(heading, restOfLine, body);
+    const hasSubsections = (sections[index + 1]?.[0].level ?? 0) > getLevel(heading);
+    if (hasSubsections && (answer === '' || !isMarkdownQuestion(question))) return [];
+    return { blocks: [heading, ...body], question, answer, topic: headingPathToTag(ancestors.get(heading)) };
   });
 }
 
-const LINK_TO_TOP = /^[*_]{0,2}\[[^\]]{0,20}\b(?:top|contents)\]\(#[\w-]*\)[*_]{0,2}$/i;
+const BACK_TO_TOP_PATTERN = /^[*_]{0,2}\[[^\]]{0,20}\b(?:top|contents)\]\(#[\w-]*\)[*_]{0,2}$/i;
 
-/** `rest` is what follows the question in its own line. */
-function answerBelow(heading: MarkdownBlock, rest: string, blocks: readonly MarkdownBlock[]): string {
-  const body = blocks.filter(({ words }) => !LINK_TO_TOP.test(words));
+/** `restOfLine` is the text that follows the question on the same line. */
+function buildAnswer(heading: MarkdownBlock, restOfLine: string, blocks: readonly MarkdownBlock[]): string {
+  const body = blocks.filter(({ words }) => !BACK_TO_TOP_PATTERN.test(words));
   const isOutline = heading.marker !== '' && body[0]?.marker !== '' && body.every(({ depth }) => depth > heading.depth);
-  const below = isOutline ? outlineToMarkdown(body) : blocksToMarkdown(unnestBlocks(heading, body));
-  return stripAnswerLabel([rest, below].filter(Boolean).join('\n'));
+  const bodyMarkdown = isOutline ? outlineToMarkdown(body) : blocksToMarkdown(unnestBlocks(heading, body));
+  return stripAnswerLabel([restOfLine, bodyMarkdown].filter(Boolean).join('\n'));
 }
 
 /**
- * The level with the most question marks or, if few headings have one, with the most different titles, because the parts
- * of answers tend to have the same ones, such as "Example".
+ * Returns the heading level with the most questions or, if few headings are questions, with the most distinct titles.
+ * Subheadings inside answers tend to repeat the same titles, such as "Example".
  */
-function levelOfQuestions(blocks: readonly MarkdownBlock[]): number {
+function guessQuestionLevel(blocks: readonly MarkdownBlock[]): number {
   const headings = blocks.filter(({ level }) => level > 0);
   const levels = [1, 2, 3, 4, 5, 6].map((level) => {
     const titles = headings.filter((heading) => heading.level === level).map(({ words }) => words);
-    const asking = titles.filter(isMarkdownQuestion).length;
-    return { level, different: new Set(titles).size, asking: asking >= titles.length / 2 ? asking : 0 };
+    const questionCount = titles.filter(isMarkdownQuestion).length;
+    return { level, different: new Set(titles).size, asking: questionCount >= titles.length / 2 ? questionCount : 0 };
   });
-  const best = levels.toSorted((one, other) => other.asking - one.asking || other.different - one.different)[0];
-  // A title with one heading below it is no card.
+  const best = levels.toSorted((a, b) => b.asking - a.asking || b.different - a.different)[0];
+  // The file's title isn't a card, so if it's tied with a single heading below it, use the deepest level.
   const isTitle = best?.asking === 0 && best.different === 1;
-  return (isTitle ? levels.findLast(({ different }) => different > 0) : best)?.level ?? 0;
+  return (isTitle ? levels.findLast(({ different: distinctCount }) => distinctCount > 0) : best)?.level ?? 0;
 }

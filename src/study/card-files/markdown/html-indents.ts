@@ -1,24 +1,26 @@
-/** People indent the inside of HTML. Once its tags are gone, that indent would make a block of code. */
-const BLOCK_TAG = /^\s*<\/?(?:div|p|center|details|summary)(?:\s[^<>]*)?>/;
+/**
+ * People indent the content of HTML elements. Once the tags are removed, that indent would turn it into a code block.
+ */
+const BLOCK_TAG_PATTERN = /^\s*<\/?(?:div|p|center|details|summary)(?:\s[^<>]*)?>/;
 
-/** As in CommonMark, a block of HTML begins with a tag at the start of a line, and ends at an empty line. */
+/** As in CommonMark, an HTML block starts with a tag at the beginning of a line, and ends at a blank line. */
 export function dedentHtmlBlocks(side: string): string {
   if (!side.includes('<')) return side;
   let isInHtml = false;
   let isInFence = false;
-  /** The indent of the first line after the last tag. Deeper lines, such as inner items, keep the rest of theirs. */
-  let base: number | undefined;
-  const dedented = (line: string): string => {
+  /** The indent of the first line after the latest tag. Deeper lines, such as nested items, keep their extra indent. */
+  let baseIndent: number | undefined;
+  const dedentLine = (line: string): string => {
     const indent = line.search(/\S/);
     if (/^\s*(?:```|~~~)/.test(line)) isInFence = !isInFence;
     else if (!isInFence && indent < 0) isInHtml = false;
-    else if (!isInFence && BLOCK_TAG.test(line) && (isInHtml || indent === 0)) {
-      [isInHtml, base] = [true, undefined];
+    else if (!isInFence && BLOCK_TAG_PATTERN.test(line) && (isInHtml || indent === 0)) {
+      [isInHtml, baseIndent] = [true, undefined];
       return line.trimStart();
     }
     if (!isInHtml || indent < 0) return line;
-    base ??= indent;
-    return line.slice(Math.min(base, indent));
+    baseIndent ??= indent;
+    return line.slice(Math.min(baseIndent, indent));
   };
-  return side.split('\n').map(dedented).join('\n');
+  return side.split('\n').map(dedentLine).join('\n');
 }

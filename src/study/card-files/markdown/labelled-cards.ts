@@ -1,4 +1,4 @@
-/** Finds the cards whose sides are labelled, as by `Q:` and `A:`. */
+/** Finds cards whose sides have labels such as `Q:` and `A:`. */
 import { looksLikeQuestion } from '../column-names.ts';
 import { fractionWhere } from '../source-rows.ts';
 import { type MarkdownBlock, type RawCard, hasBlankLineAbove, isHorizontalRule, splitBlocksAt } from './block.ts';
@@ -7,103 +7,131 @@ import { buildSideText } from './side-text.ts';
 
 export function findLabelledCards(blocks: readonly MarkdownBlock[]): readonly RawCard[] {
   const cards: MarkdownBlock[][] = [];
-  let open: MarkdownBlock[] | undefined;
-  let isAnswering = false;
+  let currentCard: MarkdownBlock[] | undefined;
+  let isInAnswer = false;
   const hasClozes = blocks.some(isClozeCard);
-  for (const part of splitBlocksAt(blocks, (block) => parseSideLabel(block, 'question') !== null)) {
-    if (open === undefined || startsCard(part, cards[0]?.[0] ?? part[0])) {
-      open = [];
-      cards.push(open);
-      isAnswering = false;
+  for (const section of splitBlocksAt(blocks, (block) => parseSideLabel(block, 'question') !== null)) {
+    if (currentCard === undefined || startsCard(section, cards[0]?.[0] ?? section[0])) {
+      currentCard = [];
+      cards.push(currentCard);
+      isInAnswer = false;
     }
-    const hasAnswer = part.some(isAnswerLabel);
-    for (const block of part) {
+    const hasAnswer = section.some(isAnswerLabel);
+    for (const block of section) {
       const isLabel = isAnswerLabel(block);
-      const isCloze = hasClozes && isLetterC(block) && (hasBlankLineAbove(block) || hasBrackets(block));
-      if (open?.[0] && !isLabel && (isAnswering || !hasAnswer) && (isCloze || endsCard(block, open[0]))) {
-        open = undefined;
+      const isCloze = hasClozes && startsWithC(block) && (hasBlankLineAbove(block) || hasBrackets(block));
+      if (currentCard?.[0] && !isLabel && (isInAnswer || !hasAnswer) && (isCloze || endsCard(block, currentCard[0]))) {
+        currentCard = undefined;
       }
-      isAnswering ||= isLabel;
-      open?.push(block);
+      isInAnswer ||= isLabel;
+      currentCard?.push(block);
     }
   }
-  const areTagsUsual = fractionWhere(cards, (card) => card.some(isTagField)) > 0.5;
+  const areTagsCommon = fractionWhere(cards, (card) => card.some(isTagField)) > 0.5;
   return cards.map((card) => {
-    // Releases up to 1.1.0 ended every card at "C: ", also among the options of a question.
-    const formerEnd = card.findIndex((block) => isLetterC(block));
-    const isCut = formerEnd > 0 && (card.slice(0, formerEnd).some(isAnswerLabel) || !card.some(isAnswerLabel));
-    const draft = withinFold(labelledCard(card, areTagsUsual), areTagsUsual);
-    return isCut ? { ...draft, formerQuestion: labelledCard(card.slice(0, formerEnd), true).question } : draft;
+    // Releases up to 1.1.0 ended every card at "C: ", even if it was one of the question's options.
+    const legacyEnd = card.findIndex((block) => startsWithC(block));
+    const wasTruncated = legacyEnd > 0 && (card.slice(0, legacyEnd).some(isAnswerLabel) || !card.some(isAnswerLabel));
+    const rawCard = endAtClosingDetails(buildLabelledCard(card, areTagsCommon), areTagsCommon);
+    return wasTruncated
+      ? { ...rawCard, formerQuestion: buildLabelledCard(card.slice(0, legacyEnd), true).question }
+      : rawCard;
   });
 }
 
-/** A card that begins inside a `<details>` element ends with it. Releases up to 1.4.0 went on into the next one. */
-function withinFold(draft: RawCard, areTagsUsual: boolean): RawCard {
-  const { blocks, question, answer } = draft;
+/**
+ * A card that starts inside a `<details>` element ends with that element. Releases up to 1.4.0 ran on into the next
+ * one.
+ */
+function endAtClosingDetails(rawCard: RawCard, areTagsCommon: boolean): RawCard {
+  const { blocks, question, answer } = rawCard;
   const end = blocks.findIndex(({ maskedText }) => /<\/?details\b/i.test(maskedText));
-  const closesFold = end >= 0 && !/<details\b/i.test(blocks[end]?.maskedText ?? '');
-  const own = blocks.slice(0, end + 1);
-  if (!closesFold || own.length === blocks.length || !own.some(isAnswerLabel)) return draft;
-  return { ...labelledCard(own, areTagsUsual), keyQuestion: question, formerAnswer: answer };
+  const closesDetails = end >= 0 && !/<details\b/i.test(blocks[end]?.maskedText ?? '');
+  const cardBlocks = blocks.slice(0, end + 1);
+  if (!closesDetails || cardBlocks.length === blocks.length || !cardBlocks.some(isAnswerLabel)) return rawCard;
+  return { ...buildLabelledCard(cardBlocks, areTagsCommon), keyQuestion: question, formerAnswer: answer };
 }
 
-const isLetterC = ({ maskedText }: MarkdownBlock): boolean => maskedText.startsWith('C: ');
+const startsWithC = ({ maskedText }: MarkdownBlock): boolean => maskedText.startsWith('C: ');
 const hasBrackets = ({ maskedText }: MarkdownBlock): boolean => /(?:^|\W)\[[^[\]]+\](?!\()/.test(maskedText);
 
-/** Hashcards begins a sentence with `C:`, and puts its gaps in brackets. In other files, that is a line of an answer. */
+/**
+ * The Hashcards app starts a cloze card with `C:` and puts the clozes in brackets. In other files, a line that starts
+ * with `C:` is part of an answer.
+ */
 const isClozeCard = (block: MarkdownBlock, index: number): boolean =>
-  isLetterC(block) && hasBrackets(block) && (index === 0 || hasBlankLineAbove(block));
+  startsWithC(block) && hasBrackets(block) && (index === 0 || hasBlankLineAbove(block));
 
 const isAnswerLabel = (block: MarkdownBlock): boolean => parseSideLabel(block, 'answer') !== null;
 
-/** Whether a label begins a card although the card above has not ended. `first` is the first label of the file. */
-function startsCard([block, ...below]: readonly [MarkdownBlock, ...MarkdownBlock[]], first: MarkdownBlock): boolean {
-  const isCard = below.some(isAnswerLabel) || looksLikeQuestion(block.words) || block.maskedText.includes(' A: ');
-  const isLikeFirst =
-    parseSideLabel(block, 'question')?.name === parseSideLabel(first, 'question')?.name &&
-    block.depth <= first.depth &&
-    block.isQuoted === first.isQuoted;
-  if (isLikeFirst) return isCard || hasBlankLineAbove(block) || block.level > 0;
-  return isCard && hasBlankLineAbove(block) && block.depth === 0 && !block.isQuoted;
+/**
+ * Whether a question label starts a new card while the previous card is still open. `firstLabel` is the file's first
+ * question label.
+ */
+function startsCard(
+  [block, ...below]: readonly [MarkdownBlock, ...MarkdownBlock[]],
+  firstLabel: MarkdownBlock,
+): boolean {
+  const looksLikeCard =
+    below.some(isAnswerLabel) || looksLikeQuestion(block.words) || block.maskedText.includes(' A: ');
+  const matchesFirstLabel =
+    parseSideLabel(block, 'question')?.name === parseSideLabel(firstLabel, 'question')?.name &&
+    block.depth <= firstLabel.depth &&
+    block.isQuoted === firstLabel.isQuoted;
+  if (matchesFirstLabel) return looksLikeCard || hasBlankLineAbove(block) || block.level > 0;
+  return looksLikeCard && hasBlankLineAbove(block) && block.depth === 0 && !block.isQuoted;
 }
 
-/** Whether a block is no longer a part of the answer of the card that begins with `first`. */
-function endsCard(block: MarkdownBlock, first: MarkdownBlock): boolean {
-  const isInnerHeading = first.level > 0 && block.level > first.level;
-  const isOuterItem = first.marker !== '' && block.marker !== '' && block.depth <= first.depth;
+/** Whether `block` comes after the end of the answer, for the card that begins at `cardStart`. */
+function endsCard(block: MarkdownBlock, cardStart: MarkdownBlock): boolean {
+  const isInnerHeading = cardStart.level > 0 && block.level > cardStart.level;
+  const isOuterItem = cardStart.marker !== '' && block.marker !== '' && block.depth <= cardStart.depth;
   return isHorizontalRule(block) || (block.level > 0 && !isInnerHeading) || isOuterItem;
 }
 
-/** The index of the label that begins the answer, or -1. */
+/**
+ * Returns the index of the label that starts the answer, or -1. If "A:" is a quiz option, a later label such as
+ * "Answer:" takes precedence.
+ */
 export function findAnswerLabelIndex(blocks: readonly MarkdownBlock[]): number {
-  const labels = blocks.flatMap((block, at) => (at > 0 && isAnswerLabel(block) ? at : []));
-  const [first = -1] = labels;
-  const named = labels.find((at) => parseSideLabel(blocks[at] as MarkdownBlock, 'answer')?.name !== 'a');
-  const between = blocks.slice(first, named).map(({ source }) => source);
-  return named !== undefined && hasQuizOptions(between.join('\n')) ? named : first;
+  const labelIndexes = blocks.flatMap((block, index) => (index > 0 && isAnswerLabel(block) ? index : []));
+  const [firstLabelIndex = -1] = labelIndexes;
+  const wordLabelIndex = labelIndexes.find(
+    (index) => parseSideLabel(blocks[index] as MarkdownBlock, 'answer')?.name !== 'a',
+  );
+  const linesBetween = blocks.slice(firstLabelIndex, wordLabelIndex).map(({ source }) => source);
+  return wordLabelIndex !== undefined && hasQuizOptions(linesBetween.join('\n')) ? wordLabelIndex : firstLabelIndex;
 }
 
-export function extractLabelledSide([first, ...below]: readonly MarkdownBlock[], side: 'question' | 'answer'): string {
-  return first ? buildSideText(first, parseSideLabel(first, side)?.rest ?? first.source, below) : '';
+export function extractLabelledSide(
+  [labelBlock, ...below]: readonly MarkdownBlock[],
+  side: 'question' | 'answer',
+): string {
+  return labelBlock
+    ? buildSideText(labelBlock, parseSideLabel(labelBlock, side)?.rest ?? labelBlock.source, below)
+    : '';
 }
 
 export const isTagField = ({ maskedText }: MarkdownBlock): boolean => /^Tags: /i.test(maskedText);
 export const parseTagField = (block: MarkdownBlock | undefined): readonly string[] =>
   block?.words.slice('Tags:'.length).match(/[^\s,#]+/g) ?? [];
 
-/** Unless most cards have tags, a line such as "Tags: names that never move" is a part of its answer. */
-function labelledCard(all: readonly MarkdownBlock[], areTagsUsual: boolean): RawCard {
+/** Unless most cards have tags, a line of prose such as "Tags: names that never move" is part of the answer. */
+function buildLabelledCard(cardBlocks: readonly MarkdownBlock[], areTagsCommon: boolean): RawCard {
   const isProse = ({ words }: MarkdownBlock): boolean => /(?: \p{L}+){3}/u.test(words);
-  const tagField = all.findLast((block) => isTagField(block) && (areTagsUsual || !isProse(block)));
-  const blocks = all.filter((block) => block !== tagField);
-  const middle = findAnswerLabelIndex(blocks);
+  const tagField = cardBlocks.findLast((block) => isTagField(block) && (areTagsCommon || !isProse(block)));
+  const blocks = cardBlocks.filter((block) => block !== tagField);
+  const answerIndex = findAnswerLabelIndex(blocks);
   const tags = parseTagField(tagField);
-  if (middle < 0) return { blocks: all, tags, ...splitInlineSides(extractLabelledSide(blocks, 'question')) };
-  const question = extractLabelledSide(blocks.slice(0, middle), 'question');
-  return { blocks: all, tags, question, answer: extractLabelledSide(blocks.slice(middle), 'answer') };
+  if (answerIndex < 0) {
+    return { blocks: cardBlocks, tags, ...splitInlineSides(extractLabelledSide(blocks, 'question')) };
+  }
+  const question = extractLabelledSide(blocks.slice(0, answerIndex), 'question');
+  return { blocks: cardBlocks, tags, question, answer: extractLabelledSide(blocks.slice(answerIndex), 'answer') };
 }
 
+/** Splits a one-line card at " A: ". Text with several lines is treated as a question with no answer. */
 export function splitInlineSides(text: string): Pick<RawCard, 'question' | 'answer'> {
-  const [question = '', ...answer] = text.includes('\n') ? [text] : text.split(' A: ');
-  return { question, answer: answer.join(' A: ') };
+  const [question = '', ...answerParts] = text.includes('\n') ? [text] : text.split(' A: ');
+  return { question, answer: answerParts.join(' A: ') };
 }

@@ -1,69 +1,90 @@
-/** Walks markdown-it's tree of a text, and lists its leaves with their places in it. */
+/** Flattens markdown-it's token tree into a list of leaf blocks, each with its position and nesting. */
 import type { Token } from 'markdown-it';
 import { parseBlockTokens } from './file-parser.ts';
 
 export interface MarkdownLeaf {
+  /**
+   * `underlined` is a setext heading, `rule` is a horizontal rule, and `head` and `row` are a table's header and body
+   * rows.
+   */
   readonly kind: 'paragraph' | 'heading' | 'underlined' | 'code' | 'formula' | 'rule' | 'head' | 'row' | 'comment';
-  /** The indexes of its first line and of the line after its last. */
+  /** The leaf covers the line indexes from `from` up to, but not including, `to`. */
   readonly from: number;
   readonly to: number;
-  /** Its text, without the signs of the lists and quotations around it. */
+  /** The text, without the markers of any enclosing lists and blockquotes. */
   readonly content: string;
-  /** The level of a heading, and otherwise 0. */
+  /** The heading level, or 0 for other kinds. */
   readonly level: number;
-  /** The index of the first line of each list item around it, beginning with the outermost. */
+  /** The index of the first line of each enclosing list item, outermost first. */
   readonly items: readonly number[];
   readonly isQuoted: boolean;
   readonly cells: readonly string[];
-  /** Whether it is a fence that is not closed. */
+  /** Whether this is an unclosed code fence. */
   readonly isOpen: boolean;
 }
 
-type Place = Pick<MarkdownLeaf, 'items' | 'isQuoted'>;
+type Nesting = Pick<MarkdownLeaf, 'items' | 'isQuoted'>;
 
 export const parseMarkdownLeaves = (text: string): readonly MarkdownLeaf[] =>
-  leavesIn(text, 0, { items: [], isQuoted: false }, 0);
+  collectLeaves(text, 0, { items: [], isQuoted: false }, 0);
 
-/** Outliners and the authors of folds indent without meaning code. */
-const NOT_CODE = /^\s*(?:(?:[-*+]|\d{1,4}[.)]) |```|~~~|Q: )|(?:^|\n)\s*<\/?(?:details|summary)/;
-const DEEPEST_INDENT = 4;
+/**
+ * Matches indented text that isn't meant as code. Outliner apps indent their items, and people indent `<details>`
+ * content.
+ */
+const NOT_CODE_PATTERN = /^\s*(?:(?:[-*+]|\d{1,4}[.)]) |```|~~~|Q: )|(?:^|\n)\s*<\/?(?:details|summary)/;
+const MAX_DEDENT_DEPTH = 4;
 
-/** `offset` is the index of the text's first line, and `indents` how many times an indent has been taken off it. */
-function leavesIn(text: string, offset: number, outer: Place, indents: number): readonly MarkdownLeaf[] {
+/**
+ * An indented block that isn't really code is dedented and parsed recursively. `offset` is the index of the text's
+ * first line, and `dedentDepth` is how many times the text has been dedented.
+ */
+function collectLeaves(
+  text: string,
+  offset: number,
+  outerNesting: Nesting,
+  dedentDepth: number,
+): readonly MarkdownLeaf[] {
   const tokens = parseBlockTokens(text.endsWith('\n') ? text : `${text}\n`);
   const leaves: MarkdownLeaf[] = [];
-  let { items } = outer;
-  let quotations = Number(outer.isQuoted);
-  for (const [at, token] of tokens.entries()) {
+  let { items } = outerNesting;
+  let quoteDepth = Number(outerNesting.isQuoted);
+  for (const [index, token] of tokens.entries()) {
     const from = offset + (token.map?.[0] ?? 0);
     const to = offset + (token.map?.[1] ?? 0);
     if (token.type === 'list_item_open') items = [...items, from];
     if (token.type === 'list_item_close') items = items.slice(0, -1);
-    if (token.tag === 'blockquote') quotations += token.nesting;
-    const place = { items, isQuoted: quotations > 0 };
-    if (token.type === 'code_block' && indents < DEEPEST_INDENT && NOT_CODE.test(token.content.slice(0, 2000))) {
-      for (const inner of leavesIn(token.content, from, place, indents + 1)) leaves.push(inner);
+    if (token.tag === 'blockquote') quoteDepth += token.nesting;
+    const nesting = { items, isQuoted: quoteDepth > 0 };
+    if (
+      token.type === 'code_block' &&
+      dedentDepth < MAX_DEDENT_DEPTH &&
+      NOT_CODE_PATTERN.test(token.content.slice(0, 2000))
+    ) {
+      for (const innerLeaf of collectLeaves(token.content, from, nesting, dedentDepth + 1)) leaves.push(innerLeaf);
       continue;
     }
-    const own = readLeaf(tokens, at);
-    if (own) leaves.push({ from, to, content: token.content, level: 0, cells: [], isOpen: false, ...place, ...own });
+    const fields = readLeaf(tokens, index);
+    if (fields) {
+      leaves.push({ from, to, content: token.content, level: 0, cells: [], isOpen: false, ...nesting, ...fields });
+    }
   }
   return leaves;
 }
 
 function readLeaf(
   tokens: readonly Token[],
-  at: number,
+  index: number,
 ): (Pick<MarkdownLeaf, 'kind'> & Partial<MarkdownLeaf>) | undefined {
-  const token = tokens[at];
-  const content = tokens[at + 1]?.content ?? '';
+  const token = tokens[index];
+  const content = tokens[index + 1]?.content ?? '';
   switch (token?.type) {
     case 'paragraph_open':
       return { kind: 'paragraph', content };
     case 'heading_open':
       return { kind: token.markup.startsWith('#') ? 'heading' : 'underlined', content, level: Number(token.tag[1]) };
     case 'tr_open':
-      return { kind: tokens[at - 1]?.type === 'thead_open' ? 'head' : 'row', cells: cellsFrom(tokens, at) };
+      return { kind: tokens[index - 1]?.type === 'thead_open' ? 'head' : 'row', cells: readRowCells(tokens, index) };
     case 'fence':
       return { kind: 'code', isOpen: isOpenFence(token) };
     case 'code_block':
@@ -78,16 +99,19 @@ function readLeaf(
   }
 }
 
-function cellsFrom(tokens: readonly Token[], start: number): readonly string[] {
+function readRowCells(tokens: readonly Token[], start: number): readonly string[] {
   const cells: string[] = [];
-  for (let at = start; at < tokens.length && tokens[at]?.type !== 'tr_close'; at++) {
-    if (tokens[at]?.type === 'inline') cells.push(tokens[at]?.content ?? '');
+  for (let index = start; index < tokens.length && tokens[index]?.type !== 'tr_close'; index++) {
+    if (tokens[index]?.type === 'inline') cells.push(tokens[index]?.content ?? '');
   }
   return cells;
 }
 
-/** If a fence holds the opening of another, it was only closed by that one's end. */
+/**
+ * A fence also counts as unclosed if it contains another fence's opening line, because it was only closed by that other
+ * fence's closing line.
+ */
 function isOpenFence({ content, markup, map }: Token): boolean {
-  const lacksEnd = map !== null && content.split('\n').length === map[1] - map[0];
-  return lacksEnd || new RegExp(`^${markup.slice(0, 20)}[a-z]+$`, 'm').test(content);
+  const isMissingClosingFence = map !== null && content.split('\n').length === map[1] - map[0];
+  return isMissingClosingFence || new RegExp(`^${markup.slice(0, 20)}[a-z]+$`, 'm').test(content);
 }

@@ -1,157 +1,198 @@
 /**
- * People write `$USER/$HOST`, `count(*)` and `\d+\.\d+` without marking them as code, and Markdown would take some of their
- * signs for formatting. This escapes such signs and no others, so any other side stays exactly as it was typed.
+ * People write `$USER/$HOST`, `count(*)` and `\d+\.\d+` without marking them as code, and Markdown would treat some of
+ * those symbols as formatting. This module escapes only such symbols, so all other text stays exactly as it was typed.
  */
 import { canEndExpression, isWordCharacter, isOnlyLetters } from './word-boundaries.ts';
 
-/** Stands for each character whose meaning is settled. No file contains it, because the reader removes it. */
+/**
+ * Hides text from later patterns by replacing each character with NUL. The parser strips NUL from files, so it's
+ * unambiguous.
+ */
 export const maskText = ({ length }: string): string => '\0'.repeat(length);
 
-/** `open` is `text` with blanks in the places that must stay as they are. */
-export function escapeLiteralSymbols(text: string, open: string): string {
-  const { bare, dollars } = withoutCodeAndFormulas(open);
-  const paths = backslashesIn(bare);
-  const rest = bare.replaceAll(/\\[!-~]/g, (pair, at: number) => (paths.has(at) ? pair : maskText(pair)));
-  const places = new Set([...dollars, ...paths, ...emphasisIn(rest), ...linksIn(rest)]);
-  return places.size === 0
+/** `maskedText` is `text` with the ranges that must not be escaped masked out. */
+export function escapeLiteralSymbols(text: string, maskedText: string): string {
+  const { bare: prose, dollars: dollarOffsets } = maskCodeAndFormulas(maskedText);
+  const literalBackslashes = findLiteralBackslashes(prose);
+  const withoutEscapes = prose.replaceAll(/\\[!-~]/g, (pair, offset: number) =>
+    literalBackslashes.has(offset) ? pair : maskText(pair),
+  );
+  const offsets = new Set([
+    ...dollarOffsets,
+    ...literalBackslashes,
+    ...findLiteralEmphasis(withoutEscapes),
+    ...findFalseLinks(withoutEscapes),
+  ]);
+  return offsets.size === 0
     ? text
-    : text.replaceAll(/[!-~]/g, (sign, at: number) => (places.has(at) ? `\\${sign}` : sign));
+    : text.replaceAll(/[!-~]/g, (symbol, offset: number) => (offsets.has(offset) ? `\\${symbol}` : symbol));
 }
 
-const SETTLED =
+const CODE_OR_URL_PATTERN =
   /(?<fence>```+|~~~+)[^\n`]*\n[^]*?(?:\k<fence>|$)|(?<ticks>`{1,3})[^`][^]{0,2000}?\k<ticks>|https?:\/\/[^\s*)<|]+/;
-const FORMULA = /\$\$(?<display>[^$]+)\$\$|\$(?<tex>(?!\s)(?:\\[^]|[^\\$]){1,5000})\$(?!\d)/;
-const OTHERS = /(?<escape>\\[\\$`])|(?<gap>\{\{c[\d,]+::)|\$/;
-const FIRST_SIGNS = new RegExp([SETTLED, FORMULA, OTHERS].map(({ source }) => source).join('|'), 'g');
+const FORMULA_PATTERN = /\$\$(?<display>[^$]+)\$\$|\$(?<tex>(?!\s)(?:\\[^]|[^\\$]){1,5000})\$(?!\d)/;
+/** Matches an escaped character, the start of a cloze or a lone dollar sign. */
+const OTHER_TOKEN_PATTERN = /(?<escape>\\[\\$`])|(?<gap>\{\{c[\d,]+::)|\$/;
+const TOKEN_PATTERN = new RegExp(
+  [CODE_OR_URL_PATTERN, FORMULA_PATTERN, OTHER_TOKEN_PATTERN].map(({ source }) => source).join('|'),
+  'g',
+);
 
-/** If one dollar sign would begin a formula by mistake, `dollars` has the places of all that are text, or others would pair up. */
-function withoutCodeAndFormulas(text: string): { readonly bare: string; readonly dollars: readonly number[] } {
-  const pieces: string[] = [];
-  const dollars: number[] = [];
-  const signs = new RegExp(FIRST_SIGNS);
-  let done = 0;
-  let hasMistake = false;
-  for (let found = signs.exec(text); found; found = signs.exec(text)) {
-    const { 0: whole, groups: { display, tex, escape, gap } = {}, index } = found;
+/**
+ * Returns the text with its code, URLs and formulas masked. If any dollar sign would start a formula by mistake, also
+ * returns the offsets of all the literal ones, because escaping just that one would let the others pair up.
+ */
+function maskCodeAndFormulas(text: string): { readonly bare: string; readonly dollars: readonly number[] } {
+  const chunks: string[] = [];
+  const dollarOffsets: number[] = [];
+  const tokenPattern = new RegExp(TOKEN_PATTERN);
+  let copiedUpTo = 0;
+  let hasFalseFormula = false;
+  for (let match = tokenPattern.exec(text); match; match = tokenPattern.exec(text)) {
+    const { 0: matchedText, groups: { display, tex, escape, gap: clozeStart } = {}, index } = match;
     if (escape !== undefined) continue;
     if (display !== undefined && isProse(display)) {
-      dollars.push(index, index + 1, signs.lastIndex - 2, signs.lastIndex - 1);
-      hasMistake = true;
+      dollarOffsets.push(index, index + 1, tokenPattern.lastIndex - 2, tokenPattern.lastIndex - 1);
+      hasFalseFormula = true;
       continue;
     }
-    const isEnded = tex !== undefined && !/\s$|\n\s*\n/.test(tex);
-    const isMistaken = isEnded && !isFormula(tex, text[index - 1], text.slice(signs.lastIndex, signs.lastIndex + 3));
-    hasMistake ||= isMistaken;
-    if (whole === '$' || isMistaken || (tex !== undefined && !isEnded)) {
-      dollars.push(index);
-      signs.lastIndex = index + 1;
+    const isClosed = tex !== undefined && !/\s$|\n\s*\n/.test(tex);
+    const isFalseFormula =
+      isClosed && !isFormula(tex, text[index - 1], text.slice(tokenPattern.lastIndex, tokenPattern.lastIndex + 3));
+    hasFalseFormula ||= isFalseFormula;
+    if (matchedText === '$' || isFalseFormula || (tex !== undefined && !isClosed)) {
+      dollarOffsets.push(index);
+      tokenPattern.lastIndex = index + 1;
       continue;
     }
-    pieces.push(text.slice(done, index), gap === undefined ? maskText(whole) : ' '.repeat(gap.length));
-    done = signs.lastIndex;
+    chunks.push(
+      text.slice(copiedUpTo, index),
+      clozeStart === undefined ? maskText(matchedText) : ' '.repeat(clozeStart.length),
+    );
+    copiedUpTo = tokenPattern.lastIndex;
   }
-  return { bare: pieces.join('') + text.slice(done), dollars: hasMistake ? dollars : [] };
+  return { bare: chunks.join('') + text.slice(copiedUpTo), dollars: hasFalseFormula ? dollarOffsets : [] };
 }
 
-/** A shell and PostgreSQL have `$$` too. */
+/** Shells and PostgreSQL use `$$` too, so the text between two of them may be prose and not a formula. */
 const isProse = (text: string): boolean => /[a-z]{3} [a-z]{3}/i.test(text) && !/[\\^_{=+<>]/.test(text);
 
-/** A formula touches a word only if it has signs of TeX, as in `H$_2$O`, or an ending, as in `$n$th`. */
+/**
+ * Guesses whether `$tex$` is a formula. One that touches a word usually needs TeX syntax, as in `H$_2$O`, or a suffix,
+ * as in `$n$th`.
+ */
 function isFormula(tex: string, before: string | undefined, after: string): boolean {
   if (/\\[a-z{}]|^[_^].{0,20}$/i.test(tex) && !/^[A-Z_]{3,}\\/.test(tex)) return true;
   if (isWordCharacter(before) && !/^\(.*\)$|^\w(?:[_^]\w)?$/.test(tex)) return false;
   if (/[\w)}]\^/.test(tex)) return true;
   if (/.["/]$|^[#?@]./.test(tex)) return false;
-  const hasEnding = /^(?:th|st|nd|rd|s)\b/.test(after) && /[\w)}]$/.test(tex);
-  const beginsName =
+  const hasSuffix = /^(?:th|st|nd|rd|s)\b/.test(after) && /[\w)}]$/.test(tex);
+  const startsVariableName =
     isWordCharacter(after[0]) || /^(?:\{|_\w)/.test(after) || (after[0] === '(' && /^\(|[:=+,;-]$/.test(tex));
-  return hasEnding || !beginsName;
+  return hasSuffix || !startsVariableName;
 }
 
-/** Whoever writes `\d` or `C:\logs` does not escape, so the other backslashes of that word are meant to be seen too. */
-function backslashesIn(bare: string): ReadonlySet<number> {
-  const places = new Set<number>();
-  for (const { 0: word, index } of bare.matchAll(/\S+/g)) {
+/**
+ * Returns the offsets to escape so that backslashes stay visible. Someone who writes `\d` or `C:\logs` isn't escaping
+ * anything, so the other backslashes in that word are literal too.
+ */
+function findLiteralBackslashes(prose: string): ReadonlySet<number> {
+  const offsets = new Set<number>();
+  for (const { 0: word, index } of prose.matchAll(/\S+/g)) {
     if (!/\\[a-z\d]/i.test(word.replaceAll(/\\[^a-z\d]/gi, ''))) continue;
-    // A bar keeps its backslash, because it may stand in a table.
-    for (const { 0: signs, index: at } of word.matchAll(/\\+[!-/:-@[\]-`{}~]?/g)) {
-      if (signs.length > 1) for (let offset = 0; offset < signs.length; offset++) places.add(index + at + offset);
+    // `\|` is left alone, because it may be an escaped pipe in a table.
+    for (const { 0: sequence, index: offsetInWord } of word.matchAll(/\\+[!-/:-@[\]-`{}~]?/g)) {
+      if (sequence.length > 1) {
+        for (let offset = 0; offset < sequence.length; offset++) offsets.add(index + offsetInWord + offset);
+      }
     }
   }
-  return places;
+  return offsets;
 }
 
-interface Run {
+interface DelimiterRun {
   readonly signs: string;
   readonly index: number;
 }
 
-/** Pairs the runs of stars, underscores and tildes much as the parser will, and gives the places of those that are text. */
-function emphasisIn(bare: string): readonly number[] {
-  const literal: Run[] = [];
-  let open = new Map<string, Run>();
-  for (const { 0: signs, index } of bare.matchAll(/\*+|_+|~~|\n[ \t]*(?=\n|[-*+] )/g)) {
-    const run = { signs, index };
-    const opener = open.get(signs.charAt(0));
-    const before = bare[index - 1] ?? ' ';
-    const after = bare[index + signs.length] ?? ' ';
-    if (signs.startsWith('\n')) open = new Map();
-    else if (opener && isFlanking(signs, before, after)) {
-      const isText = !isEmphasis(bare, opener, run);
-      if (isText) literal.push(run);
-      // An opener that stands before a word may still be closed later, as in `*a product a*b*`.
-      if (isText && (signs.length > 1 || /\S/.test(bare[opener.index - 1] ?? ''))) literal.push(opener);
-      if (!isText || literal.at(-1) === opener) open.delete(signs.charAt(0));
-    } else if (isFlanking(signs, after, before)) open.set(signs.charAt(0), run);
+/**
+ * Pairs up runs of asterisks, underscores and tildes much as the parser will, and returns the offsets of those that are
+ * meant as literal text.
+ */
+function findLiteralEmphasis(prose: string): readonly number[] {
+  const literalRuns: DelimiterRun[] = [];
+  let openers = new Map<string, DelimiterRun>();
+  for (const { 0: delimiter, index } of prose.matchAll(/\*+|_+|~~|\n[ \t]*(?=\n|[-*+] )/g)) {
+    const run = { signs: delimiter, index };
+    const opener = openers.get(delimiter.charAt(0));
+    const before = prose[index - 1] ?? ' ';
+    const after = prose[index + delimiter.length] ?? ' ';
+    if (delimiter.startsWith('\n')) openers = new Map();
+    else if (opener && isFlanking(delimiter, before, after)) {
+      const isLiteral = !isEmphasis(prose, opener, run);
+      if (isLiteral) literalRuns.push(run);
+      // An opener at the start of a word may still be closed later, as in `*a product a*b*`.
+      if (isLiteral && (delimiter.length > 1 || /\S/.test(prose[opener.index - 1] ?? ''))) literalRuns.push(opener);
+      if (!isLiteral || literalRuns.at(-1) === opener) openers.delete(delimiter.charAt(0));
+    } else if (isFlanking(delimiter, after, before)) openers.set(delimiter.charAt(0), run);
   }
-  return literal.flatMap(({ signs, index }) => Array.from(signs, (_, offset) => index + offset));
+  return literalRuns.flatMap(({ signs: delimiter, index }) => Array.from(delimiter, (_, offset) => index + offset));
 }
 
-const isPunctuation = (sign: string): boolean => /[\p{P}\p{S}\0]/u.test(sign);
+const isPunctuation = (character: string): boolean => /[\p{P}\p{S}\0]/u.test(character);
 
-/** CommonMark's rule for a run that can begin or end emphasis. `inner` is its neighbour on the side of the emphasis. */
-function isFlanking(signs: string, inner: string, outer: string): boolean {
-  const isFree = /\s/.test(outer) || isPunctuation(outer);
-  return /\S/.test(inner) && (isFree || (!isPunctuation(inner) && !signs.startsWith('_')));
+/**
+ * CommonMark's rule for whether a delimiter run can open or close emphasis. `inner` is the adjacent character on the
+ * emphasised side, and `outer` is the one on the other side.
+ */
+function isFlanking(delimiter: string, inner: string, outer: string): boolean {
+  const isAtWordBoundary = /\s/.test(outer) || isPunctuation(outer);
+  return /\S/.test(inner) && (isAtWordBoundary || (!isPunctuation(inner) && !delimiter.startsWith('_')));
 }
 
-/** The usual names that Python, C and JavaScript write between double underscores. */
-const RESERVED_NAME =
+/** Common names that Python, C and JavaScript put between double underscores. */
+const DUNDER_NAME_PATTERN =
   /^(?:init|main|name|new|del|str|repr|eq|lt|hash|len|iter|next|call|enter|exit|dict|slots|class|doc|file|all|future|proto|pycache|FILE|LINE|func|[gs]et(?:item|attr))$/;
 
-function isEmphasis(bare: string, opener: Run, closer: Run): boolean {
-  const inside = bare.slice(opener.index + opener.signs.length, closer.index);
+/** Guesses whether the author meant this pair of delimiters as emphasis, and not as part of code or an expression. */
+function isEmphasis(prose: string, opener: DelimiterRun, closer: DelimiterRun): boolean {
+  const inside = prose.slice(opener.index + opener.signs.length, closer.index);
   const end = closer.index + closer.signs.length;
-  const before = bare.slice(Math.max(0, opener.index - 2), opener.index);
-  const after = bare.slice(end, end + 2);
+  const before = prose.slice(Math.max(0, opener.index - 2), opener.index);
+  const after = prose.slice(end, end + 2);
   const opensInWord = canEndExpression(before.at(-1));
   const closesInWord = isWordCharacter(after[0]);
   if (opener.signs === '__' && /^\w+$/.test(inside)) {
-    return !RESERVED_NAME.test(inside) && !/\w\.$/.test(before) && !/^(?:\(|\.\w)/.test(after);
+    return !DUNDER_NAME_PATTERN.test(inside) && !/\w\.$/.test(before) && !/^(?:\(|\.\w)/.test(after);
   }
-  // Word lists set a part of a word in bold type.
+  // Vocabulary lists often make part of a word bold.
   if (isOnlyLetters(inside) && opener.signs === '**' && closer.signs === '**') return true;
   if (opener.signs.length > 1 && closer.signs.length > 1) {
     return !(opensInWord && (closesInWord || after[0] === '(')) && !(before.endsWith('/') && inside.startsWith('/'));
   }
   if (opensInWord) return isOnlyLetters(inside) && !closesInWord;
   if (closesInWord) return isOnlyLetters(inside) && !/\S$/.test(before);
-  return !isPattern(before, inside, after);
+  return !areWildcards(before, inside, after);
 }
 
-/** Whether two single stars are wildcards, as in `*.*`, `count(*)`, `"*"` or `a.*b.*c`. */
-function isPattern(before: string, inside: string, after: string): boolean {
+/** Whether two single asterisks are wildcards, as in `*.*`, `count(*)`, `"*"` or `a.*b.*c`. */
+function areWildcards(before: string, inside: string, after: string): boolean {
   if (/^[!-/:-@]+$/.test(inside) || (/^["']/.test(inside) && before.endsWith(inside.charAt(0)))) return true;
   if (/^[.,/)\];]/.test(inside) && (/[^\s"“]$/.test(before) || /[(/.[]$/.test(inside))) return true;
   return /\/$|\w[.(]$/.test(before) && /^[./)]?[\w/]/.test(after);
 }
 
-/** In `handlers[i](event)`, a link would show only the `i`. */
-function linksIn(bare: string): readonly number[] {
-  return Array.from(bare.matchAll(/\[[^[\]]*\]\(([^\s()]*)\)/g)).flatMap(({ 0: whole, 1: target = '', index }) => {
-    const before = bare[index - 1];
-    const isLink =
-      target.startsWith('\0') || before === '!' || (!canEndExpression(before) && /[/#:]|\.\w/.test(target));
-    return isLink ? [] : index + whole.lastIndexOf('(');
-  });
+/**
+ * Returns the offset of the `(` in any code that would parse as a link. For example, in `handlers[i](event)`, the link
+ * would show only the `i`.
+ */
+function findFalseLinks(prose: string): readonly number[] {
+  return Array.from(prose.matchAll(/\[[^[\]]*\]\(([^\s()]*)\)/g)).flatMap(
+    ({ 0: matchedText, 1: target = '', index }) => {
+      const before = prose[index - 1];
+      const isLink =
+        target.startsWith('\0') || before === '!' || (!canEndExpression(before) && /[/#:]|\.\w/.test(target));
+      return isLink ? [] : index + matchedText.lastIndexOf('(');
+    },
+  );
 }

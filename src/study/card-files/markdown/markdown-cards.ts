@@ -1,4 +1,4 @@
-/** Reads Markdown files in the style that the learner has chosen, or else in the one that fits each of them. */
+/** Reads Markdown files in the style that the learner chose or, by default, in the style that best fits each file. */
 import { groupBy } from '#base/group-by.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
@@ -30,16 +30,18 @@ import { mapAncestorHeadings, headingPathToTag, stripCardNumbers } from './topic
 
 export interface MarkdownReadOptions {
   readonly style?: MarkdownStyle | undefined;
+  /** Whether to treat ambiguous lines as questions or as part of an answer, if the learner has chosen. */
   readonly doubtfulLines?: AmbiguousLinesChoice | undefined;
   readonly findImage: FindImage;
   readonly now: Instant;
+  /** Yields to the event loop and reports progress. */
   readonly pause: YieldWithProgress;
 }
 
 export interface StyleGuess {
-  /** The styles that we would take for the files. It is empty if they all read like documents. */
+  /** The styles that we guessed for the files. Empty if they all look like documents instead of decks. */
   readonly guessed: readonly MarkdownStyle[];
-  /** How many cards each style gives, without the styles that give none. */
+  /** The number of cards that each style would produce. Styles that produce none are omitted. */
   readonly counts: ReadonlyMap<MarkdownStyle, number>;
 }
 
@@ -56,57 +58,75 @@ interface ScannedFile {
 
 export async function readMarkdownCards(
   files: readonly TextFile[],
-  reading: MarkdownReadOptions,
+  options: MarkdownReadOptions,
 ): Promise<Result<MarkdownCards, 'tooMany' | 'unknownMarkdown'>> {
   const guessed = new Set<MarkdownStyle>();
   const counts = new Map<MarkdownStyle, number>();
-  const scanned: ScannedFile[] = [];
-  let room = MAX_IMPORT_CARDS;
+  const scannedFiles: ScannedFile[] = [];
+  let remainingCards = MAX_IMPORT_CARDS;
   for (const [index, { name, text }] of files.entries()) {
-    const pause: YieldWithProgress = (fraction) => reading.pause((index + fraction) / files.length / 2);
+    // Scanning is the first half of the progress bar, and converting the cards is the second.
+    const pause: YieldWithProgress = (fraction) => options.pause((index + fraction) / files.length / 2);
     const file = openMarkdownFile(text);
-    if (!(await readsWithin(room, name, file, { ...reading, pause }))) return failed('tooMany');
-    const marked = await draftsByStyle(name, file, () => pause(1));
+    if (!(await parseWithinCardLimit(remainingCards, name, file, { ...options, pause }))) return failed('tooMany');
+    const markedByStyle = await findCardsInEachStyle(name, file, () => pause(1));
     // Questions without a question mark are weak evidence, so they only decide the style if nothing else does.
-    const guess = guessMarkdownStyle(name, file, marked) ?? (isPlainQuiz(marked.lines, file.blocks) ? 'lines' : null);
-    const style = reading.style ?? guess;
-    const mayBeLines = guess === null || guess === 'lines' || style === 'lines';
-    const lines = mayBeLines ? addUnmarkedCards(marked.lines, file.blocks, reading.doubtfulLines) : marked.lines;
-    const byStyle = { ...marked, lines };
-    const drafts = style === null ? [] : byStyle[style];
-    room -= countResultingCards(drafts);
-    if (room < 0) return failed('tooMany');
-    if (guess !== null) guessed.add(guess);
-    for (const each of markdownStyles) counts.set(each, (counts.get(each) ?? 0) + countResultingCards(byStyle[each]));
-    scanned.push({ name, file, drafts: withTopics(drafts, file.blocks), isVault: isFromVault(file, style) });
+    const guessedStyle =
+      guessMarkdownStyle(name, file, markedByStyle) ?? (isPlainQuiz(markedByStyle.lines, file.blocks) ? 'lines' : null);
+    const style = options.style ?? guessedStyle;
+    const mayBeLines = guessedStyle === null || guessedStyle === 'lines' || style === 'lines';
+    const lines = mayBeLines
+      ? addUnmarkedCards(markedByStyle.lines, file.blocks, options.doubtfulLines)
+      : markedByStyle.lines;
+    const cardsByStyle = { ...markedByStyle, lines };
+    const rawCards = style === null ? [] : cardsByStyle[style];
+    remainingCards -= countResultingCards(rawCards);
+    if (remainingCards < 0) return failed('tooMany');
+    if (guessedStyle !== null) guessed.add(guessedStyle);
+    for (const candidate of markdownStyles) {
+      counts.set(candidate, (counts.get(candidate) ?? 0) + countResultingCards(cardsByStyle[candidate]));
+    }
+    scannedFiles.push({ name, file, drafts: addTopicTags(rawCards, file.blocks), isVault: isFromVault(file, style) });
   }
-  // Any text has paragraphs, so they are only offered if nothing else fits.
-  if (guessed.size > 0 && reading.style !== 'paragraphs') counts.delete('paragraphs');
+  // Any text has paragraphs, so that style is only offered if nothing else fits or the learner has already chosen it.
+  if (guessed.size > 0 && options.style !== 'paragraphs') counts.delete('paragraphs');
   const styles = { guessed: [...guessed], counts: new Map([...counts].filter(([, count]) => count > 0)) };
-  return styles.counts.size === 0 ? failed('unknownMarkdown') : ok({ ...(await cardsOf(scanned, reading)), styles });
+  return styles.counts.size === 0
+    ? failed('unknownMarkdown')
+    : ok({ ...(await convertFiles(scannedFiles, options)), styles });
 }
 
-const FIRST_COUNT_BLOCKS = 5000;
+const BLOCKS_BEFORE_FIRST_COUNT = 5000;
 
-/** Reads all blocks of a file, but counts its cards on the way, and gives up as soon as they are more than `room`. */
-async function readsWithin(
-  room: number,
+/**
+ * Parses the whole file, recounting its cards each time the number of blocks doubles. Stops early and returns false if
+ * a count exceeds `remainingCards`.
+ */
+async function parseWithinCardLimit(
+  remainingCards: number,
   name: string,
   file: MarkdownFile,
   { style, pause }: MarkdownReadOptions,
 ): Promise<boolean> {
-  let likely = style;
-  for (let done = file.parseNextChunk(), next = FIRST_COUNT_BLOCKS; done < 1; done = file.parseNextChunk()) {
-    await pause(done);
-    if (file.blocks.length < next) continue;
-    next = 2 * file.blocks.length;
-    likely ??= guessMarkdownStyle(name, file, await draftsByStyle(name, file, () => pause(done))) ?? undefined;
-    if (likely && countResultingCards(cardFindersByStyle[likely](file.blocks, name)) > room) return false;
+  let likelyStyle = style;
+  for (
+    let progress = file.parseNextChunk(), nextCountAt = BLOCKS_BEFORE_FIRST_COUNT;
+    progress < 1;
+    progress = file.parseNextChunk()
+  ) {
+    await pause(progress);
+    if (file.blocks.length < nextCountAt) continue;
+    nextCountAt = 2 * file.blocks.length;
+    likelyStyle ??=
+      guessMarkdownStyle(name, file, await findCardsInEachStyle(name, file, () => pause(progress))) ?? undefined;
+    if (likelyStyle && countResultingCards(cardFindersByStyle[likelyStyle](file.blocks, name)) > remainingCards) {
+      return false;
+    }
   }
   return true;
 }
 
-async function draftsByStyle(
+async function findCardsInEachStyle(
   name: string,
   { blocks }: MarkdownFile,
   pause: () => Promise<void>,
@@ -119,47 +139,52 @@ async function draftsByStyle(
   return Object.fromEntries(entries) as RawCardsByStyle;
 }
 
-async function cardsOf(
+async function convertFiles(
   files: readonly ScannedFile[],
   { findImage, now, pause }: MarkdownReadOptions,
 ): Promise<FileCards> {
   const cards: FileCard[] = [];
-  const remarks: ImportWarning[] = [];
-  const pictures: (readonly [SourceRow, string])[] = [];
+  const warnings: ImportWarning[] = [];
+  const images: (readonly [SourceRow, string])[] = [];
   const items = new Map(files.flatMap(({ file }) => collectReferenceTargets(file.blocks)));
-  for (const [index, { name, file, drafts, isVault }] of files.entries()) {
-    for (const [at, draft] of drafts.entries()) {
-      await pause((1 + (index + at / drafts.length) / files.length) / 2);
-      const row = blocksToSourceRow(draft.blocks, name);
-      const find: FindImage = async (path) => {
+  for (const [fileIndex, { name, file, drafts: rawCards, isVault }] of files.entries()) {
+    for (const [cardIndex, rawCard] of rawCards.entries()) {
+      await pause((1 + (fileIndex + cardIndex / rawCards.length) / files.length) / 2);
+      const row = blocksToSourceRow(rawCard.blocks, name);
+      const findAndRecordImage: FindImage = async (path) => {
         const id = await findImage(path);
-        if (id !== undefined && !path.startsWith('data:')) pictures.push([row, path]);
+        if (id !== undefined && !path.startsWith('data:')) images.push([row, path]);
         return id;
       };
-      const read = await convertRawCard(draft, row, { file, now, findImage: find, items, isVault });
-      if (read.card) cards.push(read.card);
-      remarks.push(...read.remarks);
+      const result = await convertRawCard(rawCard, row, { file, now, findImage: findAndRecordImage, items, isVault });
+      if (result.card) cards.push(result.card);
+      warnings.push(...result.remarks);
     }
-    for (const remark of buildFileWarnings(name, file, drafts)) remarks.push(remark);
+    for (const warning of buildFileWarnings(name, file, rawCards)) warnings.push(warning);
   }
-  const titles = files.flatMap(({ file, drafts }) => (drafts.length > 0 ? findFileTitle(file, drafts) : []));
+  const titles = files.flatMap(({ file, drafts: rawCards }) =>
+    rawCards.length > 0 ? findFileTitle(file, rawCards) : [],
+  );
   return {
     cards,
-    remarks: [...remarks, ...buildImageNameWarnings(pictures)],
+    remarks: [...warnings, ...buildImageNameWarnings(images)],
     declaredName: findCommonDeckName(titles),
   };
 }
 
-/** Gives each card the headings above it as a tag. */
-function withTopics(drafts: readonly RawCard[], blocks: readonly MarkdownBlock[]): readonly RawCard[] {
-  const inCards = new Set(drafts.flatMap((draft) => draft.blocks));
-  const above = mapAncestorHeadings(blocks, (heading) => !inCards.has(heading) && !isMarkdownQuestion(heading.words));
-  const topicOf = (draft: RawCard): string =>
-    draft.topic ?? headingPathToTag(above.get(draft.blocks[0] as MarkdownBlock));
-  const byTopic = groupBy(drafts, topicOf);
-  return drafts.map((draft) => {
-    const topic = topicOf(draft);
-    const tag = stripCardNumbers(topic, byTopic.get(topic)?.length !== 1);
-    return tag === '' ? draft : { ...draft, tags: [tag, ...(draft.tags ?? [])] };
+/** Tags each card with the headings above it. */
+function addTopicTags(rawCards: readonly RawCard[], blocks: readonly MarkdownBlock[]): readonly RawCard[] {
+  const cardBlocks = new Set(rawCards.flatMap((rawCard) => rawCard.blocks));
+  const ancestors = mapAncestorHeadings(
+    blocks,
+    (heading) => !cardBlocks.has(heading) && !isMarkdownQuestion(heading.words),
+  );
+  const getTopic = (rawCard: RawCard): string =>
+    rawCard.topic ?? headingPathToTag(ancestors.get(rawCard.blocks[0] as MarkdownBlock));
+  const cardsByTopic = groupBy(rawCards, getTopic);
+  return rawCards.map((rawCard) => {
+    const topic = getTopic(rawCard);
+    const tag = stripCardNumbers(topic, cardsByTopic.get(topic)?.length !== 1);
+    return tag === '' ? rawCard : { ...rawCard, tags: [tag, ...(rawCard.tags ?? [])] };
   });
 }

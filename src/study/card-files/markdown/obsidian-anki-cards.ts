@@ -1,4 +1,7 @@
-/** Finds the notes of the plug-in Obsidian to Anki, which stand between START and END below the name of their type. */
+/**
+ * Finds notes written for the Obsidian to Anki plug-in. Each is between START and END lines, and begins with its note
+ * type.
+ */
 import { containsCloze } from '../source-rows.ts';
 import { type MarkdownBlock, type RawCard, splitBlocksAt } from './block.ts';
 import {
@@ -14,34 +17,43 @@ export const hasObsidianAnkiNotes = (blocks: readonly MarkdownBlock[]): boolean 
   ['START', 'END'].every((word) => blocks.some(({ maskedText }) => maskedText === word));
 
 export const findObsidianAnkiCards = (blocks: readonly MarkdownBlock[]): readonly RawCard[] =>
-  splitBlocksAt(blocks, ({ maskedText }) => maskedText === 'START').map((part) => {
-    const end = part.findIndex(({ maskedText }) => maskedText === 'END');
-    const own = end < 0 ? part : part.slice(0, end + 1);
-    const tagField = own.findLast(isTagField);
-    const inner = own.slice(1).filter((block) => block !== tagField && block.maskedText !== 'END');
-    // A note may lack the name of its type.
-    const fields = findAnswerLabelIndex(inner) === 1 ? inner : inner.slice(1);
-    const isReversed = /reversed/i.test(inner[0]?.words ?? '');
-    return { blocks: own, tags: parseTagField(tagField), isReversed, ...sidesOfNote(fields) };
+  splitBlocksAt(blocks, ({ maskedText }) => maskedText === 'START').map((section) => {
+    const end = section.findIndex(({ maskedText }) => maskedText === 'END');
+    const noteBlocks = end < 0 ? section : section.slice(0, end + 1);
+    const tagField = noteBlocks.findLast(isTagField);
+    const contentBlocks = noteBlocks.slice(1).filter((block) => block !== tagField && block.maskedText !== 'END');
+    // The line with the note type may be missing.
+    const fields = findAnswerLabelIndex(contentBlocks) === 1 ? contentBlocks : contentBlocks.slice(1);
+    const isReversed = /reversed/i.test(contentBlocks[0]?.words ?? '');
+    return { blocks: noteBlocks, tags: parseTagField(tagField), isReversed, ...extractNoteSides(fields) };
   });
 
-const FIELD = /^\p{L}[\p{L}\p{N} ]{0,30}:(?: |$)/u;
+const FIELD_NAME_PATTERN = /^\p{L}[\p{L}\p{N} ]{0,30}:(?: |$)/u;
 
-function sidesOfNote(fields: readonly MarkdownBlock[]): Pick<RawCard, 'question' | 'answer' | 'labels'> {
-  const middle = findAnswerLabelIndex(fields);
-  const asked = extractLabelledSide(middle < 0 ? fields : fields.slice(0, middle), 'question').replace(/^Text: */, '');
-  if (middle >= 0) return { question: asked, answer: extractLabelledSide(fields.slice(middle), 'answer') };
-  // In a note of the author's own type, the first field asks, and the others answer after their names.
-  const [first = [], ...others] = splitBlocksAt(
+function extractNoteSides(fields: readonly MarkdownBlock[]): Pick<RawCard, 'question' | 'answer' | 'labels'> {
+  const answerIndex = findAnswerLabelIndex(fields);
+  const labelledQuestion = extractLabelledSide(
+    answerIndex < 0 ? fields : fields.slice(0, answerIndex),
+    'question',
+  ).replace(/^Text: */, '');
+  if (answerIndex >= 0) {
+    return { question: labelledQuestion, answer: extractLabelledSide(fields.slice(answerIndex), 'answer') };
+  }
+  // In a custom note type, the first field is the question. The other fields, with their names, make up the answer.
+  const [firstField = [], ...otherFields] = splitBlocksAt(
     fields,
-    ({ maskedText }, index) => index === 0 || FIELD.test(maskedText),
+    ({ maskedText }, index) => index === 0 || FIELD_NAME_PATTERN.test(maskedText),
   );
-  const question = blocksToMarkdown(first).replace(FIELD, '');
-  if (others.length === 0 || containsCloze(question) || question.includes(' A: ')) return splitInlineSides(asked);
-  const told = others.map((field) => blocksToMarkdown(field)).filter((field) => field.replace(FIELD, '') !== '');
+  const question = blocksToMarkdown(firstField).replace(FIELD_NAME_PATTERN, '');
+  if (otherFields.length === 0 || containsCloze(question) || question.includes(' A: ')) {
+    return splitInlineSides(labelledQuestion);
+  }
+  const answerFields = otherFields
+    .map((field) => blocksToMarkdown(field))
+    .filter((field) => field.replace(FIELD_NAME_PATTERN, '') !== '');
   return {
     question,
-    answer: told.join('\n'),
-    labels: fields.flatMap(({ maskedText }) => FIELD.exec(maskedText)?.[0] ?? []),
+    answer: answerFields.join('\n'),
+    labels: fields.flatMap(({ maskedText }) => FIELD_NAME_PATTERN.exec(maskedText)?.[0] ?? []),
   };
 }

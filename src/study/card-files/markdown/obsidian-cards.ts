@@ -1,4 +1,6 @@
-/** Finds the cards of Obsidian's plug-in Spaced Repetition: `::`, `:::`, a line with `?` or `??`, and `==gaps==`. */
+/**
+ * Finds cards written for Obsidian's Spaced Repetition plug-in: `::`, `:::`, a line with `?` or `??`, and `==clozes==`.
+ */
 import { escapeClozeBreaks, insertClozeBreaks } from '../cloze-escapes.ts';
 import { containsCloze } from '../source-rows.ts';
 import { type MarkdownBlock, type RawCard, hasBlankLineAbove, isHorizontalRule, isTagLine } from './block.ts';
@@ -8,112 +10,139 @@ import { isHighlight } from './word-boundaries.ts';
 
 export const isObsidianDivider = ({ maskedText }: MarkdownBlock): boolean => maskedText === '?' || maskedText === '??';
 
-const HIGHLIGHT = /==([^\s=](?:(?:[^=]|=[^=])*?[^\s=])?)==(?:\^\[([^[\]]*)\])?(?:\[\^(\d{1,3})\])?/g;
-const DECK = /(?:^|\s)#flashcards?(?:\/([^\s#]+))?(?=\s|$)/gi;
+/** Matches `==text==`, optionally followed by `^[hint]` and by a footnote number such as `[^1]`. */
+const HIGHLIGHT_PATTERN = /==([^\s=](?:(?:[^=]|=[^=])*?[^\s=])?)==(?:\^\[([^[\]]*)\])?(?:\[\^(\d{1,3})\])?/g;
+const DECK_TAG_PATTERN = /(?:^|\s)#flashcards?(?:\/([^\s#]+))?(?=\s|$)/gi;
 
-export const hasDeckTag = ({ maskedText }: MarkdownBlock): boolean => maskedText.search(DECK) >= 0;
+export const hasDeckTag = ({ maskedText }: MarkdownBlock): boolean => maskedText.search(DECK_TAG_PATTERN) >= 0;
 
 type Passage = readonly MarkdownBlock[];
 
-/** The blocks between empty lines. In a file that ends its cards with `+++`, an answer may have empty lines. */
+/**
+ * Splits the blocks at blank lines, rules, tag lines and headings. In a file that ends its cards with `+++`, an answer
+ * can contain blank lines.
+ */
 export function splitIntoPassages(blocks: readonly MarkdownBlock[]): readonly Passage[] {
-  const hasEnds = blocks.some(({ maskedText }) => maskedText === '+++');
+  const hasEndMarkers = blocks.some(({ maskedText }) => maskedText === '+++');
   const passages: MarkdownBlock[][] = [[]];
-  let isAnswer = false;
+  let isInAnswer = false;
   for (const [index, block] of blocks.entries()) {
     const [isAfterDivider, isBeforeDivider] = [blocks[index - 1], blocks[index + 1]].map(
-      (one) => one && isObsidianDivider(one),
+      (neighbour) => neighbour && isObsidianDivider(neighbour),
     );
-    const goesOn: boolean = hasEnds && isAnswer;
-    const isSection = block.level > 0 && !isAfterDivider && !isBeforeDivider;
-    const isBorder: boolean = goesOn
+    const continuesToEndMarker: boolean = hasEndMarkers && isInAnswer;
+    const isSectionHeading = block.level > 0 && !isAfterDivider && !isBeforeDivider;
+    const isSeparator: boolean = continuesToEndMarker
       ? block.maskedText === '+++'
-      : isHorizontalRule(block) || isTagLine(block) || isSection;
-    const isNew: boolean = !goesOn && hasBlankLineAbove(block) && !isAfterDivider && !isObsidianDivider(block);
-    if (isBorder || isNew) passages.push([]);
-    if (!isBorder) passages.at(-1)?.push(block);
-    isAnswer = isObsidianDivider(block) || (isAnswer && !isBorder && !isNew);
+      : isHorizontalRule(block) || isTagLine(block) || isSectionHeading;
+    const startsPassage: boolean =
+      !continuesToEndMarker && hasBlankLineAbove(block) && !isAfterDivider && !isObsidianDivider(block);
+    if (isSeparator || startsPassage) passages.push([]);
+    if (!isSeparator) passages.at(-1)?.push(block);
+    isInAnswer = isObsidianDivider(block) || (isInAnswer && !isSeparator && !startsPassage);
   }
   return passages.filter(({ length }) => length > 0);
 }
 
 export function findObsidianCards(blocks: readonly MarkdownBlock[]): readonly RawCard[] {
-  // A tag names the deck of the cards below it, and the first one also of those above.
-  const decks = blocks.filter(hasDeckTag).reverse();
-  let deck = decks.at(-1);
-  return withTablesJoined(splitIntoPassages(blocks)).map((draft) => {
-    while ((decks.at(-1)?.number ?? Infinity) <= (draft.blocks[0]?.number ?? 0)) deck = decks.pop();
-    const paths = Array.from(deck?.maskedText.slice(0, 1000).matchAll(DECK) ?? [], ([, path = '']) => path);
+  // A deck tag applies to the cards below it. The first one also applies to the cards above it.
+  const remainingDeckTags = blocks.filter(hasDeckTag).reverse();
+  let deckTag = remainingDeckTags.at(-1);
+  return parsePassages(splitIntoPassages(blocks)).map((rawCard) => {
+    while ((remainingDeckTags.at(-1)?.number ?? Infinity) <= (rawCard.blocks[0]?.number ?? 0)) {
+      deckTag = remainingDeckTags.pop();
+    }
+    const paths = Array.from(
+      deckTag?.maskedText.slice(0, 1000).matchAll(DECK_TAG_PATTERN) ?? [],
+      ([, path = '']) => path,
+    );
     const tags = paths.filter(Boolean).map((path) => path.replaceAll('/', '::'));
-    const { question, formerQuestion } = draft;
-    const former = formerQuestion !== undefined && { formerQuestion: withoutDecks(formerQuestion) };
-    return { ...draft, question: withoutDecks(question), ...former, tags };
+    const { question, formerQuestion } = rawCard;
+    const legacyFields = formerQuestion !== undefined && { formerQuestion: stripDeckTags(formerQuestion) };
+    return { ...rawCard, question: stripDeckTags(question), ...legacyFields, tags };
   });
 }
 
-const withoutDecks = (question: string): string => question.replaceAll(DECK, '').trim();
+const stripDeckTags = (question: string): string => question.replaceAll(DECK_TAG_PATTERN, '').trim();
 
-/** A table needs an empty line above it, which then does not end the side that the table belongs to. */
-function withTablesJoined(passages: readonly Passage[]): readonly RawCard[] {
-  const drafts = passages.map(cardsOfPassage);
-  const isTableBelow = (at: number): boolean => {
-    const above = passages[at - 1]?.at(-1);
-    const first = passages[at]?.[0];
-    return first?.maskedText.startsWith('|') === true && above?.number === first.number - 2;
+/**
+ * Parses each passage into cards. A table needs a blank line above it, so that blank line doesn't end the card's side,
+ * and the passages on either side of it are joined.
+ */
+function parsePassages(passages: readonly Passage[]): readonly RawCard[] {
+  const cardsByPassage = passages.map(parsePassage);
+  const isTableAfterBlankLine = (index: number): boolean => {
+    const blockAbove = passages[index - 1]?.at(-1);
+    const firstBlock = passages[index]?.[0];
+    return firstBlock?.maskedText.startsWith('|') === true && blockAbove?.number === firstBlock.number - 2;
   };
-  const looseAt = (at: number): Passage => (drafts[at]?.length === 0 ? (passages[at] ?? []) : []);
-  return passages.flatMap((passage, at) => {
-    const [draft] = drafts[at] ?? [];
-    if (draft === undefined || !passage.some(isObsidianDivider)) return drafts[at] ?? [];
-    const above = isTableBelow(at) ? looseAt(at - 1) : [];
-    const below = isTableBelow(at + 1) ? looseAt(at + 1) : [];
+  const getUnusedPassage = (index: number): Passage =>
+    cardsByPassage[index]?.length === 0 ? (passages[index] ?? []) : [];
+  return passages.flatMap((passage, index) => {
+    const [rawCard] = cardsByPassage[index] ?? [];
+    if (rawCard === undefined || !passage.some(isObsidianDivider)) return cardsByPassage[index] ?? [];
+    const above = isTableAfterBlankLine(index) ? getUnusedPassage(index - 1) : [];
+    const below = isTableAfterBlankLine(index + 1) ? getUnusedPassage(index + 1) : [];
     return {
-      ...draft,
+      ...rawCard,
       blocks: [...above, ...passage, ...below],
-      question: [blocksToMarkdown(above), draft.question].filter(Boolean).join('\n\n'),
-      ...(above.length > 0 && { formerQuestion: draft.question }),
-      answer: [draft.answer, blocksToMarkdown(below)].filter(Boolean).join('\n\n'),
+      question: [blocksToMarkdown(above), rawCard.question].filter(Boolean).join('\n\n'),
+      ...(above.length > 0 && { formerQuestion: rawCard.question }),
+      answer: [rawCard.answer, blocksToMarkdown(below)].filter(Boolean).join('\n\n'),
     };
   });
 }
 
-function cardsOfPassage(passage: Passage): readonly RawCard[] {
-  const middle = passage.findIndex(isObsidianDivider);
-  const divider = passage[middle];
+function parsePassage(passage: Passage): readonly RawCard[] {
+  const dividerIndex = passage.findIndex(isObsidianDivider);
+  const divider = passage[dividerIndex];
   if (divider) {
-    // Without an empty line between two cards, nobody can tell where the first answer ends.
-    if (passage.findLastIndex(isObsidianDivider) > middle) return [];
-    const answer = buildSideText(divider, '', passage.slice(middle + 1));
-    const question = questionOf(passage.slice(0, middle));
+    // Without a blank line between two cards, there's no way to tell where the first answer ends.
+    if (passage.findLastIndex(isObsidianDivider) > dividerIndex) return [];
+    const answer = buildSideText(divider, '', passage.slice(dividerIndex + 1));
+    const question = buildQuestion(passage.slice(0, dividerIndex));
     return [{ blocks: passage, question, answer, isReversed: divider.maskedText === '??' }];
   }
-  const inline = passage.flatMap(cardOfLine);
-  const used = new Set(inline.flatMap(({ blocks }) => blocks));
-  const rest = passage.filter((block) => !used.has(block));
-  if (!rest.some((block) => containsCloze(block.maskedText) || highlightsIn(block).length > 0)) return inline;
-  // Releases up to 1.1.0 also made a gap of what lies between two comparisons.
-  const question = withGaps(rest, highlightsIn);
-  const former = withGaps(rest, equalsPairsIn);
-  return [...inline, { blocks: rest, question, answer: '', ...(former !== question && { formerQuestion: former }) }];
+  const inlineCards = passage.flatMap(parseInlineCard);
+  const usedBlocks = new Set(inlineCards.flatMap(({ blocks }) => blocks));
+  const remainingBlocks = passage.filter((block) => !usedBlocks.has(block));
+  if (!remainingBlocks.some((block) => containsCloze(block.maskedText) || findHighlights(block).length > 0)) {
+    return inlineCards;
+  }
+  // Releases up to 1.1.0 also turned the text between two `==` comparisons into a cloze.
+  const question = convertToClozes(remainingBlocks, findHighlights);
+  const legacyQuestion = convertToClozes(remainingBlocks, findEqualsPairs);
+  return [
+    ...inlineCards,
+    {
+      blocks: remainingBlocks,
+      question,
+      answer: '',
+      ...(legacyQuestion !== question && { formerQuestion: legacyQuestion }),
+    },
+  ];
 }
 
-const equalsPairsIn = ({ maskedText }: MarkdownBlock): readonly RegExpExecArray[] => [
-  ...maskedText.matchAll(HIGHLIGHT),
+const findEqualsPairs = ({ maskedText }: MarkdownBlock): readonly RegExpExecArray[] => [
+  ...maskedText.matchAll(HIGHLIGHT_PATTERN),
 ];
 
-const highlightsIn = (block: MarkdownBlock): readonly RegExpExecArray[] =>
-  equalsPairsIn(block).filter(({ 1: inside = '', index }) => isHighlight(block.maskedText, index, inside));
+const findHighlights = (block: MarkdownBlock): readonly RegExpExecArray[] =>
+  findEqualsPairs(block).filter(({ 1: inside = '', index }) => isHighlight(block.maskedText, index, inside));
 
-/** A question that is a heading, a quotation or the only item of a list needs no sign of that. */
-function questionOf(blocks: Passage): string {
-  const [first, ...below] = blocks;
-  const isInList = below.some(({ marker, depth }) => marker !== '' && depth === first?.depth);
-  return first && first.words !== '' && !isInList ? buildSideText(first, first.words, below) : blocksToMarkdown(blocks);
+/** Drops the leading marker from a question that's a heading, a blockquote or the only item in a list. */
+function buildQuestion(blocks: Passage): string {
+  const [firstBlock, ...below] = blocks;
+  const isInList = below.some(({ marker, depth }) => marker !== '' && depth === firstBlock?.depth);
+  return firstBlock && firstBlock.words !== '' && !isInList
+    ? buildSideText(firstBlock, firstBlock.words, below)
+    : blocksToMarkdown(blocks);
 }
 
-function cardOfLine(block: MarkdownBlock): readonly RawCard[] {
+function parseInlineCard(block: MarkdownBlock): readonly RawCard[] {
   if (block.kind !== 'text' || containsCloze(block.maskedText) || isPropertyLine(block)) return [];
-  // In "What does std::move do? :: It casts", the colons with spaces or after the question mark divide the card.
+  // Prefer colons that follow a space or a question mark, so that "What does std::move do? :: It casts" splits
+  // correctly.
   const divider = /[\s?]:::?(?!:)/.exec(block.maskedText) ?? /[^:]:::?(?!:)/.exec(block.maskedText);
   if (!divider) return [];
   const question = block.words.slice(0, divider.index + 1).trim();
@@ -121,20 +150,26 @@ function cardOfLine(block: MarkdownBlock): readonly RawCard[] {
   return [{ blocks: [block], question, answer, isReversed: divider[0].endsWith(':::') }];
 }
 
-/** Each highlight is a card, unless footnotes number them. */
-function withGaps(blocks: Passage, gapsIn: typeof highlightsIn): string {
-  let count = 0;
-  const changed = blocks.map((block) => {
-    const pieces: string[] = [];
-    let done = 0;
-    for (const { 0: whole, 1: inside = '', 2: hint, 3: number, index } of gapsIn(block)) {
-      const hidden = insertClozeBreaks(block.words.slice(index + 2, index + 2 + inside.length));
-      const shown = hint ? `::${insertClozeBreaks(hint.replaceAll('\0', ''))}` : '';
-      count = Math.min(count + 1, 999);
-      pieces.push(block.words.slice(done, index), `{{c${number ?? count}::${hidden}${shown}}}`);
-      done = index + whole.length;
+/** Each highlight becomes a cloze with its own card, unless footnote numbers say how to group them. */
+function convertToClozes(blocks: Passage, findMatches: typeof findHighlights): string {
+  let clozeCount = 0;
+  const convertedBlocks = blocks.map((block) => {
+    const chunks: string[] = [];
+    let copiedUpTo = 0;
+    for (const { 0: matchedText, 1: inside = '', 2: hint, 3: footnoteNumber, index } of findMatches(block)) {
+      const clozeText = insertClozeBreaks(block.words.slice(index + 2, index + 2 + inside.length));
+      const hintSuffix = hint ? `::${insertClozeBreaks(hint.replaceAll('\0', ''))}` : '';
+      clozeCount = Math.min(clozeCount + 1, 999);
+      chunks.push(
+        block.words.slice(copiedUpTo, index),
+        `{{c${footnoteNumber ?? clozeCount}::${clozeText}${hintSuffix}}}`,
+      );
+      copiedUpTo = index + matchedText.length;
     }
-    return { ...block, source: block.source.replace(block.words, () => pieces.join('') + block.words.slice(done)) };
+    return {
+      ...block,
+      source: block.source.replace(block.words, () => chunks.join('') + block.words.slice(copiedUpTo)),
+    };
   });
-  return escapeClozeBreaks(blocksToMarkdown(changed));
+  return escapeClozeBreaks(blocksToMarkdown(convertedBlocks));
 }

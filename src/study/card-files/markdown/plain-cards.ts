@@ -1,4 +1,4 @@
-/** Makes the cards of a file whose questions are plain lines, including the questions without a question mark. */
+/** Builds the cards for a file whose questions are plain lines, including questions that have no question mark. */
 import { fractionWhere, containsCloze } from '../source-rows.ts';
 import type { MarkdownBlock, RawCard } from './block.ts';
 import { findCardsBelowLines } from './heading-cards.ts';
@@ -10,61 +10,64 @@ import { type UnmarkedQuestion, findUnmarkedQuestions } from './unmarked-questio
 /** The learner's decision about all the lines that could be either a question or part of an answer. */
 export type AmbiguousLinesChoice = 'questions' | 'answers';
 
-/** `marked` has the cards of the style `lines`, which is all that releases up to 1.4.0 found. */
+/** `markedCards` are the cards found by the `lines` style, which were the only ones that releases up to 1.4.0 found. */
 export function addUnmarkedCards(
-  marked: readonly RawCard[],
+  markedCards: readonly RawCard[],
   blocks: readonly MarkdownBlock[],
-  doubtfulLines?: AmbiguousLinesChoice,
+  ambiguousLinesChoice?: AmbiguousLinesChoice,
 ): readonly RawCard[] {
-  const markedAt = new Map(marked.map((draft) => [draft.blocks[0] as MarkdownBlock, draft]));
-  const lines = new Set(markedAt.keys());
-  const hasOwnMark = (line: MarkdownBlock): boolean => line.marker !== '' || splitQuestionLine(line)[0] !== line.words;
-  if (fractionWhere([...lines], hasOwnMark) > 0.5) return marked;
-  const found = findUnmarkedQuestions(blocks, lines);
-  if (found.length === 0) return marked;
-  const isTaken = ({ confidence }: UnmarkedQuestion): boolean =>
-    confidence === 'certain' || (doubtfulLines ? doubtfulLines === 'questions' : confidence === 'likely');
-  const taken = new Map(found.filter(isTaken).map(({ blocks: own }) => [own[0], own]));
-  for (const [first, ...more] of taken.values()) {
-    for (const block of more) lines.delete(block);
-    lines.add(first);
-  }
-  const doubtful = new Set(
-    found.filter(({ confidence }) => confidence !== 'certain').map(({ blocks: [line] }) => line),
+  const markedCardsByLine = new Map(markedCards.map((rawCard) => [rawCard.blocks[0] as MarkdownBlock, rawCard]));
+  const questionLines = new Set(markedCardsByLine.keys());
+  const hasMarkup = (line: MarkdownBlock): boolean => line.marker !== '' || splitQuestionLine(line)[0] !== line.words;
+  // If most questions are list items or bold, the file marks its questions, so plain lines belong to the answers.
+  if (fractionWhere([...questionLines], hasMarkup) > 0.5) return markedCards;
+  const candidates = findUnmarkedQuestions(blocks, questionLines);
+  if (candidates.length === 0) return markedCards;
+  const isAccepted = ({ confidence }: UnmarkedQuestion): boolean =>
+    confidence === 'certain' || (ambiguousLinesChoice ? ambiguousLinesChoice === 'questions' : confidence === 'likely');
+  const acceptedByLine = new Map(
+    candidates.filter(isAccepted).map(({ blocks: candidateBlocks }) => [candidateBlocks[0], candidateBlocks]),
   );
-  return findCardsBelowLines(blocks, lines).map((draft) => {
-    const first = draft.blocks[0] as MarkdownBlock;
-    const asked = taken.get(first) ?? [first];
-    const former = markedAt.get(asked.at(-1) ?? first);
-    const sides = asked.length > 1 ? sidesOf(draft, asked.length) : draft;
+  for (const [firstBlock, ...otherBlocks] of acceptedByLine.values()) {
+    for (const block of otherBlocks) questionLines.delete(block);
+    questionLines.add(firstBlock);
+  }
+  const ambiguousLines = new Set(
+    candidates.filter(({ confidence }) => confidence !== 'certain').map(({ blocks: [line] }) => line),
+  );
+  return findCardsBelowLines(blocks, questionLines).map((rawCard) => {
+    const firstBlock = rawCard.blocks[0] as MarkdownBlock;
+    const questionBlocks = acceptedByLine.get(firstBlock) ?? [firstBlock];
+    const legacyCard = markedCardsByLine.get(questionBlocks.at(-1) ?? firstBlock);
+    const sides = questionBlocks.length > 1 ? splitSides(rawCard, questionBlocks.length) : rawCard;
     return {
-      ...draft,
+      ...rawCard,
       ...sides,
-      ...(former && former.question !== sides.question && { keyQuestion: former.question }),
-      ...(former && former.blocks.length !== draft.blocks.length && { formerAnswer: former.answer }),
-      doubtfulLines: draft.blocks.filter((block) => doubtful.has(block)),
+      ...(legacyCard && legacyCard.question !== sides.question && { keyQuestion: legacyCard.question }),
+      ...(legacyCard && legacyCard.blocks.length !== rawCard.blocks.length && { formerAnswer: legacyCard.answer }),
+      doubtfulLines: rawCard.blocks.filter((block) => ambiguousLines.has(block)),
     };
   });
 }
 
-const sidesOf = ({ blocks }: RawCard, questionBlocks: number): Pick<RawCard, 'question' | 'answer'> => ({
-  question: blocksToMarkdown(blocks.slice(0, questionBlocks)),
-  answer: stripAnswerLabel(blocksToMarkdown(blocks.slice(questionBlocks))),
+const splitSides = ({ blocks }: RawCard, questionBlockCount: number): Pick<RawCard, 'question' | 'answer'> => ({
+  question: blocksToMarkdown(blocks.slice(0, questionBlockCount)),
+  answer: stripAnswerLabel(blocksToMarkdown(blocks.slice(questionBlockCount))),
 });
 
-/** If most questions have one of these, they are more likely the rows of a table. */
-const SEPARATOR = /[\t,;|:=~–—→⇒⟶↔•]|\s[-/>]\s|[-#*@/\\>%^&]{2}/;
-const MOST_LINES_PER_CARD = 8;
+/** If most of the questions contain one of these separators, they're more likely to be table rows. */
+const SEPARATOR_PATTERN = /[\t,;|:=~–—→⇒⟶↔•]|\s[-/>]\s|[-#*@/\\>%^&]{2}/;
+const MAX_LINES_PER_CARD = 8;
 
-/** Whether a file without any other sign of cards consists of plain questions, each with its answer below it. */
-export function isPlainQuiz(marked: readonly RawCard[], blocks: readonly MarkdownBlock[]): boolean {
+/** Whether a file with no other card syntax consists of plain questions, each with its answer below it. */
+export function isPlainQuiz(markedCards: readonly RawCard[], blocks: readonly MarkdownBlock[]): boolean {
   if (blocks.filter(({ level }) => level > 0).length > 1) return false;
-  const drafts = addUnmarkedCards(marked, blocks).filter(({ answer }) => answer !== '');
-  const lines = drafts.reduce((sum, draft) => sum + draft.blocks.length, 0);
+  const rawCards = addUnmarkedCards(markedCards, blocks).filter(({ answer }) => answer !== '');
+  const lineCount = rawCards.reduce((sum, rawCard) => sum + rawCard.blocks.length, 0);
   return (
-    drafts.length > Math.max(1, marked.length) &&
-    lines >= 0.8 * blocks.length &&
-    lines <= MOST_LINES_PER_CARD * drafts.length &&
-    fractionWhere(drafts, ({ question }) => SEPARATOR.test(question) || containsCloze(question)) < 0.5
+    rawCards.length > Math.max(1, markedCards.length) &&
+    lineCount >= 0.8 * blocks.length &&
+    lineCount <= MAX_LINES_PER_CARD * rawCards.length &&
+    fractionWhere(rawCards, ({ question }) => SEPARATOR_PATTERN.test(question) || containsCloze(question)) < 0.5
   );
 }

@@ -1,56 +1,60 @@
-/** Removes a label such as `Q:` from the start of a side, together with the Markdown or HTML that formats only the label. */
+/**
+ * Removes a label such as `Q:` from the start of a side, along with any Markdown or HTML that formats only the label.
+ */
 import { isLetteredList, parseSideLabel } from './labels.ts';
 
 export interface LabelledSide {
-  /** Such as "Q1", or empty if the side has no label. */
+  /** For example "Q1". Empty if the side has no label. */
   readonly label: string;
   readonly text: string;
 }
 
-const OPENING_MARK = /<(?:b|strong|i|em|u|p|h[1-6]|span|div|blockquote)(?: [^<>]{0,200})?>|\*{1,3}|_{1,3}|> |#{1,6} /gi;
-const EMOJI = /(?:\p{Extended_Pictographic}\uFE0F? ?)?/u.source;
-const START = new RegExp(
-  `^${EMOJI}(?<marks>(?:(?:${OPENING_MARK.source})\\s*){0,4})${EMOJI}(?<label>[a-z]{1,8}(?: ?\\d{1,4})?)(?![\\p{L}\\p{N}])`,
+const OPENING_MARK_PATTERN =
+  /<(?:b|strong|i|em|u|p|h[1-6]|span|div|blockquote)(?: [^<>]{0,200})?>|\*{1,3}|_{1,3}|> |#{1,6} /gi;
+const OPTIONAL_EMOJI = /(?:\p{Extended_Pictographic}\uFE0F? ?)?/u.source;
+const LABEL_START_PATTERN = new RegExp(
+  `^${OPTIONAL_EMOJI}(?<marks>(?:(?:${OPENING_MARK_PATTERN.source})\\s*){0,4})${OPTIONAL_EMOJI}(?<label>[a-z]{1,8}(?: ?\\d{1,4})?)(?![\\p{L}\\p{N}])`,
   'iu',
 );
 
-/** `isExpected` says that the other side has a label. */
-export function splitSideLabel(text: string, side: 'question' | 'answer', isExpected = false): LabelledSide {
+export function splitSideLabel(text: string, side: 'question' | 'answer', isOtherSideLabelled = false): LabelledSide {
   const unlabelled = { label: '', text };
-  const start = START.exec(text.trimStart());
-  const { marks = '', label = '' } = start?.groups ?? {};
+  const match = LABEL_START_PATTERN.exec(text.trimStart());
+  const { marks = '', label = '' } = match?.groups ?? {};
   const name = parseSideLabel({ words: `${label}:`, level: 0 }, side)?.name;
-  if (!start || name === undefined) return unlabelled;
-  const open = marks.match(OPENING_MARK) ?? [];
-  const afterName = withoutClosingMarks(text.trimStart().slice(start[0].length), open);
+  if (!match || name === undefined) return unlabelled;
+  const openMarks = marks.match(OPENING_MARK_PATTERN) ?? [];
+  const afterName = consumeClosingMarks(text.trimStart().slice(match[0].length), openMarks);
   const [punctuation = ''] = /^(?: ?[:：](?!:)|[.)])/.exec(afterName.rest) ?? [];
-  const { rest, stillOpen } = withoutClosingMarks(afterName.rest.slice(punctuation.length), afterName.stillOpen);
-  const isFormatted = stillOpen.length < open.length;
+  const { rest, stillOpen } = consumeClosingMarks(afterName.rest.slice(punctuation.length), afterName.stillOpen);
+  const isFormatted = stillOpen.length < openMarks.length;
   // Neither `a:hover` nor `A:\` begins with a label.
   const isSetApart = isFormatted || punctuation === '：' || /^(?:\s|<br)/.test(rest);
-  const isOwnLine = open.length > 0 && name.length > 1 && /^ *(?:\n|<br)/.test(rest);
-  const isLabel = punctuation === '' ? isOwnLine : isSetApart;
-  const isText = side === 'answer' && isPartOfAnswer(name, punctuation, text, isExpected);
-  const words = rest.replace(/^(?: |<br ?\/?>)*\n*/, '');
-  if (!isLabel || isText) return unlabelled;
-  if (!/\S/.test(words.replaceAll(/<\/\w+>|[*_]/g, ''))) return unlabelled;
-  const kept = rest.startsWith('\n') ? stillOpen.filter((mark) => !mark.endsWith(' ')) : stillOpen;
-  return { label, text: kept.join('') + words };
+  const isOnOwnLine = openMarks.length > 0 && name.length > 1 && /^ *(?:\n|<br)/.test(rest);
+  const isLabel = punctuation === '' ? isOnOwnLine : isSetApart;
+  const isLiteralText = side === 'answer' && isPartOfAnswer(name, punctuation, text, isOtherSideLabelled);
+  const content = rest.replace(/^(?: |<br ?\/?>)*\n*/, '');
+  if (!isLabel || isLiteralText) return unlabelled;
+  if (!/\S/.test(content.replaceAll(/<\/\w+>|[*_]/g, ''))) return unlabelled;
+  // Heading and blockquote markers (which end in a space) only apply to the label's line.
+  const marksToKeep = rest.startsWith('\n') ? stillOpen.filter((mark) => !mark.endsWith(' ')) : stillOpen;
+  return { label, text: marksToKeep.join('') + content };
 }
 
 /** `A.` and `Back:` can also begin an ordinary answer, so they only count as labels if the question has one too. */
-function isPartOfAnswer(name: string, punctuation: string, answer: string, isExpected: boolean): boolean {
+function isPartOfAnswer(name: string, punctuation: string, answer: string, isOtherSideLabelled: boolean): boolean {
   if (name === 'a' && isLetteredList(answer)) return true;
-  return !isExpected && (/[.)]/.test(punctuation) || name === 'back');
+  return !isOtherSideLabelled && (/[.)]/.test(punctuation) || name === 'back');
 }
 
-function withoutClosingMarks(
+/** Strips the closing marks that match `openMarks` from the start of `text`, innermost first. */
+function consumeClosingMarks(
   text: string,
-  open: readonly string[],
+  openMarks: readonly string[],
 ): { readonly rest: string; readonly stillOpen: readonly string[] } {
-  const closing = open.at(-1)?.replace(/^<(\w+).*/, '</$1>');
-  // Only a tag can close after a space, because ` **` opens more emphasis.
-  const rest = closing?.startsWith('<') ? text.trimStart() : text;
-  if (closing === undefined || !rest.startsWith(closing)) return { rest: text, stillOpen: open };
-  return withoutClosingMarks(rest.slice(closing.length), open.slice(0, -1));
+  const closingMark = openMarks.at(-1)?.replace(/^<(\w+).*/, '</$1>');
+  // Only a tag can close after a space, because ` **` would open new emphasis.
+  const rest = closingMark?.startsWith('<') ? text.trimStart() : text;
+  if (closingMark === undefined || !rest.startsWith(closingMark)) return { rest: text, stillOpen: openMarks };
+  return consumeClosingMarks(rest.slice(closingMark.length), openMarks.slice(0, -1));
 }

@@ -1,4 +1,4 @@
-/** Rewrites a side from a Markdown file for our cards, which know neither files, Obsidian's links nor most of HTML. */
+/** Rewrites a side from a Markdown file for our cards, which don't support file paths, Obsidian links or most HTML. */
 import { imageMarkdown } from '#content/own-cards/card-images.ts';
 import { MAX_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { escapeMarkdown, plainTextToMarkdown } from '#content/own-cards/markdown-escapes.ts';
@@ -12,8 +12,10 @@ import { maskText, escapeLiteralSymbols } from './literal-symbols.ts';
 import { splitOverflowingRow, isDelimiterRow, formatMarkdownRow, countTableColumns } from './row-cells.ts';
 import { canEndExpression, isHighlight } from './word-boundaries.ts';
 
-/** Code and formulas come first, because nothing in them is rewritten. */
-const SPECIAL = new RegExp(
+/**
+ * Matches everything that may need rewriting. Code and formulas come first, so that nothing inside them is rewritten.
+ */
+const SPECIAL_SYNTAX_PATTERN = new RegExp(
   [
     /(?<code>(?<fence>```+|~~~+)(?:[^\n`]*\n[^]*?(?:\k<fence>|$))?|`[^`\n]+`|\$\$[^$]*\$\$|\$[^\s$][^$\n]*\$)/,
     /(?<summary><summary>[^<>]{0,30}<\/summary>)/,
@@ -22,11 +24,12 @@ const SPECIAL = new RegExp(
     /!\[\[(?<embedded>[^[\]|]+)(?:\|[^[\]]*)?\]\]/,
     /!\[(?<description>[^[\]]*)\]\(<?(?<source>[^()<>"]+(?:\([^()]*\)[^()<>"]*)?)>?(?:"[^"()]*")?\)(?:\{(?::|width=|height=)[^{}]*\})?/,
     /\[\[(?:[^[\]|]*\|)?(?<page>[^[\]|,]+)\]\]/,
-    // Tools that turn Markdown into Anki's HTML need every backslash of a formula twice.
+    // Tools that convert Markdown to HTML for Anki need every backslash in a formula to be doubled.
     /\\\\(?<opening>[([])(?<doubled>(?:(?!\\\\[()[\]])[^]){0,40000})\\\\[)\]]|\\\\/,
     /\\\((?<inline>(?:[^\\]|\\[^()]){0,40000})\\\)|\\\[(?<display>(?:[^\\]|\\[^[\]]){0,40000})\\\]/,
     /==(?<highlight>[^\s=](?:[^=\n]*[^\s=])?)==/,
     /<(?<slash>\/?)(?<name>span|div|p|font|center|details|summary|small|strong|em|kbd|del|br|hr)(?<attributes>[\s/][^<>]*)?>/,
+    // A line break in the middle of a sentence, which may be a hard wrap.
     /(?<wrap>[\p{L},]\n(?=(?:\*{1,2}|`)?\p{Ll}))/u,
   ]
     .map(({ source }) => source)
@@ -34,12 +37,13 @@ const SPECIAL = new RegExp(
   'gu',
 );
 
-const ownTags: Readonly<Record<string, string>> = { strong: 'b', em: 'i', kbd: 'code', del: 's', br: 'br' };
+/** Maps an HTML tag to the equivalent that our cards support. */
+const supportedTagByName: Readonly<Record<string, string>> = { strong: 'b', em: 'i', kbd: 'code', del: 's', br: 'br' };
 
-/** An editor that wraps lines does so beyond this column, and such a break is not meant to be seen. */
-const WRAPPED_CHARACTERS = 60;
+/** Editors hard-wrap lines beyond this column, and those line breaks aren't meant to be displayed. */
+const MIN_WRAP_COLUMN = 60;
 
-/** A cell of a table in Markdown. Like a field of Anki, it stays plain unless it has formatting. */
+/** Parses a Markdown table cell. Like an Anki field, it stays plain text unless it has formatting. */
 export async function parseMarkdownSide(cell: string, findImage: FindImage): Promise<ParsedSide> {
   const lost: string[] = [];
   const undrawn: string[] = [];
@@ -57,81 +61,102 @@ export async function parseMarkdownSide(cell: string, findImage: FindImage): Pro
   };
 }
 
-/** For a side that begins in a cell or after a label, where `>`, `#` or `+` begins no block, unless a list goes on below. */
+/**
+ * Escapes a leading `>`, `#`, bullet or rule on a side that starts in a table cell or after a label, where it's literal
+ * text. The marker is kept if a later line continues the list or quote.
+ */
 export function escapeLeadingBlockMarker(side: string): string {
-  const [mark = ''] = /^(?:>|#{1,6}(?=\s|$)|[-+*](?=\s|$)|[-*_]{3,}(?=\n|$))/.exec(side) ?? [];
-  const goesOn = side.split('\n').some((line, at) => at > 0 && line.trimStart().startsWith(`${mark} `));
-  return mark === '' || goesOn ? side : escapeMarkdown(mark) + side.slice(mark.length);
+  const [marker = ''] = /^(?:>|#{1,6}(?=\s|$)|[-+*](?=\s|$)|[-*_]{3,}(?=\n|$))/.exec(side) ?? [];
+  const continuesBelow = side
+    .split('\n')
+    .some((line, lineIndex) => lineIndex > 0 && line.trimStart().startsWith(`${marker} `));
+  return marker === '' || continuesBelow ? side : escapeMarkdown(marker) + side.slice(marker.length);
 }
 
-type Groups = Partial<Record<string, string>>;
+type MatchGroups = Partial<Record<string, string>>;
 
-interface SideReading {
+interface RewriteContext {
   readonly findImage: FindImage;
-  /** Whether the marks of Obsidian and Logseq apply. */
+  /** Whether Obsidian and Logseq syntax, such as `==highlights==` and `[[links]]`, applies. */
   readonly isVault: boolean;
-  /** These two get the names of the pictures that did not come with the file, and what else a card cannot draw. */
+  /** Output: collects the names of images that didn't come with the file. */
   readonly lost: string[];
+  /** Output: collects the visual effects that a card can't reproduce. */
   readonly undrawn: string[];
 }
 
-/** `below` is the rest of the card, which may close a tag of this side. */
-export async function rewriteSideMarkdown(typedSide: string, reading: SideReading, below = ''): Promise<string> {
-  const side = withWholeRows(dedentHtmlBlocks(typedSide));
-  const isInCode = testOfIndentedCode(side);
-  const closings = closingsIn(side + below);
-  const special = new RegExp(SPECIAL);
-  /** The second list has blanks for what was rewritten, whose signs are meant as Markdown. */
-  const pieces: string[] = [];
-  const typedPieces: string[] = [];
-  let done = 0;
-  for (let found = special.exec(side); found; found = special.exec(side)) {
-    const { 0: whole, groups = {}, index } = found;
+/** `followingText` is the rest of the card, which may close a tag that this side opens. */
+export async function rewriteSideMarkdown(
+  sourceSide: string,
+  context: RewriteContext,
+  followingText = '',
+): Promise<string> {
+  const side = escapeOverflowingRows(dedentHtmlBlocks(sourceSide));
+  const isInCode = createIndentedCodeTest(side);
+  const lastClosingOffsets = findLastClosingTags(side + followingText);
+  const pattern = new RegExp(SPECIAL_SYNTAX_PATTERN);
+  /** `maskedChunks` mirrors `chunks`, but masks the Markdown that we generated, so that its symbols aren't escaped. */
+  const chunks: string[] = [];
+  const maskedChunks: string[] = [];
+  let copiedUpTo = 0;
+  for (let match = pattern.exec(side); match; match = pattern.exec(side)) {
+    const { 0: matchedText, groups = {}, index } = match;
     const { styled, container = styled, name = container } = groups;
-    // A word in angle brackets is text, unless its closing tag follows or it needs none.
-    const isClosed = (closings.get(name ?? '') ?? -1) > index;
-    if (isInCode(index) || (name !== undefined && !isClosed && !isMarkupAlone(groups))) continue;
-    if (!isMarkHere(found, reading.isVault)) {
-      special.lastIndex = index + 1;
+    // A word in angle brackets is plain text, unless a closing tag follows or it doesn't need one.
+    const isClosed = (lastClosingOffsets.get(name ?? '') ?? -1) > index;
+    if (isInCode(index) || (name !== undefined && !isClosed && !isStandaloneTag(groups))) continue;
+    if (!isRealSyntax(match, context.isVault)) {
+      pattern.lastIndex = index + 1;
       continue;
     }
-    if (container !== undefined) special.lastIndex = endOfElement(side, container, index);
-    const typed = side.slice(index, special.lastIndex);
+    if (container !== undefined) pattern.lastIndex = findElementEnd(side, container, index);
+    const sourceText = side.slice(index, pattern.lastIndex);
     const isWrapped = groups['wrap'] !== undefined && isWrappedAt(side, index);
-    const written = isWrapped ? whole.replace('\n', ' ') : await withMedia(typed, groups, reading);
-    const piece = written ?? rewritten(groups, side[special.lastIndex] ?? '\n') ?? whole;
-    const isTyped = piece === whole || isWrapped || groups['highlight'] !== undefined;
-    pieces.push(side.slice(done, index), piece);
-    typedPieces.push(side.slice(done, index), isTyped ? piece : piece.replaceAll(/\S+/g, maskText));
-    done = special.lastIndex;
+    const earlyReplacement = isWrapped
+      ? matchedText.replace('\n', ' ')
+      : await rewriteHtmlOrImage(sourceText, groups, context);
+    const replacement = earlyReplacement ?? rewriteSyntax(groups, side[pattern.lastIndex] ?? '\n') ?? matchedText;
+    const isAuthorText = replacement === matchedText || isWrapped || groups['highlight'] !== undefined;
+    chunks.push(side.slice(copiedUpTo, index), replacement);
+    maskedChunks.push(
+      side.slice(copiedUpTo, index),
+      isAuthorText ? replacement : replacement.replaceAll(/\S+/g, maskText),
+    );
+    copiedUpTo = pattern.lastIndex;
   }
-  const text = withSignsKept(pieces.join('') + side.slice(done), typedPieces.join('') + side.slice(done));
+  const text = preserveLiteralSymbols(
+    chunks.join('') + side.slice(copiedUpTo),
+    maskedChunks.join('') + side.slice(copiedUpTo),
+  );
   return text.trimEnd().replace(/^\s*\n|^ {1,3}(?! )/, '');
 }
 
-function withSignsKept(text: string, typed: string): string {
+function preserveLiteralSymbols(text: string, maskedText: string): string {
   if (text.length > MAX_CARD_CHARACTERS || !/[$*_~\\]|\]\(/.test(text)) return text;
-  const isInCode = testOfIndentedCode(text);
+  const isInCode = createIndentedCodeTest(text);
   return escapeLiteralSymbols(
     text,
-    typed.replaceAll(/.+/g, (line, at: number) => (isInCode(at) ? maskText(line) : line)),
+    maskedText.replaceAll(/.+/g, (line, offset: number) => (isInCode(offset) ? maskText(line) : line)),
   );
 }
 
-/** In any file, `[[ -f x ]]`, `[[:alpha:]]`, `list[[1]]` and `i==n or a==b` are code. */
-function isMarkHere({ 0: whole, groups = {}, index, input }: RegExpExecArray, isVault: boolean): boolean {
+/**
+ * Rules out code that only looks like special syntax. `[[ -f x ]]`, `[[:alpha:]]`, `list[[1]]` and `i==n or a==b` are
+ * code in any file.
+ */
+function isRealSyntax({ 0: matchedText, groups = {}, index, input }: RegExpExecArray, isVault: boolean): boolean {
   const { page, embedded, highlight, inline } = groups;
-  const end = index + whole.length;
-  // In sed, `\1` refers to what stands between `\(` and `\)`.
+  const end = index + matchedText.length;
+  // In sed, `\(` and `\)` enclose a capture group, and `\1` refers back to it.
   if (inline !== undefined) return !/^\S*\\\d/.test(input.slice(end, end + 40));
   if (highlight !== undefined) return isVault && isHighlight(input, index, highlight);
   if (page === undefined && embedded === undefined) return true;
-  if (/\[\[[\s:]/.test(whole)) return false;
+  if (/\[\[[\s:]/.test(matchedText)) return false;
   return page === undefined ? isVault || /\.\w+$/.test(embedded ?? '') : isVault && !canEndExpression(input[index - 1]);
 }
 
-/** Escapes the bars that would give a row more cells than its table shows. */
-function withWholeRows(side: string): string {
+/** Escapes the pipes that would give a row more cells than its table displays. */
+function escapeOverflowingRows(side: string): string {
   const lines = side.split('\n');
   if (!lines.some(isDelimiterRow)) return side;
   let width = Infinity;
@@ -139,37 +164,43 @@ function withWholeRows(side: string): string {
     if (kind === 'head') width = countTableColumns(lines[from + 1] ?? '');
     const line = lines[from] ?? '';
     const [indent = ''] = /^[\s>]*/.exec(line) ?? [];
-    const wide = kind === 'row' ? splitOverflowingRow(line.slice(indent.length), width) : null;
-    if (wide) lines[from] = indent + formatMarkdownRow(wide.cells);
+    const overflowingRow = kind === 'row' ? splitOverflowingRow(line.slice(indent.length), width) : null;
+    if (overflowingRow) lines[from] = indent + formatMarkdownRow(overflowingRow.cells);
   }
   return lines.join('\n');
 }
 
-/** Where each kind of tag is closed for the last time. */
-const closingsIn = (text: string): ReadonlyMap<string, number> =>
+/** Maps each tag name to the offset of its last closing tag. */
+const findLastClosingTags = (text: string): ReadonlyMap<string, number> =>
   new Map(Array.from(text.matchAll(/<\/([a-z\d]+)>/g), ({ 1: name = '', index }) => [name, index]));
 
-const isMarkupAlone = ({ name, slash, attributes = '' }: Groups): boolean =>
+/** Whether a tag is clearly HTML even if no closing tag follows it. */
+const isStandaloneTag = ({ name, slash, attributes = '' }: MatchGroups): boolean =>
   name === 'br' || name === 'hr' || slash === '/' || attributes.includes('=');
 
-/** The index after the closing tag of the element that opens at `from`. It may hold others of its kind. */
-function endOfElement(side: string, name: string, from: number): number {
-  const tags = new RegExp(`<(/?)${name}(?:\\s[^<>]*)?>`, 'g');
-  tags.lastIndex = from;
+/**
+ * Returns the offset after the closing tag of the element that opens at `from`, allowing for nested elements of the
+ * same name.
+ */
+function findElementEnd(side: string, name: string, from: number): number {
+  const tagPattern = new RegExp(`<(/?)${name}(?:\\s[^<>]*)?>`, 'g');
+  tagPattern.lastIndex = from;
   let depth = 0;
-  for (let tag = tags.exec(side); tag; tag = tags.exec(side)) {
+  for (let tag = tagPattern.exec(side); tag; tag = tagPattern.exec(side)) {
     depth += tag[1] ? -1 : 1;
-    if (depth === 0) return tags.lastIndex;
+    if (depth === 0) return tagPattern.lastIndex;
   }
   return side.length;
 }
 
-/** Tells for indexes in rising order whether they lie in code that is only marked by its indent. */
-function testOfIndentedCode(side: string): (index: number) => boolean {
+/** Returns a function that tests whether an offset is inside an indented code block. Call it with ascending offsets. */
+function createIndentedCodeTest(side: string): (index: number) => boolean {
   if (!/^(?: {4}|\t)/m.test(side)) return () => false;
-  const starts = [0, ...Array.from(side.matchAll(/\n/g), ({ index }) => index + 1)];
-  const code = parseMarkdownLeaves(side).filter(({ kind }) => kind === 'code');
-  const ranges = code.map(({ from, to }) => [starts[from] ?? 0, starts[to] ?? side.length] as const).reverse();
+  const lineStarts = [0, ...Array.from(side.matchAll(/\n/g), ({ index }) => index + 1)];
+  const codeLeaves = parseMarkdownLeaves(side).filter(({ kind }) => kind === 'code');
+  const ranges = codeLeaves
+    .map(({ from, to }) => [lineStarts[from] ?? 0, lineStarts[to] ?? side.length] as const)
+    .reverse();
   return (index) => {
     while (index >= (ranges.at(-1)?.[1] ?? Infinity)) ranges.pop();
     return index >= (ranges.at(-1)?.[0] ?? Infinity);
@@ -177,47 +208,50 @@ function testOfIndentedCode(side: string): (index: number) => boolean {
 }
 
 const isWrappedAt = (side: string, index: number): boolean =>
-  index >= WRAPPED_CHARACTERS && !side.slice(index - WRAPPED_CHARACTERS, index).includes('\n');
+  index >= MIN_WRAP_COLUMN && !side.slice(index - MIN_WRAP_COLUMN, index).includes('\n');
 
-/** Rewrites HTML and pictures, and returns nothing for all else. */
-async function withMedia(typed: string, groups: Groups, reading: SideReading): Promise<string | undefined> {
-  const { findImage: find, lost, undrawn } = reading;
+/** Rewrites HTML elements and local images, and returns `undefined` for anything else. */
+async function rewriteHtmlOrImage(
+  sourceText: string,
+  groups: MatchGroups,
+  context: RewriteContext,
+): Promise<string | undefined> {
+  const { findImage, lost, undrawn } = context;
   const { container, styled, html = styled, embedded, description, source = embedded } = groups;
   if (container !== undefined || html !== undefined) {
-    const read = await parseHtmlSide(typed, find);
-    lost.push(...read.lost.slice(0, 100));
-    undrawn.push(...(read.undrawn ?? []));
-    const { unescaped } = read.markdown ?? read.plain;
+    const parsed = await parseHtmlSide(sourceText, findImage);
+    lost.push(...parsed.lost.slice(0, 100));
+    undrawn.push(...(parsed.undrawn ?? []));
+    const { unescaped } = parsed.markdown ?? parsed.plain;
     return container === undefined ? unescaped : `\n\n${unescaped}\n\n`;
   }
   if (source === undefined || isHttpUrl(source)) return undefined;
-  const id = await find(source.trim());
+  const id = await findImage(source.trim());
   if (id === undefined) lost.push(getMediaName(source.trim()));
   return id === undefined ? '' : imageMarkdown(id, description);
 }
 
-/** `next` is the character that follows the tag. */
-function rewrittenTag(name: string, slash: string, next: string): string {
-  if (name in ownTags) return `<${slash}${ownTags[name]}>`;
+function rewriteTag(name: string, slash: string, nextCharacter: string): string {
+  if (name in supportedTagByName) return `<${slash}${supportedTagByName[name]}>`;
   if (name === 'hr') return '\n\n---\n\n';
-  return slash && next !== '\n' && (name === 'p' || name === 'div') ? '\n' : '';
+  return slash && nextCharacter !== '\n' && (name === 'p' || name === 'div') ? '\n' : '';
 }
 
-function rewritten(groups: Groups, next: string): string | undefined {
+function rewriteSyntax(groups: MatchGroups, nextCharacter: string): string | undefined {
   const { page, summary, opening, doubled, inline, display, highlight, slash = '', name } = groups;
   if (page !== undefined) return page;
-  // A fold called "Answer" has done its job once the card shows the answer.
+  // A summary such as "Answer" is redundant once the card is showing the answer.
   if (summary !== undefined) return /answer|solution/i.test(summary) ? '' : summary.replaceAll('summary>', 'b>');
   if (highlight !== undefined) return `<mark>${highlight}</mark>`;
-  if (name !== undefined) return rewrittenTag(name, slash, next);
-  if (doubled !== undefined) return formulaOf(doubled.replaceAll(/\\([\\_*])/g, '$1'), opening === '[');
+  if (name !== undefined) return rewriteTag(name, slash, nextCharacter);
+  if (doubled !== undefined) return formatFormula(doubled.replaceAll(/\\([\\_*])/g, '$1'), opening === '[');
   const formula = inline ?? display ?? '';
-  // Otherwise these are brackets with a backslash before them, as around words or the number of a source.
+  // If it doesn't look like TeX, these are just escaped brackets, for example around words or a citation number.
   const isFormula = /[\\^_=]/.test(formula) || (inline !== undefined && !/\p{L}{4}|^\P{L}*$/u.test(inline));
-  return isFormula ? formulaOf(formula, inline === undefined) : undefined;
+  return isFormula ? formatFormula(formula, inline === undefined) : undefined;
 }
 
-function formulaOf(tex: string, isBlock: boolean): string {
-  const sign = isBlock ? '$$' : '$';
-  return sign + tex.replaceAll(/\s+/g, ' ').trim() + sign;
+function formatFormula(tex: string, isBlock: boolean): string {
+  const delimiter = isBlock ? '$$' : '$';
+  return delimiter + tex.replaceAll(/\s+/g, ' ').trim() + delimiter;
 }

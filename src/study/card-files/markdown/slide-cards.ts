@@ -1,34 +1,39 @@
-/** Finds Pandoc's slides, which begin at a rule or a heading, and where `. . .` pauses before the answer. */
+/**
+ * Finds cards written as Pandoc slides. A slide starts at a rule or a heading, and a `. . .` pause precedes the answer.
+ */
 import { type MarkdownBlock, type RawCard, isHorizontalRule, splitBlocksAt, takeBlocksUntil } from './block.ts';
 import { isMarkdownQuestion } from './question-lines.ts';
 import { blocksToMarkdown } from './side-text.ts';
 
 export const findSlideCards = (blocks: readonly MarkdownBlock[]): readonly RawCard[] =>
-  slidesOf(blocks, isHorizontalRule).flatMap(splitAtHeadings);
+  splitIntoSlides(blocks, isHorizontalRule).flatMap(splitAtHeadings);
 
 const isPause = ({ maskedText }: MarkdownBlock): boolean => maskedText === '. . .';
 
-function slidesOf(blocks: readonly MarkdownBlock[], starts: (block: MarkdownBlock) => boolean): readonly RawCard[] {
-  return splitBlocksAt(blocks, (block, index) => index === 0 || starts(block)).flatMap((part) => {
-    const pause = part.findIndex(isPause);
-    if (pause < 0) return [];
+function splitIntoSlides(
+  blocks: readonly MarkdownBlock[],
+  startsSlide: (block: MarkdownBlock) => boolean,
+): readonly RawCard[] {
+  return splitBlocksAt(blocks, (block, index) => index === 0 || startsSlide(block)).flatMap((slideBlocks) => {
+    const pauseIndex = slideBlocks.findIndex(isPause);
+    if (pauseIndex < 0) return [];
     return {
-      blocks: part,
-      question: blocksToMarkdown(part.slice(0, pause)),
-      answer: blocksToMarkdown(part.slice(pause + 1)),
+      blocks: slideBlocks,
+      question: blocksToMarkdown(slideBlocks.slice(0, pauseIndex)),
+      answer: blocksToMarkdown(slideBlocks.slice(pauseIndex + 1)),
     };
   });
 }
 
-/** An answer can have headings too, so only those that are no deeper than the question's begin a slide. */
-function splitAtHeadings(joined: RawCard): readonly RawCard[] {
-  const { blocks, question, answer } = joined;
+/** An answer can have headings too, so only a heading that's no deeper than the question's starts a new slide. */
+function splitAtHeadings(slide: RawCard): readonly RawCard[] {
+  const { blocks, question, answer } = slide;
   const title =
     takeBlocksUntil(blocks, isPause).findLast(({ level }) => level > 0) ??
     blocks.find(({ level, words }) => level > 0 && isMarkdownQuestion(words));
-  if (!title) return [joined];
-  const [first, ...others] = slidesOf(blocks, ({ level }) => level > 0 && level <= title.level);
-  if (!first?.answer || others.length === 0) return [joined];
-  // Releases up to 1.3.0 made one card of all these slides.
-  return [{ ...first, formerQuestion: question, formerAnswer: answer }, ...others];
+  if (!title) return [slide];
+  const [firstSlide, ...otherSlides] = splitIntoSlides(blocks, ({ level }) => level > 0 && level <= title.level);
+  if (!firstSlide?.answer || otherSlides.length === 0) return [slide];
+  // Releases up to 1.3.0 merged all these slides into one card.
+  return [{ ...firstSlide, formerQuestion: question, formerAnswer: answer }, ...otherSlides];
 }

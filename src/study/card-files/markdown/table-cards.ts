@@ -1,4 +1,4 @@
-/** Finds the cards of a file in which each row of a table is one. The heading above a table becomes its tag. */
+/** Finds the cards in a file where each table row is a card. The heading above a table becomes its cards' tag. */
 import { hasBothSideNames, type ColumnRole, findColumnRole } from '../column-names.ts';
 import { MAX_IMPORT_COLUMNS } from '../limits.ts';
 import { findAnswerKeyColumns, parseOptionLabel } from '#study/card-files/quiz/quiz-names.ts';
@@ -6,47 +6,54 @@ import type { MarkdownBlock, RawCard } from './block.ts';
 import { splitOverflowingRow } from './row-cells.ts';
 import { headingToTag } from './topics.ts';
 
-/** Whether some table calls its columns something like question and answer. */
+/** Whether any table has columns named something like "Question" and "Answer". */
 export const hasTableOfCards = (blocks: readonly MarkdownBlock[]): boolean =>
   blocks.some(({ kind, cells }) => kind === 'head' && hasBothSideNames(cells));
 
 export function findTableCards(blocks: readonly MarkdownBlock[]): readonly RawCard[] {
   let topic = '';
-  let read: ((row: MarkdownBlock) => RawCard) | undefined;
+  let parseRow: ((row: MarkdownBlock) => RawCard) | undefined;
   return blocks.flatMap((block): RawCard | [] => {
     if (block.level > 0) topic = headingToTag(block);
-    if (block.kind === 'head') read = rowReader(block.cells.slice(0, MAX_IMPORT_COLUMNS), topic);
-    return block.kind === 'row' && read ? read(block) : [];
+    if (block.kind === 'head') parseRow = createRowParser(block.cells.slice(0, MAX_IMPORT_COLUMNS), topic);
+    return block.kind === 'row' && parseRow ? parseRow(block) : [];
   });
 }
 
-/** Any further column goes below the answer, after its name. */
-function rowReader(names: readonly string[], topic: string): (row: MarkdownBlock) => RawCard {
-  const roles = names.map(findColumnRole);
-  const named = (...wanted: ColumnRole[]): number | undefined =>
-    wanted.map((role) => roles.indexOf(role)).find((at) => at >= 0);
-  const told = named('answer', 'meaning');
-  const asked = named('question', 'term') ?? Number(told === 0 || (names.length > 2 && roles[0] === 'other'));
-  const answerAt = told ?? asked + 1;
-  const tagsAt = named('tags');
-  // In a quiz, column "A" is the first option, which releases up to 1.5.0 took for the answer.
-  const keyAt = parseOptionLabel(names[answerAt] ?? '') ? findAnswerKeyColumns(names)[0] : undefined;
+/** Any extra columns are added below the answer, each prefixed with its name. */
+function createRowParser(columnNames: readonly string[], topic: string): (row: MarkdownBlock) => RawCard {
+  const roles = columnNames.map(findColumnRole);
+  const findColumn = (...candidateRoles: ColumnRole[]): number | undefined =>
+    candidateRoles.map((role) => roles.indexOf(role)).find((index) => index >= 0);
+  const namedAnswerColumn = findColumn('answer', 'meaning');
+  // Default to the first column, or to the second if the first is the answer or something like an ID.
+  const questionColumn =
+    findColumn('question', 'term') ??
+    Number(namedAnswerColumn === 0 || (columnNames.length > 2 && roles[0] === 'other'));
+  const answerColumn = namedAnswerColumn ?? questionColumn + 1;
+  const tagsColumn = findColumn('tags');
+  // In a quiz, column "A" is the first option. Releases up to 1.5.0 mistook it for the answer.
+  const answerKeyColumn = parseOptionLabel(columnNames[answerColumn] ?? '')
+    ? findAnswerKeyColumns(columnNames)[0]
+    : undefined;
   return (row) => {
-    const wide = splitOverflowingRow(row.words, row.cells.length);
-    const cells = (wide ?? row).cells.slice(0, MAX_IMPORT_COLUMNS);
-    const answerFrom = (column: number): string => {
-      const further = cells.flatMap((cell, at) =>
-        cell === '' || [asked, column, tagsAt].includes(at) ? [] : `${names[at]?.slice(0, 60) || at + 1}: ${cell}`,
+    const overflowingRow = splitOverflowingRow(row.words, row.cells.length);
+    const cells = (overflowingRow ?? row).cells.slice(0, MAX_IMPORT_COLUMNS);
+    const buildAnswer = (column: number): string => {
+      const extraLines = cells.flatMap((cell, index) =>
+        cell === '' || [questionColumn, column, tagsColumn].includes(index)
+          ? []
+          : `${columnNames[index]?.slice(0, 60) || index + 1}: ${cell}`,
       );
-      return [cells[column] ?? '', ...further].join('\n').trim();
+      return [cells[column] ?? '', ...extraLines].join('\n').trim();
     };
     return {
       blocks: [row],
-      question: cells[asked] ?? '',
-      ...(wide && { formerQuestion: row.cells[asked] ?? '', isJoined: wide.isJoined }),
-      answer: answerFrom(keyAt ?? answerAt),
-      ...(keyAt !== undefined && { formerAnswer: answerFrom(answerAt) }),
-      tags: cells[tagsAt ?? -1]?.match(/[^\s,#]+/g) ?? [],
+      question: cells[questionColumn] ?? '',
+      ...(overflowingRow && { formerQuestion: row.cells[questionColumn] ?? '', isJoined: overflowingRow.isJoined }),
+      answer: buildAnswer(answerKeyColumn ?? answerColumn),
+      ...(answerKeyColumn !== undefined && { formerAnswer: buildAnswer(answerColumn) }),
+      tags: cells[tagsColumn ?? -1]?.match(/[^\s,#]+/g) ?? [],
       topic,
     };
   };

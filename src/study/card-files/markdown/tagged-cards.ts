@@ -1,63 +1,87 @@
-/** Finds the questions that have the tag `#card`, as in Logseq's outlines and in Obsidian's plug-in Flashcards. */
+/** Finds questions tagged `#card`, as used in Logseq outlines and by Obsidian's Flashcards plug-in. */
 import { type MarkdownBlock, type RawCard, hasBlankLineAbove, splitBlocksAt, takeBlocksUntil } from './block.ts';
 import { outlineToMarkdown, blocksToMarkdown } from './side-text.ts';
 
-const CARD_TAG = /(?:^|\s|(?<end>[?？.!:)}]))(?:#card(?<reverse>[-/]reverse)?|#?\[\[card\]\])(?=\s|$)/;
+const CARD_TAG_PATTERN = /(?:^|\s|(?<end>[?？.!:)}]))(?:#card(?<reverse>[-/]reverse)?|#?\[\[card\]\])(?=\s|$)/;
 
-/** Logseq's gaps have no numbers, and one card hides them all. A hint follows two backslashes. */
-const GAP = /\{\{cloze ((?:(?!\{\{cloze )[^]){1,2000}?)\}\}/g;
+/** Logseq's clozes aren't numbered, and one card hides them all. Two backslashes introduce a hint. */
+const LOGSEQ_CLOZE_PATTERN = /\{\{cloze ((?:(?!\{\{cloze )[^]){1,2000}?)\}\}/g;
 
-/** Logseq and Dataview write what they know about a note like one of Obsidian's cards. */
+/** Logseq and Dataview write metadata as `key:: value`, which looks just like an inline Obsidian card. */
 export const isPropertyLine = ({ maskedText }: MarkdownBlock): boolean =>
   /^(?:card-[a-z-]+|logseq\.[a-z-]+|id|collapsed|heading|alias(?:es)?|tags|title|type|icon|deck|created|updated)::(?: |$)/.test(
     maskedText,
   );
 
 export const findTaggedCards = (blocks: readonly MarkdownBlock[]): readonly RawCard[] =>
-  splitBlocksAt(blocks, ({ maskedText }) => CARD_TAG.test(maskedText)).map(([first, ...below]) => {
-    const body = takeBlocksUntil(below, (block) => endsCard(block, first));
-    const told = body.filter((block) => !isPropertyLine(block));
-    const title = first.words.replace(CARD_TAG, '$<end>').trim();
-    const isOutline = first.marker !== '';
-    // In an outline, the lines above the first inner item are still the question.
-    const middle = isOutline
+  splitBlocksAt(blocks, ({ maskedText }) => CARD_TAG_PATTERN.test(maskedText)).map(([taggedBlock, ...below]) => {
+    const body = takeBlocksUntil(below, (block) => endsCard(block, taggedBlock));
+    const contentBlocks = body.filter((block) => !isPropertyLine(block));
+    const title = taggedBlock.words.replace(CARD_TAG_PATTERN, '$<end>').trim();
+    const isOutline = taggedBlock.marker !== '';
+    // In an outline, the lines above the first nested item are still part of the question.
+    const answerIndex = isOutline
       ? Math.max(
           0,
-          told.findIndex(({ marker }) => marker !== ''),
+          contentBlocks.findIndex(({ marker }) => marker !== ''),
         )
       : 0;
-    const asked = `${title}\n${outlineToMarkdown(told.slice(0, middle))}`.trim();
-    const answer = isOutline ? outlineToMarkdown(told.slice(middle)) : blocksToMarkdown(told);
-    const tags = body.find(({ maskedText }) => maskedText.startsWith('tags:: '))?.words.slice('tags::'.length);
+    const questionText = `${title}\n${outlineToMarkdown(contentBlocks.slice(0, answerIndex))}`.trim();
+    const answer = isOutline ? outlineToMarkdown(contentBlocks.slice(answerIndex)) : blocksToMarkdown(contentBlocks);
+    const tagList = body.find(({ maskedText }) => maskedText.startsWith('tags:: '))?.words.slice('tags::'.length);
     return {
-      blocks: [first, ...body],
-      question: asked.replaceAll(GAP, (_, words: string) => `{{c1::${words.replace(/\s\\\\\s?/, '::')}}}`),
+      blocks: [taggedBlock, ...body],
+      question: questionText.replaceAll(
+        LOGSEQ_CLOZE_PATTERN,
+        (_, clozeText: string) => `{{c1::${clozeText.replace(/\s\\\\\s?/, '::')}}}`,
+      ),
       formerQuestion: title.replaceAll('{{cloze ', '{{c1::'),
-      answer: answer.replaceAll(GAP, (_, words: string) => `<mark>${words.replace(/\s\\\\\s?([^]*)/, ' ($1)')}</mark>`),
-      tags: tags?.match(/[^\s,#[\]]+/g) ?? [],
-      isReversed: CARD_TAG.exec(first.maskedText)?.groups?.['reverse'] !== undefined,
+      answer: answer.replaceAll(
+        LOGSEQ_CLOZE_PATTERN,
+        (_, clozeText: string) => `<mark>${clozeText.replace(/\s\\\\\s?([^]*)/, ' ($1)')}</mark>`,
+      ),
+      tags: tagList?.match(/[^\s,#[\]]+/g) ?? [],
+      isReversed: CARD_TAG_PATTERN.exec(taggedBlock.maskedText)?.groups?.['reverse'] !== undefined,
     };
   });
 
-/** Outlines are often indented by other amounts than the tree asks for, so any deeper line is a part of an item. */
-function endsCard(block: MarkdownBlock, first: MarkdownBlock): boolean {
-  if (first.marker !== '') return block.source.search(/\S/) <= first.source.search(/\S/);
-  return block.level > 0 || (first.level === 0 && hasBlankLineAbove(block));
+/**
+ * Outlines are often indented differently from what the parser expects, so any deeper line counts as part of the item.
+ */
+function endsCard(block: MarkdownBlock, taggedBlock: MarkdownBlock): boolean {
+  if (taggedBlock.marker !== '') return block.source.search(/\S/) <= taggedBlock.source.search(/\S/);
+  return block.level > 0 || (taggedBlock.level === 0 && hasBlankLineAbove(block));
 }
 
-/** The words of each item that has an id, by which other items refer to it. */
+/** Returns the ID and text of each outline item that has an `id::` property, which other items use to refer to it. */
 export function collectReferenceTargets(
   blocks: readonly MarkdownBlock[],
 ): readonly (readonly [id: string, words: string])[] {
   return splitBlocksAt(blocks, ({ marker }) => marker !== '').flatMap(([item, ...below]) => {
     const id = below.find(({ maskedText }) => maskedText.startsWith('id:: '))?.words.slice('id:: '.length);
-    return id ? [[id.trim(), item.words.replace(CARD_TAG, '$<end>').replaceAll(GAP, '$1').trim()] as const] : [];
+    return id
+      ? [
+          [
+            id.trim(),
+            item.words.replace(CARD_TAG_PATTERN, '$<end>').replaceAll(LOGSEQ_CLOZE_PATTERN, '$1').trim(),
+          ] as const,
+        ]
+      : [];
   });
 }
 
-const ID = '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}';
-export const BLOCK_REFERENCE_PATTERN = new RegExp(String.raw`\{\{embed \(\((${ID})\)\) ?\}\}|\(\((${ID})\)\)`, 'g');
+const UUID_SOURCE = '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}';
+export const BLOCK_REFERENCE_PATTERN = new RegExp(
+  String.raw`\{\{embed \(\((${UUID_SOURCE})\)\) ?\}\}|\(\((${UUID_SOURCE})\)\)`,
+  'g',
+);
 
-/** A reference whose item is in none of the files stays as it is. */
-export const resolveBlockReferences = (side: string, items: ReadonlyMap<string, string>): string =>
-  side.replaceAll(BLOCK_REFERENCE_PATTERN, (whole, embedded?: string, id = embedded) => items.get(id) ?? whole);
+/**
+ * Replaces each Logseq block reference with its target's text. A reference is left alone if its target isn't in any of
+ * the files.
+ */
+export const resolveBlockReferences = (side: string, textById: ReadonlyMap<string, string>): string =>
+  side.replaceAll(
+    BLOCK_REFERENCE_PATTERN,
+    (reference, embeddedId?: string, id = embeddedId) => textById.get(id) ?? reference,
+  );

@@ -1,6 +1,7 @@
 /**
- * Finds the questions without a question mark in a file of plain lines, such as "Name three logs". The blank lines between
- * cards are the best evidence, and where they can't tell a question from another paragraph of an answer, the wording decides.
+ * Finds questions that have no question mark, such as "Name three logs", in a file of plain lines. The blank lines
+ * between cards are the best evidence. When they can't distinguish a question from another paragraph of an answer, the
+ * wording decides.
  */
 import { fractionWhere } from '../source-rows.ts';
 import { type MarkdownBlock, hasBlankLineAbove, isHorizontalRule, splitBlocksAt, takeBlocksUntil } from './block.ts';
@@ -8,131 +9,171 @@ import { isTopLevelText, isMarkdownQuestion } from './question-lines.ts';
 
 export interface UnmarkedQuestion {
   readonly blocks: Passage;
-  /** The preview points out every question that isn't certain, and by default an `unlikely` one stays in its answer. */
+  /**
+   * The preview flags every question that isn't `certain`. By default, an `unlikely` one stays part of the answer above
+   * it.
+   */
   readonly confidence: 'certain' | 'likely' | 'unlikely';
 }
 
 type Passage = readonly [MarkdownBlock, ...MarkdownBlock[]];
-type Marked = ReadonlySet<MarkdownBlock>;
+type MarkedQuestions = ReadonlySet<MarkdownBlock>;
 
-/** The fraction of a file that must follow a layout for us to rely on that layout. */
-const REGULAR = 0.8;
-/** A longer line that stops in the middle of a sentence was wrapped by an editor. */
-const SHORTEST_WRAPPED_CHARACTERS = 60;
-const LONGEST_QUESTION_CHARACTERS = 300;
+/** The fraction of a file that must follow a layout before we rely on that layout. */
+const MIN_LAYOUT_FRACTION = 0.8;
+/** A line of at least this length that stops mid-sentence was hard-wrapped by an editor. */
+const MIN_WRAPPED_LINE_CHARACTERS = 60;
+const MAX_QUESTION_CHARACTERS = 300;
 
-/** `marked` has the lines that are already known as questions, because they end in a question mark. */
-export function findUnmarkedQuestions(blocks: readonly MarkdownBlock[], marked: Marked): readonly UnmarkedQuestion[] {
-  const groups = passagesOf(blocks, (block, above) => block.emptyLinesAbove > 1 || isHorizontalRule(above));
-  if (areCards(groups, marked)) return amongGroups(groups, marked);
-  const paragraphs = passagesOf(blocks, (block, above) => hasBlankLineAbove(block) || isHorizontalRule(above));
-  const hasBlankLines = paragraphs.some((paragraph, at) => isText(paragraph) && isText(paragraphs[at - 1]));
+/** `markedLines` are the lines that are already known to be questions, because they end in a question mark. */
+export function findUnmarkedQuestions(
+  blocks: readonly MarkdownBlock[],
+  markedLines: MarkedQuestions,
+): readonly UnmarkedQuestion[] {
+  const groups = splitPassages(blocks, (block, above) => block.emptyLinesAbove > 1 || isHorizontalRule(above));
+  if (isOneCardPerGroup(groups, markedLines)) return findInGroups(groups, markedLines);
+  const paragraphs = splitPassages(blocks, (block, above) => hasBlankLineAbove(block) || isHorizontalRule(above));
+  const hasBlankLines = paragraphs.some((paragraph, index) => isText(paragraph) && isText(paragraphs[index - 1]));
   if (!hasBlankLines) {
-    const lines = passagesOf(blocks, () => true);
-    return amongTurns(lines, marked);
+    const lines = splitPassages(blocks, () => true);
+    return findInEvenlySpaced(lines, markedLines);
   }
-  const asked = marked.size > 0 ? paragraphs.filter(([first]) => marked.has(first)) : paragraphs.filter(isText);
-  const areAnswersAttached = fractionWhere(asked, ({ length }) => length > 1) > 0.5;
-  return areAnswersAttached ? amongParagraphs(paragraphs, marked) : amongTurns(paragraphs, marked);
+  const questionParagraphs =
+    markedLines.size > 0 ? paragraphs.filter(([firstLine]) => markedLines.has(firstLine)) : paragraphs.filter(isText);
+  const areAnswersAttached = fractionWhere(questionParagraphs, ({ length }) => length > 1) > 0.5;
+  return areAnswersAttached ? findInParagraphs(paragraphs, markedLines) : findInEvenlySpaced(paragraphs, markedLines);
 }
 
-/** Rules are left out, and a heading is a passage of its own. */
-function passagesOf(
+/** Horizontal rules are dropped, and each heading is a passage of its own. */
+function splitPassages(
   blocks: readonly MarkdownBlock[],
-  starts: (block: MarkdownBlock, above: MarkdownBlock) => boolean,
+  startsPassage: (block: MarkdownBlock, above: MarkdownBlock) => boolean,
 ): readonly Passage[] {
-  const isBorder = (block: MarkdownBlock, at: number): boolean => {
-    const above = blocks[at - 1];
-    return above === undefined || isHorizontalRule(block) || block.level > 0 || above.level > 0 || starts(block, above);
+  const isBoundary = (block: MarkdownBlock, index: number): boolean => {
+    const above = blocks[index - 1];
+    return (
+      above === undefined ||
+      isHorizontalRule(block) ||
+      block.level > 0 ||
+      above.level > 0 ||
+      startsPassage(block, above)
+    );
   };
-  return splitBlocksAt(blocks, isBorder).filter(([first]) => !isHorizontalRule(first));
+  return splitBlocksAt(blocks, isBoundary).filter(([firstLine]) => !isHorizontalRule(firstLine));
 }
 
 const isText = (passage: Passage | undefined): boolean => passage?.[0].level === 0;
 const isPlainLine = (block: MarkdownBlock): boolean =>
   isTopLevelText(block) && block.marker === '' && block.words !== '';
 
-/** Whether wide gaps or rules divide the file into cards, and not into its sections or the sides of cards. */
-function areCards(passages: readonly Passage[], marked: Marked): boolean {
+/** Whether double blank lines or rules divide the file into cards, as opposed to sections or the sides of cards. */
+function isOneCardPerGroup(passages: readonly Passage[], markedLines: MarkedQuestions): boolean {
   const groups = passages.filter(isText);
-  const asking = groups.filter((group) => group.some((block) => marked.has(block)));
+  const groupsWithQuestion = groups.filter((group) => group.some((block) => markedLines.has(block)));
   return (
-    passages.some((group, at) => isText(group) && isText(passages[at - 1])) &&
-    asking.length >= REGULAR * marked.size &&
-    fractionWhere(groups.slice(1), ({ length }) => length > 1) >= REGULAR
+    passages.some((group, index) => isText(group) && isText(passages[index - 1])) &&
+    groupsWithQuestion.length >= MIN_LAYOUT_FRACTION * markedLines.size &&
+    fractionWhere(groups.slice(1), ({ length }) => length > 1) >= MIN_LAYOUT_FRACTION
   );
 }
 
-/** Wide gaps or rules separate the cards, so each group begins with a question. */
-function amongGroups(groups: readonly Passage[], marked: Marked): readonly UnmarkedQuestion[] {
+/** For a file whose cards are separated by double blank lines or rules, so that each group starts with a question. */
+function findInGroups(groups: readonly Passage[], markedLines: MarkedQuestions): readonly UnmarkedQuestion[] {
   const isAnswerApart =
     fractionWhere(groups.filter(isText), ([, next]) => next !== undefined && hasBlankLineAbove(next)) > 0.5;
-  return groups.flatMap((group, at): UnmarkedQuestion | [] => {
-    const [first, ...below] = group;
-    const above = groups[at - 1];
-    if (!isPlainLine(first) || marked.has(first) || isUnanswered(above, marked)) return [];
-    const more = isAnswerApart
+  return groups.flatMap((group, index): UnmarkedQuestion | [] => {
+    const [firstLine, ...below] = group;
+    const above = groups[index - 1];
+    if (!isPlainLine(firstLine) || markedLines.has(firstLine) || endsWithQuestion(above, markedLines)) return [];
+    const continuation = isAnswerApart
       ? takeBlocksUntil(below, (block) => hasBlankLineAbove(block) || block.kind !== 'text')
       : [];
-    const next = below[more.length];
-    if (next && marked.has(next)) {
-      // A sentence above a question sets its scene, but at the top of a section it more likely introduces the section.
-      const setsScene = isText(above) && /[.:]$/.test((more.at(-1) ?? first).words);
-      return setsScene ? { blocks: [first, ...more, next], confidence: 'likely' } : [];
+    const next = below[continuation.length];
+    if (next && markedLines.has(next)) {
+      // A sentence above a question gives it context, but at the top of a section it's more likely to introduce the
+      // section.
+      const givesContext = isText(above) && /[.:]$/.test((continuation.at(-1) ?? firstLine).words);
+      return givesContext ? { blocks: [firstLine, ...continuation, next], confidence: 'likely' } : [];
     }
-    if (!next) return isPrompt(first) ? { blocks: [first], confidence: 'likely' } : [];
-    return { blocks: [first, ...more], confidence: isText(above) || isPrompt(first) ? 'certain' : 'likely' };
+    if (!next) return isPrompt(firstLine) ? { blocks: [firstLine], confidence: 'likely' } : [];
+    return {
+      blocks: [firstLine, ...continuation],
+      confidence: isText(above) || isPrompt(firstLine) ? 'certain' : 'likely',
+    };
   });
 }
 
-const isUnanswered = (passage: Passage | undefined, marked: Marked): boolean =>
-  passage !== undefined && marked.has(passage.at(-1) ?? passage[0]);
+const endsWithQuestion = (passage: Passage | undefined, markedLines: MarkedQuestions): boolean =>
+  passage !== undefined && markedLines.has(passage.at(-1) ?? passage[0]);
 
-/** Each answer begins right below its question, so a paragraph of several lines is either a card or more of an answer. */
-function amongParagraphs(paragraphs: readonly Passage[], marked: Marked): readonly UnmarkedQuestion[] {
-  const isRegular = fractionWhere(paragraphs.filter(isText), ({ length }) => length > 1) >= REGULAR;
-  const isUnmarkedList = marked.size === 0 && paragraphs.filter(isText).every(({ length }) => length === 2);
-  return paragraphs.flatMap(([first, second], at): UnmarkedQuestion | [] => {
-    if (!second || !isPlainLine(first) || marked.has(first) || isUnanswered(paragraphs[at - 1], marked)) return [];
-    if (isUnmarkedList && mayAsk(first)) return { blocks: [first], confidence: 'certain' };
-    if (isPrompt(first)) return promptIn(first);
-    if (!mayAsk(first)) return [];
-    return { blocks: [first], confidence: isRegular && !first.words.endsWith(':') ? 'likely' : 'unlikely' };
+/**
+ * For a file where each answer starts directly below its question. A multi-line paragraph is then either a new card or
+ * a continuation of an answer.
+ */
+function findInParagraphs(paragraphs: readonly Passage[], markedLines: MarkedQuestions): readonly UnmarkedQuestion[] {
+  const isRegular = fractionWhere(paragraphs.filter(isText), ({ length }) => length > 1) >= MIN_LAYOUT_FRACTION;
+  const isUnmarkedList = markedLines.size === 0 && paragraphs.filter(isText).every(({ length }) => length === 2);
+  return paragraphs.flatMap(([firstLine, secondLine], index): UnmarkedQuestion | [] => {
+    if (
+      !secondLine ||
+      !isPlainLine(firstLine) ||
+      markedLines.has(firstLine) ||
+      endsWithQuestion(paragraphs[index - 1], markedLines)
+    ) {
+      return [];
+    }
+    if (isUnmarkedList && couldBeQuestion(firstLine)) return { blocks: [firstLine], confidence: 'certain' };
+    if (isPrompt(firstLine)) return promptToQuestion(firstLine);
+    if (!couldBeQuestion(firstLine)) return [];
+    return { blocks: [firstLine], confidence: isRegular && !firstLine.words.endsWith(':') ? 'likely' : 'unlikely' };
   });
 }
 
-/** Questions and answers are spaced alike, so only the wording shows where a card begins, or that they take turns. */
-function amongTurns(turns: readonly Passage[], marked: Marked): readonly UnmarkedQuestion[] {
-  const found: UnmarkedQuestion[] = [];
-  let sinceQuestion: Passage[] = [];
+/**
+ * For a file where questions and answers are spaced the same way. The only clues to where a card starts are the wording
+ * and the alternation of questions and answers.
+ */
+function findInEvenlySpaced(passages: readonly Passage[], markedLines: MarkedQuestions): readonly UnmarkedQuestion[] {
+  const questions: UnmarkedQuestion[] = [];
+  let cardPassages: Passage[] = [];
+  // A card with an even number of passages could really be several question-and-answer pairs.
   const endCard = (): void => {
-    const takesTurns = sinceQuestion.length % 2 === 0;
-    for (const [at, [first, second]] of sinceQuestion.entries()) {
-      if (takesTurns && at > 0 && at % 2 === 0 && !second && mayAsk(first) && !first.words.endsWith(':')) {
-        found.push({ blocks: [first], confidence: 'unlikely' });
+    const couldAlternate = cardPassages.length % 2 === 0;
+    for (const [index, [firstLine, secondLine]] of cardPassages.entries()) {
+      if (
+        couldAlternate &&
+        index > 0 &&
+        index % 2 === 0 &&
+        !secondLine &&
+        couldBeQuestion(firstLine) &&
+        !firstLine.words.endsWith(':')
+      ) {
+        questions.push({ blocks: [firstLine], confidence: 'unlikely' });
       }
     }
   };
-  for (const [at, turn] of turns.entries()) {
-    const [first] = turn;
-    const next = turns[at + 1];
-    const isAnswered = turn.length > 1 || (next !== undefined && isText(next) && !marked.has(next[0]));
-    const isFirstAnswer = sinceQuestion.length === 1 && sinceQuestion[0]?.length === 1;
-    const asks = !marked.has(first) && isAnswered && !isFirstAnswer && isPlainLine(first) && isPrompt(first);
-    if (asks || marked.has(first) || !isText(turn)) {
+  for (const [index, passage] of passages.entries()) {
+    const [firstLine] = passage;
+    const next = passages[index + 1];
+    const isAnswered = passage.length > 1 || (next !== undefined && isText(next) && !markedLines.has(next[0]));
+    const isFirstAnswer = cardPassages.length === 1 && cardPassages[0]?.length === 1;
+    const isUnmarkedQuestion =
+      !markedLines.has(firstLine) && isAnswered && !isFirstAnswer && isPlainLine(firstLine) && isPrompt(firstLine);
+    if (isUnmarkedQuestion || markedLines.has(firstLine) || !isText(passage)) {
       endCard();
-      sinceQuestion = isText(turn) ? [turn] : [];
-    } else if (sinceQuestion.length > 0) sinceQuestion.push(turn);
-    if (asks) found.push(promptIn(first));
+      cardPassages = isText(passage) ? [passage] : [];
+    } else if (cardPassages.length > 0) cardPassages.push(passage);
+    if (isUnmarkedQuestion) questions.push(promptToQuestion(firstLine));
   }
   endCard();
-  return found;
+  return questions;
 }
 
-/** As in "Which two roles vote? (Name both.)" */
-const QUESTION_WITH_NOTE = /[?？؟] *(?:\([^()]*\)|\[[^[\]]*\]|["”'’)])\.?$/;
+/** Matches a question mark followed by a note or closing punctuation, as in "Which two roles vote? (Name both.)" */
+const QUESTION_WITH_NOTE_PATTERN = /[?？؟] *(?:\([^()]*\)|\[[^[\]]*\]|["”'’)])\.?$/;
 
-const PROMPT = new RegExp(
+/** Matches wording that asks for an answer without ending in a question mark. */
+const PROMPT_PATTERN = new RegExp(
   [
     /^(?:explain|describe|define|compare|contrast|identify|summari[sz]e|calculate|translate) /,
     /^(?:name|list|state|give|outline|complete) (?:an?|the|all|some|one|two|three|four|five|\d+) /,
@@ -146,16 +187,17 @@ const PROMPT = new RegExp(
 );
 
 const isPrompt = ({ maskedText }: MarkdownBlock): boolean =>
-  maskedText.length <= LONGEST_QUESTION_CHARACTERS &&
-  (PROMPT.test(maskedText) || QUESTION_WITH_NOTE.test(maskedText) || isMarkdownQuestion(maskedText));
+  maskedText.length <= MAX_QUESTION_CHARACTERS &&
+  (PROMPT_PATTERN.test(maskedText) || QUESTION_WITH_NOTE_PATTERN.test(maskedText) || isMarkdownQuestion(maskedText));
 
-const promptIn = (line: MarkdownBlock): UnmarkedQuestion => ({
+const promptToQuestion = (line: MarkdownBlock): UnmarkedQuestion => ({
   blocks: [line],
-  confidence: QUESTION_WITH_NOTE.test(line.maskedText) || isMarkdownQuestion(line.maskedText) ? 'certain' : 'likely',
+  confidence:
+    QUESTION_WITH_NOTE_PATTERN.test(line.maskedText) || isMarkdownQuestion(line.maskedText) ? 'certain' : 'likely',
 });
 
-function mayAsk(line: MarkdownBlock): boolean {
+function couldBeQuestion(line: MarkdownBlock): boolean {
   const { length } = line.words;
-  const isWrapped = length >= SHORTEST_WRAPPED_CHARACTERS && !/[.:!…。]$/.test(line.words);
-  return isPlainLine(line) && length <= LONGEST_QUESTION_CHARACTERS && !isWrapped;
+  const isWrapped = length >= MIN_WRAPPED_LINE_CHARACTERS && !/[.:!…。]$/.test(line.words);
+  return isPlainLine(line) && length <= MAX_QUESTION_CHARACTERS && !isWrapped;
 }

@@ -1,16 +1,24 @@
-/** Tells a mark that stands around words from the same sign inside a word, as in `i==n` or `a[i](x)`. */
+/** Distinguishes markup around words from the same symbols inside a word, as in `i==n` or `a[i](x)`. */
 
-/** Scripts that are written without spaces have their marks between letters, so those count as no part of a word. */
-const UNSPACED = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=Hangul}\p{scx=Thai}]/u;
+/**
+ * In scripts that are written without spaces, markup comes between letters, so those letters don't count as word
+ * characters.
+ */
+const UNSPACED_SCRIPT_PATTERN = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=Hangul}\p{scx=Thai}]/u;
 
-export const isWordCharacter = (sign = ''): boolean => /[\p{L}\p{M}\p{N}]/u.test(sign) && !UNSPACED.test(sign);
+export const isWordCharacter = (character = ''): boolean =>
+  /[\p{L}\p{M}\p{N}]/u.test(character) && !UNSPACED_SCRIPT_PATTERN.test(character);
 
-/** Whether this sign can be the last of a name or an expression. */
-export const canEndExpression = (sign = ''): boolean => isWordCharacter(sign) || sign === ')' || sign === ']';
+/** Whether the character can end an identifier or an expression. */
+export const canEndExpression = (character = ''): boolean =>
+  isWordCharacter(character) || character === ')' || character === ']';
 
 export const isOnlyLetters = (text: string): boolean => /^[\p{L}\p{M}]+$/u.test(text);
 
-/** Whether the `==` at `index` and the next one enclose `inside`. They may also pick out the start or the end of a word. */
+/**
+ * Whether the `==` at `index` and the next one mark `inside` as a highlight, as opposed to being comparisons. A
+ * highlight can also cover just the start or end of a word.
+ */
 export function isHighlight(text: string, index: number, inside: string): boolean {
   const before = text[index - 1] ?? '';
   const after = text[index + inside.length + '===='.length] ?? '';

@@ -1,36 +1,46 @@
-/** Finds the cards of a word list, in which each line is `term=definition`. The heading above a line becomes its tag. */
+/** Finds the cards in a word list, where each line is `term=definition`. The heading above a line becomes its tag. */
 import { looksLikeQuestion } from '../column-names.ts';
 import type { MarkdownBlock, RawCard } from './block.ts';
 import { headingToTag } from './topics.ts';
 
-const FEWEST_PER_HEADING = 3;
-const LEAST_SHARE_OF_LINES = 0.9;
+const MIN_CARDS_PER_HEADING = 3;
+const MIN_CARD_LINE_FRACTION = 0.9;
 
-const linesIn = (blocks: readonly MarkdownBlock[]): number =>
+const countContentLines = (blocks: readonly MarkdownBlock[]): number =>
   blocks.reduce(
     (sum, { kind, source }) => sum + (kind === 'heading' || kind === 'rule' ? 0 : source.split('\n').length),
     0,
   );
 
-/** An answer has an equals sign now and then, so there are no cards unless at least half of the lines have one. */
+/**
+ * Ordinary answers sometimes contain an equals sign, so this finds no cards unless at least half the lines have one.
+ */
 export function findWordListCards(blocks: readonly MarkdownBlock[]): readonly RawCard[] {
   let topic = '';
-  const drafts = blocks.flatMap((block): RawCard | [] => {
+  const rawCards = blocks.flatMap((block): RawCard | [] => {
     if (block.level > 0) topic = headingToTag(block);
-    const sign = block.kind === 'text' ? /^[^=]*[^<>!=](?==[^=>])/.exec(block.maskedText)?.[0].length : undefined;
-    if (sign === undefined) return [];
-    const question = block.words.slice(0, sign).trim();
-    const answer = block.words.slice(sign + 1).trim();
+    // The first `=`, unless it's part of an operator such as `==`, `<=` or `=>`.
+    const equalsIndex =
+      block.kind === 'text' ? /^[^=]*[^<>!=](?==[^=>])/.exec(block.maskedText)?.[0].length : undefined;
+    if (equalsIndex === undefined) return [];
+    const question = block.words.slice(0, equalsIndex).trim();
+    const answer = block.words.slice(equalsIndex + 1).trim();
     return question === '' || answer === '' ? [] : { blocks: [block], question, answer, topic };
   });
-  return drafts.length >= linesIn(blocks) / 2 ? drafts : [];
+  return rawCards.length >= countContentLines(blocks) / 2 ? rawCards : [];
 }
 
-/** Answers under headings have settings and formulas too, so a file only counts as a list if it has hardly anything else. */
-export function isWordList(blocks: readonly MarkdownBlock[], drafts: readonly RawCard[]): boolean {
+/**
+ * Answers under headings can contain settings and formulas too, so a file only counts as a word list if it has little
+ * else.
+ */
+export function isWordList(blocks: readonly MarkdownBlock[], rawCards: readonly RawCard[]): boolean {
   const headings = blocks.filter(({ level }) => level > 0);
   if (headings.some(({ words }) => looksLikeQuestion(words))) return false;
-  const fewest = Math.max(FEWEST_PER_HEADING * Math.max(1, headings.length), linesIn(blocks) * LEAST_SHARE_OF_LINES);
-  const inWords = drafts.filter(({ answer }) => /\p{L}{2} \p{L}{2}/u.test(answer));
-  return drafts.length >= fewest && inWords.length >= drafts.length / 2;
+  const minCards = Math.max(
+    MIN_CARDS_PER_HEADING * Math.max(1, headings.length),
+    countContentLines(blocks) * MIN_CARD_LINE_FRACTION,
+  );
+  const proseCards = rawCards.filter(({ answer }) => /\p{L}{2} \p{L}{2}/u.test(answer));
+  return rawCards.length >= minCards && proseCards.length >= rawCards.length / 2;
 }

@@ -1,6 +1,6 @@
 /**
- * Works out which options an answer key means. A "2" may be an option's text, its label or its position counted from 0
- * or 1, so we go by the notation that fits the most questions in the file.
+ * Works out which options an answer key refers to. A "2" could be an option's text, its label or its position counted
+ * from 0 or 1, so we use the notation that fits the most questions in the file.
  */
 import { fractionWhere } from '../source-rows.ts';
 import type { QuizOption, QuizItem } from './quiz-item.ts';
@@ -14,77 +14,101 @@ export interface QuizSolution {
   readonly options: readonly QuizOption[];
 }
 
-/** The returned function gives no solution if the key fits no option, and several if the file doesn't tell them apart. */
+/**
+ * The solver returns no solutions if the key matches no option, and several if the file leaves the notation ambiguous.
+ */
 export function createQuizSolver(
   items: readonly QuizItem[],
-  chosen?: AnswerKeyNotation,
+  chosenNotation?: AnswerKeyNotation,
 ): (item: QuizItem) => readonly QuizSolution[] {
-  const solutions = new Map(items.map((item) => [item, solutionsOf(item)]));
-  const scores = scoresOf([...solutions.values()]);
-  // If most keys fit nothing, the options are only the wrong answers, and a key such as "2" doesn't point at one.
-  const keyed = items.filter(({ key }) => key.length > 0);
-  const areDistractors = fractionWhere(keyed, (item) => solutions.get(item)?.length === 0) > 0.5;
+  const solutionsByItem = new Map(items.map((item) => [item, findSolutions(item)]));
+  const scores = scoreNotations([...solutionsByItem.values()]);
+  // If most keys match nothing, the options list only the wrong answers, so a key such as "2" doesn't refer to one of
+  // them.
+  const itemsWithKey = items.filter(({ key }) => key.length > 0);
+  const areDistractors = fractionWhere(itemsWithKey, (item) => solutionsByItem.get(item)?.length === 0) > 0.5;
   return (item) => {
-    const all = areDistractors && item.key.length > 0 ? [] : (solutions.get(item) ?? []);
-    const top = Math.max(...all.map(({ notation }) => scores[notation]));
-    const tied = all.filter(({ notation }) => scores[notation] === top);
-    // Options that have their own numbers don't need counting.
-    const best = tied[0]?.notation === 'label' && !item.isIndex ? tied.filter((each) => !isCounted(each)) : tied;
-    const wanted = best.find(({ notation }) => notation === chosen || (notation === 'label' && chosen === 'fromOne'));
-    if (wanted) return [wanted];
-    const textOf = ({ options }: QuizSolution): string => options.map(({ text }) => text).join('\n');
-    return best.filter((one, at) => !best.slice(at + 1).some((other) => textOf(other) === textOf(one)));
+    const candidates = areDistractors && item.key.length > 0 ? [] : (solutionsByItem.get(item) ?? []);
+    const topScore = Math.max(...candidates.map(({ notation }) => scores[notation]));
+    const topSolutions = candidates.filter(({ notation }) => scores[notation] === topScore);
+    // If the options have their own labels, prefer those to positions.
+    const bestSolutions =
+      topSolutions[0]?.notation === 'label' && !item.isIndex
+        ? topSolutions.filter((solution) => !isPositional(solution))
+        : topSolutions;
+    const chosenSolution = bestSolutions.find(
+      ({ notation }) => notation === chosenNotation || (notation === 'label' && chosenNotation === 'fromOne'),
+    );
+    if (chosenSolution) return [chosenSolution];
+    const joinOptionTexts = ({ options }: QuizSolution): string => options.map(({ text }) => text).join('\n');
+    // Drop duplicates: different notations can select the same options.
+    return bestSolutions.filter(
+      (solution, index) =>
+        !bestSolutions.slice(index + 1).some((later) => joinOptionTexts(later) === joinOptionTexts(solution)),
+    );
   };
 }
 
-const isCounted = ({ notation }: QuizSolution): boolean => notation === 'fromZero' || notation === 'fromOne';
+const isPositional = ({ notation }: QuizSolution): boolean => notation === 'fromZero' || notation === 'fromOne';
 
-function scoresOf(all: readonly (readonly QuizSolution[])[]): Readonly<Record<AnswerKeyNotation, number>> {
+/** Counts how many questions each notation fits. */
+function scoreNotations(
+  solutionLists: readonly (readonly QuizSolution[])[],
+): Readonly<Record<AnswerKeyNotation, number>> {
   const scores = { label: 0, text: 0, fromZero: 0, fromOne: 0 };
-  for (const { notation } of all.flat()) scores[notation]++;
-  const isNeeded = (notation: AnswerKeyNotation): boolean =>
-    all.some(([only, other]) => only?.notation === notation && !other);
-  // A file that counts in both ways proves neither.
-  const most = Math.max(scores.fromZero, scores.fromOne);
-  return isNeeded('fromZero') && isNeeded('fromOne') ? { ...scores, fromZero: most, fromOne: most } : scores;
+  for (const { notation } of solutionLists.flat()) scores[notation]++;
+  const isSoleMatchForSomeItem = (notation: AnswerKeyNotation): boolean =>
+    solutionLists.some(([first, second]) => first?.notation === notation && !second);
+  // If some keys only fit counting from 0 and others only fit counting from 1, neither notation wins.
+  const maxScore = Math.max(scores.fromZero, scores.fromOne);
+  return isSoleMatchForSomeItem('fromZero') && isSoleMatchForSomeItem('fromOne')
+    ? { ...scores, fromZero: maxScore, fromOne: maxScore }
+    : scores;
 }
 
-function solutionsOf(item: QuizItem): readonly QuizSolution[] {
-  const flagged = item.options.filter(({ isCorrect }) => isCorrect);
-  if (flagged.length > 0) return [{ notation: 'label', options: flagged }];
-  const whole = solutionsFor(item.key, item);
-  if (whole.length > 0) return whole;
-  const parts = item.key.flatMap((key) => key.split(/^[A-H]{2,4}$/.test(key) ? '' : /[,;|&\n]| and /));
-  return solutionsFor(parts.map((part) => part.normalize('NFKC').trim()).filter(Boolean), item);
+function findSolutions(item: QuizItem): readonly QuizSolution[] {
+  const flaggedOptions = item.options.filter(({ isCorrect }) => isCorrect);
+  if (flaggedOptions.length > 0) return [{ notation: 'label', options: flaggedOptions }];
+  const wholeKeySolutions = matchKeys(item.key, item);
+  if (wholeKeySolutions.length > 0) return wholeKeySolutions;
+  // The key may name several options, as in "AC" or "A, C".
+  const keyParts = item.key.flatMap((key) => key.split(/^[A-H]{2,4}$/.test(key) ? '' : /[,;|&\n]| and /));
+  return matchKeys(keyParts.map((part) => part.normalize('NFKC').trim()).filter(Boolean), item);
 }
 
-const solutionsFor = (keys: readonly string[], item: QuizItem): readonly QuizSolution[] =>
+const matchKeys = (keys: readonly string[], item: QuizItem): readonly QuizSolution[] =>
   notations.flatMap((notation) => {
     if (keys.length === 0 || keys.length > item.options.length) return [];
-    const options = keys.flatMap((key) => finders[notation](key, item) ?? []).filter(({ text }) => text !== '');
+    const options = keys
+      .flatMap((key) => optionFindersByNotation[notation](key, item) ?? [])
+      .filter(({ text }) => text !== '');
     return options.length === keys.length ? { notation, options } : [];
   });
 
-const PREFIX = /^\(?([a-h1-9])[.):] +/i;
-const plain = (text: string): string => text.replace(PREFIX, '').toLowerCase();
+const LABEL_PREFIX_PATTERN = /^\(?([a-h1-9])[.):] +/i;
+const normaliseOptionText = (text: string): string => text.replace(LABEL_PREFIX_PATTERN, '').toLowerCase();
 
 /** "B", "b)" and "Option B" are the same label, but "-1" isn't "1", and "C++" isn't "C". */
-const labelIn = (text: string): string => (/^\(?\w[\w ]*[.):]?$/.test(text) && parseOptionLabel(text)) || text;
+const normaliseLabel = (text: string): string => (/^\(?\w[\w ]*[.):]?$/.test(text) && parseOptionLabel(text)) || text;
 
-const finders: Readonly<Record<AnswerKeyNotation, (key: string, item: QuizItem) => QuizOption | undefined>> = {
+const optionFindersByNotation: Readonly<
+  Record<AnswerKeyNotation, (key: string, item: QuizItem) => QuizOption | undefined>
+> = {
   label(key, { options }) {
-    const wanted = labelIn(key);
-    const hasPrefixes = options.every(({ text }) => PREFIX.test(text));
+    const keyLabel = normaliseLabel(key);
+    const hasPrefixes = options.every(({ text }) => LABEL_PREFIX_PATTERN.test(text));
     const labels = options.map(({ label, text }) =>
-      labelIn(label ?? (hasPrefixes ? (PREFIX.exec(text)?.[1] ?? '') : '')),
+      normaliseLabel(label ?? (hasPrefixes ? (LABEL_PREFIX_PATTERN.exec(text)?.[1] ?? '') : '')),
     );
-    const isByPosition = /^[a-h]$/.test(wanted) && !labels.some((label) => /^[a-h]$/.test(label));
-    return options[isByPosition ? 'abcdefgh'.indexOf(wanted) : labels.indexOf(wanted)];
+    const isByPosition = /^[a-h]$/.test(keyLabel) && !labels.some((label) => /^[a-h]$/.test(label));
+    return options[isByPosition ? 'abcdefgh'.indexOf(keyLabel) : labels.indexOf(keyLabel)];
   },
   text: (key, { options, isIndex }) =>
     isIndex
       ? undefined
-      : (options.find(({ text }) => text === key) ?? options.find(({ text }) => plain(text) === plain(key))),
+      : (options.find(({ text }) => text === key) ??
+        options.find(({ text }) => normaliseOptionText(text) === normaliseOptionText(key))),
   fromZero: (key, { options }) => (/^\d+(?:\.0)?$/.test(key) ? options[Number(key)] : undefined),
-  fromOne: (key, { options }) => (/^\d+(?:\.0)?$/.test(labelIn(key)) ? options[Number(labelIn(key)) - 1] : undefined),
+  fromOne: (key, { options }) =>
+    /^\d+(?:\.0)?$/.test(normaliseLabel(key)) ? options[Number(normaliseLabel(key)) - 1] : undefined,
 };

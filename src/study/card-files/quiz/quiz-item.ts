@@ -1,8 +1,8 @@
-/** A multiple-choice question, as its file has it. */
+/** A multiple-choice question as it appears in its file. */
 
 export interface QuizOption {
   readonly text: string;
-  /** The letter, number or ID that the file gives it. */
+  /** The letter, number or ID that the file gives the option. */
   readonly label?: string | undefined;
   readonly isCorrect?: boolean;
   readonly explanation?: string | undefined;
@@ -10,8 +10,8 @@ export interface QuizOption {
 
 export interface QuizItem {
   readonly options: readonly QuizOption[];
-  /** The texts, letters or numbers by which the file names the correct options. */
+  /** The answer key: the texts, letters or numbers that identify the correct options. */
   readonly key: readonly string[];
-  /** Whether the key's name says that it's a position, as "correctIndex" does. */
+  /** Whether the answer key's field name, such as "correctIndex", says that it's a position. */
   readonly isIndex: boolean;
 }

@@ -1,4 +1,4 @@
-/** Reads the options and the answer key of a multiple-choice question, from a JSON object or a row of a sheet. */
+/** Parses a multiple-choice question's options and answer key from a JSON object or a spreadsheet row. */
 import { findColumnRole } from '../column-names.ts';
 import {
   isJsonContainer,
@@ -10,16 +10,18 @@ import {
 import type { QuizOption, QuizItem } from './quiz-item.ts';
 import { findAnswerKeyColumns, normaliseQuizName, isOptionListName, parseOptionLabel } from './quiz-names.ts';
 
-const MOST_OPTIONS = 26;
-const TRUE = /^(?:true|1|yes|y|x)$/i;
+const MAX_OPTIONS = 26;
+const TRUTHY_PATTERN = /^(?:true|1|yes|y|x)$/i;
 
-/** Returns the parser for the values that go with these names, which returns nothing for an ordinary card. */
+/** Creates a parser for rows with these column names. The parser returns `undefined` for an ordinary card. */
 export function createQuizItemParser(names: readonly string[]): (values: readonly JsonValue[]) => QuizItem | undefined {
-  const keys = findAnswerKeyColumns(names);
-  const list = names.findIndex((name, at) => isOptionListName(name) && !keys.includes(at));
-  const labelled = names.flatMap((name, at) => (parseOptionLabel(name) ? { label: parseOptionLabel(name), at } : []));
-  if (list < 0 && labelled.length < 2) return () => undefined;
-  // Without a key, "answers" are all correct, and the "options" beside a description are those of a command.
+  const keyColumns = findAnswerKeyColumns(names);
+  const listColumn = names.findIndex((name, index) => isOptionListName(name) && !keyColumns.includes(index));
+  const optionColumns = names.flatMap((name, index) =>
+    parseOptionLabel(name) ? { label: parseOptionLabel(name), at: index } : [],
+  );
+  if (listColumn < 0 && optionColumns.length < 2) return () => undefined;
+  // Without an answer key, "answers" are all correct, and "options" next to a description are a command's options.
   const needsKey =
     names.some((name) => findColumnRole(name) === 'meaning') ||
     !(
@@ -27,12 +29,21 @@ export function createQuizItemParser(names: readonly string[]): (values: readonl
       names.join('').includes('ABC')
     );
   return (values) => {
-    const listed = isAnswerText(names[list], values[list]) ? [] : optionsIn(values[list] ?? '');
-    const options = listed.length > 1 ? listed : labelled.map(({ label, at }) => optionOf(values[at] ?? '', label));
-    if (options.filter(({ text }) => text !== '').length < 2 || options.length > MOST_OPTIONS) return undefined;
-    const keyAt = keys.find((at) => keyIn(values[at] ?? '', options).length > 0) ?? -1;
-    if (keyAt < 0 && needsKey && options.every(({ isCorrect }) => isCorrect === undefined)) return undefined;
-    return { options, key: keyIn(values[keyAt] ?? '', options), isIndex: /ind[ei]|idx/i.test(names[keyAt] ?? '') };
+    const listedOptions = isAnswerText(names[listColumn], values[listColumn])
+      ? []
+      : parseOptionList(values[listColumn] ?? '');
+    const options =
+      listedOptions.length > 1
+        ? listedOptions
+        : optionColumns.map(({ label, at: index }) => parseOption(values[index] ?? '', label));
+    if (options.filter(({ text }) => text !== '').length < 2 || options.length > MAX_OPTIONS) return undefined;
+    const keyColumn = keyColumns.find((index) => parseAnswerKey(values[index] ?? '', options).length > 0) ?? -1;
+    if (keyColumn < 0 && needsKey && options.every(({ isCorrect }) => isCorrect === undefined)) return undefined;
+    return {
+      options,
+      key: parseAnswerKey(values[keyColumn] ?? '', options),
+      isIndex: /ind[ei]|idx/i.test(names[keyColumn] ?? ''),
+    };
   };
 }
 
@@ -41,58 +52,74 @@ export const parseQuizItem = ({ keys, values }: JsonContainer): QuizItem | undef
     ? createQuizItemParser(keys)(values)
     : undefined;
 
-/** A sentence under "Answers" has commas and semicolons too. */
+/**
+ * Whether the value is ordinary answer text and not a list. A sentence under "Answers" can contain commas and
+ * semicolons too.
+ */
 const isAnswerText = (name = '', value: JsonValue = ''): boolean =>
   !isJsonContainer(value) && !/option|choice/i.test(name) && !value.includes('|');
 
 const isBoolean = (value: JsonValue | undefined): boolean => value === 'true' || value === 'false';
 
-function optionsIn(list: JsonValue): readonly QuizOption[] {
+/**
+ * Accepts a delimited string, parallel `text` and `label` arrays, a map from text to correctness, or an array or map of
+ * options.
+ */
+function parseOptionList(list: JsonValue): readonly QuizOption[] {
   if (!isJsonContainer(list)) {
-    const separator = ['\n', '|', ';'].find((each) => list.includes(each)) ?? ',';
-    return list.split(separator, MOST_OPTIONS + 1).map((text) => optionOf(text));
+    const separator = ['\n', '|', ';'].find((candidate) => list.includes(candidate)) ?? ',';
+    return list.split(separator, MAX_OPTIONS + 1).map((text) => parseOption(text));
   }
   const { keys, values } = list;
   const texts = getJsonValue(list, 'text');
   const labels = collectJsonStrings(getJsonValue(list, 'label') ?? '');
-  if (isJsonContainer(texts)) return texts.values.map((text, at) => optionOf(text, labels[at] || undefined));
+  if (isJsonContainer(texts)) return texts.values.map((text, index) => parseOption(text, labels[index] || undefined));
   if (keys && values.every(isBoolean) && !keys.every(parseOptionLabel)) {
-    return keys.map((text, at) => ({ text, isCorrect: values[at] === 'true' }));
+    return keys.map((text, index) => ({ text, isCorrect: values[index] === 'true' }));
   }
-  return values.map((value, at) => optionOf(value, keys?.[at]));
+  return values.map((value, index) => parseOption(value, keys?.[index]));
 }
 
-function optionOf(value: JsonValue, label?: string): QuizOption {
+/** Accepts a string, an array such as `[text, isCorrect]`, or an object. */
+function parseOption(value: JsonValue, label?: string): QuizOption {
   if (!isJsonContainer(value)) return { text: value.replaceAll(/\r\n?/g, '\n').replaceAll('\0', '').trim(), label };
   const names = value.keys?.map(normaliseQuizName) ?? [];
-  const texts = value.values.map((each) => optionOf(collectJsonStrings(each).join(', ')).text);
+  const texts = value.values.map((fieldValue) => parseOption(collectJsonStrings(fieldValue).join(', ')).text);
   if (!value.keys) {
     return isBoolean(texts[1])
       ? { text: texts[0] ?? '', label, isCorrect: texts[1] === 'true' }
       : { text: texts.join(', '), label };
   }
-  const named = (pattern: RegExp, but = -1): number => names.findIndex((name, at) => at !== but && pattern.test(name));
-  const flag = named(/^(?:is)?(?:correct[ao]?|right|true|richtig)(?:answer|option|choice)?$|^isanswer$/);
-  const textNames = [/text$|^(?:content|body|title)$/, /^(?:answer|option|choice)$/, /^(?:value|label)$/, /^(?!id$)/];
-  const fitting = textNames.map((pattern) => named(pattern, flag)).find((at) => at >= 0) ?? -1;
-  const other = named(/^(?:id|key|letter|label|value|option|(?:option|answer|choice)id)$/, fitting);
-  // Either of "label" and "value" may be the text, and then the other one is a short ID.
+  const findField = (pattern: RegExp, excludedIndex = -1): number =>
+    names.findIndex((name, index) => index !== excludedIndex && pattern.test(name));
+  const flagIndex = findField(/^(?:is)?(?:correct[ao]?|right|true|richtig)(?:answer|option|choice)?$|^isanswer$/);
+  const textFieldPatterns = [
+    /text$|^(?:content|body|title)$/,
+    /^(?:answer|option|choice)$/,
+    /^(?:value|label)$/,
+    /^(?!id$)/,
+  ];
+  const textIndex = textFieldPatterns.map((pattern) => findField(pattern, flagIndex)).find((index) => index >= 0) ?? -1;
+  const labelIndex = findField(/^(?:id|key|letter|label|value|option|(?:option|answer|choice)id)$/, textIndex);
+  // Either "label" or "value" may hold the text, in which case the other is a short ID.
   const isSwapped =
-    [fitting, other].every((at) => /^(?:label|value)$/.test(names[at] ?? '')) &&
-    (texts[fitting] ?? '').length < (texts[other] ?? '').length;
+    [textIndex, labelIndex].every((index) => /^(?:label|value)$/.test(names[index] ?? '')) &&
+    (texts[textIndex] ?? '').length < (texts[labelIndex] ?? '').length;
   return {
-    text: texts[isSwapped ? other : fitting] ?? '',
-    label: label ?? texts[isSwapped ? fitting : other],
-    explanation: texts[named(/^(?:explanation|rationale|feedback)$/)],
-    ...(flag >= 0 && { isCorrect: TRUE.test(texts[flag] ?? '') }),
+    text: texts[isSwapped ? labelIndex : textIndex] ?? '',
+    label: label ?? texts[isSwapped ? textIndex : labelIndex],
+    explanation: texts[findField(/^(?:explanation|rationale|feedback)$/)],
+    ...(flagIndex >= 0 && { isCorrect: TRUTHY_PATTERN.test(texts[flagIndex] ?? '') }),
   };
 }
 
-/** A key may also be one flag for each option, or a copy of the correct option. */
-function keyIn(value: JsonValue, options: readonly QuizOption[]): readonly string[] {
+/** An answer key can also be one boolean per option, or a copy of the correct option. */
+function parseAnswerKey(value: JsonValue, options: readonly QuizOption[]): readonly string[] {
   if (isJsonContainer(value) && value.values.length > 1 && value.values.every(isBoolean)) {
-    return value.values.flatMap((flag, at) => (flag === 'true' ? (value.keys?.[at] ?? options[at]?.text ?? []) : []));
+    return value.values.flatMap((flag, index) =>
+      flag === 'true' ? (value.keys?.[index] ?? options[index]?.text ?? []) : [],
+    );
   }
   const parts = isJsonContainer(value) && !value.keys ? value.values : [value];
-  return parts.map((part) => optionOf(part).text).filter(Boolean);
+  return parts.map((part) => parseOption(part).text).filter(Boolean);
 }

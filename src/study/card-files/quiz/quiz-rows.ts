@@ -10,99 +10,105 @@ import { findAnswerKeyColumns } from './quiz-names.ts';
 export interface QuizRow {
   readonly cells: readonly string[];
   readonly remarks: readonly ImportWarning[];
-  /** The columns from which releases up to 1.5.0 made its card. */
+  /** The columns that releases up to 1.5.0 built this row's card from. */
   readonly formerColumns: ColumnMapping;
 }
 
-/** Has an entry for each row whose cells can't be taken as they are. */
+/** Returns an entry for each row whose cells can't be used as they are. */
 export function resolveQuizRows(
   table: CardTable,
   columnsByType: ReadonlyMap<string, ColumnMapping>,
 ): ReadonlyMap<SourceRow, QuizRow> {
-  const found = new Map<SourceRow, QuizRow>();
+  const quizRows = new Map<SourceRow, QuizRow>();
   const [[type, columns] = ['', undefined]] = columnsByType;
-  if (!columns || columns.answer < 0 || !table.rows.some(({ quiz }) => quiz)) return found;
+  if (!columns || columns.answer < 0 || !table.rows.some(({ quiz }) => quiz)) return quizRows;
   const sample = sampleRowsByNoteType(table).get(type) ?? [];
-  const isGuessed = columns.answer === guessColumns(table, sample).answer;
-  const former = isGuessed ? guessPlainColumns(table, sample) : columns;
+  const isAnswerColumnGuessed = columns.answer === guessColumns(table, sample).answer;
+  const legacyColumns = isAnswerColumnGuessed ? guessPlainColumns(table, sample) : columns;
   const items = table.rows.map(({ quiz, cells }) =>
-    quiz && !isGuessed ? withKey(quiz, cells[columns.answer] ?? '') : quiz,
+    quiz && !isAnswerColumnGuessed ? replaceAnswerKey(quiz, cells[columns.answer] ?? '') : quiz,
   );
   const solve = createQuizSolver(
     items.filter((item) => item !== undefined),
     table.notation,
   );
-  const answerColumns = [columns.answer, ...(isGuessed ? [...findAnswerKeyColumns(table.names), former.answer] : [])];
-  for (const [at, row] of table.rows.entries()) {
-    const item = items[at];
+  const answerColumns = [
+    columns.answer,
+    ...(isAnswerColumnGuessed ? [...findAnswerKeyColumns(table.names), legacyColumns.answer] : []),
+  ];
+  for (const [index, row] of table.rows.entries()) {
+    const item = items[index];
     const cells = [...row.cells];
     const solutions = item ? solve(item) : [];
-    const formerColumns = { ...former, answer: formerAnswerColumn(table, cells, former) };
-    if (item && (isGuessed || solutions.length > 0)) {
-      const sides = sidesOf(cells[columns.question] ?? '', item, solutions, table.isHtml ? '<br>' : '\n');
+    const formerColumns = { ...legacyColumns, answer: findLegacyAnswerColumn(table, cells, legacyColumns) };
+    if (item && (isAnswerColumnGuessed || solutions.length > 0)) {
+      const sides = buildSides(cells[columns.question] ?? '', item, solutions, table.isHtml ? '<br>' : '\n');
       [cells[columns.question], cells[columns.answer]] = sides;
-      found.set(row, { cells, formerColumns, remarks: [remarkOn(row, item, solutions)] });
+      quizRows.set(row, { cells, formerColumns, remarks: [createQuizWarning(row, item, solutions)] });
     } else if (!cells[columns.answer]?.trim()) {
-      // An open question among the others has its answer under another name.
+      // An open-ended question in a multiple-choice table has its answer in a different column.
       cells[columns.answer] = dropBlankCells(answerColumns.map((column) => cells[column] ?? ''))[0] ?? '';
-      found.set(row, { cells, formerColumns, remarks: [] });
+      quizRows.set(row, { cells, formerColumns, remarks: [] });
     }
   }
-  return found;
+  return quizRows;
 }
 
-/** The column that the learner has chosen for the answer overrides whatever else the file says. */
-const withKey = ({ options }: QuizItem, cell: string): QuizItem => ({
+/** The answer column that the learner chose overrides anything else that the file says. */
+const replaceAnswerKey = ({ options }: QuizItem, cell: string): QuizItem => ({
   options: options.map((option) => ({ ...option, isCorrect: false })),
   key: dropBlankCells([cell.trim()]),
   isIndex: false,
 });
 
-const conditions: Readonly<Record<AnswerKeyNotation, string>> = {
+const notationDescriptions: Readonly<Record<AnswerKeyNotation, string>> = {
   label: 'is the option’s label',
   text: 'is the answer itself',
   fromZero: 'counts from 0',
   fromOne: 'counts from 1',
 };
 
-const ASKS_ABOUT_OPTIONS =
+const ASKS_ABOUT_OPTIONS_PATTERN =
   /\bof (?:the following|these)\b|\bwhich (?:statement|option|one|(?:is|are) (?:true|false|correct|not))|all that apply|\bexcept\W*$/i;
-const NAMES_OTHER_OPTIONS = /\b(?:all|none|both|neither) of (?:the above|these|them)\b|^(?:both )?[a-d] and [b-e]\W*$/i;
+const REFERS_TO_OPTIONS_PATTERN =
+  /\b(?:all|none|both|neither) of (?:the above|these|them)\b|^(?:both )?[a-d] and [b-e]\W*$/i;
 
-/** The question only lists its options if the card makes no sense without them. */
-function sidesOf(
+/** Returns the question and the answer. The question only lists the options if the card makes no sense without them. */
+function buildSides(
   question: string,
   item: QuizItem,
   solutions: readonly QuizSolution[],
   lineBreak: string,
 ): [string, string] {
-  const all = dropBlankCells(item.options.map(({ text }) => text));
-  const lines = solutions.flatMap(({ notation, options }) =>
+  const optionTexts = dropBlankCells(item.options.map(({ text }) => text));
+  const solutionLines = solutions.flatMap(({ notation, options }) =>
     solutions.length === 1
       ? options.flatMap(({ text, explanation = '' }) => dropBlankCells([text, explanation]))
-      : `${options.map(({ text }) => text).join(', ')} (if “${item.key.join(', ')}” ${conditions[notation]})`,
+      : `${options.map(({ text }) => text).join(', ')} (if “${item.key.join(', ')}” ${notationDescriptions[notation]})`,
   );
-  const answer = [lines, item.key].find(({ length }) => length > 0);
-  if (!answer) return [question, all.join(lineBreak)];
-  const needsOptions = ASKS_ABOUT_OPTIONS.test(question) || answer.some((line) => NAMES_OTHER_OPTIONS.test(line));
-  const listsOptions = needsOptions && question.trim() !== '' && !all.every((text) => question.includes(text));
-  return [listsOptions ? [question, '', ...all].join(lineBreak) : question, answer.join(lineBreak)];
+  const answerLines = [solutionLines, item.key].find(({ length }) => length > 0);
+  if (!answerLines) return [question, optionTexts.join(lineBreak)];
+  const needsOptions =
+    ASKS_ABOUT_OPTIONS_PATTERN.test(question) || answerLines.some((line) => REFERS_TO_OPTIONS_PATTERN.test(line));
+  const shouldListOptions =
+    needsOptions && question.trim() !== '' && !optionTexts.every((text) => question.includes(text));
+  return [shouldListOptions ? [question, '', ...optionTexts].join(lineBreak) : question, answerLines.join(lineBreak)];
 }
 
-function remarkOn(row: SourceRow, { key }: QuizItem, solutions: readonly QuizSolution[]): ImportWarning {
+function createQuizWarning(row: SourceRow, { key }: QuizItem, solutions: readonly QuizSolution[]): ImportWarning {
   if (solutions.length === 1) return { row, kind: 'options' };
   if (key.length === 0) return { row, kind: 'noCorrectOption' };
   return { row, kind: solutions.length === 0 ? 'unknownOption' : 'ambiguousOption', detail: key.join(', ') };
 }
 
 /** Releases up to 1.5.0 only understood a letter that names a column. */
-function formerAnswerColumn(
+function findLegacyAnswerColumn(
   { names }: CardTable,
   cells: readonly string[],
   { question, answer }: ColumnMapping,
 ): number {
   const letter = cells[answer]?.trim().toLowerCase() ?? '';
   if (!/^[a-f]$/.test(letter)) return answer;
-  const option = names.findIndex((name) => name.toLowerCase().replace(/^(?:option|choice)[ _]?/, '') === letter);
-  return option >= 0 && option !== question ? option : answer;
+  const optionColumn = names.findIndex((name) => name.toLowerCase().replace(/^(?:option|choice)[ _]?/, '') === letter);
+  return optionColumn >= 0 && optionColumn !== question ? optionColumn : answer;
 }

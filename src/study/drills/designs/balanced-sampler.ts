@@ -1,44 +1,54 @@
-/** Draws questions with two proposals and the good news as their options, so that the options give nothing away. */
+/**
+ * Samples questions that offer a pair of options plus "already safe", balanced so that the options don't give the
+ * answer away.
+ */
 import type { Random } from '#base/random.ts';
 import { pickRandom } from '../sampling.ts';
 import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
 
 export interface PairedCase {
-  /** The ids of the two options, always in the same order. */
+  /** The IDs of the two options, always in the same order. */
   readonly pair: readonly [string, string];
-  /** The id of the right option, or `null` if the good news is right. */
+  /** The ID of the correct option, or `null` if the design is already safe. */
   readonly right: string | null;
 }
 
-/** Some proposals are tempting and never right, or always right. They only appear in the rest of the drills. */
-const OPEN_PAIRS_SHARE = 0.8;
+/**
+ * The share of drills that are drawn only from balanced pairs, in which either option can be correct. Options that are
+ * tempting but never correct, or always correct, only appear in the other drills.
+ */
+const BALANCED_PAIR_SHARE = 0.8;
 
 /**
- * The good news is right in a third of the drills. Most drills offer a pair of which either one can be right, depending
- * on the set-up, and then each is right equally often. The cases of a level are listed when it is first drawn.
+ * "Already safe" is correct in a third of the drills. Most drills offer a pair in which either option can be correct,
+ * depending on the configuration, and each is then correct equally often. A level's cases are listed on first use.
  */
-export function createBalancedSampler<Case extends PairedCase>(casesAt: (level: DrillLevel) => readonly Case[]) {
+export function createBalancedSampler<Case extends PairedCase>(listCases: (level: DrillLevel) => readonly Case[]) {
   const pairsByLevel = new Map<DrillLevel, readonly (readonly (readonly Case[])[])[]>();
   return (random: Random, level: DrillLevel): Case => {
-    const pairs = pairsByLevel.get(level) ?? byPairAndAnswer(casesAt(level));
+    const pairs = pairsByLevel.get(level) ?? groupByPairAndAnswer(listCases(level));
     pairsByLevel.set(level, pairs);
-    const answer = pickRandom(random, [0, 1, 2]);
-    const open = pairs.filter(([first, second]) => first?.length && second?.length);
-    const casesIn = (some: typeof pairs) => some.map((pair) => pair[answer] ?? []).filter(({ length }) => length > 0);
-    return pickRandom(random, pickRandom(random, casesIn(random() < OPEN_PAIRS_SHARE ? open : pairs)));
+    const answerIndex = pickRandom(random, [0, 1, 2]);
+    const balancedPairs = pairs.filter(([first, second]) => first?.length && second?.length);
+    const selectCases = (pairList: typeof pairs) =>
+      pairList.map((pair) => pair[answerIndex] ?? []).filter(({ length }) => length > 0);
+    return pickRandom(random, pickRandom(random, selectCases(random() < BALANCED_PAIR_SHARE ? balancedPairs : pairs)));
   };
 }
 
-/** For each pair, the cases in which its first option, its second option and the good news are right. */
-function byPairAndAnswer<Case extends PairedCase>(cases: readonly Case[]): Case[][][] {
+/**
+ * Returns three lists of cases for each pair: those where the first option, the second option or "already safe" is
+ * correct.
+ */
+function groupByPairAndAnswer<Case extends PairedCase>(cases: readonly Case[]): Case[][][] {
   const pairs = new Map<string, Case[][]>();
-  for (const one of cases) {
-    const answers = pairs.get(one.pair.join()) ?? [[], [], []];
-    pairs.set(one.pair.join(), answers);
-    answers[one.right === null ? 2 : one.pair.indexOf(one.right)]?.push(one);
+  for (const pairedCase of cases) {
+    const casesByAnswer = pairs.get(pairedCase.pair.join()) ?? [[], [], []];
+    pairs.set(pairedCase.pair.join(), casesByAnswer);
+    casesByAnswer[pairedCase.right === null ? 2 : pairedCase.pair.indexOf(pairedCase.right)]?.push(pairedCase);
   }
   return [...pairs.values()];
 }
 
 export const listUnorderedPairs = <Value>(values: readonly Value[]): readonly (readonly [Value, Value])[] =>
-  values.flatMap((first, at) => values.slice(at + 1).map((second) => [first, second] as const));
+  values.flatMap((first, index) => values.slice(index + 1).map((second) => [first, second] as const));

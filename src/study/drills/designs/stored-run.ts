@@ -2,26 +2,32 @@ import { assert } from '#base/assert.ts';
 import stored from './stored-runs.json' with { type: 'json' };
 import type { DrillConfig, DrillSubject } from './subject.ts';
 
-/** What the search has found for one subject. */
+/** The stored search results for one subject. */
 export interface StoredRuns {
+  /** The description of each run that the search found. */
   readonly texts: readonly string[];
-  /** For each threat and each set-up, the index of its run in `texts`, or -1 if the search found none. */
+  /** For each threat, one entry per configuration: the index of its run in `texts`, or -1 if the search found none. */
   readonly found: Readonly<Record<string, readonly number[]>>;
 }
 
 const runsByModel: Readonly<Record<string, StoredRuns>> = stored;
 
-/** Tells how the threat comes true in this set-up. It is `undefined` if it cannot. */
+/**
+ * Returns the description of a run in which the threat occurs with this configuration, or `undefined` if it can't
+ * occur.
+ */
 export function findStoredRun(
   { model, settings }: DrillSubject,
-  setUp: DrillConfig,
+  config: DrillConfig,
   threat: string,
 ): string | undefined {
-  const position = settings.reduce(
-    (before, { id, choices }) => before * choices.length + choices.findIndex(({ value }) => value === setUp[id]),
+  // The configuration's index in `listSubjectConfigs`, computed as a mixed-radix number.
+  const configIndex = settings.reduce(
+    (partialIndex, { id, choices }) =>
+      partialIndex * choices.length + choices.findIndex(({ value }) => value === config[id]),
     0,
   );
-  const index = runsByModel[model]?.found[threat]?.[position];
-  assert(index !== undefined, `the runs of ${model} are stored`);
-  return runsByModel[model]?.texts[index];
+  const textIndex = runsByModel[model]?.found[threat]?.[configIndex];
+  assert(textIndex !== undefined, `the runs of ${model} are stored`);
+  return runsByModel[model]?.texts[textIndex];
 }

@@ -1,12 +1,13 @@
 /**
- * A stored answer names its drill by a seed. So once a subject is released, its choices and threats and their order
- * must stay, or the same seed would give another question.
+ * A stored answer identifies its drill by a seed. Once a subject is released, its choices, its threats and their order
+ * mustn't change, or the same seed would produce a different question.
  */
 import type { DrillSubject } from './subject.ts';
 
-const subjectOf = <Threat extends string>(subject: DrillSubject<Threat>) => subject;
+/** An identity function that infers the threat IDs as a type. */
+const defineSubject = <Threat extends string>(subject: DrillSubject<Threat>) => subject;
 
-export const retrySubject = subjectOf({
+export const retrySubject = defineSubject({
   model: 'retry',
   scene: 'An app retries a payment after a timeout. The shop’s only server charges an account in its own database.',
   caption: 'The idempotency key',
@@ -64,7 +65,7 @@ export const retrySubject = subjectOf({
       question: 'doneTwice',
       faults: ['pause', 1],
       rule: 'A retry can arrive while the first attempt is still running, so the shop must claim the key from the start.',
-      // It is not shown when a key enters the memory, nor whether a slow attempt can outlast its key.
+      // The question doesn't show when a key is put in memory, or whether a slow attempt can outlast its key.
       isUnclearIn: ({ saved, lifetime, lastRetry }) => saved === 'memory' || Number(lastRetry) > Number(lifetime),
     },
     'crash-repeats': {
@@ -80,7 +81,7 @@ export const retrySubject = subjectOf({
   },
 });
 
-export const lockSubject = subjectOf({
+export const lockSubject = defineSubject({
   model: 'lock',
   scene: 'Two clients use a lock to take turns on a shared report.',
   caption: 'The lock',
@@ -148,10 +149,10 @@ export const lockSubject = subjectOf({
   },
 });
 
-const COMMIT_WAITS =
+const COMMIT_WAIT_RULE =
   'A commit only waits for a follower’s flush if it’s in the standby names, and only with `on` or `remote_apply`.';
 
-export const postgresSubject = subjectOf({
+export const postgresSubject = defineSubject({
   model: 'postgresql',
   scene: 'PostgreSQL has a leader A and two followers (standbys), B and C.',
   caption: 'Synchronous replication and failover',
@@ -202,12 +203,12 @@ export const postgresSubject = subjectOf({
     'crash-loses': {
       question: 'lostWrite',
       faults: ['crash', 1],
-      rule: `${COMMIT_WAITS} The new leader must be a follower that has the write.`,
+      rule: `${COMMIT_WAIT_RULE} The new leader must be a follower that has the write.`,
     },
     'disks-lose': {
       question: 'lostWrite',
       faults: ['lostDisk', 2],
-      rule: `${COMMIT_WAITS} To survive two disk failures, it must wait for both followers.`,
+      rule: `${COMMIT_WAIT_RULE} To survive two disk failures, it must wait for both followers.`,
     },
     'stale-read': {
       question: 'staleRead',
@@ -221,15 +222,19 @@ export const postgresSubject = subjectOf({
   },
 });
 
-const levelChoices = (request: string) =>
-  ['ONE', 'QUORUM', 'ALL'].map((value) => ({ value, text: value, proposal: `Use \`${value}\` for every ${request}` }));
+const buildConsistencyChoices = (requestKind: string) =>
+  ['ONE', 'QUORUM', 'ALL'].map((value) => ({
+    value,
+    text: value,
+    proposal: `Use \`${value}\` for every ${requestKind}`,
+  }));
 
-const ENOUGH_UP =
+const AVAILABILITY_RULE =
   'A request fails if fewer replicas are up than its consistency level requires, and `QUORUM` requires a majority.';
-const ENOUGH_COPIES =
+const DURABILITY_RULE =
   'A write might exist only on the replicas that acknowledged it, so they must outnumber the failed disks.';
 
-export const cassandraSubject = subjectOf({
+export const cassandraSubject = defineSubject({
   model: 'cassandra',
   scene: 'Cassandra stores each parcel’s status.',
   caption: 'Replicas and consistency levels',
@@ -245,19 +250,19 @@ export const cassandraSubject = subjectOf({
         { value: '5', text: '5', proposal: 'Keep five replicas' },
       ],
     },
-    { id: 'write', name: 'Writes', choices: levelChoices('write') },
-    { id: 'read', name: 'Reads', choices: levelChoices('read') },
+    { id: 'write', name: 'Writes', choices: buildConsistencyChoices('write') },
+    { id: 'read', name: 'Reads', choices: buildConsistencyChoices('read') },
   ],
   threats: {
     'stale-read': {
       question: 'staleRead',
       rule: 'A read sees every acknowledged write if R + W is greater than the number of replicas.',
     },
-    'one-stops-writes': { question: 'writesStop', faults: ['crash', 1], rule: ENOUGH_UP },
-    'two-stop-writes': { question: 'writesStop', faults: ['crash', 2], rule: ENOUGH_UP },
-    'one-stops-reads': { question: 'readsStop', faults: ['crash', 1], rule: ENOUGH_UP },
-    'two-stop-reads': { question: 'readsStop', faults: ['crash', 2], rule: ENOUGH_UP },
-    'one-disk': { question: 'lostWrite', faults: ['lostDisk', 1], rule: ENOUGH_COPIES },
-    'two-disks': { question: 'lostWrite', faults: ['lostDisk', 2], rule: ENOUGH_COPIES },
+    'one-stops-writes': { question: 'writesStop', faults: ['crash', 1], rule: AVAILABILITY_RULE },
+    'two-stop-writes': { question: 'writesStop', faults: ['crash', 2], rule: AVAILABILITY_RULE },
+    'one-stops-reads': { question: 'readsStop', faults: ['crash', 1], rule: AVAILABILITY_RULE },
+    'two-stop-reads': { question: 'readsStop', faults: ['crash', 2], rule: AVAILABILITY_RULE },
+    'one-disk': { question: 'lostWrite', faults: ['lostDisk', 1], rule: DURABILITY_RULE },
+    'two-disks': { question: 'lostWrite', faults: ['lostDisk', 2], rule: DURABILITY_RULE },
   },
 });

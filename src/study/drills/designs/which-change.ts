@@ -1,4 +1,7 @@
-/** Makes a family that shows a set-up and a demand, and asks which one change meets the demand, if any is needed. */
+/**
+ * Creates a family that shows a configuration and a requirement, and asks which single change, if any, is needed to
+ * meet it.
+ */
 import type { ItemOption } from '#content/questions/item.ts';
 import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
 import type { DrillFamily } from '../family.ts';
@@ -14,100 +17,110 @@ import {
   type SubjectChoice,
 } from './subject.ts';
 
-interface Demand<Threat extends string = string> {
+interface Requirement<Threat extends string = string> {
   readonly text: string;
-  /** None of these may come true. */
+  /** The requirement is met if none of these threats can occur. */
   readonly threats: readonly Threat[];
   readonly levels: readonly DrillLevel[];
-  /** The settings that a colleague might also weaken, because the demand pulls both ways. */
+  /** Settings that a colleague might also propose weakening, because the requirement involves a trade-off. */
   readonly mayWeaken?: readonly string[];
 }
 
 export interface ChangeCase extends PairedCase {
   readonly setUp: DrillConfig;
-  readonly demand: Demand;
+  readonly demand: Requirement;
   readonly changes: readonly ProposedChange[];
 }
 
+/** A choice offered as an option in a question. */
 interface ProposedChange extends SubjectChoice {
   readonly id: string;
   readonly proposal: string;
+  /** The configuration with this change applied. */
   readonly after: DrillConfig;
 }
 
 export function createWhichChangeFamily<Threat extends string>(
-  head: Pick<DrillFamily, 'id' | 'title'>,
+  identity: Pick<DrillFamily, 'id' | 'title'>,
   subject: DrillSubject<Threat>,
-  demands: readonly Demand<NoInfer<Threat>>[],
+  requirements: readonly Requirement<NoInfer<Threat>>[],
 ): DrillFamily<ChangeCase> {
   return {
-    ...head,
+    ...identity,
     draw: createBalancedSampler((level) =>
-      demands
+      requirements
         .filter(({ levels }) => levels.includes(level))
-        .flatMap((demand) => listSubjectConfigs(subject).flatMap((setUp) => casesOf(subject, setUp, demand))),
+        .flatMap((demand) => listSubjectConfigs(subject).flatMap((setUp) => listCases(subject, setUp, demand))),
     ),
-    ask: (drawn) => ({
+    ask: (changeCase) => ({
       kind: 'single',
-      prompt: `${subject.scene} ${drawn.demand.text} Which change, if any, do you need?`,
-      grid: buildConfigGrid(subject, drawn.setUp),
-      options: optionsOf(subject, drawn),
-      solution: { text: rulesOf(subject, drawn.demand) },
+      prompt: `${subject.scene} ${changeCase.demand.text} Which change, if any, do you need?`,
+      grid: buildConfigGrid(subject, changeCase.setUp),
+      options: buildOptions(subject, changeCase),
+      solution: { text: joinRules(subject, changeCase.demand) },
     }),
-    isWithdrawn: (drawn) => hasFragileChoice(subject, approvedSetUp(drawn)),
+    isWithdrawn: (changeCase) => hasFragileChoice(subject, getEndorsedConfig(changeCase)),
   };
 }
 
-/** The set-up that you end up with if you follow the right answer. */
-const approvedSetUp = ({ setUp, changes, right }: ChangeCase): DrillConfig =>
+/** Returns the configuration that you end up with if you follow the correct answer. */
+const getEndorsedConfig = ({ setUp, changes, right }: ChangeCase): DrillConfig =>
   changes.find(({ id }) => id === right)?.after ?? setUp;
 
-const rulesOf = ({ threats }: DrillSubject, demand: Demand): string =>
-  [...new Set(demand.threats.map((threat) => threats[threat]?.rule))].join(' ');
+const joinRules = ({ threats }: DrillSubject, requirement: Requirement): string =>
+  [...new Set(requirement.threats.map((threat) => threats[threat]?.rule))].join(' ');
 
-const runAgainst = (subject: DrillSubject, setUp: DrillConfig, { threats }: Demand): string | undefined =>
-  threats.map((threat) => findStoredRun(subject, setUp, threat)).find((run) => run !== undefined);
+const findViolatingRun = (subject: DrillSubject, config: DrillConfig, { threats }: Requirement): string | undefined =>
+  threats.map((threat) => findStoredRun(subject, config, threat)).find((run) => run !== undefined);
 
-function casesOf(subject: DrillSubject, setUp: DrillConfig, demand: Demand): readonly ChangeCase[] {
-  const isMet = (one: DrillConfig) => runAgainst(subject, one, demand) === undefined;
-  return listUnorderedPairs(proposalsFor(subject, setUp, demand)).flatMap((changes): ChangeCase[] => {
+function listCases(subject: DrillSubject, setUp: DrillConfig, demand: Requirement): readonly ChangeCase[] {
+  const isMet = (config: DrillConfig) => findViolatingRun(subject, config, demand) === undefined;
+  return listUnorderedPairs(listProposedChanges(subject, setUp, demand)).flatMap((changes): ChangeCase[] => {
     if (
-      ![setUp, ...changes.map(({ after }) => after)].every((one) => isUnambiguousCase(subject, one, demand.threats))
+      ![setUp, ...changes.map(({ after }) => after)].every((config) =>
+        isUnambiguousCase(subject, config, demand.threats),
+      )
     ) {
       return [];
     }
-    const drawn = { setUp, demand, changes, pair: [changes[0].id, changes[1].id] as const };
-    if (isMet(setUp)) return [{ ...drawn, right: null }];
-    const [helping, other] = changes.filter(({ after }) => isMet(after));
-    return helping && !other && !helping.isBadAdvice ? [{ ...drawn, right: helping.id }] : [];
+    const changeCase = { setUp, demand, changes, pair: [changes[0].id, changes[1].id] as const };
+    if (isMet(setUp)) return [{ ...changeCase, right: null }];
+    const [fix, secondFix] = changes.filter(({ after }) => isMet(after));
+    return fix && !secondFix && !fix.isBadAdvice ? [{ ...changeCase, right: fix.id }] : [];
   });
 }
 
-const proposalsFor = ({ settings }: DrillSubject, setUp: DrillConfig, demand: Demand): readonly ProposedChange[] =>
+const listProposedChanges = (
+  { settings }: DrillSubject,
+  config: DrillConfig,
+  requirement: Requirement,
+): readonly ProposedChange[] =>
   settings.flatMap(({ id, choices }) => {
-    const current = choices.findIndex(({ value }) => value === setUp[id]);
-    return choices.flatMap(({ proposal, ...choice }, at) => {
-      const isProposed = demand.mayWeaken?.includes(id) ? at !== current : at > current;
-      const name = `${id}-${choice.value}`.toLowerCase().replace('_', '-');
-      return proposal && isProposed ? { ...choice, id: name, proposal, after: { ...setUp, [id]: choice.value } } : [];
+    const currentIndex = choices.findIndex(({ value }) => value === config[id]);
+    return choices.flatMap(({ proposal, ...choice }, index) => {
+      const isProposed = requirement.mayWeaken?.includes(id) ? index !== currentIndex : index > currentIndex;
+      const changeId = `${id}-${choice.value}`.toLowerCase().replace('_', '-');
+      return proposal && isProposed
+        ? { ...choice, id: changeId, proposal, after: { ...config, [id]: choice.value } }
+        : [];
     });
   });
 
-function optionsOf(subject: DrillSubject, { setUp, demand, changes, right }: ChangeCase): ItemOption[] {
-  const whyOf = ({ after }: ProposedChange): string => {
-    const run = runAgainst(subject, after, demand);
+function buildOptions(subject: DrillSubject, { setUp, demand, changes, right }: ChangeCase): ItemOption[] {
+  const explainChange = ({ after }: ProposedChange): string => {
+    const run = findViolatingRun(subject, after, demand);
     if (run !== undefined) return `${right === null ? 'This makes things worse.' : 'This isn’t enough.'} ${run}`;
     return right === null
       ? 'You don’t need this change, because the current settings already meet the requirement.'
       : 'This change meets the requirement, whatever the order of events.';
   };
-  const run = runAgainst(subject, setUp, demand);
+  const run = findViolatingRun(subject, setUp, demand);
   return [
     ...changes.map((change) => ({
       id: change.id,
       text: change.proposal,
       isRight: change.id === right,
-      why: whyOf(change),
+      why: explainChange(change),
     })),
     {
       id: 'already-safe',

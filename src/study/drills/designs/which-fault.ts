@@ -1,4 +1,4 @@
-/** Makes a family that shows a set-up, and asks which of two things can go wrong in it, if either can. */
+/** Creates a family that shows a configuration, and asks which of two things, if either, can go wrong with it. */
 import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
 import type { DrillFamily } from '../family.ts';
 import { createBalancedSampler, listUnorderedPairs, type PairedCase } from './balanced-sampler.ts';
@@ -12,8 +12,8 @@ import {
   type DrillSubject,
 } from './subject.ts';
 
-/** A threat as a colleague would raise it in a review. */
-interface Worry<Threat extends string> {
+/** A threat, worded as a colleague would raise it in a design review. */
+interface Concern<Threat extends string> {
   readonly threat: Threat;
   readonly text: string;
   readonly levels: readonly DrillLevel[];
@@ -24,40 +24,40 @@ export interface FaultCase extends PairedCase {
 }
 
 export function createWhichFaultFamily<Threat extends string>(
-  head: Pick<DrillFamily, 'id' | 'title'>,
+  identity: Pick<DrillFamily, 'id' | 'title'>,
   subject: DrillSubject<Threat>,
-  worries: readonly Worry<NoInfer<Threat>>[],
+  concerns: readonly Concern<NoInfer<Threat>>[],
 ): DrillFamily<FaultCase> {
-  const casesOf = (pair: readonly [Threat, Threat]) =>
+  const listCases = (pair: readonly [Threat, Threat]) =>
     listSubjectConfigs(subject).flatMap((setUp) => {
-      const [right = null, other] = pair.filter((threat) => findStoredRun(subject, setUp, threat) !== undefined);
-      return other === undefined && isUnambiguousCase(subject, setUp, pair) ? [{ setUp, pair, right }] : [];
+      const [right = null, secondThreat] = pair.filter((threat) => findStoredRun(subject, setUp, threat) !== undefined);
+      return secondThreat === undefined && isUnambiguousCase(subject, setUp, pair) ? [{ setUp, pair, right }] : [];
     });
   return {
-    ...head,
+    ...identity,
     draw: createBalancedSampler((level) =>
-      listUnorderedPairs(worries.filter(({ levels }) => levels.includes(level)).map(({ threat }) => threat)).flatMap(
-        casesOf,
+      listUnorderedPairs(concerns.filter(({ levels }) => levels.includes(level)).map(({ threat }) => threat)).flatMap(
+        listCases,
       ),
     ),
     ask({ setUp, pair, right }) {
-      const offered = worries.filter(({ threat }) => pair.includes(threat));
-      const options = offered.map(({ threat, text }) => ({
+      const offeredConcerns = concerns.filter(({ threat }) => pair.includes(threat));
+      const options = offeredConcerns.map(({ threat, text }) => ({
         id: threat,
         text,
         isRight: threat === right,
         why: findStoredRun(subject, setUp, threat) ?? `These settings rule that out. ${subject.threats[threat].rule}`,
       }));
-      const neither = 'With these settings, neither can happen, whatever the order of events.';
-      const possible = options.find(({ isRight }) => isRight);
-      const why = possible ? `One of them can happen. ${possible.why}` : neither;
-      const explained = offered.filter(({ threat }) => right === null || threat === right);
+      const neitherExplanation = 'With these settings, neither can happen, whatever the order of events.';
+      const correctOption = options.find(({ isRight }) => isRight);
+      const why = correctOption ? `One of them can happen. ${correctOption.why}` : neitherExplanation;
+      const concernsToExplain = offeredConcerns.filter(({ threat }) => right === null || threat === right);
       return {
         kind: 'single',
         prompt: `${subject.scene} Two colleagues raise concerns. Which of these can happen if nothing else fails?`,
         grid: buildConfigGrid(subject, setUp),
         options: [...options, { id: 'already-safe', text: 'Neither of them', isRight: right === null, why }],
-        solution: { text: [...new Set(explained.map(({ threat }) => subject.threats[threat].rule))].join(' ') },
+        solution: { text: [...new Set(concernsToExplain.map(({ threat }) => subject.threats[threat].rule))].join(' ') },
       };
     },
     isWithdrawn: ({ setUp, right }) => right === null && hasFragileChoice(subject, setUp),

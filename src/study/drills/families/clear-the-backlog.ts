@@ -6,11 +6,11 @@ import { randomIntBetween, sampleUntil, pickRandom } from '../sampling.ts';
 import type { DrillFamily } from '../family.ts';
 
 interface Queue {
-  /** The first level gives the capacity away, and the last one asks about a stall instead of naming the backlog. */
+  /** Level 1 states the capacity directly, and level 3 describes a stall instead of stating the backlog. */
   readonly level: DrillLevel;
   readonly workers: number;
   readonly workMs: number;
-  /** What a job took before the stall. It differs from `workMs` only at the last level. */
+  /** How long a job took before the stall. It only differs from `workMs` at level 3. */
   readonly usualWorkMs: number;
   readonly arrivalsPerSecond: number;
   readonly backlog: number;
@@ -22,54 +22,54 @@ interface Mistake {
   readonly why: string;
 }
 
-const LONGEST_SECONDS = 600;
-/** Nobody would be tempted by a longer time. */
-const LONGEST_MISTAKE_SECONDS = 3600;
+const MAX_CLEAR_SECONDS = 600;
+/** A longer time wouldn't be a tempting wrong answer. */
+const MAX_MISTAKE_SECONDS = 3600;
 
 export const clearTheBacklog: DrillFamily<WithMistakes<Queue>> = {
   id: 'clear-the-backlog',
   title: 'When will this backlog clear?',
 
-  // "Never" is always offered, and it is right as often as the shorter and the longer of the two times.
+  // "Never" is always offered, and it's correct as often as each of the two times (the shorter and the longer).
   draw(random, level) {
-    const right = pickRandom(random, ['never', 'shorter', 'longer'] as const);
-    const wanted = right === 'never' ? 2 : 1;
+    const correctAnswer = pickRandom(random, ['never', 'shorter', 'longer'] as const);
+    const mistakeCount = correctAnswer === 'never' ? 2 : 1;
     return sampleUntil(
       () => {
-        const queue = drawQueue(random, level, right === 'never');
-        const fitting = mistakesOf(queue).filter(({ seconds }) =>
-          right === 'shorter' ? seconds > secondsToClear(queue) : seconds < secondsToClear(queue),
+        const queue = drawQueue(random, level, correctAnswer === 'never');
+        const candidates = listMistakes(queue).filter(({ seconds }) =>
+          correctAnswer === 'shorter' ? seconds > computeSecondsToClear(queue) : seconds < computeSecondsToClear(queue),
         );
-        const picked = shuffle(fitting, random).slice(0, wanted);
-        return { ...queue, mistakes: picked.map(({ id }) => id) };
+        const pickedMistakes = shuffle(candidates, random).slice(0, mistakeCount);
+        return { ...queue, mistakes: pickedMistakes.map(({ id }) => id) };
       },
-      (queue) => queue.mistakes.length === wanted && hasRoundFigures(queue),
+      (queue) => queue.mistakes.length === mistakeCount && hasRoundFigures(queue),
     );
   },
 
   ask(queue) {
-    const seconds = secondsToClear(queue);
-    const clears = Number.isFinite(seconds);
-    const spare = {
+    const seconds = computeSecondsToClear(queue);
+    const doesClear = Number.isFinite(seconds);
+    const finiteOption = {
       id: 'spare-capacity',
-      text: secondsText(seconds),
+      text: formatSeconds(seconds),
       isRight: true,
       why: 'Only the spare capacity, which is what’s left after new jobs, shortens the queue.',
     };
-    const mistakes = mistakesOf(queue)
+    const mistakeOptions = listMistakes(queue)
       .filter(({ id }) => queue.mistakes.includes(id))
-      .map((mistake) => ({ id: mistake.id, text: secondsText(mistake.seconds), isRight: false, why: mistake.why }));
+      .map((mistake) => ({ id: mistake.id, text: formatSeconds(mistake.seconds), isRight: false, why: mistake.why }));
     return {
       kind: 'single',
-      text: `${storyOf(queue)} New jobs keep arriving at a steady rate, and none are dropped.`,
+      text: `${describeBacklog(queue)} New jobs keep arriving at a steady rate, and none are dropped.`,
       prompt: 'How long until the backlog clears?',
-      picture: pictureOf(queue),
+      picture: buildPicture(queue),
       options: [
-        ...(clears ? [spare] : []),
-        ...mistakes,
-        { id: 'never-clears', text: 'It never clears', isRight: !clears, why: whyNever(queue) },
+        ...(doesClear ? [finiteOption] : []),
+        ...mistakeOptions,
+        { id: 'never-clears', text: 'It never clears', isRight: !doesClear, why: explainNeverClears(queue) },
       ],
-      solution: { text: solutionOf(queue) },
+      solution: { text: describeSolution(queue) },
     };
   },
 };
@@ -90,24 +90,25 @@ function drawQueue(random: Random, level: DrillLevel, isOverloaded: boolean): Qu
   };
 }
 
-const capacityOf = ({ workers, workMs }: Queue): number => (workers * 1000) / workMs;
-const stallSecondsOf = ({ backlog, arrivalsPerSecond }: Queue): number => backlog / arrivalsPerSecond;
+/** In jobs per second. */
+const computeCapacity = ({ workers, workMs }: Queue): number => (workers * 1000) / workMs;
+const computeStallSeconds = ({ backlog, arrivalsPerSecond }: Queue): number => backlog / arrivalsPerSecond;
 
-/** `Infinity` if the capacity is not above the arrivals. */
-const secondsToClear = (queue: Queue, capacity = capacityOf(queue)): number =>
+/** Returns `Infinity` unless the capacity exceeds the arrival rate. */
+const computeSecondsToClear = (queue: Queue, capacity = computeCapacity(queue)): number =>
   queue.backlog / Math.max(0, capacity - queue.arrivalsPerSecond);
 
 function hasRoundFigures(queue: Queue): boolean {
-  const seconds = secondsToClear(queue);
-  const isRound = seconds === Infinity || (Number.isInteger(seconds) && seconds <= LONGEST_SECONDS);
+  const seconds = computeSecondsToClear(queue);
+  const isRound = seconds === Infinity || (Number.isInteger(seconds) && seconds <= MAX_CLEAR_SECONDS);
   return isRound && Number.isInteger(queue.arrivalsPerSecond);
 }
 
-/** The mistakes that this level allows, as far as they lead to whole seconds and to a time of their own. */
-function mistakesOf(queue: Queue): readonly Mistake[] {
+/** Lists the mistakes available at this level, keeping only those that give a distinct whole number of seconds. */
+function listMistakes(queue: Queue): readonly Mistake[] {
   const { level, workers, workMs, usualWorkMs, arrivalsPerSecond, backlog } = queue;
-  const capacity = capacityOf(queue);
-  const atEveryLevel: readonly Mistake[] = [
+  const capacity = computeCapacity(queue);
+  const basicMistakes: readonly Mistake[] = [
     {
       id: 'ignores-arrivals',
       seconds: backlog / capacity,
@@ -115,15 +116,15 @@ function mistakesOf(queue: Queue): readonly Mistake[] {
     },
     {
       id: 'as-long-as-it-grew',
-      seconds: stallSecondsOf(queue),
-      why: `That’s how long ${numberText(backlog)} jobs take to arrive. How fast a backlog shrinks depends on the spare capacity.`,
+      seconds: computeStallSeconds(queue),
+      why: `That’s how long ${formatNumber(backlog)} jobs take to arrive. How fast a backlog shrinks depends on the spare capacity.`,
     },
   ];
-  const aboutWorkers: readonly Mistake[] = [
+  const workerMistakes: readonly Mistake[] = [
     {
       id: 'workers-are-the-capacity',
-      seconds: secondsToClear(queue, workers),
-      why: `This assumes that ${workers} workers finish ${workers} jobs a second. But each job takes ${workText(workMs)}, so they finish ${capacity} a second.`,
+      seconds: computeSecondsToClear(queue, workers),
+      why: `This assumes that ${workers} workers finish ${workers} jobs a second. But each job takes ${formatWorkTime(workMs)}, so they finish ${capacity} a second.`,
     },
     {
       id: 'one-at-a-time',
@@ -132,64 +133,66 @@ function mistakesOf(queue: Queue): readonly Mistake[] {
     },
     {
       id: 'usual-capacity',
-      seconds: secondsToClear(queue, capacityOf({ ...queue, workMs: usualWorkMs })),
-      why: `This uses the capacity from before the stall. A job now takes ${workText(workMs)}, so the workers finish only ${capacity} a second.`,
+      seconds: computeSecondsToClear(queue, computeCapacity({ ...queue, workMs: usualWorkMs })),
+      why: `This uses the capacity from before the stall. A job now takes ${formatWorkTime(workMs)}, so the workers finish only ${capacity} a second.`,
     },
   ];
-  return [...atEveryLevel, ...(level > 1 ? aboutWorkers : [])].filter(
-    ({ seconds }, at, all) =>
+  return [...basicMistakes, ...(level > 1 ? workerMistakes : [])].filter(
+    ({ seconds }, index, mistakes) =>
       Number.isInteger(seconds) &&
-      seconds <= LONGEST_MISTAKE_SECONDS &&
-      seconds !== secondsToClear(queue) &&
-      all.findIndex((other) => other.seconds === seconds) === at,
+      seconds <= MAX_MISTAKE_SECONDS &&
+      seconds !== computeSecondsToClear(queue) &&
+      mistakes.findIndex((other) => other.seconds === seconds) === index,
   );
 }
 
-function whyNever(queue: Queue): string {
+function explainNeverClears(queue: Queue): string {
   const { level, workers, arrivalsPerSecond } = queue;
-  const capacity = capacityOf(queue);
-  const rates = `The ${level > 1 ? `${workers} ` : ''}workers finish ${capacity} jobs a second`;
-  if (capacity > arrivalsPerSecond) return `${rates} and only ${arrivalsPerSecond} arrive, so the queue does shrink.`;
+  const capacity = computeCapacity(queue);
+  const capacityText = `The ${level > 1 ? `${workers} ` : ''}workers finish ${capacity} jobs a second`;
+  if (capacity > arrivalsPerSecond) {
+    return `${capacityText} and only ${arrivalsPerSecond} arrive, so the queue does shrink.`;
+  }
   const outcome = capacity === arrivalsPerSecond ? 'stays the same length' : 'keeps growing';
-  return `${rates} while ${arrivalsPerSecond} arrive, so the queue ${outcome}.`;
+  return `${capacityText} while ${arrivalsPerSecond} arrive, so the queue ${outcome}.`;
 }
 
-function storyOf(queue: Queue): string {
-  if (queue.level < 3) return `After a stall, ${numberText(queue.backlog)} jobs are waiting in a queue.`;
-  return `A queue’s workers stalled for ${stallSecondsOf(queue)} seconds. Now they’re running again, but each job takes longer than before.`;
+function describeBacklog(queue: Queue): string {
+  if (queue.level < 3) return `After a stall, ${formatNumber(queue.backlog)} jobs are waiting in a queue.`;
+  return `A queue’s workers stalled for ${computeStallSeconds(queue)} seconds. Now they’re running again, but each job takes longer than before.`;
 }
 
-function solutionOf(queue: Queue): string {
+function describeSolution(queue: Queue): string {
   const { level, workers, workMs, arrivalsPerSecond, backlog } = queue;
-  const capacity = capacityOf(queue);
-  const spare = capacity - arrivalsPerSecond;
+  const capacity = computeCapacity(queue);
+  const spareCapacity = capacity - arrivalsPerSecond;
   return [
     level === 3 &&
-      `The stall left ${stallSecondsOf(queue)} × ${arrivalsPerSecond} = ${numberText(backlog)} jobs waiting.`,
+      `The stall left ${computeStallSeconds(queue)} × ${arrivalsPerSecond} = ${formatNumber(backlog)} jobs waiting.`,
     level > 1 && `The capacity is ${workers} workers ÷ ${workMs / 1000} s = ${capacity} jobs a second.`,
-    spare > 0
-      ? `The spare capacity is ${capacity} − ${arrivalsPerSecond} = ${spare} jobs a second, so clearing the backlog takes ${numberText(backlog)} ÷ ${spare} = ${secondsText(backlog / spare)}.`
+    spareCapacity > 0
+      ? `The spare capacity is ${capacity} − ${arrivalsPerSecond} = ${spareCapacity} jobs a second, so clearing the backlog takes ${formatNumber(backlog)} ÷ ${spareCapacity} = ${formatSeconds(backlog / spareCapacity)}.`
       : 'New jobs use up all the capacity, so the backlog won’t shrink until fewer jobs arrive or the capacity grows.',
   ]
     .filter(Boolean)
     .join(' ');
 }
 
-function pictureOf(queue: Queue): PictureOf<'network'> {
+function buildPicture(queue: Queue): PictureOf<'network'> {
   const { level, workers, workMs, usualWorkMs, arrivalsPerSecond, backlog } = queue;
-  const work = {
-    1: `can finish ${capacityOf(queue)} a second`,
-    2: `take ${workText(workMs)} a job`,
-    3: `took ${workText(usualWorkMs)} a job, now ${workText(workMs)}`,
+  const workerNote = {
+    1: `can finish ${computeCapacity(queue)} a second`,
+    2: `take ${formatWorkTime(workMs)} a job`,
+    3: `took ${formatWorkTime(usualWorkMs)} a job, now ${formatWorkTime(workMs)}`,
   }[level];
   return {
     kind: 'network',
-    meaning: `${arrivalsPerSecond} jobs join the queue every second. The workers ${work}.`,
+    meaning: `${arrivalsPerSecond} jobs join the queue every second. The workers ${workerNote}.`,
     ...(level > 1 && { caption: `Each of the ${workers} workers runs one job at a time` }),
     nodes: [
       { id: 'jobs', label: 'Jobs', note: `${arrivalsPerSecond} arrive a second` },
-      { id: 'queue', label: 'Queue', state: 'filled', ...(level < 3 && { note: `${numberText(backlog)} waiting` }) },
-      { id: 'workers', label: 'Workers', note: work },
+      { id: 'queue', label: 'Queue', state: 'filled', ...(level < 3 && { note: `${formatNumber(backlog)} waiting` }) },
+      { id: 'workers', label: 'Workers', note: workerNote },
     ],
     wires: [
       { from: 'jobs', to: 'queue', hasArrow: true },
@@ -198,6 +201,6 @@ function pictureOf(queue: Queue): PictureOf<'network'> {
   };
 }
 
-const numberText = (number: number): string => number.toLocaleString('en');
-const secondsText = (seconds: number): string => `${numberText(seconds)} seconds`;
-const workText = (workMs: number): string => (workMs < 1000 ? `${workMs} ms` : `${workMs / 1000} s`);
+const formatNumber = (number: number): string => number.toLocaleString('en');
+const formatSeconds = (seconds: number): string => `${formatNumber(seconds)} seconds`;
+const formatWorkTime = (workMs: number): string => (workMs < 1000 ? `${workMs} ms` : `${workMs / 1000} s`);

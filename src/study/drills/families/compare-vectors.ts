@@ -11,39 +11,39 @@ interface Versions {
 }
 
 const outcomes = ['ann', 'ben', 'both'] as const;
-const people = { ann: 'Ann', ben: 'Ben' } as const;
+const displayNames = { ann: 'Ann', ben: 'Ben' } as const;
 
 export const compareVectors: DrillFamily<Versions> = {
   id: 'compare-vectors',
   title: 'Are these version vectors ordered or concurrent?',
 
   draw(random, level) {
-    const wanted = pickRandom(random, outcomes);
+    const targetOutcome = pickRandom(random, outcomes);
     return sampleUntil(
       () => {
         const ann = Array.from({ length: level + 1 }, () => randomIntBetween(random, 2, 7));
         return { ann, ben: ann.map((count) => count + randomIntBetween(random, -2, 2)) };
       },
-      // The sums differ, so that there is always an answer for somebody who compares sums.
-      (versions) => kept(versions) === wanted && sum(versions.ann) !== sum(versions.ben),
+      // The sums must differ, so that a learner who wrongly compares sums always has an answer to pick.
+      (versions) => findVersionToKeep(versions) === targetOutcome && sum(versions.ann) !== sum(versions.ben),
     );
   },
 
   ask(versions) {
-    const answer = kept(versions);
-    const only = (who: keyof Versions) => ({
-      id: who,
-      text: `Only ${people[who]}’s version`,
-      isRight: answer === who,
-      why: whyOnly(versions, who),
+    const answer = findVersionToKeep(versions);
+    const buildOnlyOption = (person: keyof Versions) => ({
+      id: person,
+      text: `Only ${displayNames[person]}’s version`,
+      isRight: answer === person,
+      why: explainKeepingOnly(versions, person),
     });
     return {
       kind: 'single',
       prompt: 'A store that must not lose any change receives these two versions of a cart. Which must it keep?',
-      grid: gridOf(versions, false),
+      grid: buildGrid(versions, false),
       options: [
-        only('ann'),
-        only('ben'),
+        buildOnlyOption('ann'),
+        buildOnlyOption('ben'),
         {
           id: 'both',
           text: 'Both versions',
@@ -51,49 +51,54 @@ export const compareVectors: DrillFamily<Versions> = {
           why:
             answer === 'both'
               ? 'Each version contains a change that the other is missing, so they’re concurrent.'
-              : `Different vectors don’t always conflict: ${people[answer]} had already seen everything in the other version.`,
+              : `Different vectors don’t always conflict: ${displayNames[answer]} had already seen everything in the other version.`,
         },
       ],
       solution: {
-        text: `Compare the vectors entry by entry: ${lead(versions, 'ann')}, and ${lead(versions, 'ben')}.`,
-        grid: gridOf(versions, true),
+        text: `Compare the vectors entry by entry: ${describeLead(versions, 'ann')}, and ${describeLead(versions, 'ben')}.`,
+        grid: buildGrid(versions, true),
       },
     };
   },
 };
 
-const otherThan = (who: keyof Versions) => (who === 'ann' ? 'ben' : 'ann');
+const getOtherPerson = (person: keyof Versions) => (person === 'ann' ? 'ben' : 'ann');
 const sum = (vector: Vector): number => vector.reduce((total, count) => total + count, 0);
 
-/** The copies at which one version has counted more changes than the other. */
-const aheadAt = (versions: Versions, who: keyof Versions): readonly string[] =>
-  versions[who].flatMap((count, copy) => (count > (versions[otherThan(who)][copy] ?? 0) ? [serverName(copy)] : []));
+/** Returns the names of the replicas at which this person's version has counted more changes than the other version. */
+const listEntriesAhead = (versions: Versions, person: keyof Versions): readonly string[] =>
+  versions[person].flatMap((count, replica) =>
+    count > (versions[getOtherPerson(person)][replica] ?? 0) ? [serverName(replica)] : [],
+  );
 
-function kept(versions: Versions): (typeof outcomes)[number] {
-  if (aheadAt(versions, 'ben').length === 0) return 'ann';
-  return aheadAt(versions, 'ann').length === 0 ? 'ben' : 'both';
+function findVersionToKeep(versions: Versions): (typeof outcomes)[number] {
+  if (listEntriesAhead(versions, 'ben').length === 0) return 'ann';
+  return listEntriesAhead(versions, 'ann').length === 0 ? 'ben' : 'both';
 }
 
-function lead(versions: Versions, who: keyof Versions): string {
-  const copies = aheadAt(versions, who);
-  return `${people[who]}’s version is ${copies.length > 0 ? `ahead in ${copies.length > 1 ? 'entries' : 'entry'} ${formatList(copies)}` : 'not ahead in any entry'}`;
+function describeLead(versions: Versions, person: keyof Versions): string {
+  const entriesAhead = listEntriesAhead(versions, person);
+  return `${displayNames[person]}’s version is ${entriesAhead.length > 0 ? `ahead in ${entriesAhead.length > 1 ? 'entries' : 'entry'} ${formatList(entriesAhead)}` : 'not ahead in any entry'}`;
 }
 
-function whyOnly(versions: Versions, who: keyof Versions): string {
-  const other = otherThan(who);
-  if (kept(versions) === who) return `It includes every change in ${people[other]}’s version.`;
-  const loss = `${lead(versions, other)}, so dropping it would lose a change.`;
-  return sum(versions[who]) > sum(versions[other]) ? `Its entries add up to more, but ${loss}` : loss;
+function explainKeepingOnly(versions: Versions, person: keyof Versions): string {
+  const otherPerson = getOtherPerson(person);
+  if (findVersionToKeep(versions) === person) {
+    return `It includes every change in ${displayNames[otherPerson]}’s version.`;
+  }
+  const lossText = `${describeLead(versions, otherPerson)}, so dropping it would lose a change.`;
+  return sum(versions[person]) > sum(versions[otherPerson]) ? `Its entries add up to more, but ${lossText}` : lossText;
 }
 
-const gridOf = (versions: Versions, marksLeads: boolean) => ({
+const buildGrid = (versions: Versions, shouldMarkLeads: boolean) => ({
   caption: 'The version vectors',
-  columns: versions.ann.map((_, copy) => serverName(copy)),
-  rows: (['ann', 'ben'] as const).map((who) => ({
-    name: people[who],
-    cells: versions[who].map((count, copy) => ({
+  columns: versions.ann.map((_, replica) => serverName(replica)),
+  rows: (['ann', 'ben'] as const).map((person) => ({
+    name: displayNames[person],
+    cells: versions[person].map((count, replica) => ({
       text: `${count}`,
-      ...(marksLeads && aheadAt(versions, who).includes(serverName(copy)) && { mark: 'current' as const }),
+      ...(shouldMarkLeads &&
+        listEntriesAhead(versions, person).includes(serverName(replica)) && { mark: 'current' as const }),
     })),
   })),
 });

@@ -14,6 +14,7 @@ import type { DrillFamily } from '../family.ts';
 interface Attempt {
   readonly key: string;
   readonly hour: number;
+  /** Which message the network lost. `answer` is the response. */
   readonly lost: 'request' | 'answer' | 'nothing';
 }
 interface Payment {
@@ -21,8 +22,8 @@ interface Payment {
   readonly forgetsKeys: boolean;
 }
 
-const KEY_HOURS = 24;
-const lostTexts = { request: 'request', answer: 'response', nothing: 'nothing' };
+const KEY_LIFETIME_HOURS = 24;
+const lostMessageLabels = { request: 'request', answer: 'response', nothing: 'nothing' };
 
 export const countTheCharges: DrillFamily<WithMistakes<Payment>> = {
   id: 'count-the-charges',
@@ -36,30 +37,30 @@ export const countTheCharges: DrillFamily<WithMistakes<Payment>> = {
           () => drawPayment(random, level),
           ({ attempts }) => attempts.some(({ lost }) => lost === 'answer'),
         ),
-      answersOf,
+      listAnswers,
     ),
 
   ask(payment) {
     const { attempts, forgetsKeys, mistakes } = payment;
-    const charges = charged(arrived(attempts));
-    const fateOf = (attempt: Attempt) => {
+    const charges = findCharges(filterArrived(attempts));
+    const describeOutcome = (attempt: Attempt) => {
       if (attempt.lost === 'request') return 'never arrived';
       if (!charges.includes(attempt)) return 'had a known key';
       return `charged the card with a ${charges.find(({ key }) => key === attempt.key) === attempt ? 'new' : 'forgotten'} key`;
     };
-    const fates = attempts.map(fateOf);
-    const clauses = [...new Set(fates)].map((fate) => {
-      const numbers = fates.flatMap((other, at) => (other === fate ? [at + 1] : []));
-      return `${numbers.length > 1 ? 'attempts' : 'attempt'} ${formatList(numbers)} ${fate}`;
+    const outcomes = attempts.map(describeOutcome);
+    const clauses = [...new Set(outcomes)].map((outcome) => {
+      const attemptNumbers = outcomes.flatMap((otherOutcome, index) => (otherOutcome === outcome ? [index + 1] : []));
+      return `${attemptNumbers.length > 1 ? 'attempts' : 'attempt'} ${formatList(attemptNumbers)} ${outcome}`;
     });
     return {
       kind: 'single',
-      prompt: `An app keeps trying to pay for one order. The card provider checks idempotency keys and ${forgetsKeys ? `keeps each for ${KEY_HOURS} hours after the charge` : 'never forgets one'}. How many times is the card charged?`,
-      grid: gridOf(payment, []),
-      options: buildAnswerOptions(answersOf(payment), mistakes),
+      prompt: `An app keeps trying to pay for one order. The card provider checks idempotency keys and ${forgetsKeys ? `keeps each for ${KEY_LIFETIME_HOURS} hours after the charge` : 'never forgets one'}. How many times is the card charged?`,
+      grid: buildGrid(payment, []),
+      options: buildAnswerOptions(listAnswers(payment), mistakes),
       solution: {
         text: `From the provider’s point of view, ${clauses.join('; ')}.`,
-        grid: gridOf(payment, charges),
+        grid: buildGrid(payment, charges),
       },
     };
   },
@@ -68,38 +69,40 @@ export const countTheCharges: DrillFamily<WithMistakes<Payment>> = {
 function drawPayment(random: Random, level: DrillLevel): Payment {
   const keys = shuffle(['a7', 'c2', 'e9', 'f4', 'b5'], random);
   const length = level === 1 ? 3 : 4;
-  const newKeyShare = { 1: randomIntBetween(random, 0, 1), 2: 0.5, 3: 0.1 }[level];
-  let keyAt = 0;
+  const newKeyProbability = { 1: randomIntBetween(random, 0, 1), 2: 0.5, 3: 0.1 }[level];
+  let keyIndex = 0;
   let hour = 0;
-  const attempts = Array.from({ length }, (_, at): Attempt => {
-    if (random() < newKeyShare) keyAt++;
-    // With multiples of five, no attempt arrives just as its key expires.
-    if (level === 3 && at > 0) hour += 5 * randomIntBetween(random, 1, 5);
-    const lost = pickRandom(random, ['request', 'answer', at === length - 1 ? 'nothing' : 'answer'] as const);
-    return { key: keys[keyAt] as string, hour, lost };
+  const attempts = Array.from({ length }, (_, index): Attempt => {
+    if (random() < newKeyProbability) keyIndex++;
+    // Using multiples of five means that no attempt arrives exactly when its key expires.
+    if (level === 3 && index > 0) hour += 5 * randomIntBetween(random, 1, 5);
+    const lost = pickRandom(random, ['request', 'answer', index === length - 1 ? 'nothing' : 'answer'] as const);
+    return { key: keys[keyIndex] as string, hour, lost };
   });
   return { attempts, forgetsKeys: level === 3 };
 }
 
-const arrived = (attempts: readonly Attempt[]) => attempts.filter(({ lost }) => lost !== 'request');
+const filterArrived = (attempts: readonly Attempt[]) => attempts.filter(({ lost }) => lost !== 'request');
 
-function charged(attempts: readonly Attempt[], keyHours = KEY_HOURS): readonly Attempt[] {
+function findCharges(attempts: readonly Attempt[], keyLifetimeHours = KEY_LIFETIME_HOURS): readonly Attempt[] {
   const charges: Attempt[] = [];
   for (const attempt of attempts) {
-    if (!charges.some(({ key, hour }) => key === attempt.key && attempt.hour - hour < keyHours)) charges.push(attempt);
+    if (!charges.some(({ key, hour }) => key === attempt.key && attempt.hour - hour < keyLifetimeHours)) {
+      charges.push(attempt);
+    }
   }
   return charges;
 }
 
-const answersOf = ({ attempts }: Payment): CandidateAnswers => [
+const listAnswers = ({ attempts }: Payment): CandidateAnswers => [
   [
     'unknown-keys',
-    charged(arrived(attempts)).length,
+    findCharges(filterArrived(attempts)).length,
     'The provider charges the card whenever a request arrives with a key it doesn’t recognise.',
   ],
   [
     'keys-last-forever',
-    charged(arrived(attempts), Infinity).length,
+    findCharges(filterArrived(attempts), Infinity).length,
     'This counts each key once, but a retry is charged again once the provider has forgotten its key.',
   ],
   [
@@ -110,12 +113,12 @@ const answersOf = ({ attempts }: Payment): CandidateAnswers => [
   ['knows-the-order', 1, 'There’s only one order, but the provider treats a request with a new key as a new purchase.'],
   [
     'keys-do-nothing',
-    arrived(attempts).length,
+    filterArrived(attempts).length,
     'This counts every request that arrives, but a request with a known key just gets the stored response.',
   ],
   [
     'lost-requests-count',
-    charged(attempts).length,
+    findCharges(attempts).length,
     'This assumes that every request arrives, but the provider never sees a lost request.',
   ],
   [
@@ -125,14 +128,14 @@ const answersOf = ({ attempts }: Payment): CandidateAnswers => [
   ],
 ];
 
-const gridOf = ({ attempts, forgetsKeys }: Payment, highlighted: readonly Attempt[]) => ({
+const buildGrid = ({ attempts, forgetsKeys }: Payment, highlightedAttempts: readonly Attempt[]) => ({
   caption: 'Each attempt and what the network lost',
   columns: [...(forgetsKeys ? ['Hour'] : []), 'Key', 'Lost'],
-  rows: attempts.map((attempt, at) => ({
-    name: `Attempt ${at + 1}`,
+  rows: attempts.map((attempt, index) => ({
+    name: `Attempt ${index + 1}`,
     cells: toGridCells(
-      [...(forgetsKeys ? [attempt.hour] : []), attempt.key, lostTexts[attempt.lost]],
-      highlighted.includes(attempt),
+      [...(forgetsKeys ? [attempt.hour] : []), attempt.key, lostMessageLabels[attempt.lost]],
+      highlightedAttempts.includes(attempt),
     ),
   })),
 });

@@ -5,10 +5,10 @@ import type { DrillFamily } from '../family.ts';
 import { createLogEntries, buildLogGrid, type TermLog } from '../raft-logs.ts';
 import { serverName } from '../server-name.ts';
 
-const SERVERS = 5;
+const SERVER_COUNT = 5;
 const MAJORITY = 3;
 
-/** The situation is the logs of the servers that are up. */
+/** A situation consists of the logs of the servers that are up. */
 export const electionWinners: DrillFamily<readonly TermLog[]> = {
   id: 'election-winners',
   title: 'Which of these servers can win the election?',
@@ -16,32 +16,35 @@ export const electionWinners: DrillFamily<readonly TermLog[]> = {
   draw(random, level) {
     const mustMislead = randomIntBetween(random, 1, 3) <= level;
     return sampleUntil(
-      () => logsAfterThreeTerms(random).slice(0, level + 2),
+      () => simulateThreeTerms(random).slice(0, level + 2),
       (logs) => {
-        const winners = winnersAmong(logs);
-        const misleads = logs.some((log) => !winners.includes(log) && winners.some((won) => won.length < log.length));
-        return winners.length === level && (misleads || !mustMislead);
+        const winners = findPossibleWinners(logs);
+        // The logs are misleading if a server that can't win has a longer log than one that can.
+        const isMisleading = logs.some(
+          (log) => !winners.includes(log) && winners.some((winner) => winner.length < log.length),
+        );
+        return winners.length === level && (isMisleading || !mustMislead);
       },
     );
   },
 
   ask(logs) {
-    const winners = winnersAmong(logs);
+    const winners = findPossibleWinners(logs);
     const isSingle = winners.length === 1;
-    const state = ['all five are up', 'E is down', 'D and E are down'][SERVERS - logs.length];
+    const availabilityText = ['all five are up', 'E is down', 'D and E are down'][SERVER_COUNT - logs.length];
     const ranking = logs
       .map((log, server) => ({ log, name: serverName(server) }))
-      .toSorted((one, other) => lead(other.log, one.log))
-      .map(({ log, name }) => `${name} (term ${lastTerm(log)}, index ${log.length})`);
+      .toSorted((a, b) => compareLogs(b.log, a.log))
+      .map(({ log, name }) => `${name} (term ${getLastTerm(log)}, index ${log.length})`);
     return {
       kind: isSingle ? 'single' : 'multiple',
-      prompt: `A five-server Raft cluster has no leader, and ${state}. Which ${isSingle ? 'server' : 'servers'} could win the next election?`,
+      prompt: `A five-server Raft cluster has no leader, and ${availabilityText}. Which ${isSingle ? 'server' : 'servers'} could win the next election?`,
       grid: buildLogGrid(logs),
       options: logs.map((log, server) => ({
         id: `server-${server}`,
         text: serverName(server),
         isRight: winners.includes(log),
-        why: whyOf(log, logs),
+        why: explainOption(log, logs),
       })),
       solution: {
         text: `A winner needs three votes, including its own, from servers that aren’t ahead of it. Voters compare the last entry’s term first, then the log’s length. From most to least up to date, the logs are ${formatList(ranking)}.`,
@@ -51,34 +54,35 @@ export const electionWinners: DrillFamily<readonly TermLog[]> = {
   },
 };
 
-const lastTerm = (log: TermLog): number => log.at(-1) ?? 0;
-const lead = (one: TermLog, other: TermLog): number => lastTerm(one) - lastTerm(other) || one.length - other.length;
+const getLastTerm = (log: TermLog): number => log.at(-1) ?? 0;
+/** Raft's election rule. The result is positive if `a` is more up to date than `b`. */
+const compareLogs = (a: TermLog, b: TermLog): number => getLastTerm(a) - getLastTerm(b) || a.length - b.length;
 
-const winnersAmong = (logs: readonly TermLog[]): readonly TermLog[] =>
-  logs.filter((log) => logs.filter((voter) => lead(log, voter) >= 0).length >= MAJORITY);
+const findPossibleWinners = (logs: readonly TermLog[]): readonly TermLog[] =>
+  logs.filter((log) => logs.filter((voter) => compareLogs(log, voter) >= 0).length >= MAJORITY);
 
-/** Plays through a history, because most logs that one could write down cannot arise in Raft. */
-function logsAfterThreeTerms(random: Random): readonly TermLog[] {
-  let logs = Array.from({ length: SERVERS }, (): TermLog => [1]);
+/** Simulates a history, because most arbitrary sets of logs can't occur in Raft. */
+function simulateThreeTerms(random: Random): readonly TermLog[] {
+  let logs = Array.from({ length: SERVER_COUNT }, (): TermLog => [1]);
   for (const term of [1, 2, 3]) {
-    const leader = pickRandom(random, winnersAmong(logs));
-    const added = randomIntBetween(random, 1, term === 1 ? 3 : Math.min(2, term + 4 - leader.length));
+    const leaderLog = pickRandom(random, findPossibleWinners(logs));
+    const addedCount = randomIntBetween(random, 1, term === 1 ? 3 : Math.min(2, term + 4 - leaderLog.length));
     logs = logs.map((log) => {
-      if (log === leader) return [...leader, ...createLogEntries(term, added)];
-      return random() < 0.3 ? [...leader, ...createLogEntries(term, randomIntBetween(random, 1, added))] : log;
+      if (log === leaderLog) return [...leaderLog, ...createLogEntries(term, addedCount)];
+      return random() < 0.3 ? [...leaderLog, ...createLogEntries(term, randomIntBetween(random, 1, addedCount))] : log;
     });
   }
   return logs;
 }
 
-function whyOf(log: TermLog, logs: readonly TermLog[]): string {
-  const names = (fits: (voter: TermLog) => boolean) =>
-    logs.flatMap((voter, server) => (voter !== log && fits(voter) ? [serverName(server)] : []));
-  const voters = names((voter) => lead(log, voter) >= 0);
+function explainOption(log: TermLog, logs: readonly TermLog[]): string {
+  const listOtherServers = (predicate: (voter: TermLog) => boolean) =>
+    logs.flatMap((voter, server) => (voter !== log && predicate(voter) ? [serverName(server)] : []));
+  const voters = listOtherServers((voter) => compareLogs(log, voter) >= 0);
   if (voters.length + 1 >= MAJORITY) {
     return `${formatList(voters)} aren’t ahead of it, so it can get ${voters.length + 1} votes, including its own.`;
   }
-  const [shorter] = names((voter) => lead(voter, log) > 0 && voter.length < log.length);
-  const trap = shorter ? `Its log is longer than ${shorter}’s, but ends with an older term. ` : '';
-  return `${trap}It’s behind ${formatList(names((voter) => lead(voter, log) > 0))}, so it gets at most ${voters.length + 1} of the 3 votes it needs.`;
+  const [shorterRival] = listOtherServers((voter) => compareLogs(voter, log) > 0 && voter.length < log.length);
+  const trapText = shorterRival ? `Its log is longer than ${shorterRival}’s, but ends with an older term. ` : '';
+  return `${trapText}It’s behind ${formatList(listOtherServers((voter) => compareLogs(voter, log) > 0))}, so it gets at most ${voters.length + 1} of the 3 votes it needs.`;
 }

@@ -3,12 +3,13 @@ import { randomIntBetween, sampleUntil, pickRandom } from '../sampling.ts';
 import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
 import type { DrillFamily } from '../family.ts';
 
-/** A grant happens at the lock service, and everything else at the storage. */
+/** "Lock granted" happens at the lock service, and all other events at the storage service. */
 interface LockEvent {
   readonly name: 'First write' | 'Lock granted' | 'Read' | 'Write x' | 'Write y';
   readonly token: number;
 }
 
+/** `accepts` says whether write x and write y are accepted. */
 const outcomes = [
   { id: 'both', text: 'Both x and y', accepts: [true, true] },
   { id: 'x', text: 'Only x', accepts: [true, false] },
@@ -22,18 +23,19 @@ export const fencedWrite: DrillFamily<readonly LockEvent[]> = {
 
   draw(random, level) {
     const { id, accepts } = pickRandom(random, outcomes);
-    const fits = (steps: readonly LockEvent[]) => misjudged(steps, accepts).length === 0;
+    const matchesOutcome = (events: readonly LockEvent[]) => findMisjudgedWrites(events, accepts).length === 0;
     const mustReadMatter = level === 3 && id !== 'both';
     return sampleUntil(
-      () => drawSteps(random, level),
-      (steps) => fits(steps) && !(mustReadMatter && fits(steps.filter(({ name }) => name !== 'Read'))),
+      () => drawEvents(random, level),
+      (events) =>
+        matchesOutcome(events) && !(mustReadMatter && matchesOutcome(events.filter(({ name }) => name !== 'Read'))),
     );
   },
 
-  ask(steps) {
-    const verdicts = askedIn(steps).map(
+  ask(events) {
+    const verdicts = getAskedWrites(events).map(
       (write) =>
-        `${write.name} has token ${write.token}, and the highest token seen before it is ${highestBefore(steps, write).token}, so it’s ${isAccepted(steps, write) ? 'accepted' : 'rejected'}.`,
+        `${write.name} has token ${write.token}, and the highest token seen before it is ${findHighestTokenBefore(events, write).token}, so it’s ${isAccepted(events, write) ? 'accepted' : 'rejected'}.`,
     );
     return {
       kind: 'single',
@@ -41,52 +43,54 @@ export const fencedWrite: DrillFamily<readonly LockEvent[]> = {
         'A lock service issues fencing tokens, and a separate storage service checks them on every read and write. Which writes are accepted?',
       grid: {
         caption: 'Events in the order they happen',
-        rows: steps.map(({ name, token }) => ({ name, cells: [{ text: `token ${token}` }] })),
+        rows: events.map(({ name, token }) => ({ name, cells: [{ text: `token ${token}` }] })),
       },
       options: outcomes.map(({ id, text, accepts }) => {
-        const [mistake] = misjudged(steps, accepts);
-        const why = mistake
-          ? whyOf(steps, mistake)
+        const [misjudgedWrite] = findMisjudgedWrites(events, accepts);
+        const why = misjudgedWrite
+          ? explainWrite(events, misjudgedWrite)
           : 'The storage service rejects a write only if it has already seen a higher token.';
-        return { id, text, isRight: !mistake, why };
+        return { id, text, isRight: !misjudgedWrite, why };
       }),
       solution: { text: verdicts.join(' ') },
     };
   },
 };
 
-function drawSteps(random: Random, level: DrillLevel): readonly LockEvent[] {
-  const newest = randomIntBetween(random, 14, 60);
-  const others = (['Write x', 'Lock granted', 'Read'] as const).slice(0, level);
-  const names = ['First write', ...shuffle(others, random), 'Write y'] as const;
-  const grantedAt = names.indexOf('Lock granted');
-  // Nobody can use the newest token before it has been granted.
-  return names.map((name, at) => ({
+function drawEvents(random: Random, level: DrillLevel): readonly LockEvent[] {
+  const newestToken = randomIntBetween(random, 14, 60);
+  const middleNames = (['Write x', 'Lock granted', 'Read'] as const).slice(0, level);
+  const names = ['First write', ...shuffle(middleNames, random), 'Write y'] as const;
+  const grantIndex = names.indexOf('Lock granted');
+  // No client can use the newest token before it has been granted.
+  return names.map((name, index) => ({
     name,
-    token: at === grantedAt ? newest : newest - randomIntBetween(random, at < grantedAt ? 1 : 0, 3),
+    token: index === grantIndex ? newestToken : newestToken - randomIntBetween(random, index < grantIndex ? 1 : 0, 3),
   }));
 }
 
-const askedIn = (steps: readonly LockEvent[]) => steps.filter(({ name }) => name === 'Write x' || name === 'Write y');
-const before = (steps: readonly LockEvent[], write: LockEvent) => steps.slice(0, steps.indexOf(write));
+const getAskedWrites = (events: readonly LockEvent[]) =>
+  events.filter(({ name }) => name === 'Write x' || name === 'Write y');
+const getEventsBefore = (events: readonly LockEvent[], write: LockEvent) => events.slice(0, events.indexOf(write));
 
-const highestBefore = (steps: readonly LockEvent[], write: LockEvent): LockEvent =>
-  before(steps, write)
+/** Returns the earlier event with the highest token that the storage service has seen. */
+const findHighestTokenBefore = (events: readonly LockEvent[], write: LockEvent): LockEvent =>
+  getEventsBefore(events, write)
     .filter(({ name }) => name !== 'Lock granted')
-    .reduce((highest, step) => (step.token > highest.token ? step : highest));
+    .reduce((highest, event) => (event.token > highest.token ? event : highest));
 
-const isAccepted = (steps: readonly LockEvent[], write: LockEvent): boolean =>
-  write.token >= highestBefore(steps, write).token;
+const isAccepted = (events: readonly LockEvent[], write: LockEvent): boolean =>
+  write.token >= findHighestTokenBefore(events, write).token;
 
-const misjudged = (steps: readonly LockEvent[], accepts: readonly boolean[]) =>
-  askedIn(steps).filter((write, at) => isAccepted(steps, write) !== accepts[at]);
+const findMisjudgedWrites = (events: readonly LockEvent[], accepts: readonly boolean[]) =>
+  getAskedWrites(events).filter((write, index) => isAccepted(events, write) !== accepts[index]);
 
-function whyOf(steps: readonly LockEvent[], write: LockEvent): string {
-  const { name, token } = highestBefore(steps, write);
+function explainWrite(events: readonly LockEvent[], write: LockEvent): string {
+  const { name, token } = findHighestTokenBefore(events, write);
   if (write.token < token) {
     return `${write.name} is too late, because the storage service remembers token ${token} from ${name === 'Read' ? 'the read' : 'an earlier write'}.`;
   }
-  if (before(steps, write).some((step) => step.token > write.token)) {
+  if (getEventsBefore(events, write).some((event) => event.token > write.token)) {
     return `${write.name} gets through even though the lock has a new holder, because the storage service hasn’t heard from that holder yet.`;
   }
   return write.token === token

@@ -6,41 +6,45 @@ import type { DrillFamily } from '../family.ts';
 import { serverName } from '../server-name.ts';
 
 interface Store {
+  /** N, the number of replicas. */
   readonly machines: number;
   readonly writeQuorum: number;
   readonly readQuorum: number;
-  /** How many of the write's confirmations came from machines that reads do not ask. */
+  /** How many of the write's acknowledgements came from fallback nodes, which reads don't query. */
   readonly standIns: number;
 }
-interface Stores {
+interface StoreComparison {
   readonly asksForStale: boolean;
   readonly stores: readonly Store[];
 }
 
-export const findTheStaleRead: DrillFamily<Stores> = {
+export const findTheStaleRead: DrillFamily<StoreComparison> = {
   id: 'find-the-stale-read',
   title: 'Can this quorum read be stale?',
 
   draw(random, level) {
     const asksForStale = random() < 0.5;
-    const sharedSize = randomIntBetween(random, 3, 5);
-    const drawOne = (isStale: boolean) =>
+    const sharedReplicaCount = randomIntBetween(random, 3, 5);
+    const drawMatchingStore = (isStale: boolean) =>
       sampleUntil(
-        () => drawStore(random, level, level === 1 ? sharedSize : randomIntBetween(random, 3, 7)),
-        // After the first level, a single copy makes the difference.
-        (store) => (level === 1 ? mayMiss(store) === isStale : store.readQuorum - lacking(store) === (isStale ? 0 : 1)),
+        () => drawStore(random, level, level === 1 ? sharedReplicaCount : randomIntBetween(random, 3, 7)),
+        // After level 1, a single replica makes the difference.
+        (store) =>
+          level === 1
+            ? canMissWrite(store) === isStale
+            : store.readQuorum - countStaleReplicas(store) === (isStale ? 0 : 1),
       );
     const stores = sampleUntil(
-      () => [asksForStale, !asksForStale, !asksForStale].map(drawOne),
-      (drawn) => new Set(drawn.map((store) => JSON.stringify(store))).size === drawn.length,
+      () => [asksForStale, !asksForStale, !asksForStale].map(drawMatchingStore),
+      (candidates) => new Set(candidates.map((store) => JSON.stringify(store))).size === candidates.length,
     );
     return { asksForStale, stores: shuffle(stores, random) };
   },
 
   ask({ asksForStale, stores }) {
     const isSloppy = stores.some(({ standIns }) => standIns > 0);
-    const answer = stores.find((store) => mayMiss(store) === asksForStale) as Store;
-    const nameOf = (store: Store) => `Store ${serverName(stores.indexOf(store))}`;
+    const correctStore = stores.find((store) => canMissWrite(store) === asksForStale) as Store;
+    const getStoreName = (store: Store) => `Store ${serverName(stores.indexOf(store))}`;
     return {
       kind: 'single',
       prompt: `Three leaderless stores have each just finished a write. ${isSloppy ? 'Some of the W copies went to fallback nodes, which reads don’t query' : 'Writes only go to the N replicas'}. In which store ${asksForStale ? 'could the next read *miss* the write' : 'is the next read *sure to see* the write'}?`,
@@ -48,7 +52,7 @@ export const findTheStaleRead: DrillFamily<Stores> = {
         caption: 'N replicas, W write acks, R read responses',
         columns: ['N', 'W', 'R', ...(isSloppy ? ['Fallbacks'] : [])],
         rows: stores.map((store) => ({
-          name: nameOf(store),
+          name: getStoreName(store),
           cells: toGridCells([
             store.machines,
             store.writeQuorum,
@@ -57,14 +61,14 @@ export const findTheStaleRead: DrillFamily<Stores> = {
           ]),
         })),
       },
-      options: stores.map((store, at) => ({
-        id: `store-${at}`,
-        text: nameOf(store),
-        isRight: store === answer,
-        why: whyOf(store),
+      options: stores.map((store, index) => ({
+        id: `store-${index}`,
+        text: getStoreName(store),
+        isRight: store === correctStore,
+        why: explainStore(store),
       })),
       solution: {
-        text: `A read is only guaranteed to see the write if R + W${isSloppy ? ', minus the fallback nodes,' : ''} is greater than N. In ${nameOf(answer)}, ${answer.readQuorum} + ${answer.writeQuorum}${answer.standIns > 0 ? ` − ${answer.standIns}` : ''} is ${asksForStale ? 'not ' : ''}greater than ${answer.machines}.`,
+        text: `A read is only guaranteed to see the write if R + W${isSloppy ? ', minus the fallback nodes,' : ''} is greater than N. In ${getStoreName(correctStore)}, ${correctStore.readQuorum} + ${correctStore.writeQuorum}${correctStore.standIns > 0 ? ` − ${correctStore.standIns}` : ''} is ${asksForStale ? 'not ' : ''}greater than ${correctStore.machines}.`,
       },
     };
   },
@@ -76,26 +80,26 @@ function drawStore(random: Random, level: DrillLevel, machines: number): Store {
   return { machines, writeQuorum, readQuorum: randomIntBetween(random, 1, machines), standIns };
 }
 
-/** How many copies may not have received the write yet. */
-const lacking = ({ machines, writeQuorum, standIns }: Store) => machines - writeQuorum + standIns;
-const mayMiss = (store: Store) => store.readQuorum <= lacking(store);
+/** Returns how many replicas may not have received the write yet. */
+const countStaleReplicas = ({ machines, writeQuorum, standIns }: Store) => machines - writeQuorum + standIns;
+const canMissWrite = (store: Store) => store.readQuorum <= countStaleReplicas(store);
 
-function whyOf(store: Store): string {
+function explainStore(store: Store): string {
   const { machines, readQuorum } = store;
-  const count = `${lacking(store)} of the ${machines} replicas can be missing the write`;
-  if (!mayMiss(store)) {
-    return `${freshReadOpening(store)} ${count}, so at least one of the ${readQuorum} responses includes it.`;
+  const staleText = `${countStaleReplicas(store)} of the ${machines} replicas can be missing the write`;
+  if (!canMissWrite(store)) {
+    return `${getFreshReadIntro(store)} ${staleText}, so at least one of the ${readQuorum} responses includes it.`;
   }
-  return `${staleReadOpening(store)}: ${count}, and the read waits for just ${readQuorum}.`;
+  return `${getStaleReadIntro(store)}: ${staleText}, and the read waits for just ${readQuorum}.`;
 }
 
-function freshReadOpening({ machines, writeQuorum, readQuorum, standIns }: Store): string {
+function getFreshReadIntro({ machines, writeQuorum, readQuorum, standIns }: Store): string {
   if (standIns > 0) return 'Even with fallback nodes, at most';
   if (2 * Math.min(writeQuorum, readQuorum) <= machines) return 'R and W don’t both have to be majorities: at most';
   return 'At most';
 }
 
-function staleReadOpening({ machines, writeQuorum, readQuorum, standIns }: Store): string {
+function getStaleReadIntro({ machines, writeQuorum, readQuorum, standIns }: Store): string {
   if (standIns > 0) return 'Fallback nodes don’t help the read';
   if (readQuorum + writeQuorum === machines) return 'It isn’t enough for R + W to equal N';
   return 'These quorums don’t have to overlap';

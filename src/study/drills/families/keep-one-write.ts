@@ -6,16 +6,17 @@ import type { DrillFamily } from '../family.ts';
 
 interface Write {
   readonly colour: string;
-  /** The true time of the write. */
+  /** The real time of the write, in seconds. */
   readonly second: number;
   readonly skewSeconds: number;
   readonly readVersion: number;
-  /** The earlier write that its copy had received. */
+  /** The colour of an earlier write that this write's server had already received, if any. */
   readonly received: string | null;
 }
 interface Banner {
   readonly rule: 'clock' | 'version' | 'hybrid';
   readonly showsVersions: boolean;
+  /** The row's version before the first write. */
   readonly version: number;
   readonly writes: readonly Write[];
 }
@@ -27,15 +28,15 @@ export const keepOneWrite: DrillFamily<Banner> = {
   draw(random, level) {
     const rule = ({ 1: 'clock', 2: random() < 0.6 ? 'version' : 'clock', 3: 'hybrid' } as const)[level];
     const version = randomIntBetween(random, 3, 8);
-    const wanted = randomIntBetween(random, 0, 2);
+    const winnerIndex = randomIntBetween(random, 0, 2);
     return sampleUntil(
       (): Banner => ({ rule, version, showsVersions: level === 2, writes: drawWrites(random, rule, version) }),
       (banner) => {
-        const stamps = banner.writes.map((write) => stampOf(banner, write));
+        const timestamps = banner.writes.map((write) => computeTimestamp(banner, write));
         return (
-          survivor(banner) === banner.writes[wanted] &&
-          new Set(stamps).size === stamps.length &&
-          (rule !== 'hybrid' || !stamps.every(Number.isInteger))
+          findSurvivor(banner) === banner.writes[winnerIndex] &&
+          new Set(timestamps).size === timestamps.length &&
+          (rule !== 'hybrid' || !timestamps.every(Number.isInteger))
         );
       },
     );
@@ -43,39 +44,43 @@ export const keepOneWrite: DrillFamily<Banner> = {
 
   ask(banner) {
     const { rule, version, writes } = banner;
-    const store = {
+    const ruleText = {
       clock: 'Each stamps its write with its own clock, and the last writer wins.',
       version: `They write directly to one leader, and each write checks the version its server read. The row starts at version ${version}, and nobody retries.`,
       hybrid: 'They use hybrid logical clocks, and the last writer wins.',
     }[rule];
-    const steps = writes.map((write, at) => {
-      if (rule !== 'version') return `${write.colour}’s is ${stampText(banner, write)}`;
-      if (!isAccepted(banner, at)) return `rejects ${write.colour}`;
+    const outcomes = writes.map((write, index) => {
+      if (rule !== 'version') return `${write.colour}’s is ${formatTimestamp(banner, write)}`;
+      if (!isAccepted(banner, index)) return `rejects ${write.colour}`;
       return `stores ${write.colour} as version ${write.readVersion + 1}`;
     });
-    const lastColumn = lastColumnOf(banner);
+    const lastColumn = getLastColumn(banner);
     return {
       kind: 'single',
-      prompt: `Three servers each set a banner’s colour. ${store} Which colour wins?`,
+      prompt: `Three servers each set a banner’s colour. ${ruleText} Which colour wins?`,
       grid: {
         caption: 'Each write and its server’s clock',
         columns: ['Real time', 'Clock', ...(lastColumn ? [lastColumn.title] : [])],
         rows: writes.map((write) => ({
           name: write.colour,
-          cells: toGridCells([`${write.second} s`, skewText(write), ...(lastColumn ? [lastColumn.cellOf(write)] : [])]),
+          cells: toGridCells([
+            `${write.second} s`,
+            formatSkew(write),
+            ...(lastColumn ? [lastColumn.cellOf(write)] : []),
+          ]),
         })),
       },
-      options: writes.map((write, at) => ({
+      options: writes.map((write, index) => ({
         id: write.colour.toLowerCase(),
         text: write.colour,
-        isRight: write === survivor(banner),
-        why: rule === 'version' ? whyByVersion(banner, write, at) : whyByStamp(banner, write),
+        isRight: write === findSurvivor(banner),
+        why: rule === 'version' ? explainByVersion(banner, write, index) : explainByTimestamp(banner, write),
       })),
       solution: {
         text:
           rule === 'version'
-            ? `The leader ${formatList(steps)}. It only compares versions, so the clocks don’t matter.`
-            : `Compare the timestamps: ${formatList(steps)}. All three writes were acknowledged, but only the one with the highest timestamp survives.`,
+            ? `The leader ${formatList(outcomes)}. It only compares versions, so the clocks don’t matter.`
+            : `Compare the timestamps: ${formatList(outcomes)}. All three writes were acknowledged, but only the one with the highest timestamp survives.`,
       },
     };
   },
@@ -90,44 +95,44 @@ function drawWrites(random: Random, rule: Banner['rule'], version: number): read
       colour,
       second,
       skewSeconds: randomIntBetween(random, -6, 6),
-      readVersion: randomIntBetween(random, version, versionAfter(version, writes)),
+      readVersion: randomIntBetween(random, version, computeVersionAfter(version, writes)),
       received: rule === 'hybrid' ? pickRandom(random, [null, ...writes.map((write) => write.colour)]) : null,
     });
   }
   return writes;
 }
 
-const versionAfter = (first: number, writes: readonly Write[]) =>
-  writes.reduce((version, { readVersion }) => version + Number(readVersion === version), first);
-const isAccepted = ({ version, writes }: Banner, at: number) =>
-  writes[at]?.readVersion === versionAfter(version, writes.slice(0, at));
+const computeVersionAfter = (initialVersion: number, writes: readonly Write[]) =>
+  writes.reduce((version, { readVersion }) => version + Number(readVersion === version), initialVersion);
+const isAccepted = ({ version, writes }: Banner, index: number) =>
+  writes[index]?.readVersion === computeVersionAfter(version, writes.slice(0, index));
 
-/** A fraction stands for the counter that a hybrid logical clock adds to the time. */
-function stampOf(banner: Banner, { second, skewSeconds, received }: Write): number {
-  const seen = banner.writes.find(({ colour }) => colour === received);
-  return Math.max(second + skewSeconds, seen ? stampOf(banner, seen) + 0.25 : 0);
+/** The fractional part represents the counter that a hybrid logical clock adds to the time. */
+function computeTimestamp(banner: Banner, { second, skewSeconds, received }: Write): number {
+  const receivedWrite = banner.writes.find(({ colour }) => colour === received);
+  return Math.max(second + skewSeconds, receivedWrite ? computeTimestamp(banner, receivedWrite) + 0.25 : 0);
 }
 
-function stampText(banner: Banner, write: Write): string {
-  const stamp = stampOf(banner, write);
-  return Number.isInteger(stamp) ? `${stamp}` : `just above ${write.received}’s`;
+function formatTimestamp(banner: Banner, write: Write): string {
+  const timestamp = computeTimestamp(banner, write);
+  return Number.isInteger(timestamp) ? `${timestamp}` : `just above ${write.received}’s`;
 }
 
-const survivor = (banner: Banner) =>
+const findSurvivor = (banner: Banner) =>
   (banner.rule === 'version'
-    ? banner.writes.findLast((_, at) => isAccepted(banner, at))
-    : banner.writes.toSorted((one, other) => stampOf(banner, other) - stampOf(banner, one))[0]) as Write;
+    ? banner.writes.findLast((_, index) => isAccepted(banner, index))
+    : banner.writes.toSorted((a, b) => computeTimestamp(banner, b) - computeTimestamp(banner, a))[0]) as Write;
 
-function whyByVersion(banner: Banner, write: Write, at: number): string {
-  if (write === survivor(banner)) return 'It’s the last write that specified the current version.';
-  return isAccepted(banner, at)
+function explainByVersion(banner: Banner, write: Write, index: number): string {
+  if (write === findSurvivor(banner)) return 'It’s the last write that specified the current version.';
+  return isAccepted(banner, index)
     ? 'It was accepted, but a later writer had read its result and was allowed to replace it.'
     : `Writing later doesn’t help here: version ${write.readVersion} had already been replaced, so the write was rejected.`;
 }
 
-function whyByStamp(banner: Banner, write: Write): string {
-  const winner = survivor(banner);
-  if (write === winner) return `Its timestamp, ${stampText(banner, write)}, is the highest.`;
+function explainByTimestamp(banner: Banner, write: Write): string {
+  const winner = findSurvivor(banner);
+  if (write === winner) return `Its timestamp, ${formatTimestamp(banner, write)}, is the highest.`;
   if (winner.received === write.colour) {
     return `${winner.colour}’s server had seen this write, so it chose a higher timestamp regardless of its clock.`;
   }
@@ -137,11 +142,11 @@ function whyByStamp(banner: Banner, write: Write): string {
   return `It was written after ${winner.colour}, but ${banner.rule === 'hybrid' ? 'its server hadn’t seen that write and assigned a lower timestamp' : 'the store only compares timestamps, and this one is lower'}.`;
 }
 
-const skewText = ({ skewSeconds }: Write): string =>
+const formatSkew = ({ skewSeconds }: Write): string =>
   skewSeconds === 0 ? 'exact' : `${Math.abs(skewSeconds)} s ${skewSeconds > 0 ? 'fast' : 'slow'}`;
 
-/** The column that shows what a server knew before it wrote, if the question has one. */
-function lastColumnOf({ rule, showsVersions }: Banner): { title: string; cellOf: (write: Write) => string } | null {
+/** Returns the column that shows what a server knew before it wrote, if the question has one. */
+function getLastColumn({ rule, showsVersions }: Banner): { title: string; cellOf: (write: Write) => string } | null {
   if (showsVersions) return { title: 'Had read', cellOf: ({ readVersion }) => `v${readVersion}` };
   if (rule === 'hybrid') return { title: 'Had seen', cellOf: ({ received }) => received ?? 'neither' };
   return null;

@@ -16,7 +16,7 @@ interface Carts {
   readonly steps: readonly CartChange[];
 }
 
-const exchanges = {
+const exchangeLegends = {
   sync: ' At “sync”, each merges the other’s state.',
   send: ' At “send”, only the receiver merges the sender’s state.',
 };
@@ -27,48 +27,50 @@ export const mergeTheCarts: DrillFamily<Carts> = {
 
   draw(random, level) {
     const products = shuffle(['tea', 'jam', 'oil', 'ham'], random).slice(0, 2);
-    const wanted = products.filter(() => random() < 0.5);
+    const targetCart = products.filter(() => random() < 0.5);
     const steps = sampleUntil(
       () => drawSteps(random, level, products),
-      (drawn) =>
-        products.every((product) => stays(drawn, product) === wanted.includes(product)) &&
-        removesOnlyWhatIsThere(drawn),
+      (candidate) =>
+        products.every((product) => isInFinalSet(candidate, product) === targetCart.includes(product)) &&
+        areRemovalsValid(candidate),
     );
     return { products, steps };
   },
 
   ask({ products, steps }) {
-    const legend = steps.map(({ kind }) => (kind === 'sync' || kind === 'send' ? exchanges[kind] : '')).join('');
+    const legend = steps.map(({ kind }) => (kind === 'sync' || kind === 'send' ? exchangeLegends[kind] : '')).join('');
     return {
       kind: 'single',
       prompt: `Ann and Ben have replicas of an OR-Set with ${formatList(products)}.${legend} What’s in the set if they merge after step ${steps.length}?`,
       grid: {
         caption: 'What each adds (+) and removes (−) locally',
-        columns: steps.map((_, at) => `${at + 1}`),
+        columns: steps.map((_, index) => `${index + 1}`),
         rows: people.map((name) => ({
           name,
-          cells: toGridCells(steps.map((step) => (step.who === name || step.kind === 'sync' ? textOf(step) : ''))),
+          cells: toGridCells(steps.map((step) => (step.who === name || step.kind === 'sync' ? formatStep(step) : ''))),
         })),
       },
       options: [products, ...products.map((product) => [product]), []].map((cart) => {
-        const misjudged = products.filter((product) => cart.includes(product) !== stays(steps, product));
+        const misjudgedProducts = products.filter((product) => cart.includes(product) !== isInFinalSet(steps, product));
         return {
           id: cart.join('-') || 'empty',
           text: cart.length === 0 ? 'Nothing' : `${cart.length === 1 ? 'Only' : 'Both'} ${formatList(cart)}`,
-          isRight: misjudged.length === 0,
+          isRight: misjudgedProducts.length === 0,
           why:
-            misjudged.map((product) => mistakeAbout(steps, product)).join(' ') ||
+            misjudgedProducts.map((product) => explainMistake(steps, product)).join(' ') ||
             'An item stays only if it has a tag that no removal had seen.',
         };
       }),
-      solution: { text: products.map((product) => fateOf(steps, product)).join(' ') },
+      solution: { text: products.map((product) => describeOutcome(steps, product)).join(' ') },
     };
   },
 };
 
-const textOf = ({ kind, product }: CartChange) => (product ? `${kind === 'add' ? '+' : '−'}${product}` : kind);
+const formatStep = ({ kind, product }: CartChange) => (product ? `${kind === 'add' ? '+' : '−'}${product}` : kind);
 
-/** One person adds a product that the other removes. After the first level, a copy travels between these two steps. */
+/**
+ * One person adds a product that the other removes. After level 1, there's a sync or a send between those two steps.
+ */
 function drawSteps(random: Random, level: DrillLevel, products: readonly string[]): readonly CartChange[] {
   const product = pickRandom(random, products);
   const isAnnAdding = random() < 0.5;
@@ -88,53 +90,60 @@ function drawSteps(random: Random, level: DrillLevel, products: readonly string[
   return steps;
 }
 
-/** A tag is known by the index of the step that added it, and this stands for one that was there from the start. */
-const FIRST_TAG = -1;
+/**
+ * An OR-Set tag is identified by the index of the step that added it. This value is for a tag that existed from the
+ * start.
+ */
+const INITIAL_TAG = -1;
 
-function hasSeen(steps: readonly CartChange[], later: number, earlier: number): boolean {
-  if (earlier >= later) return false;
-  const author = steps[earlier]?.who;
+/** Whether the replica that performs the later step has seen the effect of the earlier one. */
+function hasSeen(steps: readonly CartChange[], laterIndex: number, earlierIndex: number): boolean {
+  if (earlierIndex >= laterIndex) return false;
+  const author = steps[earlierIndex]?.who;
   return (
-    earlier === FIRST_TAG ||
-    author === steps[later]?.who ||
-    steps.slice(earlier, later).some(({ kind, who }) => kind === 'sync' || (kind === 'send' && who === author))
+    earlierIndex === INITIAL_TAG ||
+    author === steps[laterIndex]?.who ||
+    steps
+      .slice(earlierIndex, laterIndex)
+      .some(({ kind, who }) => kind === 'sync' || (kind === 'send' && who === author))
   );
 }
 
-const stepsThat = (steps: readonly CartChange[], kind: CartChange['kind'], product: string) =>
-  steps.map((_, at) => at).filter((at) => steps[at]?.kind === kind && steps[at].product === product);
+const findStepIndexes = (steps: readonly CartChange[], kind: CartChange['kind'], product: string) =>
+  steps.map((_, index) => index).filter((index) => steps[index]?.kind === kind && steps[index].product === product);
 
-function survivingTag(steps: readonly CartChange[], product: string, isKnown = (_step: number) => true) {
-  const removals = stepsThat(steps, 'remove', product).filter(isKnown);
-  return [FIRST_TAG, ...stepsThat(steps, 'add', product)].find(
-    (tag) => isKnown(tag) && !removals.some((removal) => hasSeen(steps, removal, tag)),
+function findSurvivingTag(steps: readonly CartChange[], product: string, isVisible = (_step: number) => true) {
+  const removals = findStepIndexes(steps, 'remove', product).filter(isVisible);
+  return [INITIAL_TAG, ...findStepIndexes(steps, 'add', product)].find(
+    (tag) => isVisible(tag) && !removals.some((removal) => hasSeen(steps, removal, tag)),
   );
 }
 
-const stays = (steps: readonly CartChange[], product: string) => survivingTag(steps, product) !== undefined;
+const isInFinalSet = (steps: readonly CartChange[], product: string) => findSurvivingTag(steps, product) !== undefined;
 
-const removesOnlyWhatIsThere = (steps: readonly CartChange[]) =>
+/** Whether every removal targets a product that's in its replica's set at the time. */
+const areRemovalsValid = (steps: readonly CartChange[]) =>
   steps.every(
-    (step, at) =>
+    (step, index) =>
       step.kind !== 'remove' ||
-      survivingTag(steps, step.product, (earlier) => hasSeen(steps, at, earlier)) !== undefined,
+      findSurvivingTag(steps, step.product, (earlierIndex) => hasSeen(steps, index, earlierIndex)) !== undefined,
   );
 
-function fateOf(steps: readonly CartChange[], product: string): string {
-  const tag = survivingTag(steps, product);
-  if (tag === FIRST_TAG) return `The ${product} stays, because nobody removed it.`;
+function describeOutcome(steps: readonly CartChange[], product: string): string {
+  const tag = findSurvivingTag(steps, product);
+  if (tag === INITIAL_TAG) return `The ${product} stays, because nobody removed it.`;
   if (tag !== undefined) return `The ${product} stays, because no removal had seen its tag from step ${tag + 1}.`;
-  const removals = stepsThat(steps, 'remove', product).map((at) => `step ${at + 1}`);
+  const removals = findStepIndexes(steps, 'remove', product).map((index) => `step ${index + 1}`);
   return `The ${product} is gone, because ${formatList(removals)} removed all of its tags.`;
 }
 
-function mistakeAbout(steps: readonly CartChange[], product: string): string {
-  if (!stays(steps, product)) {
-    return stepsThat(steps, 'add', product).length > 0
+function explainMistake(steps: readonly CartChange[], product: string): string {
+  if (!isInFinalSet(steps, product)) {
+    return findStepIndexes(steps, 'add', product).length > 0
       ? `Adding ${product} doesn’t override a removal that had seen that addition.`
       : `The removal of ${product} is recorded, so a merge doesn’t bring it back.`;
   }
-  if (survivingTag(steps, product) === FIRST_TAG) return `Nobody removed the ${product}.`;
+  if (findSurvivingTag(steps, product) === INITIAL_TAG) return `Nobody removed the ${product}.`;
   return steps.findLast((step) => step.product === product)?.kind === 'remove'
     ? `The removal of ${product} came last, but it only covers the tags its replica had seen.`
     : `Without tags, removing ${product} would be final, but here it was added again with a new tag.`;

@@ -12,12 +12,14 @@ import type { DrillFamily } from '../family.ts';
 import { serverName } from '../server-name.ts';
 
 type Counts = readonly number[];
+/** The indexes of the sending and receiving replicas, where A is 0. */
 type Merge = readonly [from: number, to: number];
 
 interface Counter {
+  /** Each replica's state, which has one count per replica. */
   readonly copies: readonly Counts[];
   readonly merges: readonly Merge[];
-  /** If the counter counts sales, this is the stock before the first one. */
+  /** The initial stock, if the counter counts sales. */
   readonly stock?: number;
 }
 
@@ -31,57 +33,69 @@ export const mergedCounter: DrillFamily<WithMistakes<Counter>> = {
 
   draw(random, level) {
     const draw = () => drawCounter(random, level);
-    if (level < 3) return sampleWithMistakes(random, draw, answersOf);
-    // A stock is shown as its distance from zero, and that must not give the answer away either.
+    if (level < 3) return sampleWithMistakes(random, draw, listAnswers);
+    // With a stock, options are displayed as a distance from zero ("3 in stock" or "3 oversold"), and those distances
+    // mustn't give the answer away either.
     const closerCount = randomIntBetween(random, 0, 2);
     return sampleUntil(
-      () => sampleWithMistakes(random, draw, answersOf),
-      (drawn) => {
-        const [right = 0, ...wrong] = buildAnswerOptions(answersOf(drawn), drawn.mistakes).map(({ text }) =>
-          Math.abs(Number(text) - (drawn.stock ?? 0)),
+      () => sampleWithMistakes(random, draw, listAnswers),
+      (candidate) => {
+        const [correctDistance = 0, ...wrongDistances] = buildAnswerOptions(
+          listAnswers(candidate),
+          candidate.mistakes,
+        ).map(({ text }) => Math.abs(Number(text) - (candidate.stock ?? 0)));
+        return (
+          !wrongDistances.includes(correctDistance) &&
+          wrongDistances.filter((distance) => distance < correctDistance).length === closerCount
         );
-        return !wrong.includes(right) && wrong.filter((distance) => distance < right).length === closerCount;
       },
     );
   },
 
   ask(counter) {
     const { copies, merges, stock, mistakes } = counter;
-    const counts = mergedBy(counter, higher);
-    const [first, second] = merges.map(([from, to]) => `${serverName(to)} merges in ${serverName(from)}’s state`);
-    const story = first === second ? `${first} twice` : [first, second].filter(Boolean).join(', and then ');
-    const left = stock === undefined ? '' : ` That’s ${sum(counts)} sales from a stock of ${stock}.`;
+    const counts = applyMerges(counter, takeMaximum);
+    const [firstMerge, secondMerge] = merges.map(
+      ([from, to]) => `${serverName(to)} merges in ${serverName(from)}’s state`,
+    );
+    const mergesText =
+      firstMerge === secondMerge
+        ? `${firstMerge} twice`
+        : [firstMerge, secondMerge].filter(Boolean).join(', and then ');
+    const stockText = stock === undefined ? '' : ` That’s ${sum(counts)} sales from a stock of ${stock}.`;
     return {
       kind: 'single',
       prompt:
         stock === undefined
-          ? `These replicas share a CRDT that counts likes. ${story}. What does A show now?`
-          : `A shop had ${stock} pairs of shoes and counts sales in a CRDT. A replica stops selling when it sees none left. ${story}. What does A show now?`,
+          ? `These replicas share a CRDT that counts likes. ${mergesText}. What does A show now?`
+          : `A shop had ${stock} pairs of shoes and counts sales in a CRDT. A replica stops selling when it sees none left. ${mergesText}. What does A show now?`,
       grid: {
         caption: 'Each replica’s entries',
-        columns: copies.map((_, copy) => serverName(copy)),
-        rows: copies.map((entries, copy) => ({
-          name: `Replica ${serverName(copy)}`,
+        columns: copies.map((_, replica) => serverName(replica)),
+        rows: copies.map((entries, replica) => ({
+          name: `Replica ${serverName(replica)}`,
           cells: toGridCells(entries),
         })),
       },
-      options: buildAnswerOptions(answersOf(counter), mistakes).map((option) => ({
+      options: buildAnswerOptions(listAnswers(counter), mistakes).map((option) => ({
         ...option,
-        text: shown(Number(option.text), stock),
+        text: formatTotal(Number(option.text), stock),
       })),
       solution: {
-        text: `A merge keeps the maximum of each entry, so A ends up with ${counts.join(' + ')} = ${sum(counts)}.${left}`,
+        text: `A merge keeps the maximum of each entry, so A ends up with ${counts.join(' + ')} = ${sum(counts)}.${stockText}`,
       },
     };
   },
 };
 
 function drawCounter(random: Random, level: DrillLevel): Counter {
-  const own = Array.from({ length: level === 2 ? 3 : 2 }, () =>
+  const ownCounts = Array.from({ length: level === 2 ? 3 : 2 }, () =>
     level === 3 ? randomIntBetween(random, 3, 5) : randomIntBetween(random, 7, 9),
   );
-  const copies = own.map((_, copy) =>
-    own.map((count, entry) => count - (entry === copy ? 0 : randomIntBetween(random, 1, Math.min(4, count - 1)))),
+  const copies = ownCounts.map((_, replica) =>
+    ownCounts.map(
+      (count, entry) => count - (entry === replica ? 0 : randomIntBetween(random, 1, Math.min(4, count - 1))),
+    ),
   );
   if (level === 1) return { copies, merges: [bToA] };
   if (level === 2) {
@@ -95,26 +109,32 @@ function drawCounter(random: Random, level: DrillLevel): Counter {
       ]),
     };
   }
-  // No copy has sold more than it believed to be in stock.
-  return { copies, merges: [bToA], stock: Math.max(sum(own) + randomIntBetween(random, -4, 3), ...copies.map(sum)) };
+  // No replica has sold more than it believed was in stock.
+  return {
+    copies,
+    merges: [bToA],
+    stock: Math.max(sum(ownCounts) + randomIntBetween(random, -4, 3), ...copies.map(sum)),
+  };
 }
 
 const sum = (counts: Counts): number => counts.reduce((total, count) => total + count, 0);
-const higher = (own: Counts, sent: Counts): Counts => own.map((count, entry) => Math.max(count, sent[entry] ?? 0));
+const takeMaximum = (local: Counts, incoming: Counts): Counts =>
+  local.map((count, entry) => Math.max(count, incoming[entry] ?? 0));
 
-const shown = (total: number, stock?: number): string =>
+const formatTotal = (total: number, stock?: number): string =>
   stock === undefined ? `${total} likes` : `${Math.abs(stock - total)} ${total > stock ? 'oversold' : 'in stock'}`;
 
-type Rule = (own: Counts, sent: Counts, from: number) => Counts;
+type MergeRule = (local: Counts, incoming: Counts, from: number) => Counts;
 
-/** What copy A holds in the end if every merge follows this rule. */
-const mergedBy = ({ copies, merges }: Counter, rule: Rule): Counts =>
-  merges.reduce((all, [from, to]) => all.with(to, rule(all[to] ?? [], all[from] ?? [], from)), copies)[0] ?? [];
+/** Returns replica A's final state if every merge follows this rule. */
+const applyMerges = ({ copies, merges }: Counter, rule: MergeRule): Counts =>
+  merges.reduce((states, [from, to]) => states.with(to, rule(states[to] ?? [], states[from] ?? [], from)), copies)[0] ??
+  [];
 
-function answersOf(counter: Counter): CandidateAnswers {
+function listAnswers(counter: Counter): CandidateAnswers {
   const { copies, stock } = counter;
-  const by = (rule: Rule) => sum(mergedBy(counter, rule));
-  const total = by(higher);
+  const totalWithRule = (rule: MergeRule) => sum(applyMerges(counter, rule));
+  const total = totalWithRule(takeMaximum);
   return [
     ['merged', total, 'Everything A has heard about is counted exactly once.'],
     [
@@ -124,37 +144,37 @@ function answersOf(counter: Counter): CandidateAnswers {
     ],
     [
       'knows-everything',
-      sum(copies.reduce(higher)),
+      sum(copies.reduce(takeMaximum)),
       'A will show this eventually, but C’s latest state hasn’t reached it yet.',
     ],
     [
       'higher-total',
-      by((own, sent) => (sum(sent) > sum(own) ? sent : own)),
+      totalWithRule((local, incoming) => (sum(incoming) > sum(local) ? incoming : local)),
       'Keeping the state with the higher sum loses what only the other replica has counted.',
     ],
     [
       'only-senders-entry',
-      by((own, sent, from) => own.with(from, sent[from] ?? 0)),
+      totalWithRule((local, incoming, from) => local.with(from, incoming[from] ?? 0)),
       'This takes only the sender’s own entry, but B’s state also includes what it knows about C.',
     ],
     [
       'last-state-wins',
-      by((_, sent) => sent),
+      totalWithRule((_, incoming) => incoming),
       'If the incoming state replaced A’s own, A’s latest counts would be lost.',
     ],
     [
       'keeps-own-state',
-      by((own) => own),
+      totalWithRule((local) => local),
       'This is what A showed before, but a merge also picks up any higher entries from the other replica.',
     ],
     [
       'adds-senders-entry',
-      by((own, sent, from) => [...own, sent[from] ?? 0]),
+      totalWithRule((local, incoming, from) => [...local, incoming[from] ?? 0]),
       'This adds the sender’s own entry to A’s sum, even though A had already counted part of it.',
     ],
     [
       'adds-states',
-      by((own, sent) => [...own, ...sent]),
+      totalWithRule((local, incoming) => [...local, ...incoming]),
       'Adding the states together double-counts what both replicas already knew.',
     ],
   ];

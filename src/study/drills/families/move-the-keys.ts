@@ -11,83 +11,88 @@ import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
 import type { DrillFamily } from '../family.ts';
 
 interface Ring {
-  /** The points of the servers that stay, in rising order. */
+  /** The ring positions of the servers that stay, in ascending order. */
   readonly staying: readonly number[];
-  /** The points of the server that joins or leaves. */
+  /** The ring positions of the server that joins or leaves. */
   readonly changing: readonly number[];
   readonly isJoining: boolean;
+  /** The ring position (hash) of each key. */
   readonly keys: readonly number[];
+  /** The replication factor. */
   readonly copies: number;
 }
 
-const SIZE = 100;
+const RING_SIZE = 100;
 const KEY_COUNT = 6;
 
 export const moveTheKeys: DrillFamily<WithMistakes<Ring>> = {
   id: 'move-the-keys',
   title: 'How many keys move on this ring?',
 
-  draw: (random, level) => sampleWithMistakes(random, () => drawRing(random, level), answersOf),
+  draw: (random, level) => sampleWithMistakes(random, () => drawRing(random, level), listAnswers),
 
   ask(ring) {
     const { changing, isJoining, copies, mistakes } = ring;
-    const moved = keysOfChanging(ring, clockwise, copies);
-    const rule = copies === 1 ? 'belongs to the next server point' : 'is replicated on the next two servers';
-    const change = isJoining
+    const movedKeys = findAffectedKeys(ring, clockwiseDistance, copies);
+    const ruleText = copies === 1 ? 'belongs to the next server point' : 'is replicated on the next two servers';
+    const changeText = isJoining
       ? `A server joins at ${changing[0]}`
       : `The server at points ${changing.join(' and ')} leaves`;
     const question = copies === 1 ? 'How many of these keys move?' : 'How many of these keys are copied to it?';
     return {
       kind: 'single',
-      text: `A ring runs clockwise from 0 to ${SIZE - 1} and wraps around. Each key ${rule} after its hash. ${change}.`,
+      text: `A ring runs clockwise from 0 to ${RING_SIZE - 1} and wraps around. Each key ${ruleText} after its hash. ${changeText}.`,
       prompt: question,
-      picture: pictureOf(ring, []),
-      options: buildAnswerOptions(answersOf(ring), mistakes, ` of ${KEY_COUNT}`),
+      picture: buildPicture(ring, []),
+      options: buildAnswerOptions(listAnswers(ring), mistakes, ` of ${KEY_COUNT}`),
       solution: {
-        text: `Go clockwise from each key and check whether this server is ${copies === 1 ? 'the first one' : 'one of the first two'} you reach. ${moved.length === 0 ? 'That isn’t true for any key' : `That’s true for ${moved.length > 1 ? 'keys' : 'key'} ${formatList(moved)}`}.`,
-        picture: pictureOf(ring, moved),
+        text: `Go clockwise from each key and check whether this server is ${copies === 1 ? 'the first one' : 'one of the first two'} you reach. ${movedKeys.length === 0 ? 'That isn’t true for any key' : `That’s true for ${movedKeys.length > 1 ? 'keys' : 'key'} ${formatList(movedKeys)}`}.`,
+        picture: buildPicture(ring, movedKeys),
       },
     };
   },
 };
 
-const rising = (places: readonly number[]): readonly number[] => places.toSorted((one, other) => one - other);
+const sortAscending = (positions: readonly number[]): readonly number[] => positions.toSorted((a, b) => a - b);
 
-/** The points are in clockwise order, but not to scale, because neighbours could overlap. */
-function pictureOf({ staying, changing, isJoining, keys }: Ring, moved: readonly number[]): PictureOf<'network'> {
-  const servers = isJoining ? staying : rising([...staying, ...changing]);
-  const points = rising([...staying, ...changing, ...keys]);
-  const ids = points.map(idOf);
-  const top = Math.ceil(ids.length / 2) - 1;
+/** The points are in clockwise order but not to scale, because close neighbours would overlap. */
+function buildPicture(
+  { staying, changing, isJoining, keys }: Ring,
+  movedKeys: readonly number[],
+): PictureOf<'network'> {
+  const servers = isJoining ? staying : sortAscending([...staying, ...changing]);
+  const points = sortAscending([...staying, ...changing, ...keys]);
+  const ids = points.map(getPointId);
+  const topRowLength = Math.ceil(ids.length / 2) - 1;
   return {
     kind: 'network',
     meaning: `Before the change, the ring has server points at ${formatList(servers)}, and keys at ${formatList(keys)}.`,
     caption: `Servers are filled, and keys are open. The dashed server ${isJoining ? 'joins' : 'leaves'}.`,
     // The built-in ring layout would take seven rows, which is too tall for a phone.
     places: [
-      ids.slice(0, top).join(' '),
-      `${ids.at(-1)} . . . . . ${ids[top]}`,
+      ids.slice(0, topRowLength).join(' '),
+      `${ids.at(-1)} . . . . . ${ids[topRowLength]}`,
       ids
-        .slice(top + 1, -1)
+        .slice(topRowLength + 1, -1)
         .toReversed()
         .join(' '),
     ],
     nodes: points.map((point) => ({
-      id: idOf(point),
+      id: getPointId(point),
       label: String(point),
       ...(staying.includes(point) && { state: 'filled' }),
       ...(changing.includes(point) && { state: 'faint' }),
-      ...(moved.includes(point) && { tone: 'strong' }),
+      ...(movedKeys.includes(point) && { tone: 'strong' }),
     })),
     wires: ids.map((to, index) => ({ from: ids.at(index - 1) ?? to, to, hasArrow: true })),
   };
 }
 
-const idOf = (point: number): string => `point-${point}`;
+const getPointId = (point: number): string => `point-${point}`;
 
 function drawRing(random: Random, level: DrillLevel): Ring {
-  const places = shuffle([...Array(SIZE).keys()], random);
-  const take = (count: number) => rising(places.splice(0, count));
+  const positions = shuffle([...Array(RING_SIZE).keys()], random);
+  const take = (count: number) => sortAscending(positions.splice(0, count));
   return {
     staying: take(level === 1 ? 3 : 4),
     changing: take(level === 2 ? 2 : 1),
@@ -97,54 +102,68 @@ function drawRing(random: Random, level: DrillLevel): Ring {
   };
 }
 
-type Distance = (key: number, point: number) => number;
+type DistanceFunction = (key: number, point: number) => number;
 
-const clockwise: Distance = (key, point) => (point - key + SIZE) % SIZE;
-const backwards: Distance = (key, point) => clockwise(point, key);
-const eitherWay: Distance = (key, point) => Math.min(clockwise(key, point), backwards(key, point));
+const clockwiseDistance: DistanceFunction = (key, point) => (point - key + RING_SIZE) % RING_SIZE;
+const anticlockwiseDistance: DistanceFunction = (key, point) => clockwiseDistance(point, key);
+const shortestDistance: DistanceFunction = (key, point) =>
+  Math.min(clockwiseDistance(key, point), anticlockwiseDistance(key, point));
 
-const nearest = (key: number, points: readonly number[], distance: Distance, count: number): readonly number[] =>
-  points.toSorted((one, other) => distance(key, one) - distance(key, other)).slice(0, count);
+const findNearestPoints = (
+  key: number,
+  points: readonly number[],
+  distance: DistanceFunction,
+  count: number,
+): readonly number[] => points.toSorted((a, b) => distance(key, a) - distance(key, b)).slice(0, count);
 
-/** The keys of which the changing server has a copy while it is on the ring. */
-const keysOfChanging = ({ staying, changing, keys }: Ring, distance: Distance, copies: number): readonly number[] =>
+/** Returns the keys that the joining or leaving server stores while it's on the ring. */
+const findAffectedKeys = (
+  { staying, changing, keys }: Ring,
+  distance: DistanceFunction,
+  replicaCount: number,
+): readonly number[] =>
   keys.filter((key) =>
-    nearest(key, [...staying, ...changing], distance, copies).some((point) => changing.includes(point)),
+    findNearestPoints(key, [...staying, ...changing], distance, replicaCount).some((point) => changing.includes(point)),
   );
 
-function answersOf(ring: Ring): CandidateAnswers {
+function listAnswers(ring: Ring): CandidateAnswers {
   const { staying, changing, keys, copies } = ring;
-  const count = (distance: Distance, copyCount = copies) => keysOfChanging(ring, distance, copyCount).length;
-  const neighbours = changing.flatMap((point) => nearest(point, staying, clockwise, 1));
-  const ofNeighbours = keys.filter((key) =>
-    nearest(key, staying, clockwise, copies).some((point) => neighbours.includes(point)),
+  const countKeys = (distance: DistanceFunction, replicaCount = copies) =>
+    findAffectedKeys(ring, distance, replicaCount).length;
+  const neighbours = changing.flatMap((point) => findNearestPoints(point, staying, clockwiseDistance, 1));
+  const neighbourKeys = keys.filter((key) =>
+    findNearestPoints(key, staying, clockwiseDistance, copies).some((point) => neighbours.includes(point)),
   );
-  const ofFirstPoint = keysOfChanging(
+  const firstPointKeys = findAffectedKeys(
     { ...ring, changing: changing.slice(0, 1), staying: [...staying, ...changing.slice(1)] },
-    clockwise,
+    clockwiseDistance,
     copies,
   );
   return [
-    ['moved', count(clockwise), 'Only the keys that map to this server move, and the rest stay where they are.'],
+    [
+      'moved',
+      countKeys(clockwiseDistance),
+      'Only the keys that map to this server move, and the rest stay where they are.',
+    ],
     [
       'first-copies-only',
-      count(clockwise, 1),
+      countKeys(clockwiseDistance, 1),
       'This leaves out the keys for which the new server is the second replica.',
     ],
-    ['first-point-only', ofFirstPoint.length, 'This counts only one of the server’s two points.'],
+    ['first-point-only', firstPointKeys.length, 'This counts only one of the server’s two points.'],
     [
       'wrong-direction',
-      count(backwards),
+      countKeys(anticlockwiseDistance),
       'This goes anticlockwise from each key, but a key’s server is found by going clockwise.',
     ],
     [
       'nearest-server',
-      count(eitherWay),
+      countKeys(shortestDistance),
       'This takes the nearest server on either side, but a lookup only goes clockwise.',
     ],
     [
       'all-of-the-neighbour',
-      ofNeighbours.length,
+      neighbourKeys.length,
       'This also counts keys that the next server has both before and after the change.',
     ],
     ['nothing-moves', 0, 'Lookups use the new ring, so any keys that map to this server have to move.'],

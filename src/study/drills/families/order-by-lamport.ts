@@ -12,21 +12,22 @@ interface ChatEvent {
   readonly name: string;
 }
 interface Chat {
-  /** Each server's count before the first event. */
+  /** Each server's clock value before the first event. */
   readonly counts: readonly number[];
   readonly events: readonly ChatEvent[];
-  /** The indexes of the events that the learner orders. */
+  /** The indexes of the events that the learner has to put in order. */
   readonly asked: readonly number[];
 }
-interface Stamped extends ChatEvent {
+interface StampedEvent extends ChatEvent {
+  /** The server's clock value before the event. */
   readonly before: number;
-  /** The number in the message that arrives, or 0 for other events. */
+  /** The timestamp of the incoming message, or 0 for other events. */
   readonly heard: number;
   readonly stamp: number;
 }
 
-const ASKED = 4;
-const MOST_IN_A_ROW = 3;
+const ASKED_EVENT_COUNT = 4;
+const MAX_EVENTS_PER_SERVER = 3;
 
 export const orderByLamport: DrillFamily<Chat> = {
   id: 'order-by-lamport',
@@ -39,38 +40,39 @@ export const orderByLamport: DrillFamily<Chat> = {
     ),
 
   ask(chat) {
-    const events = stamped(chat);
-    const asked = events.filter((_, at) => chat.asked.includes(at)).toSorted((one, other) => one.stamp - other.stamp);
+    const events = assignTimestamps(chat);
+    const askedEvents = events.filter((_, index) => chat.asked.includes(index)).toSorted((a, b) => a.stamp - b.stamp);
     return {
       kind: 'ordering',
       text: 'Each server has a Lamport clock.',
       prompt: 'Order these events by timestamp, lowest first.',
-      picture: pictureOf(chat, false),
-      steps: asked.map((event) => ({
+      picture: buildPicture(chat, false),
+      steps: askedEvents.map((event) => ({
         id: `${event.verb}-${event.name}`,
-        text: `${serverName(event.server)} ${actionOf(event)}`,
+        text: `${serverName(event.server)} ${formatAction(event)}`,
         why: `${serverName(event.server)} adds one to ${event.heard > 0 ? `the larger of its own counter (${event.before}) and the message’s timestamp (${event.heard})` : `its counter (${event.before})`}, which gives ${event.stamp}.`,
       })),
       solution: {
-        text: `These events get the timestamps ${formatList(asked.map(({ stamp }) => stamp))}. Every cause comes before its effect, but concurrent events might have happened in a different order.`,
-        picture: pictureOf(chat, true),
+        text: `These events get the timestamps ${formatList(askedEvents.map(({ stamp }) => stamp))}. Every cause comes before its effect, but concurrent events might have happened in a different order.`,
+        picture: buildPicture(chat, true),
       },
     };
   },
 };
 
-const actionOf = ({ verb, name }: ChatEvent) => `${verb} ${name}`;
+const formatAction = ({ verb, name }: ChatEvent) => `${verb} ${name}`;
 
-function pictureOf(chat: Chat, showsStamps: boolean): PictureOf<'sequence'> {
-  const events = stamped(chat);
-  const labelOf = (event: Stamped): string => actionOf(event) + (showsStamps ? ` at ${event.stamp}` : '');
-  const historyOf = (count: number, server: number): string =>
-    `${serverName(server)} starts at ${count}, then ${formatList(events.filter((event) => event.server === server).map(labelOf))}.`;
+function buildPicture(chat: Chat, shouldShowTimestamps: boolean): PictureOf<'sequence'> {
+  const events = assignTimestamps(chat);
+  const formatLabel = (event: StampedEvent): string =>
+    formatAction(event) + (shouldShowTimestamps ? ` at ${event.stamp}` : '');
+  const describeHistory = (count: number, server: number): string =>
+    `${serverName(server)} starts at ${count}, then ${formatList(events.filter((event) => event.server === server).map(formatLabel))}.`;
   return {
     kind: 'sequence',
-    meaning: chat.counts.map(historyOf).join(' '),
+    meaning: chat.counts.map(describeHistory).join(' '),
     lanes: chat.counts.map((count, server) => ({
-      id: laneOf(server),
+      id: getLaneId(server),
       label: serverName(server),
       note: `starts at ${count}`,
     })),
@@ -78,42 +80,42 @@ function pictureOf(chat: Chat, showsStamps: boolean): PictureOf<'sequence'> {
       .filter(({ verb }) => verb !== 'gets')
       .map((event) => {
         const { name, server, stamp } = event;
-        const arrival = events.find((other) => other.verb === 'gets' && other.name === name);
-        if (!arrival) return { id: name, at: laneOf(server), label: labelOf(event) };
+        const arrival = events.find((candidate) => candidate.verb === 'gets' && candidate.name === name);
+        if (!arrival) return { id: name, at: getLaneId(server), label: formatLabel(event) };
         const previous = events
           .slice(events.indexOf(event), events.indexOf(arrival))
-          .findLast((other) => other.server === arrival.server);
+          .findLast((candidate) => candidate.server === arrival.server);
         return {
-          from: laneOf(server),
-          to: laneOf(arrival.server),
-          label: showsStamps ? `${name} sent at ${stamp}, arrives at ${arrival.stamp}` : name,
+          from: getLaneId(server),
+          to: getLaneId(arrival.server),
+          label: shouldShowTimestamps ? `${name} sent at ${stamp}, arrives at ${arrival.stamp}` : name,
           ...(previous && { arrivesAfter: previous.name }),
         };
       }),
   };
 }
 
-const laneOf = (server: number): string => serverName(server).toLowerCase();
+const getLaneId = (server: number): string => serverName(server).toLowerCase();
 
 function drawChat(random: Random, level: DrillLevel): Chat {
-  const size = level === 1 ? 2 : 3;
+  const serverCount = level === 1 ? 2 : 3;
   const events: ChatEvent[] = [];
-  let sender = randomIntBetween(random, 0, size - 1);
+  let sender = randomIntBetween(random, 0, serverCount - 1);
   for (const name of shuffle(['x', 'y', 'z'].slice(0, level), random)) {
-    const receiver = (sender + randomIntBetween(random, 1, size - 1)) % size;
+    const receiver = (sender + randomIntBetween(random, 1, serverCount - 1)) % serverCount;
     events.push({ server: sender, verb: 'sends', name }, { server: receiver, verb: 'gets', name });
-    sender = (sender + 1) % size;
+    sender = (sender + 1) % serverCount;
   }
   for (const name of level === 1 ? ['p', 'q'] : ['p']) {
     events.splice(randomIntBetween(random, 0, events.length), 0, {
-      server: randomIntBetween(random, 0, size - 1),
+      server: randomIntBetween(random, 0, serverCount - 1),
       verb: 'saves',
       name,
     });
   }
-  const counts = [0, 1, 2].slice(0, size).map(() => randomIntBetween(random, 0, 8));
+  const counts = [0, 1, 2].slice(0, serverCount).map(() => randomIntBetween(random, 0, 8));
   const arrivals = events.filter(({ verb }) => verb === 'gets').slice(-2);
-  const others = shuffle(
+  const otherEvents = shuffle(
     events.filter(({ verb }) => verb !== 'gets'),
     random,
   );
@@ -121,36 +123,40 @@ function drawChat(random: Random, level: DrillLevel): Chat {
     counts,
     events,
     asked: arrivals
-      .concat(others)
-      .slice(0, ASKED)
+      .concat(otherEvents)
+      .slice(0, ASKED_EVENT_COUNT)
       .map((event) => events.indexOf(event)),
   };
 }
 
-function stamped({ counts, events }: Chat): readonly Stamped[] {
-  const past: Stamped[] = [];
+function assignTimestamps({ counts, events }: Chat): readonly StampedEvent[] {
+  const stampedEvents: StampedEvent[] = [];
   for (const { server, verb, name } of events) {
-    const before = past.findLast((event) => event.server === server)?.stamp ?? counts[server] ?? 0;
-    const heard = past.find((event) => event.name === name)?.stamp ?? 0;
-    past.push({ server, verb, name, before, heard, stamp: Math.max(before, heard) + 1 });
+    const before = stampedEvents.findLast((event) => event.server === server)?.stamp ?? counts[server] ?? 0;
+    const heard = stampedEvents.find((event) => event.name === name)?.stamp ?? 0;
+    stampedEvents.push({ server, verb, name, before, heard, stamp: Math.max(before, heard) + 1 });
   }
-  return past;
+  return stampedEvents;
 }
 
-/** There must be no tie. From level 2, a message is ahead of its receiver, and at level 3 another one is behind. */
+/**
+ * The timestamps must all differ. From level 2, one message must be ahead of its receiver's clock, and at level 3
+ * another must be behind.
+ */
 function isWorthAsking(chat: Chat, level: DrillLevel): boolean {
-  const rowLengths = chat.counts.map((_, server) => chat.events.filter((event) => event.server === server).length);
-  if (rowLengths.some((length) => length === 0 || length > MOST_IN_A_ROW)) return false;
-  const asked = stamped(chat).filter((_, at) => chat.asked.includes(at));
+  const eventCounts = chat.counts.map((_, server) => chat.events.filter((event) => event.server === server).length);
+  if (eventCounts.some((eventCount) => eventCount === 0 || eventCount > MAX_EVENTS_PER_SERVER)) return false;
+  const askedEvents = assignTimestamps(chat).filter((_, index) => chat.asked.includes(index));
   return (
-    new Set(asked.map(({ stamp }) => stamp)).size === ASKED &&
-    // Two events must be numbered against their real order, so that the messages alone do not give the answer.
-    asked.some(({ stamp }, at) => stamp < (asked[at - 1]?.stamp ?? 0)) &&
-    // Putting the arrivals last must not be enough either.
-    asked.some(
-      (arrival) => arrival.heard > 0 && asked.some(({ heard, stamp }) => heard === 0 && stamp > arrival.stamp),
+    new Set(askedEvents.map(({ stamp }) => stamp)).size === ASKED_EVENT_COUNT &&
+    // Two events must have timestamps that contradict their real order, so that the messages alone don't give the
+    // answer.
+    askedEvents.some(({ stamp }, index) => stamp < (askedEvents[index - 1]?.stamp ?? 0)) &&
+    // Simply putting the arrivals last mustn't give the answer either.
+    askedEvents.some(
+      (arrival) => arrival.heard > 0 && askedEvents.some(({ heard, stamp }) => heard === 0 && stamp > arrival.stamp),
     ) &&
-    (level < 2 || asked.some(({ before, heard }) => heard > before)) &&
-    (level < 3 || asked.some(({ before, heard }) => heard > 0 && heard < before))
+    (level < 2 || askedEvents.some(({ before, heard }) => heard > before)) &&
+    (level < 3 || askedEvents.some(({ before, heard }) => heard > 0 && heard < before))
   );
 }

@@ -7,13 +7,15 @@ import type { DrillFamily } from '../family.ts';
 const sides = ['West', 'East'] as const;
 type Side = (typeof sides)[number];
 
-interface Cut {
+interface Partition {
   readonly members: Readonly<Record<Side, number>>;
-  /** How many members crash between the write and the read. */
+  /** The number of members that crash between the write and the read. */
   readonly crashed: Readonly<Record<Side, number>>;
+  /** The side that receives the write. */
   readonly writeAt: Side;
+  /** The side that receives the read. */
   readonly readAt: Side;
-  /** Whether the question gives away that the write was confirmed. */
+  /** Whether the question states that the write was acknowledged. */
   readonly tellsOutcome: boolean;
   readonly isLinearizable: boolean;
   readonly prices: { readonly old: number; readonly new: number };
@@ -21,27 +23,28 @@ interface Cut {
 
 const outcomes = ['old', 'new', 'error'] as const;
 
-export const readDuringACut: DrillFamily<Cut> = {
+export const readDuringACut: DrillFamily<Partition> = {
   id: 'read-during-a-cut',
   title: 'What does a read return during this partition?',
 
   draw(random, level) {
-    const wanted = pickRandom(random, outcomes);
+    const targetOutcome = pickRandom(random, outcomes);
     return sampleUntil(
-      () => drawCut(random, level),
-      (cut) => outcomeOf(cut) === wanted && (isStored(cut) || !cut.tellsOutcome),
+      () => drawPartition(random, level),
+      (partition) =>
+        computeReadOutcome(partition) === targetOutcome && (isWriteCommitted(partition) || !partition.tellsOutcome),
     );
   },
 
-  ask(cut) {
-    const { members, crashed, writeAt, readAt, tellsOutcome, isLinearizable, prices } = cut;
+  ask(partition) {
+    const { members, crashed, writeAt, readAt, tellsOutcome, isLinearizable, prices } = partition;
     const hasCrash = crashed[readAt] > 0;
-    const write = tellsOutcome
+    const writeText = tellsOutcome
       ? `${writeAt} then acknowledges a change to ${prices.new}`
       : `A client spends a minute asking ${writeAt} to write ${prices.new}, which needs a majority`;
     return {
       kind: 'single',
-      prompt: `A price in etcd is ${prices.old} when a day-long partition starts. ${write}. ${hasCrash ? `Then a member in ${readAt} crashes. ` : ''}An hour later, what does ${isLinearizable ? 'a default read' : 'a serializable (local) read'} get from a running member in ${readAt}?`,
+      prompt: `A price in etcd is ${prices.old} when a day-long partition starts. ${writeText}. ${hasCrash ? `Then a member in ${readAt} crashes. ` : ''}An hour later, what does ${isLinearizable ? 'a default read' : 'a serializable (local) read'} get from a running member in ${readAt}?`,
       grid: {
         caption: 'The two sides when the partition begins',
         columns: ['Members'],
@@ -50,61 +53,61 @@ export const readDuringACut: DrillFamily<Cut> = {
       options: outcomes.map((id) => ({
         id,
         text: id === 'error' ? 'An error' : `A price of ${prices[id]}`,
-        isRight: id === outcomeOf(cut),
-        why: id === 'error' ? whyError(cut) : whyPrice(cut, id),
+        isRight: id === computeReadOutcome(partition),
+        why: id === 'error' ? explainError(partition) : explainPrice(partition, id),
       })),
       solution: {
-        text: `A majority of ${members.West + members.East} is ${majority(cut)}. ${writeAt} had ${members[writeAt]} of the members, so the write ${isStored(cut) ? 'took effect on that side' : 'didn’t take effect'}. ${isLinearizable ? `A default read needs a majority too, and ${readAt} has ${running(cut)} running.` : `A serializable read doesn’t need a majority, so it returns whichever price ${readAt} has.`}`,
+        text: `A majority of ${members.West + members.East} is ${getMajority(partition)}. ${writeAt} had ${members[writeAt]} of the members, so the write ${isWriteCommitted(partition) ? 'took effect on that side' : 'didn’t take effect'}. ${isLinearizable ? `A default read needs a majority too, and ${readAt} has ${countRunningOnReadSide(partition)} running.` : `A serializable read doesn’t need a majority, so it returns whichever price ${readAt} has.`}`,
       },
     };
   },
 };
 
-function drawCut(random: Random, level: DrillLevel): Cut {
-  const size = pickRandom(random, level === 1 ? [3, 5, 7] : [4, 5, 6, 7]);
-  const least = level === 3 ? 2 : 1;
-  const west = randomIntBetween(random, least, size - least);
+function drawPartition(random: Random, level: DrillLevel): Partition {
+  const clusterSize = pickRandom(random, level === 1 ? [3, 5, 7] : [4, 5, 6, 7]);
+  const minSideSize = level === 3 ? 2 : 1;
+  const westSize = randomIntBetween(random, minSideSize, clusterSize - minSideSize);
   const readAt = pickRandom(random, sides);
-  const old = 5 * randomIntBetween(random, 4, 16);
+  const oldPrice = 5 * randomIntBetween(random, 4, 16);
   return {
-    members: { West: west, East: size - west },
+    members: { West: westSize, East: clusterSize - westSize },
     crashed: { West: 0, East: 0, [readAt]: level === 3 ? 1 : 0 },
     writeAt: level === 3 && random() < 0.6 ? readAt : pickRandom(random, sides),
     readAt,
     tellsOutcome: level === 1,
     isLinearizable: random() < 0.5,
-    prices: { old, new: old + pickRandom(random, [-5, 5]) },
+    prices: { old: oldPrice, new: oldPrice + pickRandom(random, [-5, 5]) },
   };
 }
 
-const majority = ({ members }: Cut) => Math.floor((members.West + members.East) / 2) + 1;
-const running = ({ members, crashed, readAt }: Cut) => members[readAt] - crashed[readAt];
-const isStored = (cut: Cut) => cut.members[cut.writeAt] >= majority(cut);
+const getMajority = ({ members }: Partition) => Math.floor((members.West + members.East) / 2) + 1;
+const countRunningOnReadSide = ({ members, crashed, readAt }: Partition) => members[readAt] - crashed[readAt];
+const isWriteCommitted = (partition: Partition) => partition.members[partition.writeAt] >= getMajority(partition);
 
-function outcomeOf(cut: Cut): (typeof outcomes)[number] {
-  if (cut.isLinearizable && running(cut) < majority(cut)) return 'error';
-  return isStored(cut) && cut.writeAt === cut.readAt ? 'new' : 'old';
+function computeReadOutcome(partition: Partition): (typeof outcomes)[number] {
+  if (partition.isLinearizable && countRunningOnReadSide(partition) < getMajority(partition)) return 'error';
+  return isWriteCommitted(partition) && partition.writeAt === partition.readAt ? 'new' : 'old';
 }
 
-function whyError(cut: Cut): string {
-  if (outcomeOf(cut) === 'error') {
-    return `${cut.readAt} doesn’t have a majority, because members that are cut off or have crashed still count towards the total.`;
+function explainError(partition: Partition): string {
+  if (computeReadOutcome(partition) === 'error') {
+    return `${partition.readAt} doesn’t have a majority, because members that are cut off or have crashed still count towards the total.`;
   }
-  return cut.isLinearizable
-    ? `A partition doesn’t stop a side that still has a majority, as ${cut.readAt} does.`
+  return partition.isLinearizable
+    ? `A partition doesn’t stop a side that still has a majority, as ${partition.readAt} does.`
     : 'Any running member serves this kind of read from its local data, even without a majority.';
 }
 
-function whyPrice(cut: Cut, price: 'old' | 'new'): string {
-  if (outcomeOf(cut) === 'error') {
+function explainPrice(partition: Partition, price: 'old' | 'new'): string {
+  if (computeReadOutcome(partition) === 'error') {
     return 'Without a majority, the member can’t check that its data is up to date, so it doesn’t return a price at all.';
   }
-  if (!isStored(cut)) {
+  if (!isWriteCommitted(partition)) {
     return price === 'old'
       ? 'The write didn’t reach a majority, so this price is still current.'
       : 'A write that hasn’t reached a majority doesn’t show up in any read.';
   }
-  if (cut.writeAt === cut.readAt) {
+  if (partition.writeAt === partition.readAt) {
     return price === 'old'
       ? 'Only the other side still has this price.'
       : 'The write took effect on this side, so the member has the new price.';

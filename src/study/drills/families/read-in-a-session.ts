@@ -12,17 +12,19 @@ import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
 import type { DrillFamily } from '../family.ts';
 
 const guarantees = { write: 'read-your-writes', read: 'monotonic reads' };
-type Kind = keyof typeof guarantees;
+type OperationKind = keyof typeof guarantees;
 
 interface SessionOperation {
   readonly session: string;
-  readonly kind: Kind;
-  /** The number of the comment that was posted, or of the last one that was seen. */
+  readonly kind: OperationKind;
+  /** The number of the comment that was posted or, for a read, of the last comment seen. */
   readonly comment: number;
 }
 interface Thread {
-  /** The kinds of its own steps that a session's reads must not fall behind. */
-  readonly promised: readonly Kind[];
+  /**
+   * The session guarantees on offer: a session's reads must not fall behind its own earlier operations of these kinds.
+   */
+  readonly promised: readonly OperationKind[];
   readonly reader: string;
   readonly steps: readonly SessionOperation[];
 }
@@ -31,86 +33,90 @@ export const readInASession: DrillFamily<WithMistakes<Thread>> = {
   id: 'read-in-a-session',
   title: 'What can this client see next?',
 
-  draw: (random, level) => sampleWithMistakes(random, () => drawThread(random, level), answersOf),
+  draw: (random, level) => sampleWithMistakes(random, () => drawThread(random, level), listAnswers),
 
   ask(thread) {
     const { promised, reader, steps, mistakes } = thread;
     const isDevice = reader !== 'Ann';
-    const who = isDevice ? `her ${reader.toLowerCase()}` : reader;
-    const decisive = binding(thread).at(-1) as SessionOperation;
-    const gridOf = (highlighted?: SessionOperation) => ({
+    const readerText = isDevice ? `her ${reader.toLowerCase()}` : reader;
+    const decisiveStep = findBindingSteps(thread).at(-1) as SessionOperation;
+    const buildGrid = (highlightedStep?: SessionOperation) => ({
       caption: 'A busy thread; replicas get comments in order',
       columns: ['', ''],
-      rows: steps.map((step, at) => ({
-        name: `Step ${at + 1}`,
+      rows: steps.map((step, index) => ({
+        name: `Step ${index + 1}`,
         cells: toGridCells(
           [step.session, step.kind === 'write' ? `posts no. ${step.comment}` : `sees 1 to ${step.comment}`],
-          step === highlighted,
+          step === highlightedStep,
         ),
       })),
     });
     return {
       kind: 'single',
-      prompt: `A forum only guarantees ${formatList(promised.map((kind) => `*${guarantees[kind]}*`))}.${isDevice ? ' Each of Ann’s devices has its own session.' : ''} What’s the smallest number of comments ${who} could see next?`,
-      grid: gridOf(),
-      options: buildAnswerOptions(answersOf(thread), mistakes),
+      prompt: `A forum only guarantees ${formatList(promised.map((kind) => `*${guarantees[kind]}*`))}.${isDevice ? ' Each of Ann’s devices has its own session.' : ''} What’s the smallest number of comments ${readerText} could see next?`,
+      grid: buildGrid(),
+      options: buildAnswerOptions(listAnswers(thread), mistakes),
       solution: {
-        text: `In step ${steps.indexOf(decisive) + 1}, ${who} ${decisive.kind === 'write' ? 'posted' : 'saw'} comment ${decisive.comment}. With *${guarantees[decisive.kind]}*, the replica that serves the read must have reached that comment, but it doesn’t need anything newer.`,
-        grid: gridOf(decisive),
+        text: `In step ${steps.indexOf(decisiveStep) + 1}, ${readerText} ${decisiveStep.kind === 'write' ? 'posted' : 'saw'} comment ${decisiveStep.comment}. With *${guarantees[decisiveStep.kind]}*, the replica that serves the read must have reached that comment, but it doesn’t need anything newer.`,
+        grid: buildGrid(decisiveStep),
       },
     };
   },
 };
 
 function drawThread(random: Random, level: DrillLevel): Thread {
-  const [reader, other] = (level === 3 ? shuffle(['Phone', 'Laptop'], random) : ['Ann', 'Ben']) as [string, string];
+  const [reader, otherSession] = (level === 3 ? shuffle(['Phone', 'Laptop'], random) : ['Ann', 'Ben']) as [
+    string,
+    string,
+  ];
   const kinds = ['write', 'read'] as const;
   const promised = level > 1 && random() < 0.35 ? kinds : [pickRandom(random, kinds)];
-  const turns = [reader, other].flatMap((session) => kinds.map((kind) => ({ session, kind })));
+  const operations = [reader, otherSession].flatMap((session) => kinds.map((kind) => ({ session, kind })));
   const steps: SessionOperation[] = [];
-  let newest = randomIntBetween(random, 3, 30);
-  for (const { session, kind } of shuffle(turns.slice(0, level === 1 ? 3 : 4), random)) {
-    newest += randomIntBetween(random, 1, 3);
+  let newestComment = randomIntBetween(random, 3, 30);
+  for (const { session, kind } of shuffle(operations.slice(0, level === 1 ? 3 : 4), random)) {
+    newestComment += randomIntBetween(random, 1, 3);
     const lag = kind === 'read' && level > 1 ? randomIntBetween(random, 0, 2) : 0;
     steps.push({
       session,
       kind,
-      comment: Math.max(newest - lag, highest(binding({ promised, reader: session, steps }))),
+      comment: Math.max(newestComment - lag, getHighestComment(findBindingSteps({ promised, reader: session, steps }))),
     });
   }
   return { promised, reader, steps };
 }
 
-const highest = (steps: readonly SessionOperation[]) => Math.max(0, ...steps.map(({ comment }) => comment));
-const binding = ({ promised, reader, steps }: Thread) =>
+const getHighestComment = (steps: readonly SessionOperation[]) => Math.max(0, ...steps.map(({ comment }) => comment));
+/** Returns the reader's own steps that its next read is guaranteed to reflect. */
+const findBindingSteps = ({ promised, reader, steps }: Thread) =>
   steps.filter(({ session, kind }) => session === reader && promised.includes(kind));
 
-function answersOf(thread: Thread): CandidateAnswers {
+function listAnswers(thread: Thread): CandidateAnswers {
   const { promised, reader, steps } = thread;
-  const least = highest(binding(thread));
-  const own = (kind: Kind, verb: string, otherVerb: string) => {
-    const comment = highest(binding({ reader, steps, promised: [kind] }));
+  const minComments = getHighestComment(findBindingSteps(thread));
+  const createOwnStepAnswer = (kind: OperationKind, verb: string, otherVerb: string) => {
+    const comment = getHighestComment(findBindingSteps({ reader, steps, promised: [kind] }));
     const reason =
-      comment > least
+      comment > minComments
         ? `the forum doesn’t guarantee *${guarantees[kind]}*`
-        : `it also ${otherVerb} comment ${least}, which it must now see`;
+        : `it also ${otherVerb} comment ${minComments}, which it must now see`;
     return [`own-${kind}`, comment, `This session ${verb} comment ${comment}, but ${reason}.`] as const;
   };
-  const others = steps.filter(({ session }) => session !== reader);
+  const otherSessionSteps = steps.filter(({ session }) => session !== reader);
   return [
     [
       'promised',
-      least,
+      minComments,
       `Showing fewer would break ${promised.length > 1 ? 'a' : 'the'} guarantee, and nothing requires the forum to show more.`,
     ],
-    own('write', 'posted', 'saw'),
-    own('read', 'saw', 'posted'),
+    createOwnStepAnswer('write', 'posted', 'saw'),
+    createOwnStepAnswer('read', 'saw', 'posted'),
     [
       'always-current',
-      highest(steps),
+      getHighestComment(steps),
       'Another session has reached this comment, but session guarantees don’t ensure that a read is up to date.',
     ],
-    ...others.map(
+    ...otherSessionSteps.map(
       ({ kind, comment }) =>
         [
           `other-${kind}`,

@@ -11,26 +11,29 @@ import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
 import type { DrillFamily } from '../family.ts';
 
 interface Change {
-  /** Whether the pods themselves change, or the number that you want. */
+  /** Whether the change is to the actual number of pods or to the desired number. */
   readonly of: 'pods' | 'wanted';
+  /** The amount of the change, which is negative for a decrease. */
   readonly by: number;
-  /** How often the news of the change has arrived. */
+  /** How many times the notification of this change was delivered. */
   readonly arrivals: number;
 }
-interface Round {
-  readonly trouble: keyof typeof stories;
+interface Scenario {
+  /** Whether the controller is down, gets unreliable notifications (`news`) or reads a stale cache. */
+  readonly trouble: keyof typeof problemDescriptions;
+  /** The initial number of pods, both desired and actual. */
   readonly start: number;
   readonly changes: readonly Change[];
 }
 
-const stories = {
+const problemDescriptions = {
   down: 'Their controller is down during these changes. It then restarts and reads the current state.',
   news: 'These changes happen between two passes of their controller, which then reads the current state.',
   cache: 'These changes happen between two passes of a controller that trusts its cache.',
 };
-const troubleAt = { 1: 'down', 2: 'news', 3: 'cache' } as const;
+const problemByLevel = { 1: 'down', 2: 'news', 3: 'cache' } as const;
 
-export const reconcileThePods: DrillFamily<WithMistakes<Round>> = {
+export const reconcileThePods: DrillFamily<WithMistakes<Scenario>> = {
   id: 'reconcile-the-pods',
   title: 'What does this controller do next?',
 
@@ -39,92 +42,96 @@ export const reconcileThePods: DrillFamily<WithMistakes<Round>> = {
       random,
       () =>
         sampleUntil(
-          () => drawRound(random, level),
-          (round) => gap(seen(round)) >= 0,
+          () => drawScenario(random, level),
+          (scenario) => computeShortfall(getVisibleChanges(scenario)) >= 0,
         ),
-      answersOf,
+      listAnswers,
     ),
 
-  ask(round) {
-    const { trouble, start, changes, mistakes } = round;
-    const news = trouble === 'cache' ? ['delayed', 'in the cache'] : ['lost', 'delivered', 'delivered twice'];
-    const textOf = ({ of, by }: Change, at: number) =>
+  ask(scenario) {
+    const { trouble, start, changes, mistakes } = scenario;
+    const deliveryLabels = trouble === 'cache' ? ['delayed', 'in the cache'] : ['lost', 'delivered', 'delivered twice'];
+    const formatChange = ({ of, by }: Change, index: number) =>
       of === 'wanted'
-        ? `you want ${start + net(changes.slice(0, at + 1), of)}`
+        ? `you want ${start + sumChanges(changes.slice(0, index + 1), of)}`
         : `${Math.abs(by)} ${by < 0 ? 'deleted' : 'added'}`;
     return {
       kind: 'single',
-      prompt: `You want ${start} pods, and ${start} exist. ${stories[trouble]} How many pods does it now decide to create?`,
+      prompt: `You want ${start} pods, and ${start} exist. ${problemDescriptions[trouble]} How many pods does it now decide to create?`,
       grid: {
         caption: 'What happens to the pods, in order',
         columns: trouble === 'down' ? ['Change'] : ['Change', 'Notification'],
-        rows: changes.map((change, at) => ({
-          name: `Step ${at + 1}`,
-          cells: toGridCells([textOf(change, at), ...(trouble === 'down' ? [] : [news[change.arrivals] as string])]),
+        rows: changes.map((change, index) => ({
+          name: `Step ${index + 1}`,
+          cells: toGridCells([
+            formatChange(change, index),
+            ...(trouble === 'down' ? [] : [deliveryLabels[change.arrivals] as string]),
+          ]),
         })),
       },
-      options: buildAnswerOptions(answersOf(round), mistakes),
+      options: buildAnswerOptions(listAnswers(scenario), mistakes),
       solution: {
-        text: `According to ${trouble === 'cache' ? 'its cache' : 'the current state'}, you want ${start + net(seen(round), 'wanted')} pods and have ${start + net(seen(round), 'pods')}, so the controller creates ${gap(seen(round)) || 'none'}.${trouble === 'cache' ? ' It will check again once the cache has caught up.' : ''}`,
+        text: `According to ${trouble === 'cache' ? 'its cache' : 'the current state'}, you want ${start + sumChanges(getVisibleChanges(scenario), 'wanted')} pods and have ${start + sumChanges(getVisibleChanges(scenario), 'pods')}, so the controller creates ${computeShortfall(getVisibleChanges(scenario)) || 'none'}.${trouble === 'cache' ? ' It will check again once the cache has caught up.' : ''}`,
       },
     };
   },
 };
 
-function drawRound(random: Random, level: DrillLevel): Round {
+function drawScenario(random: Random, level: DrillLevel): Scenario {
   const length = level + 1;
-  const scaledAt = randomIntBetween(random, 0, 1);
+  const scaleIndex = randomIntBetween(random, 0, 1);
   const cachedCount = randomIntBetween(random, 2, 3);
-  const amountsAt = (at: number): readonly number[] => {
-    if (at === scaledAt) return [-2, -1, 1, 2];
-    // The first two changes can only take pods away.
-    return at < 2 ? [-3, -2, -1] : [-1, 1, 2];
+  const getPossibleAmounts = (index: number): readonly number[] => {
+    if (index === scaleIndex) return [-2, -1, 1, 2];
+    // If one of the first two changes affects the actual pods, it can only delete some.
+    return index < 2 ? [-3, -2, -1] : [-1, 1, 2];
   };
-  const changes = Array.from({ length }, (_, at): Change => ({
-    of: at === scaledAt ? 'wanted' : 'pods',
-    by: pickRandom(random, amountsAt(at)),
-    arrivals: { 1: 0, 2: randomIntBetween(random, 0, 2), 3: Number(at < cachedCount) }[level],
+  const changes = Array.from({ length }, (_, index): Change => ({
+    of: index === scaleIndex ? 'wanted' : 'pods',
+    by: pickRandom(random, getPossibleAmounts(index)),
+    arrivals: { 1: 0, 2: randomIntBetween(random, 0, 2), 3: Number(index < cachedCount) }[level],
   }));
-  return { trouble: troubleAt[level], start: randomIntBetween(random, 5, 7), changes };
+  return { trouble: problemByLevel[level], start: randomIntBetween(random, 5, 7), changes };
 }
 
-const net = (changes: readonly Change[], of: Change['of']) =>
-  changes.reduce((total, change) => total + (change.of === of ? change.by : 0), 0);
-const gap = (changes: readonly Change[]) => net(changes, 'wanted') - net(changes, 'pods');
-const created = (changes: readonly Change[]) => Math.max(0, gap(changes));
-const seen = ({ trouble, changes }: Round) => changes.filter(({ arrivals }) => trouble !== 'cache' || arrivals > 0);
+const sumChanges = (changes: readonly Change[], target: Change['of']) =>
+  changes.reduce((total, change) => total + (change.of === target ? change.by : 0), 0);
+const computeShortfall = (changes: readonly Change[]) => sumChanges(changes, 'wanted') - sumChanges(changes, 'pods');
+const countPodsToCreate = (changes: readonly Change[]) => Math.max(0, computeShortfall(changes));
+const getVisibleChanges = ({ trouble, changes }: Scenario) =>
+  changes.filter(({ arrivals }) => trouble !== 'cache' || arrivals > 0);
 
-function answersOf(round: Round): CandidateAnswers {
-  const known = seen(round);
+function listAnswers(scenario: Scenario): CandidateAnswers {
+  const visibleChanges = getVisibleChanges(scenario);
   return [
     [
       'closes-the-gap',
-      created(known),
+      countPodsToCreate(visibleChanges),
       'The controller compares the desired state with the actual state, as it last saw them.',
     ],
     [
       'sees-the-truth',
-      created(round.changes),
+      countPodsToCreate(scenario.changes),
       'This would be right for the actual state, but the controller can’t see changes that haven’t reached its cache.',
     ],
     [
       'acts-on-news',
-      created(known.map(({ of, by, arrivals }) => ({ of, by: by * arrivals, arrivals }))),
+      countPodsToCreate(visibleChanges.map(({ of, by, arrivals }) => ({ of, by: by * arrivals, arrivals }))),
       'This counts the notifications that arrived. A controller acts on the state, so missed or duplicate notifications make no difference.',
     ],
     [
       'replaces-deletions',
-      created(known.filter(({ of, by }) => of === 'pods' && by < 0)),
+      countPodsToCreate(visibleChanges.filter(({ of, by }) => of === 'pods' && by < 0)),
       'This only replaces the deleted pods, but the other changes count too.',
     ],
     [
       'only-scales',
-      created(known.filter(({ of }) => of === 'wanted')),
+      countPodsToCreate(visibleChanges.filter(({ of }) => of === 'wanted')),
       'This only follows the change in how many pods you want, but the controller also counts the pods that exist.',
     ],
     [
       'starts-afresh',
-      round.start + net(known, 'wanted'),
+      scenario.start + sumChanges(visibleChanges, 'wanted'),
       'This is how many pods you want in total, but the controller keeps the pods that already exist.',
     ],
   ];

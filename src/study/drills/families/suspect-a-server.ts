@@ -15,11 +15,12 @@ import { serverName } from '../server-name.ts';
 interface Server {
   readonly name: string;
   readonly state: 'crashed' | 'paused' | 'cut off' | 'running';
-  /** The seconds at which its heartbeats arrived. */
+  /** The times at which the server's heartbeats arrived, in seconds. */
   readonly heardAt: readonly number[];
 }
 interface Cluster {
   readonly question: keyof typeof questions;
+  /** In seconds, like `now`. */
   readonly timeout: number;
   readonly now: number;
   readonly servers: readonly Server[];
@@ -30,7 +31,7 @@ const questions = {
   wrongly: 'does it *wrongly* suspect now',
   ever: 'has it *wrongly* suspected at any point',
 };
-const questionAt = { 1: 'now', 2: 'wrongly', 3: 'ever' } as const;
+const questionByLevel = { 1: 'now', 2: 'wrongly', 3: 'ever' } as const;
 
 export const suspectAServer: DrillFamily<WithMistakes<Cluster>> = {
   id: 'suspect-a-server',
@@ -42,23 +43,23 @@ export const suspectAServer: DrillFamily<WithMistakes<Cluster>> = {
       () =>
         sampleUntil(
           () => drawCluster(random, level),
-          (cluster) => suspects(cluster).length > 0,
+          (cluster) => findSuspects(cluster).length > 0,
         ),
-      answersOf,
+      listAnswers,
     ),
 
   ask(cluster) {
     const { question, timeout, now, mistakes } = cluster;
-    const found = suspects(cluster);
-    const silences = found.map((server) => `from ${server.name} for ${longestSilence(cluster, server)} seconds`);
+    const suspects = findSuspects(cluster);
+    const silences = suspects.map((server) => `from ${server.name} for ${getLongestSilence(cluster, server)} seconds`);
     return {
       kind: 'single',
       prompt: `A failure detector uses a timeout of ${timeout} seconds to spot crashes. It’s now t = ${now} s. Which servers ${questions[question]}?`,
-      grid: gridOf(cluster, []),
-      options: buildAnswerOptions(answersOf(cluster), mistakes),
+      grid: buildGrid(cluster, []),
+      options: buildAnswerOptions(listAnswers(cluster), mistakes),
       solution: {
-        text: `The detector heard nothing ${formatList(silences)}, which is longer than its timeout. ${question === 'now' ? 'It can’t tell why a server is silent.' : `But ${namesOf(found)} hadn’t crashed.`}`,
-        grid: gridOf(cluster, found),
+        text: `The detector heard nothing ${formatList(silences)}, which is longer than its timeout. ${question === 'now' ? 'It can’t tell why a server is silent.' : `But ${formatNames(suspects)} hadn’t crashed.`}`,
+        grid: buildGrid(cluster, suspects),
       },
     };
   },
@@ -67,88 +68,97 @@ export const suspectAServer: DrillFamily<WithMistakes<Cluster>> = {
 function drawCluster(random: Random, level: DrillLevel): Cluster {
   const timeout = randomIntBetween(random, 4, 8);
   const now = randomIntBetween(random, 40, 59);
-  // No silence is exactly as long as the timeout, because either answer could then be defended.
-  const silence = (longShare: number) => timeout + randomIntBetween(random, 1, 3) * (random() < longShare ? 1 : -1);
+  // No silence is exactly as long as the timeout, because either answer would then be defensible.
+  const drawSilence = (timeoutProbability: number) =>
+    timeout + randomIntBetween(random, 1, 3) * (random() < timeoutProbability ? 1 : -1);
   const servers = Array.from({ length: 4 }, (_, server): Server => {
     const state = pickRandom(random, ['crashed', 'crashed', 'paused', 'cut off', 'running'] as const);
-    const last = now - silence(level === 3 ? 0.3 : 0.55);
-    const earlier = last - silence(state === 'crashed' ? 0 : 0.5);
-    return { name: serverName(server), state, heardAt: level === 3 ? [earlier - silence(0), earlier, last] : [last] };
+    const lastHeartbeat = now - drawSilence(level === 3 ? 0.3 : 0.55);
+    const previousHeartbeat = lastHeartbeat - drawSilence(state === 'crashed' ? 0 : 0.5);
+    return {
+      name: serverName(server),
+      state,
+      heardAt: level === 3 ? [previousHeartbeat - drawSilence(0), previousHeartbeat, lastHeartbeat] : [lastHeartbeat],
+    };
   });
-  return { question: questionAt[level], timeout, now, servers };
+  return { question: questionByLevel[level], timeout, now, servers };
 }
 
-const namesOf = (servers: readonly Server[]) => formatList(servers.map(({ name }) => name));
+const formatNames = (servers: readonly Server[]) => formatList(servers.map(({ name }) => name));
 const isAlive = ({ state }: Server) => state !== 'crashed';
-const longestSilence = ({ now }: Cluster, { heardAt }: Server) =>
-  Math.max(...heardAt.map((second, at) => (heardAt[at + 1] ?? now) - second));
-const timedOut = (cluster: Cluster) =>
-  cluster.servers.filter((server) => longestSilence(cluster, server) > cluster.timeout);
-const suspects = (cluster: Cluster) =>
-  timedOut(cluster).filter((server) => cluster.question === 'now' || isAlive(server));
+const getLongestSilence = ({ now }: Cluster, { heardAt }: Server) =>
+  Math.max(...heardAt.map((time, index) => (heardAt[index + 1] ?? now) - time));
+const findTimedOut = (cluster: Cluster) =>
+  cluster.servers.filter((server) => getLongestSilence(cluster, server) > cluster.timeout);
+/**
+ * Returns the servers that the question asks for: every suspect at level 1, and otherwise only those that haven't
+ * crashed.
+ */
+const findSuspects = (cluster: Cluster) =>
+  findTimedOut(cluster).filter((server) => cluster.question === 'now' || isAlive(server));
 
-function answersOf(cluster: Cluster): CandidateAnswers {
+function listAnswers(cluster: Cluster): CandidateAnswers {
   const { question, servers, now, timeout } = cluster;
-  const found = suspects(cluster);
-  const crashed = servers.filter((server) => !isAlive(server));
-  const troubled = servers.filter(({ state }) => state !== 'running');
-  const seesFaults =
+  const suspects = findSuspects(cluster);
+  const crashedServers = servers.filter((server) => !isAlive(server));
+  const faultyServers = servers.filter(({ state }) => state !== 'running');
+  const seesFaultsExplanation =
     'This is based on each server’s actual state, but the detector only measures silence. It notices faults late, and even a running server’s heartbeats can be delayed.';
   if (question === 'now') {
     return [
       [
         'silent',
-        namesOf(found),
+        formatNames(suspects),
         'The detector suspects every server that has been silent for too long, whatever the reason.',
       ],
       [
         'sees-crashes',
-        namesOf(crashed),
+        formatNames(crashedServers),
         'This lists the servers that actually crashed, but the detector only knows how long each server has been silent.',
       ],
       [
         'never-wrong',
-        namesOf(found.filter((server) => !isAlive(server))),
-        `This leaves out ${namesOf(found.filter(isAlive))}, but a silent server looks the same whether it’s alive or not.`,
+        formatNames(suspects.filter((server) => !isAlive(server))),
+        `This leaves out ${formatNames(suspects.filter(isAlive))}, but a silent server looks the same whether it’s alive or not.`,
       ],
-      ['sees-faults', namesOf(troubled), seesFaults],
+      ['sees-faults', formatNames(faultyServers), seesFaultsExplanation],
     ];
   }
   return [
     [
       'silent-but-alive',
-      namesOf(found),
+      formatNames(suspects),
       'A suspicion is wrong if the server is silent for too long but hasn’t crashed.',
     ],
     [
       'only-now',
-      namesOf(found.filter(({ heardAt }) => now - Math.max(...heardAt) > timeout)),
+      formatNames(suspects.filter(({ heardAt }) => now - Math.max(...heardAt) > timeout)),
       'This misses a long gap between two heartbeats. The suspicion was withdrawn later, but it was still wrong.',
     ],
     [
       'every-suspicion',
-      namesOf(timedOut(cluster)),
-      `This counts every suspicion, but ${namesOf(timedOut(cluster).filter((server) => !isAlive(server)))} really did crash.`,
+      formatNames(findTimedOut(cluster)),
+      `This counts every suspicion, but ${formatNames(findTimedOut(cluster).filter((server) => !isAlive(server)))} really did crash.`,
     ],
-    ['sees-faults', namesOf(troubled.filter(isAlive)), seesFaults],
+    ['sees-faults', formatNames(faultyServers.filter(isAlive)), seesFaultsExplanation],
     [
       'fault-is-crash',
-      namesOf(found.filter(({ state }) => state === 'running')),
+      formatNames(suspects.filter(({ state }) => state === 'running')),
       'A server that’s paused or cut off hasn’t crashed either, and it might keep working after it’s been replaced.',
     ],
     [
       'missed-crash',
-      namesOf(crashed.filter((server) => !timedOut(cluster).includes(server))),
+      formatNames(crashedServers.filter((server) => !findTimedOut(cluster).includes(server))),
       'This is the opposite mistake: a crash that the detector hasn’t noticed yet.',
     ],
   ];
 }
 
-const gridOf = ({ question, servers }: Cluster, highlighted: readonly Server[]) => ({
+const buildGrid = ({ question, servers }: Cluster, highlightedServers: readonly Server[]) => ({
   caption: question === 'ever' ? 'All heartbeats since each server joined' : 'The last heartbeat from each server',
   columns: ['Arrived at', 'Real state'],
   rows: servers.map((server) => ({
     name: server.name,
-    cells: toGridCells([server.heardAt.join(', '), server.state], highlighted.includes(server)),
+    cells: toGridCells([server.heardAt.join(', '), server.state], highlightedServers.includes(server)),
   })),
 });

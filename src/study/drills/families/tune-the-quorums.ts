@@ -1,25 +1,25 @@
 import { cassandraSubject } from '#study/drills/designs/subjects.ts';
 import { createWhichChangeFamily } from '#study/drills/designs/which-change.ts';
 
-const FRESH = 'Reads must see every acknowledged write';
-const REPAIR =
+const FRESH_READS_REQUIREMENT = 'Reads must see every acknowledged write';
+const NEW_REPLICA_CAVEAT =
   'But a new replica starts empty, so add one at a time, and read at ALL until a full repair has filled it.';
 const mayWeaken = ['write', 'read'];
 
-const whichQuorumChange = createWhichChangeFamily(
+const baseFamily = createWhichChangeFamily(
   { id: 'tune-the-quorums', title: 'Which change do these quorums need?' },
   cassandraSubject,
   [
-    { text: `${FRESH}.`, threats: ['stale-read'], levels: [1] },
+    { text: `${FRESH_READS_REQUIREMENT}.`, threats: ['stale-read'], levels: [1] },
     { text: 'Acknowledged writes must survive two disk failures.', threats: ['two-disks'], levels: [1] },
     {
-      text: `${FRESH}, and both reads and writes must work with one replica down.`,
+      text: `${FRESH_READS_REQUIREMENT}, and both reads and writes must work with one replica down.`,
       threats: ['stale-read', 'one-stops-writes', 'one-stops-reads'],
       levels: [1, 2],
       mayWeaken,
     },
     {
-      text: `${FRESH}, and writes must work with two replicas down.`,
+      text: `${FRESH_READS_REQUIREMENT}, and writes must work with two replicas down.`,
       threats: ['stale-read', 'two-stop-writes'],
       levels: [2],
       mayWeaken,
@@ -31,13 +31,13 @@ const whichQuorumChange = createWhichChangeFamily(
       mayWeaken,
     },
     {
-      text: `${FRESH} and work with two replicas down. One disk failure must not lose a write.`,
+      text: `${FRESH_READS_REQUIREMENT} and work with two replicas down. One disk failure must not lose a write.`,
       threats: ['stale-read', 'two-stop-reads', 'one-disk'],
       levels: [2, 3],
       mayWeaken,
     },
     {
-      text: `${FRESH}, and both reads and writes must work with two replicas down.`,
+      text: `${FRESH_READS_REQUIREMENT}, and both reads and writes must work with two replicas down.`,
       threats: ['stale-read', 'two-stop-writes', 'two-stop-reads'],
       levels: [3],
       mayWeaken,
@@ -45,13 +45,14 @@ const whichQuorumChange = createWhichChangeFamily(
   ],
 );
 
-export const tuneTheQuorums: typeof whichQuorumChange = {
-  ...whichQuorumChange,
-  ask(drawn) {
-    const question = whichQuorumChange.ask(drawn);
-    if (question.kind !== 'single' || drawn.right?.startsWith('replicas-') !== true) return question;
+/** Adds a caveat to the correct option's explanation when that option increases the number of replicas. */
+export const tuneTheQuorums: typeof baseFamily = {
+  ...baseFamily,
+  ask(changeCase) {
+    const question = baseFamily.ask(changeCase);
+    if (question.kind !== 'single' || changeCase.right?.startsWith('replicas-') !== true) return question;
     const options = question.options.map((option) =>
-      option.id === drawn.right ? { ...option, why: `${option.why} ${REPAIR}` } : option,
+      option.id === changeCase.right ? { ...option, why: `${option.why} ${NEW_REPLICA_CAVEAT}` } : option,
     );
     return { ...question, options };
   },
