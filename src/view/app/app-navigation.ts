@@ -4,60 +4,65 @@ import type { UpdateService } from '#device/services/updates/update-service.ts';
 import { createRouter, type Router } from './router.ts';
 
 /**
- * What became of a tap on the offer. It is `postponed` if the learner began something before the switch had come, and
- * the version is then offered again afterwards.
+ * The result of accepting an update. It's `postponed` if the learner started an activity before the new version was
+ * activated, in which case the update is offered again afterwards. It's `wouldLose` if a reload would lose unsaved
+ * answers.
  */
 type UpdateOutcome = 'reloading' | 'postponed' | 'wouldLose';
 
 export interface AppUpdates {
-  /** Whether a new version is ready and the learner is not in the middle of something. */
+  /** True if a new version is ready and the learner isn't in the middle of an activity. */
   readonly isOffered: ReadonlySignal<boolean>;
-  /** Whether the learner is in the middle of something, which no reload may interrupt. */
+  /** Whether the learner is in an activity, such as a card or a check, that a reload mustn't interrupt. */
   readonly isHeld: () => boolean;
   /** Switches to the new version and reloads the page, unless that would lose answers or interrupt the learner. */
   readonly apply: () => Promise<UpdateOutcome>;
-  /** Like `apply`, but for a learner who has been told that answers will be lost. */
+  /** Like `apply`, but skips the check for unsaved answers. Use it after warning the learner about losing them. */
   readonly applyAnyway: () => Promise<UpdateOutcome>;
 }
 
-/** The navigation service that screens use, and in addition what only the app itself may use. */
+/** The navigation service that screens use, plus the router and update controls that only the app shell uses. */
 export interface AppNavigation extends NavigationService, Router {
   readonly updates: AppUpdates;
 }
 
-/** `prepareReload` writes what it can to the log, and resolves with whether the rest survives a reload. */
+/**
+ * `prepareReload` writes as many pending answers as it can to the log, and resolves to whether any remaining ones would
+ * survive a reload.
+ */
 export function createNavigation(
   update: Pick<UpdateService, 'updateReady' | 'activate' | 'reload'>,
   prepareReload: () => Promise<boolean>,
 ): AppNavigation {
-  const holds = signal(0);
-  let isAccepted = false;
-  const applyIf = async (isSafe: () => Promise<boolean>): Promise<UpdateOutcome> => {
-    isAccepted = holds.value === 0;
-    if (!(await isSafe())) return 'wouldLose';
+  const holdCount = signal(0);
+  /** True if the learner accepted the update and hasn't started an activity since. */
+  let isUpdateAccepted = false;
+  const applyUpdateIfSafe = async (isSafeToReload: () => Promise<boolean>): Promise<UpdateOutcome> => {
+    isUpdateAccepted = holdCount.value === 0;
+    if (!(await isSafeToReload())) return 'wouldLose';
     await update.activate();
-    // The switch can take a while, and the learner may have answered something in that time.
-    if (isAccepted && !(await isSafe())) return 'wouldLose';
-    if (!isAccepted) return 'postponed';
+    // Activation can take a while, and the learner may have answered something in the meantime.
+    if (isUpdateAccepted && !(await isSafeToReload())) return 'wouldLose';
+    if (!isUpdateAccepted) return 'postponed';
     update.reload();
     return 'reloading';
   };
   return {
     ...createRouter(),
     holdUpdates: () => {
-      holds.value++;
-      isAccepted = false;
-      let isHeld = true;
+      holdCount.value++;
+      isUpdateAccepted = false;
+      let isHoldActive = true;
       return () => {
-        if (isHeld) holds.value--;
-        isHeld = false;
+        if (isHoldActive) holdCount.value--;
+        isHoldActive = false;
       };
     },
     updates: {
-      isOffered: computed(() => update.updateReady.value && holds.value === 0),
-      isHeld: () => holds.value > 0,
-      apply: () => applyIf(prepareReload),
-      applyAnyway: () => applyIf(() => Promise.resolve(true)),
+      isOffered: computed(() => update.updateReady.value && holdCount.value === 0),
+      isHeld: () => holdCount.value > 0,
+      apply: () => applyUpdateIfSafe(prepareReload),
+      applyAnyway: () => applyUpdateIfSafe(() => Promise.resolve(true)),
     },
   };
 }

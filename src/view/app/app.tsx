@@ -14,27 +14,28 @@ const loadErrorScreen = () => import('./error-screen.tsx').then((file) => file.E
 interface AppProps {
   readonly services: Services;
   readonly navigation: AppNavigation;
-  /** The page of the address that the app was opened at. */
+  /** The page for the URL that the app was opened at. */
   readonly first: Page;
 }
 
 export function App(props: AppProps) {
   return (
     <ServicesContext.Provider value={props.services}>
-      <Pages {...props} />
+      <CurrentPage {...props} />
     </ServicesContext.Provider>
   );
 }
 
-/** Shows the page for the current address. The old page stays until the new one is ready. */
-function Pages({ services, navigation, first }: AppProps) {
-  const move = navigation.lastMove.value;
-  const path = move?.path ?? first.path;
+/** Shows the page for the current URL. The old page stays on screen until the new one has loaded. */
+function CurrentPage({ services, navigation, first }: AppProps) {
+  const lastMove = navigation.lastMove.value;
+  const path = lastMove?.path ?? first.path;
   const [page, setPage] = useState(first);
-  const shownPath = useRef('');
+  const displayedPath = useRef('');
+  /** The element that had the focus when the navigation started. */
   const focusOnLeaving = useRef<Element>(null);
   const [cameFrom, setCameFrom] = useState<string>();
-  const [crash, forget] = useErrorBoundary((error) => console.error(error));
+  const [renderError, resetRenderError] = useErrorBoundary((error) => console.error(error));
   const screenServices = useMemo(
     (): Services => ({ ...services, navigation: { ...navigation, ...navigation.createEntryWriters(page.path) } }),
     [page.path],
@@ -47,48 +48,51 @@ function Pages({ services, navigation, first }: AppProps) {
     if (path === page.path) return;
     let isCurrent = true;
     focusOnLeaving.current = document.activeElement;
-    void Promise.all([openPage(path, services.content), loadPageStyles(path)]).then(([next]) => {
+    void Promise.all([openPage(path, services.content), loadPageStyles(path)]).then(([nextPage]) => {
       if (!isCurrent) return;
-      forget();
-      if (move?.isNewEntry) window.scrollTo(0, 0);
-      setPage(next);
+      resetRenderError();
+      if (lastMove?.isNewEntry) window.scrollTo(0, 0);
+      setPage(nextPage);
     });
     return () => {
       isCurrent = false;
     };
   }, [path]);
 
-  // This runs before a screen's own effects, so one with several views can be more specific.
+  // This runs before a screen's own effects, so a screen with several views can set a more specific title.
   useLayoutEffect(() => void (document.title = formatDocumentTitle(page.title)), [page]);
 
+  // Set the scroll position and the focus after each navigation.
   useEffect(() => {
-    // The new page is not ready yet, so the old one is still shown.
+    // The new page is still loading, so the old one is on screen.
     if (page.path !== path) return;
     const { fragment } = navigation.currentUrl();
-    const isNewScreen = path !== shownPath.current;
+    const isNewScreen = path !== displayedPath.current;
     if (isNewScreen) {
-      // If the learner has come from a review or from questions to look up a paragraph, remember that in the history entry.
-      const cameFrom = /^.practise.(mixed|drills)/.test(shownPath.current)
+      // If the learner left a review, a check or practice questions to look up a paragraph, record that in the history
+      // entry, so that the layout can show a button to go back.
+      const previousScreen = /^.practise.(mixed|drills)/.test(displayedPath.current)
         ? 'questions'
-        : /^.(review|check)/.exec(shownPath.current)?.[1];
-      if (move?.isNewEntry && cameFrom && fragment) navigation.setEntryState(CAME_FROM, cameFrom);
-      shownPath.current = path;
+        : /^.(review|check)/.exec(displayedPath.current)?.[1];
+      if (lastMove?.isNewEntry && previousScreen && fragment) navigation.setEntryState(CAME_FROM, previousScreen);
+      displayedPath.current = path;
       setCameFrom(navigation.entryState(CAME_FROM));
     }
     // This runs after the first paint, so a screen whose data loaded quickly may already have moved the focus.
     if (isNewScreen && isFocusTaken(focusOnLeaving.current)) return;
-    // Between the entries of one screen, such as those of its footnotes, the browser restores the scroll position.
-    if (!isNewScreen && !move?.isNewEntry && !move?.isOtherQuery) {
+    // The browser restores the scroll position itself when going back or forward within one screen, such as between its
+    // footnotes.
+    if (!isNewScreen && !lastMove?.isNewEntry && !lastMove?.isOtherQuery) {
       return isInClosedDetails(fragment) ? scrollToFragment(fragment) : undefined;
     }
-    if (move?.pagePosition) return restorePagePosition(move.pagePosition);
-    if (move || fragment) scrollToFragment(fragment);
-  }, [page, move]);
+    if (lastMove?.pagePosition) return restorePagePosition(lastMove.pagePosition);
+    if (lastMove || fragment) scrollToFragment(fragment);
+  }, [page, lastMove]);
 
   return (
     <Layout cameFrom={cameFrom} tab={page.tab} isFocused={page.screen?.isFocused} updates={navigation.updates}>
       <ServicesContext.Provider key={page.path} value={screenServices}>
-        {crash ? <Deferred load={loadErrorScreen} props={{ error: crash }} /> : page.view()}
+        {renderError ? <Deferred load={loadErrorScreen} props={{ error: renderError }} /> : page.view()}
       </ServicesContext.Provider>
     </Layout>
   );

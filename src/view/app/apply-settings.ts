@@ -3,20 +3,20 @@ import { readFirstPaint } from '#device/services/device/first-paint.ts';
 import type { Services } from '#device/services/services.ts';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 
-/** Keeps the page in step with the settings, wherever they are changed: here, in another tab, or by a restore. */
+/** Applies the learner's settings now, and whenever they change in this tab, in another tab or through a restore. */
 export function applySettings({ progress, device }: Services): void {
-  // Do this before the log has been read, because shortcuts that are switched off must not work in the first moments of
-  // a page either.
+  // Use the copy in localStorage until the log has been read, so that disabled shortcuts don't briefly work while the
+  // page is loading.
   shortcutsEnabled.value = readFirstPaint().shortcuts ?? true;
-  const apply = async () => {
+  const loadAndApply = async () => {
     const row = await progress.row('settings', 'all');
     if (!row.ok) return;
     const settings = { ...defaultSettings, ...row.value };
     shortcutsEnabled.value = settings.shortcuts;
     device.saveFirstPaint(settings);
   };
-  void apply();
-  progress.subscribe((kinds) => {
-    if (kinds.has('settings')) void apply();
+  void loadAndApply();
+  progress.subscribe((changedKinds) => {
+    if (changedKinds.has('settings')) void loadAndApply();
   });
 }

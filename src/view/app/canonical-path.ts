@@ -1,3 +1,3 @@
-/** The path as the routes know it: without query and `index.html`, with a trailing slash. */
+/** Normalises a path for route matching: removes the query, fragment and `index.html`, and adds a trailing slash. */
 export const toCanonicalPath = (path: string): string =>
   path.replace(/[?#].*$/, '').replace(/(\/+index\.html)?\/*$/, '/');

@@ -24,19 +24,19 @@ export interface RunningServices {
   readonly update: UpdateService;
 }
 
-/** Creates the services for a real browser. It does not open the database or load any content yet. */
+/** Creates the services for a real browser. The database isn't opened, and no content is loaded, until it's needed. */
 export function createServices(): RunningServices {
   const clock = systemClock;
   const update = createUpdateService(clock);
   const journal = createJournal({ name: storageName('journal'), storage: () => localStorage, newToken });
   const device = createBrowserDevice();
-  const log = createLazyProgressStore(() =>
+  const lazyStore = createLazyProgressStore(() =>
     import('./open-progress.ts').then(({ openProgressStore }) => openProgressStore(device.compareLog)),
   );
   const images = createLazyService(() =>
     import('#device/storage/image-store.ts').then(({ openImageStore }) => openImageStore(storageName('imageDatabase'))),
   );
-  const progress: ProgressStore = { ...log, deleteEverything: () => deleteAll(log, journal) };
+  const progress: ProgressStore = { ...lazyStore, deleteEverything: () => deleteAllProgress(lazyStore, journal) };
   const content = createHttpContentService({
     files: contentFiles,
     base: import.meta.env.BASE_URL,
@@ -51,16 +51,16 @@ export function createServices(): RunningServices {
           findPath: runPathSearch,
         })),
   );
-  /** Writes what the learner has done so far to the log, because a backup and a new version must find it there. */
+  /** Flushes the journal to the log, because that's where backups and new versions of the app look for progress. */
   const finishWriting = () => moveJournalToLog({ journal, progress, content });
-  const openBackup = () =>
+  const loadBackupServices = () =>
     import('./open-backup.ts').then((file) => file.openBackupServices(progress, content, finishWriting));
-  const backup = createLazyService(async () => (await openBackup()).backup);
-  const snapshots = createLazyService(async () => (await openBackup()).snapshots);
-  let sync: SyncControls | undefined;
+  const backup = createLazyService(async () => (await loadBackupServices()).backup);
+  const snapshots = createLazyService(async () => (await loadBackupServices()).snapshots);
+  let syncControls: SyncControls | undefined;
   const openSync = async (): Promise<SyncControls> => {
-    const open = await (await import('#view/features/sync/sync-entry.ts')).loadSync();
-    return (sync ??= open({ progress, clock, device, finishWriting }));
+    const createSyncControls = await (await import('#view/features/sync/sync-entry.ts')).loadSync();
+    return (syncControls ??= createSyncControls({ progress, clock, device, finishWriting }));
   };
   const navigation = createNavigation(update, async () => {
     await finishWriting();
@@ -87,16 +87,19 @@ export function createServices(): RunningServices {
 
 const newSeed = () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
 
-/** Also deletes the answers that are not in the log yet, and what older apps have kept outside it. */
-async function deleteAll(log: ProgressStore, journal: Journal): ReturnType<ProgressStore['deleteEverything']> {
+/** Deletes the log, the answers still in the journal, and any texts that older releases stored outside the log. */
+async function deleteAllProgress(
+  store: ProgressStore,
+  journal: Journal,
+): ReturnType<ProgressStore['deleteEverything']> {
   const [{ deleteLegacyTexts }, { isInterrupted }] = await Promise.all([
     import('#device/services/study/legacy-texts.ts'),
     import('#device/storage/interruptible.ts'),
   ]);
-  const deleted = await log.deleteEverything();
-  // After an interruption, the journal may hold answers that were given since.
-  if (!deleted.ok || isInterrupted()) return deleted;
+  const result = await store.deleteEverything();
+  // If the page was frozen during the deletion, the journal may now contain newer answers, so leave it alone.
+  if (!result.ok || isInterrupted()) return result;
   journal.clear();
   await deleteLegacyTexts();
-  return deleted;
+  return result;
 }

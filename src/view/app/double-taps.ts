@@ -1,57 +1,64 @@
 /**
- * Ignores the second half of a double tap if the first half has put another control under the finger, such as Next
- * after an answer. A control that stays as it was can be tapped as quickly as the learner likes.
+ * Ignores the second tap of a double tap if the first tap put a different control under the finger, such as Next after
+ * an answer. A control that doesn't change can be tapped as quickly as the learner likes.
  */
 import { isDoubleTap } from '#view/features/cards/double-tap.ts';
 
 interface Tap {
   readonly control: Element;
   readonly label: string | null;
-  /** Where the control stood before it acted. */
+  /** The control's bounds before it handled the tap. */
   readonly box: DOMRect;
   readonly atMs: number;
 }
 
-const CONTROLS = 'a[href], button, label, summary, [role=button]';
+const CONTROL_SELECTOR = 'a[href], button, label, summary, [role=button]';
 
-/** The second tap may land this far outside the first one's control. */
-const SLACK_PX = 8;
+/** A second tap still counts if it lands this far outside the first tap's control. */
+const TOLERANCE_PX = 8;
 
 export function ignoreDoubleTaps(): void {
-  let first: Tap | undefined;
-  /** The touch or press that leads to the next click. Keys and scripts click without one. */
-  let press: PointerEvent | undefined;
+  let lastTap: Tap | undefined;
+  /** The pointer event that leads to the next click. Clicks from the keyboard or from scripts don't have one. */
+  let pointerDown: PointerEvent | undefined;
 
-  const isStray = (event: MouseEvent): boolean => {
-    if (!first || !press || event.detail === 0) return false;
-    // The system counts the clicks of a mouse, with the speed that its user has chosen.
-    const isSecond = press.pointerType === 'mouse' ? event.detail > 1 : isDoubleTap(first.atMs, press.timeStamp);
-    const control = controlOf(event);
-    const isUnchanged = control === first.control && control.textContent === first.label;
-    return isSecond && !isUnchanged && isNear(event, first.box);
+  const isAccidentalTap = (event: MouseEvent): boolean => {
+    if (!lastTap || !pointerDown || event.detail === 0) return false;
+    // For a mouse, use the operating system's click count, which respects the user's double-click speed.
+    const isSecondTap =
+      pointerDown.pointerType === 'mouse' ? event.detail > 1 : isDoubleTap(lastTap.atMs, pointerDown.timeStamp);
+    const control = findTargetControl(event);
+    const isUnchanged = control === lastTap.control && control.textContent === lastTap.label;
+    return isSecondTap && !isUnchanged && isNear(event, lastTap.box);
   };
-  const click = (event: MouseEvent): void => {
-    if (!press) return;
-    const control = controlOf(event);
-    if (isStray(event)) {
+  const handleClick = (event: MouseEvent): void => {
+    if (!pointerDown) return;
+    const control = findTargetControl(event);
+    if (isAccidentalTap(event)) {
       event.preventDefault();
       event.stopImmediatePropagation();
     } else if (control) {
-      first = { control, label: control.textContent, box: control.getBoundingClientRect(), atMs: press.timeStamp };
-    } else first = undefined;
-    // A label passes its click on to its field, which is no second tap.
-    press = undefined;
+      lastTap = {
+        control,
+        label: control.textContent,
+        box: control.getBoundingClientRect(),
+        atMs: pointerDown.timeStamp,
+      };
+    } else lastTap = undefined;
+    // A label forwards its click to its input, and that second click mustn't count as another tap.
+    pointerDown = undefined;
   };
 
-  document.addEventListener('pointerdown', (event) => (press = event), true);
-  // The focus has to stay too, because it may be on a verdict that a screen reader is reading.
-  document.addEventListener('mousedown', (event) => void (isStray(event) && event.preventDefault()), true);
-  document.addEventListener('click', click, true);
+  document.addEventListener('pointerdown', (event) => (pointerDown = event), true);
+  // Stop the accidental tap from moving the focus too, because a screen reader may be reading the focused verdict.
+  document.addEventListener('mousedown', (event) => void (isAccidentalTap(event) && event.preventDefault()), true);
+  document.addEventListener('click', handleClick, true);
 }
 
-const controlOf = ({ target }: Event): Element | null => (target instanceof Element ? target.closest(CONTROLS) : null);
+const findTargetControl = ({ target }: Event): Element | null =>
+  target instanceof Element ? target.closest(CONTROL_SELECTOR) : null;
 
 function isNear({ clientX, clientY }: MouseEvent, { left, right, top, bottom }: DOMRect): boolean {
-  const isWithinWidth = clientX >= left - SLACK_PX && clientX <= right + SLACK_PX;
-  return isWithinWidth && clientY >= top - SLACK_PX && clientY <= bottom + SLACK_PX;
+  const isWithinWidth = clientX >= left - TOLERANCE_PX && clientX <= right + TOLERANCE_PX;
+  return isWithinWidth && clientY >= top - TOLERANCE_PX && clientY <= bottom + TOLERANCE_PX;
 }

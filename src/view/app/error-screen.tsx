@@ -9,8 +9,8 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { ScreenHeader } from '#view/ui/layout/screen-header.tsx';
 
 /**
- * Shown when a bug has broken a page. The progress is still in the log, so the learner can save it here before doing
- * anything else.
+ * Shown when a bug crashes a page. The learner's progress is still in the log, so they can save a backup here before
+ * doing anything else.
  */
 export function ErrorScreen({ error }: { readonly error: Error }) {
   const services = useServices();

@@ -1,65 +1,84 @@
 /**
- * A safety net for screens that remove the focused control without saying where the focus goes. If it fell to the
- * document, a screen reader would say nothing, and its user would have to find their place again.
+ * A safety net for screens that remove the focused control without moving the focus elsewhere. If the focus fell back
+ * to the body, a screen reader would go silent, and its user would have to find their place again.
  */
 import { moveFocus } from '#view/ui/layout/focus.ts';
 
-/** Text fields are left out, because focusing one opens the keyboard of a phone. */
-const SAYABLE = 'h1, h2, h3, p, legend, summary, button, a[href]';
+/** Elements that may receive the recovered focus. Text fields are excluded, because they'd open a phone's keyboard. */
+const TARGET_SELECTOR = 'h1, h2, h3, p, legend, summary, button, a[href]';
 
-/** A replacement whose code has to be loaded first gets this long to take the focus itself. */
-const LOADING_MS = 300;
-let waiting: ReturnType<typeof setTimeout> | undefined;
+/** How long a lazily loaded replacement has to take the focus itself before we fall back to a nearby element. */
+const FALLBACK_DELAY_MS = 300;
+let fallbackTimer: ReturnType<typeof setTimeout> | undefined;
 
-/** From now on, whatever takes the place of the focused element also takes its focus. */
+/** From now on, whenever the focused element is removed, moves the focus to its replacement. */
 export function startFocusRecovery(): void {
-  let focused: Element | null = document.activeElement;
-  const notice = () => {
-    // An element that is removed keeps its claim, unlike one that the learner has left.
-    if (focused?.isConnected !== false || document.activeElement !== document.body) focused = document.activeElement;
+  let lastFocused: Element | null = document.activeElement;
+  const trackFocus = () => {
+    // If the focus was lost because its element was removed, keep that element for the observer below. If the learner
+    // moved the focus, forget it.
+    if (lastFocused?.isConnected !== false || document.activeElement !== document.body) {
+      lastFocused = document.activeElement;
+    }
   };
-  const observer = new MutationObserver((changes) => {
-    const lost = focused;
-    if (!lost || lost.isConnected || document.activeElement !== document.body) return;
-    const removal = changes.findLast(({ removedNodes }) => [...removedNodes].some((node) => node.contains(lost)));
-    focused = null;
-    if (removal) handOn(lost, removal, changes);
+  const observer = new MutationObserver((mutations) => {
+    const lostElement = lastFocused;
+    if (!lostElement || lostElement.isConnected || document.activeElement !== document.body) return;
+    const removal = mutations.findLast(({ removedNodes }) =>
+      [...removedNodes].some((node) => node.contains(lostElement)),
+    );
+    lastFocused = null;
+    if (removal) recoverFocus(lostElement, removal, mutations);
   });
   observer.observe(document.body, { childList: true, subtree: true });
-  document.addEventListener('focusin', notice);
-  document.addEventListener('focusout', () => queueMicrotask(notice));
+  document.addEventListener('focusin', trackFocus);
+  document.addEventListener('focusout', () => queueMicrotask(trackFocus));
 }
 
-/** What is new in the same place comes first. Otherwise the neighbours of the gap follow, and last the title of the screen. */
-function handOn(lost: Element, removal: MutationRecord, changes: readonly MutationRecord[]): void {
+/**
+ * Focuses the content that replaced the lost element. Failing that, after a delay, it tries the removed node's
+ * siblings, then its parent, and finally the screen's title.
+ */
+function recoverFocus(lostElement: Element, removal: MutationRecord, mutations: readonly MutationRecord[]): void {
   const { target, nextSibling, previousSibling } = removal;
-  const added = changes.flatMap(({ addedNodes }) => [...addedNodes]).filter((node) => target.contains(node));
-  const isAdded = (element: Element | null): boolean => added.some((node) => node.contains(element));
-  const title = () => document.querySelector('main h1');
-  // A screen with this mark places the focus in the next frame, and focusing anything now would only force a layout.
-  const isAwaited = (): boolean => document.querySelector('[data-awaits-focus]') !== null;
-  if (!isAwaited()) focusFirst(isAdded(title()) ? [title()] : [...findSameLinks(lost).filter(isAdded), ...added]);
-  clearTimeout(waiting);
-  waiting = setTimeout(() => {
-    if (document.activeElement === document.body && !isAwaited()) {
-      focusFirst([nextSibling, previousSibling, target, title()]);
+  const addedNodes = mutations.flatMap(({ addedNodes: nodes }) => [...nodes]).filter((node) => target.contains(node));
+  const isAdded = (element: Element | null): boolean => addedNodes.some((node) => node.contains(element));
+  const findTitle = () => document.querySelector('main h1');
+  // A screen with this attribute sets the focus itself in the next frame, so focusing now would only force a layout.
+  const isFocusPending = (): boolean => document.querySelector('[data-awaits-focus]') !== null;
+  if (!isFocusPending()) {
+    focusFirst(
+      isAdded(findTitle()) ? [findTitle()] : [...findMatchingLinks(lostElement).filter(isAdded), ...addedNodes],
+    );
+  }
+  clearTimeout(fallbackTimer);
+  fallbackTimer = setTimeout(() => {
+    if (document.activeElement === document.body && !isFocusPending()) {
+      focusFirst([nextSibling, previousSibling, target, findTitle()]);
     }
-  }, LOADING_MS);
+  }, FALLBACK_DELAY_MS);
 }
 
-/** A screen may render its links again when its data arrives. The class tells apart links that lead to the same page. */
-const findSameLinks = (lost: Element): readonly Element[] =>
+/**
+ * Finds links that match the lost element, because a screen may re-render its links when its data arrives. The class
+ * distinguishes links that lead to the same page.
+ */
+const findMatchingLinks = (lostElement: Element): readonly Element[] =>
   [...document.querySelectorAll('a[href]')].filter(
-    (link) => link.getAttribute('href') === lost.getAttribute('href') && link.className === lost.className,
+    (link) =>
+      link.getAttribute('href') === lostElement.getAttribute('href') && link.className === lostElement.className,
   );
 
+/** Focuses the first suitable element among the candidates and their descendants. */
 function focusFirst(candidates: readonly (Node | null)[]): void {
   for (const candidate of candidates) {
     if (!(candidate instanceof HTMLElement)) continue;
-    for (const element of candidate.matches(SAYABLE) ? [candidate] : candidate.querySelectorAll<HTMLElement>(SAYABLE)) {
+    for (const element of candidate.matches(TARGET_SELECTOR)
+      ? [candidate]
+      : candidate.querySelectorAll<HTMLElement>(TARGET_SELECTOR)) {
       if (element.closest('[aria-hidden=true], .kicker')) continue;
       moveFocus(element);
-      // Something that is hidden or behind a dialog does not take the focus.
+      // An element that's hidden or behind a dialog can't take the focus, in which case we try the next one.
       if (element === document.activeElement) return;
     }
   }

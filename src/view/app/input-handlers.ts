@@ -1,70 +1,73 @@
-/** What every screen needs once the learner begins to act on it, and not before. */
+/** Global input handlers. They aren't needed until the learner interacts with the page, so they're loaded lazily. */
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { ignoreDoubleTaps } from './double-taps.ts';
 import { startFocusRecovery } from './focus-recovery.ts';
 
 export function installInputHandlers(): void {
   startFocusRecovery();
-  enterFolds();
+  focusDetailsOnOpen();
   ignoreDoubleTaps();
-  followScreenKeyboard();
+  trackOnScreenKeyboard();
 }
 
-const FIRST_WORDS = 'h2, h3, h4, p, li, dt, th, pre, legend, label, summary, button, a[href]';
-const CONTROL = 'summary, button, a[href]';
+const TEXT_SELECTOR = 'h2, h3, h4, p, li, dt, th, pre, legend, label, summary, button, a[href]';
+const CONTROL_SELECTOR = 'summary, button, a[href]';
 
 /**
- * A screen reader takes the summary of a fold for a control, and stops following the arrow keys there. So whoever opens a fold
- * with the keyboard is put at its first words, and can read on.
+ * When a `<details>` element is opened with the keyboard, moves the focus to its first text, so that the learner can
+ * keep reading. Screen readers treat the summary as a control, and stop reading with the arrow keys there.
  */
-function enterFolds(): void {
+function focusDetailsOnOpen(): void {
   document.addEventListener('click', ({ target, detail }) => {
     const summary = target instanceof Element ? target.closest('summary') : null;
-    const fold = summary?.parentElement;
-    // A click that comes from a key has no count of taps.
-    if (!summary || !(fold instanceof HTMLDetailsElement) || fold.open || detail > 0) return;
-    // Some folds make their content only when they are opened.
-    fold.addEventListener('toggle', () => setTimeout(() => enter(fold, summary)), { once: true });
+    const details = summary?.parentElement;
+    // `detail` is the click count, which is 0 for a click triggered by the keyboard.
+    if (!summary || !(details instanceof HTMLDetailsElement) || details.open || detail > 0) return;
+    // Wait a tick, because some `<details>` elements only render their content once they're open.
+    details.addEventListener('toggle', () => setTimeout(() => focusFirstText(details, summary)), { once: true });
   });
 }
 
-function enter(fold: HTMLDetailsElement, summary: HTMLElement): void {
-  for (const words of fold.querySelectorAll<HTMLElement>(FIRST_WORDS)) {
-    if (!fold.open || document.activeElement !== summary) return;
-    if (summary.contains(words) || words.closest('[aria-hidden=true]')) continue;
-    // Something that is hidden does not take the focus, and then the next words are tried.
-    moveFocus(holderOf(words, fold));
+function focusFirstText(details: HTMLDetailsElement, summary: HTMLElement): void {
+  for (const textElement of details.querySelectorAll<HTMLElement>(TEXT_SELECTOR)) {
+    if (!details.open || document.activeElement !== summary) return;
+    if (summary.contains(textElement) || textElement.closest('[aria-hidden=true]')) continue;
+    // A hidden element can't take the focus, in which case the loop tries the next one.
+    moveFocus(getFocusTarget(textElement, details));
   }
 }
 
-/** From a focused heading or list item, Orca reads on at the top of the page, so the plain box around those takes the focus. */
-function holderOf(words: HTMLElement, fold: HTMLElement): HTMLElement {
-  if (words.matches(`p, ${CONTROL}`)) return words;
-  const box = words.closest('div');
-  return box && fold.contains(box) ? box : words;
+/**
+ * If a heading or list item has the focus, the Orca screen reader continues reading from the top of the page. For those
+ * elements, this returns the enclosing `<div>` to focus instead.
+ */
+function getFocusTarget(textElement: HTMLElement, details: HTMLElement): HTMLElement {
+  if (textElement.matches(`p, ${CONTROL_SELECTOR}`)) return textElement;
+  const container = textElement.closest('div');
+  return container && details.contains(container) ? container : textElement;
 }
 
 /**
- * Keeps the on-screen keyboard out of the way. The viewport tag asks the browser to shrink the page for it, but Safari
- * only covers the page, so `--keyboard` tells the styles how much of the window is covered.
+ * Stops the on-screen keyboard from hiding content. The viewport meta tag asks the browser to shrink the page to make
+ * room, but Safari overlays the keyboard instead, so `--keyboard` tells the CSS how much of the window is covered.
  */
-function followScreenKeyboard(): void {
+function trackOnScreenKeyboard(): void {
   const viewport = window.visualViewport;
   if (!viewport) return;
   const { style } = document.documentElement;
-  const measure = (): void => {
-    // Pinching to zoom makes the visible part smaller too, but covers nothing.
+  const updateKeyboardHeight = (): void => {
+    // Pinch zoom also shrinks the visual viewport, but doesn't cover anything.
     const coveredPx = viewport.scale > 1 ? 0 : Math.floor(innerHeight - viewport.height - viewport.offsetTop);
     if (coveredPx > 0) style.setProperty('--keyboard', `${coveredPx}px`);
     else style.removeProperty('--keyboard');
   };
-  viewport.addEventListener('scroll', measure);
+  viewport.addEventListener('scroll', updateKeyboardHeight);
   viewport.addEventListener('resize', () => {
-    measure();
+    updateKeyboardHeight();
     // The buttons have moved up with the keyboard, and may now cover the field.
     if (document.activeElement?.matches('input[type=text]')) {
       document.activeElement.scrollIntoView({ block: 'nearest' });
     }
   });
-  measure();
+  updateKeyboardHeight();
 }

@@ -26,7 +26,7 @@ const tabs = [
   { tab: 'sync', name: 'Sync', path: '/you/sync/' },
 ] as const;
 
-const loadEmptiedNotice = () =>
+const loadStorageClearedNotice = () =>
   import('#view/features/backup/storage-cleared-notice.tsx').then((file) => file.StorageClearedNotice);
 const loadInterruptedNotice = () =>
   import('#view/features/backup/interrupted-notice.tsx').then((file) => file.InterruptedNotice);
@@ -37,29 +37,29 @@ const loadUpdatePrompt = () => import('./update-prompt.tsx').then((file) => file
 
 interface LayoutProps {
   readonly tab: Tab | null;
-  /** Whether the tabs are hidden. */
+  /** True for a screen that hides the tabs, so that the learner can concentrate. */
   readonly isFocused: boolean | undefined;
   readonly updates: AppUpdates;
-  /** Such as "review" or "check", if the learner came from there to look something up. */
+  /** The screen that the learner left to look something up, such as "review" or "check". */
   readonly cameFrom: string | undefined;
   readonly children: ComponentChildren;
 }
 
-/** The frame around every screen: a bottom bar on a phone, a rail at the left from 900 px. */
-export function Layout({ tab: current, isFocused, updates, cameFrom, children }: LayoutProps) {
+/** The frame around every screen. Its tabs are a bottom bar on a phone, and a left sidebar from a width of 900 px. */
+export function Layout({ tab: currentTab, isFocused, updates, cameFrom, children }: LayoutProps) {
   useAppKeys();
-  const mayBeInterrupted = useHasUnfinishedWork();
+  const hasUnfinishedWork = useHasUnfinishedWork();
   useEffect(() => {
-    // If the code is unavailable, we go on without it.
-    const stop = onWindowEvents({ focusin: load, pointerdown: load });
-    function load() {
-      stop();
+    // Load the input handlers on the first interaction. If they fail to load, the app works without them.
+    const stopListening = onWindowEvents({ focusin: loadInputHandlers, pointerdown: loadInputHandlers });
+    function loadInputHandlers() {
+      stopListening();
       void import('./input-handlers.ts').then(
         (file) => file.installInputHandlers(),
         () => {},
       );
     }
-    return stop;
+    return stopListening;
   }, []);
   return (
     <div class={styles.frame} data-focused={isFocused}>
@@ -72,7 +72,13 @@ export function Layout({ tab: current, isFocused, updates, cameFrom, children }:
           <span>Quorum</span>
         </a>
         {tabs.map(({ tab, name, path }) => (
-          <a key={tab} class={styles.tab} href={href(path)} data-tab={tab} aria-current={currentOf(tab, current)}>
+          <a
+            key={tab}
+            class={styles.tab}
+            href={href(path)}
+            data-tab={tab}
+            aria-current={getAriaCurrent(tab, currentTab)}
+          >
             <Icon name={tab} />
             <span>{name}</span>
           </a>
@@ -80,8 +86,8 @@ export function Layout({ tab: current, isFocused, updates, cameFrom, children }:
       </nav>
       <main id="main" class={styles.main}>
         {rebuildFraction.value < 1 && <Deferred load={loadRebuildNotice} props={{}} />}
-        <Emptied />
-        {mayBeInterrupted && !isFocused && <Deferred load={loadInterruptedNotice} props={{}} />}
+        <LazyStorageClearedNotice />
+        {hasUnfinishedWork && !isFocused && <Deferred load={loadInterruptedNotice} props={{}} />}
         {offlineError.value && !isFocused && (
           <Deferred load={loadOfflineNotice} props={{ error: offlineError.value }} />
         )}
@@ -94,32 +100,36 @@ export function Layout({ tab: current, isFocused, updates, cameFrom, children }:
   );
 }
 
-function currentOf(tab: Tab, current: Tab | null): 'page' | 'true' | undefined {
-  if (tab === current) return 'page';
-  return tab === 'you' && (current === 'settings' || current === 'sync') ? 'true' : undefined;
+/** Settings and Sync are part of Progress, so the Progress tab is also marked as current on those pages. */
+function getAriaCurrent(tab: Tab, currentTab: Tab | null): 'page' | 'true' | undefined {
+  if (tab === currentTab) return 'page';
+  return tab === 'you' && (currentTab === 'settings' || currentTab === 'sync') ? 'true' : undefined;
 }
 
 /**
- * Says that the browser has emptied its storage. The notice stays until the learner closes it, because it also shows
- * whether the progress could be restored.
+ * Tells the learner that the browser has cleared its storage. The notice stays open until they close it, because it
+ * also shows whether their progress could be restored.
  */
-function Emptied() {
+function LazyStorageClearedNotice() {
   const { wasEmptied } = useServices().device;
   const [isOpen, setOpen] = useState(false);
   if (wasEmptied.value && !isOpen) setOpen(true);
-  return isOpen ? <Deferred load={loadEmptiedNotice} props={{ onClose: () => setOpen(false) }} /> : null;
+  return isOpen ? <Deferred load={loadStorageClearedNotice} props={{ onClose: () => setOpen(false) }} /> : null;
 }
 
-/** Whether an import or a restore has left its note (`services/backup/interruptions.ts`). No start waits for the answer. */
+/**
+ * Whether an import or a restore left a record that it didn't finish (see
+ * `src/device/services/backup/interruptions.ts`). The check runs when the browser is idle, so it never delays startup.
+ */
 function useHasUnfinishedWork(): boolean {
-  const [hasNote, setHasNote] = useState(false);
+  const [hasUnfinishedWork, setHasUnfinishedWork] = useState(false);
   useEffect(() => {
-    const look = async () => {
+    const checkDatabases = async () => {
       const databases = (await indexedDB.databases?.()) ?? [];
-      setHasNote(databases.some(({ name }) => name === storageName('workDatabase')));
+      setHasUnfinishedWork(databases.some(({ name }) => name === storageName('workDatabase')));
     };
-    // A browser that denies its storage, or cannot list it, has no note to show.
-    whenIdle(() => void look().catch(() => {}));
+    // If the browser denies storage or can't list its databases, there's nothing to report.
+    whenIdle(() => void checkDatabases().catch(() => {}));
   }, []);
-  return hasNote;
+  return hasUnfinishedWork;
 }

@@ -4,7 +4,7 @@ import type { OfflineError } from '#device/services/updates/offline-error.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
-function reasonOf(error: OfflineError): string {
+function describeOfflineError(error: OfflineError): string {
   switch (error.kind) {
     case 'unsupported':
       return 'this browser doesn’t allow offline use, as happens in private windows and inside other apps';
@@ -15,14 +15,14 @@ function reasonOf(error: OfflineError): string {
   }
 }
 
-/** Takes back the promise of the front page that the app works offline. */
+/** The front page promises that the app works offline, so this notice explains why it doesn't in this browser. */
 export function OfflineNotice({ error }: { readonly error: OfflineError }) {
   const [isClosed, setClosed] = useState(() => isDismissed('offlineDismissed'));
-  const words = `Quorum needs a connection here, because ${reasonOf(error)}.`;
-  useEffect(() => void (isClosed || announce(words)), []);
+  const message = `Quorum needs a connection here, because ${describeOfflineError(error)}.`;
+  useEffect(() => void (isClosed || announce(message)), []);
   const close = () => {
     dismiss('offlineDismissed');
     setClosed(true);
   };
-  return isClosed ? null : <Notice onDismiss={close}>{words}</Notice>;
+  return isClosed ? null : <Notice onDismiss={close}>{message}</Notice>;
 }

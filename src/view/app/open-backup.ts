@@ -15,28 +15,28 @@ interface BackupServices {
 }
 
 /**
- * Creates the services that save backups and copies of this device's log. `finishWriting` writes what the learner has
- * done so far to the log.
+ * Creates the services that make backups and snapshots of this device's log. `finishWriting` flushes the journal to the
+ * log.
  */
 export function openBackupServices(
   progress: ProgressStore,
   content: ContentService,
   finishWriting: () => Promise<unknown>,
 ): BackupServices {
-  const plain = createBackupService({
+  const baseService = createBackupService({
     progress,
     content,
     clock: systemClock,
     restoreInWorker: async (file, onProgress) => {
       const { restoreInWorker } = await import('#device/services/backup/worker-restore.ts');
-      const names = { database: storageName('database'), channel: storageName('channel') };
-      return restoreInWorker({ file, ...names }, onProgress);
+      const storageNames = { database: storageName('database'), channel: storageName('channel') };
+      return restoreInWorker({ file, ...storageNames }, onProgress);
     },
   });
   const exportBackup: BackupService['exportBackup'] = async () => {
     await finishWriting();
     await migrateLegacyTexts({ progress, clock: systemClock });
-    return plain.exportBackup();
+    return baseService.exportBackup();
   };
   const snapshots = createSnapshotService({
     progress,
@@ -44,9 +44,9 @@ export function openBackupServices(
     clock: systemClock,
     openCache: openSnapshotCache,
   });
-  const restore: BackupService['restore'] = async (...asked) => {
+  const restore: BackupService['restore'] = async (...args) => {
     await snapshots.take('restore');
-    return plain.restore(...asked);
+    return baseService.restore(...args);
   };
-  return { backup: { ...plain, exportBackup, restore }, snapshots };
+  return { backup: { ...baseService, exportBackup, restore }, snapshots };
 }

@@ -5,13 +5,13 @@ import { createIndexedDbStore } from '#device/storage/indexeddb-store.ts';
 import type { ProgressStore, StoreSummary } from '#device/storage/progress-store.ts';
 import { rebuildFraction } from './rebuild-fraction.ts';
 
-/** The store for this device's log. `onOpened` is called with a summary of the log each time the database is opened. */
-export function openProgressStore(onOpened: (log: StoreSummary) => void): ProgressStore {
+/** Creates the store for this device's log. `onOpened` gets a summary of the log whenever the database opens. */
+export function openProgressStore(onOpened: (summary: StoreSummary) => void): ProgressStore {
   const store = createIndexedDbStore({
     ...browserDependencies,
     name: storageName('database'),
     onOpened,
-    // If there is no room for a copy of the log, the app starts without one.
+    // If the snapshot fails, for example for lack of space, the app starts without one.
     beforeUpgrade: () =>
       import('#device/services/snapshots/upgrade-snapshot.ts')
         .then(({ snapshotBeforeUpgrade }) => snapshotBeforeUpgrade())
@@ -25,9 +25,9 @@ export function openProgressStore(onOpened: (log: StoreSummary) => void): Progre
       const { replayInWorker } = await import('#device/services/study/worker-replay.ts');
       return replayInWorker(events, onProgress);
     },
-    appendInWorker: async (...parameters) => {
+    appendInWorker: async (...args) => {
       const { appendInWorker } = await import('#device/services/study/worker-append.ts');
-      return appendInWorker({ database: storageName('database'), channel: storageName('channel') }, ...parameters);
+      return appendInWorker({ database: storageName('database'), channel: storageName('channel') }, ...args);
     },
     onRebuild: (fraction) => {
       rebuildFraction.value = fraction;

@@ -3,7 +3,7 @@ import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { ScreenHeader } from '#view/ui/layout/screen-header.tsx';
 
-/** Shown instead of a page whose code or text is neither on the device nor available from the network. */
+/** Shown instead of a page whose code or content isn't cached on the device and can't be downloaded. */
 export function PageUnavailable({ error }: { readonly error: unknown }) {
   return (
     <>

@@ -1,4 +1,4 @@
-/** Opens a page, which means loading the code and the content of its screen. */
+/** Opens a page by loading its screen's code and content. */
 import { h, type ComponentType, type VNode } from 'preact';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import type { Screen } from '#view/features/page/screen.ts';
@@ -6,23 +6,26 @@ import { toCanonicalPath } from './canonical-path.ts';
 import { matchRoute, type Tab } from './routes.ts';
 
 export interface Page {
-  /** Without the base path, with a trailing slash. */
+  /** Excludes the base path, and ends with a slash. */
   readonly path: string;
   readonly tab: Tab | null;
   readonly title: string;
   readonly description?: string | undefined;
-  /** `null` if this page only says that the address is wrong or the page unavailable. */
+  /** `null` for the fallback pages, "Page not found" and "Not on this device". */
   readonly screen: Screen<unknown> | null;
   readonly view: () => VNode;
 }
 
-/** The key gives every page a new instance of its screen, so that no screen inherits the state of another page. */
-const show =
+/**
+ * Returns a function that renders `View`. The key gives each page a new instance of its screen, so that state never
+ * carries over from another page.
+ */
+const createView =
   <Props extends object>(View: ComponentType<Props>, key: string, props: Props) =>
   (): VNode =>
     h(View as ComponentType<object>, { key, ...props });
 
-const fallbackPage = (path: string, title: string, view: () => VNode): Page => ({
+const createFallbackPage = (path: string, title: string, view: () => VNode): Page => ({
   path,
   tab: null,
   title,
@@ -37,23 +40,23 @@ async function openRoute(path: string, content: ContentService): Promise<Page | 
   const screen = await open();
   const data = await screen.load(match.params, content);
   if (data === undefined) return undefined;
-  const view = show(screen.View, path, { data, params: match.params });
+  const view = createView(screen.View, path, { data, params: match.params });
   return { path, tab, screen, title: screen.title(data), description: screen.description?.(data), view };
 }
 
 /**
- * Loads a page's code and content. If they are unavailable, the result is a page that says so, whose own code has been
- * on the device since the first visit.
+ * Loads a page's code and content. If either is unavailable, returns an error page instead, whose own code is cached on
+ * the first visit.
  */
-export async function openPage(anyPath: string, content: ContentService): Promise<Page> {
-  const path = toCanonicalPath(anyPath);
+export async function openPage(rawPath: string, content: ContentService): Promise<Page> {
+  const path = toCanonicalPath(rawPath);
   try {
     const page = await openRoute(path, content);
     if (page) return page;
     const { NotFound } = await import('./not-found.tsx');
-    return fallbackPage(path, 'Page not found', show(NotFound, path, {}));
+    return createFallbackPage(path, 'Page not found', createView(NotFound, path, {}));
   } catch (error) {
     const { PageUnavailable } = await import('./page-unavailable.tsx');
-    return fallbackPage(path, 'Not on this device', show(PageUnavailable, path, { error }));
+    return createFallbackPage(path, 'Not on this device', createView(PageUnavailable, path, { error }));
   }
 }

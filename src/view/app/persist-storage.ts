@@ -1,4 +1,4 @@
-/** Asks the browser not to delete the storage as soon as the log has anything in it, however that came there. */
+/** Requests persistent storage as soon as the log contains any events, however they got there. */
 import { effect, signal } from '@preact/signals';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
@@ -6,58 +6,62 @@ import { isPersistenceGranted } from '#view/features/saving/storage-persistence.
 import { whenIdle } from '#device/services/device/when-idle.ts';
 import type { Services } from '#device/services/services.ts';
 
-type Needed = Pick<Services, 'progress' | 'device' | 'clock'>;
+type Dependencies = Pick<Services, 'progress' | 'device' | 'clock'>;
 
-/** No page can tell whether its browser shows a prompt, but a person takes longer than this to answer one. */
-const SILENT_ANSWER_MS = 1000;
-/** Somebody who has declined or ignored the prompt is left alone for this long. The settings have a button for it. */
-const PROMPT_GAP_MS = 30 * DAY_MS;
+/** A page can't tell whether the browser showed a prompt, but a person would take longer than this to answer one. */
+const MAX_SILENT_DECISION_MS = 1000;
+/** How long to wait before asking again after a declined or ignored prompt. Settings also has a button to ask. */
+const PROMPT_COOLDOWN_MS = 30 * DAY_MS;
 
 /**
- * A browser that decides silently may agree once the app is installed or has been used more, so we ask again at each
- * start, after an install and on each further day. While `isHeld` says that the learner is in the middle of something,
- * the request waits.
+ * A browser that decides without prompting may agree once the app is installed or has been used more, so we ask again
+ * at every startup, after an install, and once a day. The request is deferred while `isHeld` reports that the learner
+ * is in the middle of an activity.
  */
-export function schedulePersistenceRequests(services: Needed, isHeld: () => boolean): void {
+export function schedulePersistenceRequests(services: Dependencies, isHeld: () => boolean): void {
   const { progress, clock } = services;
   const isDue = signal(true);
-  let askedAt = Number.NEGATIVE_INFINITY;
-  const consider = (): void => {
-    if (Math.abs(clock.now().at - askedAt) >= DAY_MS) isDue.value = true;
+  let lastRequestAt = Number.NEGATIVE_INFINITY;
+  const markDueIfDayHasPassed = (): void => {
+    if (Math.abs(clock.now().at - lastRequestAt) >= DAY_MS) isDue.value = true;
   };
 
-  const askIfDue = async (): Promise<void> => {
+  const requestIfDue = async (): Promise<void> => {
     // A prompt in a hidden tab would go unseen.
     if (!isDue.value || isHeld() || document.hidden) return;
     isDue.value = false;
-    const log = await progress.summary();
-    if (!log.ok || log.value.events === 0 || Math.abs(clock.now().at - askedAt) < DAY_MS) return;
-    askedAt = clock.now().at;
-    await askWithoutNagging(services);
+    const summary = await progress.summary();
+    if (!summary.ok || summary.value.events === 0 || Math.abs(clock.now().at - lastRequestAt) < DAY_MS) return;
+    lastRequestAt = clock.now().at;
+    await requestPersistence(services);
   };
-  const askSoon = (): void => {
-    if (isDue.value && !isHeld()) whenIdle(() => void askIfDue().catch(console.warn));
+  const scheduleRequest = (): void => {
+    if (isDue.value && !isHeld()) whenIdle(() => void requestIfDue().catch(console.warn));
   };
 
-  effect(askSoon);
-  progress.subscribe(consider);
+  effect(scheduleRequest);
+  progress.subscribe(markDueIfDayHasPassed);
   document.addEventListener('visibilitychange', () => {
-    consider();
-    askSoon();
+    markDueIfDayHasPassed();
+    scheduleRequest();
   });
   addEventListener('appinstalled', () => {
-    askedAt = Number.NEGATIVE_INFINITY;
-    consider();
+    lastRequestAt = Number.NEGATIVE_INFINITY;
+    markDueIfDayHasPassed();
   });
 }
 
-async function askWithoutNagging({ device, clock }: Needed): Promise<void> {
+/** Requests persistent storage, unless it's already granted or the learner was prompted recently. */
+async function requestPersistence({ device, clock }: Dependencies): Promise<void> {
   if ((await device.storage()).isPersisted) return;
-  const prompted = readWebStorage('localStorage', 'protectionPrompted');
-  if (prompted !== null && Math.abs(clock.now().at - Number(prompted)) < PROMPT_GAP_MS) return;
-  // This is noted first, because a prompt that is ignored never answers.
+  const lastPromptedAt = readWebStorage('localStorage', 'protectionPrompted');
+  if (lastPromptedAt !== null && Math.abs(clock.now().at - Number(lastPromptedAt)) < PROMPT_COOLDOWN_MS) return;
+  // Record the prompt first, because the promise never resolves if the learner ignores it.
   writeWebStorage('localStorage', 'protectionPrompted', String(clock.now().at));
   const startedMs = performance.now();
   isPersistenceGranted.value = await device.persist();
-  if (performance.now() - startedMs < SILENT_ANSWER_MS) writeWebStorage('localStorage', 'protectionPrompted', null);
+  // A quick answer means that there was no prompt, so the cooldown doesn't apply.
+  if (performance.now() - startedMs < MAX_SILENT_DECISION_MS) {
+    writeWebStorage('localStorage', 'protectionPrompted', null);
+  }
 }

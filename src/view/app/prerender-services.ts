@@ -6,43 +6,43 @@ import type { Services } from '#device/services/services.ts';
 import type { ProgressStore } from '#device/services/study/progress-service.ts';
 import { createNavigation, type AppNavigation } from './app-navigation.ts';
 
-const noStorage = (): never => {
+const throwNoStorage = (): never => {
   throw new Error('nothing is stored in the build');
 };
 
-/** Services for rendering pages in the build, where there is no learner yet and nothing can be stored. */
+/** Creates stub services for prerendering pages during the build, where there's no learner and no storage. */
 export function createPrerenderServices(content: ContentService): { services: Services; navigation: AppNavigation } {
   const navigation = createNavigation(
     { updateReady: signal(false), activate: () => Promise.resolve(), reload: () => {} },
     () => Promise.resolve(true),
   );
-  const denied = () => Promise.resolve(failed({ kind: 'denied' } as const));
+  const denyAccess = () => Promise.resolve(failed({ kind: 'denied' } as const));
   const progress: ProgressStore = {
-    append: denied,
-    row: denied,
-    rows: denied,
-    touchedCards: denied,
-    dueCounts: denied,
-    countOpenChoices: denied,
-    cardHistories: denied,
-    events: denied,
-    merge: denied,
-    takeBack: denied,
-    summary: denied,
-    deleteEverything: denied,
+    append: denyAccess,
+    row: denyAccess,
+    rows: denyAccess,
+    touchedCards: denyAccess,
+    dueCounts: denyAccess,
+    countOpenChoices: denyAccess,
+    cardHistories: denyAccess,
+    events: denyAccess,
+    merge: denyAccess,
+    takeBack: denyAccess,
+    summary: denyAccess,
+    deleteEverything: denyAccess,
     subscribe: () => () => {},
     close: () => {},
   };
   const services: Services = {
     content,
     progress,
-    images: { get: denied, sizes: denied, checkCapacity: denied, add: denied, remove: denied },
-    journal: createJournal({ name: '', storage: noStorage, newToken: () => '' }),
+    images: { get: denyAccess, sizes: denyAccess, checkCapacity: denyAccess, add: denyAccess, remove: denyAccess },
+    journal: createJournal({ name: '', storage: throwNoStorage, newToken: () => '' }),
     navigation,
     clock: { now: () => ({ at: 0, offset: 0 }) },
     pageAgeMs: () => 0,
-    backup: { exportBackup: denied, describe: denied, restore: denied },
-    sync: { isOn: () => false, open: noStorage },
+    backup: { exportBackup: denyAccess, describe: denyAccess, restore: denyAccess },
+    sync: { isOn: () => false, open: throwNoStorage },
     device: {
       install: signal('unavailable'),
       promptInstall: () => Promise.resolve(),

@@ -1,20 +1,26 @@
-/** Some parts of a page are only rendered at certain widths, or move, and their folds would come back closed. */
+/**
+ * Some sections of a page move, or are only rendered at certain widths, so a resize can recreate their `<details>`
+ * elements. This module reopens the ones that were open.
+ */
 
-/** The titles of the folds that were open when they were last seen, on the page with this path. */
-let remembered = { path: '', titles: new Set<string>() };
+/** The titles of the `<details>` elements that were open when they were last seen, and the path of their page. */
+let openDetails = { path: '', titles: new Set<string>() };
 
-const titleOf = (fold: Element): string => fold.firstElementChild?.textContent ?? '';
+const getSummaryText = (details: Element): string => details.firstElementChild?.textContent ?? '';
 
-/** Call this before the page is rendered for a new width. It reopens such folds until the returned function is called. */
+/**
+ * Call this before the page re-renders for a new width. It reopens recreated `<details>` elements until the returned
+ * function is called.
+ */
 export function preserveOpenDetails(): () => void {
-  if (remembered.path !== location.pathname) remembered = { path: location.pathname, titles: new Set() };
-  const { titles } = remembered;
-  const existing = new Set(document.querySelectorAll('details'));
-  for (const fold of existing) titles.delete(titleOf(fold));
-  for (const fold of existing) if (fold.open) titles.add(titleOf(fold));
+  if (openDetails.path !== location.pathname) openDetails = { path: location.pathname, titles: new Set() };
+  const { titles } = openDetails;
+  const existingDetails = new Set(document.querySelectorAll('details'));
+  for (const details of existingDetails) titles.delete(getSummaryText(details));
+  for (const details of existingDetails) if (details.open) titles.add(getSummaryText(details));
   const observer = new MutationObserver(() => {
-    for (const fold of document.querySelectorAll('details')) {
-      if (!existing.has(fold) && titles.has(titleOf(fold))) fold.open = true;
+    for (const details of document.querySelectorAll('details')) {
+      if (!existingDetails.has(details) && titles.has(getSummaryText(details))) details.open = true;
     }
   });
   observer.observe(document.body, { childList: true, subtree: true });

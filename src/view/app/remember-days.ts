@@ -1,4 +1,4 @@
-/** Decides when the coming days are remembered for the first paint of Today. */
+/** Decides when to cache Today's HTML for the coming days, which `public/boot.js` shows in the first paint. */
 import { renderUpcomingDays } from '#view/screens/today/render-upcoming-days.tsx';
 import { readFirstPaint } from '#device/services/device/first-paint.ts';
 import {
@@ -12,48 +12,49 @@ import type { Services } from '#device/services/services.ts';
 import { startScript } from '#device/services/updates/chunk-reload.ts';
 import { hasAnyProgress } from './returning-learner.ts';
 
-/** The log has to rest this long, so that a series of changes costs the work only once. */
-const PAUSE_MS = 1_000;
+/** The log has to stay unchanged for this long, so that a burst of changes only triggers one render. */
+const DEBOUNCE_MS = 1_000;
 
 /**
- * Remembers the days now and after each change of the log. While `isHeld` says that the learner is in the middle of
- * something, that waits until they have finished or leave the app.
+ * Caches the coming days now, and again after each change to the log. While `isHeld` reports that the learner is in the
+ * middle of an activity, this waits until they finish or leave the app.
  */
 export function startRememberingDays(services: Services, isHeld: () => boolean): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  /** Counts the changes and the runs, so that a run notices when it is outdated. */
-  let latest = 0;
+  /** Incremented by every log change and every run, so that a run can tell when it's out of date. */
+  let latestGeneration = 0;
 
-  const remember = async (): Promise<void> => {
-    const own = ++latest;
-    // `followReturning` may still be reading the log.
+  const cacheDays = async (): Promise<void> => {
+    const generation = ++latestGeneration;
+    // Check the log as well as the flag, because `trackReturningLearner` may not have set it yet.
     if (!readFirstPaint().isReturning && !(await hasAnyProgress(services.progress))) return;
     const now = services.clock.now();
     const days: Record<number, RememberedDay> = {};
     for await (const [day, html] of renderUpcomingDays(services, now)) {
       days[day] = html;
-      // A hidden page has no taps to answer, and may be ended at any moment.
+      // Yield between days to stay responsive, unless the page is hidden: it then gets no input, and may be killed at
+      // any moment.
       if (!document.hidden) await new Promise((resolve) => setTimeout(resolve));
-      if (own !== latest) return;
+      if (generation !== latestGeneration) return;
     }
-    if (own !== latest) return;
+    if (generation !== latestGeneration) return;
     if (Object.keys(days).length === 0) clearRememberedDays();
     else saveRememberedDays({ app: startScript(), offset: now.offset, days });
   };
-  const rememberIfFree = (): void => (isHeld() && !document.hidden ? rememberSoon() : void remember());
-  const rememberSoon = (): void => {
+  const cacheUnlessBusy = (): void => (isHeld() && !document.hidden ? scheduleCaching() : void cacheDays());
+  const scheduleCaching = (): void => {
     clearTimeout(timer);
-    timer = setTimeout(() => whenIdle(rememberIfFree), PAUSE_MS);
+    timer = setTimeout(() => whenIdle(cacheUnlessBusy), DEBOUNCE_MS);
   };
 
   services.progress.subscribe(() => {
-    latest++;
-    rememberSoon();
+    latestGeneration++;
+    scheduleCaching();
   });
-  // A page is also hidden when the learner navigates away, and must not begin a transaction then. The timer only fires
-  // in a page that is still running.
+  // A page is also hidden when the learner navigates away, and mustn't start a transaction then. The timeout guards
+  // against that, because it only fires if the page is still running.
   document.addEventListener('visibilitychange', () => {
-    if (document.hidden && !hasRememberedDays()) setTimeout(() => void remember());
+    if (document.hidden && !hasRememberedDays()) setTimeout(() => void cacheDays());
   });
-  rememberIfFree();
+  cacheUnlessBusy();
 }

@@ -1,4 +1,4 @@
-/** Gives the build the path of every page, and each page as HTML without anything personal. */
+/** The build's prerenderer: lists the path of every page, and renders each page as HTML with no personal data. */
 import { formatDocumentTitle } from '#view/features/page/screen.ts';
 import './styles.ts';
 import { renderToStringAsync } from 'preact-render-to-string';
@@ -16,18 +16,19 @@ export interface RenderedPage {
   readonly description: string | undefined;
   /** The source files whose chunks the page needs. */
   readonly chunks: readonly string[];
-  /** What a returning learner needs next, beyond the page itself. */
+  /** What a returning learner needs next, in addition to the page itself. */
   readonly returning: {
     readonly chunks: readonly string[];
-    /** The source files whose HTML `public/boot.js` may put into the page, which therefore needs their styles. */
+    /** The source files whose cached HTML `public/boot.js` may insert, so the page has to include their styles. */
     readonly remembered: readonly string[];
-    /** The source files that have a small stylesheet of their own, so that they need not wait for the whole one. */
+    /** The source files whose styles go in a small separate stylesheet, so that they don't wait for the full one. */
     readonly styled?: readonly string[];
+    /** Loads the content that's needed next, so that the build can record which content files those are. */
     readonly read: (content: ContentService) => Promise<unknown>;
   };
 }
 
-/** Every path that has a page of its own, with its trailing slash. */
+/** Returns the path of every page to prerender, with a trailing slash. */
 export async function pagePaths(content: ContentService): Promise<string[]> {
   const { modules, questions } = await content.track();
   const [{ concepts }, { puzzles }, { records, removed }, { pages }, { drills, incidents }, { designs }] =
@@ -40,7 +41,7 @@ export async function pagePaths(content: ContentService): Promise<string[]> {
       content.designs(),
     ]);
   return [
-    // A name that is optional may be left out of the address.
+    // Routes with no required parameters. An optional one is left out, and `/questions/` needs a course with questions.
     ...routes
       .map(({ path }) => path.replace(/:\w+\?\/$/, ''))
       .filter((path) => !path.includes(':') && (questions > 0 || !path.startsWith('/questions/'))),
@@ -66,25 +67,28 @@ export async function pagePaths(content: ContentService): Promise<string[]> {
 
 export async function render(path: string, content: ContentService): Promise<RenderedPage> {
   const { services, navigation } = createPrerenderServices(content);
-  const first = await openPage(path, content);
-  if (first.screen === null) throw new Error(`${path} has no page: ${first.title}`);
-  const source = sourceOf(first.screen);
-  const html = await renderToStringAsync(<App services={services} navigation={navigation} first={first} />);
+  const page = await openPage(path, content);
+  if (page.screen === null) throw new Error(`${path} has no page: ${page.title}`);
+  const screenFile = findScreenSourceFile(page.screen);
+  const html = await renderToStringAsync(<App services={services} navigation={navigation} first={page} />);
   return {
     html,
-    title: path === '/' ? `Quorum: ${(await content.track()).subject}, offline` : formatDocumentTitle(first.title),
-    description: first.description,
-    // A review can show nothing before it has its cards, so load the code of the store together with the page.
-    chunks: path === '/review/' ? [source, store] : [source],
-    returning: path === '/' ? dailyPath : { chunks: [store], remembered: [], read: () => Promise.resolve() },
+    title: path === '/' ? `Quorum: ${(await content.track()).subject}, offline` : formatDocumentTitle(page.title),
+    description: page.description,
+    // A review can't show anything until it has its cards, so load the store's code along with the page.
+    chunks: path === '/review/' ? [screenFile, STORE_SOURCE_FILE] : [screenFile],
+    returning:
+      path === '/'
+        ? dailyReviewResources
+        : { chunks: [STORE_SOURCE_FILE], remembered: [], read: () => Promise.resolve() },
   };
 }
 
-const store = 'src/view/app/open-progress.ts';
+const STORE_SOURCE_FILE = 'src/view/app/open-progress.ts';
 
-/** Everything on the way from Today to the first card. */
-const dailyPath: RenderedPage['returning'] = {
-  chunks: [store, 'src/view/screens/today/returning.tsx', 'src/view/screens/review/review-screen.tsx'],
+/** Everything that's needed to get from Today to the first card of a review. */
+const dailyReviewResources: RenderedPage['returning'] = {
+  chunks: [STORE_SOURCE_FILE, 'src/view/screens/today/returning.tsx', 'src/view/screens/review/review-screen.tsx'],
   remembered: ['src/view/screens/today/returning.tsx'],
   styled: [
     'src/main.tsx',
@@ -97,9 +101,9 @@ const dailyPath: RenderedPage['returning'] = {
 
 const screenFiles = import.meta.glob<object>('/src/view/screens/*/*-screen.tsx', { eager: true });
 
-/** The file that exports the screen, from which the build finds its chunk. */
-function sourceOf(screen: Screen<unknown>): string {
-  const found = Object.entries(screenFiles).find(([, exported]) => Object.values(exported).includes(screen));
-  if (found === undefined) throw new Error('every screen must be exported by a file src/view/screens/*/*-screen.tsx');
-  return found[0].slice(1);
+/** Returns the path of the file that exports the screen, which the build uses to find its chunk. */
+function findScreenSourceFile(screen: Screen<unknown>): string {
+  const entry = Object.entries(screenFiles).find(([, fileExports]) => Object.values(fileExports).includes(screen));
+  if (entry === undefined) throw new Error('every screen must be exported by a file src/view/screens/*/*-screen.tsx');
+  return entry[0].slice(1);
 }

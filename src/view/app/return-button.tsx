@@ -3,13 +3,13 @@ import { Icon } from '#view/ui/styles/icon.tsx';
 import styles from './return-button.module.css';
 
 interface ReturnButtonProps {
-  /** Such as "review" or "search". */
+  /** The screen to go back to, such as "review" or "search". */
   readonly cameFrom: string;
 }
 
 /**
- * Takes the learner back to the screen that they left to look something up. It goes back in the browser's
- * history, so that everything is as they left it.
+ * Takes the learner back to the screen that they left to look something up. It uses the browser's history, so that
+ * everything is as they left it.
  */
 export function ReturnButton({ cameFrom }: ReturnButtonProps) {
   const { navigation } = useServices();

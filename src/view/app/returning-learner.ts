@@ -1,25 +1,26 @@
 import { readFirstPaint } from '#device/services/device/first-paint.ts';
 import type { Services } from '#device/services/services.ts';
 
-/** A longer log cannot be made of settings alone, so it need not be read. */
-const MOST_SETTINGS = 100;
+/** A log with more events than this is assumed to contain more than settings, so there's no need to read it. */
+const MAX_SETTING_EVENTS = 100;
 
 /**
- * Decides who is returning, and so gets Today and not the welcome in their next first paint: anybody whose log holds
- * more than settings. Only deleting everything takes that back, because a log that is empty otherwise has been lost.
+ * Marks the learner as returning once their log contains anything other than settings, so that their next first paint
+ * shows Today instead of the welcome. Only deleting everything clears the flag, because a log that's empty for any
+ * other reason has been lost.
  */
 export function trackReturningLearner({ progress, device }: Services): void {
-  const follow = async (): Promise<void> => {
+  const updateFlag = async (): Promise<void> => {
     if (!readFirstPaint().isReturning && (await hasAnyProgress(progress))) device.saveFirstPaint({ isReturning: true });
   };
-  void follow();
-  progress.subscribe(() => void follow());
+  void updateFlag();
+  progress.subscribe(() => void updateFlag());
 }
 
 export async function hasAnyProgress(progress: Services['progress']): Promise<boolean> {
   const summary = await progress.summary();
   if (!summary.ok || summary.value.events === 0) return false;
-  if (summary.value.events > MOST_SETTINGS) return true;
+  if (summary.value.events > MAX_SETTING_EVENTS) return true;
   const events = await progress.events();
   return events.ok && events.value.some(({ kind }) => kind !== 'settingChanged');
 }

@@ -1,196 +1,219 @@
 /**
- * Follows links without loading a new document, and remembers for each entry of the browser's history what its screen
- * has put there and where the learner was on the page. It does not know which pages exist.
+ * The client-side router. It follows links without loading a new document, and remembers each history entry's screen
+ * state and page position. It doesn't know which pages exist.
  */
 import { signal, type ReadonlySignal } from '@preact/signals';
 import { CAME_FROM, href, type UrlParts, type NavigationService } from '#device/services/device/navigation-service.ts';
 import { toCanonicalPath } from './canonical-path.ts';
 import { capturePagePosition, type PagePosition } from './scroll-and-focus.ts';
 
-/** A step from one history entry to another. */
+/** A navigation from one history entry to another. */
 export interface HistoryMove {
   readonly path: string;
-  /** False if the learner has gone back or forward to an entry that existed. */
+  /** False if the learner went back or forward to an existing entry. */
   readonly isNewEntry: boolean;
-  /** Whether Back or Forward has led to another query of the same screen, which then shows something else. */
+  /** True if Back or Forward led to the same screen with a different query, so the screen shows something else. */
   readonly isOtherQuery?: boolean;
-  /** Where the learner was when they left the entry that they now return to. */
+  /** The position to restore, if the learner is returning to a page that they left earlier. */
   readonly pagePosition: PagePosition | undefined;
 }
 
 export interface Router extends Omit<NavigationService, 'holdUpdates'> {
   /** `null` until the learner leaves the entry that the app was opened at. */
   readonly lastMove: ReadonlySignal<HistoryMove | null>;
-  /** Begins to follow links and the browser's buttons. Returns a function that stops this. */
+  /** Starts handling link clicks and the Back and Forward buttons. Returns a function that stops handling them. */
   readonly listen: () => () => void;
+  /** Tells the router which page is on screen. That lags behind the URL while the next page is loading. */
   readonly setShownPath: (path: string) => void;
-  /** The writers for the screen at `path`. They do nothing once it has been left, because its data may arrive after that. */
+  /**
+   * Creates the entry writers for the screen at `path`. They do nothing once the learner has left that screen, because
+   * its data may still arrive afterwards.
+   */
   readonly createEntryWriters: (path: string) => EntryWriters;
 }
 
-/** The functions that change the current entry. */
+/** The functions that change the current history entry. */
 type EntryWriters = Pick<NavigationService, 'replace' | 'rewriteUrl' | 'setEntryState'>;
 
-/** What `history.state` holds. An entry that the browser has made, for example for a footnote, has no id at first. */
+/** The contents of `history.state`. An entry that the browser created, such as for a footnote, has no ID at first. */
 type EntryState = Readonly<Record<string, unknown>> & { readonly id?: number | undefined };
 
-interface Entry {
+interface HistoryEntry {
   readonly path: string;
   readonly query: string;
   readonly state: EntryState;
 }
 
-interface LeftEntry extends Entry {
+interface VisitedEntry extends HistoryEntry {
   readonly pagePosition: PagePosition;
 }
 
-/** The minifier would turn the length of a constant into a number, which is wrong once an export has replaced the base path. */
+/**
+ * Returns the current path without the base path. It measures `href('/')` rather than a constant, because the minifier
+ * would inline a constant's length, which would be wrong once `npm run export` has replaced the base path.
+ */
 export const currentPath = (): string => toCanonicalPath('/' + location.pathname.slice(href('/').length));
 
 export function createRouter(): Router {
   const lastMove = signal<HistoryMove | null>(null);
-  const leftEntries = new Map<unknown, LeftEntry>();
-  const inMemory = new Map<string, { readonly id: unknown; readonly value: unknown }>();
-  const listeners = new Set<() => void>();
-  /** When the browser tells us about Back or Forward, it has already forgotten the entry that was left. */
-  let entry: Entry = { path: '', query: '', state: {} };
-  let handedOver: EntryState = {};
-  let shownPath: string | undefined;
+  /** The entries that the learner has left, by ID, with the most recent last. */
+  const visitedEntries = new Map<unknown, VisitedEntry>();
+  /** The values of `isInMemory` keys, by key name, each with the ID of the entry that set it. */
+  const inMemoryValues = new Map<string, { readonly id: unknown; readonly value: unknown }>();
+  const urlListeners = new Set<() => void>();
+  /** Tracked here, because by the time `popstate` fires, the browser has forgotten the entry that was left. */
+  let currentEntry: HistoryEntry = { path: '', query: '', state: {} };
+  /** The values that `setNextEntryState` has queued for the next entry. */
+  let nextEntryState: EntryState = {};
+  let displayedPath: string | undefined;
 
-  const isShown = (path = currentPath()): boolean => (shownPath ?? path) === path;
+  const isDisplayed = (path = currentPath()): boolean => (displayedPath ?? path) === path;
 
-  const enter = (state: EntryState): void => {
-    entry = { path: currentPath(), query: location.search, state: state.id ? state : { ...state, id: Math.random() } };
-    if (entry.state !== history.state) history.replaceState(entry.state, '');
+  const enterEntry = (state: EntryState): void => {
+    currentEntry = {
+      path: currentPath(),
+      query: location.search,
+      state: state.id ? state : { ...state, id: Math.random() },
+    };
+    if (currentEntry.state !== history.state) history.replaceState(currentEntry.state, '');
   };
 
-  const leave = (control: Element | null): void => {
-    if (!isShown(entry.path)) return;
-    // Deleting first keeps the map in the order of leaving.
-    leftEntries.delete(entry.state.id);
-    leftEntries.set(entry.state.id, { ...entry, pagePosition: capturePagePosition(control) });
+  const leaveEntry = (control: Element | null): void => {
+    if (!isDisplayed(currentEntry.path)) return;
+    // Delete first, so that the entry moves to the end of the map.
+    visitedEntries.delete(currentEntry.state.id);
+    visitedEntries.set(currentEntry.state.id, { ...currentEntry, pagePosition: capturePagePosition(control) });
   };
 
-  /** A link that names only the path of another screen leads back to whichever query that screen was left with. */
-  const lastVisitHere = (): LeftEntry | undefined => {
+  /**
+   * Finds the last visit to the current URL. A link to another screen with no query or fragment matches any query, so
+   * it leads back to the one that the learner last used there.
+   */
+  const findLastVisit = (): VisitedEntry | undefined => {
     const path = currentPath();
-    const takesAnyQuery = path !== entry.path && location.search + location.hash === '';
-    return [...leftEntries.values()].findLast(
-      (left) => left.path === path && (takesAnyQuery || left.query === location.search),
+    const matchesAnyQuery = path !== currentEntry.path && location.search + location.hash === '';
+    return [...visitedEntries.values()].findLast(
+      (visited) => visited.path === path && (matchesAnyQuery || visited.query === location.search),
     );
   };
 
-  const open = (url: string, method: 'pushState' | 'replaceState', link?: Element): void => {
-    leave(link ?? document.activeElement);
+  const navigate = (url: string, method: 'pushState' | 'replaceState', link?: Element): void => {
+    leaveEntry(link ?? document.activeElement);
     history[method](null, '', url);
     const path = currentPath();
-    const earlier = link?.closest('[data-returns]') ? lastVisitHere() : undefined;
-    if (earlier && earlier.query !== location.search) history.replaceState(null, '', url + earlier.query);
-    // The way back to a search or a review is one step in the history, so it does not hold for this new entry.
-    enter({ ...earlier?.state, [CAME_FROM.name]: undefined, ...handedOver, id: undefined });
-    handedOver = {};
-    lastMove.value = { path, isNewEntry: true, pagePosition: earlier?.pagePosition };
-    for (const listener of listeners) listener();
+    // A link with `data-returns` reopens its target as the learner left it, like the Back button.
+    const lastVisit = link?.closest('[data-returns]') ? findLastVisit() : undefined;
+    if (lastVisit && lastVisit.query !== location.search) history.replaceState(null, '', url + lastVisit.query);
+    // Clear `CAME_FROM`: the button back to a search or a review goes one step back in the history, which would be
+    // wrong from this new entry.
+    enterEntry({ ...lastVisit?.state, [CAME_FROM.name]: undefined, ...nextEntryState, id: undefined });
+    nextEntryState = {};
+    lastMove.value = { path, isNewEntry: true, pagePosition: lastVisit?.pagePosition };
+    for (const listener of urlListeners) listener();
   };
 
-  const followLink = (click: MouseEvent): void => {
-    const link = linkWithinApp(click);
-    if (link) click.preventDefault();
-    if (link && link.href !== location.href) open(link.href, 'pushState', link);
-    handedOver = {};
+  const handleClick = (event: MouseEvent): void => {
+    const link = findInternalLink(event);
+    if (link) event.preventDefault();
+    if (link && link.href !== location.href) navigate(link.href, 'pushState', link);
+    nextEntryState = {};
   };
 
-  const followButtons = (): void => {
-    leave(document.activeElement);
-    const isOtherQuery = entry.path === currentPath() && entry.query !== location.search;
-    // The entry of a footnote belongs to the same visit, so it begins with the same values.
-    enter(history.state ?? (entry.path === currentPath() ? { ...entry.state, id: undefined } : {}));
+  const handlePopState = (): void => {
+    leaveEntry(document.activeElement);
+    const isOtherQuery = currentEntry.path === currentPath() && currentEntry.query !== location.search;
+    // A footnote's entry is part of the same visit, so it starts with the same state.
+    enterEntry(history.state ?? (currentEntry.path === currentPath() ? { ...currentEntry.state, id: undefined } : {}));
     lastMove.value = {
-      path: entry.path,
+      path: currentEntry.path,
       isNewEntry: false,
       isOtherQuery,
-      pagePosition: leftEntries.get(entry.state.id)?.pagePosition,
+      pagePosition: visitedEntries.get(currentEntry.state.id)?.pagePosition,
     };
-    if (isOtherQuery) for (const listener of listeners) listener();
+    if (isOtherQuery) for (const listener of urlListeners) listener();
   };
 
-  const go = (path: string): void => open(href(path), 'pushState');
+  const go = (path: string): void => navigate(href(path), 'pushState');
 
   const back = (): void => {
     if (history.length === 1) return go('/');
     const path = currentPath();
+    // Keep going back past other entries for the same page, such as footnotes.
     addEventListener('popstate', () => currentPath() === path && back(), { once: true });
     history.back();
   };
 
-  const entryWriters = (mayWrite: () => boolean): EntryWriters => ({
+  const createGuardedWriters = (canWrite: () => boolean): EntryWriters => ({
     replace: (path) => {
-      if (mayWrite()) open(href(path), 'replaceState');
-      else handedOver = {};
+      if (canWrite()) navigate(href(path), 'replaceState');
+      else nextEntryState = {};
     },
-    rewriteUrl: ({ query = address().query, fragment = address().fragment }) => {
-      const ending = query + (fragment && `#${fragment}`);
-      if (!mayWrite() || ending === location.search + location.hash) return;
-      history.replaceState(history.state, '', location.pathname + ending);
-      entry = { ...entry, query: location.search };
+    rewriteUrl: ({ query = getCurrentUrl().query, fragment = getCurrentUrl().fragment }) => {
+      const suffix = query + (fragment && `#${fragment}`);
+      if (!canWrite() || suffix === location.search + location.hash) return;
+      history.replaceState(history.state, '', location.pathname + suffix);
+      currentEntry = { ...currentEntry, query: location.search };
     },
     setEntryState: ({ name, isInMemory }, value) => {
-      if (!mayWrite()) return;
-      if (isInMemory) inMemory.set(name, { id: entry.state.id, value });
-      else enter({ ...history.state, [name]: value });
+      if (!canWrite()) return;
+      if (isInMemory) inMemoryValues.set(name, { id: currentEntry.state.id, value });
+      else enterEntry({ ...history.state, [name]: value });
     },
   });
 
   return {
     lastMove,
     listen: () => {
-      enter(history.state ?? {});
+      enterEntry(history.state ?? {});
       // The learner may have gone back while the app was starting.
-      if (!isShown()) followButtons();
-      addEventListener('click', followLink);
-      addEventListener('popstate', followButtons);
+      if (!isDisplayed()) handlePopState();
+      addEventListener('click', handleClick);
+      addEventListener('popstate', handlePopState);
       return () => {
-        removeEventListener('click', followLink);
-        removeEventListener('popstate', followButtons);
+        removeEventListener('click', handleClick);
+        removeEventListener('popstate', handlePopState);
       };
     },
     setShownPath: (path) => {
-      shownPath = path;
+      displayedPath = path;
     },
     go,
-    ...entryWriters(isShown),
-    createEntryWriters: (path) => entryWriters(() => isShown() && path === shownPath),
+    ...createGuardedWriters(isDisplayed),
+    createEntryWriters: (path) => createGuardedWriters(() => isDisplayed() && path === displayedPath),
     back,
     reload: () => location.reload(),
-    currentUrl: address,
+    currentUrl: getCurrentUrl,
     onUrlChange: (listener) => {
-      const tell = (): void => {
-        if (isShown()) listener(address());
+      const notify = (): void => {
+        if (isDisplayed()) listener(getCurrentUrl());
       };
-      listeners.add(tell);
-      addEventListener('hashchange', tell);
+      urlListeners.add(notify);
+      addEventListener('hashchange', notify);
       return () => {
-        listeners.delete(tell);
-        removeEventListener('hashchange', tell);
+        urlListeners.delete(notify);
+        removeEventListener('hashchange', notify);
       };
     },
     entryState: ({ name, isInMemory }) => {
       if (!isInMemory) return history.state?.[name];
-      const held = inMemory.get(name);
-      return held?.id === entry.state.id ? held?.value : undefined;
+      const stored = inMemoryValues.get(name);
+      return stored?.id === currentEntry.state.id ? stored?.value : undefined;
     },
     setNextEntryState: ({ name }, value) => {
-      handedOver = { ...handedOver, [name]: value };
+      nextEntryState = { ...nextEntryState, [name]: value };
     },
   };
 }
 
-const address = (): UrlParts => ({ query: location.search, fragment: location.hash.slice(1) });
+const getCurrentUrl = (): UrlParts => ({ query: location.search, fragment: location.hash.slice(1) });
 
-/** The browser itself follows links to a fragment, to a download, out of the app or into another tab. */
-function linkWithinApp(click: MouseEvent): HTMLAnchorElement | undefined {
-  if (click.ctrlKey || click.metaKey || click.altKey || click.shiftKey || click.button !== 0) return undefined;
-  const link = click.composedPath().find((target) => target instanceof HTMLAnchorElement);
-  const isOwn = link?.origin === location.origin && link.getAttribute('href')?.startsWith(href('/'));
-  return isOwn && !link.target && !link.download ? link : undefined;
+/**
+ * Returns the clicked link if the router should handle it. The browser handles fragment links, downloads, external
+ * links and links that open in another tab.
+ */
+function findInternalLink(event: MouseEvent): HTMLAnchorElement | undefined {
+  if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey || event.button !== 0) return undefined;
+  const link = event.composedPath().find((target) => target instanceof HTMLAnchorElement);
+  const isInternal = link?.origin === location.origin && link.getAttribute('href')?.startsWith(href('/'));
+  return isInternal && !link.target && !link.download ? link : undefined;
 }

@@ -1,17 +1,18 @@
-/** Every address of the app, and its screen. To add a screen, add its folder and an entry here. */
+/** Maps every URL in the app to its screen. To add a screen, add its folder and an entry here. */
 import type { RouteParams, Screen } from '#view/features/page/screen.ts';
 
 export type Tab = 'today' | 'learn' | 'practise' | 'you' | 'settings' | 'sync';
 
 export interface Route {
-  /** A pattern with `:names`, always with a trailing slash. A name that ends with `?` may be missing. */
+  /** A pattern with `:name` parameters and a trailing slash. A parameter that ends with `?` is optional. */
   readonly path: string;
   readonly tab: Tab;
+  /** Loads the screen's code. */
   readonly open: () => Promise<Screen<unknown>>;
 }
 
-/** The screens of the simulator and of recorded runs. The build of a course that uses neither leaves them out. */
-const labRoutes = (): readonly Route[] => [
+/** The screens for the simulator and recorded runs. They're left out of the build for a course that uses neither. */
+const getLabRoutes = (): readonly Route[] => [
   route('/learn/records/:record?/', 'learn', () =>
     import('#view/screens/recorded-runs/records-screen.tsx').then((file) => file.recordsScreen),
   ),
@@ -33,7 +34,7 @@ const labRoutes = (): readonly Route[] => [
   route('/outages/:id/', 'practise', () =>
     import('#view/screens/outages/outage-screen.tsx').then((file) => file.outageScreen),
   ),
-  // The list, and the outages that link to a design model, were released under these addresses.
+  // Keep these URLs working: the outage list, and the outages that link to a design model, were released under them.
   route('/design/incidents/', 'practise', () =>
     import('#view/screens/outages/outages-screen.tsx').then((file) => file.incidentsScreen),
   ),
@@ -51,7 +52,7 @@ const labRoutes = (): readonly Route[] => [
 
 export const routes: readonly Route[] = [
   // Browser tests read the routes in Node, where there is no `env`.
-  ...(import.meta.env?.WITHOUT_LAB ? [] : labRoutes()),
+  ...(import.meta.env?.WITHOUT_LAB ? [] : getLabRoutes()),
   route('/', 'today', () => import('#view/screens/today/today-screen.tsx').then((file) => file.todayScreen)),
   route('/learn/', 'learn', () => import('#view/screens/learn/learn-screen.tsx').then((file) => file.learnScreen)),
   route('/learn/:module/', 'learn', () =>
@@ -119,29 +120,31 @@ export const routes: readonly Route[] = [
   route('/review/', 'today', () => import('#view/screens/review/review-screen.tsx').then((file) => file.reviewScreen)),
 ];
 
-/** Only a screen itself looks into its data, so its route does not say what type they have. */
+/** Creates a route. The type of the screen's data is erased, because only the screen itself uses that data. */
 function route<Data>(path: string, tab: Tab, open: () => Promise<Screen<Data>>): Route {
   return { path, tab, open: open as () => Promise<Screen<unknown>> };
 }
 
 /**
- * Finds the route for a path (without the base path, with or without its trailing slash), and the values of the
- * `:names` in its pattern.
+ * Finds the route for a path, and the values of its `:name` parameters. The path excludes the base path, and its
+ * trailing slash is optional.
  */
 export function matchRoute(path: string): { readonly route: Route; readonly params: RouteParams } | undefined {
-  const segments = segmentsOf(path);
-  for (const route of routes) {
-    const pattern = segmentsOf(route.path);
-    const fits = (part: string, index: number): boolean =>
-      part.startsWith(':') ? index < segments.length || part.endsWith('?') : part === segments[index];
-    if (segments.length > pattern.length || !pattern.every(fits)) continue;
+  const segments = splitPath(path);
+  for (const candidate of routes) {
+    const pattern = splitPath(candidate.path);
+    const matchesSegment = (patternSegment: string, index: number): boolean =>
+      patternSegment.startsWith(':')
+        ? index < segments.length || patternSegment.endsWith('?')
+        : patternSegment === segments[index];
+    if (segments.length > pattern.length || !pattern.every(matchesSegment)) continue;
     const params = segments.flatMap((segment, index) => {
       const name = /^:(\w+)/.exec(pattern[index] ?? '')?.[1];
       return name ? [[name, decodeURIComponent(segment)] as const] : [];
     });
-    return { route, params: Object.fromEntries(params) };
+    return { route: candidate, params: Object.fromEntries(params) };
   }
   return undefined;
 }
 
-const segmentsOf = (path: string): readonly string[] => path.split('/').filter(Boolean);
+const splitPath = (path: string): readonly string[] => path.split('/').filter(Boolean);

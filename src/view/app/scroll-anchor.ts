@@ -1,78 +1,83 @@
 /** Finds the line that the learner is reading, and scrolls back to it after the layout has changed. */
 
-type Part = Element | Text;
+type AnchorNode = Element | Text;
 
-interface Point {
-  readonly part: Part;
-  /** How much of the part's height had been scrolled past, from 0 to 1. */
+interface AnchorPoint {
+  readonly part: AnchorNode;
+  /** How much of the node's height had been scrolled past, from 0 to 1. */
   readonly fraction: number;
-  /** How far below the reading edge the part began. */
+  /** How far below the reading edge (see `getReadingEdge`) the node started. */
   readonly gapPx: number;
 }
 
-/** The first visible text or picture, followed by its ancestors in case the new layout replaces it. */
-export type ScrollAnchor = readonly Point[];
+/** The first visible text or image, followed by its ancestors as fallbacks in case the new layout replaces it. */
+export type ScrollAnchor = readonly AnchorPoint[];
 
 export function findScrollAnchor(scroller: Element): ScrollAnchor {
   const content = scroller === document.documentElement ? document.querySelector('main') : scroller;
-  return (content && search(content, scroller)) ?? [];
+  return (content && findFirstVisible(content, scroller)) ?? [];
 }
 
-/** Returns the element that it has scrolled, which a breakpoint may have changed. */
+/** Scrolls back to the anchor. Returns the element that was scrolled, which can differ after crossing a breakpoint. */
 export function scrollToAnchor(anchor: ScrollAnchor): Element | undefined {
-  const point = anchor.find(({ part }) => isShown(part));
-  const scroller = point && scrollerOf(point.part);
+  const point = anchor.find(({ part }) => isVisible(part));
+  const scroller = point && findScroller(point.part);
   if (!point || !scroller) return undefined;
-  const { top, height } = boxOf(point.part);
-  const wantedPx = readingEdge(point.part, scroller) + Math.min(point.gapPx, scroller.clientHeight / 4);
-  scroller.scrollBy({ top: top + point.fraction * height - wantedPx, behavior: 'instant' });
+  const { top, height } = getBounds(point.part);
+  const targetTopPx = getReadingEdge(point.part, scroller) + Math.min(point.gapPx, scroller.clientHeight / 4);
+  scroller.scrollBy({ top: top + point.fraction * height - targetTopPx, behavior: 'instant' });
   return scroller;
 }
 
-function search(parent: Element, scroller: Element): ScrollAnchor | undefined {
-  const parts = [...parent.childNodes].filter((node) => node instanceof Element || node instanceof Text);
-  const edge = parts[0] ? readingEdge(parts[0], scroller) : 0;
-  for (const part of parts) {
-    const { top, bottom, height } = boxOf(part);
+/** Searches depth first for the first visible node, and returns it followed by its ancestors below `parent`. */
+function findFirstVisible(parent: Element, scroller: Element): ScrollAnchor | undefined {
+  const children = [...parent.childNodes].filter((node) => node instanceof Element || node instanceof Text);
+  const edge = children[0] ? getReadingEdge(children[0], scroller) : 0;
+  for (const child of children) {
+    const { top, bottom, height } = getBounds(child);
     // An element with `display: contents` has no box, but its children do.
-    if ((height > 0 && (bottom <= edge || top >= innerHeight)) || isPinned(part)) continue;
-    const inner = part instanceof HTMLElement && !scrolls(part) ? search(part, scroller) : isShown(part) && [];
+    if ((height > 0 && (bottom <= edge || top >= innerHeight)) || isPinned(child)) continue;
+    const descendantPoints =
+      child instanceof HTMLElement && !isScrollable(child) ? findFirstVisible(child, scroller) : isVisible(child) && [];
     const fraction = height > 0 ? Math.max(0, edge - top) / height : 0;
-    if (inner) return [...inner, { part, fraction, gapPx: Math.max(0, top - edge) }];
+    if (descendantPoints) return [...descendantPoints, { part: child, fraction, gapPx: Math.max(0, top - edge) }];
   }
   return undefined;
 }
 
-/** Pinned bars and pictures declare the height that they cover as scroll padding or scroll margins. */
-function readingEdge({ parentElement }: Part, scroller: Element): number {
+/**
+ * Returns the y coordinate at which readable content starts. Sticky bars and diagrams declare the height that they
+ * cover as scroll padding or a scroll margin.
+ */
+function getReadingEdge({ parentElement }: AnchorNode, scroller: Element): number {
   if (scroller !== document.documentElement) return scroller.getBoundingClientRect().top;
-  const covers = [
+  const coveredHeights = [
     getComputedStyle(scroller).scrollPaddingTop,
     getComputedStyle(parentElement ?? scroller).scrollMarginTop,
   ];
-  return Math.max(...covers.map((length) => Number.parseFloat(length) || 0));
+  return Math.max(...coveredHeights.map((length) => Number.parseFloat(length) || 0));
 }
 
-function scrollerOf({ parentElement: parent }: Part): Element | undefined {
+function findScroller({ parentElement: parent }: AnchorNode): Element | undefined {
   if (!parent) return document.documentElement;
-  if (scrolls(parent) && parent.scrollHeight > parent.clientHeight) return parent;
-  return isPinned(parent) ? undefined : scrollerOf(parent);
+  if (isScrollable(parent) && parent.scrollHeight > parent.clientHeight) return parent;
+  return isPinned(parent) ? undefined : findScroller(parent);
 }
 
-const scrolls = (element: Element): boolean => /auto|scroll/.test(getComputedStyle(element).overflowY);
+const isScrollable = (element: Element): boolean => /auto|scroll/.test(getComputedStyle(element).overflowY);
 
-const isPinned = (part: Part): boolean =>
-  part instanceof Element && /fixed|sticky/.test(getComputedStyle(part).position);
+const isPinned = (node: AnchorNode): boolean =>
+  node instanceof Element && /fixed|sticky/.test(getComputedStyle(node).position);
 
-/** These have boxes although nobody can see them. */
-const UNSEEN = '.hidden-text, details:not([open]) > :not(summary)';
+/** These elements have layout boxes, but aren't visible. */
+const INVISIBLE_SELECTOR = '.hidden-text, details:not([open]) > :not(summary)';
 
-const isShown = (part: Part): boolean =>
-  part.isConnected && boxOf(part).height > 0 && !part.parentElement?.closest(UNSEEN);
+const isVisible = (node: AnchorNode): boolean =>
+  node.isConnected && getBounds(node).height > 0 && !node.parentElement?.closest(INVISIBLE_SELECTOR);
 
-function boxOf(part: Part): DOMRect {
-  if (part instanceof Element) return part.getBoundingClientRect();
+function getBounds(node: AnchorNode): DOMRect {
+  if (node instanceof Element) return node.getBoundingClientRect();
   const range = document.createRange();
-  range.selectNodeContents(part);
+  range.selectNodeContents(node);
   return range.getBoundingClientRect();
 }

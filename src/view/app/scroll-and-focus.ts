@@ -3,7 +3,7 @@ import { moveFocus } from '#view/ui/layout/focus.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { onNextInput } from '#view/ui/layout/on-next-input.ts';
 
-/** Identifies an element on a page that will be rendered again: its name, and its index among those with that name. */
+/** Identifies an element across re-renders, by its name and its index among the elements with that name. */
 interface Locator {
   readonly name: string;
   readonly index: number;
@@ -12,85 +12,91 @@ interface Locator {
 /** Where the learner was on a page. */
 export interface PagePosition {
   readonly scrollTop: number;
-  /** The folds that were open. */
+  /** The `<details>` elements that were open. */
   readonly openDetails: readonly Locator[];
+  /** The link or button that the learner left the page from. */
   readonly control: Locator | null;
 }
 
-const CONTROLS = 'main :is(a[href], button)';
+const CONTROL_SELECTOR = 'main :is(a[href], button)';
 
-/** A control that appears later than this would take the focus from somebody who is already reading. */
-const LONGEST_WAIT_MS = 10_000;
+/** Stop waiting for the control after this long, so that it can't steal the focus from someone who's reading. */
+const MAX_RESTORE_WAIT_MS = 10_000;
 
-const nameOf = (control: Element): string => control.getAttribute('href') ?? control.textContent;
-const controlsNamed = (name: string): readonly Element[] =>
-  [...document.querySelectorAll(CONTROLS)].filter((control) => nameOf(control) === name);
+const getControlName = (control: Element): string => control.getAttribute('href') ?? control.textContent;
+const findControlsByName = (name: string): readonly Element[] =>
+  [...document.querySelectorAll(CONTROL_SELECTOR)].filter((control) => getControlName(control) === name);
 
-const foldsOnPage = (): readonly HTMLDetailsElement[] => [...document.querySelectorAll('details')];
-/** Leaves out what stands beside a heading, because such a count can load late or change in the meantime. */
-const titleOf = ({ firstElementChild: summary }: Element): string =>
+const listDetails = (): readonly HTMLDetailsElement[] => [...document.querySelectorAll('details')];
+/** Ignores any text beside the summary's heading, such as a count, because that can load late or change. */
+const getDetailsTitle = ({ firstElementChild: summary }: Element): string =>
   (summary?.querySelector('h2') ?? summary)?.textContent ?? '';
-const foldsNamed = (name: string): readonly HTMLDetailsElement[] =>
-  foldsOnPage().filter((fold) => titleOf(fold) === name);
+const findDetailsByTitle = (name: string): readonly HTMLDetailsElement[] =>
+  listDetails().filter((details) => getDetailsTitle(details) === name);
 
 export function capturePagePosition(control: Element | null): PagePosition {
-  const name = control ? nameOf(control) : '';
-  const index = control ? controlsNamed(name).indexOf(control) : -1;
-  const folds = foldsOnPage()
+  const name = control ? getControlName(control) : '';
+  const index = control ? findControlsByName(name).indexOf(control) : -1;
+  const openDetails = listDetails()
     .filter(({ open }) => open)
-    .map((fold) => ({ name: titleOf(fold), index: foldsNamed(titleOf(fold)).indexOf(fold) }));
-  return { scrollTop: window.scrollY, openDetails: folds, control: index < 0 ? null : { name, index } };
+    .map((details) => ({
+      name: getDetailsTitle(details),
+      index: findDetailsByTitle(getDetailsTitle(details)).indexOf(details),
+    }));
+  return { scrollTop: window.scrollY, openDetails, control: index < 0 ? null : { name, index } };
 }
 
 /**
- * Whether the new screen, or the learner, has already put the focus on something other than the title. A dialog does not
- * count, because it keeps the focus anyway, and the page behind it still needs its scroll position.
+ * Whether the new screen, or the learner, has already moved the focus to something other than the title. A dialog
+ * doesn't count, because it keeps the focus anyway, and the page behind it still needs its scroll position set.
  */
 export const isFocusTaken = (focusOnLeaving: Element | null = null): boolean =>
   document.activeElement !== focusOnLeaving &&
   document.activeElement?.matches('main :not(h1, dialog, dialog *)') === true;
 
-const title = (): HTMLElement | null => document.querySelector('main h1');
+const findPageTitle = (): HTMLElement | null => document.querySelector('main h1');
 
-/** Only recent browsers open a fold by themselves when a link leads into it. */
+/** Whether the fragment's target is in a closed `<details>` element. Only recent browsers open one automatically. */
 export const isInClosedDetails = (fragment: string): boolean =>
   Boolean(document.getElementById(fragment)?.parentElement?.closest('details:not([open])'));
 
-/** Shows the element that `fragment` names, or else the top of the page with the focus on its title. */
+/** Scrolls to and focuses the fragment's target. If there isn't one, scrolls to the top and focuses the page title. */
 export function scrollToFragment(fragment: string): void {
   const target = fragment ? document.getElementById(fragment) : null;
-  for (const fold of foldsOnPage()) fold.open ||= fold !== target && fold.contains(target);
-  moveFocus(target ?? title());
+  for (const details of listDetails()) details.open ||= details !== target && details.contains(target);
+  moveFocus(target ?? findPageTitle());
   if (target) target.scrollIntoView({ block: 'start' });
   else window.scrollTo(0, 0);
 }
 
 /**
- * Restores the folds and the scroll position, and gives the focus to the control that the learner left from. If that control only
- * appears once the screen has loaded, the title has the focus until then. What loads late also changes the height of the
- * page, so the position is held until the learner does something. Returns a function that stops this.
+ * Restores the open `<details>` elements and the scroll position, and focuses the control that the learner left from.
+ * If that control only appears once the screen has loaded, the title has the focus until then. Late content also
+ * changes the page's height, so the position is reapplied until the learner interacts. Returns a function that stops
+ * this.
  */
 export function restorePagePosition({ scrollTop, openDetails, control }: PagePosition): () => void {
-  const find = () => (control ? (controlsNamed(control.name)[control.index] as HTMLElement | undefined) : undefined);
+  const findControl = () =>
+    control ? (findControlsByName(control.name)[control.index] as HTMLElement | undefined) : undefined;
   /** Returns whether the control took the focus. It can't while it's missing, or hidden as part of a placeholder. */
   const restore = (): boolean => {
-    for (const { name, index } of openDetails) foldsNamed(name)[index]?.toggleAttribute('open', true);
-    const found = find();
-    moveFocus(found);
+    for (const { name, index } of openDetails) findDetailsByTitle(name)[index]?.toggleAttribute('open', true);
+    const element = findControl();
+    moveFocus(element);
     window.scrollTo(0, scrollTop);
-    return document.activeElement === found;
+    return document.activeElement === element;
   };
   let wasFocused = restore();
-  // The title has not had the focus, so nothing else tells a listener which page this is.
+  // The title wasn't focused, so announce it, or a screen reader user wouldn't know which page this is.
   if (wasFocused) announce(document.title);
-  else moveFocus(title());
+  else moveFocus(findPageTitle());
   const observer = new MutationObserver(() => {
-    const found = find();
-    if (wasFocused && !found) return;
-    if (wasFocused ? document.activeElement !== found : isFocusTaken()) return stop();
+    const element = findControl();
+    if (wasFocused && !element) return;
+    if (wasFocused ? document.activeElement !== element : isFocusTaken()) return stop();
     wasFocused = restore();
   });
-  const timer = setTimeout(() => stop(), LONGEST_WAIT_MS);
+  const timer = setTimeout(() => stop(), MAX_RESTORE_WAIT_MS);
   const stop = onNextInput(() => {
     observer.disconnect();
     clearTimeout(timer);

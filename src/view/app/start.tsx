@@ -15,58 +15,61 @@ import { applySettings } from './apply-settings.ts';
 import { trackReturningLearner } from './returning-learner.ts';
 import { supportPageTranslation } from './translated-text.ts';
 
-/** Starts the app at the current address: takes over a prerendered page, or fills the empty shell. */
+/** Starts the app at the current URL, either by hydrating a prerendered page or by rendering into the empty shell. */
 export async function startApp(): Promise<void> {
   const root = document.getElementById('app');
   if (root === null) throw new Error('index.html has no element #app');
-  const base = import.meta.env.BASE_URL;
-  await chooseStorageNames(base);
+  const basePath = import.meta.env.BASE_URL;
+  await chooseStorageNames(basePath);
   const { services, navigation, update } = createServices();
-  // This opens the database, which takes a while. On a first visit, its code would compete with the page's own.
+  // `applySettings` opens the database, which is slow. On a first visit it's deferred, because downloading the database
+  // code would compete with the page's own.
   const isReturning = readFirstPaint().isReturning === true;
   if (isReturning) applySettings(services);
-  // This can't wait for the chores, because by then a restore or a sync may have made the learner a returning one.
+  // This can't wait for the idle tasks, because by then a restore or a sync may have made the learner a returning one.
   else skipUpdateNotes();
-  const opening = openPage(currentPath(), services.content);
-  // The first question can be answered without the whole stylesheet, but what follows the answer cannot be shown.
+  const pagePromise = openPage(currentPath(), services.content);
+  // A new visitor can answer the front page's question without the full stylesheet, but what follows the answer needs
+  // it. So we still wait if a button was already tapped (`aria-busy`) or the page was translated (`font`).
   const isFirstQuestion = !isReturning && root.matches('[data-path="/"]') && !root.querySelector('[aria-busy], font');
-  const styles = loadPageStyles(currentPath());
-  let [first] = await Promise.all([opening, !isFirstQuestion && styles]);
-  // A tap on a remembered step changes the address (`public/boot.js`), and Today need not be started then.
-  if (first.path !== currentPath()) {
-    [first] = await Promise.all([openPage(currentPath(), services.content), loadPageStyles(currentPath())]);
+  const stylesPromise = loadPageStyles(currentPath());
+  let [firstPage] = await Promise.all([pagePromise, !isFirstQuestion && stylesPromise]);
+  // Tapping a link in Today's cached HTML changes the URL (see `public/boot.js`). If so, open that page instead.
+  if (firstPage.path !== currentPath()) {
+    [firstPage] = await Promise.all([openPage(currentPath(), services.content), loadPageStyles(currentPath())]);
   }
-  const app = <App services={services} navigation={navigation} first={first} />;
+  const app = <App services={services} navigation={navigation} first={firstPage} />;
   await mountAndReplayInput(root, () => {
-    // A prerendered page says which path it is for. The shell, which is served for any address, does not. A page
-    // that the browser has translated already no longer has the nodes that Preact expects.
-    if (root.dataset['path'] === first.path && !root.querySelector('font')) hydrate(app, root);
+    // A prerendered page records its path, but the shell, which is served for any URL, doesn't. A page that the browser
+    // has already translated can't be hydrated, because it no longer has the nodes that Preact expects.
+    if (root.dataset['path'] === firstPage.path && !root.querySelector('font')) hydrate(app, root);
     else {
       root.replaceChildren();
       render(app, root);
     }
   });
   supportPageTranslation(root);
-  unfoldForPrint();
+  expandDetailsForPrint();
   if (!isReturning) applySettings(services);
   trackReturningLearner(services);
   void moveJournalToLog(services);
-  // The browser counts as idle while it waits for the database, so the chores would get in the way of the first card.
-  const goOn = (): void => {
+  // The browser counts as idle while it waits for the database, so without a delay, the idle tasks would hold up the
+  // first card.
+  const startBackgroundWork = (): void => {
     whenIdle(async () => (await import('./idle-tasks.ts')).startIdleTasks(services, navigation.updates.isHeld));
     update.register();
   };
-  setTimeout(goOn, isReturning ? CHORES_AFTER_MS : 0);
+  setTimeout(startBackgroundWork, isReturning ? IDLE_TASKS_DELAY_MS : 0);
 }
 
-const CHORES_AFTER_MS = 1_000;
+const IDLE_TASKS_DELAY_MS = 1_000;
 
-/** Opens everything that is folded while the page is printed, because nobody can unfold it on paper. */
-function unfoldForPrint(): void {
+/** Opens every closed `<details>` element while the page is printed, because it can't be expanded on paper. */
+function expandDetailsForPrint(): void {
   addEventListener('beforeprint', () => {
-    for (const folded of document.querySelectorAll<HTMLDetailsElement>('details:not([open])')) {
-      folded.open = true;
-      addEventListener('afterprint', () => (folded.open = false), { once: true });
+    for (const details of document.querySelectorAll<HTMLDetailsElement>('details:not([open])')) {
+      details.open = true;
+      addEventListener('afterprint', () => (details.open = false), { once: true });
     }
   });
 }

@@ -1,7 +1,4 @@
-/**
- * Loads the order of the CSS layers and the styles that belong to no component. It must be imported before any
- * component.
- */
+/** Imports the CSS layer order and the global styles. This file must be imported before any component. */
 import '#view/ui/styles/layers.css';
 import '#view/ui/styles/tokens.css';
 import '#view/ui/styles/base.css';

@@ -1,45 +1,50 @@
 /**
- * Keeps the text of a translated page up to date. A browser's translator replaces text nodes with nodes of its own, so
- * Preact goes on writing to nodes that are no longer in the page. When the children of an element change, this puts
- * Preact's nodes back, and the translator translates them again. All other text keeps its translation.
+ * Keeps the text of a translated page up to date. A browser's translator replaces text nodes with its own, so Preact
+ * keeps writing to nodes that are no longer in the page. When an element's children change, this puts Preact's nodes
+ * back, and the translator translates them again. All other text keeps its translation.
  */
 import { options } from 'preact';
 
-/** A node of Preact's tree. Preact has no public names for its children and its DOM node. */
-interface Rendered {
+/** A Preact virtual node. `__k` (its children) and `__e` (its DOM node) are internals with no public names. */
+interface InternalVNode {
   readonly type: unknown;
-  /** For a text, the text. */
+  /** For a text node, this is the text. */
   readonly props: unknown;
-  readonly __k?: readonly (Rendered | null)[] | null;
+  readonly __k?: readonly (InternalVNode | null)[] | null;
   readonly __e: Element & Text;
 }
 
-/** Does nearly nothing until something other than Preact has changed the nodes below `root`. */
+/** Does almost no work until something other than Preact changes the nodes under `root`. */
 export function supportPageTranslation(root: Element): void {
-  /** What each element showed after the last render: texts and other elements. */
-  const shown = new WeakMap<Element, readonly unknown[]>();
+  /** Each element's children as of the last render: the text for a text node, and otherwise the DOM element. */
+  const lastContent = new WeakMap<Element, readonly unknown[]>();
   let isTranslated = false;
   let isRendering = false;
 
-  /** Returns whether anything in the element has changed. */
-  const renew = (element: Element, rendered: readonly (Rendered | null)[]): boolean => {
-    const children = rendered.flatMap(nodesOf);
-    const now = children.map(({ type, props, __e: node }) => (type ? node : props));
-    const before = shown.get(element) ?? now;
-    shown.set(element, now);
-    const changed = children.filter(({ type, __e: node, __k: inner }) => type && renew(node, inner ?? []));
-    const isChanged = before.length !== now.length || now.some((each, index) => each !== before[index]);
-    // A translator may also have replaced an element within a sentence by a copy.
-    if (isChanged || changed.some(({ __e: node }) => node.parentNode !== element)) putBack(element, children);
-    return isChanged || changed.length > 0;
+  /** Restores Preact's nodes wherever the content changed. Returns whether anything in the subtree changed. */
+  const refreshElement = (element: Element, vnodes: readonly (InternalVNode | null)[]): boolean => {
+    const children = vnodes.flatMap(flattenComponents);
+    const content = children.map(({ type, props, __e: node }) => (type ? node : props));
+    const previousContent = lastContent.get(element) ?? content;
+    lastContent.set(element, content);
+    const changedChildren = children.filter(
+      ({ type, __e: node, __k: grandchildren }) => type && refreshElement(node, grandchildren ?? []),
+    );
+    const isChanged =
+      previousContent.length !== content.length || content.some((child, index) => child !== previousContent[index]);
+    // A translator may also have replaced an inline element with a copy.
+    if (isChanged || changedChildren.some(({ __e: node }) => node.parentNode !== element)) {
+      restoreChildNodes(element, children);
+    }
+    return isChanged || changedChildren.length > 0;
   };
-  const renewAll = () => renew(root, [(root as unknown as { readonly __k: Rendered }).__k]);
+  const refreshAll = () => refreshElement(root, [(root as unknown as { readonly __k: InternalVNode }).__k]);
 
   const observer = new MutationObserver(() => {
     if (isRendering) return;
     isTranslated = true;
     observer.disconnect();
-    renewAll();
+    refreshAll();
   });
   observer.observe(root, { childList: true, subtree: true });
 
@@ -50,26 +55,27 @@ export function supportPageTranslation(root: Element): void {
     isRendering = true;
     queueMicrotask(() => {
       isRendering = false;
+      // Discard Preact's own mutations, so that they aren't mistaken for a translation.
       observer.takeRecords();
-      if (isTranslated) renewAll();
+      if (isTranslated) refreshAll();
     });
   };
 }
 
-/** The texts and elements that a node stands for, with components replaced by what they have rendered. */
-function nodesOf(node: Rendered | null): readonly Rendered[] {
+/** Returns the text and element nodes for a virtual node, replacing each component with what it rendered. */
+function flattenComponents(node: InternalVNode | null): readonly InternalVNode[] {
   if (!node) return [];
-  return typeof node.type === 'function' ? (node.__k ?? []).flatMap(nodesOf) : [node];
+  return typeof node.type === 'function' ? (node.__k ?? []).flatMap(flattenComponents) : [node];
 }
 
-/** Moves only the nodes that are out of place, because an element that is moved loses the focus. */
-function putBack(element: Element, children: readonly Rendered[]): void {
-  const own = new Set<Node>(children.map(({ __e: node }) => node));
-  for (const node of Array.from(element.childNodes)) if (!own.has(node)) node.remove();
-  let next = element.firstChild;
+/** Makes the element's DOM children match Preact's. Only misplaced nodes move, because moving one loses its focus. */
+function restoreChildNodes(element: Element, children: readonly InternalVNode[]): void {
+  const preactNodes = new Set<Node>(children.map(({ __e: node }) => node));
+  for (const node of Array.from(element.childNodes)) if (!preactNodes.has(node)) node.remove();
+  let nextNode = element.firstChild;
   for (const { type, props, __e: node } of children) {
     if (!type) node.data = String(props);
-    if (node === next) next = node.nextSibling;
-    else element.insertBefore(node, next);
+    if (node === nextNode) nextNode = node.nextSibling;
+    else element.insertBefore(node, nextNode);
   }
 }

@@ -15,17 +15,17 @@ const messages = {
 
 const buttonLabels = { offered: 'Update now', switching: 'Updating…', slow: 'Updating…', wouldLose: 'Try again' };
 
-const SLOW_MS = 8_000;
+const SLOW_UPDATE_MS = 8_000;
 
 /**
- * Says that a new version is ready, and lets the learner decide when to reload. It can be closed, because it may cover
- * what they are reading, and then returns after the next cards or check.
+ * Tells the learner that a new version is ready, and lets them decide when to reload. It can be closed, because it may
+ * cover what they're reading. It then reappears after their next review or check.
  */
 export function UpdatePrompt({ updates }: { readonly updates: Pick<AppUpdates, 'apply' | 'applyAnyway'> }) {
   const [step, setStep] = useState<keyof typeof messages>('offered');
   const [isClosed, setClosed] = useState(false);
   useEffect(() => {
-    const timer = step === 'switching' ? setTimeout(() => setStep('slow'), SLOW_MS) : undefined;
+    const timer = step === 'switching' ? setTimeout(() => setStep('slow'), SLOW_UPDATE_MS) : undefined;
     return () => clearTimeout(timer);
   }, [step]);
   const accept = async (apply: AppUpdates['apply']): Promise<void> => {

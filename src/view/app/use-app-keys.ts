@@ -2,22 +2,28 @@ import { useLayoutEffect } from 'preact/hooks';
 import { ignoreKeyRepeat, trackClickedButton } from '#view/ui/controls/key-owner.ts';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 
-/** Outside a study screen, Enter only follows links, so that it never saves or imports anything by surprise. */
-const primaryButtons = [
+/**
+ * The buttons that Enter can press, in order of priority. Outside a study screen (`data-frame`), Enter only follows
+ * links, so that it never saves or imports anything unexpectedly.
+ */
+const PRIMARY_BUTTON_SELECTORS = [
   '[data-frame] [data-foot] [data-primary]',
-  // An article's button would skip all of its text and questions.
+  // Articles are excluded, because their button would skip all of the text and questions.
   '[data-frame] [data-primary]:not([data-article] *)',
   'main a[data-primary]',
 ];
 
-/** The keys that work on every screen, unless the screen has its own use for them. */
+/** Registers the keyboard shortcuts that work on every screen, unless the screen overrides them. */
 export function useAppKeys(): void {
   useLayoutEffect(trackClickedButton, []);
   useLayoutEffect(ignoreKeyRepeat, []);
-  useShortcuts({ Enter: () => press(primaryButtons), '/': () => press(['main [data-search]']) }, { isFallback: true });
+  useShortcuts(
+    { Enter: () => clickFirstVisible(PRIMARY_BUTTON_SELECTORS), '/': () => clickFirstVisible(['main [data-search]']) },
+    { isFallback: true },
+  );
 }
 
-function press(selectors: readonly string[]): void {
-  const found = selectors.flatMap((selector) => [...document.querySelectorAll<HTMLElement>(selector)]);
-  found.find((element) => element.getClientRects().length > 0)?.click();
+function clickFirstVisible(selectors: readonly string[]): void {
+  const elements = selectors.flatMap((selector) => [...document.querySelectorAll<HTMLElement>(selector)]);
+  elements.find((element) => element.getClientRects().length > 0)?.click();
 }

@@ -2,8 +2,8 @@ import type { SnapshotService } from '#device/services/snapshots/snapshot-servic
 import { whenIdle } from '#device/services/device/when-idle.ts';
 
 /**
- * Copies the log once a week. An app can stay open for weeks without being started again, so this also checks each time
- * the learner returns to it.
+ * Takes a snapshot of the log once a week. The app can stay open for weeks without restarting, so this also checks
+ * whenever the learner returns to it.
  */
 export function scheduleWeeklySnapshots(snapshots: SnapshotService): void {
   void snapshots.takeWeekly();

@@ -9,43 +9,45 @@ import type { SnapshotReason } from '#device/services/snapshots/snapshot.ts';
 import { formatRelativeDate } from '#view/features/formatting/format-date.ts';
 import { describeStorageError } from '#view/features/saving/describe-storage-error.ts';
 
-/** How much a log holds, in words that a learner can picture. */
+/** Formats a number of log events in terms that a learner understands, such as "12 answers and changes". */
 export const formatEventCount = (count: number): string =>
   formatCount(count, 'answer or change', 'answers and changes');
 
 export const formatLogLimit = (): string =>
   `Quorum can hold up to ${MAX_LOG_EVENTS.toLocaleString('en')} answers and changes`;
 
-/** What a backup holds beside the progress, as in ", with all your own cards and 3 pictures". */
-export function formatBackupExtras(hasOwnCards: boolean, images: number): string {
-  const parts = [hasOwnCards && 'all your own cards', images > 0 && formatCount(images, 'image')].filter(Boolean);
-  return parts.length > 0 ? `, with ${parts.join(' and ')}` : '';
+/** Lists what a backup contains besides progress, as in ", with all your own cards and 3 images". */
+export function formatBackupExtras(hasOwnCards: boolean, imageCount: number): string {
+  const extras = [hasOwnCards && 'all your own cards', imageCount > 0 && formatCount(imageCount, 'image')].filter(
+    Boolean,
+  );
+  return extras.length > 0 ? `, with ${extras.join(' and ')}` : '';
 }
 
-export function describeSavedBackup(name: string, summary: Partial<BackupSummary> = {}, images = 0): string {
+export function describeSavedBackup(fileName: string, summary: Partial<BackupSummary> = {}, imageCount = 0): string {
   const { sections = 0, cards = 0, hasOwnCards = false } = summary;
-  const studied =
+  const studiedText =
     sections + cards > 0 ? ` on ${formatCount(sections, 'section')} and ${formatCount(cards, 'card')}` : '';
-  const also = formatBackupExtras(hasOwnCards, images);
-  return `Saved your progress${studied}${also && `${also},`} as ${name}.`;
+  const extras = formatBackupExtras(hasOwnCards, imageCount);
+  return `Saved your progress${studiedText}${extras && `${extras},`} as ${fileName}.`;
 }
 
-/** Says what has changed after a file or a copy was added. The lines that were left out are listed separately. */
-export function describeRestoreReport(report: RestoreReport, hasAddedPictures = false): string {
-  if (hasAddedPictures && report.added === 0 && report.alreadyInLog > 0) return 'Your progress was already here.';
-  const cut = ` The file was truncated, so its last ${formatEventCount(report.missing)} ${report.missing === 1 ? 'is' : 'are'} missing.`;
-  return `${addedWords(report)}${report.missing > 0 ? cut : ''}`;
+/** Describes the result of restoring a file or a snapshot. Skipped lines are listed separately. */
+export function describeRestoreReport(report: RestoreReport, hasAddedImages = false): string {
+  if (hasAddedImages && report.added === 0 && report.alreadyInLog > 0) return 'Your progress was already here.';
+  const truncationNote = ` The file was truncated, so its last ${formatEventCount(report.missing)} ${report.missing === 1 ? 'is' : 'are'} missing.`;
+  return `${describeAddedEvents(report)}${report.missing > 0 ? truncationNote : ''}`;
 }
 
-function addedWords({ added, alreadyInLog, ofUnknownKind }: RestoreReport): string {
+function describeAddedEvents({ added, alreadyInLog, ofUnknownKind }: RestoreReport): string {
   if (added + alreadyInLog === 0) return 'Nothing was added, because the file has no usable progress.';
   if (added === 0) return 'Nothing was added, because everything in it was already here.';
-  const rest = alreadyInLog > 0 ? ' The rest was already here.' : '';
-  const newer = ` Quorum will use ${ofUnknownKind} of the new ones once it’s updated, because a newer version wrote them.`;
-  return `Progress restored (${formatEventCount(added)}).${rest}${ofUnknownKind > 0 ? newer : ''}`;
+  const duplicatesNote = alreadyInLog > 0 ? ' The rest was already here.' : '';
+  const newerVersionNote = ` Quorum will use ${ofUnknownKind} of the new ones once it’s updated, because a newer version wrote them.`;
+  return `Progress restored (${formatEventCount(added)}).${duplicatesNote}${ofUnknownKind > 0 ? newerVersionNote : ''}`;
 }
 
-/** Why the app made a copy by itself. */
+/** Labels for the reasons why the app takes a snapshot automatically. */
 export const snapshotReasonLabels: Readonly<Record<SnapshotReason, string>> = {
   restore: 'Before a restore',
   upgrade: 'Before an app update',
@@ -53,16 +55,16 @@ export const snapshotReasonLabels: Readonly<Record<SnapshotReason, string>> = {
   week: 'Weekly copy',
 };
 
-/** "yesterday at 21:04" */
-export function formatDateTime(at: number, now: Instant): string {
-  const local = (ms: number) => ms + now.offset * 60_000;
-  const day = (ms: number) => Math.floor(local(ms) / 86_400_000);
-  return `${formatRelativeDate(day(at), day(now.at))} at ${new Date(local(at)).toISOString().slice(11, 16)}`;
+/** Formats a timestamp in the current time zone, as in "yesterday at 21:04". */
+export function formatDateTime(timeMs: number, now: Instant): string {
+  const toLocalMs = (ms: number) => ms + now.offset * 60_000;
+  const toLocalDay = (ms: number) => Math.floor(toLocalMs(ms) / 86_400_000);
+  return `${formatRelativeDate(toLocalDay(timeMs), toLocalDay(now.at))} at ${new Date(toLocalMs(timeMs)).toISOString().slice(11, 16)}`;
 }
 
 export const formatMegabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6).toLocaleString('en')} MB`;
 
-/** Why a chosen file could not be restored. */
+/** Explains why the chosen file couldn't be restored. */
 export function describeRestoreError(error: BackupError | ImageError | ArchiveError): string {
   switch (error.kind) {
     case 'archive-damaged':
@@ -70,11 +72,11 @@ export function describeRestoreError(error: BackupError | ImageError | ArchiveEr
     case 'archive-encrypted':
       return 'This ZIP file is password-protected, so Quorum can’t open it. Unzip it, and compress its folder again without a password. Nothing was changed.';
     case 'archive-with-several':
-      return `This ZIP file contains ${error.names.length} backups (${someNames(error.names)}), and Quorum restores one at a time. Unzip it, and choose each backup by itself or in a ZIP file with its “pictures” folder. Nothing was changed.`;
+      return `This ZIP file contains ${error.names.length} backups (${formatFileNames(error.names)}), and Quorum restores one at a time. Unzip it, and choose each backup by itself or in a ZIP file with its “pictures” folder. Nothing was changed.`;
     case 'archive-without-text': {
       const archives = error.names.filter((name) => /\.zip$/i.test(name));
       return archives.length > 0
-        ? `This ZIP file contains another ZIP file (${someNames(archives)}). Unzip it once, and choose the ZIP file inside. Nothing was changed.`
+        ? `This ZIP file contains another ZIP file (${formatFileNames(archives)}). Unzip it once, and choose the ZIP file inside. Nothing was changed.`
         : 'This ZIP file isn’t a Quorum backup, because it has no file ending in “.jsonl”. Nothing was changed.';
     }
     default:
@@ -82,15 +84,17 @@ export function describeRestoreError(error: BackupError | ImageError | ArchiveEr
   }
 }
 
-const FILES_NAMED = 3;
-const LONGEST_NAME = 40;
+const MAX_LISTED_FILES = 3;
+const MAX_FILE_NAME_CHARACTERS = 40;
 
-function someNames(paths: readonly string[]): string {
-  const names = paths.slice(0, FILES_NAMED).map((path) => path.slice(path.lastIndexOf('/') + 1).slice(0, LONGEST_NAME));
-  return names.join(', ') + (paths.length > FILES_NAMED ? ', …' : '');
+function formatFileNames(paths: readonly string[]): string {
+  const names = paths
+    .slice(0, MAX_LISTED_FILES)
+    .map((path) => path.slice(path.lastIndexOf('/') + 1).slice(0, MAX_FILE_NAME_CHARACTERS));
+  return names.join(', ') + (paths.length > MAX_LISTED_FILES ? ', …' : '');
 }
 
-/** Why a backup could not be written or read, or pictures could not be stored. */
+/** Explains why a backup couldn't be written or read, or why images couldn't be stored. */
 export function describeBackupError(error: BackupError | ImageError): string {
   switch (error.kind) {
     case 'not-a-backup':

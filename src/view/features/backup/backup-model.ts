@@ -22,41 +22,45 @@ import { describeUnrestoredImages, describeRestoredImages } from './image-messag
 import { saveFile, sendFile } from '#view/features/files/save-file.ts';
 import { createModelState } from '#view/features/page/screen-model.ts';
 
-/** A file or an earlier copy that the learner has chosen. None of its entries have been added yet. */
+/** A backup file or snapshot that the learner has chosen, but not yet confirmed. None of its events have been added. */
 interface ChosenFile extends BackupSummary {
+  /** The file, or a snapshot's text. */
   readonly file: File | string;
-  /** What to tell the learner if it comes from another course. */
+  /** The warning to show if the backup is from another course. */
   readonly warning: string | null;
+  /** The number of images in the file. */
   readonly images: number;
+  /** The images that its cards use, but that aren't in the file or on this device. */
   readonly absent: MissingBackupImages;
 }
 
 interface BackupState {
   readonly chosen: ChosenFile | null;
-  /** Copies that the app made by itself, latest first. */
+  /** The snapshots that the app took automatically, newest first. */
   readonly copies: readonly Snapshot[];
   readonly isBusy: boolean;
   /** How much of the restore is done, from 0 to 1, or `null` if no restore is running. */
   readonly progress: number | null;
   readonly outcome: CommandOutcome | null;
-  /** The ids of the entries that the last restore added. They are needed to undo it. */
+  /** The IDs of the events that the last restore added, which are needed to undo it. */
   readonly addedIds: RestoreReport['addedIds'];
   readonly addedImages: readonly string[];
-  /** The lines of the last restored file that could not be used. */
+  /** The lines of the last restored file that were skipped as invalid. */
   readonly leftOut: RestoreReport['leftOut'];
 }
 
 export type BackupModel = ReturnType<typeof createBackupModel>;
 
-const UPLOADED = 'This restore has already been synced, so it can no longer be undone. Nothing was changed.';
+const ALREADY_SYNCED_MESSAGE =
+  'This restore has already been synced, so it can no longer be undone. Nothing was changed.';
 
 const noOutcome = { outcome: null, addedIds: [], addedImages: [], leftOut: [] };
-const bad = (words: string) => ({ outcome: { isGood: false, words } });
-const good = (words: string) => ({ outcome: { isGood: true, words } });
+const toFailure = (message: string) => ({ outcome: { isGood: false, words: message } });
+const toSuccess = (message: string) => ({ outcome: { isGood: true, words: message } });
 
 /**
- * Saves progress to a file or sends it to another device, and restores it from such a file or from the copies that the
- * app makes by itself.
+ * The state and commands for backups: saving progress to a file, sending it to another device, and restoring it from a
+ * file or an automatic snapshot.
  */
 export function createBackupModel({
   backup,
@@ -77,12 +81,12 @@ export function createBackupModel({
   const loadCopies = async () => set({ copies: await snapshots.list() });
 
   /**
-   * Each command waits for the one before it, because the learner may choose a file while another one is still being
-   * added.
+   * The tail of the command queue. Commands run one at a time, because the learner may choose a file while another is
+   * still being restored.
    */
-  let last: Promise<unknown> = Promise.resolve();
-  const inTurn = (run: () => Promise<Partial<BackupState>>): Promise<void> => {
-    const turn = last.then(async () => {
+  let lastCommand: Promise<unknown> = Promise.resolve();
+  const enqueue = (run: () => Promise<Partial<BackupState>>): Promise<void> => {
+    const command = lastCommand.then(async () => {
       set({ isBusy: true, ...noOutcome });
       try {
         set(await run());
@@ -90,73 +94,79 @@ export function createBackupModel({
         set({ isBusy: false, progress: null });
       }
     });
-    last = turn.catch(() => {});
-    return turn;
+    lastCommand = command.catch(() => {});
+    return command;
   };
 
-  const add = async (file: File | string): Promise<Partial<BackupState>> => {
+  const restoreFile = async (file: File | string): Promise<Partial<BackupState>> => {
     set({ progress: 0 });
-    const restored = await restoreBackupFile({ backup, images }, file, (fraction) => set({ progress: fraction }));
+    const result = await restoreBackupFile({ backup, images }, file, (fraction) => set({ progress: fraction }));
     await loadCopies();
-    if (!restored.ok) return bad(describeRestoreError(restored.error));
-    const { added, alreadyInLog, addedIds, leftOut, images: pictures, absent } = restored.value;
+    if (!result.ok) return toFailure(describeRestoreError(result.error));
+    const { added, alreadyInLog, addedIds, leftOut, images: restoredImages, absent } = result.value;
     if (added + alreadyInLog > 0) {
-      const log = await progress.summary();
-      device.acceptLog(log.ok ? log.value : undefined);
+      const summary = await progress.summary();
+      device.acceptLog(summary.ok ? summary.value : undefined);
     }
-    const words =
-      describeRestoreReport(restored.value, pictures.added.length > 0) +
-      describeRestoredImages(pictures) +
+    const message =
+      describeRestoreReport(result.value, restoredImages.added.length > 0) +
+      describeRestoredImages(restoredImages) +
       describeUnrestoredImages(absent);
     return {
-      outcome: { isGood: added + alreadyInLog > 0, isPartial: absent.count + pictures.damaged > 0, words },
+      outcome: {
+        isGood: added + alreadyInLog > 0,
+        isPartial: absent.count + restoredImages.damaged > 0,
+        words: message,
+      },
       addedIds,
-      addedImages: pictures.added,
+      addedImages: restoredImages.added,
       leftOut,
     };
   };
 
-  /** A backup can only hold the pictures that this device has. */
-  const withMissingPictures = async (words: string): Promise<Partial<BackupState>> => {
-    const missing = await countMissingImages({ images, progress });
-    const lack =
-      missing > 0 ? ` The backup is missing ${formatCount(missing, 'image')} that this device doesn’t have.` : '';
-    return { outcome: { isGood: true, isPartial: missing > 0, words: words + lack } };
+  /** Reports success, and warns about missing images, because a backup can only include those on this device. */
+  const reportBackupSuccess = async (message: string): Promise<Partial<BackupState>> => {
+    const missingCount = await countMissingImages({ images, progress });
+    const missingNote =
+      missingCount > 0
+        ? ` The backup is missing ${formatCount(missingCount, 'image')} that this device doesn’t have.`
+        : '';
+    return { outcome: { isGood: true, isPartial: missingCount > 0, words: message + missingNote } };
   };
 
   /** Reads what a file contains, so that the learner can confirm before anything is added. */
-  const examine = async (file: File | string): Promise<Partial<BackupState>> => {
-    const described = await inspectBackupFile({ backup, images }, file);
-    if (!described.ok) return bad(describeRestoreError(described.error));
-    return { chosen: { file, ...described.value, warning: await getOtherCourseWarning(described.value, content) } };
+  const inspectFile = async (file: File | string): Promise<Partial<BackupState>> => {
+    const summary = await inspectBackupFile({ backup, images }, file);
+    if (!summary.ok) return toFailure(describeRestoreError(summary.error));
+    return { chosen: { file, ...summary.value, warning: await getOtherCourseWarning(summary.value, content) } };
   };
-  const choose = (file: File) => inTurn(() => examine(file));
+  const choose = (file: File) => enqueue(() => inspectFile(file));
 
   return {
     state,
     loadCopies,
-    /** Clears the last outcome, so that the dialog for deleting everything does not show an old one. */
+    /** Clears the last outcome, so that the dialog for deleting everything doesn't show a stale one. */
     forgetOutcome: () => set(noOutcome),
     save: () =>
-      inTurn(async () => {
-        const saved = await createBackupFile({ backup, images });
-        if (!saved.ok) return bad(describeBackupError(saved.error));
-        const { name, text } = saved.value;
-        if (!(await saveFile(device, name, 'text/plain', saved.value.content))) return {};
-        const described = await backup.describe(text);
-        return withMissingPictures(
-          describeSavedBackup(name, described.ok ? described.value : undefined, saved.value.images),
+      enqueue(async () => {
+        const backupFile = await createBackupFile({ backup, images });
+        if (!backupFile.ok) return toFailure(describeBackupError(backupFile.error));
+        const { name, text } = backupFile.value;
+        if (!(await saveFile(device, name, 'text/plain', backupFile.value.content))) return {};
+        const summary = await backup.describe(text);
+        return reportBackupSuccess(
+          describeSavedBackup(name, summary.ok ? summary.value : undefined, backupFile.value.images),
         );
       }),
     send: () =>
-      inTurn(async () => {
-        const saved = await createBackupFile({ backup, images });
-        if (!saved.ok) return bad(describeBackupError(saved.error));
-        // Browsers do not share .jsonl files, but they do share .txt files.
-        const name = saved.value.name.replace(/\.jsonl$/, '.txt');
-        const sent = await sendFile(device, name, 'text/plain', saved.value.content);
-        if (sent === 'cancelled') return {};
-        return withMissingPictures(sentWords(sent, name));
+      enqueue(async () => {
+        const backupFile = await createBackupFile({ backup, images });
+        if (!backupFile.ok) return toFailure(describeBackupError(backupFile.error));
+        // Browsers won't share .jsonl files, but they will share .txt files.
+        const name = backupFile.value.name.replace(/\.jsonl$/, '.txt');
+        const sendResult = await sendFile(device, name, 'text/plain', backupFile.value.content);
+        if (sendResult === 'cancelled') return {};
+        return reportBackupSuccess(describeSentBackup(sendResult, name));
       }),
     choose,
     /** If another app has shared a file with this one, treats the file as if the learner had chosen it here. */
@@ -165,35 +175,38 @@ export function createBackupModel({
       if (file) await choose(file);
     },
     cancel: () => set({ chosen: null }),
+    /** Restores the chosen file, once the learner has confirmed. */
     addChosen: () => {
       const { chosen } = state.value;
       set({ chosen: null });
-      return inTurn(async () => (chosen ? add(chosen.file) : {}));
+      return enqueue(async () => (chosen ? restoreFile(chosen.file) : {}));
     },
-    bringBack: (copy: Snapshot) =>
-      inTurn(async () => {
-        const text = await snapshots.read(copy);
-        if (text === null) return bad('This copy can no longer be read. Nothing was changed.');
-        const examined = await examine(text);
-        return examined.chosen?.warning ? examined : add(text);
+    /** Restores a snapshot. It only asks for confirmation if the snapshot is from another course. */
+    bringBack: (snapshot: Snapshot) =>
+      enqueue(async () => {
+        const text = await snapshots.read(snapshot);
+        if (text === null) return toFailure('This copy can no longer be read. Nothing was changed.');
+        const inspection = await inspectFile(text);
+        return inspection.chosen?.warning ? inspection : restoreFile(text);
       }),
-    /** Removes the entries that the last restore added. Everything that the learner has done since then stays. */
+    /** Removes the events and images that the last restore added, and keeps what the learner has done since. */
     undo: () => {
       const { addedIds, addedImages } = state.value;
-      return inTurn(async () => {
-        const undone = await runInterruptibleAction(async () => {
-          const taken = await (sync.isOn() ? await sync.open() : progress).takeBack(addedIds);
-          if (taken.ok && addedImages.length > 0) await images.remove(addedImages);
-          return taken;
+      return enqueue(async () => {
+        const undoResult = await runInterruptibleAction(async () => {
+          const removal = await (sync.isOn() ? await sync.open() : progress).takeBack(addedIds);
+          if (removal.ok && addedImages.length > 0) await images.remove(addedImages);
+          return removal;
         });
-        if (!undone.ok) {
-          return undone.error.kind === 'uploaded'
-            ? bad(UPLOADED)
-            : { ...bad(describeBackupError(undone.error)), addedIds, addedImages };
+        if (!undoResult.ok) {
+          return undoResult.error.kind === 'uploaded'
+            ? toFailure(ALREADY_SYNCED_MESSAGE)
+            : { ...toFailure(describeBackupError(undoResult.error)), addedIds, addedImages };
         }
-        return good('Restore undone. Nothing else was changed.');
+        return toSuccess('Restore undone. Nothing else was changed.');
       });
     },
+    /** Saves the skipped lines as a text file. */
     saveLeftOut: () => {
       const lines = state.value.leftOut.map(
         ({ line, reason, text }) => `Line ${line} was left out: ${reason}.\n${text}\n`,
@@ -203,7 +216,7 @@ export function createBackupModel({
   };
 }
 
-const sentWords = (sent: 'shared' | 'saved', name: string): string =>
-  sent === 'shared'
+const describeSentBackup = (sendResult: 'shared' | 'saved', fileName: string): string =>
+  sendResult === 'shared'
     ? 'Sent. On your other device, open Quorum’s settings and choose “Restore a backup”.'
-    : `Saved as ${name}. Move this file to your other device, open Quorum’s settings there, and choose “Restore a backup”.`;
+    : `Saved as ${fileName}. Move this file to your other device, open Quorum’s settings there, and choose “Restore a backup”.`;

@@ -4,10 +4,10 @@ import { Deferred } from '#view/ui/layout/deferred.tsx';
 import type { BackupModel } from './backup-model.ts';
 import { OutcomeNotice } from './outcome-notice.tsx';
 
-const loadOpenChoices = async () => (await import('#view/features/writing/conflict-list.tsx')).ConflictList;
+const loadConflictList = async () => (await import('#view/features/writing/conflict-list.tsx')).ConflictList;
 
-/** How many lines are listed here. The file that the learner can save has all of them. */
-const LINES_SHOWN = 3;
+/** How many skipped lines are listed on screen. The learner can save a file that has all of them. */
+const MAX_LISTED_LINES = 3;
 
 interface BackupOutcomeProps {
   readonly model: BackupModel;
@@ -38,14 +38,14 @@ export function BackupOutcome({ model, onDismiss }: BackupOutcomeProps) {
   return (
     <>
       <OutcomeNotice outcome={outcome} actions={actions || undefined} onDismiss={onDismiss}>
-        {leftOut.slice(0, LINES_SHOWN).map(({ line, reason }) => (
+        {leftOut.slice(0, MAX_LISTED_LINES).map(({ line, reason }) => (
           <p key={line}>
             Line {line} was left out: {reason}.
           </p>
         ))}
-        {leftOut.length > LINES_SHOWN && <p>So were {leftOut.length - LINES_SHOWN} more lines.</p>}
+        {leftOut.length > MAX_LISTED_LINES && <p>So were {leftOut.length - MAX_LISTED_LINES} more lines.</p>}
       </OutcomeNotice>
-      {addedIds.length > 0 && <Deferred load={loadOpenChoices} props={{}} />}
+      {addedIds.length > 0 && <Deferred load={loadConflictList} props={{}} />}
     </>
   );
 }

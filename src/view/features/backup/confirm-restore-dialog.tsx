@@ -9,7 +9,7 @@ import { describeUnrestoredImages } from './image-messages.ts';
 import { SyncWarning } from './sync-warning.tsx';
 import styles from './backup.module.css';
 
-/** Asks the learner to confirm before the entries of a chosen file are added. */
+/** Asks the learner to confirm before the chosen file is restored. */
 export function ConfirmRestoreDialog({ model }: { readonly model: BackupModel }) {
   const { clock } = useServices();
   const { chosen } = model.state.value;

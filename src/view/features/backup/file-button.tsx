@@ -5,37 +5,44 @@ import { Button } from '#view/ui/controls/button.tsx';
 interface FileButtonProps {
   readonly children: ComponentChildren;
   readonly isDisabled: boolean;
-  /** Lets the learner choose several files, which `all` then has. */
+  /** Lets the learner choose several files, which are passed to `onChoose` as `allFiles`. */
   readonly isMultiple?: boolean;
   readonly isPrimary?: boolean;
-  readonly onChoose: (file: File, all: readonly File[]) => void;
+  readonly onChoose: (file: File, allFiles: readonly File[]) => void;
 }
 
 /**
- * Opens the system's file picker. The browser's own file field cannot be styled, so it stays hidden. It accepts every
- * type of file, because phones grey out a backup if they do not know its extension.
+ * Opens the system's file picker. The native file input can't be styled, so it stays hidden. It accepts any file type,
+ * because phones grey out a backup if they don't recognise its extension.
  */
 export function FileButton({ children, isDisabled, isMultiple = false, isPrimary, onChoose }: FileButtonProps) {
-  const field = useRef<HTMLInputElement>(null);
-  // Only a tap itself may open the picker, so a prerendered page cannot keep the tap until the app has started.
-  const [isStarted, setStarted] = useState(false);
-  useLayoutEffect(() => setStarted(true), []);
-  const choose = (input: HTMLInputElement) => {
-    const all = Array.from(input.files ?? []);
-    if (all[0]) onChoose(all[0], all);
-    // Otherwise, there would be no event when the learner chooses the same file again.
+  const inputRef = useRef<HTMLInputElement>(null);
+  // The picker only opens in response to a real tap, so a tap on the prerendered page can't be replayed later. The
+  // button is therefore disabled until it's mounted.
+  const [isMounted, setMounted] = useState(false);
+  useLayoutEffect(() => setMounted(true), []);
+  const handleChange = (input: HTMLInputElement) => {
+    const files = Array.from(input.files ?? []);
+    if (files[0]) onChoose(files[0], files);
+    // Reset the input, or choosing the same file again wouldn't fire a change event.
     input.value = '';
   };
   return (
     <>
       <Button
         {...(isPrimary && { variant: 'go' })}
-        isDisabled={isDisabled || !isStarted}
-        onClick={() => field.current?.click()}
+        isDisabled={isDisabled || !isMounted}
+        onClick={() => inputRef.current?.click()}
       >
         {children}
       </Button>
-      <input type="file" hidden multiple={isMultiple} ref={field} onChange={(event) => choose(event.currentTarget)} />
+      <input
+        type="file"
+        hidden
+        multiple={isMultiple}
+        ref={inputRef}
+        onChange={(event) => handleChange(event.currentTarget)}
+      />
     </>
   );
 }

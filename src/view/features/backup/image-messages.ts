@@ -2,14 +2,14 @@ import { formatCount } from '#base/plural.ts';
 import type { MissingBackupImages } from '#device/services/backup/backup-with-images.ts';
 import type { FileWithImages, StoreImagesResult } from '#device/services/images/image-files.ts';
 
-/** Goes after what else a file holds, as in "12 cards and 3 pictures". */
+/** Returns a suffix for a description of a file's contents, as in "12 cards and 3 images". */
 export const formatImageCountSuffix = (count: number): string =>
   count > 0 ? ` and ${formatCount(count, 'image')}` : '';
 
 export const describeUnexportedImages = ({ missing }: Pick<FileWithImages, 'missing'>): string =>
   missing > 0 ? ` It’s missing ${formatCount(missing, 'image')} that this device doesn’t have.` : '';
 
-/** Anki reads no ZIP file of text and pictures, and looks for pictures in a folder of its own. */
+/** Anki can't import a ZIP file of text and images, and only looks for images in its own media folder. */
 export const ANKI_UNZIP_HINT =
   'For Anki, unzip it and copy the files in “pictures” into your Anki profile’s “collection.media” folder.';
 
@@ -17,13 +17,13 @@ export const describeRestoredImages = ({ added, damaged }: StoreImagesResult): s
   (added.length > 0 ? ` Added ${formatCount(added.length, 'image')}.` : '') +
   (damaged > 0 ? ` Skipped ${formatCount(damaged, 'damaged image')}, which another backup may still have.` : '');
 
-const absenceWords: Readonly<Record<MissingBackupImages['source'], string>> = {
+const missingImageReasons: Readonly<Record<MissingBackupImages['source'], string>> = {
   text: 'because this file contains only text. Choose the backup’s ZIP file instead. If you’ve unzipped it, compress its folder again, with “pictures” in it.',
   archive:
     'because this ZIP file is incomplete. Choose the original ZIP file instead, or a backup from a device that shows the images.',
   copy: 'because the copies on this device contain only text. To get images back, restore a ZIP backup.',
 };
 
-/** Is empty if no picture is absent, and begins with a space otherwise. */
+/** Returns an empty string if no images are missing, and otherwise a sentence with a leading space. */
 export const describeUnrestoredImages = ({ count, source }: MissingBackupImages): string =>
-  count > 0 ? ` ${formatCount(count, 'image is', 'images are')} missing, ${absenceWords[source]}` : '';
+  count > 0 ? ` ${formatCount(count, 'image is', 'images are')} missing, ${missingImageReasons[source]}` : '';

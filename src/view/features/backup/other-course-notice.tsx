@@ -6,30 +6,34 @@ import { readStanding } from '#device/services/study/read-standing.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
-type Words = Partial<Record<ForeignIdShare, string>>;
+/** The warning to show, depending on how many of the log's sections and questions aren't in this course. */
+type Warnings = Partial<Record<ForeignIdShare, string>>;
 
-const onToday: Words = {
+const todayWarnings: Warnings = {
   all: 'Another course has used this URL, so the progress you see here is from that course. To keep the two apart, open each at its own URL.',
 };
 
-const beforeDeleting: Words = {
+const deletionWarnings: Warnings = {
   all: 'Another course has used this URL, and its progress will be deleted too.',
   some: 'Some of your progress is on sections or questions that this course doesn’t have. If another course has used this URL, its progress will be deleted too.',
 };
 
-/** All courses at one address share the log, whose storage does not know the course. */
+/**
+ * Warns if the log seems to contain another course's progress. All courses served from one URL share the same log,
+ * because storage isn't separated by course.
+ */
 export function OtherCourseNotice({ isDeleting }: { readonly isDeleting: boolean }): VNode | null {
   const services = useServices();
-  const [words, setWords] = useState<string | undefined>(undefined);
+  const [warning, setWarning] = useState<string | undefined>(undefined);
   useEffect(() => {
     void readStanding(services).then(async (standing) => {
       if (!standing.ok) return;
       const { sections, checks } = standing.value;
       const ids = [...sections.map(({ section }) => section), ...checks.flatMap(({ items }) => items)];
-      const found = (isDeleting ? beforeDeleting : onToday)[await checkForeignIds(ids, services.content)];
-      setWords(found);
-      if (found) announce(found);
+      const message = (isDeleting ? deletionWarnings : todayWarnings)[await checkForeignIds(ids, services.content)];
+      setWarning(message);
+      if (message) announce(message);
     });
   }, []);
-  return words ? <Notice tone="bad">{words}</Notice> : null;
+  return warning ? <Notice tone="bad">{warning}</Notice> : null;
 }

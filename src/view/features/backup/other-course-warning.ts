@@ -4,18 +4,23 @@ import type { ContentService } from '#device/services/content/content-service.ts
 import { checkForeignIds } from '#device/services/content/foreign-ids.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 
-const LONGEST_TITLE_CHARACTERS = 100;
+const MAX_TITLE_CHARACTERS = 100;
 
-/** An older backup names no course, and a copied course may have kept its id, so what a backup is about counts too. */
+/**
+ * Returns a warning if the backup is from another course, or `null`. Older backups don't name their course, and a
+ * copied course may have kept its ID, so this also checks whether the backup's sections and questions belong to this
+ * course.
+ */
 export async function getOtherCourseWarning(
-  { course: name, studied }: BackupSummary,
+  { course: backupCourseName, studied }: BackupSummary,
   content: ContentService,
 ): Promise<string | null> {
   const course = await content.track().catch(nullIfUnavailable);
   if (!course) return null;
-  const hasOtherName = name !== null && !matchesCourseName(course, name);
+  const hasOtherName = backupCourseName !== null && !matchesCourseName(course, backupCourseName);
   if (!hasOtherName && (await checkForeignIds(studied, content)) !== 'all') return null;
-  const title = name === null ? course.title : parseCourseTitle(name).slice(0, LONGEST_TITLE_CHARACTERS);
-  const other = title === course.title ? 'another course' : `the course “${title}”`;
-  return `This backup is from ${other}, but you’re in “${course.title}”. Restoring it mixes the two, so modules you haven’t studied may count as passed.`;
+  const title =
+    backupCourseName === null ? course.title : parseCourseTitle(backupCourseName).slice(0, MAX_TITLE_CHARACTERS);
+  const otherCourse = title === course.title ? 'another course' : `the course “${title}”`;
+  return `This backup is from ${otherCourse}, but you’re in “${course.title}”. Restoring it mixes the two, so modules you haven’t studied may count as passed.`;
 }

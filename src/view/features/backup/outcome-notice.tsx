@@ -6,16 +6,15 @@ import { Notice } from '#view/ui/layout/notice.tsx';
 /** The outcome of a command, as a sentence for the learner. */
 export interface CommandOutcome {
   readonly isGood: boolean;
-  /** The command has worked, but the words also tell of something that is missing. */
+  /** True if the command succeeded, but the message also warns that something is missing. */
   readonly isPartial?: boolean;
+  /** The message to show and announce. */
   readonly words: string;
 }
 
 interface OutcomeNoticeProps {
   readonly outcome: CommandOutcome | null;
-  /**
-   * Details that follow the sentence. They are not announced to screen readers, so that the announcement stays short.
-   */
+  /** Details that follow the message. They aren't announced to screen readers, to keep the announcement short. */
   readonly children?: ComponentChildren;
   /** Buttons for what the learner can do next. */
   readonly actions?: ComponentChildren;

@@ -5,7 +5,7 @@ import { formatEventCount, formatDateTime, snapshotReasonLabels } from './backup
 import { SyncWarning } from './sync-warning.tsx';
 import styles from './backup.module.css';
 
-/** The copies that the app made by itself, each with a button to restore it. */
+/** Lists the snapshots that the app took automatically, each with a button to restore it. */
 export function SnapshotList({ model }: { readonly model: BackupModel }) {
   const { clock } = useServices();
   const { copies, isBusy } = model.state.value;
@@ -13,17 +13,21 @@ export function SnapshotList({ model }: { readonly model: BackupModel }) {
     <>
       <SyncWarning />
       <ul class={`lines ${styles.copies}`}>
-        {copies.map((copy) => (
-          <li key={copy.at}>
+        {copies.map((snapshot) => (
+          <li key={snapshot.at}>
             <div>
-              <span class={styles.moment} id={`copy-${copy.at}`}>
-                {formatDateTime(copy.at, clock.now())}
+              <span class={styles.moment} id={`copy-${snapshot.at}`}>
+                {formatDateTime(snapshot.at, clock.now())}
               </span>
               <span class="quiet">
-                {snapshotReasonLabels[copy.reason]} · {formatEventCount(copy.events)}
+                {snapshotReasonLabels[snapshot.reason]} · {formatEventCount(snapshot.events)}
               </span>
             </div>
-            <Button isDisabled={isBusy} describedBy={`copy-${copy.at}`} onClick={() => void model.bringBack(copy)}>
+            <Button
+              isDisabled={isBusy}
+              describedBy={`copy-${snapshot.at}`}
+              onClick={() => void model.bringBack(snapshot)}
+            >
               Restore this copy
             </Button>
           </li>

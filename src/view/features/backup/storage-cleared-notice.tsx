@@ -9,21 +9,21 @@ import { BackupOutcome } from './backup-outcome.tsx';
 import { formatEventCount, formatDateTime } from './backup-messages.ts';
 import { FileButton } from './file-button.tsx';
 
-const WORDS = 'This browser’s storage was cleared, and your progress went with it. New answers are being saved.';
+const MESSAGE = 'This browser’s storage was cleared, and your progress went with it. New answers are being saved.';
 
 /**
- * Tells the learner on any page that the browser has cleared the storage, and offers to restore the progress from a
- * copy or from a backup file.
+ * Tells the learner, on any page, that the browser has cleared its storage, and offers to restore their progress from a
+ * snapshot or a backup file.
  */
 export function StorageClearedNotice({ onClose }: { readonly onClose: () => void }) {
   const services = useServices();
   const model = useMemo(() => createBackupModel(services), []);
   useEffect(() => {
-    announce(WORDS);
+    announce(MESSAGE);
     void model.loadCopies();
   }, []);
   const { copies, outcome, isBusy } = model.state.value;
-  const fullest = copies.toSorted((one, other) => other.events - one.events)[0];
+  const largestSnapshot = copies.toSorted((a, b) => b.events - a.events)[0];
   const close = () => {
     services.device.acceptLog();
     onClose();
@@ -35,9 +35,9 @@ export function StorageClearedNotice({ onClose }: { readonly onClose: () => void
         onDismiss={close}
         actions={
           <div class="ways">
-            {fullest && (
-              <Button isDisabled={isBusy} onClick={() => void model.bringBack(fullest)}>
-                Restore {formatEventCount(fullest.events)}
+            {largestSnapshot && (
+              <Button isDisabled={isBusy} onClick={() => void model.bringBack(largestSnapshot)}>
+                Restore {formatEventCount(largestSnapshot.events)}
               </Button>
             )}
             <FileButton isDisabled={isBusy} onChoose={(file) => void model.choose(file)}>
@@ -46,7 +46,8 @@ export function StorageClearedNotice({ onClose }: { readonly onClose: () => void
           </div>
         }
       >
-        {WORDS} {fullest && `Quorum still has a copy from ${formatDateTime(fullest.at, services.clock.now())}.`}
+        {MESSAGE}{' '}
+        {largestSnapshot && `Quorum still has a copy from ${formatDateTime(largestSnapshot.at, services.clock.now())}.`}
       </Notice>
       <BackupOutcome model={model} />
       <ConfirmRestoreDialog model={model} />

@@ -1,6 +1,6 @@
 import { useServices } from '#device/services/services.ts';
 
-/** Says before a restore what sync means for undoing it. */
+/** Warns before a restore that it can't be undone once it has been synced. */
 export function SyncWarning() {
   if (!useServices().sync.isOn()) return null;
   return (

@@ -1,4 +1,4 @@
-/** The dialogs that write or report a card. They are in one file that is loaded when the first of them opens. */
+/** The dialogs for creating, editing and reporting a card. They share a chunk, which loads when the first opens. */
 import { useEffect, useState } from 'preact/hooks';
 import type { Deck } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
@@ -20,8 +20,12 @@ export type CardDialogRequest =
   | {
       readonly kind: 'fromSelection';
       readonly texts: readonly [before: string, selected: string, after: string];
+      /** The path of the page that the text was selected on. */
       readonly place: string;
-      /** `section#block`. The new card takes the concept of the course's cards on this paragraph or section. */
+      /**
+       * The paragraph's key, `section#block`. The new card gets the concept of a course card from this paragraph or
+       * section.
+       */
       readonly paragraph: string;
     }
   | { readonly kind: 'edit'; readonly card: StudyCard; readonly row: CardRow | undefined }
@@ -29,14 +33,14 @@ export type CardDialogRequest =
 
 export interface CardDialogProps {
   readonly task: CardDialogRequest;
-  /** `saved` is the sentence that tells the learner what was saved, or `null` if nothing was. */
-  readonly onClose: (saved: string | null) => void;
+  /** `savedMessage` tells the learner what was saved. It's `null` if nothing was. */
+  readonly onClose: (savedMessage: string | null) => void;
 }
 
-type Course = Pick<Deck, 'cards' | 'concepts'>;
+type CourseCards = Pick<Deck, 'cards' | 'concepts'>;
 
 export function CardDialog({ task, onClose }: CardDialogProps) {
-  const course = useCourse();
+  const course = useCourseCards();
   if (task.kind === 'report') {
     return (
       <Dialog title={`Report this ${task.what}`} isOpen onClose={() => onClose(null)}>
@@ -48,7 +52,9 @@ export function CardDialog({ task, onClose }: CardDialogProps) {
     );
   }
   if (task.kind !== 'edit') {
-    return course && <OwnCardEditor start={startOf(task, course)} concepts={course.concepts} onClose={onClose} />;
+    return (
+      course && <OwnCardEditor start={getInitialText(task, course)} concepts={course.concepts} onClose={onClose} />
+    );
   }
   const { card, row } = task;
   if (!('text' in card)) return <RewordDialog card={card} row={row} onClose={onClose} />;
@@ -57,19 +63,22 @@ export function CardDialog({ task, onClose }: CardDialogProps) {
   );
 }
 
-function startOf(task: Exclude<CardDialogRequest, { kind: 'edit' | 'report' }>, course: Course): CardText {
+function getInitialText(task: Exclude<CardDialogRequest, { kind: 'edit' | 'report' }>, course: CourseCards): CardText {
   if (task.kind === 'new') return { ...emptyCardText, ...task.start };
   if (task.kind === 'fromQuestion') return createCardFromItem(task.item, course);
-  const near =
+  const nearbyCard =
     course.cards.find(({ paragraph }) => paragraph === task.paragraph) ??
     course.cards.find(({ section }) => task.paragraph.startsWith(`${section}#`));
-  return { ...createCardFromSelection(...task.texts), place: task.place, concept: near?.concept ?? '' };
+  return { ...createCardFromSelection(...task.texts), place: task.place, concept: nearbyCard?.concept ?? '' };
 }
 
-/** A card can be written even if the course's cards are not on the device yet. */
-function useCourse(): Course | null {
+/**
+ * Returns `null` while loading. Falls back to an empty deck, so that a card can be written before the deck is
+ * downloaded.
+ */
+function useCourseCards(): CourseCards | null {
   const { content } = useServices();
-  const [course, setCourse] = useState<Course | null>(null);
+  const [course, setCourse] = useState<CourseCards | null>(null);
   useEffect(() => {
     void content
       .deck()

@@ -1,4 +1,4 @@
-/** The text that a new card starts with, and the rules of the form in which it is written. */
+/** Helpers for the card editor: a new card's initial text, edits to that text, and validation. */
 import { measureCardLength, MAX_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { findClozeNumbers } from '#content/own-cards/clozes.ts';
 import type { Deck } from '#content/compiled.ts';
@@ -12,101 +12,136 @@ import { getFullQuestionText } from '#content/questions/question-text.ts';
 
 type Sides = Pick<CardText, 'prompt' | 'answer'>;
 
-/** Which side a card still lacks, or `null`. */
-export function checkRequiredSides({ prompt, answer }: Sides, hasGap: boolean): string | null {
+/** Returns an error message if a required side is empty, or `null`. A cloze card doesn't need an answer. */
+export function checkRequiredSides({ prompt, answer }: Sides, hasCloze: boolean): string | null {
   if (prompt.trim() === '') return 'Write a question first.';
-  return !hasGap && answer.trim() === '' ? 'Write an answer, or hide some words in the question.' : null;
+  return !hasCloze && answer.trim() === '' ? 'Write an answer, or hide some words in the question.' : null;
 }
 
-/** Why a learner's wording of a card of the course is too long, or `null`. */
+/** Returns an error message if the learner's rewording of a course card is too long, or `null`. */
 export function checkWordingLength({ prompt, answer }: Sides): string | null {
-  const longest = Math.max(prompt.length, answer.length);
-  if (longest <= MAX_OWN_WORDS_CHARACTERS) return null;
-  return `Each side is limited to ${MAX_OWN_WORDS_CHARACTERS} characters, and this one has ${longest}. Split it into several cards.`;
+  const longestSideLength = Math.max(prompt.length, answer.length);
+  if (longestSideLength <= MAX_OWN_WORDS_CHARACTERS) return null;
+  return `Each side is limited to ${MAX_OWN_WORDS_CHARACTERS} characters, and this one has ${longestSideLength}. Split it into several cards.`;
 }
 
-/** Why an own card is too long, or `null`. Older imports have stored longer ones, which may stay as long as they are. */
-export function checkCardLength(text: Sides, stored: Sides | undefined): string | null {
+/**
+ * Returns an error message if an own card is too long, or `null`. Older imports stored cards that are over the limit,
+ * and those can be saved as long as they don't grow.
+ */
+export function checkCardLength(text: Sides, storedText: Sides | undefined): string | null {
   const length = measureCardLength(text);
-  const limit = Math.max(MAX_CARD_CHARACTERS, stored ? measureCardLength(stored) : 0);
+  const limit = Math.max(MAX_CARD_CHARACTERS, storedText ? measureCardLength(storedText) : 0);
   if (length <= limit) return null;
-  const [has, holds] = [length, MAX_CARD_CHARACTERS].map((count) => count.toLocaleString('en'));
-  return `A card is limited to ${holds} characters, and this one has ${has}. Split it into several cards.`;
+  const [formattedLength, formattedLimit] = [length, MAX_CARD_CHARACTERS].map((count) => count.toLocaleString('en'));
+  return `A card is limited to ${formattedLimit} characters, and this one has ${formattedLength}. Split it into several cards.`;
 }
 
-const PICTURE = /(!\[[^[\]\n]*\]\(image:[0-9a-f]{32}\))/;
+const IMAGE_PATTERN = /(!\[[^[\]\n]*\]\(image:[0-9a-f]{32}\))/;
 
-/** Only Markdown can show a picture, so a plain draft that has one becomes Markdown in which its words look as typed. */
+/**
+ * Only Markdown can show images, so a plain draft with an image is converted, escaping its text so that it looks the
+ * same.
+ */
 export function toMarkdownIfHasImages(text: CardText): CardText {
-  if (text.markup === 'markdown' || !PICTURE.test(`${text.prompt}\n${text.answer}`)) return text;
-  const inMarkdown = (side: string): string =>
+  if (text.markup === 'markdown' || !IMAGE_PATTERN.test(`${text.prompt}\n${text.answer}`)) return text;
+  const escapeAroundImages = (side: string): string =>
     side
-      .split(PICTURE)
-      .map((part, index) => (index % 2 === 0 && hasMarkdownSyntax(part) ? plainTextToMarkdown(part) : part))
+      .split(IMAGE_PATTERN)
+      .map((segment, index) => (index % 2 === 0 && hasMarkdownSyntax(segment) ? plainTextToMarkdown(segment) : segment))
       .join('');
-  return { ...text, markup: 'markdown', prompt: inMarkdown(text.prompt), answer: inMarkdown(text.answer) };
+  return {
+    ...text,
+    markup: 'markdown',
+    prompt: escapeAroundImages(text.prompt),
+    answer: escapeAroundImages(text.answer),
+  };
 }
 
-/** The text for the form. A card that is only in Markdown because of its pictures opens as it was typed. */
+/** Returns the text to show in the editor. A card that's only in Markdown because of its images opens as plain text. */
 export function toEditableText(text: CardText): CardText {
   if (!hasFormatting(text)) return { ...text, markup: '' };
-  const unescaped = (side: string): string =>
-    side.replaceAll(/\\(.)|&#(9|32);/g, (_, sign?: string, code?: string) => sign ?? String.fromCharCode(Number(code)));
-  const typed: CardText = { ...text, markup: '', prompt: unescaped(text.prompt), answer: unescaped(text.answer) };
-  const again = toMarkdownIfHasImages(typed);
-  return again.markup === text.markup && again.prompt === text.prompt && again.answer === text.answer ? typed : text;
+  // Undo backslash escapes, and the entities for a tab (9) and a space (32).
+  const unescapeSide = (side: string): string =>
+    side.replaceAll(
+      /\\(.)|&#(9|32);/g,
+      (_, character?: string, charCode?: string) => character ?? String.fromCharCode(Number(charCode)),
+    );
+  const plainText: CardText = {
+    ...text,
+    markup: '',
+    prompt: unescapeSide(text.prompt),
+    answer: unescapeSide(text.answer),
+  };
+  const roundTripped = toMarkdownIfHasImages(plainText);
+  return roundTripped.markup === text.markup &&
+    roundTripped.prompt === text.prompt &&
+    roundTripped.answer === text.answer
+    ? plainText
+    : text;
 }
 
-/** Puts the text that names some images on lines of its own, at this position of a side. */
-export function insertImageMarkdown(side: string, at: number, markdown: string): string {
-  const before = side.slice(0, at);
-  const after = side.slice(at);
+/** Inserts image Markdown into a card's side at `offset`, on its own lines. */
+export function insertImageMarkdown(side: string, offset: number, markdown: string): string {
+  const before = side.slice(0, offset);
+  const after = side.slice(offset);
   return `${before}${before === '' || before.endsWith('\n') ? '' : '\n'}${markdown}${after.startsWith('\n') ? '' : '\n'}${after}`;
 }
 
-/** Why these tags cannot be saved, or `null`. */
+/** Returns an error message if the tags are too long, or `null`. */
 export function checkTagsLength(tags: readonly string[]): string | null {
   const { length } = tags.join(' ');
   if (length <= MAX_OWN_WORDS_CHARACTERS) return null;
   return `A card’s tags are limited to ${MAX_OWN_WORDS_CHARACTERS} characters, and these have ${length}. Remove some of them.`;
 }
 
-/** Turns the words from `start` to `end` into a gap with a new number. Spaces at their ends stay outside it. */
+/** Wraps the text from `start` to `end` in a cloze with a new number. Leading and trailing spaces stay outside it. */
 export function insertCloze(text: string, start: number, end: number): string {
-  const number = (findClozeNumbers(text).at(-1) ?? 0) + 1;
-  // Two colons would begin the gap's hint and two braces would end the gap, so they stay outside it too.
-  const hidden = text
+  const clozeNumber = (findClozeNumbers(text).at(-1) ?? 0) + 1;
+  // `::` would start the cloze's hint and `}}` would close the cloze, so those stay outside it too.
+  const segments = text
     .slice(start, end)
     .split(/(::|\}+)/)
-    .map((part, index) => (index % 2 === 1 ? part : part.replace(/\S(?:[^]*\S)?/, `{{c${number}::$&}}`)));
-  return text.slice(0, start) + hidden.join('') + text.slice(end);
+    .map((segment, index) => (index % 2 === 1 ? segment : segment.replace(/\S(?:[^]*\S)?/, `{{c${clozeNumber}::$&}}`)));
+  return text.slice(0, start) + segments.join('') + text.slice(end);
 }
 
-/** Someone who selects more words than this wants them as an answer, and not as a gap in their sentence. */
-const MOST_HIDDEN_WORDS = 8;
+/** If the learner selects more words than this, they become the card's answer instead of a cloze in their sentence. */
+const MAX_CLOZE_WORDS = 8;
 
-/** A card about words that were selected in a paragraph, given the text before and after them. */
+/** Creates a card from text that was selected in a paragraph, given the text before and after the selection. */
 export function createCardFromSelection(before: string, selected: string, after: string): CardText {
-  const start = before.replace(/^[^]*[.?!]\s+/, '');
-  const end = /[.?!]\s*$/.test(selected) ? '' : (/^[^]*?[.?!](?=\s|$)/.exec(after)?.[0] ?? after);
-  if (selected.trim().split(/\s+/).length > MOST_HIDDEN_WORDS || !/\p{L}/u.test(start + end)) {
+  const sentenceStart = before.replace(/^[^]*[.?!]\s+/, '');
+  const sentenceEnd = /[.?!]\s*$/.test(selected) ? '' : (/^[^]*?[.?!](?=\s|$)/.exec(after)?.[0] ?? after);
+  if (selected.trim().split(/\s+/).length > MAX_CLOZE_WORDS || !/\p{L}/u.test(sentenceStart + sentenceEnd)) {
     return { ...emptyCardText, answer: selected.trim() };
   }
-  const prompt = insertCloze(start + selected + end, start.length, start.length + selected.length);
+  const prompt = insertCloze(
+    sentenceStart + selected + sentenceEnd,
+    sentenceStart.length,
+    sentenceStart.length + selected.length,
+  );
   return { ...emptyCardText, prompt: prompt.trim() };
 }
 
-/** A question that needs its picture or its options makes no card, so the course's card on the same fact is the start. */
+/**
+ * Creates a card from a question. If the question doesn't work without its diagram or its choices, the course's card
+ * for the same fact is used instead.
+ */
 export function createCardFromItem(item: Item, deck: Pick<Deck, 'cards' | 'concepts'>): CardText {
   const card = deck.cards.find(({ id }) => id === item.card);
   const module = card?.module ?? deck.concepts.find(({ id }) => id === item.concept)?.module ?? '';
-  const about = { ...emptyCardText, concept: item.concept, place: getParagraphPath(item.teaches, module) };
-  const answer = item.picture || 'run' in item ? undefined : answerOfItem(item);
-  const sides = answer === undefined ? card : { prompt: getFullQuestionText(item), answer };
-  return { ...about, prompt: ownTextOf(sides?.prompt ?? ''), answer: ownTextOf(sides?.answer ?? '') };
+  const baseText = { ...emptyCardText, concept: item.concept, place: getParagraphPath(item.teaches, module) };
+  const answerText = item.picture || 'run' in item ? undefined : getItemAnswerText(item);
+  const sides = answerText === undefined ? card : { prompt: getFullQuestionText(item), answer: answerText };
+  return {
+    ...baseText,
+    prompt: markupToOwnCardText(sides?.prompt ?? ''),
+    answer: markupToOwnCardText(sides?.answer ?? ''),
+  };
 }
 
-function answerOfItem(item: Item): string | undefined {
+function getItemAnswerText(item: Item): string | undefined {
   if ('options' in item) {
     return item.options.flatMap(({ isRight, text, why }) => (isRight ? `${text}\n${why}` : [])).join('\n\n');
   }
@@ -114,14 +149,14 @@ function answerOfItem(item: Item): string | undefined {
   return undefined;
 }
 
-/** The course's markup as the text of an own card, which keeps code and gaps. */
-function ownTextOf(markup: string): string {
-  const textOf = (node: MarkupNode): string => {
-    if ('children' in node) return node.children.map(textOf).join('');
+/** Converts course markup to own-card text, keeping code and clozes. */
+function markupToOwnCardText(markup: string): string {
+  const nodeToText = (node: MarkupNode): string => {
+    if ('children' in node) return node.children.map(nodeToText).join('');
     if (node.kind === 'citation') return '';
     return { text: node.text, code: `\`${node.text}\``, blank: `{{c1::${node.text}}}` }[node.kind];
   };
   return parseMarkup(markup.replaceAll(/ *\[@[a-z0-9-]+\]/g, ''))
-    .map(textOf)
+    .map(nodeToText)
     .join('');
 }

@@ -10,46 +10,52 @@ import { OwnCardSide } from './own-card-side.tsx';
 
 interface CardFaceProps {
   readonly card: CardWording;
+  /** Whether the answer has been revealed. */
   readonly isShown: boolean;
-  /** Moves the focus to the question, and to the answer when it appears, so that a screen reader says each. */
+  /** Moves the focus to the question, and then to the answer when it appears, so that a screen reader reads each. */
   readonly takesFocus?: boolean;
-  /** Where the card stands, such as "Card 14 of 18". A screen reader says it after the question. */
+  /** The card's position, such as "Card 14 of 18". A screen reader reads it after the question. */
   readonly position?: string;
 }
 
 /** Shows a card's prompt and, once `isShown`, its answer. In a cloze card, the answer fills the blank. */
 export function CardFace({ card, isShown, takesFocus = false, position }: CardFaceProps) {
-  const spoken = useRef<HTMLParagraphElement>(null);
+  const focusTarget = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => {
     if (!takesFocus) return;
-    moveFocus(spoken.current);
-    // A long question can push its answer below the window, and leave the page scrolled for the next card. An answer that
-    // begins in the upper half stays, however long it is, so that its question remains in view.
-    const top = spoken.current?.getBoundingClientRect().top ?? 0;
+    moveFocus(focusTarget.current);
+    // A long question can push its answer below the viewport, and leave the page scrolled for the next card. Don't
+    // scroll to an answer that starts in the top half, however long it is, so that its question stays in view.
+    const top = focusTarget.current?.getBoundingClientRect().top ?? 0;
     if (top < 0 && !isShown) scrollTo(0, 0);
-    else if (top < 0 || top > innerHeight / 2) spoken.current?.scrollIntoView({ block: 'nearest' });
+    else if (top < 0 || top > innerHeight / 2) focusTarget.current?.scrollIntoView({ block: 'nearest' });
   }, [isShown]);
-  const answer = isShown && answerOf(card);
+  const answer = isShown && renderAnswer(card);
   const note = isShown && 'note' in card && card.note;
-  const isAnswerSpoken = answer && !('text' in card && buildCardSides(card, true).hasGap);
+  // In a cloze card, the focus stays on the prompt, because that's where the answer appears.
+  const isAnswerFocused = answer && !('text' in card && buildCardSides(card, true).hasGap);
   const hasFigure = 'figureId' in card && card.figureId !== undefined;
-  const hint = isShown ? hasFigure && 'A diagram follows.' : position;
+  const screenReaderHint = isShown ? hasFigure && 'A diagram follows.' : position;
   const id = useId();
-  const saidAfter = [answer && !isAnswerSpoken && `${id}-answer`, note && `${id}-note`, hint && `${id}-hint`];
-  const focusable = {
-    ref: spoken,
+  const describedByIds = [
+    answer && !isAnswerFocused && `${id}-answer`,
+    note && `${id}-note`,
+    screenReaderHint && `${id}-hint`,
+  ];
+  const focusProps = {
+    ref: focusTarget,
     tabIndex: -1,
-    'aria-describedby': saidAfter.filter(Boolean).join(' ') || undefined,
+    'aria-describedby': describedByIds.filter(Boolean).join(' ') || undefined,
   };
   return (
     <div class={`stack ${styles.face}`}>
-      {/* A screen reader only speaks a filled gap if the focus moves to a new element. */}
-      <p key={isShown} class={styles.prompt} {...(!isAnswerSpoken && focusable)}>
+      {/* The key forces a new element, because a screen reader only reads the filled-in cloze if the focus moves. */}
+      <p key={isShown} class={styles.prompt} {...(!isAnswerFocused && focusProps)}>
         <CardPrompt card={card} isShown={isShown} />
       </p>
       {(answer || note) && <hr />}
       {answer && (
-        <p class={styles.answer} id={`${id}-answer`} {...(isAnswerSpoken && focusable)}>
+        <p class={styles.answer} id={`${id}-answer`} {...(isAnswerFocused && focusProps)}>
           {answer}
         </p>
       )}
@@ -59,22 +65,22 @@ export function CardFace({ card, isShown, takesFocus = false, position }: CardFa
           <Prose text={note} />
         </p>
       )}
-      {hint && (
+      {screenReaderHint && (
         <p id={`${id}-hint`} hidden>
-          {hint}
+          {screenReaderHint}
         </p>
       )}
     </div>
   );
 }
 
-/** The question of a card, inline. */
+/** Renders a card's question as inline content. */
 export function CardPrompt({ card, isShown }: Pick<CardFaceProps, 'card' | 'isShown'>) {
   if ('text' in card) return <OwnCardSide segments={buildCardSides(card, isShown).prompt} isShown={isShown} />;
   return isShown ? <Prose text={card.prompt} /> : <Prose text={card.prompt} blank={renderHiddenBlank} />;
 }
 
-function answerOf(card: CardWording) {
+function renderAnswer(card: CardWording) {
   if (!('text' in card)) return card.answer ? <Prose text={card.answer} /> : null;
   const { answer } = buildCardSides(card, true);
   return answer.length > 0 ? <OwnCardSide segments={answer} isShown /> : null;

@@ -5,63 +5,63 @@ import { Dialog } from '#view/ui/controls/dialog.tsx';
 import styles from './card-image.module.css';
 import { isSvgWithoutWidth, type ImageAppearance, computeImageAppearance } from './image-appearance.ts';
 
-interface CardImageProps {
+interface CardImageViewProps {
   readonly id: string;
   readonly description: string;
 }
 
-/** Sync brings the pictures after their cards, so we look again for one that is missing. */
-const LOOK_AGAIN_MS = 2000;
-const TALL = 'Enlarge image to see all of it';
+/** Sync downloads images after their cards, so we keep polling for an image that's missing. */
+const MISSING_IMAGE_POLL_MS = 2000;
+const TALL_IMAGE_LABEL = 'Enlarge image to see all of it';
 
-/** A picture of the learner's, which opens large on a tap. */
-export function CardImageView({ id, description }: CardImageProps) {
+/** Shows one of the learner's images, which opens in a larger view when tapped. */
+export function CardImageView({ id, description }: CardImageViewProps) {
   return (
     <>
-      {/* A screen reader skips buttons when it says a side, and does not wait until the picture is read. */}
+      {/* A screen reader skips buttons when it reads a card's side, and doesn't wait for the image to load. */}
       <span class="hidden-text">{description ? ` Image: ${description}. ` : ' An image without a description. '}</span>
-      <Picture id={id} description={description} />
+      <ZoomableImage id={id} description={description} />
     </>
   );
 }
 
-function Picture({ id, description }: CardImageProps) {
+function ZoomableImage({ id, description }: CardImageViewProps) {
   const { sync } = useServices();
   const image = useImage(id);
-  const [look, setLook] = useState<ImageAppearance>();
+  const [appearance, setAppearance] = useState<ImageAppearance>();
   const [view, setView] = useState<'small' | 'large' | 'zoomed' | 'broken'>('small');
-  const name = description || 'Image';
+  const altText = description || 'Image';
   if (image === undefined) return <span class={styles.waiting} />;
   if (image === null || view === 'broken') {
-    const missing = sync.isOn() ? 'hasn’t synced to this device yet' : 'isn’t on this device';
+    const missingReason = sync.isOn() ? 'hasn’t synced to this device yet' : 'isn’t on this device';
     return (
       <span class={styles.missing}>
-        This image {image === null ? missing : 'can’t be shown in this browser'}
+        This image {image === null ? missingReason : 'can’t be shown in this browser'}
         <span aria-hidden="true">{description && `: ${description}`}</span>.
       </span>
     );
   }
   const { url, isFluid } = image;
-  const looks = { 'data-backdrop': look?.backdrop, 'data-tall': look?.isTall || undefined };
+  const appearanceAttributes = { 'data-backdrop': appearance?.backdrop, 'data-tall': appearance?.isTall || undefined };
   return (
     <>
       <button
         type="button"
         data-print="yes"
         class={styles.image}
-        {...looks}
+        {...appearanceAttributes}
         data-fluid={isFluid || undefined}
-        aria-label={look?.isTall ? TALL : 'Enlarge image'}
+        aria-label={appearance?.isTall ? TALL_IMAGE_LABEL : 'Enlarge image'}
         aria-haspopup="dialog"
         onClick={() => setView('large')}
       >
         <img
           src={url}
-          alt={name}
-          onLoad={(event) => setLook(computeImageAppearance(event.currentTarget))}
+          alt={altText}
+          onLoad={(event) => setAppearance(computeImageAppearance(event.currentTarget))}
           onError={() => setView('broken')}
         />
-        {look?.isTall && <span class={styles.more}>{TALL}</span>}
+        {appearance?.isTall && <span class={styles.more}>{TALL_IMAGE_LABEL}</span>}
       </button>
       {view !== 'small' && (
         <div class={styles.viewer}>
@@ -70,8 +70,8 @@ function Picture({ id, description }: CardImageProps) {
               <button
                 type="button"
                 class={styles.large}
-                {...looks}
-                aria-label={`Zoom in on: ${name}`}
+                {...appearanceAttributes}
+                aria-label={`Zoom in on: ${altText}`}
                 aria-pressed={view === 'zoomed'}
                 onClick={() => setView(view === 'zoomed' ? 'large' : 'zoomed')}
               >
@@ -85,32 +85,35 @@ function Picture({ id, description }: CardImageProps) {
   );
 }
 
-interface ReadImage {
+interface LoadedImage {
   readonly url: string;
+  /** True for an SVG image with no width of its own. */
   readonly isFluid: boolean;
 }
 
-/** `undefined` while the image is being read, and `null` while the device does not have it. */
-function useImage(id: string): ReadImage | null | undefined {
+/** Returns `undefined` while the image is loading, and `null` for as long as it isn't on this device. */
+function useImage(id: string): LoadedImage | null | undefined {
   const { images } = useServices();
-  const [shown, setShown] = useState<ReadImage | null>();
+  const [image, setImage] = useState<LoadedImage | null>();
   useLayoutEffect(() => {
-    let isGone = false;
-    let release = (): void => {};
-    const read = async (): Promise<void> => {
-      const image = await images.get(id);
-      if (isGone) return;
-      const found =
-        image.ok && image.value ? { url: createImageSrc(image.value), isFluid: isSvgWithoutWidth(image.value) } : null;
-      const timer = found === null ? setTimeout(() => void read(), LOOK_AGAIN_MS) : undefined;
-      release = () => (found === null ? clearTimeout(timer) : URL.revokeObjectURL(found.url));
-      setShown(found);
+    let isCancelled = false;
+    let cleanUp = (): void => {};
+    const loadImage = async (): Promise<void> => {
+      const result = await images.get(id);
+      if (isCancelled) return;
+      const loadedImage =
+        result.ok && result.value
+          ? { url: createImageSrc(result.value), isFluid: isSvgWithoutWidth(result.value) }
+          : null;
+      const timer = loadedImage === null ? setTimeout(() => void loadImage(), MISSING_IMAGE_POLL_MS) : undefined;
+      cleanUp = () => (loadedImage === null ? clearTimeout(timer) : URL.revokeObjectURL(loadedImage.url));
+      setImage(loadedImage);
     };
-    void read();
+    void loadImage();
     return () => {
-      isGone = true;
-      release();
+      isCancelled = true;
+      cleanUp();
     };
   }, [id]);
-  return shown;
+  return image;
 }

@@ -14,22 +14,22 @@ interface CardOriginProps {
   readonly card: StudyCard;
   readonly row: CardRow | undefined;
   readonly sources: readonly Source[];
-  /** False until the answer is shown, because the origin of the card would give it away. */
+  /** False until the answer is revealed, because the card's origin would give it away. */
   readonly isShown: boolean;
   /** Called before the link to the paragraph is followed. */
   readonly onLeave?: () => void;
 }
 
 /**
- * Says where a card comes from, with a link to the paragraph that teaches it. Only the course's own words are credited to
- * its sources.
+ * Shows where a card comes from, with a link to the paragraph that teaches it. Sources are only cited for the course's
+ * original wording.
  */
 export function CardOrigin({ card, row, sources, isShown, onLeave }: CardOriginProps) {
   const path = 'text' in card ? card.text.place : getParagraphPath(card.paragraph, card.module);
-  // A place can come from a file, and must not lead out of the app.
+  // An own card's `place` can come from an imported file, so make sure that it doesn't lead outside the app.
   if (!isShown || !/^\/(learn|concepts|outages)\//.test(path)) return null;
   const isEdited = row?.reworded != null && !isWordingOutdated(row, getMajorRevision(card));
-  const cited = 'text' in card || isEdited ? [] : sources.filter(({ id }) => card.sources.includes(id));
+  const citedSources = 'text' in card || isEdited ? [] : sources.filter(({ id }) => card.sources.includes(id));
   return (
     <div class={`quiet stack ${styles.origin}`}>
       <OutdatedWording card={card} row={row} />
@@ -38,10 +38,10 @@ export function CardOrigin({ card, row, sources, isShown, onLeave }: CardOriginP
         <a href={href(path)} onClick={onLeave}>
           See the lesson
         </a>
-        {cited.length > 0 && (
+        {citedSources.length > 0 && (
           <details>
-            <summary>{pluralise(cited.length, 'Source')}</summary>
-            {cited.map((source) => (
+            <summary>{pluralise(citedSources.length, 'Source')}</summary>
+            {citedSources.map((source) => (
               <p key={source.id}>
                 <SourceLine source={source} />
               </p>

@@ -2,16 +2,17 @@ import type { Shortcuts } from '#view/ui/controls/shortcuts.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 
 export interface CardShortcutOptions {
+  /** Whether the answer has been revealed. */
   readonly isShown: boolean;
-  /** Whether this is the first card, after whose answer a screen reader names the keys. */
+  /** True for the first card. Revealing its answer also announces the shortcuts to screen readers. */
   readonly isFirst: boolean;
   readonly show: () => void;
   readonly answer: (isKnown: boolean) => void;
 }
 
 /**
- * The keys that every card has, so that it takes two presses. Screen readers keep the digits from 1 upwards and most letters
- * for moving through a page, but they pass on Space, 0 and Z.
+ * The shortcuts that every card has, so that a card takes two key presses. Screen readers reserve the digits from 1
+ * upwards and most letters for navigation, but pass Space, 0 and Z through to the page.
  */
 export function createCardShortcuts({ isShown, isFirst, show, answer }: CardShortcutOptions): Shortcuts {
   if (isShown) return { ' ': () => answer(true), 0: () => answer(false) };

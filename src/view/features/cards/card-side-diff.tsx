@@ -4,27 +4,29 @@ import { diffCardSides, type SideVersion } from '#content/own-cards/own-card-dif
 import styles from './card-side-diff.module.css';
 import { OwnCardSide } from './own-card-side.tsx';
 
-/** With more marks than this, listening to both versions is quicker than listening to a list. */
-const MOST_SPOKEN_MARKS = 5;
+/** With more highlights than this, listening to both versions is quicker than listening to a list of differences. */
+const MAX_SPOKEN_HIGHLIGHTS = 5;
 
-/** One version of a side as it looks on its card, with the words marked that the other version does not have. */
+/** Renders one version of a card's side, highlighting the words that aren't in the other version. */
 export function CardSideDiffView({ side, other }: { readonly side: SideVersion; readonly other: SideVersion }) {
-  const { shown, typed } = useMemo(
+  const { shown: renderedRuns, typed: sourceRuns } = useMemo(
     () => diffCardSides(side, other),
     [side.text, side.markup, other.text, other.markup],
   );
-  const kind = hasMarkdownSyntax(shown.map(({ text }) => text).join('')) ? 'markdown' : 'text';
-  const marks = shown.filter(({ isCloze }) => isCloze).map(({ text }) => text);
-  const isListed = marks.length > 0 && marks.length <= MOST_SPOKEN_MARKS && shown.length > 1;
+  const kind = hasMarkdownSyntax(renderedRuns.map(({ text }) => text).join('')) ? 'markdown' : 'text';
+  // The diff uses `isCloze` to flag the runs that differ.
+  const highlights = renderedRuns.filter(({ isCloze }) => isCloze).map(({ text }) => text);
+  const shouldListHighlights =
+    highlights.length > 0 && highlights.length <= MAX_SPOKEN_HIGHLIGHTS && renderedRuns.length > 1;
   return (
     <div class={styles.side} translate={false}>
-      <OwnCardSide segments={[{ kind, runs: shown }]} isShown isDiff />
-      {/* Screen readers do not say which words are marked. */}
-      {isListed && <span class="hidden-text"> Only here: {marks.join(', ')}</span>}
-      {typed && (
+      <OwnCardSide segments={[{ kind, runs: renderedRuns }]} isShown isDiff />
+      {/* Screen readers don't say which words are highlighted. */}
+      {shouldListHighlights && <span class="hidden-text"> Only here: {highlights.join(', ')}</span>}
+      {sourceRuns && (
         <div class={`quiet ${styles.typed}`}>
           The text is the same. This version is typed as:
-          <OwnCardSide segments={[{ kind: 'text', runs: typed }]} isShown isDiff />
+          <OwnCardSide segments={[{ kind: 'text', runs: sourceRuns }]} isShown isDiff />
         </div>
       )}
     </div>

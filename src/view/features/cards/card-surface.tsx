@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import styles from './card-face.module.css';
 
-/** The card itself, as a sheet with an edge in its module's hue. It fills the page, so the buttons below it never move. */
+/** The card's background, with an edge in its module's hue. It fills the page, so the buttons below it never move. */
 export function CardSurface({ kicker, children }: { readonly kicker: string; readonly children: ComponentChildren }) {
   return (
     <div class={styles.surface} role="group" aria-label="Card">

@@ -3,10 +3,9 @@ import { LengthNotice } from '#view/features/writing/length-notice.tsx';
 import { checkTextLength } from '#view/features/writing/text-length.ts';
 import { normaliseDeckName } from '#study/progress/decks/deck-naming.ts';
 
-const LONGEST_DECK_NAME_CHARACTERS = 80;
+const MAX_DECK_NAME_CHARACTERS = 80;
 
-export const isDeckNameTooLong = (name: string): boolean =>
-  checkTextLength(name, LONGEST_DECK_NAME_CHARACTERS) !== null;
+export const isDeckNameTooLong = (name: string): boolean => checkTextLength(name, MAX_DECK_NAME_CHARACTERS) !== null;
 
 interface DeckNameFieldProps {
   readonly value: string;
@@ -31,7 +30,7 @@ export function DeckNameField({ value, onInput, placeholder, elementRef = null }
           onInput={({ currentTarget }) => onInput(currentTarget.value)}
         />
       </label>
-      <LengthNotice text={normaliseDeckName(value)} limit={LONGEST_DECK_NAME_CHARACTERS} />
+      <LengthNotice text={normaliseDeckName(value)} limit={MAX_DECK_NAME_CHARACTERS} />
     </>
   );
 }

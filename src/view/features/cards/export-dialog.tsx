@@ -21,22 +21,22 @@ import styles from './card-forms.module.css';
 export interface ExportDialogProps {
   readonly cards: readonly StudyCard[];
   readonly rows: ReadonlyMap<string, CardRow>;
-  /** Whether the learner has picked nothing but cards of the course, and so has asked for them already. */
+  /** Whether course cards are included by default, as they are if the learner selected only course cards. */
   readonly startsWithCourse: boolean;
-  /** `outcome` is `null` if the learner has not exported anything. */
+  /** `outcome` is `null` if the learner didn't export anything. */
   readonly onClose: (outcome: CommandOutcome | null) => void;
 }
 
-/** Says what an export leaves behind, and saves it. The course's cards are only included if the learner asks. */
+/** Explains what an export leaves out, and saves the file. Course cards are only included on request. */
 export function ExportDialog({ cards, rows, startsWithCourse, onClose }: ExportDialogProps) {
   const services = useServices();
-  const [hasCourse, setHasCourse] = useState(startsWithCourse);
+  const [includesCourseCards, setIncludesCourseCards] = useState(startsWithCourse);
   const [isSaving, setSaving] = useState(false);
-  const own = cards.filter((card) => 'text' in card);
-  const chosen = hasCourse ? cards : own;
+  const ownCards = cards.filter((card) => 'text' in card);
+  const cardsToExport = includesCourseCards ? cards : ownCards;
   const save = async (): Promise<void> => {
     setSaving(true);
-    const outcome = await saveCards(services, chosen, rows);
+    const outcome = await saveCards(services, cardsToExport, rows);
     if (outcome) onClose(outcome);
     else setSaving(false);
   };
@@ -51,52 +51,58 @@ export function ExportDialog({ cards, rows, startsWithCourse, onClose }: ExportD
         <strong>Notes imported from Anki will be duplicated there</strong>, because Quorum never overwrites your
         originals.
       </p>
-      {own.some(({ text }) => listCardVariants(text).join() !== 'front') && (
+      {ownCards.some(({ text }) => listCardVariants(text).join() !== 'front') && (
         <p class="quiet">
           Because some cards are cloze or reversed, Anki needs its note types under their English names: “Basic”, “Basic
           (and reversed card)” and “Cloze”.
         </p>
       )}
-      {own.length < cards.length && (
+      {ownCards.length < cards.length && (
         <label class={styles.tick}>
-          <input type="checkbox" checked={hasCourse} onChange={() => setHasCourse(!hasCourse)} />
-          Include {formatCount(cards.length - own.length, 'course card')}
+          <input
+            type="checkbox"
+            checked={includesCourseCards}
+            onChange={() => setIncludesCourseCards(!includesCourseCards)}
+          />
+          Include {formatCount(cards.length - ownCards.length, 'course card')}
         </label>
       )}
-      <Button variant="go" isDisabled={isSaving || chosen.length === 0} onClick={() => void save()}>
-        {chosen.length === 0 ? 'You have no cards of your own' : `Export ${formatCount(chosen.length, 'card')}`}
+      <Button variant="go" isDisabled={isSaving || cardsToExport.length === 0} onClick={() => void save()}>
+        {cardsToExport.length === 0
+          ? 'You have no cards of your own'
+          : `Export ${formatCount(cardsToExport.length, 'card')}`}
       </Button>
     </Dialog>
   );
 }
 
-const NOT_LOADED = 'Couldn’t load the export. Go online, reload the page and try again.';
+const LOAD_FAILED_MESSAGE = 'Couldn’t load the export. Go online, reload the page and try again.';
 
-/** The code that writes the file is loaded only now. Resolves with `null` if the learner cancels. */
+/** Loads the exporter on demand and saves the file. Resolves to `null` if the learner cancels. */
 async function saveCards(
   { device, images }: Services,
   cards: readonly StudyCard[],
   rows: ReadonlyMap<string, CardRow>,
 ): Promise<CommandOutcome | null> {
   const exporter = await import('#device/services/cards/card-export.ts').catch(() => null);
-  if (!exporter) return { isGood: false, words: await describeDownloadFailure(device, NOT_LOADED) };
-  const exported = exporter.exportCards(cards, rows);
+  if (!exporter) return { isGood: false, words: await describeDownloadFailure(device, LOAD_FAILED_MESSAGE) };
+  const cardExport = exporter.exportCards(cards, rows);
   let text = '';
   const file = await buildFileWithImages(
     images,
-    exported.images,
+    cardExport.images,
     'quorum-cards.txt',
-    (names) => (text = exported.buildText(names)),
+    (imageNames) => (text = cardExport.buildText(imageNames)),
   );
   if (!file.ok) return { isGood: false, words: describeBackupError(file.error) };
-  const { name, content, images: pictures, missing } = file.value;
+  const { name, content, images: imageCount, missing: missingImageCount } = file.value;
   if (!(await saveFile(device, name, 'text/plain', content))) return null;
-  const fits = exporter.isWithinImportLimits(exported.count, text);
+  const canBeReimported = exporter.isWithinImportLimits(cardExport.count, text);
   const sentences = [
-    `Saved ${formatCount(exported.count, 'card')}${formatImageCountSuffix(pictures)} as ${name}.${describeUnexportedImages(file.value)}`,
-    pictures > 0 && ANKI_UNZIP_HINT,
+    `Saved ${formatCount(cardExport.count, 'card')}${formatImageCountSuffix(imageCount)} as ${name}.${describeUnexportedImages(file.value)}`,
+    imageCount > 0 && ANKI_UNZIP_HINT,
     'In Anki, choose File, Import.',
-    !fits && 'The file is too large for Quorum, so export fewer cards at a time for a colleague.',
+    !canBeReimported && 'The file is too large for Quorum, so export fewer cards at a time for a colleague.',
   ];
-  return { isGood: true, isPartial: missing > 0, words: sentences.filter(Boolean).join(' ') };
+  return { isGood: true, isPartial: missingImageCount > 0, words: sentences.filter(Boolean).join(' ') };
 }

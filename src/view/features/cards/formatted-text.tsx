@@ -1,4 +1,4 @@
-/** Shows a side that is written in Markdown. This file and the parser are loaded with the first such card. */
+/** Renders a card side that's written in Markdown. This file and the parser load with the first such card. */
 import { type ComponentChildren, h } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { looksLikeCode } from '#content/own-cards/looks-like-code.ts';
@@ -8,7 +8,7 @@ import type { CardText } from '#content/own-cards/own-card.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { detectTextDirection } from '#view/ui/text/direction.ts';
-import face from './card-face.module.css';
+import faceStyles from './card-face.module.css';
 import { CardImageView } from './card-image.tsx';
 import styles from './formatted-text.module.css';
 import { Formula, loadFormulas } from './formula.tsx';
@@ -16,37 +16,40 @@ import { Formula, loadFormulas } from './formula.tsx';
 interface FormattedTextProps {
   readonly runs: readonly TextRun[];
   readonly isShown: boolean;
-  /** The class that sets the size of the type. */
+  /** The CSS class that sets the font size. */
   readonly size: string | undefined;
   readonly renderRun: (run: TextRun) => ComponentChildren;
 }
 
 export function FormattedText({ runs, isShown, renderRun, size }: FormattedTextProps) {
-  const source = JSON.stringify([isShown, runs]);
-  const box = useRef<HTMLDivElement>(null);
+  const contentKey = JSON.stringify([isShown, runs]);
+  const containerRef = useRef<HTMLDivElement>(null);
   const content = useMemo(() => {
     const nodes = parseCardMarkdown(runs, isShown);
-    const show = (node: CardNode): ComponentChildren => {
+    const renderNode = (node: CardNode): ComponentChildren => {
       if (node.kind === 'words') return renderRun(node);
       if (node.kind === 'image') return <CardImageView key={node.id} id={node.id} description={node.description} />;
       if (node.kind === 'formula') return <Formula runs={node.runs} isBlock={node.isBlock} isShown={isShown} />;
-      return elementOf(node, node.children.map(show));
+      return renderElement(node, node.children.map(renderNode));
     };
-    return nodes.map(show);
-  }, [source]);
+    return nodes.map(renderNode);
+  }, [contentKey]);
   useLayoutEffect(() => {
-    // If this file arrived after the side had taken the focus, a screen reader has found it empty.
-    if (box.current?.parentElement === document.activeElement) announce(spokenText(box.current));
+    // If this file loaded after the side was focused, the screen reader found the side empty, so announce its text.
+    if (containerRef.current?.parentElement === document.activeElement) announce(getSpokenText(containerRef.current));
   }, []);
-  useLayoutEffect(() => markScrolling(box.current), [source]);
+  useLayoutEffect(() => trackOverflow(containerRef.current), [contentKey]);
   return (
-    <div ref={box} class={classNames(styles.formatted, size)}>
+    <div ref={containerRef} class={classNames(styles.formatted, size)}>
       {content}
     </div>
   );
 }
 
-/** Fetches what these cards need, so that a formula is there when its card comes up, even without a network by then. */
+/**
+ * Preloads the formula renderer if any of these cards need it, so that it's ready in time, even if the device goes
+ * offline.
+ */
 export function preloadFormulas(texts: readonly CardText[]): void {
   const hasFormula = (node: CardNode): boolean =>
     node.kind === 'formula' || (node.kind === 'element' && node.children.some(hasFormula));
@@ -54,29 +57,34 @@ export function preloadFormulas(texts: readonly CardText[]): void {
   if (sides.some((text) => parseCardMarkdown([{ text, isCloze: false }], true).some(hasFormula))) void loadFormulas();
 }
 
-/** A formula has its words beside it. */
-function spokenText(box: HTMLElement | null): string {
-  const copy = box?.cloneNode(true) as HTMLElement | undefined;
-  for (const formula of copy?.querySelectorAll('[data-formula]') ?? []) formula.remove();
-  return copy?.textContent ?? '';
+/** Returns the text for a screen reader, without the rendered formulas, which each have a spoken version too. */
+function getSpokenText(container: HTMLElement | null): string {
+  const clone = container?.cloneNode(true) as HTMLElement | undefined;
+  for (const formula of clone?.querySelectorAll('[data-formula]') ?? []) formula.remove();
+  return clone?.textContent ?? '';
 }
 
-/** Code and formulas say nothing about the language of the sentence around them. */
-function proseOf(node: CardNode): string {
+/**
+ * Returns the text that's used to detect the writing direction. Code and formulas don't indicate the language, so
+ * they're skipped.
+ */
+function getProseText(node: CardNode): string {
   if (node.kind === 'words') return node.text;
-  return node.kind === 'element' && !['code', 'pre'].includes(node.tag) ? node.children.map(proseOf).join(' ') : '';
+  return node.kind === 'element' && !['code', 'pre'].includes(node.tag)
+    ? node.children.map(getProseText).join(' ')
+    : '';
 }
 
-/** The lines of a paragraph, without what is marked as code or as a link. */
-function unmarkedText(node: CardNode): string {
+/** Returns a paragraph's text with its line breaks, replacing code, links, formulas and images with "…". */
+function getTextWithoutCodeOrLinks(node: CardNode): string {
   if (node.kind === 'words') return node.text;
   if (node.kind !== 'element' || ['code', 'a'].includes(node.tag)) return '…';
-  return node.tag === 'br' ? '\n' : node.children.map(unmarkedText).join('');
+  return node.tag === 'br' ? '\n' : node.children.map(getTextWithoutCodeOrLinks).join('');
 }
 
-function elementOf(node: CardElement, children: ComponentChildren): ComponentChildren {
+function renderElement(node: CardElement, children: ComponentChildren): ComponentChildren {
   const { tag, href = '', start = 1, align, marker } = node;
-  const dir = (): 'ltr' | 'rtl' => detectTextDirection(proseOf(node));
+  const getDirection = (): 'ltr' | 'rtl' => detectTextDirection(getProseText(node));
   switch (tag) {
     case 'br':
     case 'hr':
@@ -87,10 +95,10 @@ function elementOf(node: CardElement, children: ComponentChildren): ComponentChi
           {children}
         </a>
       );
-    // A heading of a card is no part of the page's outline.
+    // A card's headings shouldn't be part of the page's outline.
     case 'heading':
       return (
-        <p dir={dir()}>
+        <p dir={getDirection()}>
           <strong class={styles.heading}>{children}</strong>
         </p>
       );
@@ -102,46 +110,53 @@ function elementOf(node: CardElement, children: ComponentChildren): ComponentChi
       );
     case 'table':
       return (
-        <div class={styles.table} dir={dir()} data-scrolls>
+        <div class={styles.table} dir={getDirection()} data-scrolls>
           <table>{children}</table>
         </div>
       );
     case 'p':
-      return h(tag, { dir: dir(), class: looksLikeCode(unmarkedText(node)) ? face.typed : undefined }, children);
+      return h(
+        tag,
+        { dir: getDirection(), class: looksLikeCode(getTextWithoutCodeOrLinks(node)) ? faceStyles.typed : undefined },
+        children,
+      );
     case 'li':
       return <li style={marker && { listStyleType: `"${marker} "` }}>{children}</li>;
     case 'ol':
       return (
-        <ol dir={dir()} start={start} style={{ '--digits': String(start + node.children.length - 1).length }}>
+        <ol dir={getDirection()} start={start} style={{ '--digits': String(start + node.children.length - 1).length }}>
           {children}
         </ol>
       );
     case 'ul':
     case 'blockquote':
-      return h(tag, { dir: dir() }, children);
+      return h(tag, { dir: getDirection() }, children);
     case 'code':
       return <code dir="ltr">{children}</code>;
     case 'th':
     case 'td':
-      return h(tag, { 'data-align': align }, <span dir={dir()}>{children}</span>);
+      return h(tag, { 'data-align': align }, <span dir={getDirection()}>{children}</span>);
     default:
       return h(tag, null, children);
   }
 }
 
-/** Whatever is wider than the card shows that, and becomes a tab stop, so that the arrow keys can scroll it. */
-function markScrolling(box: HTMLElement | null): () => void {
-  const mark = (part: Element): void => {
-    const hidden = part.scrollWidth - part.clientWidth;
-    if (hidden > 1) part.setAttribute('tabindex', '0');
-    part.setAttribute('data-scrolls', hidden - Math.abs(part.scrollLeft) > 1 ? 'more' : '');
+/**
+ * Adds a tab stop to each element that's wider than the card, so that the arrow keys can scroll it. Also sets
+ * `data-scrolls` to "more" while there's more to scroll to. Returns a cleanup function.
+ */
+function trackOverflow(container: HTMLElement | null): () => void {
+  const updateAttributes = (element: Element): void => {
+    const overflowPx = element.scrollWidth - element.clientWidth;
+    if (overflowPx > 1) element.setAttribute('tabindex', '0');
+    element.setAttribute('data-scrolls', overflowPx - Math.abs(element.scrollLeft) > 1 ? 'more' : '');
   };
-  const observer = new ResizeObserver((entries) => entries.forEach(({ target }) => mark(target)));
-  const onScroll = ({ target }: Event): void => mark(target as Element);
-  for (const part of box?.querySelectorAll('[data-scrolls]') ?? []) observer.observe(part);
-  box?.addEventListener('scroll', onScroll, true);
+  const observer = new ResizeObserver((entries) => entries.forEach(({ target }) => updateAttributes(target)));
+  const onScroll = ({ target }: Event): void => updateAttributes(target as Element);
+  for (const element of container?.querySelectorAll('[data-scrolls]') ?? []) observer.observe(element);
+  container?.addEventListener('scroll', onScroll, true);
   return () => {
     observer.disconnect();
-    box?.removeEventListener('scroll', onScroll, true);
+    container?.removeEventListener('scroll', onScroll, true);
   };
 }

@@ -1,6 +1,7 @@
-/** Puts a formula into words, because a screen reader skips MathML when it says the sentence that has the focus. */
+/** Converts a TeX formula to spoken English, because screen readers skip MathML when they read the focused sentence. */
 
-const names: ReadonlyMap<string, string> = new Map(
+/** Maps each TeX symbol to its spoken name. The table lists each name with its space-separated symbols. */
+const spokenNames: ReadonlyMap<string, string> = new Map(
   Object.entries({
     plus: '+',
     minus: '-',
@@ -38,44 +39,47 @@ const names: ReadonlyMap<string, string> = new Map(
     'open bracket': '( [ \\{',
     'close bracket': ') ] \\}',
     ',': '\\rfloor \\rceil',
-  }).flatMap(([words, signs]) => signs.split(' ').map((sign) => [sign, words] as const)),
+  }).flatMap(([spokenName, symbols]) => symbols.split(' ').map((symbol) => [symbol, spokenName] as const)),
 );
 
-/** These only change how a formula looks. */
-const LAYOUT =
+/** Matches the commands that only affect a formula's appearance. */
+const LAYOUT_PATTERN =
   /\\(?:begin|end|color|textcolor|colorbox)\{[^{}]*\}|\\(?:left|right|[bB]igg?[lr]?|math\w+|operatorname|displaystyle|boxed|q?quad|limits)\b|\\[,;:! ]|[&~]/g;
-/** A command, a number, a word, a comment or any other sign. Words in `\text` are taken whole. */
-const TOKEN = /\\text\w*\s*\{[^{}]*\}|\\[a-zA-Z]+|\\[^]|\d+(?:\.\d+)?|\p{L}+|%.*|\S/gu;
+/** Matches a whole `\text{…}` group, a command, a number, a word, a comment or any other single character. */
+const TOKEN_PATTERN = /\\text\w*\s*\{[^{}]*\}|\\[a-zA-Z]+|\\[^]|\d+(?:\.\d+)?|\p{L}+|%.*|\S/gu;
 
-/** Groups that lie deeper are read without their structure. */
-const DEEPEST = 20;
+/** Groups that are nested deeper than this are read as plain tokens, ignoring their structure. */
+const MAX_NESTING_DEPTH = 20;
 
 export function texToSpeech(tex: string): string {
-  const tokens = (tex.replaceAll('\\\\', ',').replaceAll(LAYOUT, ' ').match(TOKEN) ?? []).toReversed();
-  const next = (depth: number): string => {
+  // The tokens are reversed, so that `pop` takes the next one.
+  const tokens = (tex.replaceAll('\\\\', ',').replaceAll(LAYOUT_PATTERN, ' ').match(TOKEN_PATTERN) ?? []).toReversed();
+  const readNext = (depth: number): string => {
     const token = tokens.pop() ?? '';
-    if (depth > DEEPEST) return wordsOfToken(token);
-    if (token === '{') return group(depth + 1);
-    if (/^\\[dt]?frac$/.test(token)) return `${part(depth)} over ${part(depth)}`;
-    if (/^\\[dt]?binom$/.test(token)) return `${part(depth)} choose ${part(depth)}`;
-    return ['^', '_', '\\sqrt'].includes(token) ? `${wordsOfToken(token)} ${part(depth)}` : wordsOfToken(token);
+    if (depth > MAX_NESTING_DEPTH) return tokenToSpeech(token);
+    if (token === '{') return readGroup(depth + 1);
+    if (/^\\[dt]?frac$/.test(token)) return `${readArgument(depth)} over ${readArgument(depth)}`;
+    if (/^\\[dt]?binom$/.test(token)) return `${readArgument(depth)} choose ${readArgument(depth)}`;
+    return ['^', '_', '\\sqrt'].includes(token)
+      ? `${tokenToSpeech(token)} ${readArgument(depth)}`
+      : tokenToSpeech(token);
   };
-  /** Without its brackets, "n plus 1 over 2" could mean two things. */
-  const part = (depth: number): string => {
-    const words = next(depth + 1).trim();
+  /** Reads an argument, adding brackets if it has several words, because "n plus 1 over 2" would be ambiguous. */
+  const readArgument = (depth: number): string => {
+    const words = readNext(depth + 1).trim();
     return words.includes(' ') ? `open bracket ${words} close bracket` : words;
   };
-  const group = (depth: number): string => {
+  const readGroup = (depth: number): string => {
     const words: string[] = [];
-    const end = depth === 0 ? undefined : '}';
-    while (tokens.length > 0 && tokens.at(-1) !== end) words.push(next(depth));
+    const closingToken = depth === 0 ? undefined : '}';
+    while (tokens.length > 0 && tokens.at(-1) !== closingToken) words.push(readNext(depth));
     tokens.pop();
     return words.join(' ');
   };
-  return group(0).replaceAll(/\s+/g, ' ').trim();
+  return readGroup(0).replaceAll(/\s+/g, ' ').trim();
 }
 
-function wordsOfToken(token: string): string {
+function tokenToSpeech(token: string): string {
   if (/^[%{}]/.test(token)) return '';
-  return names.get(token) ?? token.replace(/^\\text\w*\s*\{(.*)\}$/s, '$1').replaceAll('\\', '');
+  return spokenNames.get(token) ?? token.replace(/^\\text\w*\s*\{(.*)\}$/s, '$1').replaceAll('\\', '');
 }

@@ -12,45 +12,50 @@ interface FormulaProps {
   readonly isShown: boolean;
 }
 
-const typesetter = signal<{
+const texRenderer = signal<{
   readonly renderTex: typeof renderTex;
   readonly CLOZE_MARKER_COLOUR: typeof CLOZE_MARKER_COLOUR;
 } | null>(null);
 
-/** The library is fetched when a learner first needs it. Until then, and without a network, a formula shows its TeX. */
+/** Loads the TeX renderer on demand. Until it loads, or if the download fails, a formula shows its TeX source. */
 export const loadFormulas = (): Promise<unknown> =>
   import('./formulas.ts').then(
-    (file) => (typesetter.value = file),
+    (file) => (texRenderer.value = file),
     () => null,
   );
 
 export function Formula({ runs, isBlock, isShown }: FormulaProps) {
-  const box = useRef<HTMLSpanElement>(null);
-  const loaded = typesetter.value;
-  const isInGap = isShown && runs.every(({ isCloze }) => isCloze);
-  const texWith = (gap: (text: string) => string): string =>
-    runs.map(({ text, isCloze }) => (isCloze && !isInGap ? gap(text) : text)).join('');
-  const hint = (text: string): string => text.trim().replaceAll(/[\\{}$%&#^_~]/g, ' ') || '?';
+  const containerRef = useRef<HTMLSpanElement>(null);
+  const renderer = texRenderer.value;
+  // If the whole formula is a revealed cloze, it's highlighted with CSS instead of TeX.
+  const isInsideCloze = isShown && runs.every(({ isCloze }) => isCloze);
+  const buildTex = (formatCloze: (text: string) => string): string =>
+    runs.map(({ text, isCloze }) => (isCloze && !isInsideCloze ? formatCloze(text) : text)).join('');
+  const sanitiseHint = (text: string): string => text.trim().replaceAll(/[\\{}$%&#^_~]/g, ' ') || '?';
   useLayoutEffect(() => {
-    if (!loaded) void loadFormulas();
-    const marked = texWith((text) =>
-      isShown ? `{\\textcolor{${loaded?.CLOZE_MARKER_COLOUR}}{{${text}}}}` : `{\\boxed{\\text{ ${hint(text)} }}}`,
+    if (!renderer) void loadFormulas();
+    const highlightedTex = buildTex((text) =>
+      isShown
+        ? `{\\textcolor{${renderer?.CLOZE_MARKER_COLOUR}}{{${text}}}}`
+        : `{\\boxed{\\text{ ${sanitiseHint(text)} }}}`,
     );
-    const source = texWith((text) => (isShown ? text : `[${hint(text)}]`));
-    // A gap may begin inside a pair of braces and end outside it, and can then have no mark.
-    const math = loaded?.renderTex(marked, isBlock) ?? loaded?.renderTex(source, isBlock);
-    const shown = math ?? Object.assign(document.createElement('code'), { textContent: source });
-    // A formula on a line of its own may be long, so a screen reader can still walk through its parts.
-    if (!math || !isBlock) shown.setAttribute('aria-hidden', 'true');
-    box.current?.replaceChildren(shown);
-  }, [loaded, runs]);
-  const words = texToSpeech(texWith((text) => (isShown ? text : `\\text{blank ${text.trim() && hint(text)}}`)));
+    const plainTex = buildTex((text) => (isShown ? text : `[${sanitiseHint(text)}]`));
+    // A cloze may start inside a pair of braces and end outside it, and then it can't be highlighted.
+    const math = renderer?.renderTex(highlightedTex, isBlock) ?? renderer?.renderTex(plainTex, isBlock);
+    const element = math ?? Object.assign(document.createElement('code'), { textContent: plainTex });
+    // A block formula may be long, so it stays accessible, and a screen reader can step through its parts.
+    if (!math || !isBlock) element.setAttribute('aria-hidden', 'true');
+    containerRef.current?.replaceChildren(element);
+  }, [renderer, runs]);
+  const spokenText = texToSpeech(
+    buildTex((text) => (isShown ? text : `\\text{blank ${text.trim() && sanitiseHint(text)}}`)),
+  );
   return (
     <>
-      <span class="hidden-text">{` ${words} `}</span>
+      <span class="hidden-text">{` ${spokenText} `}</span>
       <span
-        ref={box}
-        class={classNames(styles.formula, isBlock && styles.display, isInGap && styles.inGap)}
+        ref={containerRef}
+        class={classNames(styles.formula, isBlock && styles.display, isInsideCloze && styles.inGap)}
         dir="ltr"
         translate={false}
         data-scrolls

@@ -1,12 +1,12 @@
-/** Sets TeX as MathML, which the browser lays out itself. `service-worker/file-groups.ts` knows this file by its name. */
+/** Renders TeX as MathML, which the browser lays out. `service-worker/file-groups.ts` relies on this file's name. */
 import fontUrl from '@fontsource/stix-two-math/files/stix-two-math-latin-400-normal.woff2?url';
 import temml, { type Options } from 'temml';
 import { MAX_FORMULA_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { adaptFormulaColours } from './formula-colours.ts';
 
 /**
- * Many phones have no font whose brackets and roots can grow. The pages' policy lets no style sheet load a font, so it is
- * fetched as data. Until it is here, or if that fails, the system's fonts set the formulas.
+ * Many phones have no font with stretchy brackets and root signs. The content security policy doesn't let stylesheets
+ * load fonts, so this one is fetched as data. Until it arrives, or if that fails, formulas use the system's fonts.
  */
 async function loadFont(): Promise<void> {
   const bytes = await (await fetch(fontUrl)).arrayBuffer();
@@ -14,30 +14,31 @@ async function loadFont(): Promise<void> {
 }
 if ('FontFace' in globalThis) loadFont().catch(console.warn);
 
-const OPTIONS: Options = { throwOnError: true, trust: false, maxSize: [20, 300] };
+const TEMML_OPTIONS: Options = { throwOnError: true, trust: false, maxSize: [20, 300] };
 
-/** A macro that repeats its argument or itself can double the formula at every step. */
-const canGrow = (tex: string): boolean =>
+/** Detects risky macros. One that repeats its argument or itself can double the formula's size at every expansion. */
+const canExpandExponentially = (tex: string): boolean =>
   /\\[ex]def/.test(tex) ||
   (/\\(?:g?def|\w*command|DeclareMathOperator)/.test(tex) && (tex.includes('#') || tex.length > 500));
 
-/** TeX cannot name a class without being trusted, so a gap is written in this colour, which no author uses. */
+/** Untrusted TeX can't set a CSS class, so a cloze is marked with this colour, which no author would use. */
 export const CLOZE_MARKER_COLOUR = '#010203';
 
-function markGaps(math: Element): void {
-  for (const part of [math, ...math.querySelectorAll('*')] as MathMLElement[]) {
-    if (![CLOZE_MARKER_COLOUR, 'rgb(1, 2, 3)'].includes(part.style?.color)) continue;
-    part.style.color = '';
-    if (!part.closest('[data-gap]')) part.setAttribute('data-gap', '');
+/** Replaces the marker colour with a `data-gap` attribute that the CSS can style. */
+function markClozes(math: Element): void {
+  for (const element of [math, ...math.querySelectorAll('*')] as MathMLElement[]) {
+    if (![CLOZE_MARKER_COLOUR, 'rgb(1, 2, 3)'].includes(element.style?.color)) continue;
+    element.style.color = '';
+    if (!element.closest('[data-gap]')) element.setAttribute('data-gap', '');
   }
 }
 
-/** Returns `null` for TeX that cannot be set. Commands that link, load or style anything count as such. */
+/** Returns `null` if the TeX can't be rendered. That includes commands that link, load or style anything. */
 export function renderTex(tex: string, isBlock: boolean): Element | null {
-  if (tex.length > MAX_FORMULA_CHARACTERS || canGrow(tex)) return null;
+  if (tex.length > MAX_FORMULA_CHARACTERS || canExpandExponentially(tex)) return null;
   try {
-    const math = isBlock ? blockOf(tex) : piecesOf(tex);
-    markGaps(math);
+    const math = isBlock ? renderBlock(tex) : renderInline(tex);
+    markClozes(math);
     adaptFormulaColours(math);
     return math;
   } catch {
@@ -45,24 +46,26 @@ export function renderTex(tex: string, isBlock: boolean): Element | null {
   }
 }
 
-function blockOf(tex: string): Element {
-  const math = mathAround();
+function renderBlock(tex: string): Element {
+  const math = createMathElement();
   math.setAttribute('display', 'block');
-  temml.render(tex, math, { ...OPTIONS, displayMode: true });
+  temml.render(tex, math, { ...TEMML_OPTIONS, displayMode: true });
   return math;
 }
 
-/** Chromium and Safari don't break lines inside a `math` element, so each unbreakable piece gets its own. */
-function piecesOf(tex: string): Element {
-  // Temml only divides a formula if it makes the `math` element itself.
-  const box = document.createElement('span');
-  temml.render(tex, box, { ...OPTIONS, wrap: 'tex' });
-  box.replaceChildren(...[...(box.firstElementChild?.children ?? [])].map((piece) => mathAround(piece)));
-  return box;
+/** Chromium and Safari don't break lines inside a `math` element, so each unbreakable segment gets its own. */
+function renderInline(tex: string): Element {
+  // Temml only splits a formula into segments if it creates the `math` element itself.
+  const container = document.createElement('span');
+  temml.render(tex, container, { ...TEMML_OPTIONS, wrap: 'tex' });
+  container.replaceChildren(
+    ...[...(container.firstElementChild?.children ?? [])].map((segment) => createMathElement(segment)),
+  );
+  return container;
 }
 
-function mathAround(...parts: readonly Element[]): MathMLElement {
+function createMathElement(...children: readonly Element[]): MathMLElement {
   const math = document.createElementNS('http://www.w3.org/1998/Math/MathML', 'math');
-  math.append(...parts);
+  math.append(...children);
   return math;
 }

@@ -5,10 +5,10 @@ const isGrade = (event: LogEvent): event is Extract<ProgressEvent, { kind: 'card
   event.kind === 'cardGraded';
 
 /**
- * Returns the events that undo the grades among `written`. Each names the study day of its grade, which may already be
- * over.
+ * Returns the events that undo the grades among `events`. Each one records the study day of its grade, which may
+ * already have ended.
  */
-export const buildGradeUndoEvents = (written: readonly LogEvent[]): readonly EventBody[] =>
-  written
+export const buildGradeUndoEvents = (events: readonly LogEvent[]): readonly EventBody[] =>
+  events
     .filter(isGrade)
     .map((event) => ({ kind: 'gradeUndone', target: event.id, card: event.card, day: toStudyDay(event) }));

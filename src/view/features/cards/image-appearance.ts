@@ -1,49 +1,62 @@
-/** Finds out from a loaded picture what it needs in order to be legible. */
+/** Inspects a loaded image to decide how to display it legibly. */
 
 export interface ImageAppearance {
-  /** What lies behind the picture, in both themes. */
+  /** The background behind the image, which is the same in both themes. */
   readonly backdrop: 'white' | 'grey' | 'dark';
-  /** A tall picture would be too narrow to read if all of it had to fit the screen. */
+  /** A tall image would be too narrow to read if it were scaled down to fit the screen. */
   readonly isTall: boolean;
 }
 
-const SAMPLE_PIXELS = 160;
+/** The image is scaled to a square of this size before its pixels are read. */
+const SAMPLE_SIZE_PX = 160;
 
 export function computeImageAppearance(image: HTMLImageElement): ImageAppearance {
-  const share = lightShareOfOutlines(image);
+  const lightEdgeFraction = computeLightEdgeFraction(image);
   const isTall = image.naturalHeight > Math.max(900, 3 * image.naturalWidth);
-  if (share > 0.9) return { backdrop: 'dark', isTall };
-  return { backdrop: share > 0.3 ? 'grey' : 'white', isTall };
+  if (lightEdgeFraction > 0.9) return { backdrop: 'dark', isTall };
+  return { backdrop: lightEdgeFraction > 0.3 ? 'grey' : 'white', isTall };
 }
 
-/** An SVG file without a width of its own takes that of its box, which would otherwise shrink to nothing. */
+/** An SVG file with no width of its own takes its container's width, and the container would otherwise collapse. */
 export function isSvgWithoutWidth({ type, bytes }: { readonly type: string; readonly bytes: Uint8Array }): boolean {
-  const [tag] = (type === 'image/svg+xml' && /<svg\b[^>]*>/.exec(new TextDecoder().decode(bytes))) || [];
-  return tag !== undefined && !/\swidth\s*=\s*["'][\d.]+[a-z]*["']/.test(tag);
+  const [svgTag] = (type === 'image/svg+xml' && /<svg\b[^>]*>/.exec(new TextDecoder().decode(bytes))) || [];
+  return svgTag !== undefined && !/\swidth\s*=\s*["'][\d.]+[a-z]*["']/.test(svgTag);
 }
 
-/** Only the ink that borders on transparency has to stand out from the backdrop. */
-function lightShareOfOutlines(image: HTMLImageElement): number {
-  const pixels = pixelsOf(image);
-  const isInk = (at: number): boolean => (pixels[at + 3] ?? 255) > 32;
-  let outlines = 0;
-  let light = 0;
-  for (let at = 0; at < pixels.length; at += 4) {
-    if (!isInk(at) || [-4, 4, -4 * SAMPLE_PIXELS, 4 * SAMPLE_PIXELS].every((step) => isInk(at + step))) continue;
-    outlines++;
-    if (0.3 * (pixels[at] ?? 0) + 0.6 * (pixels[at + 1] ?? 0) + 0.1 * (pixels[at + 2] ?? 0) > 200) light++;
+/**
+ * Returns the fraction of edge pixels that are light. An edge pixel is a visible one next to a transparent one, and
+ * only those have to contrast with the backdrop.
+ */
+function computeLightEdgeFraction(image: HTMLImageElement): number {
+  const pixels = readPixels(image);
+  // Each pixel takes four bytes: red, green, blue and alpha.
+  const isVisible = (offset: number): boolean => (pixels[offset + 3] ?? 255) > 32;
+  let edgeCount = 0;
+  let lightCount = 0;
+  for (let offset = 0; offset < pixels.length; offset += 4) {
+    if (
+      !isVisible(offset) ||
+      [-4, 4, -4 * SAMPLE_SIZE_PX, 4 * SAMPLE_SIZE_PX].every((neighbourOffset) => isVisible(offset + neighbourOffset))
+    ) {
+      continue;
+    }
+    edgeCount++;
+    // The weighted sum approximates the pixel's brightness, from 0 to 255.
+    if (0.3 * (pixels[offset] ?? 0) + 0.6 * (pixels[offset + 1] ?? 0) + 0.1 * (pixels[offset + 2] ?? 0) > 200) {
+      lightCount++;
+    }
   }
-  return outlines === 0 ? 0 : light / outlines;
+  return edgeCount === 0 ? 0 : lightCount / edgeCount;
 }
 
-function pixelsOf(image: HTMLImageElement): ArrayLike<number> {
-  const canvas = Object.assign(document.createElement('canvas'), { width: SAMPLE_PIXELS, height: SAMPLE_PIXELS });
+function readPixels(image: HTMLImageElement): ArrayLike<number> {
+  const canvas = Object.assign(document.createElement('canvas'), { width: SAMPLE_SIZE_PX, height: SAMPLE_SIZE_PX });
   const context = canvas.getContext('2d', { willReadFrequently: true });
   try {
-    context?.drawImage(image, 0, 0, SAMPLE_PIXELS, SAMPLE_PIXELS);
-    return context?.getImageData(0, 0, SAMPLE_PIXELS, SAMPLE_PIXELS).data ?? [];
+    context?.drawImage(image, 0, 0, SAMPLE_SIZE_PX, SAMPLE_SIZE_PX);
+    return context?.getImageData(0, 0, SAMPLE_SIZE_PX, SAMPLE_SIZE_PX).data ?? [];
   } catch {
-    // Some browsers let nobody read the pixels of an SVG file that holds HTML. It then lies on white.
+    // Some browsers block reading the pixels of an SVG file that contains HTML. It then gets a white backdrop.
     return [];
   }
 }

@@ -2,8 +2,9 @@ import { markupToPlainText } from '#content/text/markup.ts';
 import { getRevision } from '#content/revision.ts';
 
 interface Mistake {
-  /** Names the card or question, or is in the words of the learner. It may be empty. */
+  /** Where the mistake is: either a description of the card or question, or the learner's own text. It may be empty. */
   readonly place: string;
+  /** The learner's description of the mistake. */
   readonly words: string;
   /** The version of the app in which the learner saw the mistake. */
   readonly build: string;
@@ -11,12 +12,12 @@ interface Mistake {
   readonly origin: string;
 }
 
-const TITLE = 'A mistake in Quorum';
+const REPORT_TITLE = 'A mistake in Quorum';
 
-/** Writes a report that says where the mistake is and in which version it was found. */
+/** Formats a report that says where the mistake is, and which version it was found in. */
 export function formatMistakeReport({ place, words, build, origin }: Mistake): string {
   const lines = [
-    TITLE,
+    REPORT_TITLE,
     '',
     `Where: ${place.trim() || 'not said'}`,
     `Version: ${build}, at ${origin}`,
@@ -28,23 +29,24 @@ export function formatMistakeReport({ place, words, build, origin }: Mistake): s
 
 export interface ReportSubject {
   readonly id: string;
+  /** The revision of the card or question. */
   readonly rev?: string | undefined;
   readonly prompt: string;
 }
 
-/** Names a card or a question so that an author can find it. */
-export const formatReportSubject = (kind: 'card' | 'question', reported: ReportSubject): string =>
-  `${kind} ${reported.id}, revision ${getRevision(reported)}: “${markupToPlainText(reported.prompt)}”`;
+/** Identifies a card or a question, so that an author can find it. */
+export const formatReportSubject = (kind: 'card' | 'question', subject: ReportSubject): string =>
+  `${kind} ${subject.id}, revision ${getRevision(subject)}: “${markupToPlainText(subject.prompt)}”`;
 
 /**
- * The address that the course names for reports, with the report filled in if it is a mail address or the form for a new
- * issue on GitHub. Any other page gets the report through the clipboard.
+ * Builds a URL from the course's `reportTo`. For a `mailto:` link or GitHub's new issue form, the report is prefilled
+ * (`isFilled`). For any other page, the caller has to pass the report on through the clipboard.
  */
 export function buildReportUrl(reportTo: string, report: string): { readonly url: string; readonly isFilled: boolean } {
   const titleField = reportTo.startsWith('mailto:') ? 'subject' : /\/issues\/new\/?(\?|$)/.test(reportTo) && 'title';
   if (!titleField) return { url: reportTo, isFilled: false };
-  const title = reportTo.includes(`${titleField}=`) ? '' : `${titleField}=${encodeURIComponent(TITLE)}&`;
-  // Encoding throws on half of a surrogate pair, which a keyboard can leave behind.
+  const titleParam = reportTo.includes(`${titleField}=`) ? '' : `${titleField}=${encodeURIComponent(REPORT_TITLE)}&`;
+  // `encodeURIComponent` throws on a lone surrogate, which some keyboards can leave behind.
   const body = encodeURIComponent(report.replaceAll(/\p{Surrogate}/gu, '').replaceAll('\n', '\r\n'));
-  return { url: `${reportTo}${reportTo.includes('?') ? '&' : '?'}${title}body=${body}`, isFilled: true };
+  return { url: `${reportTo}${reportTo.includes('?') ? '&' : '?'}${titleParam}body=${body}`, isFilled: true };
 }

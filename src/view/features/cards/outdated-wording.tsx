@@ -3,7 +3,10 @@ import { isWordingOutdated } from '#study/progress/writing/card-wording.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
 
-/** The learner's wording of a card whose question the course has changed since. The card itself shows the new one. */
+/**
+ * Shows the learner's rewording of a card if the course has since changed its question. The card itself shows the new
+ * question.
+ */
 export function OutdatedWording({ card, row }: { readonly card: StudyCard; readonly row: CardRow | undefined }) {
   if (!row?.reworded || !isWordingOutdated(row, getMajorRevision(card))) return null;
   return (

@@ -38,98 +38,102 @@ import { useOwnCardDraft } from './use-own-card-draft.ts';
 import { useSaveEvents } from './use-save-events.tsx';
 
 interface OwnCardEditorProps {
+  /** The card's text when the editor opens. */
   readonly start: CardText;
-  /** The row that `start` was read from. Without it, a new card is made. */
+  /** The stored row that `start` came from. If it's absent, saving creates a new card. */
   readonly writing?: WritingRow;
   readonly concepts: Deck['concepts'];
-  /** `saved` is the sentence that tells the learner what was saved, or `null` if nothing was. */
-  readonly onClose: (saved: string | null) => void;
+  /** `savedMessage` tells the learner what was saved. It's `null` if nothing was. */
+  readonly onClose: (savedMessage: string | null) => void;
 }
 
-/** Writes or changes a card of the learner's own. What is typed stays as a draft until it is saved or discarded. */
+/** The dialog for creating or editing an own card. Its text is kept as a draft until it's saved or discarded. */
 export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEditorProps) {
   const services = useServices();
   const { save, isSaving, notice } = useSaveEvents();
   const form = useOwnCardDraft(start, writing);
-  const { fields: draft, shown } = form.value;
-  const [advice, setAdvice] = useState('');
-  const fields = { prompt: useRef<HTMLTextAreaElement>(null), answer: useRef<HTMLTextAreaElement>(null) };
-  const question = fields.prompt;
-  const lastSide = useRef<keyof typeof fields>('prompt');
-  const pictures = useDraftImages();
-  useLayoutEffect(() => question.current?.focus(), []);
+  const { fields: draft, shown: originalRow } = form.value;
+  const [statusMessage, setStatusMessage] = useState('');
+  const fieldRefs = { prompt: useRef<HTMLTextAreaElement>(null), answer: useRef<HTMLTextAreaElement>(null) };
+  const questionRef = fieldRefs.prompt;
+  const lastFocusedSide = useRef<keyof typeof fieldRefs>('prompt');
+  const draftImages = useDraftImages();
+  useLayoutEffect(() => questionRef.current?.focus(), []);
   useEffect(() => services.navigation.holdUpdates(), []);
   const edit = (change: Partial<typeof draft>) => {
     form.change({ ...form.latest(), fields: { ...form.latest().fields, ...change } });
-    setAdvice('');
+    setStatusMessage('');
   };
-  const goOnWith: typeof form.goOnWith = (chosen) => {
-    form.goOnWith(chosen);
-    setAdvice('');
-    question.current?.focus();
+  const resumeDraft: typeof form.goOnWith = (chosenDraft) => {
+    form.goOnWith(chosenDraft);
+    setStatusMessage('');
+    questionRef.current?.focus();
   };
-  const hasGap = findClozeNumbers(draft.prompt).length > 0;
+  const hasCloze = findClozeNumbers(draft.prompt).length > 0;
   const text = toMarkdownIfHasImages({
     ...draft,
     prompt: draft.prompt.trim(),
     answer: draft.answer.trim(),
-    isReversed: draft.isReversed && !hasGap,
+    isReversed: draft.isReversed && !hasCloze,
     tags: parseTags(draft.tags),
   });
-  const parts = listCardVariants(text);
+  const variants = listCardVariants(text);
 
-  const hide = () => {
-    const { selectionStart: from = 0, selectionEnd: to = 0 } = question.current ?? {};
+  const hideSelection = () => {
+    const { selectionStart: from = 0, selectionEnd: to = 0 } = questionRef.current ?? {};
     if (draft.prompt.slice(from, to).trim() === '') {
-      return setAdvice('First select the words you want to hide in the question.');
+      return setStatusMessage('First select the words you want to hide in the question.');
     }
     edit({ prompt: insertCloze(draft.prompt, from, to) });
-    setAdvice(`“${draft.prompt.slice(from, to).trim()}” is hidden.`);
+    setStatusMessage(`“${draft.prompt.slice(from, to).trim()}” is hidden.`);
   };
-  /** The pictures go where the learner has typed last. */
-  const addPictures = async (files: readonly File[]) => {
-    const side = lastSide.current;
-    const { markdown, words } = await pictures.add(files);
-    const typed = form.latest().fields[side];
-    if (markdown !== '')
-      edit({ [side]: insertImageMarkdown(typed, fields[side].current?.selectionEnd ?? Infinity, markdown) });
-    setAdvice(words);
+  /** Inserts the images at the cursor, in the field that last had the focus. */
+  const addImages = async (files: readonly File[]) => {
+    const side = lastFocusedSide.current;
+    const { markdown, words: message } = await draftImages.add(files);
+    const sideText = form.latest().fields[side];
+    if (markdown !== '') {
+      edit({ [side]: insertImageMarkdown(sideText, fieldRefs[side].current?.selectionEnd ?? Infinity, markdown) });
+    }
+    setStatusMessage(message);
   };
-  const sideProps = (side: keyof typeof fields) => ({
+  const getSideProps = (side: keyof typeof fieldRefs) => ({
     value: draft[side],
-    elementRef: fields[side],
+    elementRef: fieldRefs[side],
     onInput: (value: string) => edit({ [side]: value }),
-    onFocus: () => (lastSide.current = side),
-    onFiles: (files: readonly File[]) => void addPictures(files),
+    onFocus: () => (lastFocusedSide.current = side),
+    onFiles: (files: readonly File[]) => void addImages(files),
   });
   const submit = () => {
     const error =
-      checkRequiredSides(text, hasGap) ?? checkCardLength(text, writing && start) ?? checkTagsLength(text.tags);
-    if (error !== null) return setAdvice(error);
+      checkRequiredSides(text, hasCloze) ?? checkCardLength(text, writing && start) ?? checkTagsLength(text.tags);
+    if (error !== null) return setStatusMessage(error);
     const version = createVersionId(services);
-    // A card keeps its markup for as long as it has nothing to format.
+    // If the text contains no Markdown syntax, the markup makes no difference, so keep the card's original one.
     const markup = hasFormatting({ ...text, markup: 'markdown' }) ? text.markup : start.markup;
-    const edited = buildWritingEdit(writing?.key ?? version, shown, cardTextToFields({ ...text, markup }));
-    save(buildTextsWrittenEvents('ownCard', [edited], version), () => {
+    const writingEdit = buildWritingEdit(writing?.key ?? version, originalRow, cardTextToFields({ ...text, markup }));
+    save(buildTextsWrittenEvents('ownCard', [writingEdit], version), () => {
       form.remove();
       close(
-        writing ? 'Changes saved.' : `Added ${formatCount(parts.length, 'card')} to the deck “${WRITTEN_DECK_NAME}”.`,
+        writing
+          ? 'Changes saved.'
+          : `Added ${formatCount(variants.length, 'card')} to the deck “${WRITTEN_DECK_NAME}”.`,
       );
     });
   };
-  const close = (saved: string | null) => {
-    pictures.removeUnused();
-    onClose(saved);
+  const close = (savedMessage: string | null) => {
+    draftImages.removeUnused();
+    onClose(savedMessage);
   };
 
   return (
     <Dialog title={writing ? 'Edit your card' : 'New card'} isOpen onClose={() => close(null)}>
-      <UnsavedDrafts drafts={form.offered} onChoose={goOnWith} />
+      <UnsavedDrafts drafts={form.offered} onChoose={resumeDraft} />
       <DraftNotice draft={form} />
-      <TextField label="Question" {...sideProps('prompt')} />
-      <Button onClick={hide}>Hide selected words</Button>
-      <TextField label={hasGap ? 'Note (optional)' : 'Answer'} {...sideProps('answer')} />
-      <ImageButtons isDisabled={pictures.isAdding} onChoose={(files) => void addPictures(files)} />
+      <TextField label="Question" {...getSideProps('prompt')} />
+      <Button onClick={hideSelection}>Hide selected words</Button>
+      <TextField label={hasCloze ? 'Note (optional)' : 'Answer'} {...getSideProps('answer')} />
+      <ImageButtons isDisabled={draftImages.isAdding} onChoose={(files) => void addImages(files)} />
       <label class={styles.tick}>
         <input
           type="checkbox"
@@ -146,7 +150,7 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
             type="text"
             autocapitalize="none"
             value={draft.tags}
-            {...enterKeyProps('done', () => isSaving || pictures.isAdding || submit())}
+            {...enterKeyProps('done', () => isSaving || draftImages.isAdding || submit())}
             onInput={(event) => edit({ tags: event.currentTarget.value })}
           />
         </label>
@@ -156,7 +160,7 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
           options={[['', 'None'], ...toConceptOptions(concepts)]}
           onChange={(concept) => edit({ concept })}
         />
-        {!hasGap && (
+        {!hasCloze && (
           <label class={styles.tick}>
             <input
               type="checkbox"
@@ -173,35 +177,40 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
         </p>
       </Disclosure>
       {notice}
-      <SaveRow statusMessage={advice}>
+      <SaveRow statusMessage={statusMessage}>
         <DiscardButton draft={form} />
-        <Button variant="go" isDisabled={isSaving || pictures.isAdding} onClick={submit}>
-          {parts.length > 1 ? `Save ${parts.length} cards` : 'Save'}
+        <Button variant="go" isDisabled={isSaving || draftImages.isAdding} onClick={submit}>
+          {variants.length > 1 ? `Save ${variants.length} cards` : 'Save'}
         </Button>
       </SaveRow>
     </Dialog>
   );
 }
 
-const cardOf = (text: CardText, part: CardVariant) => ({ id: ownCardId('draft', part), text, concept: '', module: '' });
+const createPreviewCard = (text: CardText, variant: CardVariant) => ({
+  id: ownCardId('draft', variant),
+  text,
+  concept: '',
+  module: '',
+});
 
-/** Shows how a card with gaps is asked, and how a formatted one looks. A plain card looks as it is typed. */
+/** Previews cloze cards and formatted cards. A plain card needs no preview, because it looks the same as it's typed. */
 function DraftPreview({ text }: { readonly text: CardText }) {
-  const parts = listPromptVariants(text.prompt);
-  const hasGap = parts[0] !== 'front';
+  const variants = listPromptVariants(text.prompt);
+  const hasCloze = variants[0] !== 'front';
   const isFormatted = hasFormatting(text);
-  // Whoever pastes a whole book by mistake should not have to wait for its preview.
-  if ((!hasGap && !isFormatted) || measureCardLength(text) > 3 * MAX_CARD_CHARACTERS) return null;
+  // Skip very long text, so that accidentally pasting a whole book doesn't make the learner wait for its preview.
+  if ((!hasCloze && !isFormatted) || measureCardLength(text) > 3 * MAX_CARD_CHARACTERS) return null;
   return (
-    <ol class={`stack ${styles.preview}`} aria-label={hasGap ? 'Card preview' : 'Preview'}>
-      {parts.slice(0, isFormatted && text.prompt.length > 300 ? 1 : 3).map((part) => (
-        <li key={part}>
-          <CardPrompt card={cardOf(text, part)} isShown={false} />
+    <ol class={`stack ${styles.preview}`} aria-label={hasCloze ? 'Card preview' : 'Preview'}>
+      {variants.slice(0, isFormatted && text.prompt.length > 300 ? 1 : 3).map((variant) => (
+        <li key={variant}>
+          <CardPrompt card={createPreviewCard(text, variant)} isShown={false} />
         </li>
       ))}
       {isFormatted && text.answer !== '' && (
         <li class={styles.back}>
-          <OwnCardSide segments={buildCardSides(cardOf(text, 'front'), true).answer} isShown />
+          <OwnCardSide segments={buildCardSides(createPreviewCard(text, 'front'), true).answer} isShown />
         </li>
       )}
     </ol>
@@ -213,27 +222,27 @@ interface ImageButtonsProps {
   readonly onChoose: (files: readonly File[]) => void;
 }
 
-/** The picker of some phones does not offer the camera, so a touch screen gets a button for it. */
+/** The file picker on some phones doesn't offer the camera, so touch screens get a separate button for it. */
 function ImageButtons({ isDisabled, onChoose }: ImageButtonsProps) {
-  const files = useRef<HTMLInputElement>(null);
-  const camera = useRef<HTMLInputElement>(null);
-  const choose = ({ currentTarget: input }: { readonly currentTarget: HTMLInputElement }) => {
+  const fileInput = useRef<HTMLInputElement>(null);
+  const cameraInput = useRef<HTMLInputElement>(null);
+  const handleChange = ({ currentTarget: input }: { readonly currentTarget: HTMLInputElement }) => {
     if (input.files?.length) onChoose([...input.files]);
-    // Otherwise, there would be no event when the learner chooses the same file again.
+    // Reset the input, or choosing the same file again wouldn't fire a change event.
     input.value = '';
   };
   return (
     <div class={`buttons ${styles.pictures}`}>
-      <Button isDisabled={isDisabled} onClick={() => files.current?.click()}>
+      <Button isDisabled={isDisabled} onClick={() => fileInput.current?.click()}>
         Add image
       </Button>
       {matchMedia('(pointer: coarse)').matches && (
-        <Button isDisabled={isDisabled} onClick={() => camera.current?.click()}>
+        <Button isDisabled={isDisabled} onClick={() => cameraInput.current?.click()}>
           Take photo
         </Button>
       )}
-      <input type="file" accept="image/*" multiple hidden ref={files} onChange={choose} />
-      <input type="file" accept="image/*" capture="environment" hidden ref={camera} onChange={choose} />
+      <input type="file" accept="image/*" multiple hidden ref={fileInput} onChange={handleChange} />
+      <input type="file" accept="image/*" capture="environment" hidden ref={cameraInput} onChange={handleChange} />
     </div>
   );
 }

@@ -7,63 +7,67 @@ import { detectTextDirection } from '#view/ui/text/direction.ts';
 import { renderHiddenBlank } from '#view/ui/text/markup.tsx';
 import { loadAllStyles } from '#view/ui/styles/stylesheets.ts';
 import styles from './card-face.module.css';
-import type * as formatted from './formatted-text.tsx';
+import type * as formattedTextModule from './formatted-text.tsx';
 
-interface OwnTextProps {
+interface OwnCardSideProps {
   readonly segments: readonly SideSegment[];
-  /** Whether the gaps hold their words. Until then, they hold at most a hint. */
+  /** Whether the clozes are revealed. Until then, they show at most a hint. */
   readonly isShown: boolean;
-  /** Whether the gaps stand for the words in which two versions differ. */
+  /** If true, the cloze runs mark the words that differ between two versions, and are highlighted instead of hidden. */
   readonly isDiff?: boolean;
 }
 
-/** A longer side is set in the size of running text. */
-const BRIEF_CHARACTERS = 240;
+/** A side that's longer than this uses the body text size. */
+const MAX_SHORT_SIDE_CHARACTERS = 240;
 
-const formatting = signal<typeof formatted | 'loading' | 'unavailable'>('loading');
+const markdownRenderer = signal<typeof formattedTextModule | 'loading' | 'unavailable'>('loading');
 
-/** Only a learner with formatted cards loads the parser. Call this ahead of such a card, so that it appears at once. */
-export const loadMarkdownRenderer = (): Promise<typeof formatted | 'unavailable'> =>
+/**
+ * Loads the Markdown parser, which only formatted cards need. Call this in advance, so that such a card appears
+ * immediately.
+ */
+export const loadMarkdownRenderer = (): Promise<typeof formattedTextModule | 'unavailable'> =>
   Promise.all([import('./formatted-text.tsx'), loadAllStyles()]).then(
-    ([file]) => (formatting.value = file),
-    () => (formatting.value = 'unavailable'),
+    ([file]) => (markdownRenderer.value = file),
+    () => (markdownRenderer.value = 'unavailable'),
   );
 
-/** One side of an own card. Its words only ever become text nodes. */
-export function OwnCardSide({ segments, isShown, isDiff }: OwnTextProps) {
-  const wordsOf = ({ text, isCloze }: TextRun) => {
-    if (!isCloze) return breakable(text);
-    if (isDiff) return <mark data-differs>{breakable(text)}</mark>;
+/** Renders one side of an own card. The learner's text is only ever inserted as text nodes, never as HTML. */
+export function OwnCardSide({ segments, isShown, isDiff }: OwnCardSideProps) {
+  const renderRun = ({ text, isCloze }: TextRun) => {
+    if (!isCloze) return addBreakPoints(text);
+    if (isDiff) return <mark data-differs>{addBreakPoints(text)}</mark>;
     return isShown || text !== ' ' ? (
-      <b class={styles.gap}>{isShown ? breakable(text) : `[${text}]`}</b>
+      <b class={styles.gap}>{isShown ? addBreakPoints(text) : `[${text}]`}</b>
     ) : (
       renderHiddenBlank()
     );
   };
   const length = segments.flatMap(({ runs }) => runs).reduce((sum, { text }) => sum + text.length, 0);
-  const size = length > BRIEF_CHARACTERS ? styles.long : undefined;
-  const [first] = segments;
-  if (first?.kind === 'markdown') {
-    const loaded = formatting.value;
-    if (typeof loaded === 'object')
-      return <loaded.FormattedText runs={first.runs} {...{ isShown, renderRun: wordsOf, size }} />;
-    if (loaded === 'loading') {
+  const size = length > MAX_SHORT_SIDE_CHARACTERS ? styles.long : undefined;
+  const [firstSegment] = segments;
+  if (firstSegment?.kind === 'markdown') {
+    const renderer = markdownRenderer.value;
+    if (typeof renderer === 'object') {
+      return <renderer.FormattedText runs={firstSegment.runs} {...{ isShown, renderRun, size }} />;
+    }
+    if (renderer === 'loading') {
       void loadMarkdownRenderer();
       return null;
     }
   }
-  const prose = segments.flatMap(({ kind, runs }) => (kind === 'text' ? runs.map(({ text }) => text) : []));
+  const proseTexts = segments.flatMap(({ kind, runs }) => (kind === 'text' ? runs.map(({ text }) => text) : []));
   return (
     <span
-      class={classNames(styles.own, looksLikeCode(prose.join('')) ? styles.typed : size)}
-      dir={detectTextDirection(prose.join(' '))}
+      class={classNames(styles.own, looksLikeCode(proseTexts.join('')) ? styles.typed : size)}
+      dir={detectTextDirection(proseTexts.join(' '))}
     >
       {segments.map(({ kind, runs }) => {
-        const words = runs.map(wordsOf);
-        if (kind === 'text' || kind === 'markdown') return words;
+        const content = runs.map(renderRun);
+        if (kind === 'text' || kind === 'markdown') return content;
         return (
           <code dir="ltr" class={kind === 'block' ? styles.block : undefined}>
-            {words}
+            {content}
           </code>
         );
       })}
@@ -71,8 +75,13 @@ export function OwnCardSide({ segments, isShown, isDiff }: OwnTextProps) {
   );
 }
 
-/** A long path or name may break after its slashes and dots, so that it need not break inside a word. */
-const breakable = (text: string): ComponentChildren =>
+/**
+ * Lets a long path or identifier (over 20 ASCII characters without a space) wrap after `/`, `.`, `_` or `(`, so that it
+ * doesn't have to break mid-word.
+ */
+const addBreakPoints = (text: string): ComponentChildren =>
   text
     .split(/([!-~]{21,})/)
-    .map((piece, at) => (at % 2 ? piece.match(/[^/._(]+[/._(]*|[/._(]+/g)?.map((part) => [part, <wbr />]) : piece));
+    .map((segment, index) =>
+      index % 2 ? segment.match(/[^/._(]+[/._(]*|[/._(]+/g)?.map((chunk) => [chunk, <wbr />]) : segment,
+    );

@@ -2,9 +2,9 @@ import { hasFormatting } from '#content/own-cards/markdown-escapes.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
 import { loadMarkdownRenderer } from './own-card-side.tsx';
 
-/** Loads what these cards need to be shown, ahead of their turn. For plain cards that is nothing. */
+/** Preloads the Markdown and formula renderers if any of these cards need them. */
 export async function preloadCardRenderers(cards: Iterable<StudyCard>): Promise<void> {
-  const formatted = [...cards].flatMap((card) => ('text' in card && hasFormatting(card.text) ? card.text : []));
-  const loaded = formatted.length > 0 ? await loadMarkdownRenderer() : null;
-  if (typeof loaded === 'object') loaded?.preloadFormulas(formatted);
+  const formattedTexts = [...cards].flatMap((card) => ('text' in card && hasFormatting(card.text) ? card.text : []));
+  const renderer = formattedTexts.length > 0 ? await loadMarkdownRenderer() : null;
+  if (typeof renderer === 'object') renderer?.preloadFormulas(formattedTexts);
 }

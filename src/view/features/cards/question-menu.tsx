@@ -6,13 +6,13 @@ import { MenuDialog } from '#view/ui/controls/menu-dialog.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { useCardDialog } from './use-card-dialog.tsx';
 
-/** Lets the learner report an answered question, or make a card of one that they missed. */
+/** Lets the learner report a question after answering it, or make a card from one that they missed. */
 export function QuestionMenu({ item, isMissed }: { readonly item: Item; readonly isMissed: boolean }): VNode {
   const [isOpen, setOpen] = useState(false);
-  const [saved, setSaved] = useState('');
-  const { open, dialog } = useCardDialog((words) => {
-    setSaved(words);
-    announce(words);
+  const [savedMessage, setSavedMessage] = useState('');
+  const { open, dialog } = useCardDialog((message) => {
+    setSavedMessage(message);
+    announce(message);
   });
   const actions = {
     'Make a card': isMissed ? () => open({ kind: 'fromQuestion', item }) : null,
@@ -22,7 +22,7 @@ export function QuestionMenu({ item, isMissed }: { readonly item: Item; readonly
     <>
       <IconButton icon="more" label="Question options" onClick={() => setOpen(true)} />
       {isOpen && <MenuDialog title="Question options" isOpen onClose={() => setOpen(false)} actions={actions} />}
-      {saved && <p class="quiet">{saved}</p>}
+      {savedMessage && <p class="quiet">{savedMessage}</p>}
       {dialog}
     </>
   );

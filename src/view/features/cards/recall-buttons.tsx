@@ -4,13 +4,13 @@ import { KeyHint } from '#view/ui/controls/key-hint.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { type CardShortcutOptions, createCardShortcuts } from './card-shortcuts.ts';
 
-/** The buttons and keys of a card that is either missed or known. */
-export function RecallButtons(actions: CardShortcutOptions): VNode {
-  const { isShown, show, answer } = actions;
-  const miss = (): void => answer(false);
-  const know = (): void => answer(true);
-  // 2 is the second button here, and 3 is Good in a review.
-  useShortcuts({ ...createCardShortcuts(actions), ...(isShown && { 1: miss, 2: know, 3: know }) });
+/** The buttons and shortcuts for a card that has only two grades, "Missed it" and "Got it". */
+export function RecallButtons(props: CardShortcutOptions): VNode {
+  const { isShown, show, answer } = props;
+  const markMissed = (): void => answer(false);
+  const markKnown = (): void => answer(true);
+  // Both 2 and 3 mean "Got it", because it's the second button here, and 3 is Good in a review.
+  useShortcuts({ ...createCardShortcuts(props), ...(isShown && { 1: markMissed, 2: markKnown, 3: markKnown }) });
   if (!isShown) {
     return (
       <Button variant="go" onClick={show}>
@@ -20,11 +20,11 @@ export function RecallButtons(actions: CardShortcutOptions): VNode {
   }
   return (
     <>
-      <Button onClick={miss}>
+      <Button onClick={markMissed}>
         Missed it
         <KeyHint name={1} />
       </Button>
-      <Button variant="go" onClick={know}>
+      <Button variant="go" onClick={markKnown}>
         Got it
       </Button>
     </>

@@ -10,18 +10,22 @@ import { useFormDraft } from '#view/features/writing/use-form-draft.ts';
 import { formatMistakeReport, buildReportUrl } from './mistake-report.ts';
 
 interface ReportFormProps {
+  /** Where the mistake is, as it should appear in the report. */
   readonly place: string;
-  /** Tells this report's draft from those of other reports. */
+  /** The key that keeps this report's draft separate from other reports' drafts. */
   readonly subject: string;
   readonly onSubmitted?: () => void;
 }
 
-/** Reports a mistake at `place`. It goes to the address that the course names, or else the learner passes it on. */
+/**
+ * The form for reporting a mistake. The report goes to the course's `reportTo` address. If there isn't one, the learner
+ * copies, shares or saves it.
+ */
 export function ReportForm({ place, subject, onSubmitted }: ReportFormProps) {
   const { device, content } = useServices();
   const draft = useFormDraft(`report ${subject}`, '');
-  const words = draft.value;
-  const [done, setDone] = useState('');
+  const description = draft.value;
+  const [statusMessage, setStatusMessage] = useState('');
   const [reportTo, setReportTo] = useState<string>();
   useEffect(() => {
     void content
@@ -29,31 +33,34 @@ export function ReportForm({ place, subject, onSubmitted }: ReportFormProps) {
       .catch(nullIfUnavailable)
       .then((track) => setReportTo(track?.reportTo));
   }, []);
-  const isOff = words.trim() === '';
-  const text = () => formatMistakeReport({ place, words, build: import.meta.env.BUILD_ID, origin: siteOrigin() });
-  const passOn = (sentence: string) => {
+  const isEmpty = description.trim() === '';
+  const buildReport = () =>
+    formatMistakeReport({ place, words: description, build: import.meta.env.BUILD_ID, origin: siteOrigin() });
+  const finishWithMessage = (message: string) => {
     draft.remove();
     onSubmitted?.();
-    setDone(sentence);
+    setStatusMessage(message);
   };
-  const copy = async (sentence: string) => {
-    if (await copyToClipboard(text())) passOn(sentence);
-    else setDone('The browser didn’t allow copying. Save the report as a file instead.');
+  const copy = async (successMessage: string) => {
+    if (await copyToClipboard(buildReport())) finishWithMessage(successMessage);
+    else setStatusMessage('The browser didn’t allow copying. Save the report as a file instead.');
   };
   const save = async (): Promise<void> => {
-    if (await saveFile(device, 'quorum-mistake.txt', 'text/plain', text())) passOn('Saved as quorum-mistake.txt.');
-    else setDone('');
+    if (await saveFile(device, 'quorum-mistake.txt', 'text/plain', buildReport())) {
+      finishWithMessage('Saved as quorum-mistake.txt.');
+    } else setStatusMessage('');
   };
-  // The promise is also rejected when the learner closes the share sheet, which needs no message.
+  // Fall back to saving a file, unless the promise was rejected because the learner closed the share sheet.
   const share = () =>
-    navigator.share({ text: text() }).then(
-      () => passOn('Shared.'),
+    navigator.share({ text: buildReport() }).then(
+      () => finishWithMessage('Shared.'),
       (error: unknown) => (error instanceof DOMException && error.name === 'AbortError') || void save(),
     );
-  const send = async (address: string) => {
-    const { url, isFilled } = buildReportUrl(address, text());
-    if (isFilled) passOn('The report is filled in, so you only need to send it. If nothing opened, copy it.');
-    else await copy('Report copied. Paste it into the page that just opened.');
+  const send = async (destination: string) => {
+    const { url, isFilled } = buildReportUrl(destination, buildReport());
+    if (isFilled) {
+      finishWithMessage('The report is filled in, so you only need to send it. If nothing opened, copy it.');
+    } else await copy('Report copied. Paste it into the page that just opened.');
     window.open(url, url.startsWith('mailto:') ? '_self' : '_blank', 'noopener');
   };
   return (
@@ -61,7 +68,7 @@ export function ReportForm({ place, subject, onSubmitted }: ReportFormProps) {
       <DraftNotice draft={draft} />
       <label class="field">
         <span>What’s wrong?</span>
-        <textarea rows={4} value={words} onInput={(event) => draft.change(event.currentTarget.value)} />
+        <textarea rows={4} value={description} onInput={(event) => draft.change(event.currentTarget.value)} />
       </label>
       <p class="quiet">
         {reportTo === undefined
@@ -70,25 +77,25 @@ export function ReportForm({ place, subject, onSubmitted }: ReportFormProps) {
       </p>
       <div class="buttons even">
         <DiscardButton draft={draft} />
-        <Button isDisabled={isOff} onClick={() => void copy('Copied.')}>
+        <Button isDisabled={isEmpty} onClick={() => void copy('Copied.')}>
           Copy
         </Button>
         {reportTo === undefined && globalThis.navigator?.share !== undefined && (
-          <Button isDisabled={isOff} onClick={() => void share()}>
+          <Button isDisabled={isEmpty} onClick={() => void share()}>
             Share
           </Button>
         )}
-        <Button isDisabled={isOff} onClick={() => void save()}>
+        <Button isDisabled={isEmpty} onClick={() => void save()}>
           Save as a file
         </Button>
         {reportTo !== undefined && (
-          <Button variant="go" isDisabled={isOff} onClick={() => void send(reportTo)}>
+          <Button variant="go" isDisabled={isEmpty} onClick={() => void send(reportTo)}>
             Send
           </Button>
         )}
       </div>
       <p class="quiet" role="status">
-        {done}
+        {statusMessage}
       </p>
     </>
   );

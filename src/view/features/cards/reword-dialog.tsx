@@ -18,53 +18,62 @@ import { useSaveEvents } from './use-save-events.tsx';
 interface RewordDialogProps {
   readonly card: DeckCard;
   readonly row: CardRow | undefined;
-  /** `saved` is the sentence that tells the learner what was saved, or `null` if nothing was. */
-  readonly onClose: (saved: string | null) => void;
+  /** `savedMessage` tells the learner what was saved. It's `null` if nothing was. */
+  readonly onClose: (savedMessage: string | null) => void;
 }
 
-/** Lets the learner put a card of the course into their own words, and go back to the original. */
+/** Lets the learner rewrite a course card in their own words, or restore the original. */
 export function RewordDialog({ card, row, onClose }: RewordDialogProps) {
   const services = useServices();
   const { save, isSaving, notice } = useSaveEvents();
   const form = useWordingDraft(card, row);
-  const { words, wording } = form.value;
-  const [advice, setAdvice] = useState('');
-  const question = useRef<HTMLTextAreaElement>(null);
-  useLayoutEffect(() => question.current?.focus(), []);
-  const edit = (change: Partial<typeof words>) => {
-    form.change({ wording, words: { ...words, ...change } });
-    setAdvice('');
+  const { words: sides, wording } = form.value;
+  const [statusMessage, setStatusMessage] = useState('');
+  const questionRef = useRef<HTMLTextAreaElement>(null);
+  useLayoutEffect(() => questionRef.current?.focus(), []);
+  const edit = (change: Partial<typeof sides>) => {
+    form.change({ wording, words: { ...sides, ...change } });
+    setStatusMessage('');
   };
-  const close = (saved: string | null) => {
+  const close = (savedMessage: string | null) => {
     form.remove();
-    onClose(saved);
+    onClose(savedMessage);
   };
   const restore = () =>
     save(buildTextsWrittenEvents('wording', wording ? [buildDeleteEdit(wording)] : [], createVersionId(services)), () =>
       close('Original restored.'),
     );
   const submit = () => {
-    const prompt = words.prompt.trim();
-    const answer = words.answer.trim();
+    const prompt = sides.prompt.trim();
+    const answer = sides.answer.trim();
     const error =
       checkRequiredSides({ prompt, answer }, prompt.includes('{{')) ?? checkWordingLength({ prompt, answer });
-    if (error !== null) return setAdvice(error);
+    if (error !== null) return setStatusMessage(error);
     if (prompt === card.prompt && answer === (card.answer ?? '')) return row?.reworded ? restore() : close(null);
-    const edited = buildWritingEdit(card.id, wording, { prompt, answer, revision: String(getMajorRevision(card)) });
-    save(buildTextsWrittenEvents('wording', [edited], createVersionId(services)), () => close('Changes saved.'));
+    const writingEdit = buildWritingEdit(card.id, wording, {
+      prompt,
+      answer,
+      revision: String(getMajorRevision(card)),
+    });
+    save(buildTextsWrittenEvents('wording', [writingEdit], createVersionId(services)), () => close('Changes saved.'));
   };
   return (
     <Dialog title="In your words" isOpen onClose={() => onClose(null)}>
       <DraftNotice draft={form} />
-      <TextField label="Question" elementRef={question} value={words.prompt} onInput={(prompt) => edit({ prompt })} />
-      <TextField label="Answer" value={words.answer} onInput={(answer) => edit({ answer })} />
+      <TextField
+        label="Question"
+        elementRef={questionRef}
+        value={sides.prompt}
+        onInput={(prompt) => edit({ prompt })}
+      />
+      <TextField label="Answer" value={sides.answer} onInput={(answer) => edit({ answer })} />
       {row?.reworded && (
         <Button isDisabled={isSaving} onClick={restore}>
           Restore original
         </Button>
       )}
       {notice}
-      <SaveRow statusMessage={advice}>
+      <SaveRow statusMessage={statusMessage}>
         <DiscardButton draft={form} />
         <Button variant="go" isDisabled={isSaving} onClick={submit}>
           Save
@@ -75,17 +84,21 @@ export function RewordDialog({ card, row, onClose }: RewordDialogProps) {
 }
 
 interface WordingDraft {
+  /** The text in the form. */
   readonly words: { readonly prompt: string; readonly answer: string };
-  /** The wording as it was when the draft began. A version that has arrived since was not seen, so it is not replaced. */
+  /**
+   * The stored wording when the draft was started. Saving won't replace a later version, because the learner hasn't
+   * seen it.
+   */
   readonly wording: CardRow['wording'];
 }
 
 function useWordingDraft(card: DeckCard, row: CardRow | undefined): FormDraft<WordingDraft> {
   const { prompt, answer = '' } = row?.reworded ?? card;
-  const start = { words: { prompt, answer }, wording: row?.wording };
-  const older = (): WordingDraft | undefined => {
-    const typed = takeLegacyDraft(card.id);
-    return typed && { ...start, words: { ...start.words, ...typed } };
+  const initialDraft = { words: { prompt, answer }, wording: row?.wording };
+  const readLegacyDraft = (): WordingDraft | undefined => {
+    const legacySides = takeLegacyDraft(card.id);
+    return legacySides && { ...initialDraft, words: { ...initialDraft.words, ...legacySides } };
   };
-  return useFormDraft<WordingDraft>(`wording ${card.id}`, start, { readLegacyDraft: older });
+  return useFormDraft<WordingDraft>(`wording ${card.id}`, initialDraft, { readLegacyDraft });
 }

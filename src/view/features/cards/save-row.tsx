@@ -2,12 +2,12 @@ import type { ComponentChildren } from 'preact';
 import styles from './card-forms.module.css';
 
 interface SaveRowProps {
-  /** Why the card cannot be saved, or what the last action has done. */
+  /** A validation error, or the result of the last action. */
   readonly statusMessage: string;
   readonly children: ComponentChildren;
 }
 
-/** The buttons of a card's form, which stay in view while the form scrolls. */
+/** The card editor's status line and buttons, which stay in view while the form scrolls. */
 export function SaveRow({ statusMessage, children }: SaveRowProps) {
   return (
     <div class={`stack tight ${styles.saving}`}>

@@ -1,4 +1,4 @@
-/** What the buttons on a deck, a concept or a filtered list of cards do. */
+/** Chooses the labels and links of the study buttons for a deck, a concept or a filtered list of cards. */
 import { formatCount, pluralise } from '#base/plural.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
@@ -16,68 +16,81 @@ export interface StudyAction {
   readonly path: string;
 }
 
-/** Reviews these cards' share of today's review or, if they have none, studies more of them. Both count towards the schedule. */
+/**
+ * Returns an action that reviews the matching cards in today's review or, if there are none, studies more of them. Both
+ * count towards the schedule.
+ */
 export function getReviewAction(
   list: CardList,
   filter: CardFilter,
-  found?: readonly ListedCard[],
+  matches?: readonly ListedCard[],
 ): StudyAction | undefined {
   const query = serialiseCardFilter(filter);
   if (query !== '') {
-    const filtered = planReviewForFilter(list, filter, found);
-    return actionFor(filtered.filter.isShareOfToday ? 'review' : 'more', filtered.entries.length, `/review/${query}`);
+    const plan = planReviewForFilter(list, filter, matches);
+    return createReviewAction(plan.filter.isShareOfToday ? 'review' : 'more', plan.entries.length, `/review/${query}`);
   }
   const review = findOpenReviewTask(list.collection);
   if (review) {
     const { path } = describeTask(review, list.collection.studyRows);
     return { kind: 'review', label: `Review ${formatReviewSize(review)}`, path };
   }
-  return actionFor('more', buildStudyMoreReview(list.collection).entries.length, STUDY_MORE_LINK.path);
+  return createReviewAction('more', buildStudyMoreReview(list.collection).entries.length, STUDY_MORE_LINK.path);
 }
 
-function actionFor(kind: 'review' | 'more', count: number, path: string): StudyAction | undefined {
+function createReviewAction(kind: 'review' | 'more', count: number, path: string): StudyAction | undefined {
   const label = `${kind === 'review' ? `Review ${count}` : `Study ${count} more`} ${pluralise(count, 'card')}`;
   return count > 0 ? { kind, label, path } : undefined;
 }
 
-/** There is none if all the cards are suspended. */
+/** Returns `undefined` if all the matching cards are suspended. */
 export function getCramAction(
   list: CardList,
   filter: CardFilter,
-  found: readonly ListedCard[],
+  matches: readonly ListedCard[],
 ): StudyAction | undefined {
-  const left = found.filter(({ card }) => !list.collection.rows.get(card.id)?.isSuspended).length;
+  const activeCount = matches.filter(({ card }) => !list.collection.rows.get(card.id)?.isSuspended).length;
   const path = `/cards/cram/${serialiseCardFilter(filter)}`;
-  return left > 0 ? { kind: 'cram', label: `Cram ${formatCount(left, 'card')}`, path } : undefined;
+  return activeCount > 0 ? { kind: 'cram', label: `Cram ${formatCount(activeCount, 'card')}`, path } : undefined;
 }
 
-/** The primary button of a key concept, whose cards `filter` finds. */
+/** Returns the main action for a key concept. `filter` selects the concept's cards. */
 export function getConceptAction(
   concept: Pick<Concept, 'module'>,
   list: CardList,
   filter: CardFilter,
 ): StudyAction | undefined {
-  const found = filterCards(list, filter);
+  const matches = filterCards(list, filter);
   return (
-    getReviewAction(list, filter, found) ?? sectionAction(concept, list, found) ?? getCramAction(list, filter, found)
+    getReviewAction(list, filter, matches) ??
+    getSectionAction(concept, list, matches) ??
+    getCramAction(list, filter, matches)
   );
 }
 
-function sectionAction(
+/** Returns an action to read the next unread section that teaches the concept. */
+function getSectionAction(
   concept: Pick<Concept, 'module'>,
   { collection: { studyRows, cards } }: CardList,
-  found: readonly ListedCard[],
+  matches: readonly ListedCard[],
 ): StudyAction | undefined {
   const { modules, known } = studyRows;
-  // Another module may prepare the concept without ever naming it.
-  const isOwn = ({ id }: ModuleSummary): boolean => id === concept.module;
-  const ownFirst = [...modules.filter(isOwn), ...modules.filter((module) => !isOwn(module))];
-  const unread = ownFirst.flatMap(({ id: module, sections }) =>
+  // Search the concept's own module first, because another module may lay the groundwork without ever naming it.
+  const isConceptModule = ({ id }: ModuleSummary): boolean => id === concept.module;
+  const orderedModules = [...modules.filter(isConceptModule), ...modules.filter((module) => !isConceptModule(module))];
+  const unreadSections = orderedModules.flatMap(({ id: module, sections }) =>
     sections.filter(({ id }) => !known.has(id)).map((section) => ({ ...section, module })),
   );
-  const cardsIn = (section: string): number =>
-    found.filter(({ card }) => cards.get(card.id)?.section === section).length;
-  // A section that teaches a single card of the concept is mostly about something else, so it comes last.
-  const next = unread.find(({ id }) => cardsIn(id) > 1) ?? unread.find(({ id }) => cardsIn(id) > 0);
-  return next && { kind: 'section', label: `Read “${next.title}”`, path: `/learn/${next.module}/${next.id}/` };
+  const countCardsIn = (sectionId: string): number =>
+    matches.filter(({ card }) => cards.get(card.id)?.section === sectionId).length;
+  // A section that teaches only one of the concept's cards is mostly about something else, so it's the last resort.
+  const nextSection =
+    unreadSections.find(({ id }) => countCardsIn(id) > 1) ?? unreadSections.find(({ id }) => countCardsIn(id) > 0);
+  return (
+    nextSection && {
+      kind: 'section',
+      label: `Read “${nextSection.title}”`,
+      path: `/learn/${nextSection.module}/${nextSection.id}/`,
+    }
+  );
 }

@@ -6,46 +6,49 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import styles from './card-forms.module.css';
 import type { OwnCardDraft } from './use-own-card-draft.ts';
 
-interface DraftOffersProps {
-  /** The latest comes first. */
+interface UnsavedDraftsProps {
+  /** Newest first. */
   readonly drafts: readonly Draft<OwnCardDraft>[];
   readonly onChoose: (draft: Draft<OwnCardDraft>) => void;
 }
 
-const SHOWN_CHARACTERS = 50;
+const MAX_PREVIEW_CHARACTERS = 50;
 
-/** Offers the cards that were begun and not saved. Each names its tags, because the form has them in a fold. */
-export function UnsavedDrafts({ drafts, onChoose }: DraftOffersProps) {
-  const [latest, ...earlier] = drafts.map((draft) => {
-    const words = draftWords(draft.restored?.fields);
+/**
+ * Offers to resume cards that were started but not saved. Each offer lists its tags, because the form keeps them in a
+ * collapsed section.
+ */
+export function UnsavedDrafts({ drafts, onChoose }: UnsavedDraftsProps) {
+  const [latestOffer, ...earlierOffers] = drafts.map((draft) => {
+    const description = describeDraft(draft.restored?.fields);
     return (
       <div class={styles.offer}>
-        <p class="quiet">Unsaved draft: {words}</p>
+        <p class="quiet">Unsaved draft: {description}</p>
         <Button onClick={() => onChoose(draft)}>
-          Continue<span class="hidden-text"> the draft {words}</span>
+          Continue<span class="hidden-text"> the draft {description}</span>
         </Button>
       </div>
     );
   });
   return (
     <>
-      {latest}
-      {earlier.length > 0 && (
-        <Disclosure summary={formatCount(earlier.length, 'earlier draft')}>
-          <div class="stack tight">{earlier}</div>
+      {latestOffer}
+      {earlierOffers.length > 0 && (
+        <Disclosure summary={formatCount(earlierOffers.length, 'earlier draft')}>
+          <div class="stack tight">{earlierOffers}</div>
         </Disclosure>
       )}
     </>
   );
 }
 
-function draftWords({ prompt = '', answer = '', tags = '' }: Partial<OwnCardDraft['fields']> = {}): string {
+function describeDraft({ prompt = '', answer = '', tags = '' }: Partial<OwnCardDraft['fields']> = {}): string {
   const text = (prompt.trim() || answer.trim()).replaceAll(/!\[[^[\]\n]*\]\(image:\w+\)/g, '(picture)');
-  const words = text === '' ? 'a card without text' : `“${shortened(text)}”`;
-  return tags.trim() === '' ? words : `${words}, tagged ${shortened(parseTags(tags).join(', '))}`;
+  const description = text === '' ? 'a card without text' : `“${truncate(text)}”`;
+  return tags.trim() === '' ? description : `${description}, tagged ${truncate(parseTags(tags).join(', '))}`;
 }
 
-function shortened(text: string): string {
+function truncate(text: string): string {
   const characters = Array.from(text);
-  return characters.length > SHOWN_CHARACTERS ? `${characters.slice(0, SHOWN_CHARACTERS).join('')}…` : text;
+  return characters.length > MAX_PREVIEW_CHARACTERS ? `${characters.slice(0, MAX_PREVIEW_CHARACTERS).join('')}…` : text;
 }

@@ -3,14 +3,17 @@ import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import type { CardDialogRequest } from './card-dialog.tsx';
 
-const load = async () => (await import('./card-dialog.tsx')).CardDialog;
+const loadCardDialog = async () => (await import('./card-dialog.tsx')).CardDialog;
 
-/** Lets a screen write, edit or report a card. It calls `open` and renders `dialog`, whose code is loaded only then. */
-export function useCardDialog(onSaved: (words: string) => void = announce) {
-  const [task, open] = useState<CardDialogRequest | null>(null);
-  const onClose = (saved: string | null) => {
-    open(null);
-    if (saved !== null) onSaved(saved);
+/**
+ * Lets a screen create, edit or report a card. The screen renders `dialog` and calls `open`, which loads the dialog's
+ * code on demand.
+ */
+export function useCardDialog(onSaved: (message: string) => void = announce) {
+  const [request, setRequest] = useState<CardDialogRequest | null>(null);
+  const onClose = (savedMessage: string | null) => {
+    setRequest(null);
+    if (savedMessage !== null) onSaved(savedMessage);
   };
-  return { open, dialog: task && <Deferred load={load} props={{ task, onClose }} /> };
+  return { open: setRequest, dialog: request && <Deferred load={loadCardDialog} props={{ task: request, onClose }} /> };
 }

@@ -7,25 +7,29 @@ import { toEditableText } from './card-draft.ts';
 
 export interface OwnCardDraft {
   readonly fields: Omit<CardText, 'tags'> & { readonly tags: string };
-  /** The card as it was when the draft began. A version that has arrived since was not seen, so it is not replaced. */
+  /**
+   * The stored card when the draft was started. Saving won't replace a later version, because the learner hasn't seen
+   * it.
+   */
   readonly shown: WritingRow | undefined;
 }
 
-/** The draft of a change to `writing`, or else of a new card that begins as `start`. */
+/** Returns the draft for editing `writing` or, without it, for a new card whose initial text is `start`. */
 export function useOwnCardDraft(start: CardText, writing: WritingRow | undefined): FormDraft<OwnCardDraft> {
-  const name = writing?.key ?? `new ${computeChecksum(start.prompt + start.answer)}`;
-  // Nothing is formatted until the learner asks for it, because Markdown would swallow the signs of `3*5*7`.
+  const draftKey = writing?.key ?? `new ${computeChecksum(start.prompt + start.answer)}`;
+  // Markdown is off until the learner turns it on, because it would swallow the asterisks in `3*5*7`.
   const fields = { ...toEditableText(start), tags: start.tags.join(' ') };
   const isBlank = !writing && start.prompt + start.answer === '';
-  const older = (): OwnCardDraft | undefined => {
-    const typed = takeLegacyDraft(name);
-    return typed && { fields: { ...fields, ...typed }, shown: writing };
+  const readLegacyDraft = (): OwnCardDraft | undefined => {
+    const legacyFields = takeLegacyDraft(draftKey);
+    return legacyFields && { fields: { ...fields, ...legacyFields }, shown: writing };
   };
-  // Nobody finds the words again that a card was begun from, so a blank card offers the draft of every new card.
-  const offersFrom = isBlank ? 'ownCard new ' : undefined;
+  // A new card's draft is keyed by its initial text, which the learner is unlikely to select again, so a blank card
+  // offers the drafts of all new cards.
+  const offerSubjectPrefix = isBlank ? 'ownCard new ' : undefined;
   return useFormDraft<OwnCardDraft>(
-    `ownCard ${name}`,
+    `ownCard ${draftKey}`,
     { fields, shown: writing },
-    { offerSubjectPrefix: offersFrom, readLegacyDraft: older },
+    { offerSubjectPrefix, readLegacyDraft },
   );
 }

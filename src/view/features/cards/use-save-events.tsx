@@ -5,7 +5,7 @@ import type { StorageError } from '#device/services/study/progress-service.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 
-/** Saves what a dialog has collected. If that fails, `notice` says why and offers to try again. */
+/** Saves a dialog's events to the log. If that fails, `notice` explains why and offers to try again. */
 export function useSaveEvents() {
   const services = useServices();
   const [error, setError] = useState<StorageError | null>(null);

@@ -1,4 +1,4 @@
-/** What Today and Settings say about a deadline. It's all counted, and nothing is forecast. */
+/** The text about a deadline on Today and in Settings. Every number is a count, never a forecast. */
 import { formatCount } from '#base/plural.ts';
 import { formatList } from '#base/format-list.ts';
 import { formatWeekdayAndDate } from '#view/features/formatting/format-date.ts';
@@ -10,11 +10,11 @@ export function formatStepsLeft({ module, steps, stepsAhead, perDay, nextDay }: 
     const count = steps.filter((step) => step.kind === kind).length;
     return count > 0 ? formatCount(count, kind) : [];
   });
-  const left = `${formatList(counts)} left`;
-  if (-stepsAhead >= steps.length) return `${left} for today.`;
-  if (nextDay === null) return `${left}.`;
-  if (stepsAhead >= 0 && perDay >= steps.length) return `${left} for ${formatWeekdayAndDate(nextDay)}.`;
-  return `${left}: about ${perDay} a day.`;
+  const stepsLeft = `${formatList(counts)} left`;
+  if (-stepsAhead >= steps.length) return `${stepsLeft} for today.`;
+  if (nextDay === null) return `${stepsLeft}.`;
+  if (stepsAhead >= 0 && perDay >= steps.length) return `${stepsLeft} for ${formatWeekdayAndDate(nextDay)}.`;
+  return `${stepsLeft}: about ${perDay} a day.`;
 }
 
 export const formatCardsLeft = (count: number): string =>

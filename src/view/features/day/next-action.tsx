@@ -1,4 +1,7 @@
-/** Where the endings lead. The main button follows the day's plan, and endings inside the course also offer its next step. */
+/**
+ * The buttons that lead on from an end screen, such as after a review or a section. The main button follows the day's
+ * plan, and end screens within the course also offer the course's next step.
+ */
 import type { VNode } from 'preact';
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import { estimateStepMinutes } from '#study/planner/tasks.ts';
@@ -11,49 +14,57 @@ import styles from './next-action.module.css';
 
 export interface NextAction extends ActionLink {
   readonly minutes?: number;
-  /** Set if it leads to a step of the course. */
+  /** Set if the action leads to a course step. */
   readonly step?: CourseStep;
-  /** The next step of the course, if today's plan doesn't include it. It's offered beside the main button. */
+  /** The next course step, if today's plan doesn't include it. It's offered beside the main button. */
   readonly ahead?: NextAction;
 }
 
 const DONE: NextAction = { label: 'Done', path: '/' };
 const DONE_FOR_TODAY: ActionLink = { label: 'Done for today', path: '/' };
 
-/** The same way as Today's main button. */
+/** Returns the day's first open task, which is also where Today's main button leads. */
 export function getNextDayAction(day: DayOverview | null): NextAction {
   const task = day?.plan.open[0];
   if (!day || !task) return DONE;
-  return task.kind === 'course' ? wayTo(task.step, day) : { ...describeTask(task, day.rows), minutes: task.minutes };
+  return task.kind === 'course'
+    ? createStepAction(task.step, day)
+    : { ...describeTask(task, day.rows), minutes: task.minutes };
 }
 
-/** Leads through the course for as long as the plan does. The course is self-paced, so its next step stays on offer. */
+/**
+ * Returns the next course step while today's plan includes it. The course is self-paced, so after that the step is
+ * still offered, as `ahead`.
+ */
 export function getNextCourseAction(day: DayOverview | null): NextAction {
   if (!day?.plan.step) return getNextDayAction(day);
-  const ahead = wayTo(day.plan.step, day);
-  if (day.isDone) return { ...DONE_FOR_TODAY, ahead };
+  const stepAction = createStepAction(day.plan.step, day);
+  if (day.isDone) return { ...DONE_FOR_TODAY, ahead: stepAction };
   const { open } = day.plan;
   const isOnlyReviewLeft = open.length === 1 && open[0]?.kind === 'review';
-  return isOnlyReviewLeft ? { ...getNextDayAction(day), ahead } : ahead;
+  return isOnlyReviewLeft ? { ...getNextDayAction(day), ahead: stepAction } : stepAction;
 }
 
-/** Whoever reads a section again, or one that a pass covers, reads on in order, which is only an offer on a finished day. */
-export function getActionAfterSection(day: DayOverview, section: string, wasRead: boolean): NextAction {
+/**
+ * Returns the action for the end of a section. A learner who's rereading it, or who has already passed its module,
+ * continues in course order. If the day's tasks are done, that next step is only offered, as `ahead`.
+ */
+export function getActionAfterSection(day: DayOverview, sectionId: string, wasRead: boolean): NextAction {
   const { modules, rows } = day;
-  const isCovered = modules.some(
-    ({ id, sections }) => rows.passed.has(id) && sections.some((each) => each.id === section),
+  const isModulePassed = modules.some(
+    ({ id, sections }) => rows.passed.has(id) && sections.some((section) => section.id === sectionId),
   );
-  const successor = wasRead || isCovered ? findStepAfterSection(section, modules, rows) : null;
-  if (!successor) return getNextCourseAction(day);
-  return day.isDone ? { ...DONE_FOR_TODAY, ahead: wayTo(successor, day) } : wayTo(successor, day);
+  const nextStep = wasRead || isModulePassed ? findStepAfterSection(sectionId, modules, rows) : null;
+  if (!nextStep) return getNextCourseAction(day);
+  return day.isDone ? { ...DONE_FOR_TODAY, ahead: createStepAction(nextStep, day) } : createStepAction(nextStep, day);
 }
 
-function wayTo(step: CourseStep, { rows }: DayOverview): NextAction {
+function createStepAction(step: CourseStep, { rows }: DayOverview): NextAction {
   const { title, path } = describeCourseStep(step, rows);
   return { label: title, path, step, minutes: estimateStepMinutes(step) };
 }
 
-/** The way back to Today, unless the main button leads there already. */
+/** A link back to Today, unless the main button (`way`) already leads there. */
 export function StopStudyingButton({
   day,
   way,
@@ -65,7 +76,7 @@ export function StopStudyingButton({
   return <FooterAction href={href('/')}>{day?.isDone ? DONE_FOR_TODAY.label : 'Stop here'}</FooterAction>;
 }
 
-/** A section's title is too long for a button that shares its row. */
+/** Returns a generic label for a section, because its title is too long for a button that shares a row. */
 export function getShortActionLabel({ label, step }: NextAction): string {
   if (step?.kind !== 'section') return label;
   return step.section.isClosing ? 'Final section' : 'Next section';
@@ -74,13 +85,13 @@ export function getShortActionLabel({ label, step }: NextAction): string {
 export const StudyAheadButton = ({ way: { ahead } }: { readonly way: NextAction }): VNode | null =>
   ahead ? <Button href={href(ahead.path)}>{getShortActionLabel(ahead)}</Button> : null;
 
-interface WayOnProps {
+interface NextActionButtonProps {
   readonly way: NextAction;
-  /** Takes the place of the link if the step is taken on the page that is already open. */
+  /** Replaces the link when the action happens on the page that's already open. */
   readonly onClick?: (() => void) | undefined;
 }
 
-export const NextActionButton = ({ way: { label, path, step, minutes }, onClick }: WayOnProps): VNode => (
+export const NextActionButton = ({ way: { label, path, step, minutes }, onClick }: NextActionButtonProps): VNode => (
   <Button variant="go" href={onClick ? undefined : href(path)} onClick={onClick}>
     <span class={styles.words}>
       {label}{' '}
@@ -94,7 +105,7 @@ export const NextActionButton = ({ way: { label, path, step, minutes }, onClick 
   </Button>
 );
 
-export const NextActionFooter = ({ day, ...props }: WayOnProps & { readonly day: DayOverview }): VNode => (
+export const NextActionFooter = ({ day, ...props }: NextActionButtonProps & { readonly day: DayOverview }): VNode => (
   <StudyFooter secondary={<StopStudyingButton day={day} way={props.way} />} isCentred={props.way === DONE}>
     <StudyAheadButton way={props.way} />
     <NextActionButton {...props} />

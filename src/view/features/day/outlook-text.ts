@@ -1,4 +1,4 @@
-/** What Today and the ending of a review say about the cards that no task asks for. */
+/** The text on Today and at the end of a review about cards and steps that aren't in today's tasks. */
 import { formatCount } from '#base/plural.ts';
 import { formatList } from '#base/format-list.ts';
 import type { Collection } from '#study/planner/collection.ts';
@@ -13,30 +13,32 @@ export const describeMoreDueCards = (count: number): string =>
   `${formatCount(count, 'more card is', 'more cards are')} due, but can wait for another day.`;
 
 /**
- * What tomorrow's plan asks for, and when the next review is. While today's step is still open, tomorrow's step isn't
- * known, and it may get more cards. Empty if nothing is coming.
+ * Describes tomorrow's plan and when the next review is, or returns an empty string if nothing is coming. While today's
+ * course step is still open, tomorrow's step isn't known, and tomorrow's review may still gain cards.
  */
 export function describeUpcomingPlan(collection: Collection): string {
   const { open, laterMinutes, deadline } = getDayPlan(collection);
   if (laterMinutes > 0) return 'New cards will join today’s review as you read.';
-  const isSettled = open.every(({ kind }) => kind !== 'course');
+  const isCourseDoneForToday = open.every(({ kind }) => kind !== 'course');
   if (deadline?.nextDay && deadline.nextDay > collection.today + 1 && deadline.steps.length > 0) {
     return `Your plan continues on ${formatWeekdayAndDate(deadline.nextDay)}.`;
   }
-  const next = findNextReview(collection);
-  const tomorrow = next?.today === collection.today + 1 ? next : { ...collection, today: collection.today + 1 };
+  // `nextReview` and `tomorrow` are copies of the collection, with `today` moved to a future day.
+  const nextReview = findNextReview(collection);
+  const tomorrow =
+    nextReview?.today === collection.today + 1 ? nextReview : { ...collection, today: collection.today + 1 };
   const steps = getDayPlan(tomorrow).open.flatMap((task) =>
-    task.kind === 'course' && isSettled ? [task.step, ...task.moreSteps] : [],
+    task.kind === 'course' && isCourseDoneForToday ? [task.step, ...task.moreSteps] : [],
   );
-  const review = next === tomorrow && findOpenReviewTask(next);
-  if (review) {
-    const parts = [formatReviewSize(review), ...formatStepCounts(steps)];
-    return `Tomorrow: ${formatList(parts)}${isSettled ? '' : ' so far'}.`;
+  const tomorrowsReview = nextReview === tomorrow && findOpenReviewTask(nextReview);
+  if (tomorrowsReview) {
+    const workload = [formatReviewSize(tomorrowsReview), ...formatStepCounts(steps)];
+    return `Tomorrow: ${formatList(workload)}${isCourseDoneForToday ? '' : ' so far'}.`;
   }
-  const course = steps.length > 0 ? `Tomorrow: ${formatList(formatStepCounts(steps))}.` : '';
-  if (!next) return course;
-  if (isWeekly(collection.settings, next.today)) {
-    return `${course} Your next review is on ${formatWeekdayAndDate(next.today)}.`.trim();
+  const courseSentence = steps.length > 0 ? `Tomorrow: ${formatList(formatStepCounts(steps))}.` : '';
+  if (!nextReview) return courseSentence;
+  if (isWeekly(collection.settings, nextReview.today)) {
+    return `${courseSentence} Your next review is on ${formatWeekdayAndDate(nextReview.today)}.`.trim();
   }
-  return `${course} ${isSettled ? 'Your' : 'So far, your'} next review is ${describeDue(next.today, collection.today)}.`.trim();
+  return `${courseSentence} ${isCourseDoneForToday ? 'Your' : 'So far, your'} next review is ${describeDue(nextReview.today, collection.today)}.`.trim();
 }

@@ -6,7 +6,10 @@ export interface RedoOffer extends ActionLink {
   readonly reason: string;
 }
 
-/** The path names no step, because a link to a step shows its answer instead of asking it. */
+/**
+ * Builds the offer to redo a section. Its path has no step, because a link to a step shows the answer instead of asking
+ * the question.
+ */
 export const describeRedo = ({ module, section, conceptName, missedCards }: RedoSuggestion): RedoOffer => ({
   title: section.title,
   reason: `${conceptName}: you’ve missed ${missedCards} of its cards twice in a row.`,

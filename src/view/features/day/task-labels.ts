@@ -1,4 +1,4 @@
-/** The names of the steps of the course and of the day's tasks, on Today and at the endings. */
+/** The labels for course steps and the day's tasks, as shown on Today and on end screens. */
 import { ITEMS_PER_CHECK } from '#study/assessment/check-size.ts';
 import { capitalise } from '#base/capitalise.ts';
 import { formatCount } from '#base/plural.ts';
@@ -13,10 +13,10 @@ export interface ActionLink {
 
 export const FIVE_CARDS_LINK: ActionLink = { label: 'Just five cards', path: `/review/#${SHORT_DAY_CARDS}` };
 
-/** Goes on past what the day asks for. */
+/** Continues reviewing beyond what today's plan asks for. */
 export const STUDY_MORE_LINK: ActionLink = { label: 'Study more', path: '/review/#more' };
 
-/** "a section", "2 sections", "a check" */
+/** Returns one phrase for each kind of step, such as "a section", "2 sections" or "a check". */
 export const formatStepCounts = (steps: readonly Pick<CourseStep, 'kind'>[]): readonly string[] =>
   (['section', 'check'] as const).flatMap((kind) => {
     const count = steps.filter((step) => step.kind === kind).length;
@@ -24,21 +24,21 @@ export const formatStepCounts = (steps: readonly Pick<CourseStep, 'kind'>[]): re
     return count === 1 ? `a ${kind}` : formatCount(count, kind);
   });
 
-interface StepWords extends ActionLink {
+interface StepDescription extends ActionLink {
   readonly title: string;
   readonly note: string;
 }
 
-export function describeCourseStep(step: CourseStep, standing: Standing): StepWords {
+export function describeCourseStep(step: CourseStep, standing: Standing): StepDescription {
   const { id, sections } = step.module;
   const path = getCourseStepPath(step);
   if (step.kind === 'section') {
-    const { section, number, at } = step;
+    const { section, number, at: stepIndex } = step;
     const { title, steps, isClosing } = section;
-    if (at !== null) {
+    if (stepIndex !== null) {
       // An article's parts are its headings, which follow the opening question.
-      const place = section.isText ? `Part ${at || 1} of ${steps - 1}` : `Step ${at + 1} of ${steps}`;
-      return { title, note: at < steps ? place : 'Wrap-up', label: 'Continue', path };
+      const position = section.isText ? `Part ${stepIndex || 1} of ${steps - 1}` : `Step ${stepIndex + 1} of ${steps}`;
+      return { title, note: stepIndex < steps ? position : 'Wrap-up', label: 'Continue', path };
     }
     const note = number === null ? 'Go deeper' : `${id} · Section ${number} of ${sections.length}`;
     return { title, note: isClosing ? 'Final section' : note, label: 'Start section', path };
@@ -55,13 +55,18 @@ export function describeCourseStep(step: CourseStep, standing: Standing): StepWo
       path,
     };
   }
-  const last = findLastCheckResult(id, standing);
+  const lastResult = findLastCheckResult(id, standing);
   const label = 'Start check';
-  if (last) return { title: `Try check ${id} again`, note: `Last time ${last.right} of ${last.of}`, label, path };
+  if (lastResult) {
+    return { title: `Try check ${id} again`, note: `Last time ${lastResult.right} of ${lastResult.of}`, label, path };
+  }
   return { title: `Take check ${id}`, note: `${ITEMS_PER_CHECK} questions`, label, path };
 }
 
-/** A check's step only leaves out the open attempt if that has too many wrong answers to pass. */
+/**
+ * Whether the module's open attempt has too many wrong answers to pass. That's the only reason for a check step to omit
+ * an open attempt.
+ */
 export const hasLostAttempt = (step: CourseStep, { open }: Standing): boolean =>
   step.kind === 'check' && !step.open && open.has(step.module.id);
 
@@ -69,17 +74,19 @@ export const hasLostAttempt = (step: CourseStep, { open }: Standing): boolean =>
 export const formatReviewSize = ({ cards, retries, canRunOut }: ReviewTask): string =>
   (canRunOut ? 'up to ' : '') + formatCount(cards + retries, 'card');
 
-export function describeTask(task: OpenTask, standing: Standing): StepWords {
+export function describeTask(task: OpenTask, standing: Standing): StepDescription {
   if (task.kind === 'course') {
-    const words = describeCourseStep(task.step, standing);
-    const more = task.moreSteps.length;
-    return more > 0 ? { ...words, note: `${words.note}, then ${more} more` } : words;
+    const description = describeCourseStep(task.step, standing);
+    const moreStepCount = task.moreSteps.length;
+    return moreStepCount > 0
+      ? { ...description, note: `${description.note}, then ${moreStepCount} more` }
+      : description;
   }
-  const cards = formatReviewSize(task);
-  const way = { label: `Review ${cards}`, path: task.isPart ? `/review/#${task.cards}` : '/review/' };
+  const reviewSize = formatReviewSize(task);
+  const reviewLink = { label: `Review ${reviewSize}`, path: task.isPart ? `/review/#${task.cards}` : '/review/' };
   return {
     title: 'Today’s review',
-    note: capitalise(cards),
-    ...(task.isPart && task.cards === SHORT_DAY_CARDS ? FIVE_CARDS_LINK : way),
+    note: capitalise(reviewSize),
+    ...(task.isPart && task.cards === SHORT_DAY_CARDS ? FIVE_CARDS_LINK : reviewLink),
   };
 }

@@ -4,14 +4,17 @@ import { findOpenReviewTask, getDayPlan } from '#study/planner/day-plan.ts';
 import { formatWeekdayAndDate } from '#view/features/formatting/format-date.ts';
 import { formatReviewSize } from './task-labels.ts';
 
-/** When the `upcomingReview` is, and how long it takes. Empty if there is none. */
-export function describeUpcomingReview(collection: Collection, next: Collection | undefined): string {
+/**
+ * Says when the next review is and how long it takes, or returns an empty string if there isn't one. `upcoming` is the
+ * collection on the day of that review, as returned by `findUpcomingReview`.
+ */
+export function describeUpcomingReview(collection: Collection, upcoming: Collection | undefined): string {
   if (!findOpenReviewTask(collection) && getDayPlan(collection).laterMinutes > 0) {
     return 'Your next review is today, after the next section.';
   }
-  const review = next && findOpenReviewTask(next);
-  if (!next || !review) return '';
-  const day = next === collection ? 'today' : `on ${formatWeekdayAndDate(next.today)}`;
-  const cards = formatReviewSize(review);
-  return `Your next review is ${day}, with ${cards} in about ${formatCount(review.minutes, 'minute')}.`;
+  const review = upcoming && findOpenReviewTask(upcoming);
+  if (!upcoming || !review) return '';
+  const dayPhrase = upcoming === collection ? 'today' : `on ${formatWeekdayAndDate(upcoming.today)}`;
+  const reviewSize = formatReviewSize(review);
+  return `Your next review is ${dayPhrase}, with ${reviewSize} in about ${formatCount(review.minutes, 'minute')}.`;
 }

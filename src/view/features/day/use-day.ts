@@ -9,15 +9,18 @@ import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.
 import type { Services } from '#device/services/services.ts';
 import { readToday } from '#device/services/study/read-day.ts';
 
-/** The day as Today would show it now. It is `undefined` while it loads, and `null` if the log is empty or cannot be read. */
+/**
+ * Returns the day's overview, as Today would show it now. It's `undefined` while loading, and `null` if the log is
+ * empty or can't be read.
+ */
 export const useDay = (): DayOverview | null | undefined => useScreenModel(createDayModel).state.value.day;
 
 function createDayModel(services: Services) {
   const { state, set } = createModelState<{ readonly day?: DayOverview | null }>({});
   const load = createLatestLoader(async (isLatest) => {
     const track = await services.content.track().catch(nullIfUnavailable);
-    const read = track && (await readToday(services, track.modules));
-    if (isLatest()) set({ day: read?.ok ? read.value.dayAt(services.clock.now()) : null });
+    const result = track && (await readToday(services, track.modules));
+    if (isLatest()) set({ day: result?.ok ? result.value.dayAt(services.clock.now()) : null });
   });
   return { state, watch: () => loadAndWatch(services.progress, load) };
 }

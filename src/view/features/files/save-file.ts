@@ -1,10 +1,10 @@
-/** Hands a backup or an export to the learner. A screen may only report success after one of these functions has. */
+/** Saves or shares a backup or an export. A screen may only report success once one of these functions succeeds. */
 import type { DeviceService } from '#device/services/device/device-service.ts';
 import { isInstalledOnIos, shareFile } from '#device/services/device/share-sheet.ts';
 
 /**
- * Downloads a file or, in the installed app on iOS, opens the share sheet. Resolves with false if the learner cancels.
- * `type` only applies to text, because a blob has its own.
+ * Downloads a file or, in the installed app on iOS, opens the share sheet. Resolves to false if the learner cancels.
+ * `type` only applies to a string, because a blob has its own MIME type.
  */
 export async function saveFile(
   device: DeviceService,
@@ -24,7 +24,7 @@ export async function saveFile(
   return showSharePrompt({ file, needsTap: result === 'notAllowed', download });
 }
 
-/** Opens the share sheet on any device. If the system refuses the file, it's downloaded for the learner to send by hand. */
+/** Opens the share sheet on any device. If the system rejects the file, it's downloaded to be sent by hand. */
 export async function sendFile(
   device: DeviceService,
   name: string,

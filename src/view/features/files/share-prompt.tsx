@@ -8,16 +8,16 @@ import { useFocus } from '#view/ui/layout/focus.ts';
 /** A file for which the share sheet didn't open. */
 interface UnsavedFile {
   readonly file: File;
-  /** Whether a new tap is likely to be all that the share sheet needs. */
+  /** True if the share sheet probably just needs a new user gesture. */
   readonly needsTap: boolean;
   readonly download: () => void;
 }
 
 /**
- * Keeps the file in a dialog until the learner has shared it or given up, and resolves with whether it was shared. The
- * dialog has its own root, so that it can open above any screen or dialog.
+ * Shows a dialog until the learner shares the file or gives up, and resolves to whether it was shared. The dialog has
+ * its own root, so that it can open above any screen or dialog.
  */
-export function showSharePrompt(unsaved: UnsavedFile): Promise<boolean> {
+export function showSharePrompt(unsavedFile: UnsavedFile): Promise<boolean> {
   const root = document.body.appendChild(document.createElement('div'));
   return new Promise((resolve) => {
     const close = (isShared: boolean): void => {
@@ -25,7 +25,7 @@ export function showSharePrompt(unsaved: UnsavedFile): Promise<boolean> {
       root.remove();
       resolve(isShared);
     };
-    render(<SharePrompt {...unsaved} onClose={close} />, root);
+    render(<SharePrompt {...unsavedFile} onClose={close} />, root);
   });
 }
 
@@ -34,16 +34,16 @@ interface SharePromptProps extends UnsavedFile {
 }
 
 function SharePrompt({ file, needsTap, download, onClose }: SharePromptProps): VNode {
-  const [failures, setFailures] = useState(0);
-  const message = useFocus<HTMLParagraphElement>(failures > 0 && failures);
-  const hasFailed = !needsTap || failures > 0;
+  const [failureCount, setFailureCount] = useState(0);
+  const messageRef = useFocus<HTMLParagraphElement>(failureCount > 0 && failureCount);
+  const hasFailed = !needsTap || failureCount > 0;
   // Closing the share sheet leaves this dialog open, because the file may have taken a while to prepare.
   const share = async (): Promise<void> => {
     const result = await shareFile(file);
     if (result === 'shared') onClose(true);
-    else if (result !== 'cancelled') setFailures((count) => count + 1);
+    else if (result !== 'cancelled') setFailureCount((count) => count + 1);
   };
-  // The app can't tell whether a download has worked here, so it doesn't count as saved.
+  // The app can't tell whether a download worked here, so it doesn't count as saved.
   const downloadInstead = (): void => {
     download();
     onClose(false);
@@ -63,7 +63,7 @@ function SharePrompt({ file, needsTap, download, onClose }: SharePromptProps): V
         </>
       }
     >
-      <p ref={message}>
+      <p ref={messageRef}>
         {hasFailed
           ? `Couldn’t share ${file.name}. Try again, or download it and check that it appears in the Files app.`
           : `${file.name} is ready. Tap “Share file”, then choose “Save to Files” or send it to another device.`}

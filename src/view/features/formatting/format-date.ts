@@ -1,35 +1,35 @@
 import { DAY_MS, toLocalDate, type StudyDay } from '#study/scheduling/study-day.ts';
 
-// The names are written out, because the first `Intl.DateTimeFormat` of a page delays Today by a tenth of a second.
+// The names are hard-coded, because creating a page's first `Intl.DateTimeFormat` delays Today by about 100 ms.
 const weekdays = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
 const months = 'January February March April May June July August September October November December'.split(' ');
 
-/** "Tuesday". A device with a wrong clock can store a day that no date stands for, and such a day has no name. */
+/** For example, "Tuesday". It's empty if the day isn't a valid date, which a device with a wrong clock can store. */
 export const formatWeekday = (day: StudyDay): string => weekdays[new Date(day * DAY_MS).getUTCDay()] ?? '';
 
-/** "Tuesday 3 June" */
-export const formatWeekdayAndDate = (day: StudyDay): string => `${formatWeekday(day)} ${dayAndMonth(day)}`;
+/** For example, "Tuesday 3 June". */
+export const formatWeekdayAndDate = (day: StudyDay): string => `${formatWeekday(day)} ${formatDayAndMonth(day)}`;
 
-/** "June" */
+/** For example, "June". */
 export const formatMonth = (day: StudyDay): string => months[new Date(day * DAY_MS).getUTCMonth()] ?? '';
 
-/** "today", "yesterday" or the date. */
+/** Returns "today", "yesterday" or the date. */
 export function formatRelativeDate(day: StudyDay, today: StudyDay): string {
   if (day === today) return 'today';
   if (day === today - 1) return 'yesterday';
   return formatDate(day, today);
 }
 
-/** "3 June", with the year if it is not the current one. */
+/** For example, "3 June". The year is added if it isn't the current one. */
 export function formatDate(day: StudyDay, today: StudyDay): string {
   const { year } = toLocalDate(day);
-  return year === toLocalDate(today).year ? dayAndMonth(day) : `${dayAndMonth(day)} ${year}`;
+  return year === toLocalDate(today).year ? formatDayAndMonth(day) : `${formatDayAndMonth(day)} ${year}`;
 }
 
-/** "3 June 2026". A printed page needs the year, because it may be read much later. */
-export const formatFullDate = (day: StudyDay): string => `${dayAndMonth(day)} ${toLocalDate(day).year}`;
+/** For example, "3 June 2026". A printed page needs the year, because it may be read much later. */
+export const formatFullDate = (day: StudyDay): string => `${formatDayAndMonth(day)} ${toLocalDate(day).year}`;
 
-/** "3 June 2025" of "2025-06-03" */
-export const formatIsoAsFullDate = (date: string): string => formatFullDate(Date.parse(date) / DAY_MS);
+/** Converts "2025-06-03" to "3 June 2025". */
+export const formatIsoAsFullDate = (isoDate: string): string => formatFullDate(Date.parse(isoDate) / DAY_MS);
 
-const dayAndMonth = (day: StudyDay): string => `${toLocalDate(day).day} ${formatMonth(day)}`;
+const formatDayAndMonth = (day: StudyDay): string => `${toLocalDate(day).day} ${formatMonth(day)}`;

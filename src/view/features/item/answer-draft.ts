@@ -2,15 +2,15 @@ import type { ItemResponse } from '#study/assessment/item-kinds.ts';
 import type { AnswerForms } from '#study/assessment/response.ts';
 import { formatNumberInput } from '#view/ui/controls/number-input.ts';
 
-/** An answer while it is being put together. It has the same shape for every kind of item. */
+/** An answer that hasn't been submitted yet. It has the same shape for every kind of item. */
 export interface AnswerDraft {
-  /** The ids of the chosen options, or of the one spot that was chosen. */
+  /** The IDs of the selected options, or of the selected hot spot. */
   readonly chosen: readonly string[];
-  /** The steps in the order in which the learner put them, or none until the first one is moved. */
+  /** The step IDs in the learner's order. It's empty until they move a step. */
   readonly order: readonly string[];
   /**
-   * Maps each left side to the pair whose right side was chosen for it, or each blank to its option. All of them are
-   * ids.
+   * For a matching item, maps each pair's ID to the ID of the right-hand side chosen for it. For a cloze item, maps
+   * each blank's ID to the chosen option's ID.
    */
   readonly pairs: Readonly<Record<string, string>>;
   /** The number, exactly as the learner typed it. */
@@ -19,10 +19,10 @@ export interface AnswerDraft {
 
 export const emptyAnswerDraft: AnswerDraft = { chosen: [], order: [], pairs: {}, typed: '' };
 
-/** Turns an answer back into a draft, so that an answered item can be shown again. */
+/** Converts a submitted response back to a draft, so that an answered item can be shown again. */
 export function responseToDraft(response: ItemResponse): AnswerDraft {
   const { chosen = [], order = [], matches, filled, value, ...unhandled }: Partial<AnswerForms> = response;
-  // A new form of answer does not compile until it has its part in the draft.
+  // If a new form of answer is added, this line won't compile until it's handled here.
   unhandled satisfies Record<string, never>;
   return {
     chosen: [chosen].flat(),

@@ -1,4 +1,4 @@
-/** What a question says about the answer that the learner has given. */
+/** The feedback on a learner's answer, including the text that's only for screen readers. */
 import type { MarkResult } from '#study/assessment/response.ts';
 import type { Item } from '#content/questions/item.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
@@ -10,33 +10,34 @@ export function formatAnswerVerdict({ isRight, score }: MarkResult): string {
   return score > 0 ? `Partly correct, ${Math.round(score * 100)}%. Only a fully correct answer counts.` : 'Not quite.';
 }
 
-/** Corrects a wrong answer for a listener, since the Tab key skips the options. `rightParts` are markup. */
+/** Explains a wrong answer to screen reader users, since the Tab key skips the options. `correctParts` are markup. */
 export function describeCorrection(
-  rightParts: readonly string[],
+  correctParts: readonly string[],
   { mistakes, corrections }: WrongAnswerReasons,
 ): string {
   const sentences = [
     ...mistakes.flatMap(({ text, why }) => [`Your answer: ${text}`, ...(why === undefined ? [] : [why])]),
-    ...(rightParts.length > 0 ? [`The correct answer is: ${rightParts.map(bareWords).join('; ')}`] : []),
+    ...(correctParts.length > 0 ? [`The correct answer is: ${correctParts.map(toBareText).join('; ')}`] : []),
     ...corrections,
   ];
-  return sentences.map((sentence) => `${bareWords(sentence)}. `).join('');
+  return sentences.map((sentence) => `${toBareText(sentence)}. `).join('');
 }
 
-/** A fact is a part of the question, so it may end with that sentence's full stop or comma. */
+/** A twin's fact is an excerpt from the question, so it may end with that sentence's full stop or comma. */
 export const stripFinalPunctuation = (text: string): string => text.replace(/[.,]$/, '');
 
-const bareWords = (markup: string): string => stripFinalPunctuation(markupToPlainText(markup));
+const toBareText = (markup: string): string => stripFinalPunctuation(markupToPlainText(markup));
 
-/** Tells a listener what stands between a question and its controls, because the Tab key skips it. */
+/** Tells screen reader users what comes between a question and its controls, because the Tab key skips it. */
 export function describeQuestionContext(item: Item): string {
-  const count = item.kind === 'multiple' ? `Choose ${item.options.filter(({ isRight }) => isRight).length}. ` : '';
-  if (item.picture) return `${count}A diagram follows: ${stripFinalPunctuation(item.picture.meaning)}.`;
-  return 'run' in item ? 'A diagram follows, with its steps as a list.' : count;
+  const countHint = item.kind === 'multiple' ? `Choose ${item.options.filter(({ isRight }) => isRight).length}. ` : '';
+  if (item.picture) return `${countHint}A diagram follows: ${stripFinalPunctuation(item.picture.meaning)}.`;
+  return 'run' in item ? 'A diagram follows, with its steps as a list.' : countHint;
 }
 
 /**
- * The sentence after the verdict. `comesBack` says when the card of a missed item comes back, for example "tomorrow".
+ * Returns the sentence that follows the verdict. `comesBack` says when a missed item's card is next due, for example
+ * "tomorrow".
  */
 export function describeAnswerAdvice(
   { isRight, confidence, countsAs }: Pick<SubmittedAnswer, 'isRight' | 'confidence' | 'countsAs'>,

@@ -8,24 +8,24 @@ import { AnswerDisclosure } from '#view/ui/answers/other-options.tsx';
 import { stripFinalPunctuation } from './answer-feedback.ts';
 import styles from './item.module.css';
 
-/** After a miss: the fact on which the answer depends, and what the answer would be with another one. */
+/** Shown after a wrong answer: the fact that the answer depends on, and the answer if that fact were different. */
 export function ChangedFact({ twin }: { readonly twin: Twin }): VNode {
   const { picture, difference, answer } = twin;
-  // A picture measures itself, which would force a layout of the closed fold.
+  // The diagram is only rendered when open, because it measures itself, which would force a layout of the closed panel.
   const [isOpen, setOpen] = useState(false);
-  // An author's words are markup, while those that the build has taken from the picture are plain text.
-  const words = (side: 'fact' | 'instead'): VNode | string | undefined =>
+  // Text written by an author is markup, but text that the build extracted from the diagram is plain.
+  const renderFact = (side: 'fact' | 'instead'): VNode | string | undefined =>
     twin[side] === undefined ? difference?.[side] : <Prose text={stripFinalPunctuation(twin[side])} />;
   return (
     <div class={styles.twin}>
       <AnswerDisclosure summary="With one fact changed" isOpen={isOpen} onToggle={setOpen}>
         <dl>
           <dt class="quiet">Instead of</dt>
-          <dd>{words('fact')}</dd>
+          <dd>{renderFact('fact')}</dd>
           <dt class="quiet">Suppose</dt>
-          <dd>{words('instead')}</dd>
+          <dd>{renderFact('instead')}</dd>
         </dl>
-        {isOpen && picture && <PictureView picture={picture} targets={difference?.parts.map(outlineOf) ?? []} />}
+        {isOpen && picture && <PictureView picture={picture} targets={difference?.parts.map(toChangedTarget) ?? []} />}
         <p>
           The answer would then be: <Prose as="strong" text={answer} />
         </p>
@@ -34,7 +34,7 @@ export function ChangedFact({ twin }: { readonly twin: Twin }): VNode {
   );
 }
 
-const outlineOf = (id: string): TargetView => ({
+const toChangedTarget = (id: string): TargetView => ({
   id,
   name: '',
   look: 'changed',

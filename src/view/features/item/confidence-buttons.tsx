@@ -9,25 +9,30 @@ import { Footer } from '#view/ui/layout/footer.tsx';
 import { confidenceLabels } from './confidence-labels.ts';
 import styles from './confidence-buttons.module.css';
 
-interface HowSureProps {
-  /** Whether there is no answer yet that the learner could be sure of. */
+interface ConfidenceButtonsProps {
+  /** True until there's an answer to submit. */
   readonly isDisabled: boolean;
   readonly onChoose: (confidence: Confidence) => void;
 }
 
 const LABEL_ID = 'how-sure';
 
-/** Leads from the answer to the buttons, which also closes the on-screen keyboard. */
+/** Moves the focus from the answer to the buttons, which also closes the on-screen keyboard. */
 export function focusConfidenceButtons(): void {
   const label = document.getElementById(LABEL_ID);
   moveFocus(label);
   label?.parentElement?.scrollIntoView({ block: 'nearest' });
 }
 
-/** Asks "How sure are you?" below a question. A button or its first letter submits the answer, and Enter only leads here. */
-export function ConfidenceButtons({ isDisabled, onChoose }: HowSureProps): VNode {
-  const letters = Object.fromEntries(confidences.map((each) => [each.charAt(0), () => onChoose(each)]));
-  useShortcuts(isDisabled ? {} : { ...letters, Enter: focusConfidenceButtons });
+/**
+ * Asks "How sure are you?" below a question. Pressing a button, or the key for its first letter, submits the answer.
+ * Enter only moves the focus here.
+ */
+export function ConfidenceButtons({ isDisabled, onChoose }: ConfidenceButtonsProps): VNode {
+  const letterShortcuts = Object.fromEntries(
+    confidences.map((confidence) => [confidence.charAt(0), () => onChoose(confidence)]),
+  );
+  useShortcuts(isDisabled ? {} : { ...letterShortcuts, Enter: focusConfidenceButtons });
   return (
     <Footer isInline>
       <div class={`stack ${styles.howSure}`} role="group" aria-labelledby={LABEL_ID}>

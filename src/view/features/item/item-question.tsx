@@ -24,23 +24,23 @@ import { getItemRenderer, draftToResponse } from './renderers.ts';
 import { getDiagramAttribute, QuestionPicture } from './question-picture.tsx';
 import { useRevealFooter } from './use-reveal-footer.ts';
 
-interface AskedItemProps {
+interface ItemQuestionProps {
   readonly open: OpenItem;
   /** A line above the question. */
   readonly kicker?: string | undefined;
-  /** Where the question stands, for a listener, if no kicker says so. */
+  /** The question's position, such as "Question 3 of 10", for screen readers. It's only used if there's no kicker. */
   readonly position?: string | undefined;
-  /** The id of a line elsewhere that a screen reader says after the question, and after the verdict. */
+  /** The ID of an element elsewhere that a screen reader reads after the question, and again after the verdict. */
   readonly hintId?: string | undefined;
-  /** Whether it was answered some time ago, so that the learner has to read the question before the verdict. */
+  /** True if the question was answered earlier, so the learner needs to read it again before the verdict. */
   readonly isPast?: boolean;
-  /** When the question comes back if it is missed, for example "tomorrow". Without it, nothing is promised. */
+  /** When the question comes back if it's missed, for example "tomorrow". If omitted, the feedback doesn't say. */
   readonly comesBack?: string | null | undefined;
   readonly onChange: AnswerProps<Item>['onChange'];
   readonly onSubmit?: AnswerProps<Item>['onSubmit'];
 }
 
-/** A question with the means to answer it. When it has been answered, it shows the verdict and the reasons. */
+/** Shows a question and its answer controls. Once it's answered, it also shows the verdict and the explanations. */
 export function ItemQuestion({
   open: { item, shown, draft, given },
   comesBack = null,
@@ -50,26 +50,26 @@ export function ItemQuestion({
   isPast,
   onChange,
   onSubmit,
-}: AskedItemProps) {
+}: ItemQuestionProps) {
   const id = useId();
-  const question = useRef<HTMLHeadingElement>(null);
-  const verdict = useRef<HTMLDivElement>(null);
+  const questionRef = useRef<HTMLHeadingElement>(null);
+  const verdictRef = useRef<HTMLDivElement>(null);
   const isAnswered = given !== null;
   const isMissed = given?.isRight === false;
-  // The focus moves before the next paint, because a screen reader stays silent once it has fallen to the document.
+  // Move the focus before the next paint, because a screen reader stays silent once the focus has fallen to the body.
   useLayoutEffect(() => {
     if (isAnswered && !isPast) {
-      verdict.current?.focus({ preventScroll: true });
-      scrollToFeedback(verdict.current);
+      verdictRef.current?.focus({ preventScroll: true });
+      scrollToFeedback(verdictRef.current);
       return;
     }
     window.scrollTo(0, 0);
-    moveFocus(question.current);
+    moveFocus(questionRef.current);
   }, [isAnswered]);
   useRevealFooter(!isAnswered && draft !== emptyAnswerDraft && draftToResponse(item, draft) ? draft : null);
 
   const { Answer, below } = getItemRenderer(item);
-  const props: AnswerProps<Item> = {
+  const answerProps: AnswerProps<Item> = {
     item,
     shown,
     draft,
@@ -78,8 +78,8 @@ export function ItemQuestion({
     isAnswered,
     labelledBy: `${id}-answer`,
   };
-  const isPointing = !isAnswered && orderOptionsByPictureRows(item) !== undefined;
-  const heardAfterQuestion = [
+  const shouldTapRows = !isAnswered && orderOptionsByPictureRows(item) !== undefined;
+  const describedByIds = [
     below && `${id}-sentence`,
     given && isPast ? `${id}-verdict` : `${id}-evidence`,
     `${id}-position`,
@@ -96,14 +96,14 @@ export function ItemQuestion({
         <h1
           class={styles.question}
           tabIndex={-1}
-          ref={question}
-          aria-describedby={heardAfterQuestion.filter(Boolean).join(' ')}
+          ref={questionRef}
+          aria-describedby={describedByIds.filter(Boolean).join(' ')}
         >
-          <QuestionWords item={item} />
+          <QuestionHeadingText item={item} />
         </h1>
         {below && (
           <p class={`read ${styles.sentence}`} id={`${id}-sentence`}>
-            <below.Prompt {...props} />
+            <below.Prompt {...answerProps} />
           </p>
         )}
         <div
@@ -111,7 +111,7 @@ export function ItemQuestion({
           data-diagram={getDiagramAttribute(item)}
           data-explains={isMissed && item.solution?.picture !== undefined}
         >
-          <QuestionPicture {...props} />
+          <QuestionPicture {...answerProps} />
         </div>
       </div>
       <span hidden id={`${id}-evidence`}>
@@ -127,18 +127,18 @@ export function ItemQuestion({
       </span>
       {given && (
         <div class={styles.feedback}>
-          <Verdict {...{ item, draft, given, comesBack, hintId }} id={`${id}-verdict`} elementRef={verdict} />
+          <Verdict {...{ item, draft, given, comesBack, hintId }} id={`${id}-verdict`} elementRef={verdictRef} />
           <QuestionMenu item={item} isMissed={isMissed} />
         </div>
       )}
-      {isPointing ? <p class={styles.hint}>{pointingHint(item, draft.chosen)}</p> : <Answer {...props} />}
+      {shouldTapRows ? <p class={styles.hint}>{formatRowTapHint(item, draft.chosen)}</p> : <Answer {...answerProps} />}
       {isMissed && item.twin && <ChangedFact twin={item.twin} />}
     </article>
   );
 }
 
-/** The facts belong to the heading, so that the focus carries them to a listener. */
-const QuestionWords = ({ item }: { readonly item: Item }) => (
+/** The facts (`item.text`) are part of the heading, so that a screen reader reads them when it gets the focus. */
+const QuestionHeadingText = ({ item }: { readonly item: Item }) => (
   <>
     {item.text && <Prose as="span" class={styles.facts} text={`${item.text} `} />}
     {getItemRenderer(item).below?.heading ?? <Prose text={item.prompt} />}
@@ -166,7 +166,7 @@ function Verdict({ item, draft, given, comesBack, id, hintId, elementRef }: Verd
       <Icon name={given.isRight ? 'check' : 'cross'} />
       <p>
         <strong>{formatAnswerVerdict(given)}</strong>{' '}
-        {!given.isRight && <span class="hidden-text">{correctionOf(item, draft)}</span>}
+        {!given.isRight && <span class="hidden-text">{describeWrongAnswer(item, draft)}</span>}
         {describeAnswerAdvice(given, comesBack)}
       </p>
       {item.solution?.text && <Prose as="p" class={styles.solution} text={item.solution.text} />}
@@ -174,17 +174,17 @@ function Verdict({ item, draft, given, comesBack, id, hintId, elementRef }: Verd
   );
 }
 
-function correctionOf(item: Item, draft: OpenItem['draft']): string {
+function describeWrongAnswer(item: Item, draft: OpenItem['draft']): string {
   const { rightAnswer, reasons } = getItemRenderer(item);
   const { mistakes = [], corrections = [] } = reasons?.(item, draft) ?? {};
-  // A solution is heard with the verdict anyway, and it explains the right answer.
+  // If there's a solution, it's read out with the verdict and already explains the correct answer.
   return describeCorrection(rightAnswer?.(item) ?? [], {
     mistakes,
     corrections: item.solution?.text ? [] : corrections,
   });
 }
 
-const pointingHint = (item: Item, chosen: readonly string[]): string =>
+const formatRowTapHint = (item: Item, chosen: readonly string[]): string =>
   item.kind === 'multiple'
     ? `Tap the rows in the diagram. ${formatSelectionHint(getCorrectOptionIds(item.options).length, chosen)}`
     : 'Tap a row in the diagram.';

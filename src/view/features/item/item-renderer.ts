@@ -4,41 +4,42 @@ import type { AnswerForm } from '#study/assessment/response.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { AnswerDraft } from './answer-draft.ts';
 
-export interface AnswerProps<OfKind extends Item> {
-  readonly item: OfKind;
+export interface AnswerProps<KindOfItem extends Item> {
+  readonly item: KindOfItem;
+  /** The item's choices, in the order in which they're displayed. */
   readonly shown: ArrangedChoices;
   readonly draft: AnswerDraft;
-  readonly onChange: (part: Partial<AnswerDraft>) => void;
-  /** Goes on from a typed answer, when the learner presses Enter. */
+  readonly onChange: (change: Partial<AnswerDraft>) => void;
+  /** Called when the learner presses Enter in a typed answer. */
   readonly onSubmit?: (() => void) | undefined;
-  /** Once the answer is given, every part says why it is right or wrong. */
+  /** Once the question is answered, each choice explains why it's correct or wrong. */
   readonly isAnswered: boolean;
-  /** The id of the words that name the controls. They do not repeat the question, which has just been heard. */
+  /** The ID of the controls' accessible label. It doesn't repeat the question, which has just been read out. */
   readonly labelledBy: string;
 }
 
-/** Why a wrong answer is wrong. All texts are markup. */
+/** Explains why an answer is wrong. All the strings are markup. */
 export interface WrongAnswerReasons {
-  /** What the learner chose wrongly, each with its own reason if it has one. */
+  /** The learner's wrong choices, each with its explanation if it has one. */
   readonly mistakes: readonly { readonly text: string; readonly why?: string | undefined }[];
-  /** The reasons for those parts of the right answer that the learner missed. */
+  /** The explanations for the parts of the correct answer that the learner missed. */
   readonly corrections: readonly string[];
 }
 
-/** How items of one kind are drawn, and how their answer is put together. */
-export interface ItemRenderer<OfKind extends Item, Answer extends AnswerForm> {
+/** Defines how one kind of item is rendered, and how its answer is built from a draft. */
+export interface ItemRenderer<KindOfItem extends Item, Answer extends AnswerForm> {
   /** Lets the learner answer the question, and explains the answer afterwards. */
-  readonly Answer: (props: AnswerProps<OfKind>) => VNode;
-  /** The answer that the draft amounts to, or `undefined` while something is missing. */
-  readonly answerIn: (draft: AnswerDraft, item: OfKind) => Answer | undefined;
-  /** The parts of the right answer, as markup. A screen reader says them with the verdict on a wrong answer. */
-  readonly rightAnswer?: (item: OfKind) => readonly string[];
-  /** A screen reader says these with the verdict on a wrong answer too. */
-  readonly reasons?: (item: OfKind, draft: AnswerDraft) => WrongAnswerReasons;
-  /** Changes the draft when the learner taps a part in the diagram. Only kinds whose options can be its rows need this. */
+  readonly Answer: (props: AnswerProps<KindOfItem>) => VNode;
+  /** Converts the draft to an answer, or returns `undefined` if it's incomplete. */
+  readonly answerIn: (draft: AnswerDraft, item: KindOfItem) => Answer | undefined;
+  /** The parts of the correct answer, as markup. A screen reader reads them with the verdict on a wrong answer. */
+  readonly rightAnswer?: (item: KindOfItem) => readonly string[];
+  /** Explains a wrong answer. A screen reader reads this with the verdict too. */
+  readonly reasons?: (item: KindOfItem, draft: AnswerDraft) => WrongAnswerReasons;
+  /** Updates the draft when the learner taps a row in the diagram. Only kinds whose options can be rows need this. */
   readonly press?: (draft: AnswerDraft, part: string) => Partial<AnswerDraft>;
-  /** Stands between the question and its answers. */
-  readonly Diagram?: (props: AnswerProps<OfKind>) => VNode;
-  /** If the prompt is not a question by itself, it is drawn by `Prompt` below this heading. */
-  readonly below?: { readonly heading: string; readonly Prompt: (props: AnswerProps<OfKind>) => VNode };
+  /** Rendered between the question and the answer controls. */
+  readonly Diagram?: (props: AnswerProps<KindOfItem>) => VNode;
+  /** For a prompt that isn't itself a question: `heading` takes its place, and `Prompt` renders it underneath. */
+  readonly below?: { readonly heading: string; readonly Prompt: (props: AnswerProps<KindOfItem>) => VNode };
 }

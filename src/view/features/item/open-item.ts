@@ -4,23 +4,27 @@ import type { Confidence, MarkResult } from '#study/assessment/response.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { AnswerDraft } from './answer-draft.ts';
 
-/** An answer that the learner has given. `confidence` is `null` for a question that does not ask for it. */
+/** A submitted answer and its mark. `confidence` is `null` for a question that doesn't ask for it. */
 export interface SubmittedAnswer extends MarkResult {
   readonly response: ItemResponse;
   readonly confidence: Confidence | null;
-  /** How a stored answer was marked, if the question has been corrected since and marks it differently today. */
+  /**
+   * How a stored answer was marked at the time, if the question has since been corrected and now marks it differently.
+   */
   readonly countsAs?: 'right' | 'wrong';
 }
 
-/** The item on the screen. */
+/** The item that's on screen, with the learner's answer so far. */
 export interface OpenItem {
   readonly item: Item;
+  /** The item's choices, in the order in which they're displayed. */
   readonly shown: ArrangedChoices;
   readonly draft: AnswerDraft;
+  /** The submitted answer, or `null` until there is one. */
   readonly given: SubmittedAnswer | null;
 }
 
-/** What a learner has done in a question, as plain data. The seed decides how its parts are shuffled. */
+/** The learner's progress on a question, as plain data. The seed determines how its choices are shuffled. */
 export interface QuestionProgress extends Pick<OpenItem, 'draft' | 'given'> {
   readonly seed: number;
 }

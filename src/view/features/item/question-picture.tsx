@@ -8,25 +8,30 @@ import type { TargetView } from '#view/figures/pictures/targets.tsx';
 import type { AnswerProps } from './item-renderer.ts';
 import { getItemRenderer } from './renderers.ts';
 
-/** The value of `data-diagram`. A solution's picture doesn't count, or the question would move when it's answered. */
+/**
+ * Returns the value for `data-diagram`. It ignores the solution's picture, so that the layout doesn't shift when the
+ * question is answered.
+ */
 export const getDiagramAttribute = (item: Item): 'picture' | undefined =>
   (item.picture ?? getItemRenderer(item).Diagram) && 'picture';
 
-/** The picture of a question, or afterwards that of its solution. */
+/** Shows a question's picture or, once it's answered, its solution's picture if there is one. */
 export function QuestionPicture(props: AnswerProps<Item>): VNode {
   const { picture, solution } = props.item;
-  const shown = props.isAnswered ? (solution?.picture ?? picture) : picture;
+  const currentPicture = props.isAnswered ? (solution?.picture ?? picture) : picture;
   const { Diagram } = getItemRenderer(props.item);
   return (
     <>
-      {shown && <PictureView picture={shown} targets={props.isAnswered ? [] : rowTargets(props)} />}
+      {currentPicture && (
+        <PictureView picture={currentPicture} targets={props.isAnswered ? [] : getRowTargets(props)} />
+      )}
       {Diagram && <Diagram {...props} />}
     </>
   );
 }
 
-/** If the options are nothing but the names of rows, the learner answers by tapping those. */
-function rowTargets({ item, draft, onChange }: AnswerProps<Item>): readonly TargetView[] {
+/** If the options are just the labels of the picture's rows, the learner answers by tapping those rows. */
+function getRowTargets({ item, draft, onChange }: AnswerProps<Item>): readonly TargetView[] {
   const { picture } = item;
   const options = orderOptionsByPictureRows(item);
   if (!options || !picture || !isTableOrLogs(picture)) return [];

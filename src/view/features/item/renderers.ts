@@ -1,4 +1,4 @@
-/** How each kind of item is drawn. docs/how-to/add-a-kind-of-question.md says how to add one. */
+/** Maps each kind of item to its renderer. To add one, see docs/how-to/add-a-kind-of-question.md. */
 import type { ItemKind } from '#study/assessment/item-rules.ts';
 import type { ItemAnswer, ItemResponse } from '#study/assessment/item-kinds.ts';
 import type { AnswerForm } from '#study/assessment/response.ts';
@@ -14,7 +14,7 @@ import { orderingRenderer } from './kinds/ordering.tsx';
 import { predictRenderer } from './kinds/predict.tsx';
 import { singleRenderer } from './kinds/single.tsx';
 
-const drawnKinds: { readonly [Kind in ItemKind]: ItemRenderer<ItemOf<Kind>, ItemAnswer<Kind>> } = {
+const renderersByKind: { readonly [Kind in ItemKind]: ItemRenderer<ItemOf<Kind>, ItemAnswer<Kind>> } = {
   single: singleRenderer,
   multiple: multipleRenderer,
   ordering: orderingRenderer,
@@ -25,9 +25,9 @@ const drawnKinds: { readonly [Kind in ItemKind]: ItemRenderer<ItemOf<Kind>, Item
   predict: predictRenderer,
 };
 
-export const getItemRenderer = ({ kind }: Item) => drawnKinds[kind] as ItemRenderer<Item, AnswerForm>;
+export const getItemRenderer = ({ kind }: Item) => renderersByKind[kind] as ItemRenderer<Item, AnswerForm>;
 
-/** The answer that a draft amounts to, or `undefined` while something is missing. */
+/** Converts a draft to a response, or returns `undefined` if it's incomplete. */
 export function draftToResponse(item: Item, draft: AnswerDraft): ItemResponse | undefined {
   const answer = getItemRenderer(item).answerIn(draft, item);
   return answer && ({ kind: item.kind, ...answer } as ItemResponse);

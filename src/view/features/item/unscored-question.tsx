@@ -17,67 +17,68 @@ import type { QuestionProgress } from './open-item.ts';
 
 export interface UnscoredQuestionProps {
   readonly item: Item;
-  /** The id of the module that teaches it. */
+  /** The ID of the module that teaches the item. */
   readonly module: string;
   readonly kicker: string;
-  /** When the question comes back if it is missed. Without it, nothing is promised. */
+  /** When the question comes back if it's missed. If omitted, the feedback doesn't say. */
   readonly comesBack?: string | null;
-  /** Whether the screen cannot take an answer yet. */
+  /** True while the screen can't accept an answer yet. */
   readonly isSubmitDisabled?: boolean;
-  /** A quiet line under the button. */
+  /** A line of muted text under the button. */
   readonly hint?: string;
-  /** Further actions, below the question. */
+  /** Extra actions, shown below the question. */
   readonly children?: ComponentChildren;
-  /** Where the learner had left the question. */
+  /** The saved progress to resume from. */
   readonly restored?: QuestionProgress | undefined;
-  readonly onWork?: (work: QuestionProgress) => void;
+  /** Called whenever the draft changes or the answer is submitted, so that the screen can save it. */
+  readonly onWork?: (progress: QuestionProgress) => void;
   readonly onCorrect?: () => void;
   readonly onMissed?: (elapsedMs: number) => void;
-  /** The learner leaves for the step that teaches the answer. */
+  /** Called when the learner follows the link to the step that teaches the answer. */
   readonly onLookUp?: () => void;
-  /** Offers to leave the question unanswered. */
+  /** If set, a Skip button is shown until the question is answered. */
   readonly onSkip?: (() => void) | undefined;
   readonly onNext: () => void;
   readonly onBack?: () => void;
 }
 
-/** A question that is not part of a check. The learner answers it, reads why, and goes on. */
+/** A question that isn't part of a check. The learner answers it, reads the explanation and continues. */
 export function UnscoredQuestion(props: UnscoredQuestionProps) {
   const { item, kicker, comesBack, isSubmitDisabled, hint, children, restored, onWork, onCorrect, onMissed, onNext } =
     props;
   const { newSeed, pageAgeMs } = useServices();
   const hintId = useId();
   const [askedAtMs] = useState(pageAgeMs);
-  const [work, setWork] = useState<QuestionProgress>(
+  const [progress, setProgress] = useState<QuestionProgress>(
     () => restored ?? { seed: newSeed(), draft: emptyAnswerDraft, given: null },
   );
-  const { seed, draft, given } = work;
-  const [shown] = useState(() => arrangeItemChoices(item, hashText(`${item.id} ${seed}`)));
+  const { seed, draft, given } = progress;
+  const [arrangedChoices] = useState(() => arrangeItemChoices(item, hashText(`${item.id} ${seed}`)));
   const response = isSubmitDisabled ? undefined : draftToResponse(item, draft);
-  const change = (part: Partial<QuestionProgress>) => {
-    setWork({ ...work, ...part });
-    onWork?.({ ...work, ...part });
+  const updateProgress = (change: Partial<QuestionProgress>) => {
+    setProgress({ ...progress, ...change });
+    onWork?.({ ...progress, ...change });
   };
 
-  const answer = () => {
+  const submitAnswer = () => {
     if (response === undefined) return;
-    const marked = markResponse(item, response);
-    change({ given: { response, ...marked, confidence: null } });
-    if (marked.isRight) onCorrect?.();
+    const mark = markResponse(item, response);
+    updateProgress({ given: { response, ...mark, confidence: null } });
+    if (mark.isRight) onCorrect?.();
     else onMissed?.(Math.round(pageAgeMs() - askedAtMs));
   };
-  const goOn = given ? onNext : answer;
-  useShortcuts({ ' ': goOn });
+  const submitOrContinue = given ? onNext : submitAnswer;
+  useShortcuts({ ' ': submitOrContinue });
 
   return (
     <>
       <ItemQuestion
-        open={{ item, shown, draft, given }}
+        open={{ item, shown: arrangedChoices, draft, given }}
         comesBack={comesBack}
         kicker={kicker}
         hintId={hint && hintId}
-        onChange={(part) => !given && change({ draft: { ...draft, ...part } })}
-        onSubmit={answer}
+        onChange={(change) => !given && updateProgress({ draft: { ...draft, ...change } })}
+        onSubmit={submitAnswer}
       />
       {children}
       <StudyFooter
@@ -94,7 +95,7 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
           )
         }
       >
-        <Button variant="go" isDisabled={!given && response === undefined} onClick={goOn}>
+        <Button variant="go" isDisabled={!given && response === undefined} onClick={submitOrContinue}>
           {given ? 'Next' : 'Submit'}
         </Button>
       </StudyFooter>

@@ -1,21 +1,21 @@
 import { useEffect } from 'preact/hooks';
 import type { AnswerDraft } from './answer-draft.ts';
 
-/** The page waits for this long before it moves, so that the second half of a double tap cannot land on a button. */
-const WAIT_MS = 500;
+/** Scrolling is delayed by this long, so that the second tap of a double tap can't land on a button. */
+const SCROLL_DELAY_MS = 500;
 
 /**
- * The buttons that submit an answer follow a long question, so the edge of the window may cut them off. Once there is
- * an answer to submit, this scrolls them into view, but only if the learner has seen the question to its end.
+ * After a long question, the submit buttons may be cut off by the bottom of the viewport. Once there's an answer to
+ * submit, this scrolls them into view, but only if the learner has already reached the end of the question.
  */
 export function useRevealFooter(answer: AnswerDraft | null): void {
   useEffect(() => {
-    const timer = answer ? setTimeout(showWholeFoot, WAIT_MS) : undefined;
+    const timer = answer ? setTimeout(scrollFooterIntoView, SCROLL_DELAY_MS) : undefined;
     return () => clearTimeout(timer);
   }, [answer]);
 }
 
-function showWholeFoot(): void {
-  const foot = document.querySelector('[data-foot]')?.getBoundingClientRect();
-  if (foot && foot.top <= innerHeight && foot.bottom > innerHeight) scrollBy(0, foot.bottom - innerHeight);
+function scrollFooterIntoView(): void {
+  const footer = document.querySelector('[data-foot]')?.getBoundingClientRect();
+  if (footer && footer.top <= innerHeight && footer.bottom > innerHeight) scrollBy(0, footer.bottom - innerHeight);
 }

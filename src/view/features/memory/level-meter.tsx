@@ -3,9 +3,12 @@ import { strengths, type ConceptLevel } from '#study/progress/memory/concept-lev
 import styles from './level-meter.module.css';
 import { formatConceptLevel } from './memory-labels.ts';
 
-/** A concept's level as a word and up to four bars. While it's fading, they're all grey, and the word is the warning. */
+/**
+ * Shows a concept's level as a label and up to four bars. For a fading concept, all the bars are grey, and the label is
+ * the warning.
+ */
 export function LevelMeter({ level }: { readonly level: ConceptLevel | undefined }): VNode {
-  const bars = level && !level.isFading ? strengths.indexOf(level.strength) + 1 : 0;
+  const filledBars = level && !level.isFading ? strengths.indexOf(level.strength) + 1 : 0;
   return (
     <span class={styles.level} data-level={level?.isFading ? 'fading' : level?.strength}>
       {formatConceptLevel(level)}
@@ -13,7 +16,7 @@ export function LevelMeter({ level }: { readonly level: ConceptLevel | undefined
         {strengths.map((strength, index) => (
           <rect
             key={strength}
-            data-reached={index < bars || undefined}
+            data-reached={index < filledBars || undefined}
             x={1 + 7 * index}
             y={11.5 - 3.5 * index}
             width="4"

@@ -1,8 +1,8 @@
 import { formatCount } from '#base/plural.ts';
 import { type ConceptLevel, MISS_STREAK_THRESHOLD } from '#study/progress/memory/concept-level.ts';
 
-const WEEK_DAYS = 7;
-const MONTH_DAYS = 30.44;
+const DAYS_PER_WEEK = 7;
+const DAYS_PER_MONTH = 30.44;
 
 export const strengthLabels = {
   learning: 'Learning',
@@ -16,7 +16,10 @@ export function formatConceptLevel(level: ConceptLevel | undefined): string {
   return level.isFading ? 'Fading' : strengthLabels[level.strength];
 }
 
-/** "9 of last 10 recalled". A fading concept has none, because its answers are too old to say what the learner recalls. */
+/**
+ * For example, "9 of last 10 recalled". It's empty for a fading concept, whose answers are too old to show what the
+ * learner recalls now.
+ */
 export function formatRecentRecall(level: ConceptLevel | undefined): string {
   if (!level?.hasCardAnswers || level.isFading) return '';
   if (level.hasMissStreak) return `Last ${MISS_STREAK_THRESHOLD} answers missed`;
@@ -24,10 +27,10 @@ export function formatRecentRecall(level: ConceptLevel | undefined): string {
   return `${recalled} of last ${total} recalled`;
 }
 
-/** "a few hours", "9 days", "3 weeks" */
+/** For example, "a few hours", "9 days" or "3 weeks". */
 export function formatDayInterval(days: number): string {
   if (days < 1) return 'a few hours';
-  if (days < 2 * WEEK_DAYS) return formatCount(Math.round(days), 'day');
-  if (days < 8 * WEEK_DAYS) return formatCount(Math.round(days / WEEK_DAYS), 'week');
-  return formatCount(Math.round(days / MONTH_DAYS), 'month');
+  if (days < 2 * DAYS_PER_WEEK) return formatCount(Math.round(days), 'day');
+  if (days < 8 * DAYS_PER_WEEK) return formatCount(Math.round(days / DAYS_PER_WEEK), 'week');
+  return formatCount(Math.round(days / DAYS_PER_MONTH), 'month');
 }

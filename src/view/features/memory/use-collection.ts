@@ -10,16 +10,16 @@ import {
 import { readCollection } from '#device/services/study/read-collection.ts';
 
 /**
- * Today's collection, kept up to date, for a screen that says when something comes back. It is `null` while the log or the
- * deck has not been read, and the screen then promises nothing.
+ * Returns today's collection, kept up to date, for screens that say when something comes back. It's `null` until the
+ * log and the deck have been read, and the screen then shouldn't promise a date.
  */
-export const useCollection = (): Collection | null => useScreenModel(watchCollection).state.value.collection;
+export const useCollection = (): Collection | null => useScreenModel(createCollectionModel).state.value.collection;
 
-function watchCollection(services: Services) {
+function createCollectionModel(services: Services) {
   const { state, set } = createModelState<{ readonly collection: Collection | null }>({ collection: null });
   const load = createLatestLoader(async (isLatest) => {
-    const read = await readCollection(services).catch(nullIfUnavailable);
-    if (isLatest()) set({ collection: read?.ok ? read.value : null });
+    const result = await readCollection(services).catch(nullIfUnavailable);
+    if (isLatest()) set({ collection: result?.ok ? result.value : null });
   });
   return { state, watch: () => loadAndWatch(services.progress, load) };
 }

@@ -2,14 +2,17 @@ import { ITEMS_PER_CHECK } from '#study/assessment/check-size.ts';
 import type { ModuleState } from '#study/progress/course/module-state.ts';
 import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
 
-/** A node for each question of the best check, lit if it was right. A pass adds the seal, which makes it the module's emblem. */
+/**
+ * A ring with one node for each question in the best attempt, and as many lit as there were correct answers. Passing
+ * adds a seal, which turns the ring into the module's badge.
+ */
 export function CheckRing({ state }: { readonly state: ModuleState | undefined }) {
-  const { right, of } = state?.best ?? { right: 0, of: ITEMS_PER_CHECK };
-  const nodes = Array.from({ length: of }, (_, index) => ({ isLit: index < right }));
+  const { right: correctCount, of: questionCount } = state?.best ?? { right: 0, of: ITEMS_PER_CHECK };
+  const nodes = Array.from({ length: questionCount }, (_, index) => ({ isLit: index < correctCount }));
   return (
     <ProgressRing
       nodes={nodes}
-      centre={state?.isPassed ? { seal: true } : { count: state?.best ? String(right) : '?' }}
+      centre={state?.isPassed ? { seal: true } : { count: state?.best ? String(correctCount) : '?' }}
     />
   );
 }

@@ -11,7 +11,7 @@ interface ConceptTileProps {
   readonly onClick?: () => void;
 }
 
-/** A key concept in a list, which leads to its card. */
+/** A list tile for a key concept, which links to the concept's page. */
 export const ConceptTile = ({ concept: { id, name, meaning, drawing }, ...rest }: ConceptTileProps) => (
   <Tile
     {...rest}

@@ -4,10 +4,10 @@ import type { ContentService } from '#device/services/content/content-service.ts
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
 
-/** For each finished or known section with unplayed extra steps: how many they are, and where its link leads. */
+/** Maps each finished or known section that has unplayed extra steps to their count and the URL fragment to link to. */
 export type ExtraStepOffers = ReadonlyMap<string, { readonly count: number; readonly fragment: string }>;
 
-/** The deck names the extra steps, and it is large, so it is only loaded once a section is done. */
+/** The extra steps are listed in the deck, which is large, so it's only loaded once a section is done. */
 export async function loadExtraStepOffers(
   content: ContentService,
   { sections, known, played }: Standing,
@@ -17,9 +17,9 @@ export async function loadExtraStepOffers(
     (deck?.extraSteps ?? []).flatMap(({ section, steps }) => {
       const count = steps.filter((step) => !played.has(step)).length;
       if (count === 0 || !known.has(section)) return [];
-      // A section that only a passed check covers has not ended, so its link leads straight to the extra steps.
-      const hasEnded = sections.some((row) => row.section === section && row.isRead);
-      return [[section, { count, fragment: hasEnded ? SUMMARY_ID : EXTRA_STEPS_FRAGMENT }]];
+      // A section that's only known through a passed check was never finished, so link straight to its extra steps.
+      const isFinished = sections.some((row) => row.section === section && row.isRead);
+      return [[section, { count, fragment: isFinished ? SUMMARY_ID : EXTRA_STEPS_FRAGMENT }]];
     }),
   );
 }

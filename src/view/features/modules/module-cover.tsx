@@ -9,11 +9,11 @@ interface ModuleCoverProps {
   readonly module: ModuleSummary;
   /** `undefined` until the log has been read. */
   readonly state: ModuleState | undefined;
-  /** The heading. If it holds a link, the whole cover follows it. */
+  /** The heading. If it contains a link, the whole cover becomes clickable. */
   readonly children: ComponentChildren;
 }
 
-/** A module's drawing and title in its colour, with how far the learner has come and the emblem of a passed check. */
+/** A module's drawing and title in its colour, with the learner's progress and a badge for a passed check. */
 export function ModuleCover({ module, state, children }: ModuleCoverProps) {
   return (
     <div class={styles.cover} data-hue={module.hue}>
@@ -21,7 +21,7 @@ export function ModuleCover({ module, state, children }: ModuleCoverProps) {
         {children}
         <p class="kicker">
           <span aria-hidden>{module.id} · </span>
-          {stateWords(module, state)}
+          {formatModuleStatus(module, state)}
         </p>
       </div>
       <div class={styles.picture}>
@@ -36,7 +36,7 @@ export function ModuleCover({ module, state, children }: ModuleCoverProps) {
   );
 }
 
-function stateWords(module: ModuleSummary, state: ModuleState | undefined): string {
+function formatModuleStatus(module: ModuleSummary, state: ModuleState | undefined): string {
   if (module.status === 'outline') return 'concepts and cards only';
   if (state?.isPassed) return formatCheckStatus(state);
   if (!state || state.done === 0) return `${module.minutes} min`;

@@ -21,44 +21,57 @@ interface SectionListProps {
 
 interface CoreSectionsProps extends SectionListProps {
   readonly state: ModuleState | undefined;
-  /** In an overview, a phone shows only the next entry and the one after it, and a larger screen one line for each. */
+  /**
+   * In an overview, a phone shows only the next entry and the one after it. Larger screens show one line for each
+   * entry.
+   */
   readonly isOverview?: boolean;
-  /** False if the course continues in another module, so that no entry stands out. */
+  /** False if the course continues in another module, in which case no entry is highlighted. */
   readonly isCurrent?: boolean;
 }
 
-const SHORT_ENTRIES = 2;
+/** How many entries an overview shows on a phone. The CSS hides the rest, which have `data-far`. */
+const PHONE_OVERVIEW_ENTRIES = 2;
 
-/** The sections of a module and its check, each with its drawing. The one that comes next stands out. */
-export function CoreSections({ state, isOverview = false, isCurrent = true, ...list }: CoreSectionsProps) {
-  const { module } = list;
-  const hasDrawings = module.sections.some(({ id }) => `section:${id}` in list.drawings);
-  const check: Entry = {
+/** Lists a module's core sections and its check, each with a drawing, and highlights the one that comes next. */
+export function CoreSections({ state, isOverview = false, isCurrent = true, ...listProps }: CoreSectionsProps) {
+  const { module } = listProps;
+  const hasDrawings = module.sections.some(({ id }) => `section:${id}` in listProps.drawings);
+  const checkEntry: Entry = {
     path: `/check/${module.id}/`,
     title: 'Module check',
     note: formatCheckStatus(state),
     picture: hasDrawings && <CheckRing state={state} />,
     isFinished: state?.isPassed === true,
   };
-  const entries = [...module.sections.map((section) => entryOf(section, list)), ...(module.items > 0 ? [check] : [])];
-  const next = state ? entries.findIndex(({ path }) => state.next && path === getCourseStepPath(state.next)) : 0;
-  const first = Math.max(0, Math.min(next, entries.length - SHORT_ENTRIES));
+  const entries = [
+    ...module.sections.map((section) => createSectionEntry(section, listProps)),
+    ...(module.items > 0 ? [checkEntry] : []),
+  ];
+  const nextIndex = state ? entries.findIndex(({ path }) => state.next && path === getCourseStepPath(state.next)) : 0;
+  const firstVisibleIndex = Math.max(0, Math.min(nextIndex, entries.length - PHONE_OVERVIEW_ENTRIES));
   return (
     <ol class={`${styles.steps} ${isOverview ? styles.overview : styles.tiles}`}>
       {entries.map((entry, index) => (
-        <li key={entry.title} data-far={(isOverview && (index < first || index >= first + SHORT_ENTRIES)) || undefined}>
-          <EntryLink {...entry} isNext={isCurrent && index === next} />
+        <li
+          key={entry.title}
+          data-far={
+            (isOverview && (index < firstVisibleIndex || index >= firstVisibleIndex + PHONE_OVERVIEW_ENTRIES)) ||
+            undefined
+          }
+        >
+          <EntryLink {...entry} isNext={isCurrent && index === nextIndex} />
         </li>
       ))}
     </ol>
   );
 }
 
-export const DeeperSections = (list: SectionListProps) => (
+export const DeeperSections = (listProps: SectionListProps) => (
   <ul class={`${styles.steps} ${styles.tiles}`}>
-    {list.module.deeper.map((section) => (
+    {listProps.module.deeper.map((section) => (
       <li key={section.id}>
-        <EntryLink {...entryOf(section, list)} isNext={false} />
+        <EntryLink {...createSectionEntry(section, listProps)} isNext={false} />
       </li>
     ))}
   </ul>
@@ -73,17 +86,20 @@ interface Entry {
   readonly isFinished: boolean;
 }
 
-function entryOf({ id, title, minutes }: SectionSummary, { module, marks, extras, drawings }: SectionListProps): Entry {
-  const mark = marks.get(id) ?? 'new';
-  const extra = extras.get(id);
-  const standing = { new: `${minutes} min`, open: 'in progress', read: 'read', known: 'known' }[mark];
+function createSectionEntry(
+  { id, title, minutes }: SectionSummary,
+  { module, marks, extras, drawings }: SectionListProps,
+): Entry {
+  const status = marks.get(id) ?? 'new';
+  const extraSteps = extras.get(id);
+  const statusLabel = { new: `${minutes} min`, open: 'in progress', read: 'read', known: 'known' }[status];
   return {
-    path: `/learn/${module.id}/${id}/${extra ? `#${extra.fragment}` : ''}`,
+    path: `/learn/${module.id}/${id}/${extraSteps ? `#${extraSteps.fragment}` : ''}`,
     title,
-    note: standing,
-    extraNote: extra && ` · go deeper: ${formatCount(extra.count, 'step')}`,
+    note: statusLabel,
+    extraNote: extraSteps && ` · go deeper: ${formatCount(extraSteps.count, 'step')}`,
     picture: <DrawingView drawing={drawings[`section:${id}`]} isDecorative />,
-    isFinished: isSectionDone(mark),
+    isFinished: isSectionDone(status),
   };
 }
 

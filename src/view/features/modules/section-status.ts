@@ -3,22 +3,24 @@ import type { Standing } from '#study/progress/course/standing.ts';
 
 export type SectionStatus = 'new' | 'open' | 'read' | 'known';
 
-/** By the id of the section. A section without an entry is new. */
+/** Keyed by section ID. A section with no entry is new. */
 export type SectionStatuses = ReadonlyMap<string, SectionStatus>;
 
 export function getSectionStatuses(
   modules: readonly ModuleSummary[],
   { sections: rows, known, begun }: Standing,
 ): SectionStatuses {
-  const markOf = ({ id }: SectionSummary): SectionStatus => {
+  const getStatus = ({ id }: SectionSummary): SectionStatus => {
     const row = rows.find(({ section }) => section === id);
     if (row?.isRead && !row.isSkipped) return 'read';
     if (known.has(id)) return 'known';
     return begun.has(id) ? 'open' : 'new';
   };
   return new Map(
-    modules.flatMap(({ sections, deeper }) => [...sections, ...deeper]).map((each) => [each.id, markOf(each)]),
+    modules
+      .flatMap(({ sections, deeper }) => [...sections, ...deeper])
+      .map((section) => [section.id, getStatus(section)]),
   );
 }
 
-export const isSectionDone = (mark: SectionStatus | undefined): boolean => mark === 'read' || mark === 'known';
+export const isSectionDone = (status: SectionStatus | undefined): boolean => status === 'read' || status === 'known';

@@ -9,29 +9,29 @@ import styles from './note.module.css';
 
 interface BookmarkNoteProps {
   readonly place: NoteTarget;
-  /** The note as it was read. Without one, the bookmark is made now. */
+  /** The stored note. If it's `undefined`, the bookmark is created when this component mounts. */
   readonly note: LearnerNote | undefined;
 }
 
-/** A bookmark with its note. Removing it can be undone for as long as the screen stays open. */
+/** A bookmark and its note. Removing it can be undone for as long as the screen stays open. */
 export function BookmarkNote({ place, note }: BookmarkNoteProps) {
   const writing = useWriting('note', place.key, note?.row);
-  const field = useRef<HTMLTextAreaElement>(null);
+  const fieldRef = useRef<HTMLTextAreaElement>(null);
   const [removedText, setRemovedText] = useState<string | null>(null);
-  const keep = (text: string) => {
+  const saveNote = (text: string) => {
     updateNoteFields(writing, place, text);
     void writing.save();
   };
   useEffect(() => {
     if (!writing.isLoaded || note) return;
-    if (!hasWritingContent(writing.row)) keep('');
+    if (!hasWritingContent(writing.row)) saveNote('');
     announce('Bookmarked.');
-    field.current?.focus();
+    fieldRef.current?.focus();
   }, [writing.isLoaded]);
-  const toggle = () => {
+  const toggleRemoved = () => {
     setRemovedText(removedText === null ? writing.text('text') : null);
     if (removedText === null) void writing.remove();
-    else keep(removedText);
+    else saveNote(removedText);
     announce(removedText === null ? 'Bookmark removed.' : 'Bookmark restored.');
   };
   return (
@@ -40,13 +40,13 @@ export function BookmarkNote({ place, note }: BookmarkNoteProps) {
         <NoteField
           writing={writing}
           label="Your note"
-          fieldRef={field}
+          fieldRef={fieldRef}
           onInput={(text) => updateNoteFields(writing, place, text)}
         />
       )}
       <div class={styles.actions}>
-        <span class="quiet">{removedText !== null ? 'Removed' : savingWords(writing)}</span>
-        <Button variant="quiet" onClick={toggle}>
+        <span class="quiet">{removedText !== null ? 'Removed' : formatSaveStatus(writing)}</span>
+        <Button variant="quiet" onClick={toggleRemoved}>
           {removedText === null ? 'Remove' : 'Undo'}
         </Button>
       </div>
@@ -54,7 +54,7 @@ export function BookmarkNote({ place, note }: BookmarkNoteProps) {
   );
 }
 
-function savingWords({ isSaved, isTooLong }: WritingEditor): string {
+function formatSaveStatus({ isSaved, isTooLong }: WritingEditor): string {
   if (isTooLong) return 'Not saved';
   return isSaved ? 'Saved' : 'Saves as you type';
 }

@@ -6,16 +6,19 @@ import type { WritingEditor } from '#view/features/writing/use-writing.ts';
 import type { NoteTarget } from './note.ts';
 import styles from './note.module.css';
 
-const LONGEST_QUOTE_CHARACTERS = 2000;
-/** About as many characters as fit into a line of the field on a phone. */
-const LINE_CHARACTERS = 32;
-const MOST_ROWS = 12;
+const MAX_QUOTE_CHARACTERS = 2000;
+/** Roughly how many characters fit on one line of the field on a phone. */
+const CHARACTERS_PER_LINE = 32;
+const MAX_ROWS = 12;
 
-/** Writes a note together with what it is about. Without a place, the note is emptied, which removes it from the lists. */
-export function updateNoteFields(writing: WritingEditor, place: NoteTarget | null, text: string): void {
-  const { module = '', title = '', quote = '' } = place ?? {};
-  const texts = { module, title, quote: quote.slice(0, LONGEST_QUOTE_CHARACTERS), text };
-  for (const [field, value] of Object.entries(texts)) if (writing.text(field) !== value) writing.type(field, value);
+/**
+ * Sets a note's text and the details of its target. A `null` target clears those details, so with empty text, the note
+ * disappears from the lists.
+ */
+export function updateNoteFields(writing: WritingEditor, target: NoteTarget | null, text: string): void {
+  const { module = '', title = '', quote = '' } = target ?? {};
+  const fields = { module, title, quote: quote.slice(0, MAX_QUOTE_CHARACTERS), text };
+  for (const [field, value] of Object.entries(fields)) if (writing.text(field) !== value) writing.type(field, value);
 }
 
 interface NoteFieldProps {
@@ -26,17 +29,19 @@ interface NoteFieldProps {
   readonly fieldRef?: Ref<HTMLTextAreaElement>;
 }
 
-/** The text of a note, which saves itself and grows with what is typed. */
+/** The text area for a note. It saves automatically, and grows as the learner types. */
 export function NoteField({ writing, label, describedBy, onInput, fieldRef = null }: NoteFieldProps) {
   const text = writing.text('text');
-  const lines = text.split('\n').reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / LINE_CHARACTERS)), 0);
+  const lineCount = text
+    .split('\n')
+    .reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / CHARACTERS_PER_LINE)), 0);
   return (
     <>
       <label class={`field ${styles.field}`}>
         <span class="quiet">{label}</span>
         <textarea
           ref={fieldRef}
-          rows={Math.min(MOST_ROWS, Math.max(2, lines))}
+          rows={Math.min(MAX_ROWS, Math.max(2, lineCount))}
           dir="auto"
           aria-describedby={describedBy}
           readOnly={!writing.isLoaded}

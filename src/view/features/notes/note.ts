@@ -1,11 +1,12 @@
 /**
- * A note belongs to a paragraph, or answers the question at the end of a section. It keeps a copy of the words that it
- * is about, so it still makes sense after the course has changed, and can be listed without loading any section.
+ * A note is either attached to a paragraph, or answers the question at the end of a section. It stores a copy of the
+ * text that it's about, so it still makes sense after the course changes, and can be listed without loading any
+ * section.
  */
 import { hasWritingContent, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
 import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
 
-/** What a note is about. Its key is `section#block`. */
+/** The paragraph or question that a note is about. Its key is `section#block`. */
 export interface NoteTarget {
   readonly key: string;
   readonly module: string;

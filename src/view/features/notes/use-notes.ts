@@ -4,9 +4,13 @@ import type { StorageError } from '#device/services/study/progress-service.ts';
 import { loadAndWatch, useScreenModel } from '#view/features/page/screen-model.ts';
 import { rowsToNotes, type LearnerNote } from './note.ts';
 
-/** The learner's notes, which are `null` until the log has been read. */
+/** Returns the learner's notes, which are `null` until the log has been read. */
 export function useNotes() {
-  const { notes, error, load } = useScreenModel((services) => {
+  const {
+    notes: notesSignal,
+    error: errorSignal,
+    load: retry,
+  } = useScreenModel((services) => {
     const notes = signal<readonly LearnerNote[] | null>(null);
     const error = signal<StorageError | null>(null);
     const load = async () => {
@@ -21,5 +25,5 @@ export function useNotes() {
     };
     return { notes, error, load, watch };
   });
-  return { notes: notes.value, error: error.value, retry: load };
+  return { notes: notesSignal.value, error: errorSignal.value, retry };
 }

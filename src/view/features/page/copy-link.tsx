@@ -1,28 +1,28 @@
 import { useState } from 'preact/hooks';
 import { CopyButton } from '#view/ui/controls/copy-button.tsx';
-import page from './board-page.module.css';
+import styles from './board-page.module.css';
 
 interface CopyLinkProps {
   readonly children: string;
   readonly variant?: 'plain' | 'quiet';
-  /** Is only called when the button is pressed, because a link can take some work. */
+  /** Only called when the button is pressed, because building a link can be expensive. */
   readonly makeLink: () => string;
 }
 
-/** A button that copies a link. The link is also shown, for browsers that do not copy. */
+/** A button that copies a link. The link is displayed too, in case the browser doesn't allow copying. */
 export function CopyLink({ children, variant = 'plain', makeLink }: CopyLinkProps) {
   const [link, setLink] = useState<string | null>(null);
-  const showLink = (): string => {
-    const made = makeLink();
-    setLink(made);
-    return made;
+  const createAndShowLink = (): string => {
+    const newLink = makeLink();
+    setLink(newLink);
+    return newLink;
   };
   return (
     <>
-      <CopyButton variant={variant} text={showLink}>
+      <CopyButton variant={variant} text={createAndShowLink}>
         {children}
       </CopyButton>
-      {link !== null && <output class={page.link}>{link}</output>}
+      {link !== null && <output class={styles.link}>{link}</output>}
     </>
   );
 }

@@ -1,19 +1,22 @@
-/** Many hosts delete the files of a version when they publish the next one. A better connection does not help then. */
+/**
+ * Explains why part of the app failed to download. Many hosts delete the old version's files when they publish a new
+ * one, and in that case a better connection won't help.
+ */
 import { useEffect, useState } from 'preact/hooks';
 import type { DeviceService } from '#device/services/device/device-service.ts';
 import { useServices } from '#device/services/services.ts';
 
-const REPLACED =
+const VERSION_REPLACED_MESSAGE =
   'A new version of Quorum has been published, so this version can no longer download the part it needs here. Choose “Update now” when it appears, or reload the page, and then try again. Your progress is safe.';
 
-/** Says why a part of the app could not be downloaded. `offlineWords` are right if the host still has this version. */
-export const describeDownloadFailure = async (device: DeviceService, offlineWords: string): Promise<string> =>
-  (await device.isVersionReplaced()) ? REPLACED : offlineWords;
+/** Returns the message for a failed download, which is `offlineMessage` if the host still serves this version. */
+export const describeDownloadFailure = async (device: DeviceService, offlineMessage: string): Promise<string> =>
+  (await device.isVersionReplaced()) ? VERSION_REPLACED_MESSAGE : offlineMessage;
 
-/** The same for a screen, which shows `offlineWords` until the host has answered. */
+/** The component version of `describeDownloadFailure`. It shows `offlineWords` until the host has responded. */
 export function DownloadFailureText({ offlineWords }: { readonly offlineWords: string }) {
   const { device } = useServices();
-  const [words, setWords] = useState(offlineWords);
-  useEffect(() => void describeDownloadFailure(device, offlineWords).then(setWords), [offlineWords]);
-  return <>{words}</>;
+  const [message, setMessage] = useState(offlineWords);
+  useEffect(() => void describeDownloadFailure(device, offlineWords).then(setMessage), [offlineWords]);
+  return <>{message}</>;
 }

@@ -4,25 +4,25 @@ import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import styles from './filter-field.module.css';
 
-interface FindFieldProps {
+interface FilterFieldProps {
   readonly label: string;
   readonly value: string;
   readonly onInput: (value: string) => void;
-  /** How much was found: "12 of 89". It is not read aloud, so the screen has to announce it. */
+  /** The number of matches, such as "12 of 89". It isn't a live region, so the screen has to announce it. */
   readonly count?: string | undefined;
-  /** Shows the label inside the empty field, which saves a line. */
+  /** Shows the label as the field's placeholder, which saves a line. */
   readonly isCompact?: boolean;
   readonly elementRef?: RefObject<HTMLInputElement | null>;
 }
 
-/** A search field that filters while the learner types. The key "/" moves the focus to it. */
-export function FilterField({ label, value, onInput, count, isCompact, elementRef }: FindFieldProps) {
-  const own = useRef<HTMLInputElement>(null);
-  const field = elementRef ?? own;
+/** A search field that filters as the learner types. Pressing "/" moves the focus to it. */
+export function FilterField({ label, value, onInput, count, isCompact, elementRef }: FilterFieldProps) {
+  const localRef = useRef<HTMLInputElement>(null);
+  const inputRef = elementRef ?? localRef;
   useShortcuts({
     '/': () => {
-      field.current?.focus();
-      field.current?.select();
+      inputRef.current?.focus();
+      inputRef.current?.select();
     },
   });
   return (
@@ -36,7 +36,7 @@ export function FilterField({ label, value, onInput, count, isCompact, elementRe
       <label class={styles.label}>
         <span class={isCompact ? 'hidden-text' : undefined}>{label}</span>
         <input
-          ref={field}
+          ref={inputRef}
           class={styles.input}
           type="search"
           placeholder={isCompact ? label : undefined}

@@ -1,49 +1,54 @@
-/** What a list keeps in its history entry, so that it comes back as it was left. The router keeps folds, scroll and focus. */
+/**
+ * Hooks that store a list's state in its history entry, so that it comes back as the learner left it. The router itself
+ * restores open `<details>` elements, the scroll position and the focus.
+ */
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { HistoryStateKey } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 
-const FIND_WORDS: HistoryStateKey<string> = { name: 'findWords' };
+const FILTER_TEXT_KEY: HistoryStateKey<string> = { name: 'findWords' };
 
-/** The words in the field that filters a list. */
-export function useFilterText(): readonly [string, (words: string) => void] {
+/** Returns the text in a list's filter field, and a function that sets it. */
+export function useFilterText(): readonly [string, (text: string) => void] {
   const { navigation } = useServices();
-  const [words, setWords] = useState('');
-  useLayoutEffect(() => setWords(navigation.entryState(FIND_WORDS) ?? ''), []);
-  const keep = (typed: string): void => {
-    setWords(typed);
-    navigation.setEntryState(FIND_WORDS, typed);
+  const [text, setText] = useState('');
+  useLayoutEffect(() => setText(navigation.entryState(FILTER_TEXT_KEY) ?? ''), []);
+  const updateText = (newText: string): void => {
+    setText(newText);
+    navigation.setEntryState(FILTER_TEXT_KEY, newText);
   };
-  return [words, keep];
+  return [text, updateText];
 }
 
-interface ShownRows<List> {
+interface VisibleRows<List> {
+  /** The ref to attach to the element whose children are the rows. */
   readonly list: RefObject<List | null>;
   readonly count: number;
-  /** Gives the focus to the first of the added rows. */
-  readonly showMore: (added: number) => void;
+  /** Shows more rows, and moves the focus to the first new one. */
+  readonly showMore: (addedCount: number) => void;
 }
 
-const SHOWN_ROWS: HistoryStateKey<{ readonly query: string; readonly count: number }> = { name: 'shownRows' };
+const VISIBLE_ROWS_KEY: HistoryStateKey<{ readonly query: string; readonly count: number }> = { name: 'shownRows' };
 
-/** How many rows of a long list are drawn. Another query begins the list anew. The list must not be prerendered. */
-export function useVisibleRows<List extends HTMLElement>(query: string, firstCount: number): ShownRows<List> {
+/** Tracks how many rows of a long list are rendered. A new query resets the count. The list mustn't be prerendered. */
+export function useVisibleRows<List extends HTMLElement>(query: string, initialCount: number): VisibleRows<List> {
   const { navigation } = useServices();
-  const [shown, setShown] = useState(() => navigation.entryState(SHOWN_ROWS));
+  /** `undefined` until the learner has asked for more rows. */
+  const [expansion, setExpansion] = useState(() => navigation.entryState(VISIBLE_ROWS_KEY));
   const list = useRef<List>(null);
-  const firstAdded = useRef(0);
-  if (shown && shown.query !== query) setShown(undefined);
+  const firstAddedIndex = useRef(0);
+  if (expansion && expansion.query !== query) setExpansion(undefined);
   useLayoutEffect(() => {
-    navigation.setEntryState(SHOWN_ROWS, shown);
-    if (shown && firstAdded.current > 0) {
-      list.current?.children[firstAdded.current]?.querySelector<HTMLElement>('a, button, input')?.focus();
+    navigation.setEntryState(VISIBLE_ROWS_KEY, expansion);
+    if (expansion && firstAddedIndex.current > 0) {
+      list.current?.children[firstAddedIndex.current]?.querySelector<HTMLElement>('a, button, input')?.focus();
     }
-  }, [shown]);
-  const count = shown?.query === query ? shown.count : firstCount;
-  const showMore = (added: number): void => {
-    firstAdded.current = count;
-    setShown({ query, count: count + added });
+  }, [expansion]);
+  const count = expansion?.query === query ? expansion.count : initialCount;
+  const showMore = (addedCount: number): void => {
+    firstAddedIndex.current = count;
+    setExpansion({ query, count: count + addedCount });
   };
   return { list, count, showMore };
 }

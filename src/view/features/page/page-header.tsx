@@ -6,17 +6,17 @@ import styles from './page-header.module.css';
 
 interface PageHeaderProps {
   readonly title: string;
-  /** The page above this one, which opens as the learner left it, as after the browser's Back. */
+  /** A link to the parent page, which opens as the learner left it, like the browser's Back button. */
   readonly back?: { readonly path: string; readonly name: string };
   readonly end?: ComponentChildren;
   /** False if the screen has its own `h1` below the header. */
   readonly isHeading?: boolean;
   readonly start?: ComponentChildren;
-  /** Called before the learner leaves for the search. */
+  /** Called before navigating to the search screen. */
   readonly onSearch?: () => void;
 }
 
-/** The header of every screen: its title, a link to the page above it, and search. */
+/** The header for every screen: its title, a link to the parent page and a link to search. */
 export function PageHeader({ title, back, end, start, onSearch, isHeading = true }: PageHeaderProps) {
   return (
     <ScreenHeader

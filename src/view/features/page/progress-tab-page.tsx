@@ -11,15 +11,15 @@ const settingsPages = [
   { title: 'Sync', path: '/you/sync/' },
 ] as const;
 
-interface YouPageProps {
+interface ProgressTabPageProps {
   readonly title: 'Progress' | (typeof settingsPages)[number]['title'];
   readonly notice: ComponentChildren;
-  /** Two stacks of parts, which stand side by side on a wide screen. */
+  /** Two stacks of sections, which sit side by side on a wide screen. */
   readonly children: ComponentChildren;
 }
 
-/** The frame of Progress, Settings and Sync. On a wide screen, the sidebar takes over the links between them. */
-export function ProgressTabPage({ title, notice, children }: YouPageProps) {
+/** The shared layout for Progress, Settings and Sync. On a wide screen, the sidebar replaces the links between them. */
+export function ProgressTabPage({ title, notice, children }: ProgressTabPageProps) {
   return (
     <div class={`stack ${styles.page}`} data-wide>
       {title === 'Progress' ? (
@@ -52,16 +52,16 @@ export function ProgressTabPage({ title, notice, children }: YouPageProps) {
   );
 }
 
-interface PartProps {
+interface PageSectionProps {
   readonly title: string;
   readonly children: ComponentChildren;
-  /** An id, if links lead to this section. */
+  /** Set this if any links point to the section. */
   readonly id?: string;
   readonly headingRef?: Ref<HTMLHeadingElement>;
 }
 
 /** One section of the screen, with its heading. */
-export function PageSection({ title, children, id, headingRef = null }: PartProps) {
+export function PageSection({ title, children, id, headingRef = null }: PageSectionProps) {
   const titleId = useId();
   return (
     <section class="stack roomy" id={id} aria-labelledby={titleId}>

@@ -1,11 +1,11 @@
-/** What the models of the screens have in common. */
+/** Helpers shared by the screens' models. */
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { SubjectKind } from '#study/progress/projections/rows.ts';
 import { onReturnOrDayChange } from '#device/services/device/return-or-day-change.ts';
 import { useServices, type Services } from '#device/services/services.ts';
 
-/** Creates the signal of a model, and a function that replaces some of its fields. */
+/** Creates a model's state signal, and a function that merges changes into it. */
 export function createModelState<State extends object>(initial: State) {
   const state = signal(initial);
   const set = (change: Partial<State>): void => {
@@ -15,9 +15,9 @@ export function createModelState<State extends object>(initial: State) {
 }
 
 /**
- * Loads, and loads again after each change of the log, or only after those that concern one of `kinds`. It also loads
- * again when the learner returns to the app and when the study day changes, so `load` must read the clock anew and
- * leave alone what the learner is typing. Returns a function that stops this.
+ * Calls `load` now and after every change to the log, or only after changes to `kinds`, if given. It also reloads when
+ * the learner returns to the app and when the study day changes, so `load` must read the clock each time, and mustn't
+ * overwrite what the learner is typing. Returns a function that stops watching.
  */
 export function loadAndWatch(
   progress: Services['progress'],
@@ -25,32 +25,35 @@ export function loadAndWatch(
   kinds?: readonly SubjectKind[],
 ): () => void {
   void load();
-  const stopTime = onReturnOrDayChange(() => void load());
-  const stopLog = progress.subscribe((changed) => {
-    if (kinds === undefined || kinds.some((kind) => changed.has(kind))) void load();
+  const stopWatchingTime = onReturnOrDayChange(() => void load());
+  const stopWatchingLog = progress.subscribe((changedKinds) => {
+    if (kinds === undefined || kinds.some((kind) => changedKinds.has(kind))) void load();
   });
   return () => {
-    stopTime();
-    stopLog();
+    stopWatchingTime();
+    stopWatchingLog();
   };
 }
 
-/** A load that began earlier but ends later has older data, so it asks `isLatest` before it shows anything. */
+/**
+ * Wraps `load` to guard against races. A load that starts earlier but finishes later has stale data, so `load` should
+ * check `isLatest` before it shows anything.
+ */
 export function createLatestLoader(load: (isLatest: () => boolean) => Promise<void>): () => Promise<void> {
-  let loads = 0;
+  let latestLoadId = 0;
   return () => {
-    const turn = ++loads;
-    return load(() => turn === loads);
+    const loadId = ++latestLoadId;
+    return load(() => loadId === latestLoadId);
   };
 }
 
-/** Creates the model of a screen, and lets it watch the log for as long as the screen is open. */
+/** Creates a screen's model, and has it watch the log for as long as the screen is open. */
 export function useScreenModel<Model extends { readonly watch: () => () => void }>(
   create: (services: Services) => Model,
 ): Model {
   const services = useServices();
   const model = useMemo(() => create(services), []);
-  // An ordinary effect would only begin to read the log after the next paint.
+  // A layout effect starts reading the log straight away, whereas an ordinary effect would wait for the next paint.
   useLayoutEffect(() => model.watch(), []);
   return model;
 }

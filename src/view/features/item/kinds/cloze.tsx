@@ -12,39 +12,39 @@ import { renderOptions, getOptionReasons, getCorrectOptionTexts } from './one-op
 type ClozeProps = AnswerProps<ItemOf<'cloze'>>;
 
 export const clozeRenderer: ItemRenderer<ItemOf<'cloze'>, ItemAnswer<'cloze'>> = {
-  Answer: (props) => (props.isAnswered ? <Reasons {...props} /> : <Choices {...props} />),
+  Answer: (props) => (props.isAnswered ? <BlankExplanations {...props} /> : <BlankSelects {...props} />),
   answerIn: ({ pairs: filled }, { blanks }) =>
     blanks.every(({ id }) => filled[id] !== undefined) ? { filled } : undefined,
   rightAnswer: ({ blanks }) => blanks.flatMap(({ options }) => getCorrectOptionTexts(options)),
   reasons: ({ blanks }, { pairs: filled }) => {
-    const ofBlanks = blanks.map(({ id, options }) => getOptionReasons(options, [filled[id] ?? '']));
+    const reasonsByBlank = blanks.map(({ id, options }) => getOptionReasons(options, [filled[id] ?? '']));
     return {
-      mistakes: ofBlanks.flatMap(({ mistakes }) => mistakes),
-      corrections: ofBlanks.flatMap(({ corrections }) => corrections),
+      mistakes: reasonsByBlank.flatMap(({ mistakes }) => mistakes),
+      corrections: reasonsByBlank.flatMap(({ corrections }) => corrections),
     };
   },
-  below: { heading: 'Fill in the blanks.', Prompt: Sentence },
+  below: { heading: 'Fill in the blanks.', Prompt: ClozeSentence },
 };
 
-/** The sentence with its gaps, which show the words that were chosen. If there are several gaps, they are numbered. */
-function Sentence({ item, shown, draft, isAnswered }: ClozeProps) {
+/** The sentence with its blanks, which show the chosen options. If there are several blanks, they're numbered. */
+function ClozeSentence({ item, shown, draft, isAnswered }: ClozeProps) {
   const { prompt, blanks } = item;
-  const gap = (id: string) => {
+  const renderBlank = (id: string) => {
     const index = blanks.findIndex((blank) => blank.id === id);
     return (
       <FilledBlank
         number={blanks.length > 1 ? index + 1 : undefined}
-        options={plainOptions(shown, id)}
+        options={getPlainTextOptions(shown, id)}
         chosen={draft.pairs[id] ?? null}
         right={isAnswered ? getCorrectOptionIds(blanks[index]?.options ?? [])[0] : undefined}
       />
     );
   };
-  return <Prose text={prompt} blank={gap} />;
+  return <Prose text={prompt} blank={renderBlank} />;
 }
 
-/** One list of options for each gap. The lists are below the sentence, because a long option would tear it apart. */
-function Choices({ item: { blanks }, shown, draft, onChange }: ClozeProps) {
+/** One list of options for each blank. The lists go below the sentence, because a long option would break it up. */
+function BlankSelects({ item: { blanks }, shown, draft, onChange }: ClozeProps) {
   return (
     <div class="stack">
       {blanks.map(({ id }, index) => (
@@ -52,7 +52,7 @@ function Choices({ item: { blanks }, shown, draft, onChange }: ClozeProps) {
           key={id}
           label={`Blank ${index + 1} of ${blanks.length}`}
           number={blanks.length > 1 ? index + 1 : undefined}
-          options={plainOptions(shown, id)}
+          options={getPlainTextOptions(shown, id)}
           chosen={draft.pairs[id] ?? null}
           onChoose={(option) => onChange({ pairs: { ...draft.pairs, [id]: option } })}
         />
@@ -61,12 +61,12 @@ function Choices({ item: { blanks }, shown, draft, onChange }: ClozeProps) {
   );
 }
 
-/** The options of a gap as plain text, because a `<select>` cannot show markup. */
-const plainOptions = ({ blanks }: ArrangedChoices, id: string) =>
+/** Returns a blank's options as plain text, because a `<select>` can't show markup. */
+const getPlainTextOptions = ({ blanks }: ArrangedChoices, id: string) =>
   (blanks[id] ?? []).map((option) => ({ id: option.id, text: markupToPlainText(option.text) }));
 
-/** Why each option of each gap is right or wrong. */
-function Reasons({ item: { blanks }, shown, draft }: ClozeProps) {
+/** Explains why each blank's options are correct or wrong. */
+function BlankExplanations({ item: { blanks }, shown, draft }: ClozeProps) {
   return (
     <>
       {blanks.map((blank, index) => (

@@ -11,13 +11,13 @@ export const hotSpotRenderer: ItemRenderer<ItemOf<'hot-spot'>, SingleChoiceAnswe
   reasons: ({ spots }, { chosen }) => getOptionReasons(spots, chosen),
   Diagram: (props) => (
     <div class={styles.run}>
-      <HotSpotRun {...spotsOf(props)} run={props.item.run} title="Diagram for this question" />
+      <HotSpotRun {...getHotSpotProps(props)} run={props.item.run} title="Diagram for this question" />
     </div>
   ),
-  Answer: (props) => <HotSpotList {...spotsOf(props)} labelledBy={props.labelledBy} hasDigitShortcuts />,
+  Answer: (props) => <HotSpotList {...getHotSpotProps(props)} labelledBy={props.labelledBy} hasDigitShortcuts />,
 };
 
-const spotsOf = ({ item, shown, draft, onChange, isAnswered }: AnswerProps<ItemOf<'hot-spot'>>) => ({
+const getHotSpotProps = ({ item, shown, draft, onChange, isAnswered }: AnswerProps<ItemOf<'hot-spot'>>) => ({
   spots: sortByDisplayOrder(item.spots, shown.parts),
   chosen: draft.chosen[0] ?? null,
   onChoose: (id: string): void => onChange({ chosen: [id] }),

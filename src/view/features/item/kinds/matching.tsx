@@ -5,7 +5,7 @@ import { MatchList } from '#view/ui/answers/match-list.tsx';
 import type { AnswerProps, ItemRenderer } from '../item-renderer.ts';
 
 export const matchingRenderer: ItemRenderer<ItemOf<'matching'>, ItemAnswer<'matching'>> = {
-  Answer: Pairs,
+  Answer: MatchingAnswer,
   rightAnswer: ({ pairs }) => pairs.map(({ left, right }) => `${left}: ${right}`),
   reasons: ({ pairs, spares = [] }, { pairs: matches }) => ({
     mistakes: pairs.flatMap(({ id, left }) =>
@@ -19,7 +19,7 @@ export const matchingRenderer: ItemRenderer<ItemOf<'matching'>, ItemAnswer<'matc
     pairs.every(({ id }) => matches[id] !== undefined) ? { matches } : undefined,
 };
 
-function Pairs({
+function MatchingAnswer({
   item: { pairs, spares = [] },
   shown,
   draft,
@@ -27,9 +27,12 @@ function Pairs({
   isAnswered,
   labelledBy,
 }: AnswerProps<ItemOf<'matching'>>) {
-  // If two right sides have the same text, either is accepted, and is shown as right.
-  const textOf = (id: string | undefined) => pairs.find((pair) => pair.id === id)?.right;
-  const judged = pairs.map(({ id, right }) => [id, textOf(draft.pairs[id]) === right ? id : (draft.pairs[id] ?? '')]);
+  // If two right-hand sides have the same text, either one is accepted and shown as correct.
+  const getRightSideText = (id: string | undefined) => pairs.find((pair) => pair.id === id)?.right;
+  const normalisedMatches = pairs.map(({ id, right }) => [
+    id,
+    getRightSideText(draft.pairs[id]) === right ? id : (draft.pairs[id] ?? ''),
+  ]);
   return (
     <MatchList
       labelledBy={labelledBy}
@@ -41,7 +44,7 @@ function Pairs({
       }))}
       spares={spares.map(({ id, right, why }) => ({ id, right: <Prose text={right} />, why: <Prose text={why} /> }))}
       offered={shown.parts.map(({ id }) => id)}
-      matches={isAnswered ? Object.fromEntries(judged) : draft.pairs}
+      matches={isAnswered ? Object.fromEntries(normalisedMatches) : draft.pairs}
       onMatch={(matches) => onChange({ pairs: matches })}
       isAnswered={isAnswered}
     />

@@ -9,15 +9,15 @@ export const multipleRenderer: ItemRenderer<ItemOf<'multiple'>, ItemAnswer<'mult
   rightAnswer: ({ options }) => getCorrectOptionTexts(options),
   reasons: ({ options }, { chosen }) => getOptionReasons(options, chosen),
   Answer: ({ item, shown, draft, onChange, isAnswered, labelledBy }) => {
-    const right = getCorrectOptionIds(item.options);
+    const correctIds = getCorrectOptionIds(item.options);
     return (
       <CheckboxList
         labelledBy={labelledBy}
         options={renderOptions(item.options, shown)}
         chosen={draft.chosen}
         onChoose={(chosen) => onChange({ chosen })}
-        count={right.length}
-        right={isAnswered ? right : undefined}
+        count={correctIds.length}
+        right={isAnswered ? correctIds : undefined}
         hasDigitShortcuts
       />
     );

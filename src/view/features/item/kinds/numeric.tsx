@@ -10,11 +10,13 @@ import type { AnswerProps, ItemRenderer } from '../item-renderer.ts';
 
 export const numericRenderer: ItemRenderer<ItemOf<'numeric'>, ItemAnswer<'numeric'>> = {
   Answer: NumericAnswer,
-  rightAnswer: ({ answer, unit }) => [appendUnit(formatted(answer), unit)],
+  rightAnswer: ({ answer, unit }) => [appendUnit(formatNumber(answer), unit)],
   reasons: (item, { typed }) => {
     const value = parseNumberInput(typed, { unit: item.unit });
     const mistakes =
-      value === undefined ? [] : [{ text: appendUnit(formatted(value), item.unit), why: findTrap(item, value)?.why }];
+      value === undefined
+        ? []
+        : [{ text: appendUnit(formatNumber(value), item.unit), why: findTrap(item, value)?.why }];
     return { mistakes, corrections: [item.why] };
   },
   answerIn: ({ typed }, { unit }) => {
@@ -23,19 +25,20 @@ export const numericRenderer: ItemRenderer<ItemOf<'numeric'>, ItemAnswer<'numeri
   },
 };
 
-function formatted(number: number): string {
-  // The first use of a locale takes as long as the rest of the tap, and most answers are small counts that need none.
+function formatNumber(number: number): string {
+  // The first use of a locale takes as long as the rest of the tap handler, and most answers are small integers that
+  // don't need one.
   if (Number.isInteger(number) && Math.abs(number) < 1000) return String(number);
   return number.toLocaleString('en-GB', { maximumSignificantDigits: 12 });
 }
 
 /**
- * A field for a number. Once the question is answered, it shows the right number and explains the mistake behind the
- * learner's own, if it is a common one.
+ * A number field. Once the question is answered, it shows the correct number instead and, if the learner made a common
+ * mistake, explains it.
  */
 function NumericAnswer({ item, draft, onChange, onSubmit, isAnswered }: AnswerProps<ItemOf<'numeric'>>) {
   const value = parseNumberInput(draft.typed, { unit: item.unit });
-  if (isAnswered && value !== undefined) return <NumericReasons item={item} value={value} />;
+  if (isAnswered && value !== undefined) return <NumericExplanation item={item} value={value} />;
   return (
     <NumberField
       label="Your answer"
@@ -50,29 +53,33 @@ function NumericAnswer({ item, draft, onChange, onSubmit, isAnswered }: AnswerPr
   );
 }
 
-interface NumericReasonsProps {
+interface NumericExplanationProps {
   readonly item: ItemOf<'numeric'>;
   readonly value: number;
 }
 
-function NumericReasons({ item, value }: NumericReasonsProps) {
+function NumericExplanation({ item, value }: NumericExplanationProps) {
   const { answer, tolerance, unit, why } = item;
-  const words = (number: number) => appendUnit(formatted(number), unit);
-  const right = { id: 'answer', value: answer, why };
-  const isRight = numericRules.score(item, { value }) === 1;
-  const typed = { id: 'typed', value, why: findTrap(item, value)?.why };
-  const options = isRight ? [right] : [right, typed];
-  const range = tolerance > 0 ? `, give or take ${formatted(tolerance)}` : '';
+  const formatWithUnit = (number: number) => appendUnit(formatNumber(number), unit);
+  const correctOption = { id: 'answer', value: answer, why };
+  const isCorrect = numericRules.score(item, { value }) === 1;
+  const typedOption = { id: 'typed', value, why: findTrap(item, value)?.why };
+  const options = isCorrect ? [correctOption] : [correctOption, typedOption];
+  const toleranceNote = tolerance > 0 ? `, give or take ${formatNumber(tolerance)}` : '';
   return (
     <AnsweredOptions
       options={options.map((option) => ({
         id: option.id,
-        text: <Prose text={option.id === 'answer' ? `${words(answer)}${range}` : words(option.value)} />,
+        text: (
+          <Prose
+            text={option.id === 'answer' ? `${formatWithUnit(answer)}${toleranceNote}` : formatWithUnit(option.value)}
+          />
+        ),
         why: option.why !== undefined && <Prose text={option.why} />,
       }))}
-      chosen={[(isRight ? right : typed).id]}
+      chosen={[(isCorrect ? correctOption : typedOption).id]}
       right={['answer']}
-      chosenNote={isRight && value !== answer ? `You answered ${formatted(value)}.` : undefined}
+      chosenNote={isCorrect && value !== answer ? `You answered ${formatNumber(value)}.` : undefined}
     />
   );
 }

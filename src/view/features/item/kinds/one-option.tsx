@@ -1,4 +1,4 @@
-/** What the kinds that are answered with one option have in common. */
+/** Helpers for the item kinds that have options, especially those that are answered by choosing just one. */
 import { type SingleChoiceAnswer, getCorrectOptionIds } from '#study/assessment/kinds/options.ts';
 import type { ArrangedChoices } from '#study/assessment/item-rules.ts';
 import type { ItemOf, ItemOption } from '#content/questions/item.ts';
@@ -41,13 +41,13 @@ export function SingleChoiceOptions({
   );
 }
 
-/** Puts the parts of an item into the order in which they are shown. */
-export const sortByDisplayOrder = <Part extends { readonly id: string }>(
-  parts: readonly Part[],
-  shown: readonly { readonly id: string }[],
-) => shown.flatMap(({ id }) => parts.filter((part) => part.id === id));
+/** Sorts an item's options, steps or spots into the order in which they're displayed. */
+export const sortByDisplayOrder = <Choice extends { readonly id: string }>(
+  choices: readonly Choice[],
+  displayOrder: readonly { readonly id: string }[],
+) => displayOrder.flatMap(({ id }) => choices.filter((choice) => choice.id === id));
 
-/** The options in the order of this attempt, with their text and reasons as elements. */
+/** Returns the options in this attempt's order, with their text and explanations rendered as elements. */
 export const renderOptions = (options: readonly ItemOption[], { parts }: Pick<ArrangedChoices, 'parts'>) =>
   sortByDisplayOrder(options, parts).map(({ id, text, why }) => ({
     id,

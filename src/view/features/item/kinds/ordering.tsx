@@ -19,6 +19,6 @@ export const orderingRenderer: ItemRenderer<ItemOf<'ordering'>, ItemAnswer<'orde
     mistakes: [],
     corrections: steps.filter(({ id }, index) => order[index] !== id).map(({ text, why }) => `${text}: ${why}`),
   }),
-  // There is no answer until a step has been moved, because the steps never start in the right order.
+  // There's no answer until a step has been moved, because the steps never start in the correct order.
   answerIn: ({ order }, { steps }) => (order.length === steps.length ? { order } : undefined),
 };
